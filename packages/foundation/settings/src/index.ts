@@ -20,6 +20,13 @@ export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
 export { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export { SSE_ALGORITHMS, STORAGE_CONFIGS } from './configs/storage-configs.ts';
+export {
+  FAILOVER_POINT_CONFIG,
+  TAKEOVERS_CONFIG,
+  TAKEOVERS_TOPIC,
+  takeoverText,
+  takeoverValue,
+} from './configs/takeover-configs.ts';
 export { isThrottled, type ThrottledReplicas, throttledReplicas } from './configs/throttled-replicas.ts';
 export { REFILL_RATE, TIERING, TIERING_CONFIGS } from './configs/tiering-configs.ts';
 export { TOPIC_CONFIGS } from './configs/topic-configs.ts';

@@ -22,6 +22,8 @@ import { ReportSender } from './reports/report-sender.ts';
 import type { Reporter, ReportSource } from './reports/report-types.ts';
 import { Credentials } from './security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
+import { Standby } from './standby/standby.ts';
+import { type Failover, type StandbyOptions, standbyAddresses } from './standby/standby-options.ts';
 import { registeredCodecs } from './typed/registered-codecs.ts';
 import { Registrations } from './typed/registrations.ts';
 import {
@@ -46,7 +48,7 @@ import { throwIfAborted } from './waiting.ts';
 import { Worker } from './worker/worker.ts';
 import type { Job, WorkerOptions } from './worker/worker-options.ts';
 
-export interface ClientOptions extends Pick<ClientSecurity, 'sasl'> {
+export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
   /**
    * Addresses of some brokers. The client finds the others through them. `host:port` is a gRPC listener of a Moldau
    * cluster, `kafka://host:port` a Kafka listener of any cluster. All addresses of a list use the same protocol.
@@ -66,7 +68,16 @@ export interface ClientOptions extends Pick<ClientSecurity, 'sasl'> {
 const TIMEOUTS = 'use deliveryTimeoutMs of a producer and timeoutMs of an admin call, which include all attempts';
 
 export const CLIENT_OPTIONS: KnownOptions<keyof ClientOptions> = {
-  names: { bootstrap: true, clientId: true, attemptTimeoutMs: true, signal: true, sasl: true },
+  names: {
+    bootstrap: true,
+    clientId: true,
+    attemptTimeoutMs: true,
+    signal: true,
+    sasl: true,
+    standby: true,
+    bootstrapClusterId: true,
+    onFailover: true,
+  },
   renamed: { connectionTimeout: 'attemptTimeoutMs', requestTimeout: 'attemptTimeoutMs' },
   advice: {
     brokers: "use bootstrap, with kafka:// before a Kafka address: ['kafka://HOST:9092']",
@@ -118,6 +129,7 @@ export class Client {
         'tls is an option of createClient: new Client uses its ports as they are',
       );
     const bootstrap = parseBootstrap(options.bootstrap);
+    const addresses = standbyAddresses(bootstrap, options);
     throwIfAborted(options.signal);
     this.#ports = ports;
     const { clientId = CLIENT_ID_DEFAULT } = options;
@@ -126,12 +138,28 @@ export class Client {
     const credentials = options.sasl && new Credentials(ports, options.sasl);
     const rpc = this.#isKafka ? kafkaRpc(ports, clientId, credentials) : ports.rpc;
     this.#connections = new Connections({ rpc, logger: ports.logger }, clientId, credentials);
+    const standby =
+      addresses &&
+      new Standby({
+        ports,
+        connections: new Connections(ports, clientId, credentials),
+        bootstrap: bootstrap.addresses,
+        standby: addresses,
+        bootstrapClusterId: options.bootstrapClusterId,
+        enter: (entered, clusterId) => {
+          this.#calls.enter(entered);
+          this.#metadata.enter(clusterId);
+          this.#connections.disconnect();
+        },
+      });
     this.#calls = new BrokerCalls(ports, this.#connections, {
+      standby,
       bootstrap,
       attemptTimeoutMs: options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS,
     });
     this.#metadata = new ClusterMetadata(ports, this.#calls);
-    this.#source = { ports, connections: this.#connections, metadata: this.#metadata, calls: this.#calls };
+    this.#source = { ports, connections: this.#connections, metadata: this.#metadata, calls: this.#calls, standby };
+    if (options.onFailover !== undefined) this.onFailover(options.onFailover);
     registerParts(this, this.#source);
     this.#admin = new Admin(this.#source);
     this.#registrations = ports.registry && new Registrations(ports.registry, ports.logger);
@@ -150,10 +178,7 @@ export class Client {
     checkObject('options', options);
     const producer: Producer<K, V> = new Producer<K, V>(
       {
-        ports: this.#ports,
-        connections: this.#connections,
-        calls: this.#calls,
-        metadata: this.#metadata,
+        ...this.#source,
         registrations: this.#registrations,
         startingWorkers: this.#startingWorkers,
         isKafka: this.#isKafka,
@@ -290,6 +315,17 @@ export class Client {
     return sender;
   }
 
+  /**
+   * Like the option `onFailover`, for libraries that are built on this client. The listener is called before a record is
+   * sent to the new cluster. Returns a function that removes it.
+   */
+  onFailover(listener: (failover: Failover) => unknown): () => void {
+    const failed = (err: unknown): void => this.#ports.logger.error('client.failover_listener_failed', { err });
+    // The listener may use the client, so it waits until all parts have moved.
+    const onMoved = (failover: Failover): void => void Promise.resolve(failover).then(listener).catch(failed);
+    return this.#source.standby?.listen({ onMoved }) ?? (() => undefined);
+  }
+
   admin(): Admin {
     return this.#admin;
   }
@@ -312,6 +348,7 @@ export class Client {
     await Promise.all([...this.#open].map((each) => each.close({ drain })));
     this.#registrations?.close();
     this.#calls.close();
+    this.#source.standby?.close();
     this.#connections.close();
   }
 

@@ -8,6 +8,7 @@ import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcErro
  * - `OUTCOME_UNKNOWN`: the records were sent and not acknowledged. The log may contain them, so sending them again may
  *   create duplicates.
  * - `UNREACHABLE`: no broker could be reached.
+ * - `FAILOVER`: a failover has interrupted a transaction or a call of a client with a standby. Repeat it.
  * - `AUTHENTICATION_FAILED`: a login or a certificate was rejected, by a broker or by this client.
  * - `INVALID_ARGUMENT`: the arguments of the call are invalid.
  * - `BAD_RECORD`: a codec or a schema rejected a record, or a part of it is not bytes.
@@ -22,6 +23,7 @@ export type ClientErrorCode =
   | 'TIMED_OUT'
   | 'OUTCOME_UNKNOWN'
   | 'UNREACHABLE'
+  | 'FAILOVER'
   | 'AUTHENTICATION_FAILED'
   | 'INVALID_ARGUMENT'
   | 'BAD_RECORD'
@@ -96,6 +98,7 @@ export class PartialFailureError extends MoldauError {
 function isCodeRetriable(code: ClientErrorCode): boolean {
   switch (code) {
     case 'UNREACHABLE':
+    case 'FAILOVER':
     case 'TIMED_OUT':
       return true;
     case 'ABORTED':

@@ -74,6 +74,7 @@ export type {
   SaslOptions,
   ScramMechanismName,
 } from './security/security-options.ts';
+export type { Failover, StandbyOptions } from './standby/standby-options.ts';
 export type { OpenTelemetryApi } from './tracing/open-telemetry-api.ts';
 export type {
   CommitContext,

@@ -1,11 +1,12 @@
 import { errorNumber, RequestError, type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import { MirrorApiService, type MirroredPartition, MirroredResult } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
-import { leaderInstead } from '../requests/leadership.ts';
+import { checkCurrent, leaderInstead } from '../requests/leadership.ts';
 import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrored-partitions.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
 import { truncateMirrored } from '../requests/truncate-mirrored.ts';
+import { describeTakeovers } from '../requests/takeovers.ts';
 
 /** The requests of copiers and of failovers. */
 export function mirrorHandlers(services: Services): RpcHandler[] {
@@ -26,6 +27,11 @@ export function mirrorHandlers(services: Services): RpcHandler[] {
       }
     });
   return [
+    unaryHandler(MirrorApiService.describeTakeovers, (request, call) => {
+      const access = authorizer.admit(call);
+      checkCurrent(context.isCurrent);
+      return Promise.resolve(describeTakeovers(context.image(), access, request));
+    }),
     handler(MirrorApiService.describeMirrored, describeMirrored),
     handler(MirrorApiService.truncateMirrored, (_, access, request) => truncateMirrored(services, access, request)),
     handler(MirrorApiService.appendMirrored, appendMirrored),

@@ -152,13 +152,15 @@ function plainChange(image: ClusterImage, resource: ConfigResource, change: Conf
     return value === undefined ? change : { ...change, value: keptValue(resource.type, name, value) };
   }
   const found = describeConfigs(image, resource).find(({ name }) => name === change.name);
-  if (found?.definition.type.kind !== 'list') {
+  // A managed config is described only when it is set.
+  const definition = found?.definition ?? configDefinition(resource.type, change.name);
+  if (definition?.type.kind !== 'list') {
     const message = `${change.name} of a ${resource.type} is not a list: set it, or put it back to its default.`;
     throw new RequestError('INVALID_CONFIG', message);
   }
   const items = listValue(change.value ?? '');
-  const kept = listValue(found.value ?? '').filter((item) => !items.includes(item));
-  const value = change.listChange === 'append' ? appended(listValue(found.value ?? ''), items) : kept;
+  const kept = listValue(found?.value ?? '').filter((item) => !items.includes(item));
+  const value = change.listChange === 'append' ? appended(listValue(found?.value ?? ''), items) : kept;
   return { ...change, value: value.join(','), listChange: 'unspecified' };
 }
 

@@ -6,11 +6,13 @@ import {
   BATCH_VALIDATION,
   CLAIM_CONFIG,
   CLOSED_GROUP_CONFIGS,
+  FAILOVER_POINT_CONFIG,
   FORMAT_VALIDATION,
   MIRROR_CONFIGS,
   type MirrorState,
   mirrorStateOf,
   SCHEMA_CONFIGS,
+  TAKEOVERS_CONFIG,
   TIERING_CONFIGS,
   UNDELETE_CONFIG,
 } from '@moldau/settings';
@@ -54,7 +56,7 @@ export function validationConfigProblem(
   if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
   if (name === FORMAT_VALIDATION) return allowsFormatValidation(features) ? undefined : needs(13);
   if (name === CLAIM_CONFIG.name) return noticesCopiedDisks(features) ? undefined : needs(17);
-  if (CLOSED_GROUP_CONFIGS.some((each) => each.name === name))
+  if ([...CLOSED_GROUP_CONFIGS, TAKEOVERS_CONFIG, FAILOVER_POINT_CONFIG].some((each) => each.name === name))
     return allowsFullMirrors(features) ? undefined : needs(17);
   const ofBackups = [...BACKUP_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG].some(
     (each) => each.name === name || each.defaultName === name,

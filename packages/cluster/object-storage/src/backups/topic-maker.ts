@@ -1,6 +1,6 @@
 import { randomUuid, type TopicId } from '@moldau/base';
 import { ControllerService, NewTopicsEntry } from '@moldau/proto';
-import { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS, TIERING } from '@moldau/settings';
+import { CLOSED_GROUP_CONFIGS, FAILOVER_POINT_CONFIG, MIRROR_CONFIGS, TIERING } from '@moldau/settings';
 import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { askAsCoordinator, Proposals } from './proposals.ts';
@@ -15,6 +15,7 @@ const UNPORTABLE: ReadonlySet<string> = new Set([
   ...CLOSED_GROUP_CONFIGS.map(({ name }) => name),
   'leader.replication.throttled.replicas',
   'follower.replication.throttled.replicas',
+  FAILOVER_POINT_CONFIG.name,
 ]);
 
 export interface TopicOfManifests {

@@ -7653,6 +7653,160 @@ export const PurgeDeletedTopicResponse: MessageCodec<PurgeDeletedTopicResponse> 
   },
 });
 
+export interface DescribeTakeoversRequest {
+  /** Asks for the failover points of the topics that were taken over from this cluster; empty for none. */
+  readonly pointsFromClusterId: string;
+}
+export const DescribeTakeoversRequest: MessageCodec<DescribeTakeoversRequest> = messageCodec<DescribeTakeoversRequest>({
+  empty: () => ({ pointsFromClusterId: '' }),
+  write(w, m) {
+    if (m.pointsFromClusterId !== '') w.uint32(10).string(m.pointsFromClusterId);
+  },
+  read(r, end) {
+    let pointsFromClusterId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          pointsFromClusterId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { pointsFromClusterId };
+  },
+});
+
+export interface DescribeTakeoversResponse {
+  readonly clusterId: string;
+  /** Whether a failover to this cluster is announced here: from level 17 of metadata.version. */
+  readonly isSupported: boolean;
+  /** The last one from each cluster. */
+  readonly takeovers: readonly Takeover[];
+  /** Whether it has copies, or topics that a failover has closed. Set only with takeovers. */
+  readonly hasReadOnlyTopics: boolean;
+  /** Of the topics that the caller may describe. */
+  readonly points: readonly TakeoverPoint[];
+}
+export const DescribeTakeoversResponse: MessageCodec<DescribeTakeoversResponse> = messageCodec<DescribeTakeoversResponse>({
+  empty: () => ({ clusterId: '', isSupported: false, takeovers: [], hasReadOnlyTopics: false, points: [] }),
+  write(w, m) {
+    if (m.clusterId !== '') w.uint32(10).string(m.clusterId);
+    if (m.isSupported !== false) w.uint32(16).bool(m.isSupported);
+    for (const item of m.takeovers) writeNested(w, 26, Takeover, item);
+    if (m.hasReadOnlyTopics !== false) w.uint32(32).bool(m.hasReadOnlyTopics);
+    for (const item of m.points) writeNested(w, 42, TakeoverPoint, item);
+  },
+  read(r, end) {
+    let clusterId: string = '';
+    let isSupported: boolean = false;
+    const takeovers: Takeover[] = [];
+    let hasReadOnlyTopics: boolean = false;
+    const points: TakeoverPoint[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          clusterId = r.string();
+          break;
+        case 16:
+          isSupported = r.bool();
+          break;
+        case 26:
+          takeovers.push(readNested(r, Takeover));
+          break;
+        case 32:
+          hasReadOnlyTopics = r.bool();
+          break;
+        case 42:
+          points.push(readNested(r, TakeoverPoint));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { clusterId, isSupported, takeovers, hasReadOnlyTopics, points };
+  },
+});
+
+/** All mirrors from another cluster have failed over to this one. */
+export interface Takeover {
+  readonly fromClusterId: string;
+  /** Of the takeovers between two clusters, the later one has the higher generation. */
+  readonly generation: number;
+  /** False if all its topics are deleted, or are copies again. */
+  readonly isInForce: boolean;
+}
+export const Takeover: MessageCodec<Takeover> = messageCodec<Takeover>({
+  empty: () => ({ fromClusterId: '', generation: 0, isInForce: false }),
+  write(w, m) {
+    if (m.fromClusterId !== '') w.uint32(10).string(m.fromClusterId);
+    if (m.generation !== 0) int64Write(w.uint32(16), m.generation);
+    if (m.isInForce !== false) w.uint32(24).bool(m.isInForce);
+  },
+  read(r, end) {
+    let fromClusterId: string = '';
+    let generation: number = 0;
+    let isInForce: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          fromClusterId = r.string();
+          break;
+        case 16:
+          generation = int64Read(r);
+          break;
+        case 24:
+          isInForce = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { fromClusterId, generation, isInForce };
+  },
+});
+
+export interface TakeoverPoint {
+  readonly topic: string;
+  /** By partition. Below these offsets both clusters have the same records. */
+  readonly endOffsets: readonly number[];
+}
+export const TakeoverPoint: MessageCodec<TakeoverPoint> = messageCodec<TakeoverPoint>({
+  empty: () => ({ topic: '', endOffsets: [] }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.endOffsets.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.endOffsets) int64Write(w, item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let topic: string = '';
+    const endOffsets: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          endOffsets.push(int64Read(r));
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) endOffsets.push(int64Read(r));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, endOffsets };
+  },
+});
+
 export interface MirroredPartition {
   readonly topicId: string;
   readonly partition: number;
@@ -9375,6 +9529,8 @@ export const BackupApiService: {
 };
 
 export const MirrorApiService: {
+  /** Goes to any broker. Clients with a standby ask both clusters, and use the one that has taken over last. */
+  readonly describeTakeovers: UnaryMethod<DescribeTakeoversRequest, DescribeTakeoversResponse>;
   /** Answered when all records of the leader are replicated. */
   readonly describeMirrored: UnaryMethod<MirroredPartition, MirroredResult>;
   /**
@@ -9387,6 +9543,7 @@ export const MirrorApiService: {
   /** Needs mirror.state=stopped. Aborts the open transactions, and forgets the producers of the other cluster. */
   readonly promoteMirrored: UnaryMethod<MirroredPartition, MirroredResult>;
 } = {
+  describeTakeovers: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeTakeovers', request: DescribeTakeoversRequest, response: DescribeTakeoversResponse },
   describeMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeMirrored', request: MirroredPartition, response: MirroredResult },
   truncateMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/TruncateMirrored', request: TruncateMirroredRequest, response: MirroredResult },
   appendMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/AppendMirrored', request: AppendMirroredRequest, response: MirroredResult },

@@ -30,6 +30,8 @@ export interface MirrorLink {
    */
   readonly excludedTopics: readonly string[];
   readonly excludedGroups: readonly string[];
+  /** Orders the takeovers between two clusters. Each whole failover raises it, and a failback keeps it. */
+  readonly generation: number;
   /** Topics whose own failover has begun and not ended. After it they have a failover point. */
   readonly movingTopics: readonly string[];
   /** Groups that have been failed over on their own: names, or prefixes that end with "*". */
@@ -43,7 +45,7 @@ export interface MirrorLink {
   readonly marksOffsets: boolean;
 }
 export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
-  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false, copiesQueues: false, marksOffsets: false }),
+  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], generation: 0, movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false, copiesQueues: false, marksOffsets: false }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.state !== mirrorLinkStateCodec.empty) w.uint32(16).int32(mirrorLinkStateCodec.number(m.state));
@@ -57,6 +59,7 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     for (const item of m.failoverPoints) writeNested(w, 82, FailoverPoint, item);
     for (const item of m.excludedTopics) w.uint32(90).string(item);
     for (const item of m.excludedGroups) w.uint32(98).string(item);
+    if (m.generation !== 0) int64Write(w.uint32(280), m.generation);
     for (const item of m.movingTopics) w.uint32(106).string(item);
     for (const item of m.movedGroups) w.uint32(114).string(item);
     for (const item of m.fencedTopics) w.uint32(122).string(item);
@@ -77,6 +80,7 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     const failoverPoints: FailoverPoint[] = [];
     const excludedTopics: string[] = [];
     const excludedGroups: string[] = [];
+    let generation: number = 0;
     const movingTopics: string[] = [];
     const movedGroups: string[] = [];
     const fencedTopics: string[] = [];
@@ -122,6 +126,9 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
         case 98:
           excludedGroups.push(r.string());
           break;
+        case 280:
+          generation = int64Read(r);
+          break;
         case 106:
           movingTopics.push(r.string());
           break;
@@ -144,7 +151,7 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
           r.skipType(tag & 7);
       }
     }
-    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, movingTopics, movedGroups, fencedTopics, copiesQuotas, copiesQueues, marksOffsets };
+    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, generation, movingTopics, movedGroups, fencedTopics, copiesQuotas, copiesQueues, marksOffsets };
   },
 });
 

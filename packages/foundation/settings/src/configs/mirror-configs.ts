@@ -5,7 +5,8 @@ const STATES = ['none', 'mirroring', 'stopped'] as const;
 /** See the config `mirror.state`. */
 export type MirrorState = (typeof STATES)[number];
 
-function managedConfig(name: string, type: ConfigType, defaultValue: string, doc: string): ConfigDefinition {
+/** Defines a topic config that only `moldau mirror` sets. */
+export function managedConfig(name: string, type: ConfigType, defaultValue: string, doc: string): ConfigDefinition {
   return { name, defaultName: name, type, defaultValue, scopes: ['topic'], isManaged: true, doc };
 }
 

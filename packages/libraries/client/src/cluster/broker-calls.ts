@@ -2,6 +2,7 @@ import { type AbortSignalLike, type RpcChannel, RpcError, randomInteger } from '
 import { ApiService, type BrokerInfo } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
+import type { Standby } from '../standby/standby.ts';
 import { abortable, backoffMs, delay, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import type { Bootstrap } from './bootstrap.ts';
 import type { Connections } from './connections.ts';
@@ -23,6 +24,8 @@ export interface CallOptions {
   readonly firstAttemptMs?: number;
   /** Whether the work may outlast the client's limit for an attempt, which then does not apply. Default: false. */
   readonly isSlow?: boolean;
+  /** Whether the request means the same in the cluster that takes over. Default: the call ends with FAILOVER. */
+  readonly followsFailover?: boolean;
 }
 
 /**
@@ -48,7 +51,8 @@ const HINTS: Readonly<Record<Bootstrap['protocol'], string>> = {
 export class BrokerCalls {
   readonly #ports: ClientPorts;
   readonly #connections: Connections;
-  readonly #bootstrap: readonly string[];
+  readonly #standby: Standby | undefined;
+  #bootstrap: readonly string[];
   readonly #protocol: Bootstrap['protocol'];
   readonly #attemptTimeoutMs: number;
   #brokers: readonly string[] = [];
@@ -71,14 +75,28 @@ export class BrokerCalls {
   constructor(
     ports: ClientPorts,
     connections: Connections,
-    { bootstrap, attemptTimeoutMs }: { readonly bootstrap: Bootstrap; readonly attemptTimeoutMs: number },
+    {
+      bootstrap,
+      attemptTimeoutMs,
+      standby,
+    }: { readonly standby: Standby | undefined; readonly bootstrap: Bootstrap; readonly attemptTimeoutMs: number },
   ) {
     this.#ports = ports;
+    this.#standby = standby;
     this.#connections = connections;
     this.#bootstrap = bootstrap.addresses;
     this.#protocol = bootstrap.protocol;
     this.#attemptTimeoutMs = attemptTimeoutMs;
     this.#turn = randomInteger(ports.random, 0, 2 ** 16);
+  }
+
+  /** Forgets all brokers, and uses those of another cluster. */
+  enter(addresses: readonly string[]): void {
+    this.#bootstrap = addresses;
+    this.brokersAre([]);
+    this.#alive = undefined;
+    this.#silence = undefined;
+    this.#unreachable = undefined;
   }
 
   /** Sets the brokers of the latest metadata. The bootstrap addresses remain as a fallback. */
@@ -109,7 +127,8 @@ export class BrokerCalls {
     attempt: (channel: RpcChannel, options: { timeoutMs: number; signal: AbortSignalLike }) => Promise<T>,
     options: CallOptions,
   ): Promise<T> {
-    const aborter = new LinkedAbortController(this.#aborter, options.signal);
+    const stay = options.followsFailover ? undefined : this.#standby?.stay;
+    const aborter = new LinkedAbortController(this.#aborter, options.signal, stay);
     try {
       return await this.#any(attempt, options, aborter);
     } finally {
@@ -119,7 +138,10 @@ export class BrokerCalls {
 
   /** Returns the error for a caller whose time ran out before any broker answered. */
   unanswered(timeoutMs: number): MoldauError {
-    return this.#giveUpError(this.#silence ?? new MoldauError('TIMED_OUT', 'no broker answered'), timeoutMs);
+    return (
+      this.#standby?.startFailure ??
+      this.#giveUpError(this.#silence ?? new MoldauError('TIMED_OUT', 'no broker answered'), timeoutMs)
+    );
   }
 
   async #any<T>(
@@ -129,6 +151,7 @@ export class BrokerCalls {
   ): Promise<T> {
     const { clock, timers, random, logger } = this.#ports;
     const deadlineMs = clock.nowMs() + options.timeoutMs;
+    if (this.#standby !== undefined) await this.#standby.locate(deadlineMs, signal);
     const attemptMsMax = options.isSlow === true ? Infinity : this.#attemptTimeoutMs;
     const strangers = new Set<string>();
     const unreached = new Set<string>();

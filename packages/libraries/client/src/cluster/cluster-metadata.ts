@@ -107,6 +107,14 @@ export class ClusterMetadata {
     this.#metadataOffset = Math.max(this.#metadataOffset, metadataOffset);
   }
 
+  /** Forgets all that is cached, and accepts only this cluster from now on. The same topics are wanted there. */
+  enter(clusterId: string): void {
+    this.#clusterId = clusterId;
+    this.#metadataOffset = 0;
+    this.#topics.clear();
+    this.#missing.clear();
+  }
+
   topic(name: string): KnownTopic | undefined {
     return this.#topics.get(name);
   }
@@ -277,7 +285,7 @@ export class ClusterMetadata {
         if (answer.metadataOffset >= wantedOffset) return answer;
         throw new MoldauError('TIMED_OUT', `broker ${channel.address} has old metadata: the latest change is missing`);
       },
-      { timeoutMs: REFRESH_TIMEOUT_MS, firstAttemptMs: FIRST_ATTEMPT_MS },
+      { timeoutMs: REFRESH_TIMEOUT_MS, firstAttemptMs: FIRST_ATTEMPT_MS, followsFailover: true },
     );
   }
 

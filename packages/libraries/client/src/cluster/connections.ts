@@ -42,10 +42,16 @@ export class Connections {
     return channel;
   }
 
+  /** Cancels all calls and streams. Later ones get new channels. */
+  disconnect(): void {
+    const channels = [...this.#channels.values()];
+    this.#channels.clear();
+    for (const channel of channels) channel.close();
+  }
+
   close(): void {
     this.#closed = true;
-    for (const channel of this.#channels.values()) channel.close();
-    this.#channels.clear();
+    this.disconnect();
     this.#credentials?.close();
   }
 }

@@ -2,6 +2,7 @@ import { type AbortSignalLike, NO_ERROR, type RpcChannel } from '@moldau/base';
 import type { CurrentLeader } from '@moldau/proto';
 import { errorFromCall, errorFromWire, MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
+import type { Standby } from '../standby/standby.ts';
 import { backoffMs, delay, throwIfAborted, within } from '../waiting.ts';
 import type { ClusterMetadata } from './cluster-metadata.ts';
 import type { Connections } from './connections.ts';
@@ -11,6 +12,8 @@ export interface LeaderSource {
   readonly ports: ClientPorts;
   readonly connections: Connections;
   readonly metadata: ClusterMetadata;
+  /** Only with the option `standby`. */
+  readonly standby?: Standby | undefined;
 }
 
 interface PartitionQuery {
@@ -49,6 +52,7 @@ export async function askLeaders<Query extends PartitionQuery, Result extends Le
 ): Promise<ReadonlyMap<Query, Result>> {
   const { clock, timers, random } = source.ports;
   const { signal } = how;
+  const stay = source.standby?.stay;
   const deadlineMs = clock.nowMs() + how.timeoutMs;
   for (const { topic, partition } of queries) {
     const timeoutMs = deadlineMs - clock.nowMs();
@@ -57,6 +61,8 @@ export async function askLeaders<Query extends PartitionQuery, Result extends Le
   const found = new Map<Query, Result>();
   for (let attempts = 1; ; attempts++) {
     throwIfAborted(signal);
+    // An offset of a query or a result may mean another record in the cluster that has taken over.
+    throwIfAborted(stay);
     const open = queries.filter((query) => !found.has(query));
     const failure = await within(timers, askOnce(source, open, found, how), {
       timeoutMs: deadlineMs - clock.nowMs(),

@@ -75,6 +75,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   readonly #aborter: LinkedAbortController;
   readonly #readers: ReaderSet;
   readonly #membership: GroupMembership | undefined;
+  readonly #stopListening: (() => void) | undefined;
   #starting: Promise<void> | undefined;
   #isStarted = false;
   /** Whether a loop waits for the next item. */
@@ -134,6 +135,14 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#readers = new ReaderSet(this.#fetcher, (reader) => reader.prepare(source.ports, arrived));
     const hooks = { readers: this.#readers, onUnreadable: this.#onUnreadable, changed: arrived };
     this.#membership = membership && new GroupMembership(source, membership, hooks);
+    this.#stopListening = source.standby?.listen({
+      onMoved: ({ fromClusterId, toClusterId }, pointOf) => {
+        if (this.#membership !== undefined) this.#membership.failedOver();
+        // Within one cluster, the leader epochs show what a log has lost.
+        else if (fromClusterId !== toClusterId) this.#readers.failedOver(pointOf);
+        arrived();
+      },
+    });
   }
 
   /**
@@ -234,6 +243,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       const decoder: MessageDecoder<K, V> = buriesBad ? { ...this.#decoder, onBadRecord: 'raw' } : this.#decoder;
       const parts = {
         ports: this.#source.ports,
+        standby: this.#source.standby,
         readers: this.#readers,
         membership: this.#membership,
         letters,
@@ -406,6 +416,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   async #close(drain: boolean): Promise<void> {
     this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
     await this.#membership?.close({ drain });
+    this.#stopListening?.();
     this.#readers.end();
     this.#onClosed();
   }

@@ -8,6 +8,9 @@ import { FailedRecords } from './failed-records.ts';
 import { isLoss, type KeyedMessage, RecordRun, type RunParts } from './record-run.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
 
+/** Time between the transactions of a run that waits for its cluster, or for the standby to take over. */
+const OUTAGE_RETRY_MS = 500;
+
 interface Participants<K, V, ProducedK, ProducedV> {
   readonly consumer: OffsetCommitter;
   readonly producer: Producer<ProducedK, ProducedV>;
@@ -24,6 +27,8 @@ interface Failure {
   readonly error: unknown;
   /** Whether the handlers had succeeded. Only then does the code of the error speak of this transaction. */
   readonly isHandled: boolean;
+  /** Whether the cluster has caused it, and the client has a standby. The run then waits for either of them. */
+  readonly isOutage: boolean;
 }
 
 /**
@@ -49,6 +54,11 @@ export async function runInTransactions<K, V, ProducedK, ProducedV>(
     }
     const { error, isHandled } = failure;
     const blamed = givingUp?.failed.aborted(error);
+    if (failure.isOutage && !parts.aborter.aborted) {
+      ports.logger.warn('consumer.transaction_interrupted', { err: error });
+      await pause(parts, settings, OUTAGE_RETRY_MS);
+      continue;
+    }
     if (isHandled && error instanceof MoldauError && error.code === 'OUTCOME_UNKNOWN') {
       ports.logger.warn('consumer.commit_unanswered', { err: error });
       // Only the commit has this code: an unacknowledged record of a transaction has TIMED_OUT. The next transaction
@@ -63,10 +73,15 @@ export async function runInTransactions<K, V, ProducedK, ProducedV>(
     const isAtOnce = blamed !== undefined && (blamed.attempts === 0 || blamed.attempts > settings.retries);
     const waitMs = isAtOnce ? 0 : retryWaitMs(settings, blamed?.attempts ?? Math.max(failures, 1));
     ports.logger.warn('consumer.transaction_failed', { attempts: failures, ...blamed, waitMs, err: error });
-    const aborter = new LinkedAbortController(settings.signal, parts.aborter);
-    await delay(ports.timers, waitMs, aborter).catch(() => undefined);
-    aborter.unlink();
+    await pause(parts, settings, waitMs);
   }
+}
+
+/** Ends early, and without an error, when the run ends. */
+async function pause<K, V>(parts: RunParts<K, V>, settings: RunSettings, waitMs: number): Promise<void> {
+  const aborter = new LinkedAbortController(settings.signal, parts.aborter);
+  await delay(parts.ports.timers, waitMs, aborter).catch(() => undefined);
+  aborter.unlink();
 }
 
 async function runTransaction<K, V, ProducedK, ProducedV>(
@@ -77,8 +92,10 @@ async function runTransaction<K, V, ProducedK, ProducedV>(
 ): Promise<Failure | undefined> {
   let run: RecordRun<K, V> | undefined;
   let isHandled = false;
+  let begun: Transaction<ProducedK, ProducedV> | undefined;
   try {
     await of.producer.transaction(async (transaction) => {
+      begun = transaction;
       run = new RecordRun(parts, settings, (taken) =>
         givingUp === undefined
           ? of.handler(taken.message, transaction)
@@ -92,7 +109,10 @@ async function runTransaction<K, V, ProducedK, ProducedV>(
     return undefined;
   } catch (error) {
     run?.release(false);
-    return { error, isHandled };
+    // A handler may throw anything, so only the transaction knows whether the cluster has failed it.
+    const cause = begun === undefined || isHandled ? error : begun.failure;
+    const mayPass = cause instanceof MoldauError && (cause.retriable || cause.code === 'OUTCOME_UNKNOWN');
+    return { error, isHandled, isOutage: mayPass && parts.standby !== undefined };
   }
 }
 

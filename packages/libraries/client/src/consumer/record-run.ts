@@ -9,6 +9,7 @@ import { partitionKey } from '../partition-name.ts';
 import type { ClientPorts } from '../ports.ts';
 import { murmur2 } from '../producer/murmur2.ts';
 import type { Message } from '../record.ts';
+import type { Standby } from '../standby/standby.ts';
 import { abortable, deferred, delay, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import { RecordLanes } from './record-lanes.ts';
@@ -26,6 +27,7 @@ export interface KeyedMessage<K, V> {
 /** Parts of the consumer that a run uses. */
 export interface RunParts<K, V> {
   readonly ports: ClientPorts;
+  readonly standby: Standby | undefined;
   readonly readers: ReaderSet;
   readonly membership: GroupMembership | undefined;
   /** Undefined without a dead-letter topic. */

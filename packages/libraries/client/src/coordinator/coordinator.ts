@@ -33,6 +33,8 @@ export class Coordinator {
   readonly #transactionalId: string;
   readonly #source: ClientParts;
   #found: FindCoordinatorResponse | undefined;
+  /** The stay in the cluster in which the coordinator was found. */
+  #foundIn: AbortSignalLike | undefined;
   #unansweredCalls = 0;
 
   constructor(source: ClientParts, groupId: string, transactionalId = '') {
@@ -88,9 +90,12 @@ export class Coordinator {
   ): Promise<Response> {
     const { clock, timers, random } = this.#source.ports;
     const deadlineMs = clock.nowMs() + timeoutMs;
+    const stay = this.#source.standby?.stay;
     let earlier: MoldauError | undefined;
     for (let attempts = 1; ; attempts++) {
       throwIfAborted(signal);
+      // The ids and offsets of the request mean something else in the cluster that has taken over.
+      throwIfAborted(stay);
       const leftMs = Math.max(deadlineMs - clock.nowMs(), 1);
       const waitMs = backoffMs(random, attempts);
       const isLast = leftMs <= waitMs;
@@ -123,12 +128,13 @@ export class Coordinator {
   }
 
   async #find({ timeoutMs, signal }: CoordinatorOptions): Promise<FindCoordinatorResponse> {
-    if (this.#found !== undefined) return this.#found;
+    if (this.#found !== undefined && !this.#foundIn?.aborted) return this.#found;
     const wanted = { groupId: this.groupId, transactionalId: this.#transactionalId };
     this.#found = await this.#source.calls.any(
       (channel, limits) => channel.call(ApiService.findCoordinator, wanted, limits),
       { timeoutMs, signal },
     );
+    this.#foundIn = this.#source.standby?.stay;
     return this.#found;
   }
 

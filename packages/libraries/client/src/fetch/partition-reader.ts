@@ -13,7 +13,7 @@ import {
   readRecords,
   splitBatches,
 } from '@moldau/records';
-import { MoldauError } from '../errors.ts';
+import { LogTruncatedError, MoldauError } from '../errors.ts';
 import { AbortedRecords } from './aborted-records.ts';
 import { PassedEpochs } from './passed-epochs.ts';
 import type { StartFrom } from './start-position.ts';
@@ -85,6 +85,8 @@ export class PartitionReader {
   #receiveEpoch: LeaderEpoch = -1;
   #waiting: WaitingBatch[] = [];
   #waitingBytes = 0;
+  /** The position at the last failover. Places up to it have the leader epochs of another cluster. */
+  #movedAt: Offset = -1;
   readonly #onUnreadable: OnUnreadable | undefined;
 
   /** @param options `onUnreadable`: without it such a batch is thrown, and not passed */
@@ -171,6 +173,29 @@ export class PartitionReader {
     this.startEpoch = leaderEpoch;
     this.failure = undefined;
     this.#drop();
+  }
+
+  /** Continues at a position that it has had. */
+  returnTo({ offset, leaderEpoch }: Place): void {
+    const { failure } = this;
+    const isOfOldCluster = offset <= this.#movedAt;
+    this.seek(BigInt(offset));
+    this.startAt(offset, isOfOldCluster ? -1 : leaderEpoch);
+    // Without an epoch, no leader would find the loss again.
+    if (isOfOldCluster && failure instanceof LogTruncatedError) this.failure = failure;
+  }
+
+  /** Continues in another cluster, which has the same records below `point`. Received records are dropped. */
+  failedOver(point: Offset): void {
+    const { topic, partition, place } = this;
+    this.highWatermark = -1;
+    this.logStartOffset = -1;
+    if (place === undefined) return;
+    this.#movedAt = place.offset;
+    this.returnTo(place);
+    if (place.offset <= point) return;
+    const message = `the log lost records before offset ${place.offset} that were delivered: the cluster that has taken over has the same records up to offset ${point}; seek to continue`;
+    this.failure ??= new LogTruncatedError(message, { topic, partition, divergentOffset: BigInt(point) });
   }
 
   /**

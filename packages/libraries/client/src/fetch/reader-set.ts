@@ -116,6 +116,14 @@ export class ReaderSet {
     this.#fetcher.restart(reader);
   }
 
+  /** Continues at the same positions in the cluster that has taken over. */
+  failedOver(pointOf: (partition: PartitionName) => Offset): void {
+    for (const reader of this.#readers) {
+      reader.failedOver(pointOf(reader));
+      this.#fetcher.restart(reader);
+    }
+  }
+
   /** Continues before the first record that a run has taken and not processed. */
   rewind(reader: PartitionReader): void {
     const place = this.#taken.get(reader)?.place;
@@ -214,9 +222,8 @@ export class ReaderSet {
     this.#fetcher.end();
   }
 
-  #moveTo(reader: PartitionReader, { offset, leaderEpoch }: Place): void {
-    reader.seek(BigInt(offset));
-    reader.startAt(offset, leaderEpoch);
+  #moveTo(reader: PartitionReader, place: Place): void {
+    reader.returnTo(place);
     this.restart(reader);
   }
 

@@ -170,6 +170,11 @@ export class GroupMembership {
     this.#checkTopics();
   }
 
+  /** Loses all partitions, and joins the group in the cluster that has taken over. That has no member to remove. */
+  failedOver(): void {
+    if (this.#protocol.hasJoined) this.#run(this.#member.stall(this.#nowMs()).filter(({ kind }) => kind !== 'leave'));
+  }
+
   handedOut(): void {
     this.#busySinceMs = this.#nowMs();
   }

@@ -1,3 +1,4 @@
+import type { AbortSignalLike } from '@moldau/base';
 import { InFlightBatches } from './in-flight-batches.ts';
 import type { ProducerBatch, ProducerIdentity } from './producer-batch.ts';
 import type { ProducerLimits } from './producer-options.ts';
@@ -15,6 +16,8 @@ export class PartitionQueue {
   readonly sent: InFlightBatches<ProducerBatch>;
   /** Id of the topic that the sequence numbers belong to. */
   topicId = '';
+  /** With a standby: the stay in the cluster that the ids and epochs belong to. */
+  stay: AbortSignalLike | undefined;
   identity: ProducerIdentity | undefined;
   /** Whether the broker has a higher epoch for this producer id. The next renewal then needs a new id. */
   identityVoid = false;

@@ -26,6 +26,7 @@ import {
   recordBytesMax,
   withHeaders,
 } from '../record.ts';
+import type { Standby } from '../standby/standby.ts';
 import type { Transaction } from '../transactions/transaction.ts';
 import { Transactions } from '../transactions/transactions.ts';
 import type { Registrations } from '../typed/registrations.ts';
@@ -58,6 +59,7 @@ export interface ProducerContext {
   readonly connections: Connections;
   readonly calls: BrokerCalls;
   readonly metadata: ClusterMetadata;
+  readonly standby?: Standby | undefined;
   /** Undefined without a registry. */
   readonly registrations: Registrations | undefined;
   readonly startingWorkers: StartingWorkers;

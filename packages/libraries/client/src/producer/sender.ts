@@ -5,6 +5,7 @@ import type { ClusterMetadata, Leader } from '../cluster/cluster-metadata.ts';
 import type { Connections } from '../cluster/connections.ts';
 import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
+import { awaitsTakeover, type Standby } from '../standby/standby.ts';
 import { backoffMs } from '../waiting.ts';
 import { attemptEnd, rejectedRecords } from './attempt-outcome.ts';
 import type { DeliveryClock } from './delivery-clock.ts';
@@ -31,6 +32,7 @@ export interface SenderContext {
   readonly connections: Connections;
   readonly calls: BrokerCalls;
   readonly metadata: ClusterMetadata;
+  readonly standby?: Standby | undefined;
   readonly limits: ProducerLimits;
   /** The clock of the batches' deadlines. */
   readonly deliveryClock: DeliveryClock;
@@ -51,6 +53,7 @@ export class Sender {
   readonly #busy = new Set<PartitionQueue>();
   readonly #streams = new Map<string, ProduceStream>();
   readonly #unsubscribe: () => void;
+  readonly #stopListening: (() => void) | undefined;
   #identity: ProducerIdentity | undefined;
   #identityAsked = false;
   #draining = false;
@@ -61,6 +64,10 @@ export class Sender {
   constructor(context: SenderContext) {
     this.#context = context;
     this.#unsubscribe = context.metadata.onChange(() => this.#onMetadata());
+    this.#stopListening = context.standby?.listen({
+      isBusy: () => [...this.#busy].some(({ sent }) => sent.inFlightCount > 0),
+      onMoved: () => this.#onMoved(),
+    });
   }
 
   /** Must be called after a record was added to this queue. */
@@ -93,6 +100,7 @@ export class Sender {
   end(): void {
     this.#ended = true;
     this.#unsubscribe();
+    this.#stopListening?.();
     this.#wakeTimer?.cancel();
     this.drop(new MoldauError('CLOSED', 'the producer was closed before the record was delivered'));
     this.#busy.clear();
@@ -129,7 +137,9 @@ export class Sender {
 
   /** Collects the batches that this queue may send now, or schedules the next attempt. */
   #advance(queue: PartitionQueue, nowMs: number, outgoing: Map<string, ProduceAttempt[]>): void {
-    const { metadata, limits } = this.#context;
+    const { metadata, limits, standby } = this.#context;
+    if (standby?.isLeaving) return;
+    if (queue.stay !== standby?.stay) this.#enterCluster(queue);
     const { sent } = queue;
     const topic = metadata.topic(queue.topic);
     const leader = metadata.leader(queue.topic, queue.partition);
@@ -309,7 +319,12 @@ export class Sender {
     const { topic, partition } = queue;
     const { recordCount } = batch;
     const { baseOffset, error, refresh, identityLost, ...ended } = attemptEnd(end, { topic, partition, recordCount });
-    const outcome = ended.outcome === 'rejected' ? this.#rejection(queue, batch, end) : ended.outcome;
+    const outcome = ended.outcome === 'rejected' ? this.#rejection(queue, batch, end, error) : ended.outcome;
+    if (outcome === 'delivered' && this.#context.standby?.isLeaving) {
+      // Another cluster has taken over, and may never get this batch.
+      this.#answered(queue, batch, 'unknown', -1);
+      return;
+    }
     assert(outcome === 'delivered' || error !== undefined, 'a failed attempt has an error');
     batch.lastError = error;
     if (error !== undefined && outcome !== 'delivered') this.#logFailure(batch, error, outcome);
@@ -335,7 +350,14 @@ export class Sender {
    * Decides whether the records that the broker has not named are sent again. They are not if an earlier attempt may
    * have been appended, or in a transaction, which fails as a whole.
    */
-  #rejection(queue: PartitionQueue, batch: ProducerBatch, end: ProduceResult | RpcCloseReason): AttemptOutcome {
+  #rejection(
+    queue: PartitionQueue,
+    batch: ProducerBatch,
+    end: ProduceResult | RpcCloseReason,
+    error: MoldauError | undefined,
+  ): AttemptOutcome {
+    // A transaction must not wait, because the failover waits for its end.
+    if (awaitsTakeover(this.#context, error?.code) && !batch.isTransactional) return 'notAppended';
     const { topic, partition } = queue;
     const { recordCount } = batch;
     const errors = rejectedRecords(end, { topic, partition, recordCount });
@@ -445,6 +467,29 @@ export class Sender {
     this.drainSoon();
   }
 
+  /** Fails the batches that the old cluster may have. The new one may have their copies, and would not recognise them. */
+  #onMoved(): void {
+    const error = new MoldauError('FAILOVER', 'another cluster has taken over');
+    for (const queue of this.#busy) {
+      const unknown = queue.sent.batches.filter(({ inFlight, maybeAppended }) => inFlight || maybeAppended);
+      for (const batch of unknown) if (!batch.isSettled) this.#giveUp(queue, batch, error);
+    }
+    this.#identity = undefined;
+    this.drainSoon();
+  }
+
+  /** Numbers the waiting batches from 0, for a producer id of the current cluster. */
+  #enterCluster(queue: PartitionQueue): void {
+    queue.stay = this.#context.standby?.stay;
+    queue.identity = undefined;
+    queue.identityVoid = false;
+    queue.topicId = '';
+    queue.failedAttempts = 0;
+    queue.retryAtMs = 0;
+    queue.sent.breakOff();
+    if (queue.sent.mustRenew) this.#renew(queue);
+  }
+
   #askIdentity(): void {
     if (this.#identityAsked) return;
     this.#identityAsked = true;
@@ -453,6 +498,7 @@ export class Sender {
       (channel, options) => channel.call(ApiService.initProducerId, InitProducerIdRequest.create({}), options),
       {
         timeoutMs: limits.deliveryTimeoutMs,
+        followsFailover: true,
       },
     );
     asked.then(

@@ -93,6 +93,9 @@ export class ReportSender implements Reporter {
     const { kind, owner } = this.#source;
     const request = { kind, owner, instance: this.#instance, sequence: this.#sequence++, isLast, clientId, reports };
     const deadlineMs = isLast ? ports.clock.nowMs() + LAST_MS_MAX : Number.POSITIVE_INFINITY;
+    // The last broker may belong to the cluster that the client has left.
+    if (this.#parts.standby !== undefined)
+      this.#address = calls.addressesInTurn().find((each) => each === this.#address);
     const addresses = new Set([this.#address ?? [], calls.addressesInTurn()].flat());
     let oldCount = 0;
     for (const address of addresses) {

@@ -1,9 +1,10 @@
-import { errorCodeFromNumber, errorNumber, NO_ERROR } from '@moldau/base';
+import { type AbortSignalLike, errorCodeFromNumber, errorNumber, NO_ERROR } from '@moldau/base';
 import { type AddPartitionsToTransactionResponse, ApiService, CoordinationService } from '@moldau/proto';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { Coordinator, type CoordinatorOptions } from '../coordinator/coordinator.ts';
 import { isFatal, transactionError } from '../coordinator/transaction-errors.ts';
 import { MoldauError } from '../errors.ts';
+import type { Standby } from '../standby/standby.ts';
 
 /** Producer id and epoch under which a producer writes. */
 export interface TransactionalIdentity {
@@ -24,7 +25,8 @@ export interface PartitionById {
  *     unknown -> idle <-> begun -> ending -> idle
  *
  * `begun`: the cluster may have an open transaction. `ending`: the outcome is chosen and may be carried out already, so
- * only the same request can follow. Any state can become `fenced`, which is final.
+ * only the same request can follow. Any state can become `fenced`, which is final. After a failover the id is `unknown`
+ * again, and nothing more is sent for its last transaction.
  */
 export class TransactionalId {
   readonly name: string;
@@ -39,9 +41,14 @@ export class TransactionalId {
   /** The coordinator's count of unanswered calls when the current epoch was received. */
   #unansweredBeforeEpoch = 0;
   #fenced: MoldauError | undefined;
+  readonly #standby: Standby | undefined;
+  /** The stay in the cluster that the identity belongs to. */
+  #stay: AbortSignalLike | undefined;
 
   constructor(source: ClientParts, name: string, timeoutMs: number) {
     this.name = name;
+    this.#standby = source.standby;
+    this.#stay = source.standby?.stay;
     this.#timeoutMs = timeoutMs;
     this.#coordinator = new Coordinator(source, '', name);
   }
@@ -51,15 +58,38 @@ export class TransactionalId {
     return this.#identity;
   }
 
+  /** Whether the client has left the cluster of the current transaction. */
+  get hasMoved(): boolean {
+    return this.#stay?.aborted === true;
+  }
+
   /** Prepares the next transaction. @throws MoldauError */
   async prepare(limits: CoordinatorOptions): Promise<void> {
-    await this.settle(limits);
-    if (this.#identity === undefined || this.#mustRaiseEpoch) await this.#initialize(limits);
+    if (this.hasMoved) this.#enterCluster();
+    try {
+      await this.settle(limits);
+      if (this.#identity === undefined || this.#mustRaiseEpoch) await this.#initialize(limits);
+    } catch (error) {
+      if (!this.hasMoved) throw error;
+      await this.prepare(limits);
+    }
+  }
+
+  /** @throws MoldauError OUTCOME_UNKNOWN once, because a program takes the next transaction as proof of the last commit */
+  #enterCluster(): void {
+    const isUndecided = this.#state === 'ending' && this.#committed;
+    this.#stay = this.#standby?.stay;
+    this.#identity = undefined;
+    this.#state = 'idle';
+    if (!isUndecided) return;
+    const message = `transactional id ${this.name}: the previous commit cannot be completed, because another cluster has taken over: check there whether its records have arrived. This transaction has not begun`;
+    throw new MoldauError('OUTCOME_UNKNOWN', message);
   }
 
   /** Ends the last transaction, if that has failed so far. @throws MoldauError */
   async settle(limits: CoordinatorOptions): Promise<void> {
     if (this.#fenced !== undefined) throw this.#fenced;
+    if (this.hasMoved) return;
     // The outcome of the last transaction is unknown. The same request again finishes it, or returns its response.
     if (this.#state === 'ending') await this.end(this.#committed, limits);
     if (this.#state === 'begun') await this.end(false, limits);
@@ -84,7 +114,7 @@ export class TransactionalId {
 
   /** Aborts the transaction, unless its outcome is chosen already. @throws MoldauError */
   async abort(limits: CoordinatorOptions): Promise<void> {
-    if (this.#state === 'begun' && this.#fenced === undefined) await this.end(false, limits);
+    if (this.#state === 'begun' && this.#fenced === undefined && !this.hasMoved) await this.end(false, limits);
   }
 
   /**

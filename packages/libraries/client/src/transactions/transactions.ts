@@ -5,6 +5,7 @@ import { isFencing, transactionError } from '../coordinator/transaction-errors.t
 import type { DelayOptions } from '../delays.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
+import { awaitsTakeover } from '../standby/standby.ts';
 import type { DeclaredTopic } from '../typed/typed-topic.ts';
 import { abortable, LinkedAbortController, throwIfAborted, within } from '../waiting.ts';
 import { type OffsetCommitter, type OffsetTransaction, Transaction, type TransactionOutcome } from './transaction.ts';
@@ -160,6 +161,13 @@ export class Transactions<K, V> {
       commitOffsets: (consumer, offsets) => this.#commitOffsets(consumer, offsets, open),
     });
     let outcome: TransactionOutcome = 'aborted';
+    const stopListening = this.#source.standby?.listen({
+      onMoved: () => {
+        const error = new MoldauError('FAILOVER', `${this.#name} has ended, because another cluster has taken over`);
+        open.abort(error);
+        this.#hooks.drop(error);
+      },
+    });
     try {
       const result = await work(transaction);
       await transaction.end();
@@ -177,6 +185,7 @@ export class Transactions<K, V> {
       await this.#abort();
       throw error;
     } finally {
+      stopListening?.();
       for (const listener of this.#listeners) listener(outcome);
       if (outcome === 'committed') this.#listeners = [];
     }
@@ -249,6 +258,7 @@ export class Transactions<K, V> {
   #failed(error: unknown, open: LinkedAbortController): unknown {
     const failure = errorFromCall(error);
     if (!(failure instanceof MoldauError)) return failure;
+    if (open.reason?.code === 'FAILOVER') return open.reason;
     const told = this.#id.failed(this.#withAdvice(failure));
     open.abort(told);
     return told;
@@ -258,6 +268,8 @@ export class Transactions<K, V> {
     const { code, message, topic, partition, attempts } = failure;
     const details = { topic, partition, attempts, cause: failure };
     if (isFencing(code)) return transactionError('PRODUCER_FENCED', this.transactionalId, details);
+    if (awaitsTakeover(this.#source, code) || (code === 'OUTCOME_UNKNOWN' && this.#id.hasMoved))
+      return new MoldauError('FAILOVER', `${this.#name} is aborted; repeat it after the failover: ${message}`, details);
     if (code !== 'OUTCOME_UNKNOWN') return failure;
     // The abort removes the record, if it was written.
     const text = `${this.#name} is aborted, because a record was not acknowledged: ${message}`;

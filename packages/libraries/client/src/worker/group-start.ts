@@ -1,4 +1,4 @@
-import { NO_ERROR } from '@moldau/base';
+import { type AbortSignalLike, NO_ERROR } from '@moldau/base';
 import { ShareApiService, type ShareStart } from '@moldau/proto';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { KnownTopic } from '../cluster/cluster-metadata.ts';
@@ -51,6 +51,8 @@ export class GroupStart {
   #from: ShareStart;
   /** The partitions that have a start offset. */
   #started = { topicId: '', partitions: new Set<number>() };
+  /** With a standby: the stay in the cluster whose group has got its configs. */
+  #configuredIn: AbortSignalLike | undefined;
   #readsAll = false;
   #isReady = false;
   #reason = 'no broker has answered yet';
@@ -58,6 +60,7 @@ export class GroupStart {
   constructor(source: ClientParts, topic: string, settings: WorkerSettings, events: GroupStartEvents) {
     this.configs = new GroupConfigs(source, settings.group, this.#aborter);
     this.#source = source;
+    this.#configuredIn = source.standby?.stay;
     this.#topic = topic;
     this.#settings = settings;
     this.#events = events;
@@ -111,8 +114,14 @@ export class GroupStart {
   async #startMissing(): Promise<KnownTopic | undefined> {
     const topic = await this.#currentTopic();
     const { topicId, partitionCount } = topic;
+    const stay = this.#source.standby?.stay;
+    if (stay !== this.#configuredIn) {
+      await this.configs.apply(this.#settings);
+      this.#configuredIn = stay;
+      return undefined;
+    }
     if (topicId !== this.#started.topicId) {
-      // The topic was created again.
+      // The topic was created again, or is that of another cluster.
       if (this.#started.topicId !== '') this.#from = 'earliest';
       this.#started = { topicId, partitions: new Set() };
       this.#reason = 'the start offsets of the group are not stored yet';

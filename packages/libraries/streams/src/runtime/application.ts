@@ -1,4 +1,5 @@
 import {
+  type AbortSignalLike,
   LogThrottle,
   type MetricSample,
   type MetricsSource,
@@ -13,12 +14,13 @@ import type { Query, QueryResult } from '../queries/query.ts';
 import { type AskInstance, StoreQueries } from '../queries/store-queries.ts';
 import type { StateDirectory } from '../state/task-state.ts';
 import type { Topology } from '../topology/topology.ts';
+import { TopologyError } from '../topology-error.ts';
 import type { Context } from './context.ts';
+import { currentPlan, planAfterFailover } from './current-plan.ts';
 import { GlobalTable } from './global-table.ts';
 import { Counters, samplesOf } from './metrics.ts';
 import type { Settings } from './options.ts';
 import type { Plan } from './plan.ts';
-import { prepareTopics } from './prepare-topics.ts';
 import { activeTasks, failedTasks, reportOf } from './report.ts';
 import type { ApplicationState, TaskStatus } from './status.ts';
 import { TaskLoop } from './task-loop.ts';
@@ -44,7 +46,7 @@ export async function startApplication(
   ports: ApplicationPorts,
 ): Promise<Application> {
   try {
-    return new Application(settings, await prepareTopics(topology, settings), ports);
+    return new Application(settings, await currentPlan(topology, settings), ports);
   } catch (error) {
     await ports.directory.close();
     throw error;
@@ -59,12 +61,14 @@ export class Application implements HostedStores, MetricsSource {
   /** Of its HTTP server, such as `http://127.0.0.1:8080`; undefined without the option `queries`. */
   readonly url: string | undefined;
   readonly #queryServer: ApplicationPorts['queryServer'];
-  readonly #context: Context;
+  #context: Context;
   readonly #expose: ApplicationPorts['expose'];
   readonly #stop = new PureAbortController();
   readonly #globals: GlobalTable[] = [];
   #loop: TaskLoop | undefined;
   #isLoaded = false;
+  /** Whether the tasks belong to a cluster that the client has left. */
+  #hasMoved = false;
   #isClosed = false;
   #hasWarnedOfTime = false;
   #failure: { readonly error: unknown } | undefined;
@@ -99,7 +103,7 @@ export class Application implements HostedStores, MetricsSource {
   get state(): ApplicationState {
     if (this.#failure !== undefined) return 'failed';
     if (this.#stop.aborted) return this.#isClosed ? 'closed' : 'closing';
-    if (!this.#isLoaded) return 'restoring';
+    if (!this.#isLoaded || this.#hasMoved) return 'restoring';
     if (this.#loop === undefined) return 'running';
     const { membership, tasks } = this.#loop;
     if (membership.isRebalancing) return 'rebalancing';
@@ -149,7 +153,7 @@ export class Application implements HostedStores, MetricsSource {
   }
 
   local(store: string, partition: number): LocalPartition | undefined {
-    if (this.#stop.aborted) return undefined;
+    if (this.#stop.aborted || this.#hasMoved) return undefined;
     if (this.stores.get(store)?.isGlobal) {
       const table = this.#globals.find(({ subtopology }) => subtopology.stores.some(({ name }) => name === store));
       const { state, lag } = table?.status ?? {};
@@ -180,7 +184,7 @@ export class Application implements HostedStores, MetricsSource {
     const { directory, fail, settings } = this.#context;
     const reports = () => [reportOf(this.#context, activeTasks(this.state, this.tasks()))];
     const reporter = settings.client.reporter({ kind: 'application', owner: settings.applicationId, reports });
-    await this.#work().catch(fail);
+    await this.#workInEachCluster().catch(fail);
     await reporter.end(this.#failure && [reportOf(this.#context, failedTasks(this.#failure.error))]);
     await this.#queryServer?.close().catch(fail);
     for (const table of this.#globals.splice(0)) await table.close().catch(fail);
@@ -190,9 +194,44 @@ export class Application implements HostedStores, MetricsSource {
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
-  async #work(): Promise<void> {
+  /**
+   * Starts over after each failover. The changelogs have other ids in the new cluster, so the local state, which may be
+   * ahead of them, is discarded when it is opened.
+   */
+  async #workInEachCluster(): Promise<void> {
+    while (!this.#stop.aborted) {
+      await this.#workUntilFailover();
+      if (!this.#hasMoved) return;
+      this.#loop = undefined;
+      this.#isLoaded = false;
+      this.#hasMoved = false;
+      for (const table of this.#globals.splice(0)) {
+        await table.close();
+        await table.state.close();
+      }
+      const plan = await planAfterFailover(this.#context, this.#stop);
+      if (plan !== undefined) this.#context = { ...this.#context, plan };
+    }
+  }
+
+  async #workUntilFailover(): Promise<void> {
+    const { settings, logger, fail } = this.#context;
+    const stop = new PureAbortController();
+    const onStop = (): void => stop.abort();
+    this.#stop.addEventListener('abort', onStop);
+    const stopListening = settings.client.onFailover(({ toClusterId }) => {
+      logger.warn('streams.restarts_after_failover', { toClusterId });
+      this.#hasMoved = true;
+      stop.abort();
+      return this.#loop?.abandon();
+    });
+    await this.#work(stop).catch(fail);
+    stopListening();
+    this.#stop.removeEventListener('abort', onStop);
+  }
+
+  async #work(stop: AbortSignalLike): Promise<void> {
     const { plan, fail } = this.#context;
-    const stop = this.#stop;
     for (const each of plan.topology.globals) this.#globals.push(await GlobalTable.open(this.#context, each));
     await Promise.all(this.#globals.map((table) => table.load(stop).catch(fail)));
     if (stop.aborted) return;
@@ -203,6 +242,10 @@ export class Application implements HostedStores, MetricsSource {
 
   #fail(error: unknown): void {
     if (this.#stop.aborted && error instanceof MoldauError && error.code === 'ABORTED') return;
+    if (this.#hasMoved && (error instanceof MoldauError || error instanceof TopologyError)) {
+      this.#context.logger.info('streams.work_discarded', { err: error });
+      return;
+    }
     this.#failure ??= { error };
     this.#context.logger.error('streams.failed', { err: error });
     this.#stop.abort();

@@ -14,6 +14,8 @@ export class Housekeeping {
   readonly #internal: ReadonlySet<string>;
   readonly #due = new Map<string, RecordDeletion>();
 
+  #isAbandoned = false;
+
   constructor(context: Context) {
     const { topology, names } = context.plan;
     const sources = topology.subtopologies.flatMap((each) => each.sources);
@@ -25,6 +27,11 @@ export class Housekeeping {
     for (const { topic, partition, offset } of offsets)
       if (this.#internal.has(topic) && offset > 0n)
         this.#due.set(`${topic}/${partition}`, { topic, partition, before: offset });
+  }
+
+  /** Deletes no more records: in the cluster that has taken over, those below the offsets may be unprocessed. */
+  abandon(): void {
+    this.#isAbandoned = true;
   }
 
   async run(stop: AbortSignalLike): Promise<void> {
@@ -39,7 +46,7 @@ export class Housekeeping {
   async purge(): Promise<void> {
     const deletions = [...this.#due.values()];
     this.#due.clear();
-    if (deletions.length === 0) return;
+    if (deletions.length === 0 || this.#isAbandoned) return;
     try {
       await this.#context.settings.client.admin().deleteRecords(deletions, { timeoutMs: PURGE_TIMEOUT_MS });
     } catch (error) {

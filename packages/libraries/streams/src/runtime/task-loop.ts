@@ -123,6 +123,13 @@ export class TaskLoop {
     await Promise.all([this.membership.close(), housekeeping, watching, this.#housekeeping.purge()]);
   }
 
+  /** Keeps the work that it has done in one cluster from reaching the one that has taken over. */
+  abandon(): Promise<void> {
+    this.membership.isLost = true;
+    this.#housekeeping.abandon();
+    return this.#writer.abandon();
+  }
+
   async #fetch(): Promise<void> {
     const { membership } = this;
     for (let isOpen = true; isOpen; ) {

@@ -116,6 +116,11 @@ export class Writer {
     if (this.#isTransactional) await this.#producer.transaction(() => undefined, { signal });
   }
 
+  /** Fails the records that wait, and all later ones. It may overlap with the other calls. */
+  async abandon(): Promise<void> {
+    await this.#producer?.close({ drain: false });
+  }
+
   /** Aborts the open transaction. */
   async close(): Promise<void> {
     const open = this.#open;

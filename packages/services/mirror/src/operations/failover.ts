@@ -3,6 +3,7 @@ import { partitionKey, partsOf } from '@moldau/client/parts';
 import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
+import { hasFullMirrors } from '../cluster/level.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
 import { lagRecords } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
@@ -11,6 +12,7 @@ import { type HandoverOptions, handOver } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { type PartitionStatus, statusOf } from './status.ts';
 import { resolveStep, type Step } from './step.ts';
+import { announceTakeover, failoverGeneration } from './takeover.ts';
 
 /** Timeout of calls to the source. It may be gone, and a failover must not wait for it. */
 const SOURCE_MS = 2_000;
@@ -45,11 +47,17 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   const { name, target } = options;
   await using store = await LinkStore.open(target, call);
   const step = options.step && (await resolveStep(target, store.link(name), options.step, call));
+  const announces = step === undefined && (await hasFullMirrors(target, call));
   if (!options.isForced && isWorking(store.link(name)))
     await handOver({ source: options.source, target }, store, { ...options, step }, call);
   await store.refresh(call);
-  const { partitions: reported } = statusOf(store, name, partsOf(target).ports.clock.wallMs());
-  const link = await store.updateLink(name, (old) => (step ? begun(old, step) : { state: 'failing-over' }), call);
+  const wallMs = partsOf(target).ports.clock.wallMs();
+  const { partitions: reported } = statusOf(store, name, wallMs);
+  const whole = (old: MirrorLink): Partial<MirrorLink> => ({
+    state: 'failing-over',
+    ...(announces && { generation: failoverGeneration(old, wallMs) }),
+  });
+  const link = await store.updateLink(name, (old) => (step ? begun(old, step) : whole(old)), call);
 
   const named = new Set(step?.topics);
   const moves = (topic: string): boolean => step === undefined || named.has(topic);
@@ -77,6 +85,7 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
     movingTopics: movingTopics.filter((topic) => !moves(topic)),
   });
   await store.updateLink(name, ended, call);
+  if (announces) await announceTakeover(options, store, call);
   return recovery;
 }
 

@@ -117,6 +117,7 @@ export const GRPC_PROBES: readonly Probe[] = [
     ({ world, topicId }) =>
       world.call(MirrorGroupsApiService.claimPositions, { topics: [{ topicId, endOffsets: [] }] }),
   ],
+  ['DescribeTakeovers', ({ world }) => world.call(MirrorApiService.describeTakeovers, {})],
   ['DescribeMirrored', ({ world, topicId }) => world.call(MirrorApiService.describeMirrored, { topicId })],
   [
     'TruncateMirrored',

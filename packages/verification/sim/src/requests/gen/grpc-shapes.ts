@@ -77,6 +77,7 @@ export const GRPC_SHAPES: Readonly<Record<string, Shape>> = {
   '/moldau.api.v1.BackupApi/UndeleteTopic': {kind:"struct",fields:{metadataOffset:{kind:"int64"},name:{kind:"string"},topicId:{kind:"string"},newName:{kind:"string"},configs:{kind:"map"}}},
   '/moldau.api.v1.BackupApi/ListDeletedTopics': {kind:"struct",fields:{metadataOffset:{kind:"int64"},name:{kind:"string"}}},
   '/moldau.api.v1.BackupApi/PurgeDeletedTopic': {kind:"struct",fields:{metadataOffset:{kind:"int64"},name:{kind:"string"},topicId:{kind:"string"}}},
+  '/moldau.api.v1.MirrorApi/DescribeTakeovers': {kind:"struct",fields:{pointsFromClusterId:{kind:"string"}}},
   '/moldau.api.v1.MirrorApi/DescribeMirrored': {kind:"struct",fields:{topicId:{kind:"string"},partition:{kind:"int32"}}},
   '/moldau.api.v1.MirrorApi/TruncateMirrored': {kind:"struct",fields:{topicId:{kind:"string"},partition:{kind:"int32"},offset:{kind:"int64"},expectedEnd:{kind:"int64"}}},
   '/moldau.api.v1.MirrorApi/AppendMirrored': {kind:"struct",fields:{topicId:{kind:"string"},partition:{kind:"int32"},expectedEnd:{kind:"int64"},records:{kind:"bytes"},logStartOffset:{kind:"int64"}}},
