@@ -100,6 +100,14 @@ describe('transaction: ends', () => {
     expect(outcomeOf(end(completed, { ...commit, committed: false }, CONTEXT))).toBe('INVALID_TXN_STATE');
   });
 
+  test('a commit may be repeated in an older version of the request, but never succeeds after an abort', () => {
+    const older = { ...commit, canRaiseEpoch: false };
+    const ended = (committed: boolean): Transaction =>
+      complete(next(end(inState('Ongoing'), { ...commit, committed }, CONTEXT)), CONTEXT);
+    expect(outcomeOf(end(ended(true), older, CONTEXT))).toBe('unchanged');
+    expect(outcomeOf(end(ended(false), older, CONTEXT))).toBe('PRODUCER_FENCED');
+  });
+
   test('a late end does not touch the next transaction', () => {
     const completed = complete(next(end(inState('Ongoing'), commit, CONTEXT)), CONTEXT);
     const following = next(addPartitions(completed, producerOf(completed), PARTITIONS, CONTEXT));

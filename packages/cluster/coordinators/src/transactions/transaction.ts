@@ -192,7 +192,9 @@ export function end(transaction: Transaction | undefined, request: EndRequest, c
   const { committed, canRaiseEpoch } = request;
   const { state } = transaction;
   const isEnding = state !== 'Empty' && state !== 'Ongoing';
-  if (isEnding && canRaiseEpoch && isSame(request, transaction.previous)) return repeatedEnd(state, committed);
+  // A process that recovers may repeat the commit of its predecessor in an older version of the request, as Flink does.
+  const mayRepeat = canRaiseEpoch || (committed && (state === 'PrepareCommit' || state === 'CompleteCommit'));
+  if (isEnding && mayRepeat && isSame(request, transaction.previous)) return repeatedEnd(state, committed);
   const error = checkProducer(transaction, request);
   if (error !== undefined) return rejection(error);
   // Without a raised epoch, a repeated request cannot be told from the next one.
