@@ -210,7 +210,7 @@ function wireControllerLink(
     later().activation.faultsReported(reported),
   );
   const proposer = new IsrProposer({ nodeId, clock, timers, logger, link, turn, brokerEpoch, counters, patienceMs });
-  const producerIds = new ProducerIds(link, nodeId, brokerEpoch, () => observer.image.restoreId);
+  const producerIds = new ProducerIds(link, nodeId, brokerEpoch, () => observer.image);
   return { registration, reports, proposer, producerIds };
 }
 

@@ -9,6 +9,7 @@ import { alterClientQuotas } from './managers/client-quotas.ts';
 import { alterConfigs } from './managers/configs.ts';
 import type { Decision, DecisionContext } from './managers/decision.ts';
 import { createDelegationToken, setDelegationTokenExpiry } from './managers/delegation-tokens.ts';
+import { withFailovers } from './managers/failovers.ts';
 import { describeFeatures, updateFeatures } from './managers/features.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
@@ -56,7 +57,11 @@ export function controllerHandlers(
     decided(service.deleteTopics, deleteTopics),
     decided(service.deleteKeptTopics, deleteTopics),
     decided(service.createPartitions, createPartitions),
-    decided(service.alterConfigs, alterConfigs, () => requested('a change of configs')),
+    decided(
+      service.alterConfigs,
+      (image, request, context) => withFailovers(image, alterConfigs(image, request, context), ports.clock.wallMs()),
+      () => requested('a change of configs'),
+    ),
     decided(service.alterPartitionReassignments, alterPartitionReassignments, () => requested('other replicas')),
     decided(service.alterClientQuotas, alterClientQuotas),
     decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),

@@ -36,6 +36,7 @@ function largest(replicationFactor: number): ClusterImage {
           removingReplicas: [],
           isRecoveringFromBucket: false,
           tailRemoval: undefined,
+          failoverEpoch: undefined,
         },
       },
     }),

@@ -453,6 +453,7 @@ describe('leader election', () => {
             bumpLeaderEpoch: false,
             isRecoveringFromBucket: undefined,
             tailRemoval: undefined,
+            failoverEpoch: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,

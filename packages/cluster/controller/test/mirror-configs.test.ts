@@ -1,7 +1,15 @@
-import { type ClusterImage, describeConfigs, topicMirrorState } from '@moldau/metadata';
-import { AlterConfigsRequest, AlteredResource, NewTopic } from '@moldau/proto';
+import { type ClusterImage, describeConfigs, topicByName, topicMirrorState } from '@moldau/metadata';
+import {
+  AlterConfigsRequest,
+  AlteredResource,
+  ConfigChange,
+  NewTopic,
+  PartitionChangeRecord,
+  PartitionRecord,
+} from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { alterConfigs } from '../src/managers/configs.ts';
+import { withFailovers } from '../src/managers/failovers.ts';
 import { createTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context } from './images.ts';
 
@@ -33,4 +41,28 @@ test('mirror configs: are described as read-only where they are set, and outlast
   const resources = [AlteredResource.create({ resourceType: 'topic', resourceName: 't', replace: true })];
   const { records } = alterConfigs(image, AlterConfigsRequest.create({ resources }), context());
   expect(topicMirrorState(apply(image, records), 't')).toBe('mirroring');
+});
+
+const STOPPED_COPY = { 'mirror.state': 'stopped', 'mirror.source.topic.id': 'id' };
+const IN_2027 = 1_798_761_600_000;
+
+test.each([
+  ['a copy continues at the second of its failover', 17, STOPPED_COPY, IN_2027, 220_924_800],
+  ['a clock that is far behind lowers no epoch', 17, STOPPED_COPY, 0, 2],
+  ['a clock that is far ahead leaves epochs', 17, STOPPED_COPY, 10 * IN_2027, 2e9],
+  ['nothing is written below level 17', 16, STOPPED_COPY, IN_2027, undefined],
+  ['a source that is opened again has none', 17, { 'mirror.state': 'stopped' }, IN_2027, undefined],
+])('failover epoch: %s', (_, level, configs, wallMs, failoverEpoch) => {
+  let image = apply(atLevel(level), createCopy(atLevel(level), 't').records);
+  for (const [name, value] of [...Object.entries(configs), ['mirror.state', undefined] as const]) {
+    const changes = [ConfigChange.create({ resourceType: 'topic', resourceName: 't', name, value })];
+    const decision = alterConfigs(image, AlterConfigsRequest.create({ changes }), context());
+    image = apply(image, withFailovers(image, decision, wallMs).records);
+  }
+  expect(topicByName(image, 't')?.partitions).toMatchObject([{ failoverEpoch, leaderEpoch: failoverEpoch ?? 0 }]);
+  expect(image.nextProducerId).toBe((failoverEpoch ?? 0) * 2 ** 20);
+});
+
+test.each([PartitionRecord, PartitionChangeRecord])('failover epoch: is read as level 17 writes it (%#)', (codec) => {
+  expect(codec.decode(Uint8Array.of(0x78, 0xac, 0x02)).failoverEpoch).toBe(300);
 });

@@ -39,6 +39,7 @@ export * from './partition/alter-partition.ts';
 export * from './partition/broker-events.ts';
 export * from './partition/change-partition.ts';
 export * from './partition/directory-verdict.ts';
+export { failoverEpochAt, failoverEpochOfId, firstProducerIdOf } from './partition/failover-epoch.ts';
 export * from './partition/in-sync-minimum.ts';
 export * from './partition/partition-invariants.ts';
 export * from './partition/partition-problems.ts';

@@ -118,6 +118,7 @@ export function partitionState(
     removingReplicas: [],
     isRecoveringFromBucket: false,
     tailRemoval: undefined,
+    failoverEpoch: undefined,
     ...fields,
   };
 }

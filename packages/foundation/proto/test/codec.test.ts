@@ -65,6 +65,7 @@ test('optional fields: an absent field differs from 0 and from an empty message'
             bumpLeaderEpoch: false,
             isRecoveringFromBucket: undefined,
             tailRemoval: undefined,
+            failoverEpoch: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,

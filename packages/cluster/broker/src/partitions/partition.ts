@@ -11,6 +11,7 @@ import {
 import { type AppendResult, NO_PRODUCERS, type PartitionLog, type TransactionEnd } from '@moldau/log';
 import {
   countCopies,
+  firstProducerIdOf,
   hasReplica,
   type InSyncMinimum,
   isReplicaOffline,
@@ -143,6 +144,11 @@ export class Partition implements TurnTask {
 
   get role(): PartitionRole {
     return this.#role;
+  }
+
+  /** Producer ids below this one are from before the partition's failover, and may be those of another cluster. */
+  get foreignIdEnd(): number {
+    return firstProducerIdOf(this.#state.failoverEpoch ?? 0);
   }
 
   /** State from the last applied change of metadata. */
@@ -337,7 +343,7 @@ export class Partition implements TurnTask {
   append(records: RecordBatches, leader: PartitionLeader): AppendResult {
     assert(this.leader === leader, 'only the leader of this epoch appends');
     if (this.#isClosed) return CLOSED;
-    const outcome = this.log.appendAsLeader(records, leader.leaderEpoch);
+    const outcome = this.log.appendAsLeader(records, leader.leaderEpoch, this.foreignIdEnd);
     this.#context.counters.leaderBytesIn += records.bytes.length;
     // Also after a rejection: with a full disk, another replica should lead.
     this.#context.turn.settle(this);

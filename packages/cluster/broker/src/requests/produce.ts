@@ -14,6 +14,7 @@ import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime }
 import type { Access } from '../access/authorization/access.ts';
 import type { Partition } from '../partitions/partition.ts';
 import { isConverted } from './batch-preparation.ts';
+import { duplicateRejection } from './foreign-duplicates.ts';
 import {
   aheadOfDeposed,
   epochFault,
@@ -167,7 +168,7 @@ function take(
     // The log answers other batches without an append. A duplicate must get its offset, whatever the registry says by now.
     if (
       config.schemaRules !== undefined &&
-      kept.batches.every(({ header }) => partition.log.isNextOfProducer(header))
+      kept.batches.every(({ header }) => partition.log.isNextOfProducer(header, partition.foreignIdEnd))
     ) {
       const of = { topic: partition.topic, rules: config.schemaRules };
       const rejection = leaderRejection(context, ask, partition) ?? (await context.validation.rejection(kept, of));
@@ -253,8 +254,7 @@ function append(
   ask: ProduceAsk,
   partition: Partition,
   checked: RecordBatches,
-): ProduceOutcome {
-  const { acks } = ask;
+): ProduceOutcome | Promise<ProduceOutcome> {
   const { leader, config, counters } = partition;
   assert(leader !== undefined, 'only a leader appends');
   const header = checked.batches[0]?.header;
@@ -272,7 +272,25 @@ function append(
     counters.messagesIn += count;
     context.produced.add(partition.topicId, ask.clientId, count);
   }
-  const { baseOffset, endOffset: requiredOffset } = outcome;
+  if (outcome.kind === 'appended' || header === undefined || header.producerId >= partition.foreignIdEnd)
+    return accepted(context, ask, partition, outcome, appendTimeMs);
+  return duplicateRejection(context, partition, records.bytes, outcome).then((rejection) => {
+    if (partition.leader !== leader) return afterAppend('NOT_LEADER_OR_FOLLOWER');
+    return rejection ?? accepted(context, ask, partition, outcome, appendTimeMs);
+  });
+}
+
+/** Returns the outcome of batches that the log has at these offsets. */
+function accepted(
+  context: RequestContext,
+  ask: ProduceAsk,
+  partition: Partition,
+  { baseOffset, endOffset: requiredOffset }: { readonly baseOffset: Offset; readonly endOffset: Offset },
+  appendTimeMs: number,
+): ProduceOutcome {
+  const { acks } = ask;
+  const { leader } = partition;
+  assert(leader !== undefined, 'only a leader accepts batches');
   if (acks === ACKS_NONE) return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: undefined };
   if (acks === ACKS_LEADER) return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: 'appended' };
   const deadlineMs = context.clock.nowMs() + replicationWaitMs(leader, ask.timeoutMs);

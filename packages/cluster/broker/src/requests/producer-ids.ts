@@ -1,4 +1,5 @@
 import { type BrokerEpoch, enforce, type NodeId, type ProducerId, RequestError, RpcError } from '@moldau/base';
+import { type ClusterImage, failoverEpochOfId } from '@moldau/metadata';
 import { AllocateProducerIdsRequest, ControllerService } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
@@ -10,8 +11,7 @@ export class ProducerIds {
   readonly #link: ControllerLink;
   readonly #nodeId: NodeId;
   readonly #brokerEpoch: () => BrokerEpoch | undefined;
-  readonly #restoreId: () => string;
-  /** A block from before a restore has ids that producers of the old cluster may still use. */
+  readonly #image: () => ClusterImage;
   #restoreIdOfBlock = '';
   #next: ProducerId = 0;
   #end: ProducerId = 0;
@@ -21,9 +21,9 @@ export class ProducerIds {
     link: ControllerLink,
     nodeId: NodeId,
     brokerEpoch: () => BrokerEpoch | undefined,
-    restoreId: () => string,
+    image: () => ClusterImage,
   ) {
-    this.#restoreId = restoreId;
+    this.#image = image;
     this.#link = link;
     this.#nodeId = nodeId;
     this.#brokerEpoch = brokerEpoch;
@@ -37,7 +37,7 @@ export class ProducerIds {
 
   /** @throws RequestError REQUEST_TIMED_OUT when the controller grants no ids now */
   async take(): Promise<ProducerId> {
-    while (this.#next >= this.#end || this.#restoreIdOfBlock !== this.#restoreId()) {
+    while (this.#next >= this.#end || this.#isOutdated()) {
       this.#allocating ??= this.#allocate().finally(() => {
         this.#allocating = undefined;
       });
@@ -46,12 +46,18 @@ export class ProducerIds {
     return this.#next++;
   }
 
+  /** Whether the block is from before a restore or a failover. Producers of another cluster may then have its ids. */
+  #isOutdated(): boolean {
+    const { restoreId, nextProducerId } = this.#image();
+    return this.#restoreIdOfBlock !== restoreId || failoverEpochOfId(this.#end) < failoverEpochOfId(nextProducerId);
+  }
+
   async #allocate(): Promise<void> {
     const brokerEpoch = this.#brokerEpoch();
     if (brokerEpoch === undefined)
       throw new RequestError('REQUEST_TIMED_OUT', 'this broker is not registered yet; try again');
     const request = AllocateProducerIdsRequest.create({ brokerId: this.#nodeId, brokerEpoch });
-    const restoreId = this.#restoreId();
+    const { restoreId } = this.#image();
     try {
       const block = await this.#link.call(ControllerService.allocateProducerIds, request, ALLOCATE_TIMEOUT_MS);
       this.#restoreIdOfBlock = restoreId;

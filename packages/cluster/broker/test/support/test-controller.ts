@@ -139,6 +139,7 @@ export class TestController {
             removingReplicas: [],
             isRecoveringFromBucket: false,
             tailRemoval: undefined,
+            failoverEpoch: undefined,
           },
         },
       });
@@ -244,6 +245,7 @@ const NO_CHANGE = {
   bumpLeaderEpoch: false,
   isRecoveringFromBucket: undefined,
   tailRemoval: undefined,
+  failoverEpoch: undefined,
   moved: undefined,
   addingReplicas: undefined,
   removingReplicas: undefined,

@@ -405,6 +405,7 @@ function partitionRecord(
         removingReplicas: [],
         isRecoveringFromBucket,
         tailRemoval: undefined,
+        failoverEpoch: undefined,
       },
     },
   };

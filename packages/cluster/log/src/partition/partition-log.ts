@@ -75,8 +75,10 @@ export interface PartitionLog extends LogStatus {
    * which belong to the log from then on. Batches of an idempotent producer must be appended one at a time.
    *
    * @param leaderEpoch the epoch of the last {@link beginEpoch}
+   *
+   * @param foreignIdEnd producers with lower ids may have begun their sequences in another cluster
    */
-  appendAsLeader(records: RecordBatches, leaderEpoch: LeaderEpoch): AppendResult;
+  appendAsLeader(records: RecordBatches, leaderEpoch: LeaderEpoch, foreignIdEnd?: ProducerId): AppendResult;
 
   /**
    * Appends batches of another cluster at their own offsets, with this leader's epoch. Gaps are allowed, and sequences
@@ -96,7 +98,7 @@ export interface PartitionLog extends LogStatus {
    * Whether the batch is the next one that its producer may append. False for a duplicate, and after a gap in the
    * producer's sequence numbers.
    */
-  isNextOfProducer(header: BatchHeader): boolean;
+  isNextOfProducer(header: BatchHeader, foreignIdEnd?: ProducerId): boolean;
 
   /** Whether the transactional batch would be the first one of a transaction in this partition. */
   beginsTransaction(header: BatchHeader): boolean;

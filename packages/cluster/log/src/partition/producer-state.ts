@@ -207,10 +207,12 @@ export class ProducerState {
   /**
    * Checks the sequence, epoch and transaction state of a batch's producer before the batch is appended. Changes
    * nothing.
+   *
+   * @param foreignIdEnd producers with lower ids may have begun their sequences in another cluster
    */
-  check(header: BatchHeader): SequenceVerdict {
+  check(header: BatchHeader, foreignIdEnd: ProducerId = 0): SequenceVerdict {
     if (header.producerId === NO_PRODUCER_ID || isControl(header)) return ACCEPTED;
-    const verdict = this.#checkProducer(header);
+    const verdict = this.#checkProducer(header, foreignIdEnd);
     if (verdict.kind !== 'accepted' || (this.#transactions.size === 0 && !isTransactional(header))) return verdict;
     const isOpen = this.#transactions.firstOffsetOf(header.producerId) !== undefined;
     if (isOpen && !isTransactional(header))
@@ -245,13 +247,15 @@ export class ProducerState {
     );
   }
 
-  #checkProducer(header: BatchHeader): SequenceVerdict {
+  #checkProducer(header: BatchHeader, foreignIdEnd: ProducerId): SequenceVerdict {
     const entry = this.#producers.get(header.producerId);
     // Check only the epoch of a batch without a sequence. Coordinators write such batches as part of a transaction.
     const hasSequence = header.baseSequence >= 0;
     if (!hasSequence && header.producerEpoch >= (entry?.epoch ?? 0)) return ACCEPTED;
     if (entry === undefined) {
       if (header.baseSequence === 0 || header.producerId <= this.#forgottenMax) return ACCEPTED;
+      // A transaction cannot continue in another cluster.
+      if (header.producerId < foreignIdEnd && !isTransactional(header)) return ACCEPTED;
       return reject(
         'OUT_OF_ORDER_SEQUENCE_NUMBER',
         header,

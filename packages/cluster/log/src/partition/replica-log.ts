@@ -269,14 +269,14 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.#journal({ kind: 'epoch', log: this.number, epoch, startOffset: this.#at.end });
   }
 
-  appendAsLeader({ bytes, batches }: RecordBatches, leaderEpoch: LeaderEpoch): AppendResult {
+  appendAsLeader({ bytes, batches }: RecordBatches, leaderEpoch: LeaderEpoch, foreignIdEnd?: ProducerId): AppendResult {
     assert(leaderEpoch === this.#epochs.latest, 'a leader appends in its own epoch', { leaderEpoch });
     const state = { isClosed: this.#isClosed, damagedAt: this.#damage?.offset, endOffset: this.#at.end };
     const rejection = this.#host.rejection() ?? leaderRejection(bytes, batches, state);
     if (rejection !== undefined) return rejection;
     const baseOffset = this.#at.end;
     for (const { header } of batches) {
-      const verdict = this.#producers.check(header);
+      const verdict = this.#producers.check(header, foreignIdEnd);
       if (verdict.kind !== 'accepted') return verdict;
     }
     const own = copyIfOversized(bytes);
@@ -300,8 +300,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return { kind: 'appended', baseOffset, endOffset: this.#at.end };
   }
 
-  isNextOfProducer(header: BatchHeader): boolean {
-    return this.#producers.check(header).kind === 'accepted';
+  isNextOfProducer(header: BatchHeader, foreignIdEnd?: ProducerId): boolean {
+    return this.#producers.check(header, foreignIdEnd).kind === 'accepted';
   }
 
   beginsTransaction(header: BatchHeader): boolean {

@@ -138,6 +138,12 @@ export function topicMirrorState(image: ClusterImage, topic: string): MirrorStat
   return mirrorStateOf(topicConfigValue(image, topic, 'mirror.state'));
 }
 
+/** Whether the topic is the source of a mirror, and a planned failover has made it read-only. */
+export function isClosedSource(image: ClusterImage, topic: string): boolean {
+  const has = (config: string): boolean => Boolean(topicConfigValue(image, topic, config));
+  return topicMirrorState(image, topic) === 'stopped' && has('mirror.link') && !has('mirror.source.topic.id');
+}
+
 export function topicMinInsyncReplicas(image: ClusterImage, topic: string): number {
   return integerValue(topicConfigValue(image, topic, 'min.insync.replicas'));
 }

@@ -375,6 +375,7 @@ export class ImageBuilder {
       removingReplicas: trimmed(record.removingReplicas),
       isRecoveringFromBucket: record.isRecoveringFromBucket,
       tailRemoval: record.tailRemoval,
+      failoverEpoch: record.failoverEpoch,
     });
     changed.add(record.partition);
   }
@@ -390,12 +391,13 @@ export class ImageBuilder {
       isr: change.isr === undefined ? before.isr : trimmed(change.isr.brokerIds),
       elr: change.elr === undefined ? before.elr : trimmed(change.elr.brokerIds),
       leader: change.leader ?? before.leader,
-      leaderEpoch: before.leaderEpoch + (bumped ? 1 : 0),
+      leaderEpoch: change.failoverEpoch ?? before.leaderEpoch + (bumped ? 1 : 0),
       partitionEpoch: before.partitionEpoch + 1,
       addingReplicas: change.addingReplicas?.brokerIds ?? before.addingReplicas,
       removingReplicas: change.removingReplicas?.brokerIds ?? before.removingReplicas,
       isRecoveringFromBucket: change.isRecoveringFromBucket ?? before.isRecoveringFromBucket,
       tailRemoval: tailRemovalAfter(before, change),
+      failoverEpoch: change.failoverEpoch ?? before.failoverEpoch,
     };
     changed.add(change.partition);
   }

@@ -58,6 +58,8 @@ export interface PartitionState {
   readonly isRecoveringFromBucket: boolean;
   /** The latest removal of records by a failback. */
   readonly tailRemoval: TailRemoval | undefined;
+  /** The leader epoch in which the partition last took over from the source of a mirror. See failover-epoch.ts. */
+  readonly failoverEpoch: LeaderEpoch | undefined;
 }
 
 export function hasReplica(partition: PartitionState, brokerId: NodeId): boolean {

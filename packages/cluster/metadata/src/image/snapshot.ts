@@ -22,6 +22,7 @@ const SNAPSHOT_VERSION = 1;
 /** The most that tags, lengths and numbers take in the record of a partition, and for each of its replicas. */
 const PARTITION_NUMBERS_BYTES_MAX = 48;
 const REPLICA_NUMBERS_BYTES_MAX = 24;
+const FAILOVER_EPOCH_BYTES = 6;
 
 /** Yields batches whose records rebuild the image from the empty one. Offset and epoch are sent separately. */
 export function* imageToBatches(
@@ -40,6 +41,7 @@ function encodedBytesMax(whole: MetadataRecord): number {
   if (record?.kind !== 'partition' || record.value.tailRemoval !== undefined)
     return MetadataRecord.encode(whole).length;
   let bytes = PARTITION_NUMBERS_BYTES_MAX + record.value.topicId.length;
+  if (record.value.failoverEpoch !== undefined) bytes += FAILOVER_EPOCH_BYTES;
   for (const { directoryId, incarnationId } of record.value.replicas)
     bytes += REPLICA_NUMBERS_BYTES_MAX + directoryId.length + incarnationId.length;
   return bytes;

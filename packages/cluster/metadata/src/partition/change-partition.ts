@@ -93,7 +93,7 @@ function decide(
       : inOrder(partition.isr, order, target);
   const isEnough = meetsMinimum(isr, wanted.assignment, context);
   const elr = elected.unclean || isEnough ? [] : known.filter((id) => !isr.includes(id));
-  const { topicId, leaderEpoch, partitionEpoch, isRecoveringFromBucket, tailRemoval } = partition;
+  const { topicId, leaderEpoch, partitionEpoch, isRecoveringFromBucket, tailRemoval, failoverEpoch } = partition;
   const { leader } = elected;
   return {
     topicId,
@@ -108,6 +108,7 @@ function decide(
     removingReplicas,
     isRecoveringFromBucket,
     tailRemoval,
+    failoverEpoch,
   };
 }
 
@@ -174,6 +175,7 @@ function toRecord(
     removingReplicas: removingChanged ? { brokerIds: after.removingReplicas } : undefined,
     isRecoveringFromBucket: undefined,
     tailRemoval: undefined,
+    failoverEpoch: undefined,
   };
 }
 

@@ -884,9 +884,11 @@ export interface PartitionRecord {
   readonly isRecoveringFromBucket: boolean;
   /** The latest one. From level 17 of metadata.version on. */
   readonly tailRemoval: TailRemoval | undefined;
+  /** The leader epoch in which the partition last took over from the source of a mirror. From level 17 on. */
+  readonly failoverEpoch: number | undefined;
 }
 export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<PartitionRecord>({
-  empty: () => ({ topicId: '', partition: 0, replicas: [], isr: [], elr: [], leader: 0, leaderEpoch: 0, partitionEpoch: 0, addingReplicas: [], removingReplicas: [], isRecoveringFromBucket: false, tailRemoval: undefined }),
+  empty: () => ({ topicId: '', partition: 0, replicas: [], isr: [], elr: [], leader: 0, leaderEpoch: 0, partitionEpoch: 0, addingReplicas: [], removingReplicas: [], isRecoveringFromBucket: false, tailRemoval: undefined, failoverEpoch: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -916,6 +918,7 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
     }
     if (m.isRecoveringFromBucket !== false) w.uint32(88).bool(m.isRecoveringFromBucket);
     if (m.tailRemoval !== undefined) writeNested(w, 98, TailRemoval, m.tailRemoval);
+    if (m.failoverEpoch !== undefined) w.uint32(120).int32(m.failoverEpoch);
   },
   read(r, end) {
     let topicId: string = '';
@@ -930,6 +933,7 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
     const removingReplicas: number[] = [];
     let isRecoveringFromBucket: boolean = false;
     let tailRemoval: TailRemoval | undefined = undefined;
+    let failoverEpoch: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -981,11 +985,14 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
         case 98:
           tailRemoval = readNested(r, TailRemoval);
           break;
+        case 120:
+          failoverEpoch = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, replicas, isr, elr, leader, leaderEpoch, partitionEpoch, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval };
+    return { topicId, partition, replicas, isr, elr, leader, leaderEpoch, partitionEpoch, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval, failoverEpoch };
   },
 });
 
@@ -1090,9 +1097,11 @@ export interface PartitionChangeRecord {
   readonly removingReplicas: BrokerList | undefined;
   readonly isRecoveringFromBucket: boolean | undefined;
   readonly tailRemoval: TailRemoval | undefined;
+  /** The partition takes over from the source of a mirror, and its leader epoch rises to this one. From level 17 on. */
+  readonly failoverEpoch: number | undefined;
 }
 export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messageCodec<PartitionChangeRecord>({
-  empty: () => ({ topicId: '', partition: 0, isr: undefined, elr: undefined, leader: undefined, replicas: undefined, bumpLeaderEpoch: false, moved: undefined, addingReplicas: undefined, removingReplicas: undefined, isRecoveringFromBucket: undefined, tailRemoval: undefined }),
+  empty: () => ({ topicId: '', partition: 0, isr: undefined, elr: undefined, leader: undefined, replicas: undefined, bumpLeaderEpoch: false, moved: undefined, addingReplicas: undefined, removingReplicas: undefined, isRecoveringFromBucket: undefined, tailRemoval: undefined, failoverEpoch: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -1106,6 +1115,7 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
     if (m.removingReplicas !== undefined) writeNested(w, 82, BrokerList, m.removingReplicas);
     if (m.isRecoveringFromBucket !== undefined) w.uint32(88).bool(m.isRecoveringFromBucket);
     if (m.tailRemoval !== undefined) writeNested(w, 98, TailRemoval, m.tailRemoval);
+    if (m.failoverEpoch !== undefined) w.uint32(120).int32(m.failoverEpoch);
   },
   read(r, end) {
     let topicId: string = '';
@@ -1120,6 +1130,7 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
     let removingReplicas: BrokerList | undefined = undefined;
     let isRecoveringFromBucket: boolean | undefined = undefined;
     let tailRemoval: TailRemoval | undefined = undefined;
+    let failoverEpoch: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1159,11 +1170,14 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
         case 98:
           tailRemoval = readNested(r, TailRemoval);
           break;
+        case 120:
+          failoverEpoch = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, isr, elr, leader, replicas, bumpLeaderEpoch, moved, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval };
+    return { topicId, partition, isr, elr, leader, replicas, bumpLeaderEpoch, moved, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval, failoverEpoch };
   },
 });
 

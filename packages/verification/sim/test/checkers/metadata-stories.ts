@@ -41,6 +41,7 @@ const change = (of: { readonly leader?: number; readonly isr?: readonly number[]
       bumpLeaderEpoch: false,
       isRecoveringFromBucket: undefined,
       tailRemoval: undefined,
+      failoverEpoch: undefined,
     },
   },
 });

@@ -67,6 +67,7 @@ export function partition(options: Partial<PartitionState> = {}): PartitionState
     removingReplicas: [],
     isRecoveringFromBucket: false,
     tailRemoval: undefined,
+    failoverEpoch: undefined,
     ...options,
   };
 }

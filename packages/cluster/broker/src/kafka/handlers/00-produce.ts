@@ -1,5 +1,6 @@
 import { type ErrorCode, errorNumber, type Offset, type TopicId } from '@moldau/base';
 import { produce, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
+import { isClosedSource } from '@moldau/metadata';
 import {
   BATCH_HEADER_BYTES,
   BATCH_MAGIC,
@@ -174,7 +175,8 @@ class Producing {
 
   #take(slot: Slot, outcome: ProduceOutcome): void {
     if (outcome.kind === 'rejected') {
-      this.#reject(slot, outcome);
+      const waits = outcome.code === 'POLICY_VIOLATION' && this.#waitsForFailover(slot);
+      this.#reject(slot, waits ? { ...outcome, code: 'LEADER_NOT_AVAILABLE' } : outcome);
       return;
     }
     const { partition, baseOffset, appendTimeMs } = outcome;
@@ -187,6 +189,16 @@ class Producing {
     this.#waiting++;
     this.#call.hold(BATCH_OVERHEAD_BYTES);
     partition.awaitReplication(pending);
+  }
+
+  /**
+   * Whether the topic is a source that a planned failover has closed, and the producer should keep its records until it
+   * reaches the target. A transactional producer must abort instead, because the failover waits for its transaction.
+   */
+  #waitsForFailover({ topicId }: Slot): boolean {
+    const image = this.#context.requests.image();
+    const topic = image.topics.get(topicId);
+    return !this.#request.transactionalId && topic !== undefined && isClosedSource(image, topic.name);
   }
 
   #succeed(slot: Slot, partition: Partition, baseOffset: Offset, logAppendTimeMs: number): void {

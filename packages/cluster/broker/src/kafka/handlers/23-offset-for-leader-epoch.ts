@@ -34,11 +34,13 @@ function epochEnd(
   if (!isLedHere(partition)) return rejected(notLedHere(requests, { topicId, partition: number }).code);
   const fault = epochFault(currentLeaderEpoch, partition.leader.leaderEpoch);
   if (fault !== undefined) return rejected(fault.code);
-  const end = partition.history.endOffsetFor(leaderEpoch);
+  // An epoch from before a failover may be one of the mirror's source, whose log agrees with this one up to the failover.
+  const { failoverEpoch = 0 } = partition.state;
+  const end = partition.history.endOffsetFor(leaderEpoch < 0 ? leaderEpoch : Math.max(leaderEpoch, failoverEpoch - 1));
   return {
     errorCode: 0,
     partition: number,
-    leaderEpoch: end?.epoch ?? -1,
+    leaderEpoch: end === undefined ? -1 : Math.min(end.epoch, leaderEpoch),
     endOffset: end?.endOffset ?? -1,
   };
 }
