@@ -20,6 +20,9 @@ const TIMED = ['packages/foundation/host/test/grpc/rpc', 'test-e2e/hostile-bytes
   (name) => `${name}.process.test.ts`,
 );
 
+/** Tests of real processes that run only at night. */
+const NIGHTLY = ['test-e2e/interop/frameworks/**', 'test-e2e/interop/failover/**'];
+
 /** One file at a time, after all others: a loaded machine would make their deadlines meaningless. */
 const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };
 
@@ -112,7 +115,7 @@ export default defineConfig({
           ...REAL_PROCESSES,
           name: 'process',
           include: testFiles('.process'),
-          exclude: [MODULES, ...SMOKE, ...TIMED],
+          exclude: [MODULES, ...SMOKE, ...TIMED, ...(IS_NIGHTLY ? [] : NIGHTLY)],
         },
       },
     ],

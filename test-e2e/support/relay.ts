@@ -7,9 +7,12 @@ export interface Relay extends AsyncDisposable {
   readonly address: string;
   cut(): Promise<void>;
   mend(): Promise<void>;
+  /** Ends all connections, and leads new ones to this port. */
+  switchTo(target: number): void;
 }
 
-export async function startRelay(target: number): Promise<Relay> {
+export async function startRelay(firstTarget: number): Promise<Relay> {
+  let target = firstTarget;
   const port = await freePort();
   const sockets = new Set<Socket>();
   const server = createServer((near) => {
@@ -24,6 +27,10 @@ export async function startRelay(target: number): Promise<Relay> {
     for (const socket of sockets) socket.destroy();
     await new Promise((resolve) => server.close(resolve));
   };
+  const switchTo = (next: number): void => {
+    target = next;
+    for (const socket of sockets) socket.destroy();
+  };
   await mend();
-  return { address: `127.0.0.1:${port}`, cut, mend, [Symbol.asyncDispose]: cut };
+  return { address: `127.0.0.1:${port}`, cut, mend, switchTo, [Symbol.asyncDispose]: cut };
 }
