@@ -164,6 +164,14 @@ test('mirror failover: the rights that the guide names for the target are enough
     await world.failOver(false);
     expect(await west.admin.describeAcls({ principal: 'User:ann' })).toHaveLength(1);
     expect((await west.admin.describeGroup('g')).partitions[0]?.committedOffset).toBe(1n);
+
+    // They are also enough for a failback into that cluster.
+    await failBack(world.clusters(west, east), await reverse(world), CALL);
+    await world.failOver(true, { from: west, to: east });
+    await west.send('t', ['stray']);
+    const wanted = { name: LINK, sourceAddresses: east.kafka, sourceProfile: '' };
+    await failBack(world.clusters(), await planFailback(world.clusters(), wanted, CALL), CALL);
+    expect(await west.read('__failback.1.t')).toEqual(['2 stray']);
   }));
 
 test.each([1, 2, 3])('mirror: seed %i: two copiers, cuts and kills leave the same bytes', (seed) =>
