@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
 import { int64, streams, string, topic } from '@moldau/streams';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
@@ -57,6 +58,24 @@ test('streams with a standby: an instance follows a forced failover, and drops t
   await send('new');
   await expect.poll(state, PATIENCE).toEqual(['2', 'new']);
   expect(moves).toEqual(['standby']);
+
+  if (IS_NIGHTLY) {
+    const back = ['-b', east.bootstrap.join(), 'mirror'];
+    expect(
+      await moldau([...back, 'failback', 'dr', '--source', `kafka://${west.kafka.join()}`, '--yes']),
+    ).toMatchObject({ code: 0 });
+    const reversed = new CommandProcess([...back, 'run', 'dr']);
+    onTestFinished(() => reversed.kill());
+    await expect.poll(() => moldau([...back, 'status', 'dr']), PATIENCE).toMatchObject({ code: 0 });
+    let [count, isMoving] = [2, true];
+    const planned = moldau([...back, 'failover', 'dr', '--yes']).finally(() => {
+      isMoving = false;
+    });
+    for (; isMoving; count++) await send('back');
+    expect(await planned).toMatchObject({ code: 0 });
+    await expect.poll(state, PATIENCE).toEqual([String(count), 'back']);
+    expect(moves).toEqual(['standby', 'bootstrap']);
+  }
   await app.close();
   await app.closed;
 }, 120_000);

@@ -8,6 +8,8 @@ import { BrokerCalls } from './cluster/broker-calls.ts';
 import type { ClientParts } from './cluster/client-parts.ts';
 import { ClusterMetadata } from './cluster/cluster-metadata.ts';
 import { Connections } from './cluster/connections.ts';
+import { Standby } from './cluster/standby.ts';
+import { type Failover, type StandbyOptions, standbyAddresses } from './cluster/standby-options.ts';
 import { Consumer } from './consumer/consumer.ts';
 import type { ConsumerOptions } from './consumer/consumer-options.ts';
 import { typedFields } from './consumer/typed-fields.ts';
@@ -22,8 +24,6 @@ import { ReportSender } from './reports/report-sender.ts';
 import type { Reporter, ReportSource } from './reports/report-types.ts';
 import { Credentials } from './security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
-import { Standby } from './standby/standby.ts';
-import { type Failover, type StandbyOptions, standbyAddresses } from './standby/standby-options.ts';
 import { registeredCodecs } from './typed/registered-codecs.ts';
 import { Registrations } from './typed/registrations.ts';
 import {

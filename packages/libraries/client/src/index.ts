@@ -26,6 +26,7 @@ export type { NewPassword, UserDescription } from './admin/user-admin.ts';
 export type { Writability } from './admin/writability.ts';
 export { Client, type ClientOptions } from './client.ts';
 export type { Isolation } from './cluster/isolation.ts';
+export type { Failover, StandbyOptions } from './cluster/standby-options.ts';
 export { bytes, float64, int32, int64, json, string } from './codec.ts';
 export { Consumer, type MessageBatch, type ReadProgress } from './consumer/consumer.ts';
 export type {
@@ -74,7 +75,6 @@ export type {
   SaslOptions,
   ScramMechanismName,
 } from './security/security-options.ts';
-export type { Failover, StandbyOptions } from './standby/standby-options.ts';
 export type { OpenTelemetryApi } from './tracing/open-telemetry-api.ts';
 export type {
   CommitContext,

@@ -2,10 +2,10 @@ import { type AbortSignalLike, type RpcChannel, RpcError, randomInteger } from '
 import { ApiService, type BrokerInfo } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
-import type { Standby } from '../standby/standby.ts';
 import { abortable, backoffMs, delay, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import type { Bootstrap } from './bootstrap.ts';
 import type { Connections } from './connections.ts';
+import type { Standby } from './standby.ts';
 
 /** Time limits of a call, and the signal that ends it. */
 export interface CallOptions {

@@ -2,10 +2,10 @@ import { type AbortSignalLike, NO_ERROR, type RpcChannel } from '@moldau/base';
 import type { CurrentLeader } from '@moldau/proto';
 import { errorFromCall, errorFromWire, MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
-import type { Standby } from '../standby/standby.ts';
 import { backoffMs, delay, throwIfAborted, within } from '../waiting.ts';
 import type { ClusterMetadata } from './cluster-metadata.ts';
 import type { Connections } from './connections.ts';
+import type { Standby } from './standby.ts';
 
 /** Objects that {@link askLeaders} uses. */
 export interface LeaderSource {

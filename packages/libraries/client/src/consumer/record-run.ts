@@ -1,5 +1,6 @@
 import { type AbortSignalLike, LogThrottle } from '@moldau/base';
 import type { RecordData } from '@moldau/records';
+import type { Standby } from '../cluster/standby.ts';
 import { MoldauError } from '../errors.ts';
 import type { PartitionReader } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
@@ -9,7 +10,6 @@ import { partitionKey } from '../partition-name.ts';
 import type { ClientPorts } from '../ports.ts';
 import { murmur2 } from '../producer/murmur2.ts';
 import type { Message } from '../record.ts';
-import type { Standby } from '../standby/standby.ts';
 import { abortable, deferred, delay, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import { RecordLanes } from './record-lanes.ts';

@@ -12,6 +12,7 @@ import { SIGNAL_OPTIONS } from '../call-options.ts';
 import type { BrokerCalls } from '../cluster/broker-calls.ts';
 import type { ClusterMetadata, KnownTopic } from '../cluster/cluster-metadata.ts';
 import type { Connections } from '../cluster/connections.ts';
+import type { Standby } from '../cluster/standby.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { codecOrBytes } from '../codec.ts';
 import { checkDelayHeaders, type DelayOptions, delayHeader, isDelayHeader } from '../delays.ts';
@@ -26,7 +27,6 @@ import {
   recordBytesMax,
   withHeaders,
 } from '../record.ts';
-import type { Standby } from '../standby/standby.ts';
 import type { Transaction } from '../transactions/transaction.ts';
 import { Transactions } from '../transactions/transactions.ts';
 import type { Registrations } from '../typed/registrations.ts';

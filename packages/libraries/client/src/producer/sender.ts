@@ -3,9 +3,9 @@ import { ApiService, InitProducerIdRequest, type ProduceResult } from '@moldau/p
 import type { BrokerCalls } from '../cluster/broker-calls.ts';
 import type { ClusterMetadata, Leader } from '../cluster/cluster-metadata.ts';
 import type { Connections } from '../cluster/connections.ts';
+import { awaitsTakeover, type Standby } from '../cluster/standby.ts';
 import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
-import { awaitsTakeover, type Standby } from '../standby/standby.ts';
 import { backoffMs } from '../waiting.ts';
 import { attemptEnd, rejectedRecords } from './attempt-outcome.ts';
 import type { DeliveryClock } from './delivery-clock.ts';

@@ -1,10 +1,10 @@
 import { type AbortSignalLike, errorCodeFromNumber, errorNumber, NO_ERROR } from '@moldau/base';
 import { type AddPartitionsToTransactionResponse, ApiService, CoordinationService } from '@moldau/proto';
 import type { ClientParts } from '../cluster/client-parts.ts';
+import type { Standby } from '../cluster/standby.ts';
 import { Coordinator, type CoordinatorOptions } from '../coordinator/coordinator.ts';
 import { isFatal, transactionError } from '../coordinator/transaction-errors.ts';
 import { MoldauError } from '../errors.ts';
-import type { Standby } from '../standby/standby.ts';
 
 /** Producer id and epoch under which a producer writes. */
 export interface TransactionalIdentity {

@@ -1,11 +1,11 @@
 import { type AbortSignalLike, assert } from '@moldau/base';
 import type { ClientParts } from '../cluster/client-parts.ts';
+import { awaitsTakeover } from '../cluster/standby.ts';
 import type { OffsetAndMetadata } from '../coordinator/committed-offset.ts';
 import { isFencing, transactionError } from '../coordinator/transaction-errors.ts';
 import type { DelayOptions } from '../delays.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
-import { awaitsTakeover } from '../standby/standby.ts';
 import type { DeclaredTopic } from '../typed/typed-topic.ts';
 import { abortable, LinkedAbortController, throwIfAborted, within } from '../waiting.ts';
 import { type OffsetCommitter, type OffsetTransaction, Transaction, type TransactionOutcome } from './transaction.ts';

@@ -1,4 +1,5 @@
 import { Client, type ClientOptions, type MoldauError, string } from '@moldau/client';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { describe, expect, test } from 'vitest';
 import { createLink, failBack, failOver, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, Site, values } from './mirror-world.ts';
@@ -60,11 +61,13 @@ function outcomeOf(work: Promise<unknown>): Promise<string> {
 }
 
 describe('a client with a standby', () => {
-  test.each([
-    { seed: 1, idempotent: true },
-    { seed: 2, idempotent: false },
-  ])('sees a planned failover and the one back as pauses: %o', ({ seed, idempotent }) =>
-    MirrorWorld.run({ seed }, async (world) => {
+  test.each(
+    sampled(
+      [1, 2, 3, 4, 5, 6].map((seed) => ({ seed, idempotent: seed % 2 === 1, brokers: seed > 4 ? 3 : 1 })),
+      1,
+    ),
+  )('sees a planned failover and the one back as pauses: %o', ({ idempotent, ...options }) =>
+    MirrorWorld.run(options, async (world) => {
       const { east, west } = world;
       await mirror(world, ['t', 'out']);
       const { client, moves } = await follower(world);

@@ -1,7 +1,7 @@
 import { type Logger, present, RpcError, requiredLevel } from '@moldau/base';
 import { ApiService, DescribeTakeoversResponse, MirrorApiService } from '@moldau/proto';
-import type { Connections } from '../cluster/connections.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
+import type { Connections } from './connections.ts';
 
 /** Time for an answer. A client that starts waits so long for a silent cluster, before it uses the other one. */
 const ANSWER_MS_MAX = 2_000;

@@ -1,6 +1,6 @@
 import { checkText, kindOf } from '../checks.ts';
-import { type Bootstrap, parseBootstrap } from '../cluster/bootstrap.ts';
 import { MoldauError } from '../errors.ts';
+import { type Bootstrap, parseBootstrap } from './bootstrap.ts';
 
 /** The move of a client to the cluster that has taken over. */
 export interface Failover {

@@ -1,10 +1,10 @@
 import { type AbortSignalLike, type Offset, present, type Timer } from '@moldau/base';
 import type { DescribeTakeoversResponse } from '@moldau/proto';
-import type { Connections } from '../cluster/connections.ts';
 import { type ClientErrorCode, MoldauError } from '../errors.ts';
 import type { PartitionName } from '../partition-name.ts';
 import type { ClientPorts } from '../ports.ts';
 import { backoffMs, delay, LinkedAbortController, within } from '../waiting.ts';
+import type { Connections } from './connections.ts';
 import type { Failover } from './standby-options.ts';
 import { firstCluster, nextCluster } from './takeover-rules.ts';
 import { WatchedCluster } from './watched-cluster.ts';
