@@ -26,7 +26,10 @@ export interface Envelope {
 }
 
 /** Runs the command line with a real client inside this process, which saves the start of another process. */
-export async function moldau(argv: readonly string[], options: { readonly stdin?: string } = {}): Promise<Said> {
+export async function moldau(
+  argv: readonly string[],
+  options: { readonly stdin?: string; readonly env?: CliIo['env'] } = {},
+): Promise<Said> {
   const [out, err] = [new Collector(), new Collector()];
   const stdin = new PassThrough();
   stdin.end(options.stdin ?? '');
@@ -34,7 +37,7 @@ export async function moldau(argv: readonly string[], options: { readonly stdin?
     stdin,
     stdout: out,
     stderr: err,
-    env: {},
+    env: options.env ?? {},
     directory: ROOT,
     nowMs: () => performance.now(),
     interrupted: () => new AbortController().signal,

@@ -3,6 +3,7 @@ import type { CoordinatorsConfig } from '@moldau/coordinators';
 import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
 import type { AuthenticationSettings, SaslConfig } from './access/authentication/authentication-settings.ts';
 import type { AuthorizerSettings } from './access/authorization/policy.ts';
+import type { UserCopySettings } from './access/authorization/user-copy-rights.ts';
 import type { KafkaInterceptor } from './kafka/kafka-handler.ts';
 import type { KafkaLimits } from './kafka/kafka-limits.ts';
 
@@ -58,6 +59,8 @@ export interface BrokerConfig extends CoordinatorsConfig {
   readonly unit?: number;
   /** Checks ACLs. Default: every client may do everything. */
   readonly authorizer?: AuthorizerSettings | undefined;
+  /** Who may copy users from and to other clusters. Default: nobody. */
+  readonly userCopies?: UserCopySettings | undefined;
   /** Checks the records of topics with validation. The broker closes it. Default: such topics reject all records. */
   readonly recordValidator?: RecordValidator | undefined;
   /** Overrides of the defaults for data directories. */

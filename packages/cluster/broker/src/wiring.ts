@@ -21,6 +21,7 @@ import { ControllerService } from '@moldau/proto';
 import { AuditLog } from './access/audit/audit-log.ts';
 import { createAuthentication } from './access/authentication/authentication.ts';
 import { Authorizer } from './access/authorization/authorizer.ts';
+import { UserCopyRights } from './access/authorization/user-copy-rights.ts';
 import { ClientQuotaManager } from './access/quotas/client-quota-manager.ts';
 import type { BrokerConfig } from './config.ts';
 import { askController, changeMetadata } from './controller-link/controller-requests.ts';
@@ -442,7 +443,7 @@ function wireMonitoring(
 
 /** What the handlers of both APIs use. */
 function wireServices(
-  { link, departures }: Basics,
+  { ports, config, link, departures }: Basics,
   parts: Parts<
     | 'requests'
     | 'authentication'
@@ -460,6 +461,8 @@ function wireServices(
     requests,
     authentication,
     authorizer,
+    userCopyRights: new UserCopyRights(authorizer, config.userCopies, config.authorizer?.superUsers),
+    crypto: ports.crypto,
     audit,
     inFlight: new InFlightBytes(),
     produceDurations: new Durations(),

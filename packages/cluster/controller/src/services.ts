@@ -20,6 +20,7 @@ import { alterScramCredentials } from './managers/scram-credentials.ts';
 import { removeTail } from './managers/tail-removals.ts';
 import { confirmKeeper, resetStore } from './managers/tiers.ts';
 import { createPartitions, createTopics, deleteTopics } from './managers/topics.ts';
+import { importUsers } from './managers/user-imports.ts';
 import type { QuorumController } from './quorum-controller.ts';
 import type { QuorumNode } from './quorum-node.ts';
 import { answerMayStop } from './stops/may-stop.ts';
@@ -65,6 +66,7 @@ export function controllerHandlers(
     decided(service.alterPartitionReassignments, alterPartitionReassignments, () => requested('other replicas')),
     decided(service.alterClientQuotas, alterClientQuotas),
     decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
+    decided(service.importUsers, (image, request) => importUsers(image, request, ports.crypto)),
     decided(service.electLeaders, electLeaders, ({ unclean }) =>
       requested(unclean ? 'an unclean election' : 'the preferred leader'),
     ),

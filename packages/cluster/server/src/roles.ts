@@ -10,6 +10,7 @@ import type { ListenerConfig, Role } from './listeners.ts';
 import type { NodeConfig } from './node-config.ts';
 import { authenticationSettings, type SaslPorts, saslConfig } from './sasl-settings.ts';
 import { idleStorageSettings } from './storage/storage-settings.ts';
+import { principalsOf } from './tls/tls-config.ts';
 import { recordValidator } from './validation-settings.ts';
 
 /**
@@ -61,6 +62,11 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
     sasl: saslConfig(settings, listenerOf(config, 'broker'), ports),
     authentication: authenticationSettings(settings),
     authorizer: authorizerSettings(settings),
+    userCopies: {
+      export: principalsOf(settings, 'users.export.principals'),
+      import: principalsOf(settings, 'users.import.principals'),
+      tlsListeners: new Set(config.tls.listeners.filter((each) => !each.isOptional).map((each) => each.listener.name)),
+    },
     recordValidator: recordValidator(settings, ports),
     groups: groupSettings(settings),
     transactions: transactionSettings(settings),

@@ -2,6 +2,7 @@ import {
   ERROR_CODES,
   type Mode,
   type RegistryConfig,
+  SCHEMA_TYPES,
   type Schema,
   type SchemaDefinition,
   type SchemaVersion,
@@ -148,6 +149,31 @@ export class RegistryClient {
   ): Promise<SchemaVersion[]> {
     const query = pick(options, 'subjectPrefix', 'deleted', 'latestOnly', 'offset', 'limit');
     return listOf(await this.#get('/schemas', { ...options, query }), schemaVersionOf);
+  }
+
+  /** Like {@link schemas}. A version in the format of a plugin is no error: it is listed without its schema. */
+  async schemasOfAnyType(
+    options: Options<Paged & { subjectPrefix: string }> = {},
+  ): Promise<(SchemaVersion | (SubjectVersion & { readonly id: number }))[]> {
+    const query = pick(options, 'subjectPrefix', 'deleted', 'offset', 'limit');
+    return listOf(await this.#get('/schemas', { ...options, query }), (item) => {
+      const { schemaType, id } = objectOf(item);
+      const isKnown = SCHEMA_TYPES.some((type) => type === (schemaType ?? 'AVRO'));
+      return isKnown ? schemaVersionOf(item) : { ...subjectVersionOf(item), id: integerOf(id) };
+    });
+  }
+
+  /** Returns the highest id in the context of an id that exists; undefined if the registry does not say. */
+  async highestId(id: number, options: Options<Scope> = {}): Promise<number | undefined> {
+    const query = { ...pick(options, 'subject'), fetchMaxId: true };
+    const { maxId } = objectOf(await this.#get(`/schemas/ids/${checkWholeNumber(id)}`, { ...options, query }));
+    return maxId == null ? undefined : integerOf(maxId);
+  }
+
+  /** Returns the id of the cluster that has the registry's topic. */
+  async clusterId(options: RegistryCallOptions = {}): Promise<string> {
+    const { scope } = objectOf(await this.#get('/v1/metadata/id', options));
+    return textOf(objectOf(objectOf(scope)['clusters'])['kafka-cluster']);
   }
 
   /** Returns the version numbers of a subject. */

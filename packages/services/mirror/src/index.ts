@@ -1,4 +1,5 @@
 export type { Call, Clusters } from './cluster/call.ts';
+export type { Registries } from './cluster/registries.ts';
 export { Copier } from './copy/copier.ts';
 export type { SavedRecords } from './failback/saved-topics.ts';
 export { type Drill, drill } from './operations/drill.ts';

@@ -24,6 +24,7 @@ import {
   forwardDeleteTopics,
 } from '../requests/forwarding/topic-changes.ts';
 import type { Services } from '../requests/services.ts';
+import { importUsers } from '../requests/user-copies.ts';
 
 /** Handlers that forward administrative requests to the active controller. */
 export function forwardedHandlers(services: Services): RpcHandler[] {
@@ -43,6 +44,7 @@ export function forwardedHandlers(services: Services): RpcHandler[] {
     handler(ApiService.alterPartitionReassignments, forwardReassignments),
     handler(ApiService.alterClientQuotas, forwardAlterClientQuotas),
     handler(ApiService.alterScramCredentials, forwardAlterScramCredentials),
+    unaryHandler(ApiService.importUsers, (request, call) => importUsers(services, call, request)),
     handler(ApiService.electLeaders, forwardElectLeaders),
     handler(ApiService.adoptPartitions, forwardAdoptPartitions),
     handler(ApiService.resetStorage, forwardResetStorage),

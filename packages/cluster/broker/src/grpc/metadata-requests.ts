@@ -16,6 +16,7 @@ import { checkCurrent } from '../requests/leadership.ts';
 import { Repeats } from '../requests/repeats.ts';
 import { describeScramCredentials } from '../requests/scram-credentials.ts';
 import type { Services } from '../requests/services.ts';
+import { exportUsers } from '../requests/user-copies.ts';
 
 /** Maximum wait for newer metadata. After this the client should use another broker. */
 const WAIT_MS_MAX = 1000;
@@ -46,6 +47,7 @@ export function metadataHandlers(services: Services): RpcHandler[] {
     unaryHandler(ApiService.describeClientQuotas, (request, call) =>
       Promise.resolve({ entries: describeClientQuotas(observer.image, authorizer.admit(call), request) }),
     ),
+    unaryHandler(ApiService.exportUsers, (request, call) => Promise.resolve(exportUsers(services, call, request))),
     unaryHandler(ApiService.describeScramCredentials, ({ users }, call) =>
       Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) }),
     ),

@@ -1,8 +1,10 @@
+import type { Crypto } from '@moldau/base';
 import type { StorageCoordinatorClient } from '@moldau/object-storage';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { Authentication } from '../access/authentication/authentication.ts';
 import type { Caller } from '../access/authorization/access.ts';
 import type { Authorizer } from '../access/authorization/authorizer.ts';
+import type { UserCopyRights } from '../access/authorization/user-copy-rights.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
@@ -20,6 +22,8 @@ export interface Services {
   readonly authentication: Authentication;
   readonly authorizer: Authorizer;
   readonly audit: AuditLog;
+  readonly userCopyRights: UserCopyRights;
+  readonly crypto: Crypto;
   readonly inFlight: InFlightBytes;
   /** How long batches that arrive by gRPC take. */
   readonly produceDurations: Durations;

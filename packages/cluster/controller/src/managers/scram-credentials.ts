@@ -44,12 +44,8 @@ export function alterScramCredentials(
   let count = image.credentials.size;
   for (const upsertion of upsertions) {
     judge(upsertion, () => {
-      checkUpsertion(upsertion);
-      if (!image.credentials.has(scramKey(upsertion)) && ++count > CREDENTIALS_MAX)
-        throw new RequestError(
-          'UNACCEPTABLE_CREDENTIAL',
-          `A cluster has at most ${CREDENTIALS_MAX} credentials. Remove some.`,
-        );
+      checkHashing(upsertion.iterations, { salt: upsertion.salt, 'salted password': upsertion.saltedPassword });
+      if (!image.credentials.has(scramKey(upsertion))) checkCredentialCount(++count);
     });
   }
   const isTaken = ({ user }: { readonly user: string }): boolean => outcomes.get(user) === OK;
@@ -81,7 +77,16 @@ function credentialRecord(
 }
 
 /** @throws RequestError */
-function checkNamed(of: RemoveScramCredentialRecord, seen: Set<string>): void {
+export function checkCredentialCount(count: number): void {
+  if (count <= CREDENTIALS_MAX) return;
+  throw new RequestError(
+    'UNACCEPTABLE_CREDENTIAL',
+    `A cluster has at most ${CREDENTIALS_MAX} credentials. Remove some.`,
+  );
+}
+
+/** Checks the user and the mechanism, and adds them to `seen`. @throws RequestError */
+export function checkNamed(of: RemoveScramCredentialRecord, seen: Set<string>): void {
   const { user, mechanism } = of;
   if (user === '') throw new RequestError('UNACCEPTABLE_CREDENTIAL', 'The name of the user is empty.');
   if (user.length > USER_LENGTH_MAX)
@@ -103,16 +108,13 @@ function checkDeletion(image: ClusterImage, deletion: RemoveScramCredentialRecor
   throw new RequestError('RESOURCE_NOT_FOUND', 'There is no such credential to delete.');
 }
 
-/** @throws RequestError */
-function checkUpsertion({ iterations, salt, saltedPassword }: ScramUpsertion): void {
+/** Checks the iterations, and the lengths of the named parts. @throws RequestError */
+export function checkHashing(iterations: number, parts: Readonly<Record<string, Uint8Array>>): void {
   if (iterations < SCRAM_ITERATIONS_MIN)
     throw new RequestError('UNACCEPTABLE_CREDENTIAL', `Too few iterations: give at least ${SCRAM_ITERATIONS_MIN}.`);
   if (iterations > SCRAM_ITERATIONS_MAX)
     throw new RequestError('UNACCEPTABLE_CREDENTIAL', `Too many iterations: give at most ${SCRAM_ITERATIONS_MAX}.`);
-  for (const [name, { length }] of [
-    ['salt', salt],
-    ['salted password', saltedPassword],
-  ] as const) {
+  for (const [name, { length }] of Object.entries(parts)) {
     if (length === 0 || length > SECRET_BYTES_MAX)
       throw new RequestError(
         'UNACCEPTABLE_CREDENTIAL',

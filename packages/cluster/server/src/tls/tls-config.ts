@@ -157,7 +157,7 @@ function openSslName(suite: string): string {
 }
 
 /** @throws ConfigError */
-function principalsOf(settings: Settings, name: string): ReadonlySet<string> {
+export function principalsOf(settings: Settings, name: string): ReadonlySet<string> {
   const principals = splitPrincipals(settings.text(name));
   const wrong = principals.find((each) => !/^User:./.test(each));
   if (wrong === undefined) return new Set(principals);

@@ -1,6 +1,6 @@
 import { defineApi } from '../definition/api.ts';
 
-/** Lists the SCRAM credentials of users, without their secrets. */
+/** Lists the SCRAM credentials of users, without their secrets. Moldau's own tags export them to a mirror. */
 export const describeUserScramCredentials = defineApi({
   key: 50,
   name: 'DescribeUserScramCredentials',
@@ -16,6 +16,10 @@ export const describeUserScramCredentials = defineApi({
         name: { type: 'string' },
       },
     },
+    /** Whether to export the keys of all users instead. Only Moldau has it, so its tag is far from Kafka's. */
+    isExport: { type: 'bool', tag: 19_779, default: false },
+    /** The digest of the client's last export. */
+    knownDigest: { type: 'string', tag: 19_780, default: '' },
   },
   response: {
     /** How long a quota delayed the request, in ms. */
@@ -44,6 +48,27 @@ export const describeUserScramCredentials = defineApi({
             iterations: { type: 'int32' },
           },
         },
+      },
+    },
+    /** Hash of all credentials, in an export. */
+    digest: { type: 'string', tag: 19_779, default: '' },
+    /** The exported credentials, unless the client knows the digest. They are secret and must never be logged. */
+    exported: {
+      type: 'array',
+      tag: 19_780,
+      of: {
+        /** Name of the user. */
+        user: { type: 'string' },
+        /** 1 SCRAM-SHA-256, 2 SCRAM-SHA-512. */
+        mechanism: { type: 'int8' },
+        /** Number of hash iterations. */
+        iterations: { type: 'int32' },
+        /** Salt of the password. */
+        salt: { type: 'bytes' },
+        /** StoredKey of RFC 5802. */
+        storedKey: { type: 'bytes' },
+        /** ServerKey of RFC 5802. */
+        serverKey: { type: 'bytes' },
       },
     },
   },

@@ -3,8 +3,8 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, MayStopRequest, MayStopResponse, Outcome, RemoveVoterRequest, RemoveVoterResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
-import { Acl, QuotaEntityPart, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, Outcome, RemoveVoterRequest, RemoveVoterResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
+import { Acl, QuotaEntityPart, ScramCredentialRecord, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -2281,6 +2281,64 @@ export const DescribedScramUser: MessageCodec<DescribedScramUser> = messageCodec
       }
     }
     return { user, outcome, credentials };
+  },
+});
+
+export interface ExportUsersRequest {
+  /** The digest of the caller's last response, or empty. */
+  readonly knownDigest: string;
+}
+export const ExportUsersRequest: MessageCodec<ExportUsersRequest> = messageCodec<ExportUsersRequest>({
+  empty: () => ({ knownDigest: '' }),
+  write(w, m) {
+    if (m.knownDigest !== '') w.uint32(10).string(m.knownDigest);
+  },
+  read(r, end) {
+    let knownDigest: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          knownDigest = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { knownDigest };
+  },
+});
+
+/** Secret: it allows guessing passwords offline. */
+export interface ExportUsersResponse {
+  /** A hash of all credentials. */
+  readonly digest: string;
+  /** Empty if the caller knows the digest. */
+  readonly credentials: readonly ScramCredentialRecord[];
+}
+export const ExportUsersResponse: MessageCodec<ExportUsersResponse> = messageCodec<ExportUsersResponse>({
+  empty: () => ({ digest: '', credentials: [] }),
+  write(w, m) {
+    if (m.digest !== '') w.uint32(10).string(m.digest);
+    for (const item of m.credentials) writeNested(w, 18, ScramCredentialRecord, item);
+  },
+  read(r, end) {
+    let digest: string = '';
+    const credentials: ScramCredentialRecord[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          digest = r.string();
+          break;
+        case 18:
+          credentials.push(readNested(r, ScramCredentialRecord));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { digest, credentials };
   },
 });
 
@@ -9394,6 +9452,9 @@ export const ApiService: {
   readonly alterPartitionReassignments: UnaryMethod<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse>;
   readonly alterClientQuotas: UnaryMethod<AlterClientQuotasRequest, AlterClientQuotasResponse>;
   readonly alterScramCredentials: UnaryMethod<AlterScramCredentialsRequest, AlterScramCredentialsResponse>;
+  /** For mirrors. They need TLS, and a caller that users.export.principals or users.import.principals names. */
+  readonly exportUsers: UnaryMethod<ExportUsersRequest, ExportUsersResponse>;
+  readonly importUsers: UnaryMethod<ImportUsersRequest, ImportUsersResponse>;
   readonly electLeaders: UnaryMethod<ElectLeadersRequest, ElectLeadersResponse>;
   readonly adoptPartitions: UnaryMethod<BeginAdoptionRequest, AdoptionResponse>;
   readonly resetStorage: UnaryMethod<ResetStoreRequest, ResetStoreResponse>;
@@ -9466,6 +9527,8 @@ export const ApiService: {
   alterPartitionReassignments: { kind: 'unary', path: '/moldau.api.v1.Api/AlterPartitionReassignments', request: AlterPartitionReassignmentsRequest, response: AlterPartitionReassignmentsResponse },
   alterClientQuotas: { kind: 'unary', path: '/moldau.api.v1.Api/AlterClientQuotas', request: AlterClientQuotasRequest, response: AlterClientQuotasResponse },
   alterScramCredentials: { kind: 'unary', path: '/moldau.api.v1.Api/AlterScramCredentials', request: AlterScramCredentialsRequest, response: AlterScramCredentialsResponse },
+  exportUsers: { kind: 'unary', path: '/moldau.api.v1.Api/ExportUsers', request: ExportUsersRequest, response: ExportUsersResponse },
+  importUsers: { kind: 'unary', path: '/moldau.api.v1.Api/ImportUsers', request: ImportUsersRequest, response: ImportUsersResponse },
   electLeaders: { kind: 'unary', path: '/moldau.api.v1.Api/ElectLeaders', request: ElectLeadersRequest, response: ElectLeadersResponse },
   adoptPartitions: { kind: 'unary', path: '/moldau.api.v1.Api/AdoptPartitions', request: BeginAdoptionRequest, response: AdoptionResponse },
   resetStorage: { kind: 'unary', path: '/moldau.api.v1.Api/ResetStorage', request: ResetStoreRequest, response: ResetStoreResponse },

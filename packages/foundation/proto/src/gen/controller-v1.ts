@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, MetadataRecord, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, MetadataRecord, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -3322,6 +3322,154 @@ export const AlterScramCredentialsResponse: MessageCodec<AlterScramCredentialsRe
   },
 });
 
+/** Gives users the keys that they have in another cluster. It can be repeated. */
+export interface ImportUsersRequest {
+  /** At most 100, each once. */
+  readonly users: readonly UserImport[];
+  readonly validateOnly: boolean;
+}
+export const ImportUsersRequest: MessageCodec<ImportUsersRequest> = messageCodec<ImportUsersRequest>({
+  empty: () => ({ users: [], validateOnly: false }),
+  write(w, m) {
+    for (const item of m.users) writeNested(w, 10, UserImport, item);
+    if (m.validateOnly !== false) w.uint32(16).bool(m.validateOnly);
+  },
+  read(r, end) {
+    const users: UserImport[] = [];
+    let validateOnly: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          users.push(readNested(r, UserImport));
+          break;
+        case 16:
+          validateOnly = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { users, validateOnly };
+  },
+});
+
+export interface UserImport {
+  readonly user: string;
+  /** All credentials of the user. None deletes it. */
+  readonly credentials: readonly ScramCredentialRecord[];
+  /** A user that exists is changed only if it has one of these fingerprints. */
+  readonly fingerprints: readonly string[];
+}
+export const UserImport: MessageCodec<UserImport> = messageCodec<UserImport>({
+  empty: () => ({ user: '', credentials: [], fingerprints: [] }),
+  write(w, m) {
+    if (m.user !== '') w.uint32(10).string(m.user);
+    for (const item of m.credentials) writeNested(w, 18, ScramCredentialRecord, item);
+    for (const item of m.fingerprints) w.uint32(26).string(item);
+  },
+  read(r, end) {
+    let user: string = '';
+    const credentials: ScramCredentialRecord[] = [];
+    const fingerprints: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          user = r.string();
+          break;
+        case 18:
+          credentials.push(readNested(r, ScramCredentialRecord));
+          break;
+        case 26:
+          fingerprints.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { user, credentials, fingerprints };
+  },
+});
+
+export interface ImportUsersResponse {
+  readonly metadataOffset: number;
+  /** One per user of the request. */
+  readonly users: readonly ImportedUser[];
+}
+export const ImportUsersResponse: MessageCodec<ImportUsersResponse> = messageCodec<ImportUsersResponse>({
+  empty: () => ({ metadataOffset: 0, users: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    for (const item of m.users) writeNested(w, 18, ImportedUser, item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const users: ImportedUser[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          users.push(readNested(r, ImportedUser));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, users };
+  },
+});
+
+export interface ImportedUser {
+  readonly user: string;
+  /** DUPLICATE_RESOURCE: the user has another fingerprint. POLICY_VIOLATION: the broker's settings give rights to its name. */
+  readonly outcome: Outcome | undefined;
+  readonly isChanged: boolean;
+  /**
+   * Those before and after the import; none for a user that may not be changed. A fingerprint is a hash of the salts,
+   * which every client is told before its login. So it is no secret.
+   */
+  readonly fingerprints: readonly string[];
+}
+export const ImportedUser: MessageCodec<ImportedUser> = messageCodec<ImportedUser>({
+  empty: () => ({ user: '', outcome: undefined, isChanged: false, fingerprints: [] }),
+  write(w, m) {
+    if (m.user !== '') w.uint32(10).string(m.user);
+    if (m.outcome !== undefined) writeNested(w, 18, Outcome, m.outcome);
+    if (m.isChanged !== false) w.uint32(24).bool(m.isChanged);
+    for (const item of m.fingerprints) w.uint32(34).string(item);
+  },
+  read(r, end) {
+    let user: string = '';
+    let outcome: Outcome | undefined = undefined;
+    let isChanged: boolean = false;
+    const fingerprints: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          user = r.string();
+          break;
+        case 18:
+          outcome = readNested(r, Outcome);
+          break;
+        case 24:
+          isChanged = r.bool();
+          break;
+        case 34:
+          fingerprints.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { user, outcome, isChanged, fingerprints };
+  },
+});
+
 export interface ScramOutcome {
   readonly user: string;
   readonly outcome: Outcome | undefined;
@@ -4063,6 +4211,8 @@ export const ControllerService: {
   readonly setDelegationTokenExpiry: UnaryMethod<SetDelegationTokenExpiryRequest, DelegationTokenResponse>;
   readonly alterClientQuotas: UnaryMethod<AlterClientQuotasRequest, AlterClientQuotasResponse>;
   readonly alterScramCredentials: UnaryMethod<AlterScramCredentialsRequest, AlterScramCredentialsResponse>;
+  /** From level 17 of metadata.version. */
+  readonly importUsers: UnaryMethod<ImportUsersRequest, ImportUsersResponse>;
   readonly describeFeatures: UnaryMethod<DescribeFeaturesRequest, DescribeFeaturesResponse>;
   readonly updateFeatures: UnaryMethod<UpdateFeaturesRequest, UpdateFeaturesResponse>;
   readonly unregisterBroker: UnaryMethod<UnregisterBrokerRequest, UnregisterBrokerResponse>;
@@ -4116,6 +4266,7 @@ export const ControllerService: {
   setDelegationTokenExpiry: { kind: 'unary', path: '/moldau.controller.v1.Controller/SetDelegationTokenExpiry', request: SetDelegationTokenExpiryRequest, response: DelegationTokenResponse },
   alterClientQuotas: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterClientQuotas', request: AlterClientQuotasRequest, response: AlterClientQuotasResponse },
   alterScramCredentials: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterScramCredentials', request: AlterScramCredentialsRequest, response: AlterScramCredentialsResponse },
+  importUsers: { kind: 'unary', path: '/moldau.controller.v1.Controller/ImportUsers', request: ImportUsersRequest, response: ImportUsersResponse },
   describeFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/DescribeFeatures', request: DescribeFeaturesRequest, response: DescribeFeaturesResponse },
   updateFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/UpdateFeatures', request: UpdateFeaturesRequest, response: UpdateFeaturesResponse },
   unregisterBroker: { kind: 'unary', path: '/moldau.controller.v1.Controller/UnregisterBroker', request: UnregisterBrokerRequest, response: UnregisterBrokerResponse },

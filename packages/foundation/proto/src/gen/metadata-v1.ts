@@ -1578,7 +1578,7 @@ export const RemoveDelegationTokenRecord: MessageCodec<RemoveDelegationTokenReco
 
 /**
  * Verifies a user's password, for SCRAM (RFC 5802) and for logins that send the password itself. The keys do not
- * allow a login, but they allow guessing the password offline, so they must not appear in responses or logs.
+ * allow a login, but they allow guessing the password offline, so no log has them, and no response but ExportUsers.
  */
 export interface ScramCredentialRecord {
   readonly user: string;

@@ -43,9 +43,13 @@ export interface MirrorLink {
   readonly copiesQueues: boolean;
   /** The link began at level 17, so all offsets that it has committed have the mark of a mirror. */
   readonly marksOffsets: boolean;
+  readonly copiesUsers: boolean;
+  /** URLs of the schema registries, without logins. Both are empty unless the link imports schemas. */
+  readonly sourceRegistry: string;
+  readonly targetRegistry: string;
 }
 export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
-  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], generation: 0, movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false, copiesQueues: false, marksOffsets: false }),
+  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], generation: 0, movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false, copiesQueues: false, marksOffsets: false, copiesUsers: false, sourceRegistry: '', targetRegistry: '' }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.state !== mirrorLinkStateCodec.empty) w.uint32(16).int32(mirrorLinkStateCodec.number(m.state));
@@ -66,6 +70,9 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     if (m.copiesQuotas !== false) w.uint32(128).bool(m.copiesQuotas);
     if (m.copiesQueues !== false) w.uint32(160).bool(m.copiesQueues);
     if (m.marksOffsets !== false) w.uint32(168).bool(m.marksOffsets);
+    if (m.copiesUsers !== false) w.uint32(200).bool(m.copiesUsers);
+    if (m.sourceRegistry !== '') w.uint32(210).string(m.sourceRegistry);
+    if (m.targetRegistry !== '') w.uint32(218).string(m.targetRegistry);
   },
   read(r, end) {
     let name: string = '';
@@ -87,6 +94,9 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     let copiesQuotas: boolean = false;
     let copiesQueues: boolean = false;
     let marksOffsets: boolean = false;
+    let copiesUsers: boolean = false;
+    let sourceRegistry: string = '';
+    let targetRegistry: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -147,11 +157,20 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
         case 168:
           marksOffsets = r.bool();
           break;
+        case 200:
+          copiesUsers = r.bool();
+          break;
+        case 210:
+          sourceRegistry = r.string();
+          break;
+        case 218:
+          targetRegistry = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, generation, movingTopics, movedGroups, fencedTopics, copiesQuotas, copiesQueues, marksOffsets };
+    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, generation, movingTopics, movedGroups, fencedTopics, copiesQuotas, copiesQueues, marksOffsets, copiesUsers, sourceRegistry, targetRegistry };
   },
 });
 
@@ -516,6 +535,62 @@ export const MirroredAcls: MessageCodec<MirroredAcls> = messageCodec<MirroredAcl
       }
     }
     return { acls };
+  },
+});
+
+/** Key users/NAME, from level 17: the users that the link has copied or is about to copy. It has no secret. */
+export interface MirroredUsers {
+  readonly users: readonly MirroredUser[];
+}
+export const MirroredUsers: MessageCodec<MirroredUsers> = messageCodec<MirroredUsers>({
+  empty: () => ({ users: [] }),
+  write(w, m) {
+    for (const item of m.users) writeNested(w, 10, MirroredUser, item);
+  },
+  read(r, end) {
+    const users: MirroredUser[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          users.push(readNested(r, MirroredUser));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { users };
+  },
+});
+
+export interface MirroredUser {
+  readonly user: string;
+  /** See moldau.controller.v1.ImportedUser. */
+  readonly fingerprints: readonly string[];
+}
+export const MirroredUser: MessageCodec<MirroredUser> = messageCodec<MirroredUser>({
+  empty: () => ({ user: '', fingerprints: [] }),
+  write(w, m) {
+    if (m.user !== '') w.uint32(10).string(m.user);
+    for (const item of m.fingerprints) w.uint32(18).string(item);
+  },
+  read(r, end) {
+    let user: string = '';
+    const fingerprints: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          user = r.string();
+          break;
+        case 18:
+          fingerprints.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { user, fingerprints };
   },
 });
 

@@ -401,6 +401,18 @@ const AUTHORIZATION: readonly ConfigDefinition[] = [
     'false',
     'Whether every client may use a resource to which no ACL applies. This includes the cluster, and so the right to change ACLs and users.',
   ),
+  ofNode(
+    'users.export.principals',
+    TEXT,
+    undefined,
+    'Principals that may read the SCRAM keys of all users over TLS, for a mirror of this cluster: User:mirror;User:ops. No ACL gives this right, and super users lack it. Give all brokers the same value.',
+  ),
+  ofNode(
+    'users.import.principals',
+    TEXT,
+    undefined,
+    'Principals that may store the SCRAM keys of another cluster over TLS, for a mirror into this cluster. No ACL gives this right, and super users lack it. Give all brokers the same value.',
+  ),
 ];
 
 const LOGGING: readonly ConfigDefinition[] = [

@@ -1,6 +1,7 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { type Client, type ClientErrorCode, MoldauError } from '@moldau/client';
 import { abortable, LinkedAbortController, partsOf } from '@moldau/client/parts';
+import type { Registries } from './registries.ts';
 
 /** Time limit of each call to a cluster, and the signal that ends it. */
 export interface Call {
@@ -14,6 +15,8 @@ export interface Clusters {
   readonly source: Client;
   /** Has the copies and the link. Reached by gRPC. */
   readonly target: Client;
+  /** Needed by a link that imports schemas. */
+  readonly registries?: Registries | undefined;
 }
 
 export function hasCode(error: unknown, code: ClientErrorCode): error is MoldauError {

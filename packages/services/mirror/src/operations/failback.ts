@@ -82,7 +82,12 @@ export async function planFailback(
     );
   }
   const unmoved = { failoverPoints: [], movedGroups: [], fencedTopics: [] };
-  const link = await admitLink(clusters, { ...old, ...wanted, ...unmoved, state: 'active', sourceClusterId }, call);
+  const swapped = { sourceRegistry: old.targetRegistry, targetRegistry: old.sourceRegistry };
+  const link = await admitLink(
+    clusters,
+    { ...old, ...wanted, ...unmoved, ...swapped, state: 'active', sourceClusterId },
+    call,
+  );
   const promoted = new Map((await sourceTopics(source, link, call)).map((topic) => [topic.topicId, topic]));
   const points = old.failoverPoints.filter(({ topicId }) => promoted.has(topicId));
   const topics = (await listOriginals(target, { link, points }, call)).filter((topic) => stageOf(topic) !== 'copy');

@@ -1,13 +1,14 @@
 import { type Client, MoldauError } from '@moldau/client';
 import { partitionKey, partsOf } from '@moldau/client/parts';
 import type { FailoverPoint, MirrorLink } from '@moldau/proto';
-import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
 import { lagRecords } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { isWorking } from '../link/scope.ts';
+import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { type HandoverOptions, handOver } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { type PartitionStatus, statusOf } from './status.ts';
@@ -33,7 +34,9 @@ export interface RecoveryPoint {
   readonly abortedTransactions: number;
 }
 
-export type FailoverOptions = HandoverOptions & { readonly target: Client } & (
+export type FailoverOptions = HandoverOptions &
+  Omit<Clusters, 'source'> &
+  (
     | { readonly isForced: false; readonly source: Client }
     | { readonly isForced: true; readonly source: Client | undefined }
   );
@@ -48,8 +51,7 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   await using store = await LinkStore.open(target, call);
   const step = options.step && (await resolveStep(target, store.link(name), options.step, call));
   const announces = step === undefined && (await hasFullMirrors(target, call));
-  if (!options.isForced && isWorking(store.link(name)))
-    await handOver({ source: options.source, target }, store, { ...options, step }, call);
+  if (!options.isForced && isWorking(store.link(name))) await handOver(options, store, { ...options, step }, call);
   await store.refresh(call);
   const wallMs = partsOf(target).ports.clock.wallMs();
   const { partitions: reported } = statusOf(store, name, wallMs);
@@ -86,6 +88,7 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   });
   await store.updateLink(name, ended, call);
   if (announces) await announceTakeover(options, store, call);
+  if (step === undefined) for (const sync of STATE_SYNCS) await sync.finish?.(options, link, call);
   return recovery;
 }
 

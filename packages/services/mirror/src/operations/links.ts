@@ -25,12 +25,19 @@ const SCOPE_FLAGS = [
   ['copiesAcls', '--acls'],
   ['copiesQueues', '--queues'],
   ['copiesQuotas', '--quotas'],
+  ['copiesUsers', '--users'],
 ] as const;
 
 /** What a link copies. */
 export type LinkScope = Pick<
   MirrorLink,
-  'topics' | 'groups' | 'excludedTopics' | 'excludedGroups' | (typeof SCOPE_FLAGS)[number][0]
+  | 'topics'
+  | 'groups'
+  | 'excludedTopics'
+  | 'excludedGroups'
+  | 'sourceRegistry'
+  | 'targetRegistry'
+  | (typeof SCOPE_FLAGS)[number][0]
 >;
 
 /**
@@ -66,6 +73,7 @@ export async function newLink(clusters: Clusters, wanted: NewLink, call: Call): 
   const link = MirrorLink.create({ copiesQuotas: true, copiesQueues: true, ...wanted, state: 'active' });
   checkLink(link);
   const admitted = await admitLink(clusters, { ...link, sourceClusterId: await checkClusters(clusters, call) }, call);
+  for (const sync of STATE_SYNCS) await sync.check?.(clusters, { link: admitted, asked: wanted }, call);
   checkGranted(wanted, admitted);
   return admitted;
 }
@@ -91,6 +99,7 @@ export async function editLink(
   const old = workingLink(store, name);
   const link = { ...old, ...change };
   checkLink(link);
+  for (const sync of STATE_SYNCS) await sync.check?.(clusters, { link, asked: change }, call);
   checkGranted(change, await admitLink(clusters, link, call));
   const orphan = (await listCopies(target, old, call)).find((copy) => !selectsTopic(link, copy.name));
   if (orphan !== undefined) {

@@ -15,6 +15,10 @@ export interface StateSync {
   differences(clusters: Clusters, of: Pick<SyncRound, 'link' | 'store'>, call: Call): Promise<MirrorDifference[]>;
   /** Returns a new or changed link as it is to be stored: without a default for which the user lacks the rights. */
   admit?(clusters: Clusters, link: MirrorLink, call: Call): Promise<MirrorLink>;
+  /** Refuses a new or changed link if what the user has `asked` for cannot work. */
+  check?(clusters: Clusters, of: { link: MirrorLink; asked: Partial<MirrorLink> }, call: Call): Promise<void>;
+  /** Ends the failover of a whole link, planned or forced. The topics are writable, and the source may be gone. */
+  finish?(clusters: Omit<Clusters, 'source'>, link: MirrorLink, call: Call): Promise<void>;
   /** In a failback, makes the state of the old source follow the new one. The topics are read-only, and have no tail. */
   reverse?(clusters: Clusters, reversal: Reversal, call: Call): Promise<void>;
 }

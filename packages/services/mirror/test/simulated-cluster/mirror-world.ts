@@ -20,6 +20,8 @@ export interface WorldOptions {
   readonly brokerConfig?: (of: { world: MirrorWorld; ports: Ports; host: string }) => Partial<BrokerConfig>;
   /** Brokers have an authorizer with these super users, by site. Tests and copiers are anonymous. */
   readonly superUsers?: Readonly<Record<string, readonly string[]>>;
+  /** Who may copy users, and which listeners count as having TLS, by site. */
+  readonly userCopies?: Readonly<Record<string, Parameters<typeof startBroker>[1]['userCopies']>>;
 }
 
 interface FailoverOptions extends Pick<Parameters<typeof failOver>[0], 'step' | 'acceptsLoss'> {
@@ -36,7 +38,7 @@ export class Site {
   readonly #world: MirrorWorld;
   #client: Client | undefined;
 
-  constructor(world: MirrorWorld, name: string, { brokers = 1, superUsers, brokerConfig }: WorldOptions) {
+  constructor(world: MirrorWorld, name: string, { brokers = 1, superUsers, brokerConfig, userCopies }: WorldOptions) {
     this.#world = world;
     this.name = name;
     const address = `${name}-controller:19090`;
@@ -65,6 +67,7 @@ export class Site {
           controllers: [address],
           kafka: { listeners: [{ name: 'KAFKA', listenAddress: `${host}:9092` }] },
           ...(superUsers && { authorizer: { superUsers: new Set(superUsers[name]), allowsIfNoAclFound: false } }),
+          userCopies: userCopies?.[name],
           groups: { ...small, initialRebalanceDelayMs: 0 },
           share: small,
           transactions: { ...small, topicMinIsr: 1 },

@@ -73,7 +73,7 @@ class Index {
 /** All that the registry knows: the result of applying the records of the topic in order. Lists include what is soft-deleted. */
 export class RegistryState {
   readonly #subjects = new Map<string, Map<number, Version>>();
-  readonly #index = new Index();
+  #index = new Index();
   readonly #configs = new Map<string, RegistryConfig>();
   readonly #modes = new Map<string, Mode>();
   readonly #contexts = new Set<string>();
@@ -81,7 +81,7 @@ export class RegistryState {
   readonly #associations = new Map<string, Fields>();
   readonly #rules: ConfigRules;
   /** Whose records the topic has had. */
-  readonly #seen = { foreign: false, own: false, takeover: false };
+  #seen = { foreign: false, own: false, takeover: false };
   #revision = 0;
   #versionCount = 0;
 
@@ -130,6 +130,23 @@ export class RegistryState {
       default:
         unreachable(change);
     }
+  }
+
+  /** Forgets all records, before the topic is read again. */
+  clear(): void {
+    this.#revision++;
+    for (const each of [
+      this.#subjects,
+      this.#configs,
+      this.#modes,
+      this.#contexts,
+      this.#highestIds,
+      this.#associations,
+    ])
+      each.clear();
+    this.#index = new Index();
+    this.#seen = { foreign: false, own: false, takeover: false };
+    this.#versionCount = 0;
   }
 
   /** Rises with each change. */

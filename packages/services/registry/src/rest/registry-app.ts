@@ -191,6 +191,8 @@ function rejectionOf(error: unknown, signal: AbortSignal): Rejection | undefined
   // Brokers report a low level with a code that has other causes too, and older ones do not name the command.
   if (reason.includes('metadata.version'))
     return new Rejection('storeFailed', `The registry writes in transactions, which need ${requiredLevel(6)}`);
+  if (error.code === 'POLICY_VIOLATION')
+    return new Rejection('operationNotPermitted', `This registry accepts no changes now: ${reason}.`);
   const advice = SETUP_ADVICE[error.code];
   if (advice !== undefined)
     return new Rejection('storeFailed', `The registry cannot use its topic: ${reason}. ${advice}`);

@@ -31,6 +31,13 @@ export async function checkTopic(admin: Admin, name: string, call: AdminOptions,
   return true;
 }
 
+/** Whether a mirror keeps the topic read-only. @throws MoldauError */
+export async function isMirrored(admin: Admin, name: string, call: AdminOptions): Promise<boolean> {
+  const [configs] = await admin.describeConfigs([{ type: 'topic', name }], call);
+  const state = configs?.entries.find((entry) => entry.name === 'mirror.state')?.value;
+  return state === 'mirroring' || state === 'stopped';
+}
+
 /** Without it, a restore point may have records and lack their schema. */
 async function declareOrder(admin: Admin, name: string, call: AdminOptions, logger: Logger): Promise<void> {
   try {

@@ -14,7 +14,7 @@ import { type Change, type ConfigRules, RegistryState } from '../core/registry-s
 import { Rejection } from '../core/rejection.ts';
 import type { MetadataCipher } from './metadata-cipher.ts';
 import { decodeChange, keyOf } from './record-format.ts';
-import { checkTopic } from './schemas-topic.ts';
+import { checkTopic, isMirrored } from './schemas-topic.ts';
 
 /** For one call to the cluster, and for a wait without progress. It outlasts the election of a new leader. */
 const CALL_MS_MAX = 15_000;
@@ -108,8 +108,25 @@ export class TopicReader {
       timeoutMs: CALL_MS_MAX,
       progressRestartsTimeout: true,
     });
-    store.follow().catch((error: unknown) => this.#failed.resolve(this.#withAdvice(error)));
+    store
+      .follow()
+      .catch((error: unknown) => this.#readAgain(store, error))
+      .catch((error: unknown) => this.#failed.resolve(this.#withAdvice(error)));
     return store;
+  }
+
+  /**
+   * Starts over if a failback has removed the tail of the topic. Any other loss of records ends the registry, because it
+   * would give their ids to other schemas. @throws the error
+   */
+  async #readAgain(stopped: TopicStore, error: unknown): Promise<void> {
+    const isCut = error instanceof MoldauError && ['LOG_TRUNCATED', 'OFFSET_OUT_OF_RANGE'].includes(error.code);
+    if (!isCut || !(await isMirrored(this.#client.admin(), this.#topic, { timeoutMs: CALL_MS_MAX }))) throw error;
+    this.#logger.warn('registry.reloading', { topic: this.#topic, reason: 'a failback has removed its last records' });
+    this.state.clear();
+    this.#otherKeys.clear();
+    this.#store = this.#follow();
+    await stopped.close();
   }
 
   #withAdvice(cause: unknown): unknown {

@@ -56,6 +56,8 @@ export const PERMISSIONS = {
   alterQuotas: { operation: 'alter-configs', on: 'cluster' },
   describeUsers: { operation: 'describe', on: 'cluster' },
   alterUsers: { operation: 'alter', on: 'cluster' },
+  exportUsers: { operation: 'describe', on: 'cluster' },
+  importUsers: { operation: 'alter', on: 'cluster' },
   describeAcls: { operation: 'describe', on: 'cluster' },
   createAcls: { operation: 'alter', on: 'cluster' },
   deleteAcls: { operation: 'alter', on: 'cluster' },

@@ -1,14 +1,21 @@
 import { NO_ERROR, RequestError } from '@moldau/base';
 import { describeUserScramCredentials } from '@moldau/kafka-protocol';
 import { describeScramCredentials } from '../../requests/scram-credentials.ts';
+import { exportUsers } from '../../requests/user-copies.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { scramMechanismNumber } from '../scram-mechanisms.ts';
 
-export function describeUserScramCredentialsHandler({ requests, authorizer }: KafkaContext): KafkaHandler {
-  return kafkaHandler(describeUserScramCredentials, ({ users }, call) => {
+export function describeUserScramCredentialsHandler(context: KafkaContext): KafkaHandler {
+  const { requests, authorizer } = context;
+  return kafkaHandler(describeUserScramCredentials, ({ users, isExport, knownDigest }, call) => {
     try {
+      if (isExport) {
+        const { digest, credentials } = exportUsers(context, call, { knownDigest });
+        const exported = credentials.map((each) => ({ ...each, mechanism: scramMechanismNumber(each.mechanism) }));
+        return { errorCode: NO_ERROR, results: [], digest, exported };
+      }
       const described = describeScramCredentials(
         requests.image(),
         authorizer.admit(call),

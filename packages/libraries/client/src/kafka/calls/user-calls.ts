@@ -1,4 +1,4 @@
-import { errorNumber, NO_ERROR } from '@moldau/base';
+import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { alterUserScramCredentials, describeUserScramCredentials } from '@moldau/kafka-protocol';
 import {
   ApiService,
@@ -30,6 +30,17 @@ export const USER_CALLS: readonly KafkaCall[] = [
         }),
       })),
     };
+  }),
+
+  kafkaCall(ApiService.exportUsers, async ({ knownDigest }, { ask }) => {
+    const request = { users: null, isExport: true, knownDigest };
+    const { errorCode, errorMessage, digest, exported } = await ask(describeUserScramCredentials, () => request);
+    throwRejection(errorCode, errorMessage);
+    // Other brokers skip the tags that they do not know.
+    if (digest === '')
+      throw new RequestError('UNSUPPORTED_VERSION', 'Apache Kafka and earlier versions of Moldau do not export users');
+    const credentials = exported.map((each) => ({ ...each, mechanism: MECHANISMS[each.mechanism] ?? 'unspecified' }));
+    return { digest, credentials };
   }),
 
   kafkaCall(ApiService.alterScramCredentials, async ({ upsertions, deletions }, context) => {

@@ -4,6 +4,7 @@ import type { MirrorDifference } from '@moldau/proto';
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
+import { openRegistries } from './registries.ts';
 import { DEFAULT_SCOPE, type ScopeOptions, scopeOf } from './scope.ts';
 import { openSource, openTarget } from './source.ts';
 
@@ -13,7 +14,7 @@ export async function checkMirror(context: Context, name: string | undefined, op
   const stored = name === undefined ? undefined : await readLink(target, name, context.call);
   const { client, named } = await openSource(context, options, stored);
   await using source = client;
-  const clusters = { source, target };
+  const clusters = { source, target, registries: openRegistries(context, target, options) };
   const scope = scopeOf(options);
   const wanted = { name: 'NAME', ...named, ...DEFAULT_SCOPE, ...scope, bytesPerSecondMax: 0 };
   const link = stored === undefined ? await newLink(clusters, wanted, context.call) : { ...stored, ...scope };

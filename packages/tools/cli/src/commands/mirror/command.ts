@@ -31,7 +31,12 @@ export function addMirror(program: Command, act: Act): void {
       .option('--acls', 'copy ACLs (default)')
       .option('--no-acls', 'do not copy ACLs')
       .option('--quotas', 'copy quotas (default, if the rights allow it)')
-      .option('--no-quotas', 'do not copy quotas');
+      .option('--no-quotas', 'do not copy quotas')
+      .option('--users', 'copy SCRAM users from a Moldau cluster; needs TLS, and a right on the brokers of both')
+      .option('--no-users', 'do not copy users (default)')
+      .option('--source-registry <url>', 'import the schemas of this registry (login: env MOLDAU_SOURCE_REGISTRY_*)')
+      .option('--registry <url>', "this cluster's registry, which gets them (login: env MOLDAU_REGISTRY_*)")
+      .option('--no-registries', 'end the import of schemas');
   withScope(
     'check [name]',
     'list what will differ after a failover, with remedies; exit code 3 if anything does',

@@ -3,6 +3,7 @@ import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { noteDifferences } from './check.ts';
+import { noteImportMode, openRegistries } from './registries.ts';
 import { DEFAULT_SCOPE, type ScopeOptions, scopeOf } from './scope.ts';
 import { openSource, openTarget } from './source.ts';
 import { listMirrors } from './status.ts';
@@ -28,7 +29,7 @@ export async function createMirror(context: Context, name: string, options: Crea
   await using source = client;
   const target = await openTarget(context);
   const link = { name, ...named, ...DEFAULT_SCOPE, ...scopeOf(options), bytesPerSecondMax: options.throttle };
-  const clusters = { source, target };
+  const clusters = { source, target, registries: openRegistries(context, target, options) };
   const created = await createLink(clusters, link, { ...context.call, validateOnly });
   noteDifferences(context, await compareClusters(clusters, await newLink(clusters, link, context.call), context.call));
   if (created.length === 0) context.note('no topic of the source matches yet');
@@ -44,10 +45,12 @@ export async function editMirror(context: Context, name: string, options: ScopeO
   if (Object.keys(change).length === 0) throw usageError('nothing is to be changed', 'add an option such as --topics');
   const validateOnly = context.options.dryRun === true;
   const target = await openTarget(context);
-  await using source = (await openSource(context, options, await readLink(target, name, context.call))).client;
-  const clusters = { source, target };
+  const old = await readLink(target, name, context.call);
+  await using source = (await openSource(context, options, old)).client;
+  const clusters = { source, target, registries: openRegistries(context, target, options) };
   const link = await editLink(clusters, name, change, { ...context.call, validateOnly });
   noteDifferences(context, await compareClusters(clusters, link, context.call));
+  if (link.targetRegistry !== old.targetRegistry) noteImportMode(context, old);
   if (validateOnly) context.note('--dry-run, nothing was changed');
   return await listMirrors(context, name);
 }
@@ -68,6 +71,7 @@ export async function changeMirror(
 export async function deleteMirror(context: Context, name: string): Promise<number> {
   const target = await openTarget(context);
   await deleteLink(target, name, { ...context.call, validateOnly: true });
+  noteImportMode(context, await readLink(target, name, context.call));
   const what = `this deletes mirror ${name} and its failover points, which a failback needs`;
   const isDry = context.options.dryRun === true;
   if (isDry) context.note(`${what}: --dry-run, nothing was deleted`);

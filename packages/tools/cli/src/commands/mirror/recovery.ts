@@ -15,6 +15,7 @@ import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
 import { noteDifferences } from './check.ts';
+import { openRegistries } from './registries.ts';
 import { openSource, openTarget, type SourceOptions } from './source.ts';
 
 const POINTS: readonly Column<RecoveryPoint>[] = [
@@ -38,6 +39,7 @@ export async function failOverMirror(context: Context, name: string, options: Fa
   const kind = 'RecoveryPointList';
   const target = await openTarget(context);
   const link = await readLink(target, name, context.call);
+  const registries = openRegistries(context, target);
   const isForced = options.force === true;
   await using source = isForced
     ? await sourceIfAny(context, options, link)
@@ -48,7 +50,7 @@ export async function failOverMirror(context: Context, name: string, options: Fa
   const step = wanted && (await resolveStep(target, link, wanted, context.call));
   // An interrupted failover continues without the source.
   if (source === undefined || isForced || link.state !== 'active') await noteReported(context, target, name);
-  else noteDifferences(context, await compareClusters({ source, target }, link, context.call));
+  else noteDifferences(context, await compareClusters({ source, target, registries }, link, context.call));
   const ended = step
     ? `the mirroring of ${[...step.topics.map((it) => `topic ${it}`), ...step.groups.map((it) => `group ${it}`)].join(', ')}`
     : `mirror ${name}`;
@@ -66,7 +68,7 @@ export async function failOverMirror(context: Context, name: string, options: Fa
   const how =
     isForced || source === undefined ? ({ isForced: true, source } as const) : ({ isForced, source } as const);
   const items = await failOver(
-    { name, target, step, fences, acceptsLoss, note: (text) => context.warn(text), ...how },
+    { name, target, registries, step, fences, acceptsLoss, note: (text) => context.warn(text), ...how },
     context.call,
   );
   context.note(`failed over in ${Math.round(context.io.nowMs() - startedMs)} ms; ${missingText(items)}`);

@@ -5,6 +5,7 @@ import { HttpListener, parseListenAddress } from '@moldau/host/http';
 import { Copier, readLink } from '@moldau/mirror';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import { openRegistries } from './registries.ts';
 import { certificateFiles, watchRenewal } from './renewal.ts';
 import { checkTarget, openSource, type SourceOptions } from './source.ts';
 
@@ -32,7 +33,7 @@ export async function runMirror(
   using renewal = options.exitOnRenewal
     ? await watchRenewal(await certificateFiles(logins, context.io), logger)
     : undefined;
-  const copier = new Copier({ source, target }, name);
+  const copier = new Copier({ source, target, registries: openRegistries(context, target) }, name);
   const server = options.adminListener === undefined ? undefined : await serve(options.adminListener, copier, logger);
   try {
     await copier.run(AbortSignal.any([context.io.interrupted(), ...(renewal ? [renewal.signal] : [])]));

@@ -1,8 +1,9 @@
 import type { LinkScope } from '@moldau/mirror';
+import { type RegistryOptions, registryScope } from './registries.ts';
 import type { SourceOptions } from './source.ts';
 
 /** The options that say what a mirror copies. */
-export interface ScopeOptions extends SourceOptions {
+export interface ScopeOptions extends SourceOptions, RegistryOptions {
   readonly topics?: readonly string[];
   readonly groups?: readonly string[];
   readonly excludeTopics?: readonly string[];
@@ -10,6 +11,7 @@ export interface ScopeOptions extends SourceOptions {
   readonly acls?: boolean;
   readonly queues?: boolean;
   readonly quotas?: boolean;
+  readonly users?: boolean;
 }
 
 export const DEFAULT_SCOPE: Pick<LinkScope, 'topics' | 'groups' | 'copiesAcls'> = {
@@ -29,5 +31,7 @@ export function scopeOf(options: ScopeOptions): Partial<LinkScope> {
     ...(acls !== undefined && { copiesAcls: acls }),
     ...(options.queues !== undefined && { copiesQueues: options.queues }),
     ...(quotas !== undefined && { copiesQuotas: quotas }),
+    ...(options.users !== undefined && { copiesUsers: options.users }),
+    ...registryScope(options),
   };
 }

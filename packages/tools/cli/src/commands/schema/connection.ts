@@ -12,10 +12,9 @@ import { readSecret } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
 import { readSmallFile } from '../../input/small-file.ts';
 
-const PASSWORD_VARIABLE = 'MOLDAU_REGISTRY_PASSWORD';
 /** By the status of a rejection. */
 const HINTS: Readonly<Record<number, string>> = {
-  401: `give --user and the password in ${PASSWORD_VARIABLE}, or a token in MOLDAU_REGISTRY_TOKEN`,
+  401: 'give --user and the password in MOLDAU_REGISTRY_PASSWORD, or a token in MOLDAU_REGISTRY_TOKEN',
   404: 'see what exists with npx moldau schema list --deleted',
   409: 'see the changes with npx moldau schema diff SUBJECT -f FILE',
 };
@@ -39,9 +38,13 @@ export async function withRegistry(
   }
 }
 
-/** Reads the login, and sends nothing. @throws CliError, RegistryError */
-export async function registryClient(context: Context, flags: RegistryFlags): Promise<RegistryClient> {
-  return new RegistryClient(await optionsOf(context, flags));
+/** Reads the login, and sends nothing. The names of its variables begin with `prefix`. @throws CliError, RegistryError */
+export async function registryClient(
+  context: Context,
+  flags: RegistryFlags,
+  prefix = 'MOLDAU_REGISTRY',
+): Promise<RegistryClient> {
+  return new RegistryClient(await optionsOf(context, flags, prefix));
 }
 
 /** Returns undefined if what the call asks for does not exist. */
@@ -61,23 +64,28 @@ export function versionOf(text = 'latest'): number | 'latest' {
   throw usageError(`${JSON.stringify(text)} is not a version`, 'write a number from 1, or latest');
 }
 
-async function optionsOf(context: Context, flags: RegistryFlags): Promise<RegistryClientOptions> {
+async function optionsOf(context: Context, flags: RegistryFlags, prefix: string): Promise<RegistryClientOptions> {
   const { env, directory } = context.io;
-  const { url = env['MOLDAU_REGISTRY_URL'] || 'http://127.0.0.1:8081', ca = env['MOLDAU_REGISTRY_CA'] } = flags;
-  const login = await loginOf(context, flags.user ?? env['MOLDAU_REGISTRY_USER']);
+  const { url = env[`${prefix}_URL`] || 'http://127.0.0.1:8081', ca = env[`${prefix}_CA`] } = flags;
+  const login = await loginOf(context, flags.user ?? env[`${prefix}_USER`], prefix);
   for (const each of url.split(',').flatMap((text) => (URL.canParse(text) ? [new URL(text)] : [])))
     if ((login || each.password) && each.protocol === 'http:' && !isLoopback(each.hostname.replace(/^\[|\]$/g, '')))
       context.note(`the login goes to ${each.host} without TLS`);
   return { url, login, tls: ca ? { ca: await readSmallFile(path.resolve(directory, ca)) } : undefined };
 }
 
-async function loginOf({ io }: Context, username: string | undefined): Promise<RegistryLogin | undefined> {
-  const token = io.env['MOLDAU_REGISTRY_TOKEN'];
+async function loginOf(
+  { io }: Context,
+  username: string | undefined,
+  prefix: string,
+): Promise<RegistryLogin | undefined> {
+  const token = io.env[`${prefix}_TOKEN`];
   if (!username) return token ? { token } : undefined;
-  const isTyped = io.env[PASSWORD_VARIABLE] === undefined && io.stdin.isTTY === true;
+  const variable = `${prefix}_PASSWORD`;
+  const isTyped = io.env[variable] === undefined && io.stdin.isTTY === true;
   return {
     username,
-    password: await readSecret(`password of ${username}`, isTyped ? {} : { env: PASSWORD_VARIABLE }, io),
+    password: await readSecret(`password of ${username}`, isTyped ? {} : { env: variable }, io),
   };
 }
 

@@ -1,0 +1,25 @@
+import type { AbortSignalLike } from '@moldau/base';
+import type { MirrorLink } from '@moldau/proto';
+
+interface RegistryCall {
+  /** Of each request. */
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignalLike | undefined;
+}
+
+interface SchemaFinding {
+  readonly message: string;
+  readonly remedy: string;
+  /** `pending`: later rounds import the rest. `loss`: records may name an id that the target lacks or misreads. */
+  readonly severity: 'harmless' | 'pending' | 'loss';
+}
+
+/** The schema registries that a link names. The caller has the HTTP clients and their logins. All throw MoldauError. */
+export interface Registries {
+  /** Lists what an import would leave different. It changes nothing. */
+  compare(link: MirrorLink, call: RegistryCall): Promise<SchemaFinding[]>;
+  /** Keeps the target's registry from giving out ids, and imports what it lacks. */
+  copy(link: MirrorLink, mayChange: () => Promise<boolean>, call: RegistryCall): Promise<SchemaFinding[]>;
+  /** Lets the target's registry accept new schemas. It does not need the source. */
+  endImport(link: MirrorLink, call: RegistryCall): Promise<void>;
+}

@@ -1,0 +1,181 @@
+import { type ErrorCode, errorNumber, groupBy, NO_ERROR } from '@moldau/base';
+import { type Client, MoldauError } from '@moldau/client';
+import { partsOf } from '@moldau/client/parts';
+import {
+  ApiService,
+  type ExportUsersResponse,
+  type ImportedUser,
+  type ImportUsersRequest,
+  type MirrorDifference,
+  MirroredUsers,
+  type UserImport,
+} from '@moldau/proto';
+import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
+import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
+import { someNames } from '../cluster/some-names.ts';
+import { sourceTopics } from '../cluster/topics.ts';
+import type { Entry } from '../link/link-store.ts';
+import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+
+const OWNED: Entry<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
+/** The controller's limit. */
+const USERS_PER_CALL = 100;
+/** Names in one difference. It lists all users to create, and a line must stay readable. */
+const NAMES_PER_LINE = 50;
+/** The last export of each source. With its digest, the keys are sent and audited only after a change. */
+const EXPORTS = new WeakMap<Client, ExportUsersResponse>();
+
+/** Why the target leaves a user alone. These are differences, and no problems. */
+const LEFT_ALONE: readonly { readonly code: ErrorCode; readonly why: string; readonly remedy: string }[] = [
+  {
+    code: 'DUPLICATE_RESOURCE',
+    why: 'this cluster has its own password',
+    remedy: 'to follow the source, run moldau user delete NAME here',
+  },
+  {
+    code: 'POLICY_VIOLATION',
+    why: 'the name is that of a super user here, or of one who may copy users',
+    remedy: 'manage such a user in each cluster, with moldau user',
+  },
+];
+
+/** Copies SCRAM users between Moldau clusters. A user is the link's as long as it has keys that the link has copied. */
+export const USER_SYNC: StateSync = {
+  name: 'users',
+  everyMs: 5_000,
+
+  async copy(clusters, round, call) {
+    if (!round.link.copiesUsers) return [];
+    try {
+      return await syncUsers(clusters, round, call);
+    } catch (error) {
+      return [loss(`users are not copied: ${failureOf(error, call.signal).message}`)];
+    }
+  },
+
+  async differences(clusters, of, call) {
+    if (!of.link.copiesUsers) return await missingUsers(clusters, call);
+    const { results } = await compareUsers(clusters, of, call);
+    return LEFT_ALONE.flatMap(({ code, why, remedy }) => {
+      const names = results.filter(({ outcome }) => outcome?.errorCode === errorNumber(code)).map(({ user }) => user);
+      return names.length === 0
+        ? []
+        : { kind: 'users', message: `${someNames(names)}: not copied, because ${why}`, remedy };
+    });
+  },
+
+  async admit({ target }, link, call) {
+    return { ...link, copiesUsers: link.copiesUsers && (await hasFullMirrors(target, call)) };
+  },
+
+  async check({ source, target }, { asked }, call) {
+    if (asked.copiesUsers !== true) return;
+    await requireFullMirrors(target, '--users', call);
+    try {
+      await exportUsers(source, call);
+      await checkImporter(target, call);
+    } catch (error) {
+      const { code, message } = failureOf(error, call.signal);
+      throw new MoldauError(
+        code,
+        `--users cannot work: ${message}. Without it, moldau mirror check lists the users to create`,
+      );
+    }
+  },
+
+  async reverse(_, { link, store, oldStore }, call) {
+    const owned = oldStore.get(OWNED, link.name);
+    if (link.copiesUsers && owned !== undefined) await store.put(OWNED, link.name, owned, call);
+  },
+};
+
+async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  const { link, store, mayChange } = round;
+  const { wanted, results } = await compareUsers(clusters, round, call);
+  const users = results.flatMap(({ user, fingerprints }) => (fingerprints.length > 0 ? { user, fingerprints } : []));
+  const isRecorded = JSON.stringify(users) === JSON.stringify(store.get(OWNED, link.name)?.users ?? []);
+  // The old and the new fingerprint are recorded first, so the user stays the link's wherever this round ends.
+  if (!isRecorded) {
+    if (!(await mayChange())) return [];
+    await store.put(OWNED, link.name, { users }, call);
+  }
+  const changed = new Set(results.filter(({ isChanged }) => isChanged).map(({ user }) => user));
+  for (const part of inParts(
+    wanted.filter(({ user }) => changed.has(user)),
+    USERS_PER_CALL,
+  )) {
+    if (!(await mayChange())) return [];
+    results.push(...(await importUsers(clusters.target, { users: part, validateOnly: false }, call)));
+  }
+  const expected = [NO_ERROR, ...LEFT_ALONE.map(({ code }) => errorNumber(code))];
+  return results.flatMap(({ user, outcome }) =>
+    outcome === undefined || expected.includes(outcome.errorCode)
+      ? []
+      : loss(`user ${user} is not copied: ${outcome.message}`),
+  );
+}
+
+/** Asks the target what an import would do. Its own keys never leave it. */
+async function compareUsers(
+  { source, target }: Clusters,
+  { link, store }: Pick<SyncRound, 'link' | 'store'>,
+  call: Call,
+): Promise<{ readonly wanted: UserImport[]; readonly results: ImportedUser[] }> {
+  // Fails if another cluster answers, whose users would replace the copied ones.
+  await sourceTopics(source, link, call);
+  await checkImporter(target, call);
+  const exported = groupBy((await exportUsers(source, call)).credentials, ({ user }) => user);
+  await store.refresh(call);
+  const owned = new Map(store.get(OWNED, link.name)?.users.map(({ user, fingerprints }) => [user, fingerprints]));
+  const wanted = [...new Set([...exported.keys(), ...owned.keys()])]
+    .sort()
+    .map((user) => ({ user, credentials: exported.get(user) ?? [], fingerprints: owned.get(user) ?? [] }));
+  const results: ImportedUser[] = [];
+  for (const users of inParts(wanted, USERS_PER_CALL))
+    results.push(...(await importUsers(target, { users, validateOnly: true }, call)));
+  return { wanted, results };
+}
+
+async function missingUsers({ source, target }: Clusters, call: Call): Promise<MirrorDifference[]> {
+  const namesIn = async (client: Client) => (await client.admin().describeUsers([], call)).map(({ name }) => name);
+  const wanted = await namesIn(source);
+  const existing = new Set(wanted.length === 0 ? [] : await namesIn(target));
+  return inParts(
+    wanted.filter((name) => !existing.has(name)),
+    NAMES_PER_LINE,
+  ).map((names) => ({
+    kind: 'users',
+    message: `this cluster lacks these users of the source: ${names.join(', ')}`,
+    remedy: 'run moldau user create NAME here. Between Moldau clusters, --users copies them',
+  }));
+}
+
+async function exportUsers(source: Client, call: Call): Promise<ExportUsersResponse> {
+  const known = EXPORTS.get(source);
+  const request = { knownDigest: known?.digest ?? '' };
+  const found = await partsOf(source).calls.any(
+    (channel, limits) => channel.call(ApiService.exportUsers, request, limits),
+    call,
+  );
+  if (found.digest === known?.digest) return known;
+  EXPORTS.set(source, found);
+  return found;
+}
+
+/** Imports nobody. A broker can refuse a connection without TLS only after the request has crossed it. */
+async function checkImporter(target: Client, call: Call): Promise<void> {
+  await importUsers(target, { users: [], validateOnly: true }, call);
+}
+
+async function importUsers(target: Client, request: ImportUsersRequest, call: Call): Promise<readonly ImportedUser[]> {
+  const { calls } = partsOf(target);
+  return (await calls.any((channel, limits) => channel.call(ApiService.importUsers, request, limits), call)).users;
+}
+
+function inParts<T>(items: readonly T[], size: number): T[][] {
+  return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
+}
+
+function loss(message: string): SyncProblem {
+  return { topic: '', message, severity: 'loss' };
+}
