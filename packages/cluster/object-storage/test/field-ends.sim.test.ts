@@ -1,8 +1,8 @@
 // Sends the ends of each field of a batch through all steps that follow its acceptance.
-import { errorCodeFromNumber, present, utf8Decode } from '@moldau/base';
+import { errorCodeFromNumber, present, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
 import { join, type RecordParts, rawBatchOf, sized, varint } from '@moldau/broker/test-support';
-import { ApiService } from '@moldau/proto';
-import type { Codec } from '@moldau/records';
+import { ApiService, MirrorApiService } from '@moldau/proto';
+import { assignBatch, BatchBuilder, type Codec, emptiedBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { ForkWorld } from './backups/forks/fork-world.ts';
 
@@ -23,8 +23,8 @@ interface End {
   /** Other fields of the first two records. */
   readonly parts?: RecordParts;
   readonly header?: (view: DataView) => void;
-  /** `unchecked`: only a broker that does not read the records accepts it. */
-  readonly accepted?: 'never' | 'unchecked';
+  /** `unchecked`: only a broker that does not read the records accepts it. `mirrored`: only a mirror does. */
+  readonly accepted?: 'never' | 'unchecked' | 'mirrored';
   /** The timestamps are too far from the present for a delete horizon. */
   readonly keepsTombstone?: boolean;
 }
@@ -54,7 +54,11 @@ const ENDS: readonly End[] = [
   { name: 'a delete horizon from the producer', base: 0n, header: (view) => view.setInt16(21, 1 << 6) },
   { name: 'lowest producer', header: producer(0n, 0, 0) },
   { name: 'highest epoch', header: producer(1n, 2 ** 15 - 1, 0) },
-  { name: 'producer id beyond 53 bits', header: producer(INT64, 0, 0), accepted: 'never' },
+  { name: 'producer id beyond 53 bits', header: producer(INT64, 0, 0), accepted: 'mirrored' },
+  { name: 'negative epoch', header: producer(2n, -1, 0), accepted: 'mirrored' },
+  { name: 'negative sequence', header: producer(3n, 0, -(2 ** 31)), accepted: 'mirrored' },
+  { name: 'lowest producer id', header: producer(-INT64 - 1n, 0, 0) },
+  { name: 'transaction without a producer', header: (view) => view.setInt16(21, 1 << 4), accepted: 'mirrored' },
   { name: 'highest count', header: (view) => view.setInt32(57, 2 ** 31 - 1), accepted: 'never' },
   { name: 'highest offset delta', header: (view) => view.setInt32(23, 2 ** 31 - 1), accepted: 'never' },
   { name: 'near the lowest safe time', base: -SAFE + 2n ** 42n, keepsTombstone: true },
@@ -64,9 +68,9 @@ const ENDS: readonly End[] = [
   { name: 'lowest delta', base: 0n, delta: -(2n ** 52n), keepsTombstone: true },
   { name: '2^52', base: 2n ** 52n, codec: 'gzip' },
   { name: 'highest safe time', base: SAFE, keepsTombstone: true },
-  { name: 'nanoseconds', base: 1_700_000_000_000_000_000n, accepted: 'never' },
-  { name: 'lowest int64', base: -INT64 - 1n, accepted: 'never' },
-  { name: 'highest int64', base: INT64, accepted: 'never' },
+  { name: 'nanoseconds', base: 1_700_000_000_000_000_000n, accepted: 'mirrored', keepsTombstone: true },
+  { name: 'lowest int64', base: -INT64 - 1n, accepted: 'mirrored', keepsTombstone: true },
+  { name: 'highest int64', base: INT64, accepted: 'mirrored', keepsTombstone: true },
   { name: 'sum beyond 53 bits', base: SAFE, delta: 2n ** 51n, accepted: 'unchecked', keepsTombstone: true },
   { name: 'delta of int64', base: 0n, delta: INT64, codec: 'gzip', accepted: 'unchecked', keepsTombstone: true },
   { name: 'delta of -int64', base: 0n, delta: -INT64, accepted: 'unchecked', keepsTombstone: true },
@@ -74,6 +78,9 @@ const ENDS: readonly End[] = [
 
 const KEEPING = { 'retention.ms': '-1', 'segment.bytes': '1000', 'message.timestamp.after.max.ms': `${INT64}` };
 const COMPACTED = { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0', 'delete.retention.ms': '1000' };
+
+/** How batches arrive: from a producer, with or without a check of their records, or from a mirror. */
+type Way = 'checked' | 'unchecked' | 'mirrored';
 
 interface Row {
   readonly offset: bigint;
@@ -85,10 +92,11 @@ const bounded = (time: bigint): bigint => (time > SAFE ? SAFE : time < -SAFE ? -
 
 class EndsWorld extends ForkWorld {
   /** Returns the rows of the accepted batches. */
-  async send(isChecked: boolean): Promise<Row[]> {
+  async send(way: Way): Promise<Row[]> {
     const sender = this.producer(this.leaderId);
     const rows: Row[] = [];
     for (const { name, base = BigInt(this.nowMs), delta = 0n, codec, parts, header, accepted } of ENDS) {
+      if (way === 'mirrored' && accepted === 'never') continue;
       const keys = ['deleted', 'kept', 'tombstone'].map((role) => `${role} ${name}`);
       const times = [base + delta, base + delta, base];
       const records = keys.map((key, index) => ({
@@ -96,14 +104,16 @@ class EndsWorld extends ForkWorld {
         ...(index < 2 ? { timestamp: varint(delta), ...parts } : { timestamp: varint(0), value: NULL }),
       }));
       const stamp = (view: DataView): void => {
+        view.setBigInt64(0, way === 'mirrored' ? BigInt(rows.length) : 0n);
         view.setBigInt64(27, base);
         view.setBigInt64(35, delta > 0n ? bounded(base + delta) : base);
         header?.(view);
       };
-      const { errorCode } = await sender.answer(
-        sender.send(this.topicId, rawBatchOf(codec, { records, header: stamp }, 0)),
-      );
-      const isRejected = accepted === 'never' || (accepted === 'unchecked' && isChecked);
+      const batch = rawBatchOf(codec, { records, header: stamp }, 0);
+      const { errorCode } = await (way === 'mirrored'
+        ? this.mirror(batch, rows.length)
+        : sender.answer(sender.send(this.topicId, batch)));
+      const isRejected = way !== 'mirrored' && accepted !== undefined && accepted !== way;
       const code = errorCode === 0 ? 'accepted' : errorCodeFromNumber(errorCode);
       expect(code, name).toMatch(isRejected ? /^INVALID_(RECORD|TIMESTAMP)$/ : /^accepted$/);
       if (isRejected) continue;
@@ -112,6 +122,19 @@ class EndsWorld extends ForkWorld {
     }
     sender.close();
     return rows;
+  }
+
+  mirror(records: Uint8Array, expectedEnd: number) {
+    const at = { topicId: this.topicId, partition: 0 };
+    return this.call(MirrorApiService.appendMirrored, { ...at, expectedEnd, records, logStartOffset: 0 });
+  }
+
+  async promote(): Promise<void> {
+    await this.configure({ 'mirror.state': 'stopped' });
+    await this.run(100);
+    const at = { topicId: this.topicId, partition: 0 };
+    expect(await this.call(MirrorApiService.promoteMirrored, at)).toMatchObject({ errorCode: 0 });
+    await this.configure({ 'mirror.state': 'none' });
   }
 
   rows(topic = 't'): Promise<Row[]> {
@@ -150,10 +173,14 @@ class EndsWorld extends ForkWorld {
   }
 }
 
-async function worldOf(place: 'disk' | 'bucket', isChecked: boolean): Promise<EndsWorld> {
+async function worldOf(place: 'disk' | 'bucket', way: Way, level = 16): Promise<EndsWorld> {
   const world = new EndsWorld(place, { extentBytes: 5000 });
-  await world.begin({ ...KEEPING, 'batch.validation.enable': `${isChecked}` });
-  world.controller.setMetadataVersion(16);
+  await world.begin({
+    ...KEEPING,
+    'batch.validation.enable': `${way === 'checked'}`,
+    ...(way === 'mirrored' && { 'mirror.state': 'mirroring' }),
+  });
+  world.controller.setMetadataVersion(level);
   world.controller.setClusterConfig('log.cleaner.backoff.ms', '500');
   // The cleaners have begun to wait for the default time.
   await world.run(15_000);
@@ -164,14 +191,20 @@ async function worldOf(place: 'disk' | 'bucket', isChecked: boolean): Promise<En
 }
 
 describe.each([
-  ['disk', true],
-  ['disk', false],
-  ['bucket', true],
-  ['bucket', false],
-] as const)('ends of fields: on the %s, records checked: %s', (place, isChecked) => {
+  ['disk', 'checked'],
+  ['disk', 'unchecked'],
+  ['disk', 'mirrored'],
+  ['bucket', 'checked'],
+  ['bucket', 'unchecked'],
+  ['bucket', 'mirrored'],
+] as const)('ends of fields: on the %s, %s', (place, way) => {
   test('they are read, found by time, forked, compacted and deleted', async () => {
-    const world = await worldOf(place, isChecked);
-    const rows = await world.send(isChecked);
+    const world = await worldOf(place, way, way === 'mirrored' ? 17 : 16);
+    const rows = await world.send(way);
+    if (way === 'mirrored') {
+      await world.promote();
+      await world.restart(2);
+    }
     await world.expectLookups(rows);
     await (place === 'bucket' ? world.evicted() : world.run(1000));
     await world.moveLeader(2);
@@ -203,7 +236,7 @@ describe.each([
 test.each(['disk', 'bucket'] as const)(
   'ends of fields: tombstones stay after a batch that cannot be read, on the %s',
   async (place) => {
-    const world = await worldOf(place, false);
+    const world = await worldOf(place, 'unchecked');
     await world.write(['before=1', 'before']);
     const sender = world.producer(world.leaderId);
     const broken = rawBatchOf(undefined, { records: [{}, {}, { sizeError: 5 }] }, world.nowMs);
@@ -219,5 +252,49 @@ test.each(['disk', 'bucket'] as const)(
       return found.filter((key) => key !== 'filler');
     };
     expect(await world.settle(keys())).toEqual(['k']);
+  },
+);
+
+test('ends of fields: below level 17 a mirror appends no batch that an older follower cannot store', async () => {
+  const world = await worldOf('disk', 'mirrored');
+  const mirror = (header: (view: DataView) => void) => world.mirror(rawBatchOf(undefined, { header }, 0), 0);
+  const times = [27, 35].map((at) => (view: DataView) => view.setBigInt64(at, INT64));
+  for (const header of [...times, producer(-2n, 0, 0), producer(INT64, 0, 0), producer(1n, -1, 0)])
+    expect((await mirror(header)).message).toContain('raise metadata.version to 17');
+  expect(await mirror(producer(SAFE, 0, 0))).toMatchObject({ errorCode: 0, endOffset: 3 });
+});
+
+test.each(['disk', 'bucket'] as const)(
+  'ends of fields: empty batches are mirrored, and an unknown control record ends no transaction, on the %s',
+  async (place) => {
+    const world = await worldOf(place, 'mirrored', 17);
+    const ann = { producerId: 7, producerEpoch: 0, baseSequence: 0 };
+    const batchOf = (key: Uint8Array, control: boolean): Uint8Array => {
+      const builder = new BatchBuilder({ producer: ann, transactional: true, control });
+      builder.append({ key, value: new Uint8Array(6), headers: [] }, world.nowMs);
+      return builder.finish(pureChecksum);
+    };
+    const data = (key: string): Uint8Array => batchOf(utf8Encode(key), false);
+    const control = (type: number): Uint8Array => batchOf(Uint8Array.of(0, 0, 0, type), true);
+    const [abort, commit, unknown] = [0, 1, 99];
+    const batches = [
+      ...[data('aborted'), control(unknown), data('also aborted'), control(abort)],
+      ...[emptiedBatch(data('gone'), pureChecksum), data('kept'), control(unknown), control(commit)],
+      emptiedBatch(control(commit), pureChecksum),
+      ...[data('aborted later'), control(abort)],
+    ];
+    for (const [baseOffset, batch] of batches.entries()) {
+      assignBatch(batch, 0, { baseOffset, leaderEpoch: 0 });
+      expect(await world.mirror(batch, baseOffset)).toMatchObject({ errorCode: 0 });
+    }
+    const keys = async (): Promise<string[]> =>
+      (await world.rows()).flatMap(({ key }) => (key === 'filler' ? [] : key));
+    expect(await keys()).toEqual(['kept']);
+    await world.promote();
+    await world.configure(COMPACTED);
+    await world.compact();
+    await world.restart(2);
+    await world.moveLeader(2);
+    expect(await keys()).toEqual(['kept']);
   },
 );

@@ -88,6 +88,7 @@ export interface BatchHeader {
   readonly crc: number;
   readonly attributes: number;
   readonly lastOffsetDelta: number;
+  /** Rounded if it has more than 53 bits, which only another cluster accepts. */
   readonly baseTimestamp: number;
   readonly maxTimestamp: number;
   readonly producerId: ProducerId;
@@ -180,18 +181,50 @@ export function batchAttributes(flags: { readonly transactional: boolean; readon
 
 /**
  * Reads the header of the batch at `position`. Checks that its fields are consistent and that the whole batch is
- * available, but not the checksum.
+ * available, but not the checksum. Its highest timestamp and its producer are {@link narrowed}.
  *
  * @throws MalformedBytesError
  */
 export function parseBatchHeader(bytes: Uint8Array, position = 0): BatchHeader {
-  const header = readBatchHeader(bytes, position);
+  const header = narrowed(readBatchHeader(bytes, position));
   const fault = headerFault(header);
   if (fault !== undefined) throw new MalformedBytesError(fault);
   return header;
 }
 
-/** Like {@link parseBatchHeader}, but without the checks of {@link headerFault}. @throws MalformedBytesError */
+/**
+ * Returns the header with values that indexes, checkpoints and the state of producers can hold. Apache Kafka stores
+ * any 64 bits as a timestamp or a producer id, and a mirror copies those bytes. The highest timestamp becomes the
+ * nearest one of 53 bits. A producer that no cluster has assigned counts as none, but not within a transaction: its
+ * records would count as committed.
+ */
+function narrowed(header: BatchHeader): BatchHeader {
+  const isNoProducer =
+    producerFault(header) !== undefined && (header.producerId < 0 || !(isTransactional(header) || isControl(header)));
+  if (!isNoProducer && Number.isSafeInteger(header.maxTimestamp)) return header;
+  return { ...header, ...(isNoProducer && NO_PRODUCER), maxTimestamp: boundedTimestamp(header.maxTimestamp) };
+}
+
+/**
+ * Whether the batch has a timestamp or a producer that only other clusters accept. Versions before level 17 of
+ * `metadata.version` cannot store it. @throws MalformedBytesError
+ */
+export function hasWideFields(bytes: Uint8Array, position: number): boolean {
+  const header = readBatchHeader(bytes, position);
+  return narrowed(header) !== header || !Number.isSafeInteger(header.baseTimestamp);
+}
+
+/** Returns the nearest timestamp of 53 bits. Only a batch whose records no broker has checked has others. */
+export function boundedTimestamp(timestampMs: number): number {
+  return Math.max(Number.MIN_SAFE_INTEGER, Math.min(timestampMs, Number.MAX_SAFE_INTEGER));
+}
+
+/** Returns all 64 bits of the batch's base timestamp. */
+export function baseTimestampBytes(batch: Uint8Array): Uint8Array {
+  return batch.subarray(BASE_TIMESTAMP_AT, MAX_TIMESTAMP_AT);
+}
+
+/** Reads the fields as they are, without the checks of {@link headerFault}. @throws MalformedBytesError */
 export function readBatchHeader(bytes: Uint8Array, position: number): BatchHeader {
   const left = bytes.length - position;
   if (position < 0 || left < BATCH_HEADER_BYTES)
@@ -220,13 +253,18 @@ export function readBatchHeader(bytes: Uint8Array, position: number): BatchHeade
 
 /** Returns the field that is out of range or contradicts another; undefined if there is none. */
 export function headerFault(header: BatchHeader): string | undefined {
-  const { baseOffset, lastOffsetDelta, recordCount, producerId, producerEpoch, baseSequence } = header;
+  const { baseOffset, lastOffsetDelta, recordCount } = header;
   if (baseOffset < 0 || !Number.isSafeInteger(batchEndOffset(header))) return `a base offset of ${baseOffset}`;
   if (lastOffsetDelta < 0) return `a last offset delta of ${lastOffsetDelta}`;
   // A compacted batch keeps its last offset and can lose records, even all. More records than offsets are invalid.
   if (recordCount < 0 || recordCount > lastOffsetDelta + 1)
     return `${recordCount} records up to delta ${lastOffsetDelta}`;
   if (header.leaderEpoch < -1) return `a leader epoch of ${header.leaderEpoch}`;
+  return producerFault(header);
+}
+
+function producerFault(header: BatchHeader): string | undefined {
+  const { producerId, producerEpoch, baseSequence } = header;
   if (producerId < -1 || !Number.isSafeInteger(producerId)) return `a producer id of ${producerId}`;
   if (producerId === -1) return undefined;
   if (producerEpoch < 0) return `producer ${producerId} with epoch ${producerEpoch}`;

@@ -42,17 +42,27 @@ export function encodeMarker(marker: EndTransactionMarker): RecordData {
 
 /** Ignores additional fields of later versions. @throws MalformedBytesError when the record is not a marker */
 export function decodeMarker(record: RecordData): EndTransactionMarker {
-  if (record.key === null || record.value === null)
-    throw new MalformedBytesError('a control record has a key and a value');
-  const key = new ByteReader(record.key);
-  key.int16();
-  const type = key.int16();
+  if (record.value === null) throw new MalformedBytesError('a control record has no value');
+  const type = controlType(record);
   if (type !== ABORT && type !== COMMIT) throw new MalformedBytesError(`a control record has type ${type}`);
   const value = new ByteReader(record.value);
   value.int16();
   const marker = { outcome: type === COMMIT ? 'commit' : 'abort', coordinatorEpoch: value.int32() } as const;
   if (value.remaining < 16) return marker;
   return { ...marker, transaction: { firstOffset: value.int64(), stableOffset: value.int64() } };
+}
+
+/** Whether a control record, which may be of an unknown type, aborts a transaction. @throws MalformedBytesError */
+export function isAbortMarker(record: RecordData): boolean {
+  return controlType(record) === ABORT;
+}
+
+function controlType({ key }: RecordData): number {
+  if (key === null) throw new MalformedBytesError('a control record has no key');
+  const reader = new ByteReader(key);
+  // The version.
+  reader.skip(2);
+  return reader.int16();
 }
 
 /** Returns the control batch with this marker. */
@@ -77,4 +87,9 @@ export function markerIn(bytes: Uint8Array, header: BatchHeader, position = 0): 
     if (error instanceof MalformedBytesError) return undefined;
     throw error;
   }
+}
+
+/** Whether the batch has a control record that is no marker. It ends no transaction. Only a mirror appends one. */
+export function isUnknownControl(bytes: Uint8Array, header: BatchHeader, position = 0): boolean {
+  return isControl(header) && header.recordCount > 0 && markerIn(bytes, header, position) === undefined;
 }

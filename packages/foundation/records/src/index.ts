@@ -10,14 +10,17 @@ export {
   type BatchHeader,
   type BatchPlace,
   type BatchProducer,
+  baseTimestampBytes,
   batchBytesAt,
   batchCodecAt,
   batchEndOffset,
   batchMagicAt,
   batchPlaceAt,
+  boundedTimestamp,
   compressionCodec,
   DELETE_HORIZON_BIT,
   emptiedBatch,
+  hasWideFields,
   isAppendTime,
   isChecksumRight,
   isControl,
@@ -59,6 +62,8 @@ export {
   decodeMarker,
   type EndTransactionMarker,
   encodeMarker,
+  isAbortMarker,
+  isUnknownControl,
   type MarkedTransaction,
   markerBatch,
   markerIn,
@@ -69,6 +74,6 @@ export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export type { RecordData, RecordHeader } from './record.ts';
 export { RecordCursor } from './record-cursor.ts';
-export { boundedTimestamp, type WalkedRecord, walkRecords } from './record-walk.ts';
+export { type WalkedRecord, walkRecords } from './record-walk.ts';
 export { regularRecords } from './regular-records.ts';
 export { SEQUENCE_MODULUS, sequenceAfter } from './sequence.ts';

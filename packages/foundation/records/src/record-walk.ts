@@ -1,4 +1,4 @@
-import type { BatchHeader } from './batch-header.ts';
+import { type BatchHeader, boundedTimestamp } from './batch-header.ts';
 import { RecordCursor } from './record-cursor.ts';
 
 /** One record within the decompressed records of a batch, without its value and headers. */
@@ -16,11 +16,6 @@ export interface WalkedRecord {
   readonly valueStart: number;
   /** -1 for a tombstone. */
   readonly valueBytes: number;
-}
-
-/** Returns the nearest timestamp of 53 bits. Only a batch whose records no broker has checked has others. */
-export function boundedTimestamp(timestampMs: number): number {
-  return Math.max(Number.MIN_SAFE_INTEGER, Math.min(timestampMs, Number.MAX_SAFE_INTEGER));
 }
 
 /** Records visited in one step: 1 to 2 ms. */

@@ -3,6 +3,7 @@ import {
   BATCH_HEADER_BYTES,
   BATCH_MAGIC,
   type BatchHeader,
+  baseTimestampBytes,
   batchEndOffset,
   type CompressionPorts,
   codecOf,
@@ -16,6 +17,7 @@ import {
   inSteps,
   isAppendTime,
   isControl,
+  isUnknownControl,
   isValidTimestamp,
   TIMESTAMP_END_MS,
   type WalkedRecord,
@@ -107,10 +109,10 @@ export async function cleanedBatch(
   const horizonMs = newHorizonMs(rules);
   const isHorizonDue = kept.hasTombstone && (hasForeignHorizon || isFirstDue) && isInReach(kept, horizonMs);
   // If the batch cannot be given a delete horizon, its tombstones are kept.
-  const dated = isHorizonDue ? await rebuiltBatch(ports, header, kept, horizonMs) : undefined;
+  const dated = isHorizonDue ? await rebuiltBatch(ports, { batch, header }, kept, horizonMs) : undefined;
   if (dated !== undefined) return dated;
   if (kept.count === header.recordCount) return batch;
-  return (await rebuiltBatch(ports, header, kept, undefined)) ?? uncompacted(batch, header, rules);
+  return (await rebuiltBatch(ports, { batch, header }, kept, undefined)) ?? uncompacted(batch, header, rules);
 }
 
 function uncompacted(batch: Uint8Array, { baseOffset }: BatchHeader, { guard }: KeepRules): Uint8Array {
@@ -153,13 +155,15 @@ async function cleanedMarker(
   header: BatchHeader,
   rules: KeepRules,
 ): Promise<Uint8Array | undefined> {
+  if (isUnknownControl(batch, header)) return batch;
   if (!rules.isEmptied(header) || rules.isNeeded(header) || isHeld(header, rules)) return batch;
   const horizonMs = ownHorizonMs(header, rules);
   if (horizonMs !== undefined) return horizonMs <= rules.nowMs ? undefined : batch;
+  if (!isValidTimestamp(header.maxTimestamp)) return batch;
   const plain = batch.subarray(BATCH_HEADER_BYTES);
   const { recordCount: count, maxTimestamp } = header;
   const kept = { plain, ranges: [0, plain.length], count, maxTimestamp };
-  return (await rebuiltBatch(ports, header, kept, newHorizonMs(rules))) ?? batch;
+  return (await rebuiltBatch(ports, { batch, header }, kept, newHorizonMs(rules))) ?? batch;
 }
 
 interface KeptRecords {
@@ -220,6 +224,8 @@ async function keptRecords(
     latestMs = Math.max(latestMs, timestampMs);
     return true;
   };
+  // With a rounded base timestamp, those of the records are not known exactly.
+  const keepsMaxTimestamp = isAppendTime(header) || !Number.isSafeInteger(header.baseTimestamp);
   try {
     const plain = await decompressedRecords(ports, batch, header);
     await inSteps(
@@ -233,7 +239,7 @@ async function keptRecords(
       hasTombstone,
       earliestMs,
       latestMs,
-      maxTimestamp: isAppendTime(header) ? header.maxTimestamp : Math.max(latestMs, -1),
+      maxTimestamp: keepsMaxTimestamp ? header.maxTimestamp : Math.max(latestMs, -1),
       isDoubtful: hasInvalidTimestamp || plain.length > FITTING_BYTES_MAX,
     };
   } catch (error) {
@@ -242,13 +248,17 @@ async function keptRecords(
   }
 }
 
-/** Encodes a batch with the kept records. Returns undefined when it would be too large for a follower or a consumer. */
+/**
+ * Encodes a batch with the kept records. Returns undefined when it would be too large for a follower or a consumer, or
+ * when a delete horizon would change their timestamps.
+ */
 async function rebuiltBatch(
   ports: CompressionPorts & { readonly checksum: Checksum },
-  header: BatchHeader,
+  { batch, header }: { readonly batch: Uint8Array; readonly header: BatchHeader },
   kept: KeptRecords,
   horizonMs: number | undefined,
 ): Promise<Uint8Array | undefined> {
+  if (horizonMs !== undefined && !Number.isSafeInteger(header.baseTimestamp)) return undefined;
   const baseTimestamp = horizonMs ?? header.baseTimestamp;
   const records = await inSteps(
     copiedRecords(kept, { fromMs: header.baseTimestamp, toMs: baseTimestamp }),
@@ -268,7 +278,7 @@ async function rebuiltBatch(
     .uint32(0)
     .int16(attributes)
     .int32(header.lastOffsetDelta)
-    .int64(baseTimestamp)
+    .bytes(horizonMs === undefined ? baseTimestampBytes(batch) : new ByteWriter(8).int64(horizonMs).finish())
     .int64(kept.maxTimestamp)
     .int64(header.producerId)
     .int16(header.producerEpoch)

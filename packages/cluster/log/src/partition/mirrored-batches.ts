@@ -1,7 +1,6 @@
 import type { Checksum, LeaderEpoch, Offset } from '@moldau/base';
 import {
   assignBatch,
-  type BatchAt,
   batchEndOffset,
   isControl,
   isTransactional,
@@ -16,19 +15,17 @@ import { type ProducerState, TRANSACTIONS_MAX } from './producer-state.ts';
 
 /** Returns why the batches of another cluster cannot continue the log; undefined when they can. Gaps are allowed. */
 export function mirroredRejection(
-  batches: readonly BatchAt[],
+  { bytes, batches }: RecordBatches,
   log: { readonly endOffset: Offset; readonly producers: ProducerState },
 ): Rejection | undefined {
   const reject = (message: string): Rejection => ({ kind: 'rejected', code: 'INVALID_RECORD', message });
   const open = new Set(log.producers.openTransactions.map(({ producerId }) => producerId));
   let { endOffset } = log;
-  for (const { header } of batches) {
-    const { baseOffset, baseTimestamp, maxTimestamp, producerId } = header;
+  for (const { header, position } of batches) {
+    const { baseOffset, producerId } = header;
     if (baseOffset < endOffset) return reject(`a batch at offset ${baseOffset} cannot follow offset ${endOffset}`);
-    if (!Number.isSafeInteger(baseTimestamp) || !Number.isSafeInteger(maxTimestamp))
-      return reject(`the timestamps of the batch at offset ${baseOffset} are not Unix milliseconds`);
-    if (isControl(header) && header.recordCount > 0) open.delete(producerId);
-    else if (isTransactional(header)) open.add(producerId);
+    if (markerIn(bytes, header, position) !== undefined) open.delete(producerId);
+    else if (isTransactional(header) && !isControl(header) && producerId >= 0) open.add(producerId);
     if (open.size > TRANSACTIONS_MAX) return reject(`a partition has at most ${TRANSACTIONS_MAX} open transactions`);
     endOffset = batchEndOffset(header);
   }

@@ -293,7 +293,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const producers = this.#producers;
     const state = { isClosed: this.#isClosed, damagedAt: this.#damage?.offset, endOffset: baseOffset, producers };
     const rejection =
-      this.#host.rejection() ?? leaderRejection(records.bytes, [], state) ?? mirroredRejection(records.batches, state);
+      this.#host.rejection() ?? leaderRejection(records.bytes, [], state) ?? mirroredRejection(records, state);
     if (rejection !== undefined) return rejection;
     for (const { bytes, batches } of mirroredRuns(records, { leaderEpoch, producers, checksum: this.#host.checksum }))
       this.#append(copyIfOversized(bytes), batches);

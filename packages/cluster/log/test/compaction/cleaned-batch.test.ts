@@ -225,6 +225,24 @@ describe('cleaned batch', () => {
       expect(await clean(held, survivalOf({}, { isEmptied, nowMs: 10_500, cleanableEnd: 0 }))).toBe(held);
   });
 
+  test('keeps all 64 bits of its base timestamp', async () => {
+    const nanoseconds = 1_700_000_000_000_000_001n;
+    const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset);
+    const batch = await batchOf([
+      ['a', '1'],
+      ['a', null],
+    ]);
+    viewOf(batch).setBigInt64(27, nanoseconds);
+    const cleaned = (await clean(batch, survivalOf({ a: 101 }))) ?? batch;
+    expect([parseBatchHeader(cleaned).recordCount, viewOf(cleaned).getBigInt64(27)]).toEqual([1, nanoseconds]);
+  });
+
+  test('is kept when it has a control record that is no marker', async () => {
+    const producer = { producerId: 7, producerEpoch: 2, baseSequence: -1 };
+    const batch = await batchOf([['type', 'unknown']], undefined, { producer, transactional: true, control: true });
+    expect(await clean(batch, survivalOf({}, { isEmptied: () => true }))).toBe(batch);
+  });
+
   test('is kept when its records cannot be read', async () => {
     const batch = await batchOf([
       ['a', '1'],

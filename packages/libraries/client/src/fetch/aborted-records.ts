@@ -2,7 +2,7 @@ import type { AbortedTransaction } from '@moldau/proto';
 import {
   type BatchHeader,
   batchEndOffset,
-  decodeMarker,
+  isAbortMarker,
   isControl,
   isTransactional,
   readBatchRecords,
@@ -40,5 +40,5 @@ export class AbortedRecords {
 
 function isAbort(batch: Uint8Array, header: BatchHeader): boolean {
   const [marker] = readBatchRecords(batch, header);
-  return marker !== undefined && decodeMarker(marker).outcome === 'abort';
+  return marker !== undefined && isAbortMarker(marker);
 }

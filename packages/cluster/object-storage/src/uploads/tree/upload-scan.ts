@@ -1,7 +1,14 @@
 import { assert, type Offset, type ProducerId } from '@moldau/base';
 import { abortedBy, EpochHistory } from '@moldau/log';
 import type { TierRoot, TierTransaction } from '@moldau/proto';
-import { batchEndOffset, isControl, isProducerReset, isTransactional, splitBatches } from '@moldau/records';
+import {
+  batchEndOffset,
+  isControl,
+  isProducerReset,
+  isTransactional,
+  isUnknownControl,
+  splitBatches,
+} from '@moldau/records';
 import type { PartitionManifest } from '../../formats/partition-manifest.ts';
 import type { TreeEntry } from '../../formats/tree-entry.ts';
 import type { LocalLog } from './local-batches.ts';
@@ -71,6 +78,7 @@ export class UploadScan {
       const aborted = abortedBy(batches, header, position);
       if (aborted !== undefined) piece.abortedFrom = Math.min(piece.abortedFrom ?? Infinity, aborted.firstOffset);
       this.#producerIdMax = isProducerReset(header) ? -1 : Math.max(this.#producerIdMax, producerId);
+      if (producerId < 0 || isUnknownControl(batches, header, position)) continue;
       if (isProducerReset(header)) this.#open.clear();
       else if (isControl(header)) this.#open.delete(producerId);
       else if (isTransactional(header) && !this.#open.has(producerId)) this.#open.set(producerId, baseOffset);
