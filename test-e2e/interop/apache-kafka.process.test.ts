@@ -85,6 +85,8 @@ test('mirror: copies Apache Kafka, hides its aborted records, and fails over', a
   const everything = ['--isolation', 'read-uncommitted'];
   expect(await read(ofMoldau, 'orders', ...everything)).toBe(await read(ofKafka, 'orders', ...everything));
 
+  const fenced = await cluster.run(['mirror', 'failover', 'dr', '--fence', '-y']);
+  expect(fenced).toMatchObject({ code: 1, err: expect.stringContaining('the source has no authorizer') });
   const failover = await cluster.run(['mirror', 'failover', 'dr', '-y']);
   expect(failover).toMatchObject({ code: 0, err: expect.stringContaining('it has no read-only topics') });
   await cluster.send('orders', ['third']);

@@ -22,11 +22,17 @@ export async function findDifferences(
       return await differences(clusters, of, call);
     } catch (error) {
       const { code, message } = failureOf(error, call.signal);
-      const remedy = code.endsWith('AUTHORIZATION_FAILED')
-        ? 'run moldau mirror check as a user who may describe them in both clusters'
-        : 'compare them yourself, or run moldau mirror check later';
+      const remedy = remedyFor(code);
       return [{ kind: name, message: `the ${name} of the clusters could not be compared: ${message}`, remedy }];
     }
   });
   return (await Promise.all(found)).flat();
+}
+
+function remedyFor(code: string): string {
+  if (code === 'CLUSTER_AUTHORIZATION_FAILED')
+    return 'run moldau mirror check as a user with Describe and DescribeConfigs on both clusters';
+  return code.endsWith('AUTHORIZATION_FAILED')
+    ? 'run moldau mirror check as a user who may describe them in both clusters'
+    : 'compare them yourself, or run moldau mirror check later';
 }

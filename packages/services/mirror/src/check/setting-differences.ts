@@ -1,5 +1,6 @@
 import type { Client } from '@moldau/client';
 import type { MirrorDifference } from '@moldau/proto';
+import { configDefinition } from '@moldau/settings';
 import type { Call, Clusters } from '../cluster/call.ts';
 
 /** When the target's value differs in a way that programs notice. */
@@ -38,9 +39,19 @@ export async function settingDifferences(
     return {
       kind: 'settings',
       message: `${name} is ${theirs} in the source and ${ours} here: ${effect}`,
-      remedy: `set ${name}=${theirs} on the nodes of this cluster`,
+      remedy: remedyFor(name, theirs),
     };
   });
+}
+
+function remedyFor(name: string, value: string): string {
+  // The rules of the source would also rename the nodes and administrators of this cluster, and lock them out.
+  if (name === 'ssl.principal.mapping.rules')
+    return 'if clients log in by certificates, add rules that keep their names. Keep the rules for the nodes and super users';
+  const type = configDefinition('cluster', name)?.type;
+  if (type?.kind === 'integer' && Number.isSafeInteger(Number(value)) && Number(value) > type.max)
+    return `Moldau allows at most ${name}=${type.max}: see whether your programs work with that`;
+  return `set ${name}=${value} on the nodes of this cluster`;
 }
 
 async function brokerSettings(client: Client, call: Call): Promise<Map<string, string>> {

@@ -7,6 +7,9 @@ import { type ConfiguredTopic, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { appliesToTopic, fenceAcl } from '../sync/acl-plan.ts';
 
+/** Replaces Kafka's message, which is a dump of the request. */
+const LACKS_RIGHT = 'this user may not create ACLs in the source. Allow it Alter on the cluster there';
+
 export interface Fence {
   /** Of the link. */
   readonly name: string;
@@ -45,7 +48,7 @@ export async function reopenSource({ source }: Clusters, fence: Fence, call: Cal
     const fenced = store.link(name).fencedTopics.filter((topic) => names.has(topic));
     if (fenced.length === 0) return;
     await source.admin().deleteAcls(fenced.map(fenceAcl), call);
-    await store.updateLink(name, (link) => ({ fencedTopics: link.fencedTopics.filter((it) => !names.has(it)) }), call);
+    await forgetFences(fence, fenced, call);
   } catch (error) {
     const how = isMoldau(topics)
       ? 'run moldau topic config unset TOPIC mirror.state mirror.link there'
@@ -59,12 +62,14 @@ function isMoldau(topics: readonly ConfiguredTopic[]): boolean {
   return topics.some(({ configs }) => configs.has('durability'));
 }
 
-async function denyWrites({ source, target }: Clusters, { name, store, topics }: Fence, call: Call): Promise<void> {
+async function denyWrites({ source, target }: Clusters, fence: Fence, call: Call): Promise<void> {
+  const { name, store, topics, note } = fence;
   await requireFullMirrors(target, '--fence', call);
   let acls: readonly Acl[];
   try {
     acls = await source.admin().describeAcls({ resourceType: 'topic' }, call);
   } catch (error) {
+    if (hasCode(error, 'CLUSTER_AUTHORIZATION_FAILED')) throw fenceError(LACKS_RIGHT);
     if (!hasCode(error, 'SECURITY_DISABLED')) throw error;
     throw fenceError('the source has no authorizer. Stop its producers, and leave out --fence');
   }
@@ -75,11 +80,30 @@ async function denyWrites({ source, target }: Clusters, { name, store, topics }:
       `topic ${open.name} has no ACL in the source, so a denial would also lock out its readers. Allow them to read it first`,
     );
   const existing = new Set(acls.map(aclKey));
-  const added = topics.map((topic) => topic.name).filter((topic) => !existing.has(aclKey(fenceAcl(topic))));
+  const { fencedTopics, copiesAcls } = store.link(name);
+  const added: string[] = [];
+  for (const { name: topic } of topics) {
+    if (!existing.has(aclKey(fenceAcl(topic)))) added.push(topic);
+    else if (copiesAcls && !fencedTopics.includes(topic))
+      note(
+        `the source already denies all writes to ${topic}, and that ACL is copied. To open the topic here: moldau acl delete --deny --user '*' --write ${topic}`,
+      );
+  }
   if (added.length === 0) return;
   // First, or a copier would copy the denials.
   await store.updateLink(name, (link) => ({ fencedTopics: [...new Set([...link.fencedTopics, ...added])] }), call);
-  await source.admin().createAcls(added.map(fenceAcl), call);
+  try {
+    await source.admin().createAcls(added.map(fenceAcl), call);
+  } catch (error) {
+    if (!hasCode(error, 'CLUSTER_AUTHORIZATION_FAILED')) throw error;
+    await forgetFences(fence, added, call);
+    throw fenceError(LACKS_RIGHT);
+  }
+}
+
+async function forgetFences({ name, store }: Fence, topics: readonly string[], call: Call): Promise<void> {
+  const names = new Set(topics);
+  await store.updateLink(name, (link) => ({ fencedTopics: link.fencedTopics.filter((it) => !names.has(it)) }), call);
 }
 
 function fenceError(why: string): MoldauError {
