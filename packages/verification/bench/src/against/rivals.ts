@@ -6,18 +6,19 @@ import { KEEP_COMPILER_THREADS } from './process-usage.ts';
 export const NATS_VERSION = '2.15.3';
 const NATS_TOOL_VERSION = '0.5.0';
 
-/** Kafka's broker, its tools, and a logger. Without the logger Kafka does not print why it fails to start. */
-const JARS = [
-  `org.apache.kafka:kafka_2.13:${KAFKA_VERSION}`,
-  `org.apache.kafka:kafka-tools:${KAFKA_VERSION}`,
-  'org.slf4j:slf4j-simple:1.7.36',
-];
 const LOAD_PROGRAM = fileURLToPath(new URL('clients/KafkaLoad.java', import.meta.url));
 const LOAD_OPTIONS = ['-Xms1g', '-Xmx1g', KEEP_COMPILER_THREADS, '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
 const GO_MODULES = [
   `github.com/nats-io/nats-server/v2@v${NATS_VERSION}`,
   `github.com/nats-io/natscli/nats@v${NATS_TOOL_VERSION}`,
 ];
+
+/** Installs Kafka's broker and tools, and returns their class path. @throws DevError */
+export function installKafka(version: string, signal: AbortSignal): Promise<string> {
+  const kafka = ['kafka_2.13', 'kafka-tools'].map((name) => `org.apache.kafka:${name}:${version}`);
+  // Without a logger Kafka does not print why it fails to start.
+  return ensureJars({ name: 'kafka', packages: [...kafka, 'org.slf4j:slf4j-simple:1.7.36'], signal });
+}
 
 /**
  * Installs the programs of rivals at their first use. Also remembers failures, so that a failed installation is not
@@ -35,7 +36,7 @@ export class Rivals {
 
   /** Returns the class path with Kafka's jars, for `java -cp`. @throws DevError if they cannot be installed */
   kafkaClassPath(): Promise<string> {
-    this.#jars ??= ensureJars({ name: 'kafka', packages: JARS, signal: this.#signal });
+    this.#jars ??= installKafka(KAFKA_VERSION, this.#signal);
     return this.#jars;
   }
 

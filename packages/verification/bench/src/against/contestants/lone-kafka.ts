@@ -2,8 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
+import { KAFKA_VERSION } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
-import { Rivals } from '../rivals.ts';
+import { installKafka } from '../rivals.ts';
 import { format, JAVA_OPTIONS, SHORT_RUN_OPTIONS } from './kafka.ts';
 import { NodeProcess } from './node-process.ts';
 
@@ -25,6 +26,13 @@ const PURPOSES: Record<Purpose, { javaOptions: readonly string[]; properties: re
   },
 };
 
+interface LoneKafkaOptions {
+  /** Default: {@link KAFKA_VERSION}. */
+  readonly version?: string;
+  /** Passwords by user. With them, clients log in by SASL/PLAIN and need ACLs. The user `admin` is a super user. */
+  readonly passwords?: Readonly<Record<string, string>>;
+}
+
 /** Single node of Apache Kafka, both controller and broker, on a free loopback port. */
 export class LoneKafka {
   /** `host:port` */
@@ -40,8 +48,13 @@ export class LoneKafka {
    * Starts the node. Returns when its process runs; the node answers some seconds later. @throws DevError if it cannot
    * be installed or started
    */
-  static async start(directory: string, signal: AbortSignal, purpose: Purpose): Promise<LoneKafka> {
-    const classPath = await new Rivals(signal).kafkaClassPath();
+  static async start(
+    directory: string,
+    signal: AbortSignal,
+    purpose: Purpose,
+    { version = KAFKA_VERSION, passwords }: LoneKafkaOptions = {},
+  ): Promise<LoneKafka> {
+    const classPath = await installKafka(version, signal);
     const [port = 0, controllerPort = 0] = await findFreePorts(2);
     mkdirSync(directory, { recursive: true });
     const file = path.join(directory, 'server.properties');
@@ -50,7 +63,7 @@ export class LoneKafka {
       'node.id=1',
       `controller.quorum.voters=1@127.0.0.1:${controllerPort}`,
       'controller.listener.names=CONTROLLER',
-      `listeners=PLAINTEXT://127.0.0.1:${port},CONTROLLER://127.0.0.1:${controllerPort}`,
+      `listeners=${passwords ? 'SASL_PLAINTEXT' : 'PLAINTEXT'}://127.0.0.1:${port},CONTROLLER://127.0.0.1:${controllerPort}`,
       `log.dirs=${path.join(directory, 'data')}`,
       'offsets.topic.replication.factor=1',
       'transaction.state.log.replication.factor=1',
@@ -60,6 +73,7 @@ export class LoneKafka {
       'share.coordinator.state.topic.num.partitions=1',
       'group.initial.rebalance.delay.ms=0',
       ...PURPOSES[purpose].properties,
+      ...(passwords ? loginProperties(passwords) : []),
     ];
     writeFileSync(file, `${properties.join('\n')}\n`);
     await format({ file }, { classPath, clusterId: uuidFromBytes(randomBytes(16)), signal });
@@ -82,4 +96,20 @@ export class LoneKafka {
   close(): Promise<void> {
     return this.#process.kill();
   }
+}
+
+function loginProperties(passwords: Readonly<Record<string, string>>): string[] {
+  const own = randomBytes(16).toString('hex');
+  const users = Object.entries({ ...passwords, broker: own }).map(([name, password]) => `user_${name}="${password}"`);
+  const module = 'org.apache.kafka.common.security.plain.PlainLoginModule';
+  return [
+    'listener.security.protocol.map=SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
+    'inter.broker.listener.name=SASL_PLAINTEXT',
+    'sasl.enabled.mechanisms=PLAIN',
+    'sasl.mechanism.inter.broker.protocol=PLAIN',
+    `listener.name.sasl_plaintext.plain.sasl.jaas.config=${module} required username="broker" password="${own}" ${users.join(' ')};`,
+    'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    // The broker reaches its controller without a login.
+    'super.users=User:admin;User:broker;User:ANONYMOUS',
+  ];
 }
