@@ -12,6 +12,7 @@ import { decodeResponse, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 import { startRegistry } from '@moldau/registry';
 import { RegistryClient } from '@moldau/registry-client';
+import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { CORPUS, CORPUS_TOPICS, responseOf } from '../../packages/cluster/broker/test/support/batch-corpus.ts';
 import { CLUSTER, PATIENT, Viewer } from '../../packages/services/console/test/viewer.ts';
@@ -93,6 +94,44 @@ test('mirror: copies Apache Kafka, hides its aborted records, and fails over', a
   const resumed = await cluster.run(['consume', 'orders', '-g', 'billing', '-n', '2', '-f', '%o %v\\n']);
   expect(resumed.out).toBe('6 second\n9 third\n');
 });
+
+if (IS_NIGHTLY)
+  test('mirror: a queue of Apache Kafka keeps its waiting jobs and configs, and a finished partition repeats nothing', async (context) => {
+    if (kafka === undefined) return context.skip(missing);
+    const { client, node } = kafka;
+    const cluster = await TestCluster.start();
+    onTestFinished(() => cluster.close());
+    const work = async (on: Client, awaited: string[], start: { from?: 'earliest' } = {}): Promise<string[]> => {
+      const jobs: string[] = [];
+      await using _ = on.worker(
+        'mails',
+        { group: 'mailers', ...start, value: string() },
+        (job) => void jobs.push(String(job.value)),
+      );
+      await until('the jobs have run', () => awaited.every((job) => jobs.includes(job)));
+      return jobs;
+    };
+    await client.admin().createTopics([{ name: 'mails', partitions: 2, replicationFactor: 1 }]);
+    await using producer = client.producer({ value: string() });
+    for (const partition of [0, 1]) await producer.send('mails', { value: `done ${partition}`, partition });
+    await work(client, ['done 0', 'done 1'], { from: 'earliest' });
+    await producer.send('mails', { value: 'waits', partition: 1 });
+
+    await cluster.run(['mirror', 'create', 'dr', '--source', `kafka://${node.address}`, '--topics', 'mails']);
+    const copier = new CommandProcess(['-b', cluster.local.bootstrap.join(), 'mirror', 'run', 'dr']);
+    onTestFinished(() => copier.kill());
+    await until('the copier reports', async () => (await cluster.run(['mirror', 'status', 'dr'])).code === 0);
+    const failover = await cluster.run(['mirror', 'failover', 'dr', '-y']);
+    expect(failover).toMatchObject({ code: 0, err: expect.stringContaining('queue mailers: the source tells only') });
+    await using target = createClient({ bootstrap: cluster.local.bootstrap, logger: pinoLogger({ level: 'silent' }) });
+    await using moved = target.producer({ value: string() });
+    await moved.send('mails', { value: 'new', partition: 0 });
+    expect(await work(target, ['waits', 'new'])).not.toContain('done 0');
+    const [configs] = await target.admin().describeConfigs([{ type: 'group', name: 'mailers' }]);
+    expect(configs?.entries).toContainEqual(
+      expect.objectContaining({ name: 'share.auto.offset.reset', value: 'earliest' }),
+    );
+  });
 
 test('KafkaSource reads Apache Kafka, and hides its aborted records', async (context) => {
   if (kafka === undefined) return context.skip(missing);

@@ -1,7 +1,10 @@
 /** Reads the states of queues in both clusters. All calls throw MoldauError. */
+
+import type { Offset } from '@moldau/base';
 import { Coordinator, partitionKey, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
 import { type DescribePositionsResponse, KeptShareState } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { endOffsets } from '../cluster/end-offsets.ts';
 import { type PlainSource, sourcePositions, targetPositions, throwRejection } from '../cluster/position-calls.ts';
 import { listTopics, type Topic, withConfigs } from '../cluster/topics.ts';
 import type { GroupProblem } from './group-problem.ts';
@@ -48,10 +51,11 @@ export async function sourceQueues(clusters: Clusters, topics: readonly Topic[],
   const listed = answers === 'no-queues' ? [] : await source.admin().listGroups(call);
   const groups = listed.filter(({ protocolType }) => protocolType === 'share');
   const names = new Set(topics.map(({ name }) => name));
+  const ends = groups.length === 0 ? new Map() : (await endOffsets(source, topics, call, 'stable')).ends;
   const problems: GroupProblem[] = [];
   const found = await mapConcurrently(groups, async ({ groupId }) => {
     try {
-      return await startOffsets(new Coordinator(partsOf(source), groupId), names, call);
+      return await startOffsets(new Coordinator(partsOf(source), groupId), names, ends, call);
     } catch (error) {
       const text = `its start offsets cannot be read: ${failureOf(error, call.signal).message}`;
       problems.push({ groupId, text, severity: 'pending' });
@@ -75,7 +79,17 @@ export async function hidesQueues(
   return other?.configs.has('durability') === true;
 }
 
-async function startOffsets(coordinator: Coordinator, topics: ReadonlySet<string>, call: Call): Promise<Queue[]> {
+/**
+ * Kafka's stored start offset trails the last acknowledgement. Without a lag, all jobs are finished.
+ *
+ * @param ends of the source, read before this call
+ */
+async function startOffsets(
+  coordinator: Coordinator,
+  topics: ReadonlySet<string>,
+  ends: ReadonlyMap<string, Offset>,
+  call: Call,
+): Promise<Queue[]> {
   const { groupId } = coordinator;
   const request = { groups: [{ groupId, topics: null }] };
   const { groups } = await coordinator.askUntil(SHARE_OFFSETS, request, (got) => got.groups[0]?.errorCode, call);
@@ -83,8 +97,9 @@ async function startOffsets(coordinator: Coordinator, topics: ReadonlySet<string
   return groups
     .flatMap((group) => group.topics.filter(({ topicName }) => topics.has(topicName)))
     .flatMap(({ topicName: topic, partitions }) =>
-      partitions.map(({ partitionIndex: partition, startOffset, errorCode }) => {
+      partitions.map(({ partitionIndex: partition, startOffset: stored, lag, errorCode }) => {
         throwRejection(errorCode);
+        const startOffset = lag === 0 ? Math.max(stored, ends.get(partitionKey({ topic, partition })) ?? -1) : stored;
         return { ...KeptShareState.create({ groupId, partition, startOffset }), topic };
       }),
     );

@@ -32,7 +32,7 @@ const HIDDEN =
   'the source is an older Moldau, which does not show the queues of its gRPC workers, so they are not copied';
 const HIDDEN_REMEDY = 'upgrade the brokers of the source';
 const REPEATS =
-  'the source tells only the first unfinished job of each partition. Finished jobs after it run again, and attempts are counted from 1';
+  'the source tells only start offsets. Where jobs are left, the last finished ones and those after an unfinished one run again, and attempts are counted from 1';
 
 export const QUEUE_SYNC: StateSync = {
   name: 'queues',

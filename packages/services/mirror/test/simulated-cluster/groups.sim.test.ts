@@ -1,6 +1,13 @@
 import { Admin, Client, string } from '@moldau/client';
+import { deferred } from '@moldau/client/parts';
+import { KeptShareState, MirrorGroupsApiService, ShareStateBatch } from '@moldau/proto';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { listCopies, listTopics } from '../../src/cluster/topics.ts';
 import { compareClusters, editLink, failBack, planFailback } from '../../src/index.ts';
+import { LinkStore } from '../../src/link/link-store.ts';
+import { GROUP_SYNC } from '../../src/sync/group-sync.ts';
+import { sourceQueues } from '../../src/sync/queue-states.ts';
+import { QUEUE_SYNC } from '../../src/sync/queue-sync.ts';
 import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
 
 const GROUP = { topics: ['t'], group: 'g', autoCommit: false, value: string() };
@@ -233,4 +240,47 @@ test('mirrored queues: a state or a config that was changed in the target stays,
     await west.admin.deleteGroup('q');
     await world.failOver(false);
     expect(await work(world, west)).toEqual(['job 1']);
+  }));
+
+test('mirrored positions: a copier that stalls before its write does not undo a failover', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    const copier = await start(world);
+    copier.kill();
+    await Promise.all([commit(east, 1), work(world, east)]);
+    await using store = await LinkStore.open(west.client, CALL);
+    const [link, stall] = [store.link(LINK), deferred<boolean>()];
+    const round = { link, store, copies: await listCopies(west.client, link, CALL), mayChange: () => stall.promise };
+    const stalled = Promise.all([GROUP_SYNC, QUEUE_SYNC].map((sync) => sync.copy(world.clusters(), round, CALL)));
+    await world.sleep(1_000);
+    copier.start();
+    await Promise.all([commit(east, 3), east.send('t', ['job']), work(world, east)]);
+    await world.failOver(false);
+    stall.resolve(true);
+    expect(await stalled).toEqual([[], []]);
+    expect([await committed(west), await work(world, west)]).toEqual([3, []]);
+  }));
+
+test('mirrored queues: states that exceed one response are read in pages', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east } = world;
+    await east.admin.createTopics([{ name: 't', partitions: 1 }]);
+    const { topics } = await listTopics(east.client, CALL);
+    await work(world, east);
+    const batches = Array.from({ length: 15_000 }, (_, at) =>
+      ShareStateBatch.create({
+        firstOffset: at,
+        endOffset: at + 1,
+        state: 'available',
+        deliveryCount: 1,
+        dueMs: 2e12 + at,
+      }),
+    );
+    for (const groupId of ['b', 'a']) {
+      const state = KeptShareState.encode(KeptShareState.create({ groupId, batches }));
+      const request = { topicId: topics.at(-1)?.topicId ?? '', state, expectedStateEpoch: -1 };
+      await east.channel('1', 19100).call(MirrorGroupsApiService.mirrorQueue, request, CALL);
+    }
+    const { queues } = await sourceQueues(world.clusters(), topics, CALL);
+    expect(queues.map((queue) => `${queue.groupId} ${queue.batches.length}`)).toEqual(['a 15000', 'b 15000', 'q 0']);
   }));

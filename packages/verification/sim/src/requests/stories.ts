@@ -111,7 +111,8 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
   [PRODUCE, backup('ForkTopic'), toFork, 200, ...USE_TOPIC, 'Api/DeleteTopics', backup('ListDeletedTopics'),
     backup('UndeleteTopic'), 200, ...USE_TOPIC, 'Api/DeleteTopics', backup('PurgeDeletedTopic')],
   [shareGroup, 'ShareCoordination/OpenShareState', 'ShareCoordination/WriteShareState', 'ShareCoordination/ListShareStates',
-    ...SHARE_STREAM, 'ShareApi/DescribeQueues', 'ShareCoordination/CountShareRecords', 'ShareCoordination/ResetShareStates'],
+    ...SHARE_STREAM, 'ShareApi/DescribeQueues', 'ShareCoordination/CountShareRecords',
+    'MirrorGroupsApi/DescribePositions', 'MirrorGroupsApi/ClaimPositions', 'ShareCoordination/ResetShareStates'],
 ];
 
 const VOTER_CHANGE: readonly Step[] = [
