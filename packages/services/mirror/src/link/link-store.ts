@@ -109,10 +109,15 @@ export class LinkStore {
 
   /** Removes all records of a link, the link itself last. @throws MoldauError */
   async remove(name: string, call: Call): Promise<void> {
+    await this.clear(name, call);
+    await this.#put(`link/${name}`, null, call);
+  }
+
+  /** Removes all records of a link but the link itself, without which its copiers would end. @throws MoldauError */
+  async clear(name: string, call: Call): Promise<void> {
     await this.refresh(call);
-    const last = `link/${name}`;
-    const others = [...this.#values.keys()].filter((key) => key.endsWith(`/${name}`) && key !== last);
-    for (const key of [...others, last]) await this.#put(key, null, call);
+    const keys = [...this.#values.keys()].filter((key) => key.endsWith(`/${name}`) && key !== `link/${name}`);
+    for (const key of keys) await this.#put(key, null, call);
   }
 
   /** Ends the writes that still wait. */

@@ -81,6 +81,11 @@ export async function planFailback(
       `this cluster has a mirror ${name} that is ${own.state}: see moldau mirror status`,
     );
   }
+  if (own?.sourceClusterId === sourceClusterId && own.generation > old.generation) {
+    const message =
+      'this cluster has taken over last, so a failback would remove its newest records: run it on the other cluster';
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
   const unmoved = { failoverPoints: [], movedGroups: [], fencedTopics: [] };
   const swapped = { sourceRegistry: old.targetRegistry, targetRegistry: old.sourceRegistry };
   const link = await admitLink(
@@ -125,7 +130,7 @@ export async function failBack(clusters: Clusters, plan: FailbackPlan, call: Cal
     const topics = await listOriginals(target, plan, call);
     await setConfigs(target, topics, ({ point }) => copyConfigs(link.name, point.topicId), call);
     await store.create(call);
-    await store.remove(link.name, call);
+    await store.clear(link.name, call);
     const reversal = { link, store, oldStore, points: topics.map(({ point }) => point) };
     for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);
     await store.putLink(link, call);

@@ -44,6 +44,7 @@ test('mirror failover: a planned one under load loses nothing, and so does the w
     await east.send('t', ['home']);
     expect(await east.read('t')).toHaveLength(acknowledged.length + 4);
     expect(await east.admin.describeTopics(['t'])).toMatchObject([{ topicId }]);
+    await expect(reverse(world)).rejects.toThrow('this cluster has taken over last');
     // The first link must not open the topic that the second one has closed.
     await world.failOver(true);
     await expect(west.send('t', ['x'])).rejects.toThrow('read-only because of a failover');
