@@ -77,7 +77,7 @@ export const USER_SYNC: StateSync = {
     } catch (error) {
       const { code, message } = failureOf(error, call.signal);
       throw new MoldauError(
-        code,
+        code === 'UNSUPPORTED_VERSION' ? 'INVALID_ARGUMENT' : code,
         `--users cannot work: ${message}. Without it, moldau mirror check lists the users to create`,
       );
     }
