@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { ConfiguredTopic } from '../src/cluster/topics.ts';
 import { PartitionLag } from '../src/copy/partition-lag.ts';
 import { continuesCopy } from '../src/copy/same-batch.ts';
-import { limitedGrants, mirroredAcls } from '../src/sync/acl-plan.ts';
+import { fenceAcl, limitedGrants, mirroredAcls, wantedAcls } from '../src/sync/acl-plan.ts';
 import { PARTITIONS_MAX, planTopics } from '../src/sync/topic-plan.ts';
 
 const LAST: BatchHeader = {
@@ -128,4 +128,9 @@ test('stored link: a record of level 8 can be read', () => {
     copiesAcls: true,
     failoverPoints: [{ topic: 't', topicId: 'b', sourceTopicId: 'a', endOffsets: [5] }],
   });
+});
+
+test('mirror ACLs: the fence of this link or of another one is not copied, but a denial of the operator is', () => {
+  const link = MirrorLink.create({ topics: ['*'], excludedTopics: ['other*'], fencedTopics: ['own'] });
+  expect(wantedAcls(['own', 'others', 'frozen'].map(fenceAcl), link)).toEqual([fenceAcl('frozen')]);
 });

@@ -1,4 +1,4 @@
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, splitBySize } from '@moldau/base';
 import { type Client, type ClientErrorCode, MoldauError } from '@moldau/client';
 import { abortable, LinkedAbortController, partsOf } from '@moldau/client/parts';
 import type { Registries } from './registries.ts';
@@ -45,6 +45,11 @@ export async function withDeadline<T>(
     timer.cancel();
     aborter.unlink();
   }
+}
+
+/** Splits the items into the parts of several calls. */
+export function inParts<T>(items: readonly T[], countMax: number): T[][] {
+  return [...splitBySize(items, countMax, () => 1)];
 }
 
 /**

@@ -2,7 +2,7 @@ import { NO_ERROR } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { ApiService, type MirrorLink } from '@moldau/proto';
-import { selectsTopic } from '../link/scope.ts';
+import { selectsTopic } from './link-scope.ts';
 import type { Call } from './call.ts';
 import type { CopyPartition } from './mirror-calls.ts';
 
@@ -75,6 +75,11 @@ export async function withConfigs(client: Client, topics: readonly Topic[], call
 /** Returns the empty text for a config that the topic lacks. */
 export function configOf({ configs }: ConfiguredTopic, name: string): string {
   return configs.get(name)?.value ?? '';
+}
+
+/** Whether the topic is in a Moldau cluster. Apache Kafka does not describe this config. */
+export function isOfMoldau({ configs }: ConfiguredTopic): boolean {
+  return configs.has('durability');
 }
 
 /** Whether the link has created the topic, or taken it over in a failback, and has not failed it over. */

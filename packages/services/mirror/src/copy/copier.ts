@@ -4,7 +4,7 @@ import { delay, LinkedAbortController, partsOf } from '@moldau/client/parts';
 import type { MirrorLink } from '@moldau/proto';
 import { type Clusters, failureOf } from '../cluster/call.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { isWorking } from '../link/scope.ts';
+import { isWorking } from '../cluster/link-scope.ts';
 import { type CopierState, LinkRun } from './link-run.ts';
 import { mirrorReport } from './mirror-report.ts';
 import { lagRecords, lagSeconds } from './partition-lag.ts';

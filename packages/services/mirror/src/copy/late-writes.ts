@@ -30,6 +30,6 @@ export async function findLateWrites(
     .filter((topic) => active.has(topic.name) && configOf(topic, 'mirror.source.topic.id') === '')
     .map(({ name }) => ({
       topic: name,
-      message: `the topic has moved here, but the source has ${counted(counts.get(name) ?? 0, 'offset')} beyond the failover point, which are not copied. If that number grows, a producer still writes to the source: move it here`,
+      message: `the topic has moved here, but the source has ${counted(counts.get(name) ?? 0, 'offset')} beyond the failover point. The mirror does not copy them. If that number grows, a producer still writes to the source: move it here`,
     }));
 }

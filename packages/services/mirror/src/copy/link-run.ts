@@ -17,7 +17,7 @@ import {
   targetTopics,
 } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { unmoved } from '../link/scope.ts';
+import { unmoved } from '../cluster/link-scope.ts';
 import type { StateSync } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, changesTopics, compareTopics } from '../sync/topic-sync.ts';

@@ -6,7 +6,7 @@ import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { isWorking } from '../link/scope.ts';
+import { isWorking } from '../cluster/link-scope.ts';
 import { findLateWrites } from './late-writes.ts';
 
 const ROUND_MS = 5_000;

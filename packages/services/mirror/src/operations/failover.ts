@@ -7,9 +7,9 @@ import { hasFullMirrors } from '../cluster/level.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
 import { lagRecords } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { isWorking } from '../link/scope.ts';
+import { selectsTopic, isWorking } from '../cluster/link-scope.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import { type HandoverOptions, handOver } from './handover.ts';
+import { problemText, type HandoverOptions, handOver } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { type PartitionStatus, statusOf } from './status.ts';
 import { resolveStep, type Step } from './step.ts';
@@ -55,6 +55,10 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   await store.refresh(call);
   const wallMs = partsOf(target).ports.clock.wallMs();
   const { partitions: reported } = statusOf(store, name, wallMs);
+  // Offsets or jobs that the copier could not store are missing too, and the table of records does not show them.
+  if (options.isForced && isWorking(store.link(name)))
+    for (const problem of store.progress(name)?.problems ?? [])
+      options.note(`the copier has last reported: ${problemText(problem)}`);
   const whole = (old: MirrorLink): Partial<MirrorLink> => ({
     state: 'failing-over',
     ...(announces && { generation: failoverGeneration(old, wallMs) }),
@@ -78,7 +82,7 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   const { failoverPoints } = await store.updateLink(name, (old) => withPoints(old, found), call);
 
   const [recovery] = await Promise.all([
-    recoveryPoints(options, { points: failoverPoints.filter(({ topic }) => moves(topic)), reported, aborted }, call),
+    recoveryPoints(options, { points: failoverPoints.filter(({ topic }) => moves(topic) && selectsTopic(link, topic)), reported, aborted }, call),
     eachTopic(stopped, { failures, call }, (copy) => promoteTopic(target, copy, call)),
   ]);
   if (failures.length > 0) throw unfinishedError(link, failures);

@@ -3,7 +3,7 @@ import { type Acl, MoldauError } from '@moldau/client';
 import { aclKey } from '@moldau/metadata';
 import { type Call, type Clusters, failureOf, hasCode } from '../cluster/call.ts';
 import { requireFullMirrors } from '../cluster/level.ts';
-import { type ConfiguredTopic, setConfigs } from '../cluster/topics.ts';
+import { isOfMoldau, type ConfiguredTopic, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { appliesToTopic, fenceAcl } from '../sync/acl-plan.ts';
 
@@ -24,7 +24,7 @@ export interface Fence {
 export async function closeSource(clusters: Clusters, fence: Fence, call: Call): Promise<void> {
   const { name, topics, isRequired, note } = fence;
   if (topics.length === 0) return;
-  if (!isMoldau(topics)) {
+  if (!topics.some(isOfMoldau)) {
     if (isRequired) return await denyWrites(clusters, fence, call);
     return note(
       'the source is not closed to producers (it has no read-only topics): stop them yourself, or use --fence',
@@ -42,7 +42,7 @@ export async function closeSource(clusters: Clusters, fence: Fence, call: Call):
 export async function reopenSource({ source }: Clusters, fence: Fence, call: Call): Promise<void> {
   const { name, store, topics, note } = fence;
   try {
-    if (isMoldau(topics))
+    if (topics.some(isOfMoldau))
       return await setConfigs(source, topics, () => ({ 'mirror.state': undefined, 'mirror.link': undefined }), call);
     const names = new Set(topics.map((topic) => topic.name));
     const fenced = store.link(name).fencedTopics.filter((topic) => names.has(topic));
@@ -50,16 +50,11 @@ export async function reopenSource({ source }: Clusters, fence: Fence, call: Cal
     await source.admin().deleteAcls(fenced.map(fenceAcl), call);
     await forgetFences(fence, fenced, call);
   } catch (error) {
-    const how = isMoldau(topics)
+    const how = topics.some(isOfMoldau)
       ? 'run moldau topic config unset TOPIC mirror.state mirror.link there'
       : 'delete their ACLs that deny Write to User:* there';
     note(`topics of the source may still be read-only (${failureOf(error, undefined).message}): ${how}`);
   }
-}
-
-/** Only Moldau describes this config. */
-function isMoldau(topics: readonly ConfiguredTopic[]): boolean {
-  return topics.some(({ configs }) => configs.has('durability'));
 }
 
 async function denyWrites({ source, target }: Clusters, fence: Fence, call: Call): Promise<void> {

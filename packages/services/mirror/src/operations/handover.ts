@@ -16,7 +16,7 @@ import {
   withConfigs,
 } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { unmoved } from '../link/scope.ts';
+import { unmoved } from '../cluster/link-scope.ts';
 import { fenceGroups } from '../sync/group-fence.ts';
 import type { SyncProblem } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
@@ -181,7 +181,7 @@ function throwFirst([problem]: readonly MirrorProblem[]): void {
   if (problem !== undefined) throw handoverError(problemText(problem));
 }
 
-function problemText({ topic, message }: MirrorProblem): string {
+export function problemText({ topic, message }: MirrorProblem): string {
   return topic === '' ? message : `topic ${topic}: ${message}`;
 }
 

@@ -3,18 +3,22 @@ import { groupBy } from '@moldau/base';
 import type { Acl } from '@moldau/client';
 import { ACL_WILDCARD, ALL_USERS, aclKey, aclProblem, coversOperation, hostIncludes } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
-import { commonNames, includes, type Names, namesOf } from '../cluster/name-patterns.ts';
-import { movedTopics } from '../link/scope.ts';
+import { commonNames, includes, matches, type Names, namesOf } from '../cluster/name-patterns.ts';
+import { movedTopics } from '../cluster/link-scope.ts';
 
 /** No connection comes from this address. */
 const NO_CLIENT = '0.0.0.0';
 
 /** Returns the ACLs that the target is to have for those of the source. */
 export function wantedAcls(ofSource: readonly Acl[], link: MirrorLink): Acl[] {
-  const fences = new Set(link.fencedTopics.map((topic) => aclKey(fenceAcl(topic))));
+  const fenced = new Set(link.fencedTopics);
+  // Another link may have fenced and moved a topic that this one excludes.
+  const isFence = (acl: Acl): boolean =>
+    aclKey(acl) === aclKey(fenceAcl(acl.resourceName)) &&
+    (fenced.has(acl.resourceName) || matches(link.excludedTopics, acl.resourceName));
   const isMoved = movedAcls(link);
   return ofSource
-    .filter((acl) => !fences.has(aclKey(acl)))
+    .filter((acl) => !isFence(acl))
     .flatMap((acl) => mirroredAcls(acl, link))
     .filter((acl) => !isMoved(acl));
 }

@@ -1,7 +1,7 @@
 import { type Acl, type Client, PartialFailureError } from '@moldau/client';
 import { aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type Acl as StoredAcl } from '@moldau/proto';
-import { type Call, type Clusters, hasCode } from '../cluster/call.ts';
+import { inParts, type Call, type Clusters, hasCode } from '../cluster/call.ts';
 import type { Entry, LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
 import { limitedGrants, matchesNoClient, movedAcls, placeholderFor, wantedAcls } from './acl-plan.ts';
@@ -112,7 +112,7 @@ class AclUpdate {
     const ownedBefore = this.#owned.size;
     for (const acl of missing) this.#owned.set(aclKey(acl), acl);
     if (this.#owned.size > ownedBefore) await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
-    for (const part of inParts(missing)) rejected.push(...(await this.#create(part)));
+    for (const part of inParts(missing, ACLS_PER_CALL)) rejected.push(...(await this.#create(part)));
     // A failback deletes the originals of recorded ACLs that this cluster lacks.
     for (const { acl } of rejected) this.#kept.delete(aclKey(acl));
     return rejected;
@@ -125,7 +125,7 @@ class AclUpdate {
     if (others.length === 0) return;
     const revoked = others.flatMap((key) => this.#existing.get(key) ?? []);
     for (const permission of ['allow', 'deny'])
-      for (const part of inParts(revoked.filter((acl) => acl.permission === permission)))
+      for (const part of inParts(revoked.filter((acl) => acl.permission === permission), ACLS_PER_CALL))
         await target.admin().deleteAcls(part, call);
     for (const key of others) this.#owned.delete(key);
     await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
@@ -161,8 +161,4 @@ async function aclsOf(client: Client, call: Call): Promise<readonly Acl[] | unde
 
 function byKey<T extends StoredAcl>(acls: readonly T[]): Map<string, T> {
   return new Map(acls.map((acl) => [aclKey(acl), acl]));
-}
-
-function* inParts(acls: readonly Acl[]): Generator<Acl[]> {
-  for (let at = 0; at < acls.length; at += ACLS_PER_CALL) yield acls.slice(at, at + ACLS_PER_CALL);
 }

@@ -5,7 +5,7 @@ import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster
 import { someNames } from '../cluster/some-names.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
-import { copiesGroup } from '../link/scope.ts';
+import { copiesGroup } from '../cluster/link-scope.ts';
 import { groupIdsOf, sourceQueues } from './queue-states.ts';
 import type { StateSync, SyncRound } from './state-sync.ts';
 

@@ -4,7 +4,7 @@ import { closedGroupsValue, type GroupKind } from '@moldau/metadata';
 import type { ActiveGroup, MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { sourcePositions } from '../cluster/position-calls.ts';
-import { configOf, setConfigs, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
+import { isOfMoldau, configOf, setConfigs, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
 import type { GroupTopic } from './group-topics.ts';
 import type { SyncProblem } from './state-sync.ts';
 
@@ -29,8 +29,7 @@ export async function fenceGroups({ source }: Clusters, { link, closed, note }: 
   });
   try {
     const changed = (await withConfigs(source, await sourceTopics(source, link, call), call))
-      // Only Moldau describes `durability`.
-      .filter((topic) => topic.configs.has('durability') && configOf(topic, 'mirror.source.topic.id') === '')
+      .filter((topic) => isOfMoldau(topic) && configOf(topic, 'mirror.source.topic.id') === '')
       .filter((topic) => ['', link.name].includes(configOf(topic, 'mirror.link')))
       .filter((topic) => wanted.some(([name, text = '']) => configOf(topic, name) !== text));
     await setConfigs(source, changed, () => Object.fromEntries(wanted), call);

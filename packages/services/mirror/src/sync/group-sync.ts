@@ -13,7 +13,7 @@ import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { partitionsOf } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
-import { copiesGroup } from '../link/scope.ts';
+import { copiesGroup } from '../cluster/link-scope.ts';
 import {
   type CommitOutcome,
   claimUnmarked,

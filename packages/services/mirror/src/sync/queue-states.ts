@@ -6,7 +6,7 @@ import { type DescribePositionsResponse, KeptShareState } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { type PlainSource, sourcePositions, targetPositions, throwRejection } from '../cluster/position-calls.ts';
-import { listTopics, type Topic, withConfigs } from '../cluster/topics.ts';
+import { isOfMoldau, listTopics, type Topic, withConfigs } from '../cluster/topics.ts';
 import type { GroupProblem } from './group-problem.ts';
 
 /** The state of a queue in one partition. Its start offset is -1 if none is stored yet. */
@@ -76,7 +76,7 @@ export async function hidesQueues(
   if (offers !== 'start-offsets') return false;
   const states = (await listTopics(source, call)).topics.filter(({ name }) => name === '__share_group_state');
   const [other] = states.length === 0 ? [] : await withConfigs(source, topics.slice(0, 1), call);
-  return other?.configs.has('durability') === true;
+  return other !== undefined && isOfMoldau(other);
 }
 
 /**

@@ -9,7 +9,7 @@ import { matches } from '../cluster/name-patterns.ts';
 import { claimPositions, throwRejection } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { sourceTopics, type Topic } from '../cluster/topics.ts';
-import { copiesGroup } from '../link/scope.ts';
+import { copiesGroup } from '../cluster/link-scope.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';

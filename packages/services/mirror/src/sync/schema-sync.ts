@@ -5,7 +5,7 @@ import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
 import type { Registries } from '../cluster/registries.ts';
 import { configOf, listTopics, sourceTopics, withConfigs } from '../cluster/topics.ts';
-import { selectsTopic } from '../link/scope.ts';
+import { selectsTopic } from '../cluster/link-scope.ts';
 import type { StateSync } from './state-sync.ts';
 
 /** The default of Moldau's registry and of Confluent's. */

@@ -10,7 +10,7 @@ import {
   MirroredUsers,
   type UserImport,
 } from '@moldau/proto';
-import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
+import { inParts, type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { sourceTopics } from '../cluster/topics.ts';
@@ -170,10 +170,6 @@ async function checkImporter(target: Client, call: Call): Promise<void> {
 async function importUsers(target: Client, request: ImportUsersRequest, call: Call): Promise<readonly ImportedUser[]> {
   const { calls } = partsOf(target);
   return (await calls.any((channel, limits) => channel.call(ApiService.importUsers, request, limits), call)).users;
-}
-
-function inParts<T>(items: readonly T[], size: number): T[][] {
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
 }
 
 function loss(message: string): SyncProblem {

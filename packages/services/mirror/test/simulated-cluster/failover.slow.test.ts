@@ -120,6 +120,7 @@ test('mirror failover: a forced one aborts open transactions and says what is mi
 
     for (const broker of east.brokers) broker.losePower();
     const [point] = await world.failOver(true);
+    expect(world.notes.join()).toContain('the copier has last reported: the source does not answer');
     expect(point).toMatchObject({ topic: 't', endOffset: 2, isExact: false, abortedTransactions: 1 });
     expect(cutMs - (point?.completeMs ?? 0)).toSatisfy((ms: number) => ms >= 0 && ms < 2_500);
     await west.send('t', ['b']);

@@ -10,7 +10,7 @@ import {
   resolveStep,
 } from '@moldau/mirror';
 import type { MirrorLink } from '@moldau/proto';
-import { CliError, usageError } from '../../cli-error.ts';
+import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
@@ -71,7 +71,13 @@ export async function failOverMirror(context: Context, name: string, options: Fa
     { name, target, registries, step, fences, acceptsLoss, note: (text) => context.warn(text), ...how },
     context.call,
   );
-  context.note(`failed over in ${Math.round(context.io.nowMs() - startedMs)} ms; ${missingText(items)}`);
+  const done = `failed over in ${Math.round(context.io.nowMs() - startedMs)} ms`;
+  if (step?.topics.length === 0) {
+    context.note(`${done}; start the members of these groups with the addresses of this cluster`);
+    await context.showNothing(kind);
+    return EXIT.done;
+  }
+  context.note(`${done}; ${missingText(items)}`);
   const errors = (isForced ? [] : items.filter(({ missingRecords }) => missingRecords > 0)).map((each) => ({
     code: 'FAILED',
     message: `${each.topic}/${each.partition} has moved, but a producer has written to the source from offset ${each.endOffset} on`,

@@ -1,6 +1,6 @@
 /** Which topics and groups a link copies, and which of them have moved to the target. */
 import type { MirrorLink } from '@moldau/proto';
-import { matches, matchesTopic } from '../cluster/name-patterns.ts';
+import { matches, matchesTopic } from './name-patterns.ts';
 
 /** Whether the topic belongs to the link. It may have moved. */
 export function selectsTopic({ topics, excludedTopics }: MirrorLink, name: string): boolean {
