@@ -43,6 +43,8 @@ def transact(role):
                     producer.commit_transaction()
                     say(role, "ok", number)
                 except KafkaException as error:
+                    if not error.args[0].txn_requires_abort():
+                        raise
                     say(role, "error", error.args[0].name())
                     producer.abort_transaction()
                 time.sleep(PAUSE_S)

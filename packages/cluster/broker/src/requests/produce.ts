@@ -25,7 +25,13 @@ import {
 } from './leadership.ts';
 import { checkBatches, type ProduceRejection, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
-import { joinBatch, startKey, type TransactionAsk, tryAgain } from './transaction-starts.ts';
+import {
+  foreignTransactionRejection,
+  joinBatch,
+  startKey,
+  type TransactionAsk,
+  tryAgain,
+} from './transaction-starts.ts';
 import type { WorkQueues } from './work-queues.ts';
 
 // Batches of a producer are checked and appended. With acks=all the request then waits for the replicas:
@@ -264,16 +270,20 @@ function append(
   const appendTimeMs = hasAppendTime ? context.clock.wallMs() : -1;
   const records = hasAppendTime ? withAppendTime(checked, appendTimeMs, context.checksum) : checked;
   const outcome = partition.append(records, leader);
-  if (outcome.kind === 'rejected')
-    return outcome.code === 'OUT_OF_ORDER_SEQUENCE_NUMBER' ? { ...outcome, ...aheadOfDeposed(partition) } : outcome;
+  const mayBeForeign = header !== undefined && header.producerId < partition.foreignIdEnd;
+  if (outcome.kind === 'rejected') {
+    if (outcome.code !== 'OUT_OF_ORDER_SEQUENCE_NUMBER') return outcome;
+    const outOfOrder = { ...outcome, ...aheadOfDeposed(partition) };
+    if (!mayBeForeign || !isTransactional(header)) return outOfOrder;
+    return foreignTransactionRejection(context, partition, header, ask).then((rejection) => rejection ?? outOfOrder);
+  }
   if (outcome.kind === 'appended') {
     let count = 0;
     for (const { header } of records.batches) count += header.recordCount;
     counters.messagesIn += count;
     context.produced.add(partition.topicId, ask.clientId, count);
   }
-  if (outcome.kind === 'appended' || header === undefined || header.producerId >= partition.foreignIdEnd)
-    return accepted(context, ask, partition, outcome, appendTimeMs);
+  if (outcome.kind === 'appended' || !mayBeForeign) return accepted(context, ask, partition, outcome, appendTimeMs);
   return duplicateRejection(context, partition, records.bytes, outcome).then((rejection) => {
     if (partition.leader !== leader) return afterAppend('NOT_LEADER_OR_FOLLOWER');
     return rejection ?? accepted(context, ask, partition, outcome, appendTimeMs);

@@ -43,6 +43,23 @@ export async function joinBatch(
   return joined.error === undefined ? joined.joinedAfter : joinRejection(joined.error, produceVersion);
 }
 
+/**
+ * Returns the rejection of a batch whose transaction began in the source of a mirror; undefined if the coordinator knows
+ * the producer. Such a batch is out of order too, but that error would be fatal in librdkafka. While the coordinator
+ * cannot tell, the rejection is retriable.
+ */
+export async function foreignTransactionRejection(
+  context: RequestContext,
+  partition: Partition,
+  header: BatchHeader,
+  { transactionalId }: TransactionAsk,
+): Promise<ProduceRejection | undefined> {
+  // An older version only verifies the partition, and does not add it.
+  const joined = await joinBatch(context, partition, header, { transactionalId, produceVersion: ADDING_VERSION - 1 });
+  if (typeof joined !== 'object') return undefined;
+  return joined.code === 'INVALID_PRODUCER_ID_MAPPING' || joined.code === 'NOT_ENOUGH_REPLICAS' ? joined : undefined;
+}
+
 /** A retriable rejection that every version of Kafka's producer handles without a look at the metadata. */
 export function tryAgain(reason: string): ProduceRejection {
   return produceError('NOT_ENOUGH_REPLICAS', `${reason}; nothing was appended, send the batch again`);

@@ -1,8 +1,9 @@
-import { errorNumber } from '@moldau/base';
+import { errorNumber, pureChecksum, utf8Encode } from '@moldau/base';
 import { initProducerId, offsetForLeaderEpoch, produce } from '@moldau/kafka-protocol';
 import { AlterConfigsRequest, ConfigChange, ControllerService } from '@moldau/proto';
+import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { BrokerWorld, batchOf } from '../support/broker-world.ts';
+import { BrokerWorld } from '../support/broker-world.ts';
 
 // What a Kafka client meets when it comes from the source of a mirror.
 
@@ -45,7 +46,10 @@ class FailoverWorld extends BrokerWorld {
   }
 
   async send(value: string, producerId: number, baseSequence: number, transactionalId: string | null = null) {
-    const records = batchOf([value], { producerId, producerEpoch: 0, baseSequence });
+    const producer = { producerId, producerEpoch: 0, baseSequence };
+    const builder = new BatchBuilder({ producer, transactional: transactionalId !== null });
+    builder.append({ key: null, value: utf8Encode(value), headers: [] }, 1000);
+    const records = builder.finish(pureChecksum);
     const topicData = [{ name: 't', partitionData: [{ index: 0, records }] }];
     const request = { transactionalId, acks: -1, timeoutMs: 5000, topicData };
     return (await this.kafka(this.leader).ask(produce, 9, request)).responses[0]?.partitionResponses[0];
@@ -102,6 +106,15 @@ test('after a failover: every epoch of the source ends at the failover, whatever
       { errorCode: 0, leaderEpoch: Math.min(leaderEpoch, 1), endOffset: 2 },
     ]);
   }
+});
+
+test('after a failover: a transaction of the source is rejected as unknown, not as out of order', async () => {
+  const world = await FailoverWorld.start();
+  await world.failOver();
+  // The first request makes the cluster create its coordinators.
+  expect(await world.send('a', 1, 40, 'x')).not.toMatchObject(OUT_OF_ORDER);
+  await world.run(2000);
+  expect(await world.send('a', 1, 40, 'x')).toMatchObject({ errorCode: errorNumber('INVALID_PRODUCER_ID_MAPPING') });
 });
 
 test('closed source: producers without transactions get an error on which they retry, but not from a copy', async () => {
