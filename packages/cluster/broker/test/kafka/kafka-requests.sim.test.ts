@@ -644,8 +644,12 @@ test('ApiVersions: reports an unsupported version, an invalid client name and a 
   expect(await ask({ ...good, clientSoftwareName: '' })).toBe(errorNumber('INVALID_REQUEST'));
   expect(await ask({ ...good, clientSoftwareName: '-x' })).toBe(errorNumber('INVALID_REQUEST'));
   expect(await ask({ ...good, nodeId: 1 })).toBe(0);
-  expect(await ask({ ...good, nodeId: 2 })).toBe(errorNumber('REBOOTSTRAP_REQUIRED'));
-  expect(await ask({ ...good, clusterId: 'another' })).toBe(errorNumber('REBOOTSTRAP_REQUIRED'));
+  for (const other of [{ nodeId: 2 }, { clusterId: 'another' }]) {
+    const stray = world.kafka(1);
+    const { errorCode } = await stray.ask(apiVersions, 5, { ...good, ...other });
+    expect(errorCode).toBe(errorNumber('REBOOTSTRAP_REQUIRED'));
+    await world.until(() => stray.closed !== undefined, 1000);
+  }
   const newest = new Uint8Array([0, 0, 0, 10, 0, 18, 0, 99, 0, 0, 0, 77, 255, 255]);
   client.raw(newest);
   const fallback = await client.answer(apiVersions, 99, 77);

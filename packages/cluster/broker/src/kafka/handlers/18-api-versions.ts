@@ -14,7 +14,8 @@ const LEVEL_ZERO_FROM_VERSION = 4;
 const SHARE_APIS: ReadonlySet<number> = new Set([76, 77, 78, 79, 90, 91, 92]);
 
 export function apiVersionsHandler(context: KafkaContext, advertised: () => readonly ApiVersionRange[]): KafkaHandler {
-  return kafkaHandler(apiVersions, (request, { apiVersion }) => {
+  return kafkaHandler(apiVersions, (request, call) => {
+    const { apiVersion } = call;
     const { clientSoftwareName: name, clientSoftwareVersion: version } = request;
     if (apiVersion >= SOFTWARE_FROM_VERSION && !(SOFTWARE_NAME.test(name) && SOFTWARE_NAME.test(version))) {
       return { errorCode: errorNumber('INVALID_REQUEST'), apiKeys: [] };
@@ -24,7 +25,11 @@ export function apiVersionsHandler(context: KafkaContext, advertised: () => read
     const isElsewhere =
       (request.clusterId !== null && image.clusterId !== '' && request.clusterId !== image.clusterId) ||
       (request.nodeId >= 0 && request.nodeId !== context.requests.nodeId);
-    if (isElsewhere) return { errorCode: errorNumber('REBOOTSTRAP_REQUIRED'), apiKeys: [] };
+    if (isElsewhere) {
+      // Java's client does not close its connection to a coordinator then, and would go on waiting for it.
+      call.whenSent(() => call.disconnect('the client expects another cluster or node'));
+      return { errorCode: errorNumber('REBOOTSTRAP_REQUIRED'), apiKeys: [] };
+    }
     return {
       errorCode: 0,
       apiKeys: advertised().filter(({ apiKey }) => !SHARE_APIS.has(apiKey) || !isLevelTooLow(image, allowsShareGroups)),
