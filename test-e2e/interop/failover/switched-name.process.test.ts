@@ -1,20 +1,17 @@
-import path from 'node:path';
-import { type Client, createClient } from '@moldau/client';
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { type CommandProcess, moldau } from '../../support/command.ts';
-import { combined, LoneNodes } from '../../support/lone-nodes.ts';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { CommandProcess } from '../../support/command.ts';
+import { LoneNodes } from '../../support/lone-nodes.ts';
 import { freePort } from '../../support/ports.ts';
 import { startRelay } from '../../support/relay.ts';
 import { until } from '../../support/until.ts';
 import { readValues } from '../read-values.ts';
+import { mirror, PORTS, type Site, startSite } from './sites.ts';
 import { CONSUMERS, LIBRARIES, MEMBERS, SteadyClients } from './steady-clients.ts';
 
 // The facts of docs/reference/kafka-clients-in-a-failover.md. A relay stands for the name that is switched.
 
 const SELDOM = { pollMs: 300 };
 const TOPICS = LIBRARIES.flatMap((name) => [name, `${name}-transactions`]).map((name) => ({ name, partitions: 1 }));
-/** A cluster of one node has a port for Kafka's protocol, then one for gRPC, then one for its controller. */
-const PORTS = 3;
 
 let nodes: LoneNodes;
 beforeEach(() => {
@@ -25,7 +22,10 @@ afterEach(() => nodes.close());
 test('switched proxy: clients follow a planned failover and the way back, and no record is lost or doubled', async () => {
   const [eastPort, westPort] = [await freePort(PORTS), await freePort(PORTS)];
   await using proxy = await startRelay(eastPort);
-  const [east, west] = await Promise.all([startSite(eastPort, proxy.address), startSite(westPort, proxy.address)]);
+  const [east, west] = await Promise.all([
+    startSite(nodes, eastPort, proxy.address),
+    startSite(nodes, westPort, proxy.address),
+  ]);
   await east.client.admin().createTopics(TOPICS);
   const all = LIBRARIES.map((library) => new SteadyClients(library, proxy.address));
   const moveTo = async (target: Site): Promise<void> => {
@@ -57,12 +57,12 @@ test('switched proxy: clients follow a planned failover and the way back, and no
 test('switched bootstrap name: clients follow a forced failover after kill -9, and consumers skip no new record', async () => {
   const [eastPort, westPort] = [await freePort(PORTS), await freePort(PORTS)];
   await using name = await startRelay(eastPort);
-  const [first, west] = await Promise.all([startSite(eastPort), startSite(westPort)]);
+  const [first, west] = await Promise.all([startSite(nodes, eastPort), startSite(nodes, westPort)]);
   await first.client.admin().createTopics(TOPICS);
   // The restart gives the source higher leader epochs than the copies have.
   first.node.child.kill('SIGTERM');
   await first.node.ended;
-  const east = await startSite(eastPort);
+  const east = await startSite(nodes, eastPort);
   const all = LIBRARIES.map((library) => new SteadyClients(library, name.address));
   await mirror(west, 'create', '--source', `kafka://${name.address}`, '--topics', '*', '--no-acls');
   await (await copyInto(west, all)).kill();
@@ -78,33 +78,6 @@ test('switched bootstrap name: clients follow a forced failover after kill -9, a
   for (const clients of all) expectRising([...new Set(clients.said('assigned'))]);
   expect(fatalErrors(all)).toEqual([['InvalidPidMappingException'], []]);
 });
-
-interface Site {
-  readonly port: number;
-  readonly grpc: string;
-  readonly node: CommandProcess;
-  readonly client: Client;
-}
-
-async function startSite(port: number, advertised = `127.0.0.1:${port}`): Promise<Site> {
-  const [name, grpc] = [String(port), `127.0.0.1:${port + 1}`];
-  const node = nodes.start(name, {
-    ...combined(port + 2, path.join(nodes.root, name)),
-    listeners: `KAFKA://127.0.0.1:${port},GRPC://${grpc},CONTROLLER://127.0.0.1:${port + 2}`,
-    'advertised.listeners': `KAFKA://${advertised}`,
-    'admin.listener': '127.0.0.1:0',
-    'group.initial.rebalance.delay.ms': '0',
-  });
-  await nodes.untilReady(name, node);
-  const client = createClient({ bootstrap: [grpc] });
-  onTestFinished(() => client.close({ drain: false }));
-  return { port, grpc, node, client };
-}
-
-async function mirror({ grpc }: Site, command: string, ...options: string[]): Promise<void> {
-  const { code, err } = await moldau(['-b', grpc, 'mirror', command, 'dr', ...options]);
-  expect(code, err).toBe(0);
-}
 
 /** Starts a copier, and returns it when the target has records and offsets that are newer than this call. */
 async function copyInto(target: Site, all: readonly SteadyClients[]): Promise<CommandProcess> {
@@ -135,7 +108,12 @@ async function expectToGoOn(clients: SteadyClients, target: Site): Promise<void>
   await clients.untilProgress();
   for (const role of CONSUMERS) {
     const read = clients.said(role);
-    expect.soft([...new Set(stored).difference(new Set(read))], `skipped by ${library} ${role}`).toEqual([]);
+    expect
+      .soft(
+        stored.filter((value) => !read.includes(String(value))),
+        `skipped by ${library} ${role}`,
+      )
+      .toEqual([]);
     expect.soft(read.lastIndexOf('0'), `${library} ${role} does not start over`).toBe(0);
   }
   for (const role of ['idempotent', ...CONSUMERS] as const)

@@ -1,5 +1,5 @@
 import type { Acl } from '@moldau/client';
-import { MirrorLink } from '@moldau/proto';
+import { MirroredGroupConfigs, MirroredQuotas, MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type BatchHeader, DELETE_HORIZON_BIT } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { ConfiguredTopic } from '../src/cluster/topics.ts';
@@ -133,4 +133,22 @@ test('stored link: a record of level 8 can be read', () => {
 test('mirror ACLs: the fence of this link or of another one is not copied, but a denial of the operator is', () => {
   const link = MirrorLink.create({ topics: ['*'], excludedTopics: ['other*'], fencedTopics: ['own'] });
   expect(wantedAcls(['own', 'others', 'frozen'].map(fenceAcl), link)).toEqual([fenceAcl('frozen')]);
+});
+
+test('mirror records: those of level 17 are read as they were stored', () => {
+  const hex = (text: string): Uint8Array => Buffer.from(text.replaceAll(' ', ''), 'hex');
+  expect(MirrorLink.decode(hex('5a0161 620162 6a0163 720164 7a0165 800101 a00101 a80101 980207'))).toMatchObject({
+    ...{ excludedTopics: ['a'], excludedGroups: ['b'], movingTopics: ['c'], movedGroups: ['d'], fencedTopics: ['e'] },
+    ...{ copiesQuotas: true, copiesQueues: true, marksOffsets: true, generation: 7 },
+  });
+  expect(MirrorProgress.decode(hex('2209 0a016b 12016d 1a0172 2a06 0a0174 12016d'))).toMatchObject({
+    differences: [{ kind: 'k', message: 'm', remedy: 'r' }],
+    lateWrites: [{ topic: 't', message: 'm' }],
+  });
+  expect(MirroredQuotas.decode(hex('0a12 0a04 0a026970 12016b 19000000000000f03f')).quotas).toEqual([
+    { entity: [{ type: 'ip', name: undefined }], key: 'k', value: 1 },
+  ]);
+  expect(MirroredGroupConfigs.decode(hex('0a09 0a0167 12016e 1a0176')).configs).toEqual([
+    { groupId: 'g', name: 'n', value: 'v' },
+  ]);
 });

@@ -5,8 +5,8 @@ import { checkCurrent, leaderInstead } from '../requests/leadership.ts';
 import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrored-partitions.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
-import { truncateMirrored } from '../requests/truncate-mirrored.ts';
 import { describeTakeovers } from '../requests/takeovers.ts';
+import { truncateMirrored } from '../requests/truncate-mirrored.ts';
 
 /** The requests of copiers and of failovers. */
 export function mirrorHandlers(services: Services): RpcHandler[] {

@@ -2,10 +2,10 @@ import { groupBy } from '@moldau/base';
 import type { MirrorDifference } from '@moldau/proto';
 import { configDefinition } from '@moldau/settings';
 import type { Call, Clusters } from '../cluster/call.ts';
+import { selectsTopic, unmoved } from '../cluster/link-scope.ts';
 import { reservedTopicIn } from '../cluster/name-patterns.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, listTopics, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
-import { selectsTopic, unmoved } from '../cluster/link-scope.ts';
 import type { SyncRound } from '../sync/state-sync.ts';
 import { isCopiedConfig, planTopics } from '../sync/topic-plan.ts';
 

@@ -2,8 +2,8 @@ import { NO_ERROR } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { ApiService, type MirrorLink } from '@moldau/proto';
-import { selectsTopic } from './link-scope.ts';
 import type { Call } from './call.ts';
+import { selectsTopic } from './link-scope.ts';
 import type { CopyPartition } from './mirror-calls.ts';
 
 /** Number of topics in one call. The description of a topic's configs has about 10 KB. */

@@ -6,6 +6,7 @@ import { listValue } from '@moldau/settings';
 import { BatchReader } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf, hasCode } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
+import { unmoved } from '../cluster/link-scope.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import {
   type ConfiguredTopic,
@@ -17,7 +18,6 @@ import {
   targetTopics,
 } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { unmoved } from '../cluster/link-scope.ts';
 import type { StateSync } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, changesTopics, compareTopics } from '../sync/topic-sync.ts';

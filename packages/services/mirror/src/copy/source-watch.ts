@@ -4,9 +4,9 @@ import { type MirrorLink, MirrorProgress } from '@moldau/proto';
 import { findDifferences } from '../check/differences.ts';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
+import { isWorking } from '../cluster/link-scope.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { isWorking } from '../cluster/link-scope.ts';
 import { findLateWrites } from './late-writes.ts';
 
 const ROUND_MS = 5_000;

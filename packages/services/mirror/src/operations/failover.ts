@@ -4,12 +4,12 @@ import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
+import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
 import { lagRecords } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { selectsTopic, isWorking } from '../cluster/link-scope.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import { problemText, type HandoverOptions, handOver } from './handover.ts';
+import { type HandoverOptions, handOver, problemText } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { type PartitionStatus, statusOf } from './status.ts';
 import { resolveStep, type Step } from './step.ts';
@@ -82,7 +82,11 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   const { failoverPoints } = await store.updateLink(name, (old) => withPoints(old, found), call);
 
   const [recovery] = await Promise.all([
-    recoveryPoints(options, { points: failoverPoints.filter(({ topic }) => moves(topic) && selectsTopic(link, topic)), reported, aborted }, call),
+    recoveryPoints(
+      options,
+      { points: failoverPoints.filter(({ topic }) => moves(topic) && selectsTopic(link, topic)), reported, aborted },
+      call,
+    ),
     eachTopic(stopped, { failures, call }, (copy) => promoteTopic(target, copy, call)),
   ]);
   if (failures.length > 0) throw unfinishedError(link, failures);

@@ -3,7 +3,7 @@ import { type Acl, MoldauError } from '@moldau/client';
 import { aclKey } from '@moldau/metadata';
 import { type Call, type Clusters, failureOf, hasCode } from '../cluster/call.ts';
 import { requireFullMirrors } from '../cluster/level.ts';
-import { isOfMoldau, type ConfiguredTopic, setConfigs } from '../cluster/topics.ts';
+import { type ConfiguredTopic, isOfMoldau, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { appliesToTopic, fenceAcl } from '../sync/acl-plan.ts';
 

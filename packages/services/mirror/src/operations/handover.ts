@@ -4,6 +4,7 @@ import type { GroupKind } from '@moldau/metadata';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
+import { unmoved } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
 import {
   type ConfiguredTopic,
@@ -16,7 +17,6 @@ import {
   withConfigs,
 } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { unmoved } from '../cluster/link-scope.ts';
 import { fenceGroups } from '../sync/group-fence.ts';
 import type { SyncProblem } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';

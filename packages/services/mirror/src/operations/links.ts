@@ -4,10 +4,10 @@ import { type MirrorDifference, MirrorLink } from '@moldau/proto';
 import { findDifferences } from '../check/differences.ts';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { requireFullMirrors } from '../cluster/level.ts';
+import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
 import { configOf, listCopies, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
 

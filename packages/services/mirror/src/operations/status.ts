@@ -3,9 +3,9 @@ import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import type { MirrorDifference, MirrorLink, MirrorProblem } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
+import { isWorking, movedTopics } from '../cluster/link-scope.ts';
 import { lagRecords, lagSeconds } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { isWorking, movedTopics } from '../cluster/link-scope.ts';
 
 /**
  * Age at which a report counts as missing. A copier reports every second, and every few seconds while a cluster does

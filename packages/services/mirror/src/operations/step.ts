@@ -2,9 +2,9 @@ import { type Client, MoldauError } from '@moldau/client';
 import type { MirrorLink } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import { requireFullMirrors } from '../cluster/level.ts';
+import { copiesGroup, isWorking, movedTopics } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
 import { listCopies } from '../cluster/topics.ts';
-import { copiesGroup, isWorking, movedTopics } from '../cluster/link-scope.ts';
 
 /** The part of a link that a failover moves, while the rest goes on being copied. Names, or prefixes with `*`. */
 export interface Step {

@@ -12,10 +12,10 @@ import {
   takeoverValue,
 } from '@moldau/settings';
 import type { Call } from '../cluster/call.ts';
+import { isWorking } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listTopics, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { isWorking } from '../cluster/link-scope.ts';
 
 /** Longest failover point of a topic. The older versions of Kafka's DescribeConfigs carry no longer value. */
 const POINT_LENGTH_MAX = 32_767;

@@ -3,8 +3,8 @@ import { groupBy } from '@moldau/base';
 import type { Acl } from '@moldau/client';
 import { ACL_WILDCARD, ALL_USERS, aclKey, aclProblem, coversOperation, hostIncludes } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
-import { commonNames, includes, matches, type Names, namesOf } from '../cluster/name-patterns.ts';
 import { movedTopics } from '../cluster/link-scope.ts';
+import { commonNames, includes, matches, type Names, namesOf } from '../cluster/name-patterns.ts';
 
 /** No connection comes from this address. */
 const NO_CLIENT = '0.0.0.0';

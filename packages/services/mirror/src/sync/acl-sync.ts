@@ -1,7 +1,7 @@
 import { type Acl, type Client, PartialFailureError } from '@moldau/client';
 import { aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type Acl as StoredAcl } from '@moldau/proto';
-import { inParts, type Call, type Clusters, hasCode } from '../cluster/call.ts';
+import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import type { Entry, LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
 import { limitedGrants, matchesNoClient, movedAcls, placeholderFor, wantedAcls } from './acl-plan.ts';
@@ -125,7 +125,10 @@ class AclUpdate {
     if (others.length === 0) return;
     const revoked = others.flatMap((key) => this.#existing.get(key) ?? []);
     for (const permission of ['allow', 'deny'])
-      for (const part of inParts(revoked.filter((acl) => acl.permission === permission), ACLS_PER_CALL))
+      for (const part of inParts(
+        revoked.filter((acl) => acl.permission === permission),
+        ACLS_PER_CALL,
+      ))
         await target.admin().deleteAcls(part, call);
     for (const key of others) this.#owned.delete(key);
     await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);

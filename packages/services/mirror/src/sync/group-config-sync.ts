@@ -2,10 +2,10 @@ import { groupBy } from '@moldau/base';
 import type { Client, MoldauError } from '@moldau/client';
 import { type MirrorDifference, type MirroredGroupConfig, MirroredGroupConfigs } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { copiesGroup } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
-import { copiesGroup } from '../cluster/link-scope.ts';
 import { groupIdsOf, sourceQueues } from './queue-states.ts';
 import type { StateSync, SyncRound } from './state-sync.ts';
 

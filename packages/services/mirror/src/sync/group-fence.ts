@@ -4,7 +4,7 @@ import { closedGroupsValue, type GroupKind } from '@moldau/metadata';
 import type { ActiveGroup, MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { sourcePositions } from '../cluster/position-calls.ts';
-import { isOfMoldau, configOf, setConfigs, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
+import { configOf, isOfMoldau, setConfigs, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
 import type { GroupTopic } from './group-topics.ts';
 import type { SyncProblem } from './state-sync.ts';
 

@@ -8,12 +8,12 @@ import { partitionKey } from '@moldau/client/parts';
 import { MarkedOffsets, type MirrorDifference } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
+import { copiesGroup } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { partitionsOf } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
-import { copiesGroup } from '../cluster/link-scope.ts';
 import {
   type CommitOutcome,
   claimUnmarked,

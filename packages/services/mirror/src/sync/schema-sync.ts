@@ -3,9 +3,9 @@ import { unlessError } from '@moldau/client/parts';
 import type { MirrorDifference, MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
+import { selectsTopic } from '../cluster/link-scope.ts';
 import type { Registries } from '../cluster/registries.ts';
 import { configOf, listTopics, sourceTopics, withConfigs } from '../cluster/topics.ts';
-import { selectsTopic } from '../cluster/link-scope.ts';
 import type { StateSync } from './state-sync.ts';
 
 /** The default of Moldau's registry and of Confluent's. */

@@ -35,7 +35,7 @@ export interface SyncRound {
 }
 
 /** What a planned failover moves. */
-export interface Handover {
+interface Handover {
   /** False before the source is closed to producers. True when the copies that move have all records. */
   readonly isFinal: boolean;
   /** Whether only some topics or groups move. */
@@ -52,7 +52,7 @@ export interface SyncProblem extends MirrorProblem {
   readonly severity: 'harmless' | 'pending' | 'loss' | 'unsafe';
 }
 
-export interface Reversal {
+interface Reversal {
   /** The reversed link, which is not stored yet, and the store of the old source, which gets it. */
   readonly link: MirrorLink;
   readonly store: LinkStore;

@@ -1,8 +1,8 @@
 import type { NewTopicSpec, PartitionGrowth } from '@moldau/client';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { configDefinition, configProblem, keptValue } from '@moldau/settings';
-import { type ConfiguredTopic, configOf, inSource, isCopy, type Topic } from '../cluster/topics.ts';
 import { unmoved } from '../cluster/link-scope.ts';
+import { type ConfiguredTopic, configOf, inSource, isCopy, type Topic } from '../cluster/topics.ts';
 
 /**
  * Maximum number of partitions of a link. A report of the progress has all partitions, and one request asks a broker

@@ -10,7 +10,7 @@ import {
   MirroredUsers,
   type UserImport,
 } from '@moldau/proto';
-import { inParts, type Call, type Clusters, failureOf } from '../cluster/call.ts';
+import { type Call, type Clusters, failureOf, inParts } from '../cluster/call.ts';
 import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { sourceTopics } from '../cluster/topics.ts';
