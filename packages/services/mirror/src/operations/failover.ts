@@ -8,6 +8,7 @@ import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
 import { lagRecords } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { importsSchemas, SCHEMAS_TOPIC } from '../sync/schema-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { type HandoverOptions, handOver, problemText } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
@@ -55,10 +56,7 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   await store.refresh(call);
   const wallMs = partsOf(target).ports.clock.wallMs();
   const { partitions: reported } = statusOf(store, name, wallMs);
-  // Offsets or jobs that the copier could not store are missing too, and the table of records does not show them.
-  if (options.isForced && isWorking(store.link(name)))
-    for (const problem of store.progress(name)?.problems ?? [])
-      options.note(`the copier has last reported: ${problemText(problem)}`);
+  if (options.isForced && isWorking(store.link(name))) warnOfLosses(store, options);
   const whole = (old: MirrorLink): Partial<MirrorLink> => ({
     state: 'failing-over',
     ...(announces && { generation: failoverGeneration(old, wallMs) }),
@@ -98,6 +96,14 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   if (announces) await announceTakeover(options, store, call);
   if (step === undefined) for (const sync of STATE_SYNCS) await sync.finish?.(options, link, call);
   return recovery;
+}
+
+/** Names what a forced failover may lose besides the records in its table. */
+function warnOfLosses(store: LinkStore, { name, note }: HandoverOptions): void {
+  const { problems = [], topics = [] } = store.progress(name) ?? {};
+  for (const problem of problems) note(`the copier has last reported: ${problemText(problem)}`);
+  if (importsSchemas(store.link(name)) || topics.some(({ topic }) => topic === SCHEMAS_TOPIC))
+    note('the newest schemas of the source may be missing. Register them here first, or other schemas get their ids');
 }
 
 function begun({ movingTopics, movedGroups }: MirrorLink, step: Step): Partial<MirrorLink> {

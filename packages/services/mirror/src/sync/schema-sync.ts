@@ -9,7 +9,7 @@ import { configOf, listTopics, sourceTopics, withConfigs } from '../cluster/topi
 import type { StateSync } from './state-sync.ts';
 
 /** The default of Moldau's registry and of Confluent's. */
-const TOPIC = '_schemas';
+export const SCHEMAS_TOPIC = '_schemas';
 
 /** Imports the schemas of a registry. A link without one has them only if it copies the registry's topic. */
 export const SCHEMA_SYNC: StateSync = {
@@ -47,8 +47,8 @@ export const SCHEMA_SYNC: StateSync = {
     const isAsked = Boolean(asked.sourceRegistry);
     if (isAsked) await requireFullMirrors(clusters.target, '--source-registry', call);
     if (!importsSchemas(link)) return;
-    if ((await sourceTopics(clusters.source, link, call)).some(({ name }) => name === TOPIC)) {
-      const message = `schemas cannot be imported into a read-only copy of ${TOPIC}: add --exclude-topics ${TOPIC}, or leave out --source-registry`;
+    if ((await sourceTopics(clusters.source, link, call)).some(({ name }) => name === SCHEMAS_TOPIC)) {
+      const message = `schemas cannot be imported into a read-only copy of ${SCHEMAS_TOPIC}: add --exclude-topics ${SCHEMAS_TOPIC}, or leave out --source-registry`;
       throw new MoldauError('INVALID_ARGUMENT', message);
     }
     // Fails for a wrong URL or login. What it finds is shown as differences.
@@ -69,7 +69,7 @@ export const SCHEMA_SYNC: StateSync = {
   },
 };
 
-function importsSchemas({ sourceRegistry }: MirrorLink): boolean {
+export function importsSchemas({ sourceRegistry }: MirrorLink): boolean {
   return sourceRegistry !== '';
 }
 
@@ -86,7 +86,7 @@ async function uncopiedRegistries(source: Client, link: MirrorLink, call: Call):
   const configured = (await unlessError('TOPIC_AUTHORIZATION_FAILED', withConfigs(source, others, call))) ?? [];
   const marked = new Set(configured.filter((it) => configOf(it, 'backup.order') === 'schemas').map((it) => it.name));
   return others
-    .filter(({ name }) => name === TOPIC || marked.has(name))
+    .filter(({ name }) => name === SCHEMAS_TOPIC || marked.has(name))
     .map(({ name }) => ({
       kind: 'schemas',
       message: `the source has schemas in ${name} that the mirror does not copy, so records that name them cannot be decoded here`,

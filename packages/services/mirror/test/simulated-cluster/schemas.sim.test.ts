@@ -47,8 +47,9 @@ test('mirror schemas: a planned failover needs the import, and only a whole one 
     await failOver({ ...planned, step: { topics: ['a'], groups: [] } }, CALL);
     expect(endImport).not.toHaveBeenCalled();
 
-    const forced = { ...planned, isForced: true, source: undefined } as const;
+    const forced = { ...planned, isForced: true, source: undefined, note: vi.fn() } as const;
     await expect(failOver(forced, CALL)).rejects.toThrow('Run the failover again');
+    expect(forced.note).toHaveBeenCalledWith(expect.stringContaining('other schemas get their ids'));
     await world.west.send('b', ['writable']);
     await failOver(forced, CALL);
     expect(endImport).toHaveBeenCalledTimes(2);
