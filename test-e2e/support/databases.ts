@@ -152,6 +152,8 @@ export class DatabaseServer implements AsyncDisposable {
       ...files.map(([option, name]) => `--${option}=${server.#file(name)}`),
       ...[`--port=${server.port}`, '--bind-address=127.0.0.1', '--skip-name-resolve', '--default-time-zone=+03:00'],
       ...['--sql-mode=', '--max-allowed-packet=1M'],
+      // Each query of the catalog creates and deletes files, which must not wait for the disk work of other tests.
+      '--tmpdir=/dev/shm',
     ];
     return server.#startFirst();
   }
