@@ -220,3 +220,8 @@ export function allowsFullMirrors(features: ReadonlyMap<string, number>): boolea
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }
+
+/** Whether the levels in force allow declared queues, the headers of jobs, and share states that list waiting records. */
+export function allowsJobs(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
+}

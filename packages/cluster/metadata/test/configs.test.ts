@@ -36,6 +36,9 @@ test("configs: a topic's value takes precedence over the cluster's, and that ove
   expect(topicConfig(EMPTY_IMAGE, 'prices')).toEqual({
     isCompacted: false,
     isTiered: false,
+    queueGroups: [],
+    queueBytesMax: 1_073_741_824,
+    jobIdWindowMs: 3_600_000,
     isCopyDisabled: false,
     isResident: false,
     localRetentionMs: 604_800_000,

@@ -19,6 +19,7 @@ export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10, NORMAL_WAIT_MS } from './conf
 export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
 export { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
+export { QUEUE_GROUP_CONFIGS, QUEUE_TOPIC_CONFIGS } from './configs/queue-configs.ts';
 export { SSE_ALGORITHMS, STORAGE_CONFIGS } from './configs/storage-configs.ts';
 export {
   FAILOVER_POINT_CONFIG,

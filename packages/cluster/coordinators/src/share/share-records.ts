@@ -26,7 +26,8 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 //             3 is 1 if a mirror wrote it (level 17)
 //   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`
 //
-// Tags 1 and 2 and the state `delayed` need level 12 of `metadata.version`.
+// Tags 1 and 2 and the state `delayed` need level 12 of `metadata.version`. From level 17 on, the state 6 is `delayed` with a
+// `waitingList`, which stands before the tags: its length as an unsigned varint, and its bytes.
 
 const KEYS = ['snapshot', 'update'] as const;
 const VALUE_VERSION = 0;
@@ -40,6 +41,7 @@ const STATES: ReadonlyMap<StoredState, number> = new Map([
   ['archived', 4],
   ['delayed', 5],
 ]);
+const DELAYED_WITH_LIST = 6;
 const STATES_BY_NUMBER = new Map([...STATES].map(([state, number]) => [number, state]));
 
 /** One partition of a topic in one share group. */
@@ -79,12 +81,13 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
   if (kind === 'snapshot') writer.int32(value.stateEpoch);
   writer.int32(value.leaderEpoch).int64(value.startOffset);
   unsigned(writer, value.batches.length + 1);
-  for (const { first, end, state, deliveryCount, dueMs, passedMs, waitingCount } of value.batches) {
+  for (const { first, end, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList } of value.batches) {
     writer
       .int64(first)
       .int64(end - 1)
-      .int8(STATES.get(state) ?? 0)
+      .int8(waitingList === undefined ? (STATES.get(state) ?? 0) : DELAYED_WITH_LIST)
       .int16(deliveryCount);
+    if (waitingList !== undefined) unsigned(writer, waitingList.length).bytes(waitingList);
     writeTaggedFields(writer, [dueMs || undefined, passedMs, waitingCount]);
   }
   writeTaggedFields(writer, [
@@ -120,11 +123,12 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     const first = reader.int64();
     const end = reader.int64() + 1;
     const number = reader.int8();
-    const state = STATES_BY_NUMBER.get(number);
+    const state = number === DELAYED_WITH_LIST ? 'delayed' : STATES_BY_NUMBER.get(number);
     if (state === undefined) throw new MalformedBytesError(`unknown delivery state ${number}`);
     const deliveryCount = reader.int16();
+    const waitingList = number === DELAYED_WITH_LIST ? new Uint8Array(reader.bytes(readUnsigned(reader))) : undefined;
     const [dueMs = 0, passedMs, waitingCount] = readTagged(reader);
-    batches.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount });
+    batches.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList });
   }
   const [sequence = 0, givenUp, deleted = 0, mirrored] = readTagged(reader);
   const totals = givenUp === undefined ? undefined : { givenUp, deleted };

@@ -25,6 +25,8 @@ export interface StateBatch {
   readonly passedMs?: number | undefined;
   /** Number of records that wait in a `delayed` batch. */
   readonly waitingCount?: number | undefined;
+  /** These records, as in `waiting-list.ts`. With it, all others of the batch are done, whatever their headers say. */
+  readonly waitingList?: Uint8Array | undefined;
 }
 
 /** What a leader needs to continue. The batches are in order and do not overlap. */

@@ -21,6 +21,11 @@ export interface ShareGroupConfig {
   /** Empty: none. */
   readonly deadLetterTopic: string;
   readonly copiesDeadLetters: boolean;
+  readonly isOrderedByKey: boolean;
+  readonly isPaused: boolean;
+  /** Maximum number of deliveries from one topic within `rateWindowMs`; 0: no limit. */
+  readonly rateLimit: number;
+  readonly rateWindowMs: number;
 }
 
 /** Returns the configs in force of a share group. For an unknown group these are the defaults in force. */
@@ -35,6 +40,10 @@ export function shareGroupConfig(image: ClusterImage, groupId: string): ShareGro
     isCommittedOnly: value('share.isolation.level') === 'read_committed',
     deadLetterTopic: value(DEAD_LETTER_TOPIC),
     copiesDeadLetters: value('errors.deadletterqueue.copy.record.enable') === 'true',
+    isOrderedByKey: value('share.order') === 'key',
+    isPaused: value('share.paused') === 'true',
+    rateLimit: integerValue(value('share.rate.limit')),
+    rateWindowMs: integerValue(value('share.rate.window.ms')),
   };
 }
 

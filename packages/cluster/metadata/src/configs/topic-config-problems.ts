@@ -11,6 +11,8 @@ import {
   MIRROR_CONFIGS,
   type MirrorState,
   mirrorStateOf,
+  QUEUE_GROUP_CONFIGS,
+  QUEUE_TOPIC_CONFIGS,
   SCHEMA_CONFIGS,
   TAKEOVERS_CONFIG,
   TIERING_CONFIGS,
@@ -21,6 +23,7 @@ import {
   allowsDeploymentFeatures,
   allowsFormatValidation,
   allowsFullMirrors,
+  allowsJobs,
   allowsSchemaValidation,
   allowsTiering,
   allowsTuningConfigs,
@@ -58,6 +61,8 @@ export function validationConfigProblem(
   if (name === CLAIM_CONFIG.name) return noticesCopiedDisks(features) ? undefined : needs(17);
   if ([...CLOSED_GROUP_CONFIGS, TAKEOVERS_CONFIG, FAILOVER_POINT_CONFIG].some((each) => each.name === name))
     return allowsFullMirrors(features) ? undefined : needs(17);
+  if ([...QUEUE_TOPIC_CONFIGS, ...QUEUE_GROUP_CONFIGS].some((each) => each.name === name))
+    return allowsJobs(features) ? undefined : needs(17);
   const ofBackups = [...BACKUP_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG].some(
     (each) => each.name === name || each.defaultName === name,
   );

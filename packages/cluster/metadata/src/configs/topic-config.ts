@@ -71,6 +71,12 @@ export interface TopicConfig {
   readonly mirrorState: MirrorState;
   /** Undefined if the topic does not validate its records. */
   readonly schemaRules: SchemaRules | undefined;
+  /** The share groups that are declared queues of the topic. */
+  readonly queueGroups: readonly string[];
+  /** Limit of the unfinished jobs of a declared queue in one partition. */
+  readonly queueBytesMax: number;
+  /** Time for which a job's id makes later jobs with this id duplicates. */
+  readonly jobIdWindowMs: number;
 }
 
 /**
@@ -130,6 +136,9 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     leaderThrottled: throttledReplicas(topicConfigValue(image, topic, 'leader.replication.throttled.replicas')),
     followerThrottled: throttledReplicas(topicConfigValue(image, topic, 'follower.replication.throttled.replicas')),
     mirrorState: topicMirrorState(image, topic),
+    queueGroups: listValue(topicConfigValue(image, topic, 'queue.groups')),
+    queueBytesMax: number('queue.max.bytes'),
+    jobIdWindowMs: number('queue.id.window.ms'),
     schemaRules: schemaRulesOf((name) => topicConfigValue(image, topic, name)),
   };
 }

@@ -1226,9 +1226,11 @@ export interface ShareStateBatch {
   readonly passedMs: number | undefined;
   /** Number of records that wait in a DELAYED batch. */
   readonly waitingCount: number | undefined;
+  /** The records that wait in a DELAYED batch, if their times do not tell them from the others. From level 17 on. */
+  readonly waitingList: Uint8Array | undefined;
 }
 export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<ShareStateBatch>({
-  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined }),
+  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined, waitingList: undefined }),
   write(w, m) {
     if (m.firstOffset !== 0) int64Write(w.uint32(8), m.firstOffset);
     if (m.endOffset !== 0) int64Write(w.uint32(16), m.endOffset);
@@ -1237,6 +1239,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     if (m.dueMs !== 0) int64Write(w.uint32(40), m.dueMs);
     if (m.passedMs !== undefined) int64Write(w.uint32(48), m.passedMs);
     if (m.waitingCount !== undefined) int64Write(w.uint32(56), m.waitingCount);
+    if (m.waitingList !== undefined) w.uint32(66).bytes(m.waitingList);
   },
   read(r, end) {
     let firstOffset: number = 0;
@@ -1246,6 +1249,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     let dueMs: number = 0;
     let passedMs: number | undefined = undefined;
     let waitingCount: number | undefined = undefined;
+    let waitingList: Uint8Array | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1270,11 +1274,14 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
         case 56:
           waitingCount = int64Read(r);
           break;
+        case 66:
+          waitingList = r.ownBytes();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount };
+    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList };
   },
 });
 

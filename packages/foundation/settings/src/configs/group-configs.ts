@@ -1,4 +1,5 @@
 import { type ConfigDefinition, type ConfigType, int } from './config-definition.ts';
+import { QUEUE_GROUP_CONFIGS } from './queue-configs.ts';
 
 const GROUP_AND_CLUSTER = ['group', 'cluster'] as const;
 
@@ -50,6 +51,7 @@ export const GROUP_CONFIGS_OF_LEVEL_10: readonly ConfigDefinition[] = [
 /** Configs of groups. The names on the cluster are those of Kafka's brokers. */
 export const GROUP_CONFIGS: readonly ConfigDefinition[] = [
   ...GROUP_CONFIGS_OF_LEVEL_10,
+  ...QUEUE_GROUP_CONFIGS,
   {
     name: 'normal.wait.ms',
     defaultName: 'group.normal.wait.ms',
