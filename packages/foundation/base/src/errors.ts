@@ -149,6 +149,11 @@ export function errorNumber(code: ErrorCode): number {
   return ERROR_CODES[code].code;
 }
 
+/** Returns the number of an error code, 0 for success. */
+export function outcomeNumber(error: ErrorCode | undefined): number {
+  return error === undefined ? NO_ERROR : errorNumber(error);
+}
+
 export function isRetriable(code: ErrorCode): boolean {
   return ERROR_CODES[code].retriable;
 }

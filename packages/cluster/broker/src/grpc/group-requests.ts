@@ -1,4 +1,4 @@
-import { checkCount, type ErrorCode, errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, NO_ERROR, outcomeNumber, type RpcHandler, unaryHandler } from '@moldau/base';
 import { NO_BYTES } from '@moldau/coordinators';
 import {
   ApiService,
@@ -63,7 +63,7 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
       });
       const { error, generation, leader, skipAssignment, members } = response;
       return JoinGroupResponse.create({
-        errorCode: toErrorNumber(error),
+        errorCode: outcomeNumber(error),
         generation,
         protocolType: response.protocolType ?? '',
         protocol: response.protocol ?? '',
@@ -83,20 +83,20 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
         protocol: orNull(request.protocol),
         assignments: new Map(assignments.map((each) => [each.memberId, each.assignment.slice()])),
       });
-      return SyncGroupResponse.create({ errorCode: toErrorNumber(error), assignment });
+      return SyncGroupResponse.create({ errorCode: outcomeNumber(error), assignment });
     }),
     unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation, stuckAt }, call) => {
       const own = groups(call);
       const error = own.heartbeat(groupId, { memberId, instanceId: orNull(instanceId), generation });
       if (error === undefined || error === 'REBALANCE_IN_PROGRESS') own.reportStuck(groupId, memberId, stuckAt);
-      return Promise.resolve({ errorCode: toErrorNumber(error) });
+      return Promise.resolve({ errorCode: outcomeNumber(error) });
     }),
     unaryHandler(ApiService.leaveGroup, ({ groupId, members }, call) => {
       checkCount(members.length, LEAVING_MAX, 'members');
       const leaving = members.map((each) => ({ memberId: each.memberId, instanceId: orNull(each.instanceId) }));
       const left = groups(call).leave(groupId, leaving);
-      const memberErrorCodes = left.error === undefined ? left.outcomes.map(toErrorNumber) : [];
-      return Promise.resolve(LeaveGroupResponse.create({ errorCode: toErrorNumber(left.error), memberErrorCodes }));
+      const memberErrorCodes = left.error === undefined ? left.outcomes.map(outcomeNumber) : [];
+      return Promise.resolve(LeaveGroupResponse.create({ errorCode: outcomeNumber(left.error), memberErrorCodes }));
     }),
   ];
 }
@@ -107,7 +107,7 @@ function offsetHandlers(groups: GroupsOf): RpcHandler[] {
       checkCount(offsets.length, OFFSETS_MAX, 'offsets');
       const from = { memberId, instanceId: orNull(instanceId), generation };
       const outcomes = await groups(call).commit(groupId, { ...from, offsets });
-      return CommitOffsetsResponse.create({ errorCodes: outcomes.map(toErrorNumber) });
+      return CommitOffsetsResponse.create({ errorCodes: outcomes.map(outcomeNumber) });
     }),
     unaryHandler(ApiService.commitTransactionOffsets, async (request, call) => {
       const { groupId, transactionalId, producerId, producerEpoch, memberId, instanceId, generation, offsets } =
@@ -123,14 +123,14 @@ function offsetHandlers(groups: GroupsOf): RpcHandler[] {
         generation,
         offsets,
       });
-      return CommitTransactionOffsetsResponse.create({ offsetErrorCodes: outcomes.map(toErrorNumber) });
+      return CommitTransactionOffsetsResponse.create({ offsetErrorCodes: outcomes.map(outcomeNumber) });
     }),
     unaryHandler(ApiService.fetchOffsets, (request, call) => Promise.resolve(fetchOffsets(groups(call), request))),
     unaryHandler(ApiService.deleteOffsets, async ({ groupId, offsets }, call) => {
       checkCount(offsets.length, OFFSETS_MAX, 'offsets');
       const deleted = await groups(call).deleteOffsets(groupId, offsets);
-      const errorCodes = deleted.error === undefined ? deleted.outcomes.map(toErrorNumber) : [];
-      return DeleteOffsetsResponse.create({ errorCode: toErrorNumber(deleted.error), errorCodes });
+      const errorCodes = deleted.error === undefined ? deleted.outcomes.map(outcomeNumber) : [];
+      return DeleteOffsetsResponse.create({ errorCode: outcomeNumber(deleted.error), errorCodes });
     }),
   ];
 }
@@ -143,11 +143,11 @@ function overviewHandlers(groups: GroupsOf): RpcHandler[] {
     ),
     unaryHandler(ApiService.listGroups, (_, call) => {
       const { isLoading, ...found } = groups(call).list();
-      const errorCode = toErrorNumber(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
+      const errorCode = outcomeNumber(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
       return Promise.resolve(ListGroupsResponse.create({ errorCode, ...found }));
     }),
     unaryHandler(ApiService.deleteGroup, async ({ groupId }, call) => ({
-      errorCode: toErrorNumber(await groups(call).deleteGroup(groupId)),
+      errorCode: outcomeNumber(await groups(call).deleteGroup(groupId)),
     })),
   ];
 }
@@ -161,7 +161,7 @@ function fetchOffsets(groups: ClientGroups, { groupId, all, topics }: FetchOffse
   const error =
     found.error ?? found.topics.flatMap((each) => each.partitions).find((each) => each.error !== undefined)?.error;
   if (found.error !== undefined || error !== undefined)
-    return FetchOffsetsResponse.create({ errorCode: toErrorNumber(error) });
+    return FetchOffsetsResponse.create({ errorCode: outcomeNumber(error) });
   const offsets = found.topics.flatMap(({ topic, partitions: each }) =>
     each.map(({ partition, entry }) => {
       const { offset = -1, leaderEpoch = -1, metadata = '' } = entry ?? {};
@@ -176,7 +176,7 @@ function describe(groups: ClientGroups, groupId: string): DescribeGroupResponse 
   if (modern.error === undefined) return describeAsClassic(modern.group);
   const isDenied = modern.error === 'GROUP_AUTHORIZATION_FAILED' || modern.error === 'TOPIC_AUTHORIZATION_FAILED';
   const found = isDenied ? modern : groups.describe(groupId);
-  if (found.error !== undefined) return DescribeGroupResponse.create({ errorCode: toErrorNumber(found.error) });
+  if (found.error !== undefined) return DescribeGroupResponse.create({ errorCode: outcomeNumber(found.error) });
   const { state, protocolType, protocol, generation, members } = found.group;
   // Between generations no member has an assignment, and subscriptions may be about to change.
   const isStable = state === 'Stable';
@@ -213,10 +213,6 @@ function describeMany(groups: ClientGroups, groupIds: readonly string[]): Descri
     if (bytes >= DESCRIBED_BYTES_MAX) break;
   }
   return { groups: described };
-}
-
-function toErrorNumber(error: ErrorCode | undefined): number {
-  return error === undefined ? NO_ERROR : errorNumber(error);
 }
 
 function orNull(text: string): string | null {

@@ -1,4 +1,4 @@
-import { checkCount, errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, outcomeNumber, type RpcHandler, unaryHandler } from '@moldau/base';
 import type { TransactionEnd } from '@moldau/log';
 import { CoordinationService, type TransactionMarkers } from '@moldau/proto';
 import type { RequestContext } from '../requests/request-context.ts';
@@ -11,7 +11,7 @@ export function markerHandler(context: RequestContext): RpcHandler {
     checkCount(count, MARKERS_MAX, 'markers');
     const results = markers.map(async (each) => {
       const codes = await Promise.all(each.partitions.map((at) => writeMarker(context, at, endOf(each))));
-      return { errorCodes: codes.map((code) => (code === undefined ? NO_ERROR : errorNumber(code))) };
+      return { errorCodes: codes.map(outcomeNumber) };
     });
     return { results: await Promise.all(results) };
   });

@@ -1,7 +1,6 @@
 import {
   type ErrorCode,
-  errorNumber,
-  NO_ERROR,
+  outcomeNumber,
   RequestError,
   type RpcHandler,
   requiredLevel,
@@ -30,13 +29,13 @@ export function transactionHandlers({ transactions, producerIds, authorizer }: S
           return InitProducerIdResponse.create({ producerId: await producerIds.takeFor(authorizer.admit(call)) });
         checkAllowed(transactions(call));
         const { error, ...producer } = await transactions(call).initialize(transactionalId, { timeoutMs, current });
-        return InitProducerIdResponse.create({ errorCode: toErrorNumber(error), message: reason(error), ...producer });
+        return InitProducerIdResponse.create({ errorCode: outcomeNumber(error), message: reason(error), ...producer });
       },
     ),
     unaryHandler(ApiService.endTransaction, async ({ transactionalId, ...request }, call) => {
       checkAllowed(transactions(call));
       const { error, ...producer } = await transactions(call).end(transactionalId, { ...request, canRaiseEpoch: true });
-      return EndTransactionResponse.create({ errorCode: toErrorNumber(error), message: reason(error), ...producer });
+      return EndTransactionResponse.create({ errorCode: outcomeNumber(error), message: reason(error), ...producer });
     }),
 
     ...operatorHandlers(transactions),
@@ -47,7 +46,7 @@ export function transactionHandlers({ transactions, producerIds, authorizer }: S
 export function transactionJoinHandler(transactions: TransactionCoordinator): RpcHandler {
   return unaryHandler(CoordinationService.addPartitionsToTransaction, async ({ transactionalId, ...request }) => {
     const errors = await transactions.join(transactionalId, request);
-    return AddPartitionsToTransactionResponse.create({ partitionErrorCodes: errors.map(toErrorNumber) });
+    return AddPartitionsToTransactionResponse.create({ partitionErrorCodes: errors.map(outcomeNumber) });
   });
 }
 
@@ -56,7 +55,7 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
     unaryHandler(ApiService.describeTransaction, ({ transactionalId }, call) => {
       const found = transactions(call).describe(transactionalId);
       if (found.error !== undefined)
-        return Promise.resolve(DescribeTransactionResponse.create({ errorCode: toErrorNumber(found.error) }));
+        return Promise.resolve(DescribeTransactionResponse.create({ errorCode: outcomeNumber(found.error) }));
       const { state, producerId, producerEpoch, timeoutMs, startedMs } = found.transaction;
       const partitions = [...found.transaction.partitions].flatMap(([topic, numbers]) =>
         Array.from(numbers, (partition) => ({ topic, partition })),
@@ -66,7 +65,7 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
     }),
     unaryHandler(ApiService.abortTransaction, async ({ transactionalId }, call) => {
       const error = await transactions(call).abort(transactionalId);
-      return { errorCode: toErrorNumber(error), message: reason(error) };
+      return { errorCode: outcomeNumber(error), message: reason(error) };
     }),
     unaryHandler(
       ApiService.listTransactions,
@@ -75,7 +74,7 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
         try {
           const filter = { states, producerIds, openLongerThanMs, pattern: transactionalIdPattern };
           const { isLoading, ...found } = transactions(call).list(filter);
-          const errorCode = toErrorNumber(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
+          const errorCode = outcomeNumber(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
           return Promise.resolve(ListTransactionsResponse.create({ errorCode, ...found }));
         } catch (error) {
           if (!(error instanceof PatternError)) throw error;
@@ -89,10 +88,6 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
 /** @throws RequestError */
 function checkAllowed({ isAllowed }: ClientTransactions): void {
   if (!isAllowed) throw new RequestError('UNSUPPORTED_VERSION', `transactions need ${requiredLevel(6)}`);
-}
-
-function toErrorNumber(error: ErrorCode | undefined): number {
-  return error === undefined ? NO_ERROR : errorNumber(error);
 }
 
 /** Returns a message for errors that only the application or an operator can resolve; otherwise an empty string. */

@@ -1,6 +1,5 @@
-import type { ErrorCode } from '@moldau/base';
+import { type ErrorCode, outcomeNumber } from '@moldau/base';
 import type { OffsetToCommit } from '@moldau/coordinators';
-import { outcomeNumber } from './kafka-errors.ts';
 
 /** Offsets of a topic in the requests OffsetCommit and TxnOffsetCommit. */
 interface CommittedTopic {

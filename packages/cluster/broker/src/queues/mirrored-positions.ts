@@ -1,5 +1,5 @@
 /** The broker's side of the groups and queues of a mirror (docs/reference/mirrored-groups.md). */
-import { checkCount, type ErrorCode, enforce, errorNumber, NO_ERROR, RequestError, requiredLevel } from '@moldau/base';
+import { checkCount, enforce, outcomeNumber, RequestError, requiredLevel } from '@moldau/base';
 import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState, encodeRecords } from '@moldau/coordinators';
 import { allowsFullMirrors, closedGroups, isLevelTooLow, topicById } from '@moldau/metadata';
 import {
@@ -85,7 +85,7 @@ export async function mirrorOffsets(
 ): Promise<CommitOffsetsResponse> {
   checkWriter(context, access, offsets);
   enforce(access.rejection('alterGroupOffsets', groupId));
-  return { errorCodes: (await context.coordinators.groups.commitMirrored(groupId, offsets)).map(numberOf) };
+  return { errorCodes: (await context.coordinators.groups.commitMirrored(groupId, offsets)).map(outcomeNumber) };
 }
 
 /** @throws RequestError */
@@ -119,7 +119,7 @@ export async function claimPositions(
   const errors = await Promise.all(
     ofQueues ? shareStates.claim(topics) : serving.map((shard) => claimOffsets(shard, named, isUpgrade)),
   );
-  return { errorCode: numberOf(errors.find((error) => error !== undefined)), coverage };
+  return { errorCode: outcomeNumber(errors.find((error) => error !== undefined)), coverage };
 }
 
 /** @throws RequestError */
@@ -130,8 +130,4 @@ function checkWriter({ requests }: PositionsContext, access: Access, items: read
     enforce(access.topicIdRejection('alterTopicOffsets', topicId));
   if (isLevelTooLow(requests.image(), allowsFullMirrors))
     throw new RequestError('UNSUPPORTED_VERSION', `the positions of a mirror need ${requiredLevel(17)}`);
-}
-
-function numberOf(error: ErrorCode | undefined): number {
-  return error === undefined ? NO_ERROR : errorNumber(error);
 }

@@ -1,4 +1,4 @@
-import { enforce, errorNumber, NO_ERROR } from '@moldau/base';
+import { enforce, outcomeNumber } from '@moldau/base';
 import type { Outcome, ReplicaLogDirMove } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
@@ -13,7 +13,7 @@ export async function requestDiskMoves(
   enforce(access.clusterRejection('alterReplicaLogDirs'));
   const request = async (): Promise<Outcome[]> =>
     (await diskMoves.request(moves)).map((rejection) => ({
-      errorCode: rejection === undefined ? NO_ERROR : errorNumber(rejection.code),
+      errorCode: outcomeNumber(rejection?.code),
       message: rejection?.message ?? '',
     }));
   return await withAudit(access, request, (outcomes) =>

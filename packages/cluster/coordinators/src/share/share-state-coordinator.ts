@@ -4,6 +4,7 @@ import {
   isUuid,
   MalformedBytesError,
   NO_ERROR,
+  outcomeNumber,
   RequestError,
   type RpcHandler,
   unaryHandler,
@@ -79,7 +80,7 @@ export class ShareStateCoordinator {
           return { errorCode: errorNumber('INVALID_REQUEST') };
         const { groupId, topicId, partition } = request;
         return {
-          errorCode: toErrorNumber(await shard.write({ groupId, topicId, partition }, request, records)),
+          errorCode: outcomeNumber(await shard.write({ groupId, topicId, partition }, request, records)),
         };
       }),
       unaryHandler(ShareCoordinationService.resetShareStates, async ({ groupId, states }) => {
@@ -92,14 +93,14 @@ export class ShareStateCoordinator {
               : await shard.reset(key, startOffset < 0 ? 'deleted' : startOffset);
           }),
         );
-        return { errorCodes: errors.map(toErrorNumber) };
+        return { errorCodes: errors.map(outcomeNumber) };
       }),
       unaryHandler(ShareCoordinationService.listShareStates, ({ groupId }) => Promise.resolve(this.#list(groupId))),
       unaryHandler(ShareCoordinationService.mirrorShareState, async (request) => {
         const { key, records } = decodeKeptState(request);
         const shard = isLevelTooLow(this.#topic.image, allowsFullMirrors) ? 'UNSUPPORTED_VERSION' : this.#shardOf(key);
         if (typeof shard === 'string') throw new RequestError(shard, `the coordinator of the queue answered ${shard}`);
-        return { errorCode: toErrorNumber(await shard.mirror(key, records, request.expectedStateEpoch)) };
+        return { errorCode: outcomeNumber(await shard.mirror(key, records, request.expectedStateEpoch)) };
       }),
     ];
   }
@@ -194,8 +195,4 @@ export function decodeKeptState({ topicId, state }: MirrorQueueRequest): {
     if (!(error instanceof MalformedBytesError)) throw error;
   }
   throw new RequestError('INVALID_REQUEST', 'the state of the queue is not valid');
-}
-
-function toErrorNumber(error: ErrorCode | undefined): number {
-  return error === undefined ? NO_ERROR : errorNumber(error);
 }

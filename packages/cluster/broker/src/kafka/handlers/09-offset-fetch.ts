@@ -1,10 +1,9 @@
-import { NO_LEADER_EPOCH, type Offset } from '@moldau/base';
+import { NO_LEADER_EPOCH, type Offset, outcomeNumber } from '@moldau/base';
 import type { FetchedTopic, PartitionsWanted } from '@moldau/coordinators';
 import { offsetFetch } from '@moldau/kafka-protocol';
 import { type ClientGroups, rejectedTopic } from '../../requests/client-groups.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import type { GroupsOf } from '../../requests/services.ts';
-import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 const NO_OFFSET: Offset = -1;

@@ -1,7 +1,6 @@
-import { type ErrorCode, RequestError } from '@moldau/base';
+import { type ErrorCode, outcomeNumber, RequestError } from '@moldau/base';
 import { findCoordinator } from '@moldau/kafka-protocol';
 import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
-import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 const GROUP = 0;

@@ -1,6 +1,6 @@
+import { outcomeNumber } from '@moldau/base';
 import { heartbeat } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../requests/services.ts';
-import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 export function heartbeatHandler(groups: GroupsOf): KafkaHandler {

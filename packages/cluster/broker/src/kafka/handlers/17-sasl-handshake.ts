@@ -1,5 +1,5 @@
+import { outcomeNumber } from '@moldau/base';
 import { saslHandshake } from '@moldau/kafka-protocol';
-import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 export function saslHandshakeHandler(): KafkaHandler {

@@ -1,4 +1,4 @@
-import { checkCount, errorNumber, NO_ERROR } from '@moldau/base';
+import { checkCount, errorNumber, outcomeNumber } from '@moldau/base';
 import { type RequestOf, writeTxnMarkers } from '@moldau/kafka-protocol';
 import type { TransactionEnd } from '@moldau/log';
 import { topicByName } from '@moldau/metadata';
@@ -20,7 +20,7 @@ export function writeTxnMarkersHandler({ requests, authorizer }: KafkaContext): 
       topicId === undefined
         ? unknownTopicHere(requests, 'name').code
         : await writeMarker(requests, { topicId, partition: partitionIndex }, end);
-    return { partitionIndex, errorCode: code === undefined ? NO_ERROR : errorNumber(code) };
+    return { partitionIndex, errorCode: outcomeNumber(code) };
   };
   return kafkaHandler(writeTxnMarkers, async ({ markers }, call) => {
     const named = markers.flatMap(({ topics }) => topics.flatMap(({ partitionIndexes }) => partitionIndexes));

@@ -1,7 +1,7 @@
+import { outcomeNumber } from '@moldau/base';
 import { deleteGroups } from '@moldau/kafka-protocol';
 import { mapGroups } from '../../requests/map-groups.ts';
 import type { GroupsOf } from '../../requests/services.ts';
-import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 export function deleteGroupsHandler(groups: GroupsOf): KafkaHandler {

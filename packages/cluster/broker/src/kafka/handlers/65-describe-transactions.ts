@@ -1,8 +1,7 @@
-import { NO_ERROR } from '@moldau/base';
+import { NO_ERROR, outcomeNumber } from '@moldau/base';
 import { describeTransactions, type ResponseInput } from '@moldau/kafka-protocol';
 import { Repeats } from '../../requests/repeats.ts';
 import type { KafkaContext } from '../kafka-context.ts';
-import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 type Described = ResponseInput<typeof describeTransactions>['transactionStates'][number];

@@ -1,7 +1,7 @@
+import { outcomeNumber } from '@moldau/base';
 import { PatternError, TRANSACTION_STATES } from '@moldau/coordinators';
 import { listTransactions } from '@moldau/kafka-protocol';
 import type { KafkaContext } from '../kafka-context.ts';
-import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 /** The states that a filter may name. They include Kafka's states that no transaction has here. */

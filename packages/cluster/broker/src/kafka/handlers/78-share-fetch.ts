@@ -1,4 +1,4 @@
-import { errorNumber, NO_ERROR, requiredLevel, type TopicId } from '@moldau/base';
+import { errorNumber, NO_ERROR, outcomeNumber, requiredLevel, type TopicId } from '@moldau/base';
 import { type RequestOf, type ResponseInput, shareFetch } from '@moldau/kafka-protocol';
 import { type SharedFetch, ShareFetching } from '../../queues/share-fetching.ts';
 import type { SharedPartition } from '../../queues/share-sessions.ts';
@@ -112,7 +112,7 @@ function respond(
   };
   for (const { of, error } of acknowledged.map((each) => ({ of: each, error: each.error }))) {
     add(of, {
-      acknowledgeErrorCode: error === undefined ? NO_ERROR : errorNumber(error.code),
+      acknowledgeErrorCode: outcomeNumber(error?.code),
       acknowledgeErrorMessage: error?.message ?? null,
       currentLeader: (error && hints.leaderOf(error.code, of)) ?? NO_LEADER,
     });

@@ -1,4 +1,4 @@
-import { errorNumber, NO_ERROR, requiredLevel, type TopicId } from '@moldau/base';
+import { errorNumber, NO_ERROR, outcomeNumber, requiredLevel, type TopicId } from '@moldau/base';
 import { type ResponseInput, shareAcknowledge } from '@moldau/kafka-protocol';
 import { type KafkaContext, LeaderHints } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -34,7 +34,7 @@ export function shareAcknowledgeHandler(context: KafkaContext): KafkaHandler {
       topics.set(topicId, partitions);
       partitions.push({
         partitionIndex: partition,
-        errorCode: error === undefined ? NO_ERROR : errorNumber(error.code),
+        errorCode: outcomeNumber(error?.code),
         errorMessage: error?.message ?? null,
         currentLeader: (error && hints.leaderOf(error.code, { topicId, partition })) ?? NO_LEADER,
       });

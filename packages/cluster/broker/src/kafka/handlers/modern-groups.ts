@@ -1,4 +1,4 @@
-import { type ErrorCode, NO_ERROR } from '@moldau/base';
+import { type ErrorCode, NO_ERROR, outcomeNumber } from '@moldau/base';
 import {
   type DescribedMember,
   fromAssignment,
@@ -8,7 +8,6 @@ import {
 import type { ClientGroups } from '../../requests/client-groups.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { groupOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
-import { outcomeNumber } from '../kafka-errors.ts';
 
 // Responses that consumer groups of KIP-848 and share groups have in common.
 

@@ -1,4 +1,4 @@
-import { type ErrorCode, MalformedBytesError, NO_ERROR, RequestError } from '@moldau/base';
+import { type ErrorCode, MalformedBytesError, NO_ERROR, outcomeNumber, RequestError } from '@moldau/base';
 import {
   alterShareGroupOffsets,
   deleteShareGroupOffsets,
@@ -14,7 +14,6 @@ import { mapGroups } from '../../requests/map-groups.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
-import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { resetShareOffsets, shareOffsets } from '../share-offsets.ts';
 
