@@ -51,6 +51,7 @@ import { ReplicationClient } from './partitions/replication/replication-client.t
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
 import { coordinatedQueues, withCounts } from './queues/coordinated-queues.ts';
+import { JobSearch } from './queues/ids/job-search.ts';
 import { ShareDelivery } from './queues/share-delivery.ts';
 import { BatchPreparation } from './requests/batch-preparation.ts';
 import { ClientGroups } from './requests/client-groups.ts';
@@ -396,6 +397,7 @@ function wireRequests(
     produced: new CountsByName(),
     preparation: new BatchPreparation(ports),
     validation: new SchemaValidation(ports, config.recordValidator),
+    jobSearch: new JobSearch(coordinators.shareSettings.idBytesMax / 4),
     starts: new TransactionStarts(),
     image: () => observer.image,
     isCurrent: () => later().activation.isActive,

@@ -42,6 +42,7 @@ export function transactionSettings(settings: Settings): Partial<TransactionSett
 export function shareSettings(settings: Settings): Partial<ShareSettings> {
   return {
     sessionsMax: settings.integer('group.share.max.share.sessions'),
+    idBytesMax: settings.integer('queue.ids.max.bytes'),
     delayedBytesMax: settings.integer('group.share.delayed.max.bytes'),
     writeTimeoutMs: settings.integer('share.coordinator.write.timeout.ms'),
     topicPartitions: settings.integer('share.coordinator.state.topic.num.partitions'),

@@ -70,7 +70,7 @@ export {
 } from './control-record.ts';
 export { cutError, type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } from './dead-letter-headers.ts';
 export { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt } from './delay-headers.ts';
-export { JOB_GROUP, JOB_ID } from './job-headers.ts';
+export { JOB_COPY_HEADERS, JOB_GROUP, JOB_ID, JOB_RESENT, jobIdProblem } from './job-headers.ts';
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export type { RecordData, RecordHeader } from './record.ts';

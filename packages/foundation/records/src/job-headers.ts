@@ -4,3 +4,19 @@
 export const JOB_ID = '__job.id';
 /** The only share group that gets the record. Without this header all groups get it. */
 export const JOB_GROUP = '__job.group';
+/** Marks a job that is sent again on purpose, with any value. It keeps its id, and is never dropped as a duplicate. */
+export const JOB_RESENT = '__job.resent';
+/** The headers that exempt a record from the check of its id: it is a resent job or a dead letter. */
+export const JOB_COPY_HEADERS: readonly string[] = [JOB_RESENT, '__dlq.errors.topic'];
+
+/** Enough for a name of 255 characters with a key or a time. */
+const JOB_ID_BYTES_MAX = 512;
+const AT_SIGN = 0x40;
+
+/** Returns why a sender cannot give a job this id; undefined if it can. */
+export function jobIdProblem(id: Uint8Array): string | undefined {
+  if (id.length === 0 || id.length > JOB_ID_BYTES_MAX)
+    return `the id of a job must have 1 to ${JOB_ID_BYTES_MAX} bytes, not ${id.length}`;
+  if (id[0] !== AT_SIGN) return undefined;
+  return 'the id of a job must not begin with @, because @PARTITION:OFFSET names a job without an id';
+}

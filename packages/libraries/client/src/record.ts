@@ -26,6 +26,11 @@ export interface RecordMetadata {
   readonly offset: bigint;
   /** Unix time in ms. */
   readonly timestamp: number;
+  /**
+   * For a record with the header `__job.id`: whether the broker dropped it, because a job had this id before. `offset` is
+   * then that job's. Missing if no broker has told: the producer logs `producer.job_id_unconfirmed`.
+   */
+  readonly duplicate?: boolean;
 }
 
 /** A record that was consumed. */

@@ -477,6 +477,7 @@ export class FakeCluster {
         baseOffset,
         logStartOffset: 0,
         acknowledged: 'flushed',
+        jobIds: undefined,
         currentLeader,
         recordErrors,
       };

@@ -2,6 +2,7 @@ import { type RpcHandler, type RpcListener, unaryHandler } from '@moldau/base';
 import { PointBrokerService } from '@moldau/proto';
 import { backupHandlers } from '../grpc/backup-requests.ts';
 import { CallLogins } from '../grpc/call-logins.ts';
+import { findJobHandler } from '../grpc/find-job.ts';
 import { grpcHandlers } from '../grpc/handlers.ts';
 import { lagHandlers } from '../grpc/lag-requests.ts';
 import { logDirHandlers } from '../grpc/log-dir-requests.ts';
@@ -95,6 +96,7 @@ export class Listeners {
       trafficHandler(services, counters, () => replicas.topicCounters()),
       ...this.#parts.series.handlers(authorizer),
       shareHandler(services, share, ports.random),
+      findJobHandler(services, share),
       ...shareStartHandlers(services, share),
       ...mirrorGroupHandlers({ requests: services.requests, coordinators, share }, authorizer),
       ...queueHandlers(services, share, coordinators.shareStates),

@@ -82,6 +82,17 @@ export class BatchPreparation {
     );
   }
 
+  /**
+   * Runs steps on the decompressed records of a batch, which they must not keep. Returns a promise unless the batch
+   * {@link isReadAtOnce}. @throws MalformedBytesError
+   */
+  read<T>(batch: Uint8Array, header: BatchHeader, steps: (plain: Uint8Array) => Generator<void, T>): T | Promise<T> {
+    const records = batch.subarray(BATCH_HEADER_BYTES, header.sizeBytes);
+    if (isReadAtOnce(header)) return atOnce(steps(records));
+    const codec = codecOf(compressionCodec(header));
+    return this.#lanes.open({ codec, records }, (plain) => inSteps(steps(plain), this.#ports.timers));
+  }
+
   /** Returns the header of the checked batch; undefined if the batch must be done later. */
   #withinTurn(batch: Uint8Array, header: BatchHeader, config: TopicConfig): BatchHeader | ProduceRejection | undefined {
     if (this.#turnMs > TURN_MS_MAX) return undefined;
@@ -179,6 +190,11 @@ export class BatchPreparation {
       `${sizes}, but max.message.bytes is ${maxMessageBytes}: send smaller batches`,
     );
   }
+}
+
+/** Whether a batch is uncompressed, and small enough for more work on each record than a check. */
+export function isReadAtOnce(header: BatchHeader): boolean {
+  return compressionCodec(header) === 0 && header.sizeBytes <= AT_ONCE_BYTES_MAX / 4;
 }
 
 /** Returns the codec with which the topic stores the batch. Undefined: uncompressed. */

@@ -9,6 +9,8 @@ export interface ShareSettings {
   readonly sessionsMax: number;
   /** `group.share.delayed.max.bytes`: memory of delayed records over all groups and partitions. Default 256 MiB. */
   readonly delayedBytesMax: number;
+  /** `queue.ids.max.bytes`: memory of the ids of jobs within their windows. Default 256 MiB. */
+  readonly idBytesMax: number;
   /** Maximum number of partitions whose state this broker coordinates, over all groups. Default 100,000. */
   readonly statesMax: number;
   /**
@@ -26,6 +28,7 @@ export interface ShareSettings {
 
 export const SHARE_SETTINGS_DEFAULT: ShareSettings = {
   sessionsMax: 2000,
+  idBytesMax: 256 * 1024 * 1024,
   delayedBytesMax: 256 * 1024 * 1024,
   statesMax: 100_000,
   writeTimeoutMs: 5000,

@@ -10,7 +10,7 @@ import type { ListenerConfig } from '../listeners.ts';
 import type { NodeConfig } from '../node-config.ts';
 
 /** Limits of memory. A value that is set was chosen for the machine, so the shards divide it. */
-const SHARED_BUDGETS = ['remote.log.storage.cache.bytes', 'group.share.delayed.max.bytes'];
+const SHARED_BUDGETS = ['remote.log.storage.cache.bytes', 'group.share.delayed.max.bytes', 'queue.ids.max.bytes'];
 
 /** One broker of a unit. */
 export interface ShardPlan {

@@ -169,9 +169,11 @@ export interface ProduceResult {
   readonly currentLeader: CurrentLeader | undefined;
   /** The records for which the batch is rejected, in order (KIP-467). Nothing was appended. */
   readonly recordErrors: readonly RecordError[];
+  /** Present if the broker has checked the ids of jobs in the batch (header `__job.id`), and knows the result. */
+  readonly jobIds: JobIdCheck | undefined;
 }
 export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceResult>({
-  empty: () => ({ correlation: 0, errorCode: 0, message: '', baseOffset: 0, logStartOffset: 0, acknowledged: acknowledgedCodec.empty, currentLeader: undefined, recordErrors: [] }),
+  empty: () => ({ correlation: 0, errorCode: 0, message: '', baseOffset: 0, logStartOffset: 0, acknowledged: acknowledgedCodec.empty, currentLeader: undefined, recordErrors: [], jobIds: undefined }),
   write(w, m) {
     if (m.correlation !== 0) w.uint32(8).uint32(m.correlation);
     if (m.errorCode !== 0) w.uint32(16).int32(m.errorCode);
@@ -181,6 +183,7 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
     if (m.acknowledged !== acknowledgedCodec.empty) w.uint32(48).int32(acknowledgedCodec.number(m.acknowledged));
     if (m.currentLeader !== undefined) writeNested(w, 58, CurrentLeader, m.currentLeader);
     for (const item of m.recordErrors) writeNested(w, 66, RecordError, item);
+    if (m.jobIds !== undefined) writeNested(w, 74, JobIdCheck, m.jobIds);
   },
   read(r, end) {
     let correlation: number = 0;
@@ -191,6 +194,7 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
     let acknowledged: Acknowledged = acknowledgedCodec.empty;
     let currentLeader: CurrentLeader | undefined = undefined;
     const recordErrors: RecordError[] = [];
+    let jobIds: JobIdCheck | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -218,11 +222,71 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
         case 66:
           recordErrors.push(readNested(r, RecordError));
           break;
+        case 74:
+          jobIds = readNested(r, JobIdCheck);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { correlation, errorCode, message, baseOffset, logStartOffset, acknowledged, currentLeader, recordErrors };
+    return { correlation, errorCode, message, baseOffset, logStartOffset, acknowledged, currentLeader, recordErrors, jobIds };
+  },
+});
+
+export interface JobIdCheck {
+  /** The records that were dropped, in order. Their offsets stay without a record. */
+  readonly duplicates: readonly DuplicateJob[];
+}
+export const JobIdCheck: MessageCodec<JobIdCheck> = messageCodec<JobIdCheck>({
+  empty: () => ({ duplicates: [] }),
+  write(w, m) {
+    for (const item of m.duplicates) writeNested(w, 10, DuplicateJob, item);
+  },
+  read(r, end) {
+    const duplicates: DuplicateJob[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          duplicates.push(readNested(r, DuplicateJob));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { duplicates };
+  },
+});
+
+export interface DuplicateJob {
+  /** Index of the record in its batch, from 0. */
+  readonly index: number;
+  /** Offset of the job that was accepted with this id. */
+  readonly firstOffset: number;
+}
+export const DuplicateJob: MessageCodec<DuplicateJob> = messageCodec<DuplicateJob>({
+  empty: () => ({ index: 0, firstOffset: 0 }),
+  write(w, m) {
+    if (m.index !== 0) w.uint32(8).int32(m.index);
+    if (m.firstOffset !== 0) int64Write(w.uint32(16), m.firstOffset);
+  },
+  read(r, end) {
+    let index: number = 0;
+    let firstOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          index = r.int32();
+          break;
+        case 16:
+          firstOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { index, firstOffset };
   },
 });
 
@@ -7711,6 +7775,155 @@ export const PurgeDeletedTopicResponse: MessageCodec<PurgeDeletedTopicResponse> 
   },
 });
 
+export interface FindJobRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partitions: readonly number[];
+  readonly id: string;
+}
+export const FindJobRequest: MessageCodec<FindJobRequest> = messageCodec<FindJobRequest>({
+  empty: () => ({ groupId: '', topicId: '', partitions: [], id: '' }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partitions.length > 0) {
+      w.uint32(26).fork();
+      for (const item of m.partitions) w.int32(item);
+      w.ldelim();
+    }
+    if (m.id !== '') w.uint32(34).string(m.id);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    const partitions: number[] = [];
+    let id: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partitions.push(r.int32());
+          break;
+        case 26:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) partitions.push(r.int32());
+          break;
+        case 34:
+          id = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partitions, id };
+  },
+});
+
+export interface FindJobResponse {
+  /** In the order of the partitions. */
+  readonly results: readonly FindJobResult[];
+}
+export const FindJobResponse: MessageCodec<FindJobResponse> = messageCodec<FindJobResponse>({
+  empty: () => ({ results: [] }),
+  write(w, m) {
+    for (const item of m.results) writeNested(w, 10, FindJobResult, item);
+  },
+  read(r, end) {
+    const results: FindJobResult[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          results.push(readNested(r, FindJobResult));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { results };
+  },
+});
+
+export interface FindJobResult {
+  /** After REQUEST_TIMED_OUT, the next call continues the search. */
+  readonly errorCode: number;
+  readonly message: string;
+  readonly currentLeader: CurrentLeader | undefined;
+  /** The newest 1,000, newest first. Finished jobs may be among them. */
+  readonly jobs: readonly FoundJob[];
+}
+export const FindJobResult: MessageCodec<FindJobResult> = messageCodec<FindJobResult>({
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, jobs: [] }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
+    for (const item of m.jobs) writeNested(w, 34, FoundJob, item);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let message: string = '';
+    let currentLeader: CurrentLeader | undefined = undefined;
+    const jobs: FoundJob[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 26:
+          currentLeader = readNested(r, CurrentLeader);
+          break;
+        case 34:
+          jobs.push(readNested(r, FoundJob));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, message, currentLeader, jobs };
+  },
+});
+
+export interface FoundJob {
+  readonly offset: number;
+  /** The highest timestamp of its batch. */
+  readonly timestampMs: number;
+}
+export const FoundJob: MessageCodec<FoundJob> = messageCodec<FoundJob>({
+  empty: () => ({ offset: 0, timestampMs: 0 }),
+  write(w, m) {
+    if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
+    if (m.timestampMs !== 0) int64Write(w.uint32(16), m.timestampMs);
+  },
+  read(r, end) {
+    let offset: number = 0;
+    let timestampMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          offset = int64Read(r);
+          break;
+        case 16:
+          timestampMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { offset, timestampMs };
+  },
+});
+
 export interface DescribeTakeoversRequest {
   /** Asks for the failover points of the topics that were taken over from this cluster; empty for none. */
   readonly pointsFromClusterId: string;
@@ -9645,11 +9858,14 @@ export const ShareApiService: {
   readonly listShareStarts: UnaryMethod<ListShareStartsRequest, ListShareStartsResponse>;
   /** Gives a group a start offset in those partitions where it has none, and answers when that is stored. Their leader answers. */
   readonly startShare: UnaryMethod<StartShareRequest, StartShareResponse>;
+  /** Finds the jobs of a group that have an id. The leader of their partitions answers. */
+  readonly findJob: UnaryMethod<FindJobRequest, FindJobResponse>;
   /** Counts the records in the partitions whose state this broker coordinates. All brokers together have all of them. */
   readonly describeQueues: UnaryMethod<DescribeQueuesRequest, DescribeQueuesResponse>;
 } = {
   share: { kind: 'stream', path: '/moldau.api.v1.ShareApi/Share', request: ShareRequest, response: ShareResponse },
   listShareStarts: { kind: 'unary', path: '/moldau.api.v1.ShareApi/ListShareStarts', request: ListShareStartsRequest, response: ListShareStartsResponse },
   startShare: { kind: 'unary', path: '/moldau.api.v1.ShareApi/StartShare', request: StartShareRequest, response: StartShareResponse },
+  findJob: { kind: 'unary', path: '/moldau.api.v1.ShareApi/FindJob', request: FindJobRequest, response: FindJobResponse },
   describeQueues: { kind: 'unary', path: '/moldau.api.v1.ShareApi/DescribeQueues', request: DescribeQueuesRequest, response: DescribeQueuesResponse },
 };

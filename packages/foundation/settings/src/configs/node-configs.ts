@@ -351,6 +351,12 @@ const SHARE_GROUPS: readonly ConfigDefinition[] = [
     'Members of share groups that can fetch from this broker at the same time with the Kafka API.',
   ),
   ofNode(
+    'queue.ids.max.bytes',
+    int(65_536, 2_147_483_647),
+    '268435456',
+    'Memory of this broker for the ids of jobs within queue.id.window.ms, at 36 bytes each. At the limit, jobs with new ids are refused. The search for jobs by id may take a quarter of this in addition.',
+  ),
+  ofNode(
     'group.share.delayed.max.bytes',
     int(65_536, 2_147_483_647),
     '268435456',

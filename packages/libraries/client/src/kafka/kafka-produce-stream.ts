@@ -146,6 +146,7 @@ export class KafkaProduceStream implements RpcStream<ProduceRequest> {
           baseOffset: each.baseOffset,
           logStartOffset: each.logStartOffset,
           acknowledged: 'unspecified',
+          jobIds: undefined,
           currentLeader: this.#facts.leaderOf(each.currentLeader, nodeEndpoints),
           recordErrors: each.recordErrors.map(({ batchIndex, batchIndexErrorMessage }) => ({
             index: batchIndex,
@@ -169,6 +170,7 @@ export class KafkaProduceStream implements RpcStream<ProduceRequest> {
       logStartOffset: -1,
       currentLeader: undefined,
       recordErrors: [],
+      jobIds: undefined,
     };
     const results = items.map(({ correlation }) => ({ ...result, correlation, acknowledged: 'unspecified' as const }));
     queueMicrotask(() => this.#events.onMessage({ results, throttleTimeMs: 0 }, NO_MEMORY));

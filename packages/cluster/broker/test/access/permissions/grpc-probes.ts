@@ -302,6 +302,11 @@ export const GRPC_PROBES: readonly Probe[] = [
     ({ world, topicId, groupId }) => world.call(ShareApiService.listShareStarts, { groupId, topicId }),
   ],
   [
+    'FindJob',
+    ({ world, topicId, groupId }) =>
+      world.call(ShareApiService.findJob, { groupId, topicId, partitions: [0], id: 'a' }),
+  ],
+  [
     'StartShare',
     ({ world, topicId, groupId }) => world.call(ShareApiService.startShare, { groupId, topicId, partitions: [0] }),
   ],

@@ -1,0 +1,64 @@
+import { utf8Encode } from '@moldau/base';
+import { type BatchHeader, JOB_COPY_HEADERS, JOB_GROUP, JOB_ID, RecordCursor } from '@moldau/records';
+
+/** A record with an id. Its bytes are views of the decompressed records of its batch. */
+export interface JobRecord {
+  readonly offsetDelta: number;
+  readonly id: Uint8Array;
+  /** Undefined if all groups get the record. */
+  readonly group: Uint8Array | undefined;
+  /** Whether it is a dead letter or a resent job, whose id is not checked. */
+  readonly isCopy: boolean;
+}
+
+/** Records and headers visited in one step: a few milliseconds with the digests of their ids. */
+const FIELDS_PER_STEP = 5_000;
+const ID_NAME = utf8Encode(JOB_ID);
+const GROUP_NAME = utf8Encode(JOB_GROUP);
+const COPY_NAMES = JOB_COPY_HEADERS.map((name) => utf8Encode(name));
+
+/** Whether the header at the cursor is the id of a job. */
+export function isAtJobId(records: Uint8Array, cursor: RecordCursor): boolean {
+  return isNamed(records, cursor, ID_NAME);
+}
+
+/**
+ * Visits the records with an id. Of several headers with one name the last counts, and null means none. Runs in steps,
+ * between which the event loop can do other work.
+ *
+ * @throws MalformedBytesError
+ */
+export function* walkJobs(
+  records: Uint8Array,
+  { recordCount }: BatchHeader,
+  visit: (job: JobRecord) => void,
+): Generator<void, void> {
+  const cursor = new RecordCursor(records);
+  const isAt = (name: Uint8Array): boolean => isNamed(records, cursor, name);
+  let fields = 0;
+  for (let index = 0; index < recordCount; index++) {
+    cursor.nextRecord();
+    let id: Uint8Array | undefined;
+    let group: Uint8Array | undefined;
+    let isCopy = false;
+    while (cursor.headersLeft > 0) {
+      cursor.nextHeader();
+      if (isAt(ID_NAME)) id = valueAt(records, cursor);
+      else if (isAt(GROUP_NAME)) group = cursor.valueBytes === 0 ? undefined : valueAt(records, cursor);
+      else isCopy ||= COPY_NAMES.some(isAt);
+      if (++fields % FIELDS_PER_STEP === 0) yield;
+    }
+    if (id !== undefined) visit({ offsetDelta: cursor.offsetDelta, id, group, isCopy });
+    if (++fields % FIELDS_PER_STEP === 0) yield;
+  }
+}
+
+function isNamed(records: Uint8Array, { keyStart, keyBytes }: RecordCursor, name: Uint8Array): boolean {
+  if (keyBytes !== name.length) return false;
+  for (let at = 0; at < keyBytes; at++) if (records[keyStart + at] !== name[at]) return false;
+  return true;
+}
+
+function valueAt(records: Uint8Array, { valueStart, valueBytes }: RecordCursor): Uint8Array | undefined {
+  return valueBytes < 0 ? undefined : records.subarray(valueStart, valueStart + valueBytes);
+}

@@ -1,0 +1,78 @@
+import { MalformedBytesError, type Offset, RequestError, yieldToIo } from '@moldau/base';
+import { type BatchHeader, isControl, splitBatches } from '@moldau/records';
+import type { Partition } from '../../partitions/partition.ts';
+import { withBucketDeadline } from '../../requests/bucket-deadline.ts';
+import { readFault } from '../../requests/fetch.ts';
+import type { RequestContext } from '../../requests/request-context.ts';
+import { type JobRecord, walkJobs } from './job-records.ts';
+
+// Reads the ids of jobs from the log of a partition, or from its bucket.
+
+/** Size of one read. Other work gets a turn between two reads. */
+export const READ_BYTES: number = 128 * 1024;
+/** Time limit of one call to the bucket. */
+const BUCKET_MS = 8_000;
+
+/** The offsets `[first, end)`. */
+export interface OffsetRange {
+  readonly first: Offset;
+  readonly end: Offset;
+}
+
+/** Returns an offset below which all batches are older than this time. @throws RequestError */
+export async function offsetSince(context: RequestContext, partition: Partition, timeMs: number): Promise<Offset> {
+  const { endOffset } = partition.log;
+  const found = await fromHistory(context, partition, () =>
+    partition.history.offsetForTimestamp(context, Math.max(timeMs, 0), 0),
+  );
+  if (found === undefined) return endOffset;
+  return found.kind === 'record' ? found.record.offset : found.header.baseOffset;
+}
+
+/**
+ * Makes one read at the start of the range, and visits its jobs. Returns the offsets that are dealt with, which begin
+ * and end between batches.
+ *
+ * @throws RequestError
+ */
+export async function readJobs(
+  context: RequestContext,
+  partition: Partition,
+  range: OffsetRange,
+  visit: (job: JobRecord, header: BatchHeader) => void,
+): Promise<OffsetRange & { readonly bytes: number }> {
+  const { history } = partition;
+  const from = Math.max(range.first, history.knownStart());
+  if (from >= range.end) return { ...range, bytes: 0 };
+  const limits = { maxBytes: READ_BYTES, end: range.end, minOneBatch: true };
+  const read = await fromHistory(context, partition, () => history.readWithin(context, from, limits));
+  let { first } = range;
+  for (const part of read.parts) {
+    for (const { header, position } of splitBatches(part)) {
+      first = Math.min(first, header.baseOffset);
+      if (isControl(header) || header.recordCount === 0) continue;
+      try {
+        const walked = context.preparation.read(part.subarray(position), header, (records) =>
+          walkJobs(records, header, (job) => visit(job, header)),
+        );
+        if (walked instanceof Promise) await walked;
+      } catch (error) {
+        // A topic with queues accepts no such batch, so it has no accepted id. The members that get it report it.
+        if (!(error instanceof MalformedBytesError)) throw error;
+      }
+    }
+  }
+  read.release();
+  await yieldToIo(context.timers);
+  return { first, end: read.bytes === 0 ? range.end : read.nextOffset, bytes: read.bytes };
+}
+
+async function fromHistory<T>(context: RequestContext, partition: Partition, ask: () => Promise<T>): Promise<T> {
+  try {
+    return await withBucketDeadline(context, partition, context.clock.nowMs() + BUCKET_MS, ask);
+  } catch (cause) {
+    const { code, message } = readFault(context, partition, cause);
+    // Retention has overtaken the read. The next one begins at the new start of the log.
+    throw new RequestError(code === 'OFFSET_OUT_OF_RANGE' ? 'OFFSET_NOT_AVAILABLE' : code, message, { cause });
+  }
+}
