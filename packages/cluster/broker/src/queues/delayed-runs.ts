@@ -1,6 +1,16 @@
 import { type Offset, present } from '@moldau/base';
+import { WAITING_MAX } from '@moldau/coordinators';
 import type { Run } from './record-runs.ts';
-import { isDone, type RecordState, UNREAD, type WaitingRecords } from './record-state.ts';
+import { isDone, type RecordState, UNREAD } from './record-state.ts';
+import {
+  concatenated,
+  countBelow,
+  hasOffset,
+  sliceOf,
+  type WaitingRecords,
+  waitingRecords,
+  withHeld,
+} from './waiting-records.ts';
 
 // A `delayed` run folds records that wait for the time in their header together with the records between them that are
 // done. Its rule: every record that waits has a later time than every record that is done. So the earliest time that
@@ -8,9 +18,10 @@ import { isDone, type RecordState, UNREAD, type WaitingRecords } from './record-
 //
 // A record leaves the run when it is delivered, which splits the run. When the record is done, the parts are joined again
 // as soon as the rule allows it. A delayed run is always replaced as a whole, because its state lists its offsets.
+//
+// Records that wait behind their key, and cancelled ones, can break the rule for a long time. A partition with many runs
+// therefore joins runs against the rule, and stores such a run with the list of its waiting records.
 
-/** Maximum number of records that wait in one run. Each split and each join copies their times. */
-const WAITING_MAX = 1024;
 /**
  * Offsets that a run may span for each record that waits in it. The next leader reads all of them again, so a few delayed
  * records keep their own runs in a busy partition.
@@ -48,11 +59,13 @@ export function folded(
   let from = first;
   let found = 0;
   const endPart = (end: Offset, next: Offset): void => {
-    if (end > part.first) runs.push(runOf(part.first, end, part, { passedMs: part.passedMs, change }));
+    if (end > part.first)
+      runs.push(runOf(part.first, end, waitingRecords(part.offsets, part.times), { passedMs: part.passedMs, change }));
     part = { first: next, passedMs: UNREAD.passedMs, offsets: [], times: [] };
   };
-  for (const { end, due } of records) {
-    if (due === 'absent' || due < run.state.dueMs) {
+  const { listed } = run.state;
+  for (const { end, due } of listed === undefined ? records : splitAt(listed, first, records)) {
+    if (due === 'absent' || (listed === undefined ? due < run.state.dueMs : !hasOffset(listed, from))) {
       if (due !== 'absent') part.passedMs = Math.max(part.passedMs, due);
     } else if (end - from >= WAITING_MAX) {
       endPart(from, end);
@@ -77,9 +90,79 @@ export function folded(
   return [...before, ...runs, ...(from < run.end ? [{ first: from, end: run.end, state }] : [])];
 }
 
-/** Returns the first record of a run that is due. There must be one. */
-export function firstDue({ offsets, times }: WaitingRecords, wallMs: number): Offset {
-  return present(offsets[times.findIndex((dueMs) => dueMs <= wallMs)], 'a record that is due');
+/** Splits the records from `first` on, so that each of the offsets is alone. */
+function* splitAt(offsets: readonly Offset[], first: Offset, records: readonly ReadRecords[]): Iterable<ReadRecords> {
+  let [from, at] = [first, countBelow(offsets, first)];
+  for (const { end, due } of records) {
+    while (from < end) {
+      const next = offsets[at] ?? end;
+      if (next === from) at++;
+      from = next === from ? from + 1 : Math.min(next, end);
+      yield { end: from, due };
+    }
+  }
+}
+
+/** Returns the first record of a run that is due and not held. There must be one. */
+export function firstDue({ offsets, readyTimes }: WaitingRecords, wallMs: number): Offset {
+  return present(offsets[readyTimes.findIndex((readyMs) => readyMs <= wallMs)], 'a record that is due');
+}
+
+/**
+ * Holds or frees records of a run: some of `offsets` from the index `at` on, and at least one. Returns their number, and
+ * the runs that change.
+ */
+export function withHeldRecords(
+  run: Run<RecordState>,
+  offsets: readonly Offset[],
+  { at, isHeld, change }: { readonly at: number; readonly isHeld: boolean; readonly change: number },
+): { readonly runs: readonly Run<RecordState>[]; readonly count: number } {
+  const { state } = run;
+  const first = present(offsets[at], 'a record to hold or free');
+  if (state.waiting !== undefined) {
+    const changed = offsets.slice(at, countBelow(offsets, run.end));
+    return {
+      runs: [{ ...run, state: { ...state, waiting: withHeld(state.waiting, changed, isHeld) } }],
+      count: changed.length,
+    };
+  }
+  if (state.kind !== 'available' || state.isHeld === isHeld) return { runs: [], count: 1 };
+  // A delayed run knows nothing of a record but its header.
+  const isAsRead = state.deliveryCount === 0 && state.dueMs === state.passedMs;
+  if (!isHeld || !isAsRead) return { runs: [{ first, end: first + 1, state: { ...state, isHeld } }], count: 1 };
+  const held = offsets.slice(at, countBelow(offsets, Math.min(run.end, first + WAITING_MAX)));
+  const end = present(held.at(-1), 'a held record') + 1;
+  const all = Array.from({ length: end - first }, (_, index) => first + index);
+  const waiting = withHeld(
+    waitingRecords(
+      all,
+      all.map(() => state.dueMs),
+    ),
+    held,
+    true,
+  );
+  return { runs: [runOf(first, end, waiting, { passedMs: UNREAD.passedMs, change })], count: held.length };
+}
+
+/** Returns the runs that change when one waiting record of a run gets other fields. The run must have been read. */
+export function withRecord(
+  { first, end, state }: Run<RecordState>,
+  offset: Offset,
+  fields: Pick<RecordState, 'kind' | 'dueMs' | 'change'>,
+): Run<RecordState>[] {
+  const own = { first: offset, end: offset + 1 };
+  const { waiting, passedMs } = state;
+  if (waiting === undefined) return [{ ...own, state: { ...state, ...fields, isHeld: false } }];
+  const index = countBelow(waiting.offsets, offset);
+  const rest = { passedMs, change: fields.change };
+  return [
+    runOf(first, offset, sliceOf(waiting, 0, index), rest),
+    {
+      ...own,
+      state: { ...UNREAD, ...fields, passedMs: present(waiting.times[index], 'the time of a waiting record') },
+    },
+    runOf(offset + 1, end, sliceOf(waiting, index + 1), rest),
+  ].filter((run) => run.first < run.end);
 }
 
 /** Returns the runs that replace a delayed run, when its due records of `[first, end)` become available. */
@@ -88,17 +171,18 @@ export function woken(
   of: { readonly first: Offset; readonly end: Offset; readonly wallMs: number; readonly recordsMax: number },
   change: number,
 ): { readonly runs: readonly Run<RecordState>[]; readonly count: number } {
-  const { offsets, times } = present(run.state.waiting, 'the records that wait');
+  const all = present(run.state.waiting, 'the records that wait');
+  const { offsets, readyTimes } = all;
   const runs: Run<RecordState>[] = [];
   let [first, firstIndex, count] = [run.first, 0, 0];
   const endPart = (end: Offset, endIndex: number): void => {
     if (first === end) return;
-    const waiting = { offsets: offsets.slice(firstIndex, endIndex), times: times.slice(firstIndex, endIndex) };
+    const waiting = sliceOf(all, firstIndex, endIndex);
     runs.push(runOf(first, end, waiting, { passedMs: run.state.passedMs, change }));
   };
   for (let index = 0; index < offsets.length && count < of.recordsMax; index++) {
     const offset = offsets[index] ?? of.end;
-    const passedMs = times[index] ?? 0;
+    const passedMs = readyTimes[index] ?? 0;
     if (offset >= of.end) break;
     if (offset < of.first || passedMs > of.wallMs) continue;
     endPart(offset, index);
@@ -125,9 +209,8 @@ export function fromOffset(
     const rest = { first: offset, end, state: { ...state, waitingCount: state.waitingCount - count, change } };
     return { rest: [rest], count };
   }
-  const offsets = state.waiting.offsets.filter((each) => each >= offset);
-  const count = state.waitingCount - offsets.length;
-  const waiting = { offsets, times: state.waiting.times.slice(count) };
+  const count = countBelow(state.waiting.offsets, offset);
+  const waiting = sliceOf(state.waiting, count);
   return { rest: [runOf(offset, end, waiting, { passedMs: state.passedMs, change })], count };
 }
 
@@ -135,29 +218,30 @@ export function fromOffset(
  * Returns the state of two neighbours as one run, of which at least one is delayed.
  *
  * @param size `length` of the joined run, and the number of `runs` in the partition
+ * @param mayList whether the joined run may break the rule
  */
 export function joinedDelayed(
   left: RecordState,
   right: RecordState,
   size: { readonly length: number; readonly runs: number },
+  mayList: () => boolean,
 ): RecordState | undefined {
   const [delayed, other] = left.kind === 'delayed' ? [left, right] : [right, left];
   const isOfSameKind = other.kind === 'delayed' && (left.waiting === undefined) === (right.waiting === undefined);
   if (!isOfSameKind && !isDone(other)) return undefined;
+  if (left.listed !== undefined || right.listed !== undefined) return undefined;
   // A restored run is read from its start, which must not move back.
   if (isDone(left) && right.waiting === undefined) return undefined;
   const waitingCount = left.waitingCount + right.waitingCount;
   const dueMs = isOfSameKind ? Math.min(left.dueMs, right.dueMs) : delayed.dueMs;
   const passedMs = Math.max(left.passedMs, right.passedMs);
   const lengthMax = waitingCount * SPAN_PER_RECORD * 2 ** (size.runs / RUNS_PER_DOUBLING);
-  if (passedMs >= dueMs || waitingCount > WAITING_MAX || size.length > lengthMax) return undefined;
+  if (waitingCount > WAITING_MAX || size.length > lengthMax) return undefined;
+  if (passedMs >= dueMs && (delayed.waiting === undefined || !mayList())) return undefined;
   const waiting =
     left.waiting === undefined || right.waiting === undefined
       ? delayed.waiting
-      : {
-          offsets: left.waiting.offsets.concat(right.waiting.offsets),
-          times: left.waiting.times.concat(right.waiting.times),
-        };
+      : concatenated(left.waiting, right.waiting);
   return { ...delayed, dueMs, passedMs, waitingCount, waiting, change: Math.max(left.change, right.change) };
 }
 
@@ -165,12 +249,10 @@ export function joinedDelayed(
 function runOf(
   first: Offset,
   end: Offset,
-  { offsets, times }: WaitingRecords,
+  waiting: WaitingRecords,
   of: Pick<RecordState, 'passedMs' | 'change'>,
 ): Run<RecordState> {
+  const { offsets, dueMs } = waiting;
   if (offsets.length === 0) return { first, end, state: { ...UNREAD, ...of, kind: 'archived' } };
-  let dueMs = Number.POSITIVE_INFINITY;
-  for (const each of times) if (each < dueMs) dueMs = each;
-  const waiting = { offsets, times };
   return { first, end, state: { ...UNREAD, ...of, kind: 'delayed', dueMs, waitingCount: offsets.length, waiting } };
 }

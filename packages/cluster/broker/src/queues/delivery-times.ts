@@ -4,6 +4,7 @@ import {
   DELIVER_AFTER,
   DELIVER_AT,
   isAppendTime,
+  JOB_GROUP,
   parseDeliverAfter,
   parseDeliverAt,
 } from '@moldau/records';
@@ -19,8 +20,16 @@ export interface UnreadableDelay {
   readonly value: string;
 }
 
+export interface ReadOptions {
+  /** Records that are addressed to another share group are `absent`. Default: none is. */
+  readonly group?: string | undefined;
+  readonly onUnreadable?: (delay: UnreadableDelay) => void;
+  /** Called for each record that has a key. */
+  readonly onKey?: ((offset: Offset, key: Uint8Array) => void) | undefined;
+}
+
 /**
- * Returns when the records of a batch are due, as runs in order. Reads only the headers of the records. Runs in steps,
+ * Returns when the records of a batch are due, as runs in order. Reads no values. Runs in steps,
  * between which the event loop can do other work.
  *
  * Stored states rely on these times (`delayed-runs.ts`). To give a stored record another time needs a new level.
@@ -31,7 +40,7 @@ export interface UnreadableDelay {
 export function* deliveryTimes(
   records: Uint8Array,
   header: BatchHeader,
-  unreadable: (delay: UnreadableDelay) => void = () => undefined,
+  options: ReadOptions = {},
 ): Generator<void, ReadRecords[]> {
   const reader = new ByteReader(records);
   const runs: ReadRecords[] = [];
@@ -51,10 +60,13 @@ export function* deliveryTimes(
     }
     // Compaction leaves gaps.
     if (offsetDelta > nextDelta) add(offsetDelta - 1, 'absent');
-    skipNullable(reader);
+    const keyBytes = reader.varint();
+    if (keyBytes >= 0 && options.onKey !== undefined)
+      options.onKey(header.baseOffset + offsetDelta, reader.bytes(keyBytes));
+    else if (keyBytes > 0) reader.skip(keyBytes);
     skipNullable(reader);
     const timestampMs = isAppendTime(header) ? header.maxTimestamp : header.baseTimestamp + timestampDelta;
-    add(offsetDelta, dueOf(reader, { offset: header.baseOffset + offsetDelta, timestampMs }, unreadable));
+    add(offsetDelta, dueOf(reader, { offset: header.baseOffset + offsetDelta, timestampMs }, options));
     if (reader.position !== end) throw new MalformedBytesError('the fields of a record do not end with it');
     nextDelta = offsetDelta + 1;
     if (index % RECORDS_PER_STEP === RECORDS_PER_STEP - 1) yield;
@@ -67,13 +79,14 @@ export function* deliveryTimes(
 function dueOf(
   reader: ByteReader,
   { offset, timestampMs }: { readonly offset: Offset; readonly timestampMs: number },
-  unreadable: (delay: UnreadableDelay) => void,
-): number {
+  { group, onUnreadable }: ReadOptions,
+): ReadRecords['due'] {
   let dueMs = 0;
+  let isForOthers = false;
   for (let count = reader.varint(); count > 0; count--) {
     const nameBytes = reader.varint();
     const isTime = nameBytes === DELIVER_AT.length || nameBytes === DELIVER_AFTER.length;
-    if (!isTime) {
+    if (!isTime && nameBytes !== JOB_GROUP.length) {
       reader.skip(nameBytes);
       skipNullable(reader);
       continue;
@@ -81,13 +94,15 @@ function dueOf(
     const name = decodeText(reader.bytes(nameBytes));
     const valueBytes = reader.varint();
     const value = valueBytes < 0 ? '' : decodeText(reader.bytes(valueBytes));
+    if (name === JOB_GROUP) isForOthers = group !== undefined && value !== '' && value !== group;
     if (name !== DELIVER_AT && name !== DELIVER_AFTER) continue;
     const ms = name === DELIVER_AT ? parseDeliverAt(value) : parseDeliverAfter(value);
     if (ms !== undefined) dueMs = name === DELIVER_AT ? ms : Math.max(0, timestampMs) + ms;
     const isMisread =
       ms === undefined || (name === DELIVER_AT ? unixMsProblem(ms, 'due') !== undefined : !Number.isSafeInteger(dueMs));
-    if (isMisread) unreadable({ offset, header: name, value });
+    if (isMisread) onUnreadable?.({ offset, header: name, value });
   }
+  if (isForOthers) return 'absent';
   return Number.isSafeInteger(dueMs) ? dueMs : 0;
 }
 

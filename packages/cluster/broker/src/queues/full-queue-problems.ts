@@ -19,8 +19,9 @@ export function fullQueueProblems(led: Iterable<LedSharePartition>, nodeId: Node
               'raise that setting or add brokers; no job is lost, and the queue goes on as delayed jobs are done',
           }
         : {
-            cause: 'too many jobs of one partition wait for a retry, a dead letter or their time',
-            nextStep: 'mend what makes its jobs fail, or add partitions; the queue goes on as these jobs are done',
+            cause:
+              'too many jobs of one partition wait for a retry, a dead letter, their time or an earlier job with their key',
+            nextStep: 'fix what makes its jobs fail or slow; the queue goes on as these jobs are done',
           };
     const problem = problemOf('queue-full', {
       subject: { kind: 'queue', name: key.groupId },

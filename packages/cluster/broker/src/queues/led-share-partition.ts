@@ -9,28 +9,28 @@ import {
   sleep,
 } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
-import type { ReadResult } from '@moldau/log';
 import { closedGroups, closesGroup, type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { ShareEpochStart } from '@moldau/proto';
-import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
+import { batchEndOffset } from '@moldau/records';
 import { HistoryUnavailable } from '../partitions/history.ts';
 import type { Partition, PartitionReader } from '../partitions/partition.ts';
 import type { PartitionLeader } from '../partitions/partition-leader.ts';
 import { readFault } from '../requests/fetch.ts';
-import { isAborted } from '../requests/is-aborted.ts';
 import { recordByTime } from '../requests/record-by-time.ts';
 import type { TurnTask } from '../turn.ts';
 import { DeadLetters } from './dead-letters.ts';
+import { alterJob, type JobOutcome } from './job-actions.ts';
 import { type Candidate, LastAttempts } from './last-attempts.ts';
 import { type ShareContext, shareRules } from './share-context.ts';
 import {
   type Acknowledgement,
   type AcquiredRecords,
+  type JobAction,
   type ShareNow,
   SharePartition,
   type ShareRules,
 } from './share-partition.ts';
-import { readBatch } from './share-readings.ts';
+import { READ_BYTES_MAX, type ReadBatches, ShareReader } from './share-reader.ts';
 import { ShareWarnings } from './share-warnings.ts';
 
 // One partition of a share group on the leader of the partition:
@@ -46,8 +46,6 @@ import { ShareWarnings } from './share-warnings.ts';
 // delivers only under a lease, which each accepted write renews. The successor fences these writes when it opens the
 // state, and confirms no acknowledgement until that lease has ended.
 
-/** Maximum bytes of one read, whatever the request allows. */
-const READ_BYTES_MAX = 1024 * 1024;
 /** A read has room for this many times the records that are wanted, because their sizes differ. */
 const READ_AHEAD = 2;
 /** Time that a member waits for the response to an acknowledgement. The change is stored later if it can be. */
@@ -102,13 +100,6 @@ interface WaitingResponse {
   readonly done: (error: ErrorCode | undefined) => void;
 }
 
-/** The batches of a read, with what is known about their records. */
-interface ReadBatches {
-  readonly from: Offset;
-  readonly read: ReadResult;
-  readonly batches: readonly (BatchAt & { readonly part: Uint8Array })[];
-}
-
 export class LedSharePartition implements PartitionReader, TurnTask {
   queued = false;
   readonly key: SharePartitionKey;
@@ -129,6 +120,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
    */
   readonly #queue = new Map<RecordsRequest, number>();
   readonly #warnings: ShareWarnings;
+  readonly #reader: ShareReader;
   readonly #lastAttempts: LastAttempts;
   /** The total of deleted records at the last warning. */
   #deleted = 0;
@@ -136,8 +128,6 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #state: SharePartition | undefined;
   #stateEpoch = 0;
   #sequence = 0;
-  /** Mean size of a record in the last read. A member that wants few records must not cost a large read. */
-  #recordBytes = READ_BYTES_MAX;
   /** Whether the last read found only records that wait, and whether it was one of restored records. */
   #isSkipping = false;
   #hasReadRestored = false;
@@ -154,6 +144,10 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #deadLetters: DeadLetters | undefined;
   /** The configs of the group are read again when those in the metadata have changed. */
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
+  /** Number of calls of {@link alter} that have not ended. */
+  #alterations = 0;
+  /** Unix time until which an earlier leader may have delivered records. */
+  #predecessorEndWallMs = 0;
   #hasEnded = false;
 
   constructor(
@@ -172,6 +166,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#firstEnd = partition.log.endOffset;
     this.#ended = ended;
     this.#warnings = new ShareWarnings(context, key.groupId, partition);
+    this.#reader = new ShareReader(context, {
+      groupId: key.groupId,
+      partition,
+      warnings: this.#warnings,
+      isCommittedOnly: () => this.config.isCommittedOnly,
+      onRead: () => this.#noteMemory(),
+    });
     this.#lastAttempts = new LastAttempts(context, key.groupId, this);
     partition.addConsumer(this);
     this.#open().catch(context.requests.stopProcess);
@@ -217,22 +218,19 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   /** The first record that could be delivered now for its last attempt. */
   get lastAttempt(): Offset | undefined {
     const offset = this.#ifReadable(this.#state?.nextLastAttempt(this.#now()));
-    return offset !== undefined && offset < this.#readableEnd && !this.#isClosed ? offset : undefined;
+    return offset !== undefined && offset < this.#reader.end && !this.#isClosed ? offset : undefined;
   }
 
   /** The limit that keeps newer records from the group: that of its runs, or the broker's memory for delayed records. */
   get limitReached(): 'runs' | 'memory' | undefined {
-    if (this.#state === undefined || this.#state.endOffset >= this.#readableEnd) return undefined;
+    if (this.#state === undefined || this.#state.endOffset >= this.#reader.end) return undefined;
     if (this.#state.isFull) return 'runs';
     return this.#context.delayMemory.stops(this) ? 'memory' : undefined;
   }
 
-  get #readableEnd(): Offset {
-    return this.config.isCommittedOnly ? this.partition.lastStableOffset : this.partition.highWatermark;
-  }
-
   /** Whether nobody needs this object: no request waits, and everything is stored. */
   get isIdle(): boolean {
+    if (this.#alterations > 0) return false;
     if (this.#queue.size > 0 || this.#answers.length > 0 || this.#isWriting || this.#isReading || this.#isBurying)
       return false;
     return this.#state !== undefined && this.#state.locks === 0 && this.#state.changes() === undefined;
@@ -297,6 +295,44 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       if (type === 'accept') this.#context.counters.done.add(this.key.topicId, this.key.groupId, end - first);
     const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
     return this.#awaitStored(result.change, count);
+  }
+
+  /** Cancels a job or makes it due. Resolves when that is stored. @throws RequestError */
+  async alter(offset: Offset, action: JobAction): Promise<JobOutcome> {
+    this.#alterations++;
+    try {
+      const denial = this.#hasEnded ? undefined : await this.opened();
+      if (denial !== undefined) throw new RequestError(denial.code, denial.message);
+      const state = this.#currentState();
+      if (offset >= this.partition.log.endOffset) return { outcome: 'unknown', mayHaveStarted: false };
+      if (offset >= this.#reader.end)
+        throw new RequestError(
+          'OFFSET_NOT_AVAILABLE',
+          'the job is not replicated yet, or waits behind an open transaction; try again',
+        );
+      for (let from = state.firstToRead(offset); from !== undefined; from = this.#currentState().firstToRead(offset)) {
+        if (!state.mayAlter && state.isNew(offset)) break;
+        await this.#reader.readAside(state, from, from === offset ? 1 : READ_BYTES_MAX);
+      }
+      const deliveredUntilMs = offset < this.#leader.epochStart ? this.#predecessorEndWallMs : -1;
+      const outcome = alterJob(state, { offset, action, deliveredUntilMs });
+      // Also without a change: the outcome may rest on one that is not stored, and this leader may be deposed.
+      const stored = this.#awaitStored(state.touch(), 0);
+      this.#context.requests.turn.send(this);
+      const error = await stored;
+      if (error !== undefined) throw new RequestError(error, 'the change of the job may not be stored; try again');
+      return outcome;
+    } finally {
+      this.#alterations--;
+    }
+  }
+
+  /** @throws RequestError */
+  #currentState(): SharePartition {
+    if (this.#hasEnded || this.#state === undefined)
+      throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leader has changed; refresh the metadata');
+    this.#state.logStartsAt(this.partition.history.startOffset ?? 0);
+    return this.#state;
   }
 
   /** Whether one of the acknowledgements is a renewal, and the group allows none. */
@@ -413,7 +449,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const allowed = this.#lastAttempts.allowed(request, lastAttempt !== undefined);
       if (allowed === 'nothing') continue;
       const isLast = allowed === 'last-attempt';
-      const end = this.#readableEnd;
+      const end = this.#reader.end;
       const now = this.#now();
       const [next, restored] = [
         (isLast ? lastAttempt : this.#ifReadable(this.#next(state, now))) ?? end,
@@ -430,9 +466,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         return;
       }
       this.#hasReadRestored = readsRestored;
-      const isSearch = readsRestored || (this.#isSkipping && state.isNew(from));
-      const bytes = isSearch ? READ_BYTES_MAX : READ_AHEAD * (isLast ? 1 : wanted.recordsMax) * this.#recordBytes;
-      const read = this.#read(from, end, Math.min(wanted.bytesMax, bytes));
+      const isSearch = readsRestored || (this.#isSkipping && !state.hasRead(from, from + 1));
+      const bytes = isSearch
+        ? READ_BYTES_MAX
+        : READ_AHEAD * (isLast ? 1 : wanted.recordsMax) * this.#reader.recordBytes;
+      const read = this.#reader.read(state, from, Math.min(wanted.bytesMax, bytes));
       if (read instanceof Promise) {
         this.#isReading = true;
         read.then((ready) => this.#readEnded(ready)).catch((error: unknown) => this.#readFailed(error));
@@ -501,54 +539,6 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     for (const request of queue) request.failed(reason);
   }
 
-  /** Reads batches, and what the state must know about their records. */
-  #read(from: Offset, end: Offset, bytesMax: number): ReadBatches | Promise<ReadBatches> {
-    const { history } = this.partition;
-    const withAborted = this.config.isCommittedOnly;
-    const limits = { maxBytes: Math.min(bytesMax, READ_BYTES_MAX), end, minOneBatch: true, withAborted };
-    if (from >= history.memoryStart && !history.isEvicted(from)) {
-      const read = history.read(from, limits);
-      return read instanceof Promise ? read.then((result) => this.#examine(from, result)) : this.#examine(from, read);
-    }
-    return history.readWithin(this.#context.requests, from, limits).then((result) => this.#examine(from, result));
-  }
-
-  #examine(from: Offset, read: ReadResult): ReadBatches | Promise<ReadBatches> {
-    const batches = read.parts.flatMap((part) => splitBatches(part).map((batch) => ({ ...batch, part })));
-    const records = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
-    if (records > 0) this.#recordBytes = Math.ceil(read.bytes / records);
-    const later: Promise<void>[] = [];
-    const isNew = (offset: Offset): boolean => this.#state?.isNew(offset) === true;
-    const times = batches.map((batch, index) => {
-      if (this.#state?.hasRead(batch.header.baseOffset, batchEndOffset(batch.header))) return [];
-      if (isAborted(batch.header, read.aborted ?? []))
-        return [{ end: batchEndOffset(batch.header), due: 'absent' }] as const;
-      const known = readBatch(this.#context, batch.part, batch, (delay) => {
-        if (isNew(delay.offset)) this.#warnings.unreadable(delay);
-      });
-      if (!(known instanceof Promise)) return known;
-      later.push(
-        known.then((ready) => {
-          times[index] = ready;
-        }),
-      );
-      return [];
-    });
-    const noted = (): ReadBatches => {
-      let next = from;
-      for (const [index, { header }] of batches.entries()) {
-        // Compaction leaves gaps between batches.
-        this.#state?.read(next, [{ end: header.baseOffset, due: 'absent' }]);
-        this.#warnings.checkRetention(header, times[index] ?? [], isNew);
-        this.#state?.read(header.baseOffset, times[index] ?? []);
-        next = batchEndOffset(header);
-      }
-      this.#noteMemory();
-      return { from, read, batches };
-    };
-    return later.length === 0 ? noted() : Promise.all(later).then(noted);
-  }
-
   /** Acquires the records for the first request that still wants some. */
   #deliverBatches({ from, read, batches }: ReadBatches): void {
     const { lastAttempt } = this;
@@ -602,6 +592,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         let { startOffset } = opened;
         // No leader has delivered from a state without a start offset.
         if (leaderEpoch > 0 && startOffset >= 0) this.#predecessorEndMs = this.#now().ms + PREDECESSOR_LEASE_MS;
+        this.#predecessorEndWallMs = startOffset < 0 ? -1 : this.#now().wallMs + PREDECESSOR_LEASE_MS;
         if (startOffset < 0) {
           // The high watermark may be too low until it has reached the start of this epoch.
           if (!this.#leader.reachedEpochStart) throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'not settled');
@@ -656,6 +647,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         const sentMs = this.#now().ms;
         await this.#context.states.write(this.key, this.#nextWriter(), changes);
         this.#state?.stored(changes);
+        // The next records of their keys are free now.
+        if (this.config.isOrderedByKey) this.#context.requests.turn.send(this);
         backoff.reset();
         this.#answer();
         this.#leaseRenewed(sentMs);

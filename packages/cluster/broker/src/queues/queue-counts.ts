@@ -13,6 +13,7 @@ import { QueueTally } from './queue-tally.ts';
 import type { ShareContext } from './share-context.ts';
 import type { SharePartition, UncountedRecords } from './share-partition.ts';
 import { readBatch } from './share-readings.ts';
+import { countBelow } from './waiting-records.ts';
 
 /** Size of one read. Other work gets a turn between two reads. */
 const READ_BYTES = 256 * 1024;
@@ -23,6 +24,8 @@ export interface CountedPartition {
   readonly state: SharePartition;
   readonly isCommittedOnly: boolean;
   readonly members: number;
+  /** See the option of `readBatch`. */
+  readonly group: string | undefined;
   /** Given for the series. */
   readonly memory: CountMemory | undefined;
 }
@@ -41,21 +44,23 @@ export async function queueCounts(context: ShareContext, of: CountedPartition, r
   const deadlineMs = clock.nowMs() + readMs;
   const tally = new QueueTally(clock.wallMs(), partition.config.retentionMs);
   const logEnd = of.isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
-  const tail = { first: state.endOffset, end: logEnd, dueMsMin: 0, count: logEnd - state.endOffset };
+  const tail: UncountedRecords = { first: state.endOffset, end: logEnd, dueMsMin: 0, count: logEnd - state.endOffset };
   const { locks: running, totals, rules } = state;
   let unread = 0;
   for (const range of [...state.count(tally), tail]) {
     const end = Math.min(range.end, logEnd);
     const countBefore = tally.waiting + tally.delayed;
+    // The memory knows only times, and these do not tell which records of a list wait.
+    const known = range.listed === undefined ? memory : undefined;
     let from = range.first;
     while (from < end) {
-      from = memory?.count({ ...range, first: from, end }, tally) ?? from;
+      from = known?.count({ ...range, first: from, end }, tally) ?? from;
       if (from >= end || clock.nowMs() >= deadlineMs || memory?.isFull) break;
       // The samples of the series are not worth downloads.
       if (memory !== undefined && partition.history.isEvicted(from)) break;
       const read = await readFrom(context, of, { from, deadlineMs });
       if (read === undefined) break;
-      from = await countRead(context, { read, memory }, { ...range, first: from, end }, tally);
+      from = await countRead(context, { read, memory: known, group: of.group }, { ...range, first: from, end }, tally);
       await yieldToIo(context.timers);
     }
     if (from >= end) continue;
@@ -104,7 +109,7 @@ async function readFrom(
 /** Adds the records of one read to the tally. Returns the offset of the next read. */
 async function countRead(
   context: ShareContext,
-  { read, memory }: Pick<CountedPartition, 'memory'> & { readonly read: ReadResult },
+  { read, memory, group }: Pick<CountedPartition, 'memory' | 'group'> & { readonly read: ReadResult },
   range: UncountedRecords,
   tally: QueueTally,
 ): Promise<Offset> {
@@ -118,9 +123,12 @@ async function countRead(
       let from = Math.max(batch.header.baseOffset, range.first);
       if (from >= range.end || isAborted(batch.header, read.aborted ?? [])) continue;
       remember(from, 'absent');
-      for (const { end: until, due } of await readBatch(context, part, batch)) {
-        const count = Math.min(until, range.end) - from;
-        if (count > 0 && due !== 'absent' && due >= range.dueMsMin) tally.add(from, count, due);
+      for (const { end: until, due } of await readBatch(context, part, batch, { group })) {
+        const { listed } = range;
+        const end = Math.min(until, range.end);
+        const count = listed === undefined ? end - from : countBelow(listed, end) - countBelow(listed, from);
+        if (count > 0 && due !== 'absent' && due >= range.dueMsMin)
+          tally.add(listed?.[countBelow(listed, from)] ?? from, count, due);
         from = Math.max(from, until);
         remember(Math.min(from, range.end), due);
       }

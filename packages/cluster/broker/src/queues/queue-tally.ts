@@ -1,5 +1,5 @@
 import type { Offset } from '@moldau/base';
-import type { WaitingRecords } from './record-state.ts';
+import type { WaitingRecords } from './waiting-records.ts';
 
 /** A waiting record, and the Unix time since which it is due; 0: since it was sent. */
 interface DueRecord {

@@ -16,12 +16,12 @@ export interface ReadyTimes {
 export function readyTimes(deliveriesMax: number): ReadyTimes {
   const withoutDelayed = (state: RecordState): number => {
     const isReady = state.kind === 'unread' || (state.kind === 'available' && !hasOneAttemptLeft(state, deliveriesMax));
-    return isReady ? state.dueMs : NEVER;
+    return isReady && !state.isHeld ? state.dueMs : NEVER;
   };
   return {
-    lastAttempt: (state) => (hasOneAttemptLeft(state, deliveriesMax) ? state.dueMs : NEVER),
+    lastAttempt: (state) => (hasOneAttemptLeft(state, deliveriesMax) && !state.isHeld ? state.dueMs : NEVER),
     withoutDelayed,
-    withDelayed: (state) => (state.waiting === undefined ? withoutDelayed(state) : state.dueMs),
+    withDelayed: (state) => (state.waiting === undefined ? withoutDelayed(state) : state.waiting.readyMs),
   };
 }
 

@@ -61,6 +61,12 @@ export class RecordRuns<S> {
     return this.#blocks[0]?.runs[0];
   }
 
+  /** Returns the run that has the record; undefined outside of the two offsets. */
+  at(offset: Offset): Run<S> | undefined {
+    const runs = this.#blocks[indexOf(this.#blocks, offset)]?.runs;
+    return offset < this.#startOffset ? undefined : runs?.[indexOf(runs, offset)];
+  }
+
   /** Returns the runs that overlap `[first, end)`, in order. They are not cut at these offsets. */
   *within(first: Offset = this.#startOffset, end: Offset = this.#endOffset): Iterable<Run<S>> {
     for (let block = indexOf(this.#blocks, first); block < this.#blocks.length; block++) {

@@ -1,5 +1,6 @@
-import { assert } from '@moldau/base';
-import type { StateBatch, StoredState } from '@moldau/coordinators';
+import { assert, type Offset } from '@moldau/base';
+import { decodeWaitingList, encodeWaitingList, type StateBatch, type StoredState } from '@moldau/coordinators';
+import type { WaitingRecords } from './waiting-records.ts';
 
 /** The state of a run of records. */
 export interface RecordState {
@@ -19,13 +20,14 @@ export interface RecordState {
   readonly waitingCount: number;
   /** These records. Undefined in a `delayed` run that was restored and not read since. */
   readonly waiting: WaitingRecords | undefined;
+  /** Their offsets in such a restored run, if it was stored with a list. Offsets outside of the run do not count. */
+  readonly listed: readonly Offset[] | undefined;
+  /** Whether `available` records wait for earlier ones with their keys. */
+  readonly isHeld: boolean;
 }
 
-/** Offsets in order, and the time at which each is due. Two arrays of numbers take 16 bytes a record. */
-export interface WaitingRecords {
-  readonly offsets: readonly number[];
-  readonly times: readonly number[];
-}
+/** The `dueMs` of a record that a user has asked to run now. With 0, the next leader would obey its header again. */
+export const DUE_BY_REQUEST = 1;
 
 export const UNREAD: RecordState = {
   kind: 'unread',
@@ -38,10 +40,22 @@ export const UNREAD: RecordState = {
   passedMs: -1,
   waitingCount: 0,
   waiting: undefined,
+  listed: undefined,
+  isHeld: false,
 };
 
 export function isDone({ kind }: RecordState): boolean {
   return kind === 'acknowledged' || kind === 'archived';
+}
+
+/** Whether the records will not be delivered again. Unlike those that are done, they may still need a dead letter. */
+export function isFinished(state: RecordState): boolean {
+  return isDone(state) || state.kind === 'archiving';
+}
+
+/** Returns the offsets that the stored state must list, because their times do not tell them from those that are done. */
+export function listOf({ waiting, listed, passedMs, dueMs }: RecordState): readonly Offset[] | undefined {
+  return waiting !== undefined && passedMs >= dueMs ? waiting.offsets : listed;
 }
 
 /** Whether the log must be read to learn which of the records wait, and until when. */
@@ -58,6 +72,7 @@ export function joinedEqual(left: RecordState, right: RecordState): RecordState 
     left.kind === right.kind &&
     left.deliveryCount === right.deliveryCount &&
     left.dueMs === right.dueMs &&
+    left.isHeld === right.isHeld &&
     left.memberId === right.memberId &&
     left.lockEndMs === right.lockEndMs;
   if (!isSame && !(isDone(left) && isDone(right))) return undefined;
@@ -70,7 +85,8 @@ export function restoredState(batch: StateBatch): RecordState {
   const { state: kind, deliveryCount, dueMs, passedMs = Number.POSITIVE_INFINITY } = batch;
   // The coordinator may have cut the batch.
   const waitingCount = kind === 'delayed' ? Math.min(batch.waitingCount ?? 0, batch.end - batch.first) : 0;
-  return { ...UNREAD, kind, deliveryCount, dueMs, passedMs, waitingCount };
+  const listed = batch.waitingList && decodeWaitingList(batch.waitingList, batch);
+  return { ...UNREAD, kind, deliveryCount, dueMs, passedMs, waitingCount: listed?.length ?? waitingCount, listed };
 }
 
 /**
@@ -81,7 +97,9 @@ export function restoredState(batch: StateBatch): RecordState {
 export function storedState(state: RecordState, foldsDelays: boolean): Omit<StateBatch, 'first' | 'end'> {
   const { kind, deliveryCount, dueMs, waitingCount } = state;
   const passedMs = foldsDelays && Number.isFinite(state.passedMs) ? state.passedMs : undefined;
-  if (kind === 'acquired') return { state: 'available', deliveryCount: deliveryCount - 1, dueMs: 0, passedMs };
+  if (kind === 'acquired') return { state: 'available', deliveryCount: deliveryCount - 1, dueMs, passedMs };
   assert(kind !== 'unread', 'unread records have no changes');
-  return { state: kind, deliveryCount, dueMs, passedMs, waitingCount: kind === 'delayed' ? waitingCount : undefined };
+  if (kind !== 'delayed') return { state: kind, deliveryCount, dueMs, passedMs };
+  const list = listOf(state);
+  return { state: kind, deliveryCount, dueMs, passedMs, waitingCount, waitingList: list && encodeWaitingList(list) };
 }

@@ -1,6 +1,6 @@
 import type { Ports, ProducerId, RecentlyUsed } from '@moldau/base';
 import type { BrokerChannels, ShareStateClient } from '@moldau/coordinators';
-import { allowsFoldedDelays, type ShareGroupConfig } from '@moldau/metadata';
+import { allowsFoldedDelays, allowsJobs, type ShareGroupConfig } from '@moldau/metadata';
 import type { ControllerAccess } from '../controller-link/controller-requests.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { DelayMemory } from './delay-memory.ts';
@@ -25,6 +25,12 @@ export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'ra
 
 /** Returns the rules in force for a group with these configs. */
 export function shareRules({ requests }: ShareContext, config: ShareGroupConfig): ShareRules {
-  const foldsDelays = allowsFoldedDelays(requests.image().features);
-  return { ...config, hasDeadLetters: config.deadLetterTopic !== '', foldsDelays };
+  const { features } = requests.image();
+  const hasDeadLetters = config.deadLetterTopic !== '';
+  return { ...config, hasDeadLetters, foldsDelays: allowsFoldedDelays(features), listsWaiting: allowsJobs(features) };
+}
+
+/** Returns the option `group` of `readBatch`. Below level 17 every group gets every record, as on older brokers. */
+export function addressedGroup({ requests }: ShareContext, groupId: string): string | undefined {
+  return allowsJobs(requests.image().features) ? groupId : undefined;
 }

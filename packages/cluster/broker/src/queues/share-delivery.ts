@@ -26,7 +26,7 @@ import { fullQueueProblems } from './full-queue-problems.ts';
 import { LedSharePartition, type ShareStart } from './led-share-partition.ts';
 import { MemberHoldings } from './member-holdings.ts';
 import { queueCounts } from './queue-counts.ts';
-import { type ShareContext, shareRules } from './share-context.ts';
+import { addressedGroup, type ShareContext, shareRules } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
 import { shareSamples } from './share-metrics.ts';
 import { SharePartition } from './share-partition.ts';
@@ -164,7 +164,12 @@ export class ShareDelivery {
     // Under another leader the log may have been truncated.
     const name = `${partition.leader.leaderEpoch} ${isCommittedOnly} ${coordinatorKey(key)}`;
     const memory = sampleMs === undefined ? undefined : this.#memories.of(name, requests.clock.nowMs());
-    return await queueCounts(this.#context, { partition, state, members, isCommittedOnly, memory }, sampleMs ?? readMs);
+    const group = addressedGroup(this.#context, key.groupId);
+    return await queueCounts(
+      this.#context,
+      { partition, group, state, members, isCommittedOnly, memory },
+      sampleMs ?? readMs,
+    );
   }
 
   /** Returns the groups that take records of the topics from this broker. */

@@ -2,19 +2,33 @@ import { assert, type ErrorCode, type Offset, present } from '@moldau/base';
 import { DELIVERY_COUNT_MAX, type StateChanges, type StoredRecords } from '@moldau/coordinators';
 import type { ShareTotals } from '@moldau/proto';
 import { delayBytes } from './delay-memory.ts';
-import { firstDue, folded, fromOffset, joinedDelayed, type ReadRecords, readState, woken } from './delayed-runs.ts';
+import {
+  firstDue,
+  folded,
+  fromOffset,
+  joinedDelayed,
+  type ReadRecords,
+  readState,
+  withRecord,
+  woken,
+} from './delayed-runs.ts';
+import { type KeyedRecord, KeyOrder } from './key-order.ts';
 import type { QueueTally } from './queue-tally.ts';
 import { hasOneAttemptLeft, type ReadyTimes, readyTimes } from './ready-times.ts';
 import { RecordRuns, type Run } from './record-runs.ts';
 import {
+  DUE_BY_REQUEST,
   isDone,
+  isFinished,
   joinedEqual,
+  listOf,
   needsReading,
   type RecordState,
   restoredState,
   storedState,
   UNREAD,
 } from './record-state.ts';
+import { type UnfinishedRecords, unfinishedIn } from './unfinished-records.ts';
 
 // The delivery state of one share group in one partition. Pure: takes requests and times, returns results.
 //
@@ -36,6 +50,12 @@ import {
 const RUNS_MAX = 20_000;
 /** Above it delayed records stay in their runs. It is higher, because a full partition must split runs to get empty. */
 const RUNS_WITH_WOKEN_MAX = 30_000;
+/** With fewer runs, none is joined if it would need a list of its waiting records. A few runs cost less than lists. */
+const RUNS_WITH_LISTS_MIN = 100;
+/** Maximum number of records in those lists. Each takes up to about 4 bytes of the stored state. */
+const LISTED_MAX = 500_000;
+/** Share of the runs above which no job is cancelled, so that cancelling alone cannot stop a partition. */
+const ALTERED_RUNS_SHARE = 0.9;
 
 /** Fewer records are delivered at once after half of their attempts, but never before so many. As in Kafka. */
 const FULL_DELIVERIES_MIN = 2;
@@ -91,6 +111,10 @@ export interface ShareRules {
   readonly hasDeadLetters: boolean;
   /** Whether the stored state may have delayed runs and totals. Otherwise each record with a time of its own is a run. */
   readonly foldsDelays: boolean;
+  /** Whether the stored state may list the waiting records of a run. */
+  readonly listsWaiting?: boolean;
+  /** Whether a record waits until all earlier ones with its key are finished. */
+  readonly isOrderedByKey?: boolean;
 }
 
 /** The two clocks: locks use the monotonic one, due times the wall clock. */
@@ -105,9 +129,14 @@ export interface UncountedRecords {
   readonly end: Offset;
   /** Those with an earlier time are done. */
   readonly dueMsMin: number;
+  /** If it is given, all others are done. */
+  readonly listed?: readonly Offset[] | undefined;
   /** Number of the others, as far as it is known without reading. */
   readonly count: number;
 }
+
+/** What a user can do with a job that waits: give it up without a dead letter, or make it due now. */
+export type JobAction = 'cancel' | 'run';
 
 type RunFilter = (run: Run<RecordState>) => boolean;
 
@@ -124,6 +153,7 @@ export class SharePartition {
   #locks = 0;
   #givenUp: number;
   #deleted: number;
+  #order: KeyOrder | undefined;
 
   /** Restores the stored state. @param onLocks told how many records a member has acquired, or lost if it is negative */
   constructor(
@@ -137,9 +167,11 @@ export class SharePartition {
     this.#storedStart = stored.startOffset;
     this.#givenUp = stored.totals?.givenUp ?? 0;
     this.#deleted = stored.totals?.deleted ?? 0;
+    const mayList = (): boolean =>
+      this.rules.listsWaiting === true && this.runs >= RUNS_WITH_LISTS_MIN && this.#runs.sum(listedCount) < LISTED_MAX;
     this.#runs = new RecordRuns(stored.startOffset, (left, right, length) => {
       if (left.kind !== 'delayed' && right.kind !== 'delayed') return joinedEqual(left, right);
-      return joinedDelayed(left, right, { length, runs: this.runs });
+      return joinedDelayed(left, right, { length, runs: this.runs }, mayList);
     });
     for (const batch of stored.batches) {
       if (batch.end <= this.#runs.endOffset) continue;
@@ -147,6 +179,7 @@ export class SharePartition {
       this.#runs.append(batch.end, restoredState(batch));
     }
     this.#advance();
+    this.#applyOrder();
   }
 
   get rules(): ShareRules {
@@ -157,6 +190,7 @@ export class SharePartition {
     const beginsToFold = rules.foldsDelays && !this.#rules.foldsDelays;
     if (rules.deliveriesMax !== this.#rules.deliveriesMax) this.#times = readyTimes(rules.deliveriesMax);
     this.#rules = rules;
+    this.#applyOrder();
     if (!beginsToFold) return;
     // The records that wait are read again, and then take fewer runs.
     this.#runs.update(this.startOffset, this.endOffset, (state) => {
@@ -184,9 +218,9 @@ export class SharePartition {
     return this.#runs.count;
   }
 
-  /** About the memory of the records that wait for their time or a retry. */
+  /** About the memory of the records that wait for their time, a retry or their key. */
   get delayBytes(): number {
-    return this.#runs.sum(delayBytes);
+    return this.#runs.sum(delayBytes) + (this.#order?.bytes ?? 0);
   }
 
   /** Number of records that wait for their dead letter. */
@@ -203,7 +237,7 @@ export class SharePartition {
 
   /** Whether no record behind the end offset may be read now. */
   get isFull(): boolean {
-    return this.#runs.count >= RUNS_MAX;
+    return this.#runs.count >= RUNS_MAX || this.#order?.isFull === true;
   }
 
   /**
@@ -213,6 +247,11 @@ export class SharePartition {
    */
   next({ wallMs }: ShareNow): Offset | undefined {
     if (this.#locks >= this.rules.locksMax) return undefined;
+    const ready = this.#firstReady(wallMs);
+    return this.#order === undefined ? ready : this.#order.next(ready);
+  }
+
+  #firstReady(wallMs: number): Offset | undefined {
     const [ready] = this.#runs.atMost(this.#mayWake ? this.#times.withDelayed : this.#times.withoutDelayed, wallMs);
     if (ready === undefined) return this.isFull ? undefined : this.#runs.endOffset;
     return ready.state.waiting === undefined ? ready.first : firstDue(ready.state.waiting, wallMs);
@@ -222,11 +261,13 @@ export class SharePartition {
   nextLastAttempt({ wallMs }: ShareNow): Offset | undefined {
     if (this.#locks >= this.rules.locksMax) return undefined;
     const [due] = this.#runs.atMost(this.#times.lastAttempt, wallMs);
-    return due?.first;
+    return due !== undefined && due.first < this.#deliverableEnd ? due.first : undefined;
   }
 
   /** Returns the start of the first restored run that must be read again, because one of its delayed records is due. */
   nextRestored({ wallMs }: ShareNow): Offset | undefined {
+    // With an order, `next` reads all of them for their keys.
+    if (this.#order !== undefined) return undefined;
     const [due] = this.#runs.atMost(restoredMs, wallMs);
     return due?.first;
   }
@@ -234,12 +275,12 @@ export class SharePartition {
   /** Whether all records of `[first, end)` were read before. */
   hasRead(first: Offset, end: Offset): boolean {
     for (const { state } of this.#runs.within(first, end)) if (needsReading(state)) return false;
-    return end <= this.endOffset;
+    return end <= (this.#order?.end ?? this.endOffset);
   }
 
   /** Whether the record is unread, also by earlier leaders as far as the stored state tells. */
   isNew(offset: Offset): boolean {
-    const [run] = this.#runs.within(offset, offset + 1);
+    const run = this.#runs.at(offset);
     return offset >= this.endOffset || run?.state.kind === 'unread';
   }
 
@@ -250,8 +291,7 @@ export class SharePartition {
     if (from < end) this.#runs.append(end, UNREAD);
     for (let at = 0; from < end; ) {
       // Each change may join runs, so the next one is looked up again.
-      const [found] = this.#runs.within(from, end);
-      const run = present(found, 'a run at each offset');
+      const run = present(this.#runs.at(from), 'a run at each offset');
       const until = Math.min(run.end, end);
       const part: ReadRecords[] = [];
       for (let each = records[at]; each !== undefined; each = records[++at]) {
@@ -264,22 +304,59 @@ export class SharePartition {
     this.#advance();
   }
 
+  /** Adds the keys of the records `[first, end)`, after {@link read}. Only a group with an order needs them. */
+  readKeys(range: { readonly first: Offset; readonly end: Offset }, records: readonly KeyedRecord[]): void {
+    this.#order?.read(range, records, this.#nextChange);
+  }
+
+  /** Returns the records from an offset on that are not done, up to the end offset. It must not be continued after a change. */
+  *unfinished(from: Offset): Iterable<UnfinishedRecords> {
+    for (const run of this.#runs.within(from)) yield* unfinishedIn(run, from);
+  }
+
+  /** Returns where the log must be read to learn whether the record waits; undefined when that is known. */
+  firstToRead(offset: Offset): Offset | undefined {
+    if (this.isNew(offset)) return offset;
+    const run = this.#runs.at(offset);
+    return run !== undefined && needsReading(run.state) ? run.first : undefined;
+  }
+
+  /** Whether {@link alter} may split a run. Part of the runs is kept for deliveries. */
+  get mayAlter(): boolean {
+    return this.runs < RUNS_MAX * ALTERED_RUNS_SHARE;
+  }
+
+  /** Cancels a record that {@link unfinished} has as `waiting`, or makes one due that is also not held. */
+  alter(offset: Offset, action: JobAction): void {
+    const run = present(this.#runs.at(offset), 'the run of a waiting record');
+    const change = ++this.#change;
+    if (action === 'cancel') this.#order?.finished({ first: offset, end: offset + 1, change });
+    const fields =
+      action === 'cancel'
+        ? ({ kind: 'archived', dueMs: 0 } as const)
+        : ({ kind: 'available', dueMs: DUE_BY_REQUEST } as const);
+    this.#runs.set(withRecord(run, offset, { ...fields, change }));
+    this.#advance();
+  }
+
   /** Adds the records that wait or are delayed to the tally. Returns those that cannot be told apart without reading. */
   count(tally: QueueTally): UncountedRecords[] {
     const uncounted: UncountedRecords[] = [];
     for (const { first, end, state } of this.#runs.within()) {
-      const { kind, dueMs, passedMs, waitingCount, waiting } = state;
+      const { kind, dueMs, passedMs, waitingCount, waiting, listed } = state;
       if (kind === 'available') tally.add(first, end - first, dueMs, Number.isFinite(passedMs) ? passedMs : 0);
       else if (kind === 'unread') uncounted.push({ first, end, dueMsMin: 0, count: end - first });
       else if (waiting !== undefined) tally.addEach(waiting);
       else if (kind === 'delayed' && dueMs > tally.wallMs) tally.add(first, waitingCount, dueMs);
-      else if (kind === 'delayed') uncounted.push({ first, end, dueMsMin: dueMs, count: waitingCount });
+      else if (kind === 'delayed') uncounted.push({ first, end, dueMsMin: dueMs, listed, count: waitingCount });
     }
     return uncounted;
   }
 
   /** Acquires available records for the member. */
-  acquire(memberId: string, of: Acquisition, now: ShareNow): readonly AcquiredRecords[] {
+  acquire(memberId: string, asked: Acquisition, now: ShareNow): readonly AcquiredRecords[] {
+    const of = { ...asked, end: Math.min(asked.end, this.#deliverableEnd) };
+    if (of.end <= of.first) return [];
     const { isLastAttempt = false } = of;
     const isWanted = ({ state }: Run<RecordState>): boolean =>
       isDue(state, now.wallMs) && hasOneAttemptLeft(state, this.rules.deliveriesMax) === isLastAttempt;
@@ -295,7 +372,8 @@ export class SharePartition {
     const lockEndMs = now.ms + this.rules.lockMs;
     for (const { first, end: until, deliveryCount } of acquired) {
       this.#runs.update(first, until, (state) => {
-        return { ...state, kind: 'acquired', deliveryCount, dueMs: 0, memberId, lockEndMs };
+        const dueMs = state.dueMs === DUE_BY_REQUEST ? DUE_BY_REQUEST : 0;
+        return { ...state, kind: 'acquired', deliveryCount, dueMs, memberId, lockEndMs };
       });
       this.#locks += until - first;
       this.#onLocks(memberId, until - first);
@@ -366,6 +444,7 @@ export class SharePartition {
     this.#logStart = offset;
     this.#runs.append(offset, UNREAD);
     this.#archiveDeleted(first, offset);
+    this.#order?.logStartsAt(offset);
     this.#advance();
   }
 
@@ -382,7 +461,7 @@ export class SharePartition {
 
   /** Whether the record is given up and waits for its dead letter. */
   isDead(offset: Offset): boolean {
-    const [run] = this.#runs.within(offset, offset + 1);
+    const run = this.#runs.at(offset);
     return run?.state.kind === 'archiving';
   }
 
@@ -428,6 +507,21 @@ export class SharePartition {
     assert(change >= this.#storedChange, 'changes are stored in order', { change });
     this.#storedChange = change;
     this.#storedStart = startOffset;
+    this.#order?.stored(change);
+  }
+
+  get #deliverableEnd(): Offset {
+    return this.#order?.deliverableEnd ?? Number.POSITIVE_INFINITY;
+  }
+
+  #applyOrder(): void {
+    if (this.rules.isOrderedByKey !== true) {
+      this.#order?.freeAll();
+      this.#order = undefined;
+    } else if (this.#order === undefined) {
+      this.#order = new KeyOrder(this.#runs);
+      this.#order.logStartsAt(this.#logStart);
+    }
   }
 
   /** Returns the offset at which an acquisition ends because it has enough records. */
@@ -490,6 +584,8 @@ export class SharePartition {
     this.#onLocks(memberId, first - end);
     this.#runs.set([{ first, end, state }]);
     this.#archiveDeleted(first, end);
+    if (isFinished(state)) this.#order?.finished({ first, end, change });
+    else if (first < this.#logStart) this.#order?.logStartsAt(this.#logStart);
   }
 
   #release(released: readonly Run<RecordState>[]): void {
@@ -527,7 +623,7 @@ export class SharePartition {
     if (!this.#mayWake) return;
     let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
     for (let from = first; left > 0; ) {
-      const run = this.#firstOf(from, end, ({ waiting, dueMs }) => waiting !== undefined && dueMs <= wallMs);
+      const run = this.#firstOf(from, end, ({ waiting }) => waiting !== undefined && waiting.readyMs <= wallMs);
       if (run === undefined) return;
       const { runs, count } = woken(run, { first, end, wallMs, recordsMax: left }, this.#nextChange);
       this.#runs.set(runs);
@@ -572,6 +668,10 @@ function restoredMs({ kind, dueMs, waiting }: RecordState): number {
   return kind === 'delayed' && waiting === undefined ? dueMs : Number.POSITIVE_INFINITY;
 }
 
+function listedCount(state: RecordState): number {
+  return listOf(state)?.length ?? 0;
+}
+
 function unlockedMs({ kind, lockEndMs }: RecordState): number {
   return kind === 'acquired' ? lockEndMs : Number.POSITIVE_INFINITY;
 }
@@ -588,6 +688,6 @@ function negatedChange({ change }: RecordState): number {
   return -change;
 }
 
-function isDue({ kind, dueMs }: RecordState, wallMs: number): boolean {
-  return kind === 'available' && dueMs <= wallMs;
+function isDue({ kind, dueMs, isHeld }: RecordState, wallMs: number): boolean {
+  return kind === 'available' && dueMs <= wallMs && !isHeld;
 }

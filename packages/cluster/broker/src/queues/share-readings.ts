@@ -10,7 +10,7 @@ import {
   isControl,
 } from '@moldau/records';
 import type { ReadRecords } from './delayed-runs.ts';
-import { deliveryTimes, type UnreadableDelay } from './delivery-times.ts';
+import { deliveryTimes, type ReadOptions } from './delivery-times.ts';
 
 /** Uncompressed records up to this size are read at once, which takes a few milliseconds. */
 const AT_ONCE_BYTES_MAX = 256 * 1024;
@@ -20,18 +20,18 @@ export function readBatch(
   ports: CompressionPorts,
   bytes: Uint8Array,
   { header, position }: BatchAt,
-  unreadable?: (delay: UnreadableDelay) => void,
+  options?: ReadOptions,
 ): readonly ReadRecords[] | Promise<readonly ReadRecords[]> {
   const end = batchEndOffset(header);
   if (isControl(header) || header.recordCount === 0) return [{ end, due: 'absent' }];
   const batch = bytes.subarray(position, position + header.sizeBytes);
   if (compressionCodec(header) !== 0 || header.sizeBytes > AT_ONCE_BYTES_MAX) {
     return decompressedRecords(ports, batch, header)
-      .then((records) => inSteps(deliveryTimes(records, header, unreadable), ports.timers))
+      .then((records) => inSteps(deliveryTimes(records, header, options), ports.timers))
       .catch((error: unknown) => readingsOfMalformed(error, end));
   }
   try {
-    const steps = deliveryTimes(batch.subarray(BATCH_HEADER_BYTES), header, unreadable);
+    const steps = deliveryTimes(batch.subarray(BATCH_HEADER_BYTES), header, options);
     for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
   } catch (error) {
     return readingsOfMalformed(error, end);

@@ -50,8 +50,10 @@ test('delivery times: records without a valid header are due at once', () => {
   }
   const batch = builder.finish(pureChecksum);
   const unreadable: string[] = [];
-  const steps = deliveryTimes(batch.subarray(BATCH_HEADER_BYTES), parseBatchHeader(batch), ({ offset, value }) => {
-    unreadable.push(`${offset} ${value}`);
+  const steps = deliveryTimes(batch.subarray(BATCH_HEADER_BYTES), parseBatchHeader(batch), {
+    onUnreadable: ({ offset, value }) => {
+      unreadable.push(`${offset} ${value}`);
+    },
   });
   expect(steps.next().value).toEqual([
     { end: 11, due: 0 },

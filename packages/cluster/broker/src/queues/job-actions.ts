@@ -1,0 +1,33 @@
+import { type Offset, RequestError } from '@moldau/base';
+import type { JobAction, SharePartition } from './share-partition.ts';
+
+/** The result of cancelling a job, or of making it due. */
+export interface JobOutcome {
+  /** Only `changed` has had an effect. `held`: the job cannot run now, because an earlier one with its key is unfinished. */
+  readonly outcome: 'changed' | 'running' | 'finished' | 'held' | 'unknown';
+  /** Whether the job has had an attempt, or may have had one under an earlier leader, which stores none that runs. */
+  readonly mayHaveStarted: boolean;
+}
+
+interface Alteration {
+  readonly offset: Offset;
+  readonly action: JobAction;
+  /** An earlier leader may have delivered the job if it was due at this Unix time; -1: none has. */
+  readonly deliveredUntilMs: number;
+}
+
+/** Applies an action to a job that was read, if the job waits. @throws RequestError */
+export function alterJob(state: SharePartition, { offset, action, deliveredUntilMs }: Alteration): JobOutcome {
+  if (!state.mayAlter) {
+    const message =
+      'too many jobs of the partition were cancelled or wait for a retry; let workers finish some, and try again';
+    throw new RequestError('POLICY_VIOLATION', message);
+  }
+  const [job] = state.unfinished(offset);
+  if (job?.first !== offset || job.kind === 'dead') return { outcome: 'finished', mayHaveStarted: true };
+  if (job.kind === 'running') return { outcome: 'running', mayHaveStarted: true };
+  const mayHaveStarted = job.deliveryCount > 0 || (!job.isHeld && job.dueMs <= deliveredUntilMs);
+  if (action === 'run' && job.isHeld) return { outcome: 'held', mayHaveStarted };
+  state.alter(offset, action);
+  return { outcome: 'changed', mayHaveStarted };
+}

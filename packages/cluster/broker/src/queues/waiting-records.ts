@@ -1,0 +1,75 @@
+import type { Offset } from '@moldau/base';
+
+/** The ready time of a record that waits for an earlier one with its key. */
+export const HELD: number = Number.POSITIVE_INFINITY;
+
+/** The records that wait in a `delayed` run. Arrays of numbers take 16 bytes a record, and 24 if one is held. */
+export interface WaitingRecords {
+  /** In order. */
+  readonly offsets: readonly Offset[];
+  /** The time in each record's header. */
+  readonly times: readonly number[];
+  /** The time from which each may be delivered: the same, or {@link HELD}. It is `times` itself if none was ever held. */
+  readonly readyTimes: readonly number[];
+  /** The earliest of `times`, and of `readyTimes`. */
+  readonly dueMs: number;
+  readonly readyMs: number;
+}
+
+export function waitingRecords(
+  offsets: readonly Offset[],
+  times: readonly number[],
+  readyTimes: readonly number[] = times,
+): WaitingRecords {
+  const dueMs = earliest(times);
+  return { offsets, times, readyTimes, dueMs, readyMs: readyTimes === times ? dueMs : earliest(readyTimes) };
+}
+
+/** Returns the records with the indexes `[start, end)`. */
+export function sliceOf({ offsets, times, readyTimes }: WaitingRecords, start: number, end?: number): WaitingRecords {
+  const ready = readyTimes === times ? undefined : readyTimes.slice(start, end);
+  return waitingRecords(offsets.slice(start, end), times.slice(start, end), ready);
+}
+
+export function concatenated(left: WaitingRecords, right: WaitingRecords): WaitingRecords {
+  const times = left.times.concat(right.times);
+  const hasHeld = left.readyTimes !== left.times || right.readyTimes !== right.times;
+  return {
+    offsets: left.offsets.concat(right.offsets),
+    times,
+    readyTimes: hasHeld ? left.readyTimes.concat(right.readyTimes) : times,
+    dueMs: Math.min(left.dueMs, right.dueMs),
+    readyMs: Math.min(left.readyMs, right.readyMs),
+  };
+}
+
+/** Returns the records after those at the offsets were held or freed. Offsets that do not wait are ignored. */
+export function withHeld(waiting: WaitingRecords, changed: readonly Offset[], isHeld: boolean): WaitingRecords {
+  const readyTimes = waiting.readyTimes.slice();
+  for (const offset of changed) {
+    const index = countBelow(waiting.offsets, offset);
+    if (waiting.offsets[index] === offset) readyTimes[index] = isHeld ? HELD : (waiting.times[index] ?? 0);
+  }
+  return { ...waiting, readyTimes, readyMs: earliest(readyTimes) };
+}
+
+/** Returns how many of the sorted offsets are below this one. That is its index, if it is among them. */
+export function countBelow(offsets: readonly Offset[], offset: Offset): number {
+  let [low, high] = [0, offsets.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((offsets[middle] ?? 0) < offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function hasOffset(offsets: readonly Offset[], offset: Offset): boolean {
+  return offsets[countBelow(offsets, offset)] === offset;
+}
+
+function earliest(times: readonly number[]): number {
+  let least = Number.POSITIVE_INFINITY;
+  for (const each of times) if (each < least) least = each;
+  return least;
+}
