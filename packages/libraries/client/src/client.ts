@@ -1,5 +1,6 @@
 import { type AbortSignalLike, type KnownOptions, utf8Encode, warnOfUnknownOptions } from '@moldau/base';
 import { Admin } from './admin/admin.ts';
+import type { AdminOptions } from './admin/admin-options.ts';
 import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/ensure-topic.ts';
 import { CLOSE_OPTIONS } from './call-options.ts';
 import { checkObject, checkText } from './checks.ts';
@@ -20,6 +21,10 @@ import type { ClientPorts, LibraryPorts } from './ports.ts';
 import { Producer } from './producer/producer.ts';
 import type { ProducerOptions } from './producer/producer-options.ts';
 import { StartingWorkers } from './producer/starting-workers.ts';
+import { checkOptionNames, type DeclaredQueue, isDeclaredQueue } from './queue/declared-queue.ts';
+import { Queue } from './queue/queue.ts';
+import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './queue/queue-options.ts';
+import { ensureQueue, type QueueParts, QueueSetup, withoutQueues } from './queue/queue-setup.ts';
 import { ReportSender } from './reports/report-sender.ts';
 import type { Reporter, ReportSource } from './reports/report-types.ts';
 import { Credentials } from './security/credentials.ts';
@@ -44,9 +49,9 @@ import {
   type TypedWorkerOptions,
   withNames,
 } from './typed-options.ts';
-import { throwIfAborted } from './waiting.ts';
+import { abortable, throwIfAborted } from './waiting.ts';
 import { Worker } from './worker/worker.ts';
-import type { Job, WorkerOptions } from './worker/worker-options.ts';
+import type { Job, RunningJob, WorkerOptions } from './worker/worker-options.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
   /**
@@ -104,6 +109,7 @@ export class Client {
   readonly #metadata: ClusterMetadata;
   readonly #source: ClientParts;
   readonly #open = new Set<{ close(options?: { readonly drain?: boolean }): Promise<void> }>();
+  readonly #queues = new Map<DeclaredQueue, Queue<unknown, unknown>>();
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #startingWorkers: StartingWorkers;
@@ -116,6 +122,8 @@ export class Client {
     });
   };
   #closing: Promise<void> | undefined;
+  /** Queues close after the workers, whose last handlers may still send jobs. */
+  #areQueuesClosed = false;
 
   /** @throws MoldauError INVALID_ARGUMENT, ABORTED */
   constructor(ports: ClientPorts, options: ClientOptions) {
@@ -223,31 +231,39 @@ export class Client {
    * Starts a worker, which passes the records of the topic to the handler. The workers of a group share the records, also
    * those of one partition. If the handler throws, the record is handled again later. Jobs have the types of a typed
    * topic, or those of the codecs; without a codec, bytes. Records that this client sends to the topic wait until the
-   * worker is `ready`, so that a new group gets them.
+   * worker is `ready`, so that a new group gets them. The worker of a declared queue sets the queue up, and gets all
+   * its jobs, whenever they were sent.
    *
    * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION, CLOSED
    */
   worker<K = Uint8Array, V = Uint8Array>(
     topic: string,
     options: WorkerOptions<K, V>,
-    handler: (job: Job<K, V>) => unknown,
+    handler: (job: RunningJob<K, V>) => unknown,
   ): Worker<K, V>;
   worker<T extends DeclaredTopic>(
     topic: T,
     options: TypedWorkerOptions,
-    handler: (job: Job<KeyOf<T>, ValueOf<T>>) => unknown,
+    handler: (job: RunningJob<KeyOf<T>, ValueOf<T>>) => unknown,
   ): Worker<KeyOf<T>, ValueOf<T>>;
+  worker<Key, Value>(
+    queue: DeclaredQueue<unknown, Key, unknown, Value>,
+    options: QueueWorkerOptions,
+    handler: (job: QueueJob<Key, Value>) => unknown,
+  ): Worker<Key, Value>;
   worker<K = Uint8Array, V = Uint8Array, Key = unknown, Value = unknown>(
     topic: ByTopic<Value, string, DeclaredTopic<unknown, Key, unknown, Value>>,
     options: ByTopic<Value, WorkerOptions<K, V>, TypedWorkerOptions>,
     handler: (job: ByTopic<Value, Job<K, V>, Job<Key, Value>>) => unknown,
   ): ByTopic<Value, Worker<K, V>, Worker<Key, Value>>;
   worker(
-    topic: string | DeclaredTopic,
-    options: WorkerOptions<unknown, unknown>,
-    handler: (job: Job<unknown, unknown>) => unknown,
+    topic: string | DeclaredTopic | DeclaredQueue,
+    given: WorkerOptions<unknown, unknown> | QueueWorkerOptions,
+    handler: (job: RunningJob<unknown, unknown>) => unknown,
   ): Worker<unknown, unknown> {
     this.#throwIfClosed();
+    if (isDeclaredQueue(topic)) return this.#queueWorker(topic, given, handler);
+    const options = given as WorkerOptions<unknown, unknown>;
     const isTyped = isDeclaredTopic(topic);
     if (isTyped) checkNoCodecs(options);
     if (isTyped) warnOfDefinition(this.#ports.logger, topic);
@@ -266,6 +282,74 @@ export class Client {
       reason: () => worker.health().reason,
     });
     return worker;
+  }
+
+  #queueWorker(
+    queue: DeclaredQueue,
+    given: QueueWorkerOptions,
+    handler: (job: RunningJob<unknown, unknown>) => unknown,
+  ): Worker<unknown, unknown> {
+    const parts = this.#partsFor(queue);
+    checkOptionNames('the worker of a queue', given, QUEUE_WORKER_OPTIONS);
+    const options = {
+      ...given,
+      ...queue.rules,
+      group: queue.name,
+      from: 'earliest',
+      isolation: 'read-committed',
+    } as const;
+    const worker: Worker<unknown, unknown> = new Worker(this.#source, queue.topic.name, options, {
+      readFields: typedFields([queue.topic]),
+      handler,
+      onClosed: () => this.#open.delete(worker),
+      isKafka: false,
+      setUpQueue: (signal) => new QueueSetup(parts, queue, signal).attempt(),
+    });
+    this.#open.add(worker);
+    return worker;
+  }
+
+  /**
+   * Returns the object that sends and manages the jobs of a declared queue; the same one for the same declaration.
+   *
+   * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION with `kafka://` addresses, CLOSED
+   */
+  queue<Key, Value>(declared: DeclaredQueue<Key, unknown, Value, unknown>): Queue<Key, Value>;
+  queue(declared: DeclaredQueue): Queue<unknown, unknown> {
+    if (this.#areQueuesClosed) this.#throwIfClosed();
+    const open = this.#queues.get(declared);
+    if (open !== undefined) return open;
+    const onClosed = (): void => {
+      if (this.#queues.get(declared) === queue) this.#queues.delete(declared);
+    };
+    const queue = new Queue(
+      { ...this.#partsFor(declared), startingWorkers: this.#startingWorkers, onClosed },
+      declared,
+    );
+    this.#queues.set(declared, queue);
+    return queue;
+  }
+
+  /**
+   * Sets a declared queue up as its first sender or worker would, and registers its schemas if the client has a registry.
+   * Senders and workers then need no right to create or alter anything. `timeoutMs` is 60,000 by default.
+   *
+   * @throws MoldauError UNSUPPORTED_VERSION, TIMED_OUT, and like {@link ensureTopic} and `admin.alterConfigs`
+   */
+  async ensureQueue(queue: DeclaredQueue, options: AdminOptions = {}): Promise<{ readonly created: boolean }> {
+    this.#throwIfClosed();
+    const parts = this.#partsFor(queue);
+    checkOptionNames('ensureQueue', options, { names: { signal: true, timeoutMs: true } });
+    await abortable(registeredCodecs(queue.topic, this.#registrations), options.signal);
+    return await ensureQueue(parts, queue, options);
+  }
+
+  /** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
+  #partsFor(queue: DeclaredQueue): QueueParts {
+    if (!isDeclaredQueue(queue)) throw new MoldauError('INVALID_ARGUMENT', 'a queue must be the result of defineQueue');
+    if (this.#isKafka) throw withoutQueues(queue);
+    warnOfDefinition(this.#ports.logger, queue.topic);
+    return { source: this.#source, admin: this.#admin, registrations: this.#registrations };
   }
 
   /**
@@ -346,6 +430,8 @@ export class Client {
   async #close({ drain = true }: { readonly drain?: boolean }): Promise<void> {
     this.#signal?.removeEventListener('abort', this.#onAbort);
     await Promise.all([...this.#open].map((each) => each.close({ drain })));
+    this.#areQueuesClosed = true;
+    if (this.#queues.size > 0) await Promise.all([...this.#queues.values()].map((queue) => queue.close({ drain })));
     this.#registrations?.close();
     this.#calls.close();
     this.#source.standby?.close();

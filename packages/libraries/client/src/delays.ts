@@ -59,8 +59,26 @@ export function checkDelayHeaders(topic: string, headers: readonly RecordHeader[
   }
 }
 
+/** Returns an option that is given in ms or as text, in whole ms. @throws MoldauError INVALID_ARGUMENT */
+export function durationMs(
+  name: string,
+  given: number | string,
+  { min, max }: { readonly min: number; readonly max: number },
+): number {
+  const ms = parsedMs(given);
+  if (typeof ms === 'number' && ms >= min && ms <= max) return Math.ceil(ms);
+  throw new MoldauError(
+    'INVALID_ARGUMENT',
+    `${name} is ${shown(given)}, and must be from ${min} to ${max} ms: give ms, or ${DURATIONS}`,
+  );
+}
+
+function parsedMs(given: number | string): number | undefined {
+  return typeof given === 'string' ? (parseDeliverAfter(given) ?? parseDurationMs(given)) : given;
+}
+
 function delayMsOf(topic: string, delay: number | string): number {
-  const ms = typeof delay === 'string' ? (parseDeliverAfter(delay) ?? parseDurationMs(delay)) : delay;
+  const ms = parsedMs(delay);
   // A delay that is computed from a time may have passed.
   if (typeof ms === 'number' && Math.abs(ms) <= DELAY_MS_MAX) return Math.max(Math.ceil(ms), 0);
   throw invalid(topic, `delay is ${shown(delay)}: give ms, at most 30 years, or ${DURATIONS}`);

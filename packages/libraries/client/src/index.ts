@@ -56,7 +56,7 @@ export type { GroupProtocolName, MembershipOptions, RebalanceListener } from './
 export type { Health, HealthState } from './health.ts';
 export { createClient, type NodeClientOptions, type RegistryOptions } from './node.ts';
 export { type PartitionName, partitionKey } from './partition-name.ts';
-export type { ClientPorts, LibraryPorts, SchemaRegistry } from './ports.ts';
+export type { ClientPorts, JobTime, LibraryPorts, SchemaRegistry } from './ports.ts';
 export { partitionOfKey } from './producer/partitioner.ts';
 export { Producer } from './producer/producer.ts';
 export type {
@@ -66,6 +66,9 @@ export type {
   ProducerOptions,
   SendOptions,
 } from './producer/producer-options.ts';
+export { type DeclaredQueue, defineQueue, type QueueDefinition, type QueueRules } from './queue/declared-queue.ts';
+export { Queue } from './queue/queue.ts';
+export type { JobOptions, QueueJob, QueueWorkerOptions, SentJob } from './queue/queue-options.ts';
 export type { HeadersInit, Message, ProducerRecord, RecordMetadata } from './record.ts';
 export type * from './reports/report-types.ts';
 export type {
@@ -103,4 +106,4 @@ export type {
   TypedWorkerOptions,
 } from './typed-options.ts';
 export { Worker, type WorkerHealth } from './worker/worker.ts';
-export type { Job, WorkerBackoff, WorkerOptions } from './worker/worker-options.ts';
+export type { Job, RunningJob, WorkerBackoff, WorkerOptions } from './worker/worker-options.ts';

@@ -25,7 +25,7 @@ import { checkObject } from './checks.ts';
 import { CLIENT_ID_DEFAULT, CLIENT_OPTIONS, Client, type ClientOptions } from './client.ts';
 import { parseBootstrap } from './cluster/bootstrap.ts';
 import { type ClientErrorCode, MoldauError } from './errors.ts';
-import type { SchemaRegistry } from './ports.ts';
+import type { JobTime, SchemaRegistry } from './ports.ts';
 import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
 import { checkOpenTelemetry, withOpenTelemetry } from './tracing/open-telemetry.ts';
 import type { OpenTelemetryApi } from './tracing/open-telemetry-api.ts';
@@ -38,6 +38,8 @@ export interface NodeClientOptions extends ClientOptions, ClientSecurity {
   readonly openTelemetry?: OpenTelemetryApi;
   /** With it, typed topics register their schemas, and write the id of the schema before each key and value. */
   readonly registry?: RegistryOptions | undefined;
+  /** For tests: the clock of queues and of the timeouts of jobs. `cluster.client()` of `@moldau/testing` sets it. */
+  readonly jobTime?: JobTime | undefined;
 }
 
 /** Where the schema registry is, and how typed topics use it. */
@@ -48,7 +50,7 @@ export interface RegistryOptions extends RegistryClientOptions {
 
 const NODE_CLIENT_OPTIONS: KnownOptions<keyof NodeClientOptions> = {
   ...CLIENT_OPTIONS,
-  names: { ...CLIENT_OPTIONS.names, tls: true, logger: true, openTelemetry: true, registry: true },
+  names: { ...CLIENT_OPTIONS.names, tls: true, logger: true, openTelemetry: true, registry: true, jobTime: true },
   renamed: {
     ...CLIENT_OPTIONS.renamed,
     ssl: 'tls',
@@ -75,7 +77,7 @@ const REGISTRY_TLS_OPTIONS: KnownOptions<keyof NonNullable<RegistryOptions['tls'
  */
 export function createClient(options: NodeClientOptions): Client {
   checkObject('options', options);
-  const { tls: wanted, logger: own, openTelemetry: _, registry, ...others } = options;
+  const { tls: wanted, logger: own, openTelemetry: _, registry, jobTime, ...others } = options;
   const logger = own ?? pinoLogger({ level: 'warn' });
   warnOfUnknownOptions(logger, 'client', options, NODE_CLIENT_OPTIONS);
   checkSecurity(options);
@@ -94,6 +96,7 @@ export function createClient(options: NodeClientOptions): Client {
     compression: nodeCompression,
     crypto: nodeCrypto,
     logger,
+    jobTime,
     tracing: tracing(options),
     registry: registry === undefined ? undefined : schemaRegistry(registry, logger),
   };

@@ -17,7 +17,16 @@ export type ClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'rpc' | 'c
   readonly backgroundTimers?: Pick<Ports['timers'], 'after'>;
   /** Without it, typed topics write plain JSON. */
   readonly registry?: SchemaRegistry | undefined;
+  /** Default: `clock` and `timers`. */
+  readonly jobTime?: JobTime | undefined;
 };
+
+/** The time of jobs: of their delays, timeouts and schedules. A test can advance it without timing out calls to brokers. */
+export type JobTime = Pick<Ports, 'clock' | 'timers'>;
+
+export function jobTimeOf(ports: ClientPorts): JobTime {
+  return ports.jobTime ?? ports;
+}
 
 /** The schema registry, as typed topics use it. */
 export interface SchemaRegistry {

@@ -142,7 +142,7 @@ function encode<T>(topic: string, what: string, codec: Codec<T>, value: T): Uint
 }
 
 /** Copies the list, because the caller may change it while the record waits for its topic. */
-function headersOf(topic: string, init: HeadersInit): readonly RecordHeader[] {
+export function headersOf(topic: string, init: HeadersInit): readonly RecordHeader[] {
   const named: readonly { readonly name: unknown; readonly value: unknown }[] = isList(init)
     ? init
     : Object.entries(init).map(([name, value]) => ({ name, value }));

@@ -2,6 +2,7 @@ import {
   type Client,
   createClient,
   type DeclaredTopic,
+  type JobTime,
   MoldauError,
   type NewTopicSpec,
   type NodeClientOptions,
@@ -9,8 +10,10 @@ import {
 import { pinoLogger, systemClock } from '@moldau/host';
 import { HOST } from '@moldau/local-cluster';
 import type { AdjustableClock } from './clock/adjustable-clock.ts';
+import { AdjustableTimers } from './clock/adjustable-timers.ts';
 import { TestClock } from './clock/test-clock.ts';
 import type { Faults } from './faults/faults.ts';
+import { Lifetime } from './lifetime.ts';
 import type { ClusterNode } from './node/cluster-node.ts';
 import { invalid } from './options.ts';
 import { pause } from './pause.ts';
@@ -35,6 +38,8 @@ export class EmbeddedCluster implements Cluster {
   readonly #faults: Faults;
   readonly #isKept: boolean;
   readonly #clients = new Set<Client>();
+  readonly #clientsLife = new Lifetime();
+  readonly #jobTime: JobTime;
   #closing: Promise<void> | undefined;
 
   /** @param of.isPersistent whether the files are kept after the close, so that the nodes must stop cleanly */
@@ -44,6 +49,7 @@ export class EmbeddedCluster implements Cluster {
   ) {
     this.#nodes = nodes;
     this.#clock = of.clock;
+    this.#jobTime = { clock: of.clock, timers: new AdjustableTimers(of.clock, this.#clientsLife) };
     this.#faults = of.faults;
     this.#isKept = of.isPersistent;
     this.clock = new TestClock(of.clock, () => this.#untilReady(() => this.#running('broker')));
@@ -67,7 +73,12 @@ export class EmbeddedCluster implements Cluster {
 
   client(options: Omit<NodeClientOptions, 'bootstrap'> = {}): Client {
     this.#checkOpen();
-    const client = createClient({ logger: pinoLogger({ level: 'silent' }), ...options, bootstrap: this.bootstrap });
+    const client = createClient({
+      logger: pinoLogger({ level: 'silent' }),
+      jobTime: this.#jobTime,
+      ...options,
+      bootstrap: this.bootstrap,
+    });
     this.#clients.add(client);
     return client;
   }
@@ -124,6 +135,7 @@ export class EmbeddedCluster implements Cluster {
 
   async #close(): Promise<void> {
     await Promise.all([...this.#clients].map((client) => client.close({ drain: false })));
+    await this.#clientsLife.end();
     // Brokers hand over their leadership through the controllers, so they stop first.
     if (this.#isKept)
       for (const role of ['broker', 'controller'] as const)

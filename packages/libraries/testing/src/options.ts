@@ -1,5 +1,5 @@
 import { findUnknownOption, type KnownOptions, type LogLevel, type OptionName } from '@moldau/base';
-import { type DeclaredTopic, MoldauError, type NewTopicSpec } from '@moldau/client';
+import { type DeclaredQueue, type DeclaredTopic, MoldauError, type NewTopicSpec } from '@moldau/client';
 
 /** Options of `startCluster`. All have defaults. */
 export interface ClusterOptions {
@@ -9,6 +9,8 @@ export interface ClusterOptions {
   readonly controllers?: number | undefined;
   /** Topics to create at the start: a name, a name with options, or the result of `defineTopic`. */
   readonly topics?: readonly (string | NewTopicSpec | DeclaredTopic)[] | undefined;
+  /** Queues to set up at the start: results of `defineQueue`. */
+  readonly queues?: readonly DeclaredQueue[] | undefined;
   /**
    * Storage of the nodes: `memory`, or a folder, which is created if it is missing. A later cluster on the same folder
    * has the data of this one, and so has `moldau dev up --data FOLDER`. Default `memory`.
@@ -27,7 +29,7 @@ const BROKERS_MAX = 9;
 const CONTROLLERS = [1, 3, 5];
 const LOG_LEVELS = ['silent', 'error', 'warn', 'info', 'debug'];
 const OPTIONS: KnownOptions<keyof ClusterOptions> = {
-  names: { brokers: true, controllers: true, topics: true, disk: true, settings: true, logLevel: true },
+  names: { brokers: true, controllers: true, topics: true, queues: true, disk: true, settings: true, logLevel: true },
 };
 /** Settings that `startCluster` sets for each node. */
 const OWN_SETTINGS: ReadonlySet<string> = new Set([
@@ -52,6 +54,7 @@ export function checkOptions(options: ClusterOptions): void {
   if (!CONTROLLERS.includes(controllers))
     throw invalid(`controllers must be one of ${CONTROLLERS.join(', ')}, not ${String(controllers)}`);
   if (!Array.isArray(topics)) throw invalid('topics must be a list of names or descriptions');
+  if (!Array.isArray(options.queues ?? [])) throw invalid('queues must be a list of results of defineQueue');
   if (typeof disk !== 'string' || disk === '') throw invalid("disk must be 'memory' or a folder");
   if (!LOG_LEVELS.includes(logLevel))
     throw invalid(`logLevel must be one of ${LOG_LEVELS.join(', ')}, not ${String(logLevel)}`);

@@ -31,6 +31,11 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     const there = isPersistent(options) ? await cluster.client().admin().listTopics() : [];
     const missing = topics.filter(({ name }) => !there.includes(name));
     if (missing.length > 0) await cluster.createTopics(missing);
+    if (options.queues !== undefined) {
+      const client = cluster.client();
+      await Promise.all(options.queues.map((queue) => client.ensureQueue(queue)));
+      await client.close();
+    }
     return cluster;
   } catch (error) {
     await cluster.close();

@@ -16,6 +16,7 @@ export function topicSpec(topic: string | NewTopicSpec | DeclaredTopic): NewTopi
   if (typeof topic === 'string') return { name: topic };
   if (typeof topic !== 'object' || typeof topic?.name !== 'string')
     throw invalid(`topics must have names or descriptions with a name, not ${JSON.stringify(topic)}`);
+  if ('rules' in topic) throw invalid(`${topic.name} is a queue: pass it to startCluster in queues`);
   if ('key' in topic && 'value' in topic) {
     const { name, partitions, replicationFactor, configs = {} } = topic;
     return topicSpec({ name, partitions, replicationFactor, configs });

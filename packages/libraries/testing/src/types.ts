@@ -40,8 +40,8 @@ export interface Cluster {
 export type TopicOptions = Omit<NewTopicSpec, 'name'>;
 
 /**
- * The clock of a cluster's nodes. It runs like the machine's clock, and tests can advance it. Clients use their own
- * clock.
+ * The clock of a cluster's nodes. It runs like the machine's clock, and tests can advance it. The clients of
+ * `cluster.client()` use it for declared queues and for the timeouts of jobs, and their own clock for all else.
  */
 export interface ClusterClock {
   /** Unix time in ms on the nodes. */

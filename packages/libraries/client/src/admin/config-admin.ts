@@ -30,6 +30,7 @@ export async function alterConfigs(
   source: ClientParts,
   changes: readonly ConfigAlteration[],
   options: ChangeOptions,
+  listChange: 'unspecified' | 'append' = 'unspecified',
 ): Promise<void> {
   checkList('changes', changes);
   const request = {
@@ -38,7 +39,7 @@ export async function alterConfigs(
       resourceName: name,
       name: setting,
       value,
-      listChange: 'unspecified' as const,
+      listChange,
     })),
     resources: [],
     validateOnly: options.validateOnly ?? false,

@@ -64,6 +64,8 @@ export interface ProducerContext {
   readonly registrations: Registrations | undefined;
   readonly startingWorkers: StartingWorkers;
   readonly isKafka: boolean;
+  /** Only for the producer of a declared queue: returns the record as it is sent. */
+  readonly asJob?: (record: EncodedRecord) => EncodedRecord;
   readonly onClosed: () => void;
 }
 
@@ -412,7 +414,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     }
     const added = delay && delayHeader(topic, delay, record.timestamp === undefined ? undefined : nowMs);
     const isDelayed = added !== undefined || encoded.data.headers.some(isDelayHeader);
-    return this.#checkSize(topic, isDelayed ? this.#delayed(topic, encoded, added) : encoded);
+    const checked = this.#checkSize(topic, isDelayed ? this.#delayed(topic, encoded, added) : encoded);
+    return this.#context.asJob?.(checked) ?? checked;
   }
 
   /** @throws MoldauError BAD_RECORD */
@@ -588,7 +591,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   #partitionOf(topic: KnownTopic, { queues, sticky }: TopicQueues, record: EncodedRecord): number {
     if (record.partition !== undefined) return record.partition;
-    if (record.data.key !== null) return partitionOfKey(record.partitionKey ?? record.data.key, topic.partitionCount);
+    const key = record.partitionKey ?? record.data.key;
+    if (key !== null) return partitionOfKey(key, topic.partitionCount);
     return sticky.choose(topic.partitionCount, () =>
       queues
         .map(({ partition }) => partition)

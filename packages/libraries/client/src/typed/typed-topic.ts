@@ -72,9 +72,10 @@ export type KeyOf<T> = T extends { readonly key: { decode(bytes: Uint8Array): in
 /** The type of the values that consumers of a topic get. */
 export type ValueOf<T> = T extends { readonly value: { decode(bytes: Uint8Array): infer Value } } ? Value : never;
 
-type Form = StandardSchema | Codec<unknown>;
-type InputOf<S> = S extends StandardSchema ? NonNullable<S['~standard']['types']>['input'] : CodedBy<S>;
-type OutputOf<S> = S extends StandardSchema ? NonNullable<S['~standard']['types']>['output'] : CodedBy<S>;
+/** What gives keys or values their type. */
+export type Form = StandardSchema | Codec<unknown>;
+export type InputOf<S> = S extends StandardSchema ? NonNullable<S['~standard']['types']>['input'] : CodedBy<S>;
+export type OutputOf<S> = S extends StandardSchema ? NonNullable<S['~standard']['types']>['output'] : CodedBy<S>;
 type CodedBy<S> = S extends Codec<infer T> ? T : never;
 
 /**

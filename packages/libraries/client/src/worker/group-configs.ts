@@ -1,14 +1,15 @@
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, requiredLevel } from '@moldau/base';
 import { Admin } from '../admin/admin.ts';
 import type { ConfigTarget } from '../admin/admin-types.ts';
 import { createTopicIfMissing } from '../admin/create-if-missing.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
-import { MoldauError } from '../errors.ts';
+import { MoldauError, unlessError } from '../errors.ts';
 import { abortable, delay } from '../waiting.ts';
 import type { WorkerSettings } from './worker-options.ts';
 
-type Configs = Readonly<Record<string, string>>;
+export type Configs = Readonly<Record<string, string>>;
 
+export const ORDER = 'share.order';
 const DELIVERY_LIMIT = 'share.delivery.count.limit';
 const ISOLATION_LEVEL = 'share.isolation.level';
 const OFFSET_RESET = 'share.auto.offset.reset';
@@ -41,16 +42,60 @@ export class GroupConfigs {
     this.#signal = signal;
   }
 
-  async apply({ deadLetterTopic, isolation, attempts }: WorkerSettings): Promise<void> {
+  async apply({ deadLetterTopic, isolation, attempts }: Partial<WorkerSettings>): Promise<void> {
     if (deadLetterTopic !== undefined) await this.#forOption('deadLetterTopic', this.#sendLettersTo(deadLetterTopic));
     if (isolation !== undefined)
-      await this.#forOption('isolation', this.#set(this.#group, { [ISOLATION_LEVEL]: isolation.replace('-', '_') }));
+      await this.#forOption('isolation', this.set(this.#group, { [ISOLATION_LEVEL]: isolation.replace('-', '_') }));
     if (attempts !== undefined) await this.#allowAttempts(attempts);
+  }
+
+  /** Resolves when no leader of the topic can deliver a job out of order. */
+  async orderByKey(topic: string): Promise<void> {
+    const isOrdered = (configs: Configs): boolean => configs[ORDER] === 'key';
+    await this.#forOption('orderBy', this.setOrder('key'));
+    await this.awaitLeaders(topic, async (describe) => isOrdered(await describe(this.#group)));
+  }
+
+  /** @throws MoldauError UNSUPPORTED_VERSION if the cluster does not have the config */
+  async setOrder(order: string): Promise<void> {
+    try {
+      await this.set(this.#group, { [ORDER]: order });
+    } catch (cause) {
+      if (!(cause instanceof MoldauError && cause.code === 'INVALID_CONFIG')) throw cause;
+      const message = `declared queues and order by key need Moldau with ${requiredLevel(17)}`;
+      throw new MoldauError('UNSUPPORTED_VERSION', message, { cause });
+    }
+  }
+
+  /**
+   * Waits until each leader of the topic knows a change, which another client may have made. A later leader learns of the
+   * change before it learns of its election, and so do the leaders of a topic that does not exist yet.
+   *
+   * @param knows gets a function that reads configs from one leader
+   */
+  async awaitLeaders(
+    topic: string,
+    knows: (describe: (target: ConfigTarget) => Promise<Configs>) => Promise<boolean>,
+  ): Promise<void> {
+    const described = this.#admin.describeTopics([topic], { signal: this.#signal });
+    const [found] = (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', described)) ?? [];
+    const leaders = new Set(found?.partitions.map(({ leaderId }) => leaderId).filter((id) => id >= 0));
+    const waits = [...leaders].map(async (brokerId) => {
+      const at = { brokerId, timeoutMs: SPREAD_MS_MAX };
+      const describe = async (target: ConfigTarget): Promise<Configs> =>
+        (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', this.describe(target, at))) ?? {};
+      if (await this.#poll(() => knows(describe))) return;
+      throw new MoldauError(
+        'TIMED_OUT',
+        `broker ${brokerId} does not know the configs of group ${this.#group.name} yet`,
+      );
+    });
+    await Promise.all(waits);
   }
 
   /** For clusters that take the start of a group only from its config. */
   async startFrom(from: 'earliest' | 'latest'): Promise<void> {
-    await this.#forOption(`from: ${from}`, this.#set(this.#group, { [OFFSET_RESET]: from }));
+    await this.#forOption(`from: ${from}`, this.set(this.#group, { [OFFSET_RESET]: from }));
   }
 
   /** Whether the group is known to start at the first record of each partition. */
@@ -66,7 +111,7 @@ export class GroupConfigs {
   /** Returns the delivery limit of the group; the default if it cannot be read now. Does not throw MoldauError. */
   async deliveryLimit(): Promise<number> {
     try {
-      const configs = await this.#describe(this.#group, { timeoutMs: LIMIT_READ_MS_MAX });
+      const configs = await this.describe(this.#group, { timeoutMs: LIMIT_READ_MS_MAX });
       return Number(configs[DELIVERY_LIMIT] ?? DELIVERIES_DEFAULT);
     } catch (err) {
       if (!(err instanceof MoldauError)) throw err;
@@ -91,13 +136,13 @@ export class GroupConfigs {
     try {
       const creation = createTopicIfMissing(this.#admin, { name: topic, configs: TAKES_LETTERS });
       await abortable(creation, this.#signal);
-      await this.#set({ type: 'topic', name: topic }, TAKES_LETTERS);
+      await this.set({ type: 'topic', name: topic }, TAKES_LETTERS);
     } catch (error) {
       // Whoever has prepared the group has also taken care of its topic.
       const isDenied = error instanceof MoldauError && error.code === 'TOPIC_AUTHORIZATION_FAILED';
       if (!(isDenied && includes(await this.#read(this.#group), wanted))) throw error;
     }
-    await this.#set(this.#group, wanted);
+    await this.set(this.#group, wanted);
   }
 
   /** Raises the limit, and never lowers it: other workers of the group may need it. */
@@ -113,7 +158,7 @@ export class GroupConfigs {
       return;
     }
     try {
-      await this.#set(this.#group, { [DELIVERY_LIMIT]: `${Math.min(attempts, DELIVERIES_MAX)}` });
+      await this.set(this.#group, { [DELIVERY_LIMIT]: `${Math.min(attempts, DELIVERIES_MAX)}` });
       if (attempts > DELIVERIES_MAX) warn(`allows at most ${DELIVERIES_MAX} attempts`);
     } catch (error) {
       if (!this.#isRefusal(error)) throw error;
@@ -121,7 +166,7 @@ export class GroupConfigs {
     }
   }
 
-  async #set(target: ConfigTarget, wanted: Configs): Promise<void> {
+  async set(target: ConfigTarget, wanted: Configs): Promise<void> {
     if (includes(await this.#read(target), wanted)) return;
     const changes = Object.entries(wanted).map(([setting, value]) => ({ ...target, setting, value }));
     await this.#admin.alterConfigs(changes, { signal: this.#signal });
@@ -133,30 +178,39 @@ export class GroupConfigs {
 
   /** Waits until the broker has the configs. Before, it could give up a job too early, or without its letter. */
   async #reach(brokerId: number, target: ConfigTarget, wanted: Configs): Promise<void> {
-    const { clock, timers, logger } = this.#source.ports;
-    const deadlineMs = clock.nowMs() + SPREAD_MS_MAX;
+    const { logger } = this.#source.ports;
     try {
-      while (clock.nowMs() < deadlineMs) {
-        if (includes(await this.#describe(target, { brokerId, timeoutMs: SPREAD_MS_MAX }), wanted)) return;
-        await delay(timers, SPREAD_POLL_MS, this.#signal);
-      }
+      await this.#poll(async () =>
+        includes(await this.describe(target, { brokerId, timeoutMs: SPREAD_MS_MAX }), wanted),
+      );
     } catch (err) {
       if (!(err instanceof MoldauError) || this.#signal.aborted) throw err;
       logger.debug('worker.configs_unconfirmed', { group: this.#group.name, brokerId, err });
     }
   }
 
+  /** Returns whether the condition came true in the time that a change needs to spread. */
+  async #poll(isTrue: () => Promise<boolean>): Promise<boolean> {
+    const { clock, timers } = this.#source.ports;
+    const deadlineMs = clock.nowMs() + SPREAD_MS_MAX;
+    while (clock.nowMs() < deadlineMs) {
+      if (await isTrue()) return true;
+      await delay(timers, SPREAD_POLL_MS, this.#signal);
+    }
+    return false;
+  }
+
   /** Returns no configs if the cluster does not show them to this client. */
   async #read(target: ConfigTarget): Promise<Configs> {
     try {
-      return await this.#describe(target);
+      return await this.describe(target);
     } catch (error) {
       if (this.#isRefusal(error)) return {};
       throw error;
     }
   }
 
-  async #describe(
+  async describe(
     target: ConfigTarget,
     at?: { readonly brokerId?: number; readonly timeoutMs: number },
   ): Promise<Configs> {
@@ -179,6 +233,7 @@ export class GroupConfigs {
   }
 }
 
-function includes(configs: Configs, wanted: Configs): boolean {
+/** Whether all wanted configs have their values. */
+export function includes(configs: Configs, wanted: Configs): boolean {
   return Object.entries(wanted).every(([name, value]) => configs[name] === value);
 }

@@ -25,6 +25,8 @@ export interface GroupStartEvents {
   readonly onReady: () => void;
   /** Whether the leaders have taken the subscriptions of the worker. */
   readonly isReading: () => boolean;
+  /** Only for a declared queue: makes one attempt to set it up. */
+  readonly setUpQueue: ((signal: AbortSignalLike) => Promise<unknown>) | undefined;
 }
 
 /** Timeout of one attempt to fix start offsets. Attempts are repeated until the worker is closed. */
@@ -83,7 +85,7 @@ export class GroupStart {
   /** Runs until {@link end}, because the topic may grow. @throws MoldauError if the group cannot start */
   async run({ isKafka }: { readonly isKafka: boolean }): Promise<void> {
     try {
-      await this.#patiently(() => this.configs.apply(this.#settings));
+      await this.#patiently(() => this.#configure());
       if (!isKafka) await this.#startPartitions();
       await this.#startByReading({ isKafka });
     } catch (error) {
@@ -93,6 +95,13 @@ export class GroupStart {
 
   end(): void {
     this.#aborter.abort(new MoldauError('CLOSED', 'the worker is closed'));
+  }
+
+  async #configure(): Promise<unknown> {
+    const { setUpQueue } = this.#events;
+    if (setUpQueue !== undefined) return await setUpQueue(this.#aborter);
+    if (this.#settings.orderBy === 'key') await this.configs.orderByKey(this.#topic);
+    return await this.configs.apply(this.#settings);
   }
 
   /** Returns only if the brokers do not know the calls. */
@@ -106,6 +115,8 @@ export class GroupStart {
       }
     } catch (err) {
       if (!(err instanceof MoldauError && err.code === 'UNSUPPORTED_VERSION')) throw err;
+      // A standby that is too old must not run these jobs without their rules.
+      if (this.#events.setUpQueue !== undefined || this.#settings.orderBy !== undefined) throw err;
       this.#source.ports.logger.info('worker.start_by_reading', { group: this.#settings.group, err });
     }
   }
@@ -116,7 +127,7 @@ export class GroupStart {
     const { topicId, partitionCount } = topic;
     const stay = this.#source.standby?.stay;
     if (stay !== this.#configuredIn) {
-      await this.configs.apply(this.#settings);
+      await this.#configure();
       this.#configuredIn = stay;
       return undefined;
     }

@@ -213,3 +213,8 @@ export function withoutShareGroups(reason: string): MoldauError {
   const needed = `they need Kafka 4.2, or Moldau with ${requiredLevel(6)}`;
   return new MoldauError('UNSUPPORTED_VERSION', `the cluster cannot serve workers (${reason}): ${needed}`);
 }
+
+/** Whether this answer of a broker means that the member no longer has the records that it concerns. */
+export function losesRecords(code: ErrorCode): boolean {
+  return ['INVALID_RECORD_STATE', 'NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH', 'UNKNOWN_TOPIC_ID'].includes(code);
+}

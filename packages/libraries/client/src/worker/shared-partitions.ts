@@ -1,4 +1,4 @@
-import { NO_ERROR, type Timer } from '@moldau/base';
+import { errorCodeFromNumber, NO_ERROR, type Timer } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import type { KnownTopic, Leader } from '../cluster/cluster-metadata.ts';
 import type { LeaderSource } from '../cluster/leader-calls.ts';
@@ -9,13 +9,15 @@ import { backoffMs } from '../waiting.ts';
 import { BrokerTurns, type WorkerLoad } from './broker-turns.ts';
 import { idleShares } from './idle-shares.ts';
 import type { ShareMembership } from './share-membership.ts';
-import { ShareStream, withoutShareGroups } from './share-stream.ts';
+import { losesRecords, ShareStream, withoutShareGroups } from './share-stream.ts';
 
 /** Where a push came from. Its records are acknowledged there. */
 export interface PushSource {
   readonly partition: number;
   readonly stream: ShareStream;
   readonly subscription: number;
+  /** Whether the broker no longer leads the partition, so that its locks are void. */
+  isDeposed: boolean;
 }
 
 export interface SharedPartitionsEvents {
@@ -23,6 +25,8 @@ export interface SharedPartitionsEvents {
   readonly onPush: (push: SharePush, from: PushSource) => void;
   /** The worker must look at {@link SharedPartitions.holdsJobsBack} again, and set its load. */
   readonly onTurn: () => void;
+  /** A stream has closed, or a {@link PushSource} is deposed. */
+  readonly onLoss: () => void;
   /** The group cannot be read. */
   readonly onFailure: (error: MoldauError) => void;
 }
@@ -171,6 +175,8 @@ export class SharedPartitions {
       const leader = metadata.leader(this.#of.topic, lane.partition);
       const isOld = leader !== undefined && leader.leaderEpoch > (lane.subscribed?.leader.leaderEpoch ?? Infinity);
       const isAssigned = this.#events.mayRead(lane);
+      if (isOld && lane.subscribed && leader.leaderId !== lane.subscribed.leader.leaderId)
+        this.#depose(lane.subscribed);
       if (isOld || !isAssigned) this.#leave(lane);
       if (lane.subscribed !== undefined || !isAssigned) continue;
       if (nowMs < lane.retryAtMs) retryAtMs = Math.min(retryAtMs, lane.retryAtMs);
@@ -223,8 +229,9 @@ export class SharedPartitions {
       { groupId: this.#of.group, memberId: this.#membership?.memberId ?? '', topicId, partition },
       {
         onPush: (push) => {
+          if (push.errorCode !== NO_ERROR && losesRecords(errorCodeFromNumber(push.errorCode))) this.#depose(from);
           // Records that the broker pushed before the subscription ended belong to this member, too.
-          if (push.errorCode === NO_ERROR) this.#onRecords(lane, push, { partition, stream, subscription });
+          if (push.errorCode === NO_ERROR) this.#onRecords(lane, push, from);
           else if (isCurrent()) this.#onRefused(lane, push);
         },
         onClose: ({ code, message }) => {
@@ -236,7 +243,8 @@ export class SharedPartitions {
         },
       },
     );
-    lane.subscribed = { partition, stream, subscription, leader };
+    const from = { partition, stream, subscription, leader, isDeposed: false };
+    lane.subscribed = from;
     this.#turns.subscribed();
   }
 
@@ -248,6 +256,7 @@ export class SharedPartitions {
       onOffer: this.#events.onTurn,
       onClose: () => {
         if (this.#streams.get(address) === stream) this.#streams.delete(address);
+        this.#events.onLoss();
       },
     });
     this.#streams.set(address, stream);
@@ -271,6 +280,11 @@ export class SharedPartitions {
     if (!error.retriable) this.#events.onFailure(error);
     else if (this.#source.metadata.learnLeader(topic, lane.partition, push.currentLeader)) this.#workSoon();
     else this.#retry(lane);
+  }
+
+  #depose(from: PushSource): void {
+    from.isDeposed = true;
+    this.#events.onLoss();
   }
 
   #leave(lane: Lane): void {

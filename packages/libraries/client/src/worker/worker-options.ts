@@ -9,14 +9,29 @@ import {
 import { checkObject, checkText, kindOf } from '../checks.ts';
 import { checkIsolation, type Isolation } from '../cluster/isolation.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
+import { type DelayText, durationMs } from '../delays.ts';
 import { MoldauError } from '../errors.ts';
 import type { Message } from '../record.ts';
+import { BULLMQ_ADVICE } from './bullmq-advice.ts';
 
 /** A record that a worker handles. */
 export interface Job<K = Uint8Array, V = Uint8Array> extends Omit<Message<K, V>, 'bad'> {
   /** Number of deliveries to workers, including this one. Those to workers that failed or were closed count, too. */
   readonly attempt: number;
 }
+
+/** A job as its handler gets it. `id` and `signal` are getters, which `{ ...job }` does not copy. */
+export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
+  /** The id that its sender gave it, or `@PARTITION:OFFSET`. It is the same in each attempt. */
+  readonly id: string;
+  /** Aborts after `timeout`, when the worker loses the job, and at `close({ drain: false })`. Its reason is a MoldauError. */
+  readonly signal: JobSignal;
+}
+
+/** The platform's `AbortSignal`. Written like this, it also compiles in programs without the types of Node or the DOM. */
+export type JobSignal = typeof globalThis extends { AbortSignal: { prototype: infer Signal } }
+  ? Signal
+  : AbortSignalLike;
 
 /** Options of `client.worker`. */
 export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
@@ -50,6 +65,16 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
    * cannot delay a record: with `kafka://` addresses it is delivered again at once, and a backoff is rejected.
    */
   readonly backoff?: WorkerBackoff;
+  /**
+   * Longest time of one attempt, in ms or as text; at most 24 days. Then `job.signal` aborts, and the attempt counts as
+   * failed. The worker waits 3 more seconds for the handler, and then goes on without it. Default: no limit.
+   */
+  readonly timeout?: number | DelayText;
+  /**
+   * With `key`, a job starts only when all earlier jobs with its key are finished. It becomes the config `share.order` of
+   * the group, which only Moldau has. Default: that config, which is `none` unless it was set.
+   */
+  readonly orderBy?: 'key';
   /** Default: bytes. A record that a codec rejects is given up at once. */
   readonly key?: Codec<K>;
   /** Default: bytes. A record that a codec rejects is given up at once. */
@@ -66,19 +91,27 @@ export interface WorkerBackoff {
   readonly maxMs?: number;
 }
 
+/** The options that a worker shares with a declared queue, with their defaults. */
+interface JobRules {
+  readonly attemptsMax: number;
+  readonly deadLetterTopic: string | undefined;
+  readonly backoff: Required<WorkerBackoff>;
+  readonly timeoutMs: number | undefined;
+  readonly orderBy: 'key' | undefined;
+}
+
 /** Options with their defaults. */
-export interface WorkerSettings {
+export interface WorkerSettings extends JobRules {
   readonly group: string;
   readonly concurrency: number;
-  readonly retries: number;
   /** Number of deliveries that the group must allow; undefined without the option `retries`. */
   readonly attempts: number | undefined;
   readonly from: 'earliest' | 'latest' | undefined;
-  readonly deadLetterTopic: string | undefined;
   readonly isolation: Isolation | undefined;
-  readonly backoff: Required<WorkerBackoff>;
 }
 
+/** 24 days, which is about the longest timer of Node. */
+const TIMEOUT_MS_MAX = 24 * 86_400_000;
 const CONCURRENCY_MAX = 10_000;
 const BACKOFF_MS_MAX = 30 * 24 * 60 * 60_000;
 
@@ -92,16 +125,30 @@ export function workerSettings<K, V>(
   checkText('topic', topic);
   if (typeof handler !== 'function')
     throw invalid(`the handler of a worker must be a function, not ${kindOf(handler)}`);
-  const { group, concurrency = 1, retries = 4, backoff = isKafka ? { firstMs: 0 } : {} } = options;
+  const { group, concurrency = 1, from, isolation, backoff = isKafka ? { firstMs: 0 } : {} } = options;
   checkText('group', group);
   if (group === '') throw invalid('group must not be empty');
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
     throw invalid(`concurrency must be a whole number from 1 to ${CONCURRENCY_MAX}, not ${concurrency}`);
-  if (!(retries >= 0)) throw invalid(`retries must be at least 0, not ${retries}`);
-  const { from, deadLetterTopic, isolation } = options;
   if (from !== undefined && from !== 'earliest' && from !== 'latest')
     throw invalid(`from must be earliest or latest, not ${String(from)}`);
   if (isolation !== undefined) checkIsolation(isolation);
+  const rules = jobRules(topic, { ...options, backoff });
+  if (isKafka && Math.min(rules.backoff.firstMs, rules.backoff.maxMs) > 0) {
+    const advice = 'leave backoff out, or use the gRPC addresses of a Moldau cluster';
+    throw new MoldauError('UNSUPPORTED_VERSION', `the Kafka protocol cannot delay a failed record: ${advice}`);
+  }
+  const attempts = options.retries === undefined ? undefined : rules.attemptsMax;
+  return { ...rules, group, concurrency, attempts, from, isolation };
+}
+
+/** @throws MoldauError INVALID_ARGUMENT */
+export function jobRules(
+  topic: string,
+  options: Pick<WorkerOptions, 'retries' | 'backoff' | 'deadLetterTopic' | 'timeout' | 'orderBy'>,
+): JobRules {
+  const { retries = 4, backoff = {}, deadLetterTopic, timeout, orderBy } = options;
+  if (!(retries >= 0)) throw invalid(`retries must be at least 0, not ${retries}`);
   if (deadLetterTopic !== undefined) checkTopicName(deadLetterTopic);
   if (deadLetterTopic === topic) throw invalid(`deadLetterTopic must be another topic than ${topic}, which is read`);
   checkObject('backoff', backoff);
@@ -110,12 +157,9 @@ export function workerSettings<K, V>(
     if (!(ms >= 0 && ms <= BACKOFF_MS_MAX))
       throw invalid(`backoff.${name} must be from 0 to ${BACKOFF_MS_MAX} ms, not ${ms}`);
   }
-  if (isKafka && Math.min(firstMs, maxMs) > 0) {
-    const advice = 'leave backoff out, or use the gRPC addresses of a Moldau cluster';
-    throw new MoldauError('UNSUPPORTED_VERSION', `the Kafka protocol cannot delay a failed record: ${advice}`);
-  }
-  const attempts = options.retries === undefined ? undefined : Math.floor(retries) + 1;
-  return { group, concurrency, retries, attempts, from, deadLetterTopic, isolation, backoff: { firstMs, maxMs } };
+  if (orderBy !== undefined && orderBy !== 'key') throw invalid(`orderBy must be 'key', not ${String(orderBy)}`);
+  const timeoutMs = timeout === undefined ? undefined : durationMs('timeout', timeout, { min: 1, max: TIMEOUT_MS_MAX });
+  return { attemptsMax: Math.floor(retries) + 1, deadLetterTopic, backoff: { firstMs, maxMs }, timeoutMs, orderBy };
 }
 
 const WORKER_OPTIONS: KnownOptions<keyof WorkerOptions> = {
@@ -124,6 +168,8 @@ const WORKER_OPTIONS: KnownOptions<keyof WorkerOptions> = {
     concurrency: true,
     retries: true,
     backoff: true,
+    timeout: true,
+    orderBy: true,
     from: true,
     deadLetterTopic: true,
     isolation: true,
@@ -133,13 +179,14 @@ const WORKER_OPTIONS: KnownOptions<keyof WorkerOptions> = {
   },
   renamed: { groupId: 'group', retry: 'retries', retryBackoffMs: 'backoff' },
   advice: {
+    ...BULLMQ_ADVICE,
     fromBeginning: "use from: 'earliest'",
     autoOffsetReset: "use from: 'earliest' or 'latest'",
     attempts: 'use retries, which does not count the first attempt',
   },
 };
 
-const BACKOFF_OPTIONS: KnownOptions<keyof WorkerBackoff> = {
+export const BACKOFF_OPTIONS: KnownOptions<keyof WorkerBackoff> = {
   names: { firstMs: true, maxMs: true },
   renamed: { delay: 'firstMs', initialRetryTime: 'firstMs', maxRetryTime: 'maxMs' },
   advice: { type: 'the time always doubles; for a fixed one give firstMs and maxMs the same value' },

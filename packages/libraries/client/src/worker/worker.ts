@@ -13,16 +13,19 @@ import {
 import { errorText, MoldauError } from '../errors.ts';
 import { frameWarning } from '../frames.ts';
 import { connectionHealth, type Health, health } from '../health.ts';
+import { jobTimeOf } from '../ports.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import { type Deferred, deferred, within } from '../waiting.ts';
+import { Attempt, AttemptedJob } from './attempt.ts';
 import { DeliveryLimit, isLastAttempt } from './delivery-limit.ts';
-import { GroupStart } from './group-start.ts';
+import { GroupStart, type GroupStartEvents } from './group-start.ts';
 import { ShareMembership } from './share-membership.ts';
+import { losesRecords } from './share-stream.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
 import { hasTransactions, type SharedRecord, sharedRecords } from './shared-records.ts';
 import {
-  type Job,
+  type RunningJob,
   type WorkerOptions,
   type WorkerSettings,
   warnOfWorkerOptions,
@@ -38,6 +41,9 @@ interface HeldRecord extends SharedRecord {
   readonly isLastAttempt: boolean;
   /** Time at which the lock began or was renewed. */
   lockedMs: number;
+  /** The same for the last renewal that the broker has confirmed. */
+  confirmedMs: number;
+  readonly attempt: Attempt;
   /** Time at which its handling began. */
   startedMs?: number;
 }
@@ -57,6 +63,8 @@ export interface WorkerHealth extends Health {
 const UNCONFIRMED_MAX = 10_000;
 /** Time for which `close` waits for the responses to the last acknowledgements. */
 const CONFIRM_MS_MAX = 5_000;
+/** How often the locks are checked within their duration. */
+const CHECKS_PER_LOCK = 6;
 const NO_FAILURE = { delayMs: 0, error: '' };
 
 /**
@@ -80,7 +88,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #decoder: MessageDecoder<K, V>;
   /** Only for a typed topic. */
   readonly #readFields: FieldsReader<K, V> | undefined;
-  readonly #handler: (job: Job<K, V>) => unknown;
+  readonly #handler: (job: RunningJob<K, V>) => unknown;
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
   readonly #groupStart: GroupStart;
@@ -90,6 +98,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #ready: Deferred<void> = deferred();
   readonly #removeSignal: () => void;
   readonly #onClosed: () => void;
+  readonly #needsValues: boolean;
   readonly #finished: Deferred<void> = deferred();
   readonly #held = new Set<HeldRecord>();
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
@@ -120,9 +129,11 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       onClosed,
       isKafka,
       readFields,
+      setUpQueue,
     }: {
+      readonly setUpQueue?: GroupStartEvents['setUpQueue'];
       readonly readFields?: FieldsReader<K, V> | undefined;
-      readonly handler: (job: Job<K, V>) => unknown;
+      readonly handler: (job: RunningJob<K, V>) => unknown;
       readonly onClosed: () => void;
       readonly isKafka: boolean;
     },
@@ -138,6 +149,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#readFields = readFields;
     this.#handler = tracedHandler(source.ports.tracing, this.#settings.group, handler);
     this.#onClosed = onClosed;
+    this.#needsValues = setUpQueue !== undefined;
     this.closed = this.#finished.promise.then(() => {
       if (this.#failure !== undefined) throw this.#failure;
     });
@@ -151,11 +163,13 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       onChange: () => this.#partitions.assigned(),
       onReady: () => this.#ready.resolve(undefined),
       isReading: () => this.#partitions.isReading,
+      setUpQueue,
     });
     this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
     this.#partitions = new SharedPartitions(source, this.#of, this.#membership, {
       mayRead: (partition) => this.#groupStart.mayRead(partition) && this.#isAssigned(partition),
       onPush: (push, from) => this.#onPush(push, from),
+      onLoss: () => this.#noticeLosses(),
       onTurn: () => this.#start(),
       onFailure: (error) => this.#fail(error),
     });
@@ -170,8 +184,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
 
   /**
    * Takes no more records, releases those that wait, and resolves when the running handlers have ended and their records
-   * are acknowledged. With `drain: false` it waits for nothing, and other workers handle these records again. A handler
-   * must not wait for it.
+   * are acknowledged. With `drain: false` it aborts their signals and waits for nothing, and other workers handle these
+   * records again. A handler must not wait for it.
    */
   close(options: { readonly drain?: boolean } = {}): Promise<void> {
     warnOfUnknownOptions(this.#source.ports.logger, 'worker.close', options, CLOSE_OPTIONS);
@@ -243,6 +257,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
 
   #finish(): void {
     this.#renewTimer?.cancel();
+    for (const { attempt } of this.#held) attempt.close();
     this.#partitions.close();
     this.#throttle.close();
     this.#onClosed();
@@ -292,9 +307,19 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       .then(([records, deliveriesMax]) => {
         this.#arriving -= count;
         this.#exclusive -= Number(mayBeLast);
-        for (const record of records) {
-          const isLast = isLastAttempt(record.deliveryCount, deliveriesMax);
-          const held = { ...record, from, lockMs: push.lockMs, lockedMs, isLastAttempt: isLast };
+        for (const { offset, deliveryCount, record } of records) {
+          const isLast = isLastAttempt(deliveryCount, deliveriesMax);
+          const held: HeldRecord = {
+            offset,
+            deliveryCount,
+            record,
+            from,
+            lockMs: push.lockMs,
+            lockedMs,
+            confirmedMs: lockedMs,
+            isLastAttempt: isLast,
+            attempt: new Attempt(),
+          };
           this.#held.add(held);
           if (held.record === 'absent') this.#acknowledge(held, 'accept');
           else (isLast ? this.#lastAttempts : this.#waiting).push(held);
@@ -309,8 +334,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Starts as many handlers as may run. */
   #start(): void {
     for (let held = this.#nextJob(); held !== undefined; held = this.#nextJob()) {
-      // The broker has released the records of a stream that ended.
-      if (held.from.stream.isClosed) {
+      this.#noticeLoss(held, this.#source.ports.clock.nowMs());
+      if (held.attempt.isLost) {
         this.#held.delete(held);
         continue;
       }
@@ -346,9 +371,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
 
   async #handle(held: HeldRecord): Promise<void> {
     const { logger } = this.#source.ports;
-    const { retries, backoff } = this.#settings;
-    const { offset, deliveryCount: attempt } = held;
-    const fields = { ...this.#of, partition: held.from.partition, offset, attempt };
+    const { attemptsMax, backoff } = this.#settings;
+    const attempt = held.deliveryCount;
     held.startedMs = this.#source.ports.clock.nowMs();
     let message: Message<K, V>;
     try {
@@ -356,15 +380,20 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       const read = typeof held.record === 'string' ? undefined : this.#readFields?.(at, held.record);
       message = this.#decode(held, read instanceof Promise ? await read : read);
     } catch (err) {
-      logger.error('worker.bad_record', { ...fields, err });
+      logger.error('worker.bad_record', { ...this.#fieldsOf(held), err });
       this.#acknowledge(held, 'reject', { delayMs: 0, error: cutError(errorText(err)) });
       return;
     }
+    // An asynchronous schema takes time.
+    if (held.attempt.isLost) return this.#forget(held);
     try {
-      await this.#handler({ ...message, attempt });
-      this.#acknowledge(held, 'accept');
+      await this.#run(held, new AttemptedJob(message, attempt, held.attempt));
+      if (this.#isOutcomeVoid(held)) this.#forget(held);
+      else this.#acknowledge(held, 'accept');
     } catch (err) {
-      const isLast = attempt > retries;
+      if (this.#isOutcomeVoid(held)) return this.#forget(held);
+      const fields = this.#fieldsOf(held);
+      const isLast = attempt >= attemptsMax;
       const delayMs = isLast ? 0 : workerBackoffMs(backoff, attempt);
       // Without a dead letter, this line is the only trace of the job.
       if (isLast) logger.error('worker.gave_up', { ...fields, err });
@@ -373,10 +402,59 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     }
   }
 
+  #run(held: HeldRecord, job: RunningJob<K, V>): unknown {
+    const { timeoutMs } = this.#settings;
+    if (timeoutMs === undefined) return this.#handler(job);
+    const { ports } = this.#source;
+    const onAbandoned = (reason: string): void =>
+      ports.logger.error('worker.handler_abandoned', { ...this.#fieldsOf(held), reason });
+    return held.attempt.within(jobTimeOf(ports).timers, { timeoutMs, onAbandoned }, () => this.#handler(job));
+  }
+
+  #fieldsOf({ from, offset, deliveryCount }: HeldRecord): LogFields {
+    return { ...this.#of, partition: from.partition, offset, attempt: deliveryCount };
+  }
+
+  /**
+   * Whether the broker must not learn how a lost job ended. A handler that saw the signal may have left its work undone. And
+   * if the job runs here again, the broker would take the outcome for that of the new attempt, and start the next job of its key.
+   */
+  #isOutcomeVoid({ attempt }: HeldRecord): boolean {
+    return attempt.isLost && (attempt.isWatched || this.#settings.orderBy !== undefined);
+  }
+
+  /** Ends a lost job that has begun. The broker delivers it again, at the latest when its lock ends. */
+  #forget(held: HeldRecord): void {
+    this.#held.delete(held);
+    if (held.isLastAttempt) this.#exclusive--;
+  }
+
+  #noticeLosses(): void {
+    const nowMs = this.#source.ports.clock.nowMs();
+    for (const held of this.#held) this.#noticeLoss(held, nowMs);
+  }
+
+  /** A lock counts as lost at the last check before its end, so that the handler is told before another worker starts. */
+  #noticeLoss(held: HeldRecord, nowMs: number): void {
+    const { from, confirmedMs, lockMs } = held;
+    if (from.stream.isClosed) this.#lose(held, 'the connection to its broker has ended');
+    else if (from.isDeposed) this.#lose(held, 'its broker no longer leads the partition');
+    else if (nowMs + lockMs / CHECKS_PER_LOCK > confirmedMs + lockMs)
+      this.#lose(held, 'its lock was not renewed in time');
+  }
+
+  #lose(held: HeldRecord, reason: string): void {
+    if (held.attempt.isLost || !this.#held.has(held)) return;
+    if (held.startedMs !== undefined) this.#warnThrottled('worker.job_lost', { ...this.#fieldsOf(held), reason });
+    held.attempt.lose(new MoldauError('INVALID_RECORD_STATE', `the worker has lost the job, because ${reason}`));
+  }
+
   /** @throws MoldauError BAD_RECORD, CORRUPT_MESSAGE */
   #decode({ record, offset, from }: HeldRecord, fields: DecodedFields<K, V> | undefined): Message<K, V> {
     const at = { topic: this.#of.topic, partition: from.partition };
     const message = typeof record === 'string' ? undefined : decodeMessage(this.#decoder, at, record, fields);
+    if (this.#needsValues && message?.value === null)
+      throw new MoldauError('BAD_RECORD', `the record at offset ${offset} has no value, which a job needs`, at);
     if (message !== undefined) return message;
     throw new MoldauError('CORRUPT_MESSAGE', `the record at offset ${offset} cannot be read`, at);
   }
@@ -392,7 +470,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     });
   }
 
-  #send(held: HeldRecord, outcome: ShareOutcome, failure: typeof NO_FAILURE, answered: () => void): void {
+  #send(
+    held: HeldRecord,
+    outcome: ShareOutcome,
+    failure: typeof NO_FAILURE,
+    answered: (code: ErrorCode | undefined) => void,
+  ): void {
     const { stream, subscription, partition } = held.from;
     const { offset } = held;
     stream
@@ -403,21 +486,28 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
           const fields = { ...this.#of, partition, offset, outcome, code };
           this.#warnThrottled('worker.acknowledgement_failed', fields);
         }
-        answered();
+        answered(code);
       })
       .catch((error: unknown) => this.#fail(asFailure(error)));
   }
 
   /** Renews the locks of records that take long, each after a third of its time. */
   #renewLater(lockMs: number): void {
-    this.#renewTimer ??= this.#source.ports.timers.after(lockMs / 6, () => {
+    this.#renewTimer ??= this.#source.ports.timers.after(lockMs / CHECKS_PER_LOCK, () => {
       this.#renewTimer = undefined;
       const nowMs = this.#source.ports.clock.nowMs();
-      const locked = [...this.#held].filter(({ from }) => !from.stream.isClosed);
+      this.#noticeLosses();
+      // A lost job that still runs keeps its lock if it can. One that waits will not start, so its lock should end.
+      const locked = [...this.#held].filter(
+        ({ from, attempt, startedMs }) => !from.stream.isClosed && (!attempt.isLost || startedMs !== undefined),
+      );
       for (const held of locked) {
         if (nowMs < held.lockedMs + held.lockMs / 3) continue;
         held.lockedMs = nowMs;
-        this.#send(held, 'renew', NO_FAILURE, () => undefined);
+        this.#send(held, 'renew', NO_FAILURE, (code) => {
+          if (code === undefined) held.confirmedMs = Math.max(held.confirmedMs, nowMs);
+          else if (losesRecords(code)) this.#lose(held, `the broker answered the renewal of its lock with ${code}`);
+        });
       }
       if (locked.length > 0) this.#renewLater(lockMs);
     });

@@ -1,0 +1,118 @@
+// biome-ignore-all lint/style/noRestrictedGlobals: fetch takes only the platform's signal, and its controller reads no clock
+import type { Timer, Timers } from '@moldau/base';
+import type { RecordHeader } from '@moldau/records';
+import { MoldauError } from '../errors.ts';
+import { jobIdOf } from '../queue/job-ids.ts';
+import type { Message } from '../record.ts';
+import type { JobSignal, RunningJob } from './worker-options.ts';
+
+/** Time that a handler gets to end after its timeout. Waiting without a limit would let one job stop its worker. */
+const GRACE_MS = 3_000;
+
+/** One delivery of a job to this worker, with its abort signal. It can time out, and it can be lost. */
+export class Attempt {
+  #controller: AbortController | undefined;
+  #reason: MoldauError | undefined;
+  #isLost = false;
+  #timer: Timer | undefined;
+
+  /** Created when it is first read, because most handlers never read it. */
+  get signal(): JobSignal {
+    this.#controller ??= new AbortController();
+    if (this.#reason !== undefined) this.#controller.abort(this.#reason);
+    return this.#controller.signal;
+  }
+
+  /** Whether the handler has read the signal, and so may have ended because of it. */
+  get isWatched(): boolean {
+    return this.#controller !== undefined;
+  }
+
+  /** Whether another worker may have the job. */
+  get isLost(): boolean {
+    return this.#isLost;
+  }
+
+  lose(reason: MoldauError): void {
+    this.#isLost = true;
+    this.#abort(reason);
+  }
+
+  /** Loses the job, and leaves no timer that would keep the process alive. */
+  close(): void {
+    this.#timer?.cancel();
+    this.lose(new MoldauError('CLOSED', 'the worker was closed without waiting for its jobs'));
+  }
+
+  /**
+   * Runs the handler. After the timeout the attempt fails, however the handler ends.
+   *
+   * @param limit `onAbandoned` is called if the attempt fails while the handler still runs
+   * @throws the error of the handler; MoldauError TIMED_OUT
+   */
+  async within(
+    timers: Pick<Timers, 'after'>,
+    limit: { readonly timeoutMs: number; readonly onAbandoned: (reason: string) => void },
+    handle: () => unknown,
+  ): Promise<void> {
+    let late: MoldauError | undefined;
+    const abandoned = new Promise<void>((resolve) => {
+      this.#timer = timers.after(limit.timeoutMs, () => {
+        late = new MoldauError('TIMED_OUT', `the job has run longer than its timeout of ${limit.timeoutMs} ms`);
+        this.#timer = timers.after(GRACE_MS, () => {
+          limit.onAbandoned(
+            `the handler still runs ${GRACE_MS} ms after its timeout, and later jobs may run beside it: make it end when job.signal aborts`,
+          );
+          resolve();
+        });
+        this.#abort(late);
+      });
+    });
+    try {
+      await Promise.race([handle(), abandoned]);
+    } catch (error) {
+      throw late ?? error;
+    } finally {
+      this.#timer?.cancel();
+    }
+    if (late !== undefined) throw late;
+  }
+
+  #abort(reason: MoldauError): void {
+    this.#reason ??= reason;
+    this.#controller?.abort(this.#reason);
+  }
+}
+
+/** The argument of a handler. `id` and `signal` are getters, so they cost nothing until they are read. */
+export class AttemptedJob<K, V> implements RunningJob<K, V> {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: bigint;
+  readonly timestamp: number;
+  readonly key: K | null;
+  readonly value: V | null;
+  readonly headers: readonly RecordHeader[];
+  readonly attempt: number;
+  readonly #of: Attempt;
+
+  constructor(message: Message<K, V>, deliveryCount: number, of: Attempt) {
+    this.topic = message.topic;
+    this.partition = message.partition;
+    this.offset = message.offset;
+    this.timestamp = message.timestamp;
+    this.key = message.key;
+    this.value = message.value;
+    this.headers = message.headers;
+    this.attempt = deliveryCount;
+    this.#of = of;
+  }
+
+  get id(): string {
+    return jobIdOf(this);
+  }
+
+  get signal(): JobSignal {
+    return this.#of.signal;
+  }
+}
