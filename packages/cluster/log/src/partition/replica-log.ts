@@ -95,7 +95,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   readonly #aborts: RecentAborts;
   readonly #tally = new RecordTally();
   /**
-   * The last stable offset may not exceed this while the producer state is rebuilt after a truncation; else Infinity.
+   * The last stable offset may not exceed this from a truncation until the producer state is rebuilt; else Infinity.
    */
   #stableMax: Offset = Number.POSITIVE_INFINITY;
   #config: LogConfig;
@@ -377,11 +377,11 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       this.#truncateMemory(boundary);
       this.#journal({ kind: 'truncate', log: this.number, durableEnd: this.#at.flushed, endOffset: boundary });
       const durable = this.#host.durable();
-      if (options?.rebuildsProducers || this.#producers.reachesBeyond(boundary)) {
+      if (options?.rebuildsProducers || this.isRebuildingProducers || this.#producers.reachesBeyond(boundary)) {
         this.#stableMax = stableMax;
         this.writer.keepStartState();
-        await Promise.all([this.#rebuildUnlessDamaged(), durable]);
-        this.#stableMax = Number.POSITIVE_INFINITY;
+        const [isRebuilt] = await Promise.all([this.#rebuildUnlessDamaged(), durable]);
+        if (isRebuilt) this.#stableMax = Number.POSITIVE_INFINITY;
         this.#host.changed(this);
       }
       await durable;
@@ -395,6 +395,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     if (truncationPoint === undefined) return this.resetTo(0, [], NO_PRODUCERS);
     const end = Math.max(truncationPoint, this.#at.start);
     if (end < this.#at.end) await this.truncateTo(end);
+    // Without a truncation nothing would complete the producer state.
+    else if (this.isRebuildingProducers) return this.resetTo(0, [], NO_PRODUCERS);
     else {
       // Truncate the segments anyway, because they may still contain the damaged batches after this offset.
       this.writer.truncateSegmentsTo(end);
@@ -407,6 +409,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   async resetTo(offset: Offset, epochs: readonly EpochEntry[], producers: Uint8Array): Promise<void> {
     this.#checkChangeable();
     this.#producers.replaceWith(producers);
+    this.#stableMax = Number.POSITIVE_INFINITY;
     this.#producers.setLastAppendTimes(this.#host.ageClock.nowMs());
     this.#epochs.replaceWith(epochs);
     this.#generation++;
@@ -839,14 +842,16 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   /**
-   * Rebuilds the producer state, and ignores damage that its reads find: a damaged log accepts no producers, and it
-   * gets new producer state when it is emptied.
+   * Rebuilds the producer state. Returns false if its reads find damage: the state then lacks the transactions from
+   * there on. A damaged log accepts no producers, and it gets new producer state when the damage is dropped.
    */
-  async #rebuildUnlessDamaged(): Promise<void> {
+  async #rebuildUnlessDamaged(): Promise<boolean> {
     try {
       await this.#orFail(this.writer.rebuildProducers());
+      return true;
     } catch (error) {
-      if (!(error instanceof RequestError && error.code === 'KAFKA_STORAGE_ERROR')) throw error;
+      if (error instanceof RequestError && error.code === 'KAFKA_STORAGE_ERROR') return false;
+      throw error;
     }
   }
 

@@ -1,6 +1,6 @@
 import { recordBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
-import type { LogDirectory, PartitionLog } from '../../src/index.ts';
+import { type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../../src/index.ts';
 import { hosted } from '../../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, PATH, SMALL_LOG, TOPIC } from '../log-world.ts';
 import { committed, endTransaction, send, transactionalBatch } from './transaction-world.ts';
@@ -271,3 +271,27 @@ test('transactions: one whose marker lies after a damage is open again, although
   await world.settle(again.dropDamage());
   expect(again.openTransactions).toHaveLength(1);
 });
+
+test.each(['dropped', 'reset'])(
+  'transactions: damage that ends the rebuild after a truncation holds the last stable offset until it is %s',
+  async (repair) => {
+    const world = new LogWorld(1);
+    const first = await opened(world);
+    send(first.log, P, 0);
+    send(first.log, P, 1);
+    endTransaction(first.log, P, 'abort');
+    await world.settle(first.directory.close({ clean: true }));
+    world.kill();
+    const { log } = await reopened(world);
+    replicate(log);
+    const segment = world.disk.files().find(({ path }) => path.includes(TOPIC) && path.endsWith('.log'));
+    world.disk.flipBit(segment?.path ?? '', 30, 0);
+    await world.settle(log.truncateTo(2));
+    expect([log.damagedAt, log.highWatermark, log.lastStableOffset]).toEqual([0, 2, 0]);
+    await world.settle(repair === 'dropped' ? log.dropDamage() : log.resetTo(0, [], NO_PRODUCERS));
+    log.beginEpoch(1);
+    appended(log, batchOf(['a']));
+    replicate(log);
+    expect([log.damagedAt, log.lastStableOffset]).toEqual([undefined, 1]);
+  },
+);
