@@ -50,6 +50,7 @@ export { type MoveRequest, moveReplicas } from './placement/move-replicas.ts';
 export { type PlacementBroker, type PlacementRequest, placeReplicas } from './placement/place-replicas.ts';
 export { topicSizeProblem } from './placement/topic-size.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';
+export * from './position-bytes.ts';
 export { parseSavedTopicName, savedTopicName } from './saved-topic-name.ts';
 export { ShardedMap } from './sharded-map.ts';
 export * from './share-state-within.ts';
@@ -57,4 +58,11 @@ export { AffectedTopics, brokersText, firstPartitions } from './timeline/affecte
 export { LoadMeter, PATIENCE_MS_MAX } from './timeline/load-meter.ts';
 export * from './timeline/problem-kinds.ts';
 export * from './timeline/timeline.ts';
-export { INTERNAL_TOPICS, isGroupsTopic, isInternalTopic, TIER_STATE_TOPIC, topicCollisionKey } from './topic-name.ts';
+export {
+  INTERNAL_TOPICS,
+  isGroupsTopic,
+  isInternalTopic,
+  MIRRORS_TOPIC,
+  TIER_STATE_TOPIC,
+  topicCollisionKey,
+} from './topic-name.ts';

@@ -6,6 +6,9 @@ export function topicCollisionKey(name: string): string {
 /** The topic that says what the bucket has of each tiered partition. */
 export const TIER_STATE_TOPIC = '__tier_state';
 
+/** The topic with the mirrors into a cluster and its takeovers. Only those who manage mirrors have rights on it. */
+export const MIRRORS_TOPIC = '__mirrors';
+
 const GROUPS_TOPICS = ['__consumer_offsets', '__share_group_state'];
 
 /** Topics in which brokers store their own state. */

@@ -24,7 +24,6 @@ export { SSE_ALGORITHMS, STORAGE_CONFIGS } from './configs/storage-configs.ts';
 export {
   FAILOVER_POINT_CONFIG,
   TAKEOVERS_CONFIG,
-  TAKEOVERS_TOPIC,
   takeoverText,
   takeoverValue,
 } from './configs/takeover-configs.ts';

@@ -11,6 +11,7 @@ export type { ClientParts } from './cluster/client-parts.ts';
 export { askLeaders } from './cluster/leader-calls.ts';
 export { EARLIEST, LATEST, listOffsets } from './cluster/list-offsets.ts';
 export { Coordinator } from './coordinator/coordinator.ts';
+export { throwGroupError } from './coordinator/group-errors.ts';
 export { fetchCommitted } from './coordinator/group-offsets.ts';
 export { errorFromCall, errorFromWire, unlessError } from './errors.ts';
 export { SHARE_OFFSETS } from './kafka/calls/share-calls.ts';

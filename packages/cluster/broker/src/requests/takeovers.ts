@@ -1,7 +1,13 @@
 /** Tells clients with a standby from which clusters this one has taken over. `moldau mirror failover` writes the configs. */
-import { allowsFullMirrors, type ClusterImage, topicConfigValue, topicMirrorState } from '@moldau/metadata';
+import {
+  allowsFullMirrors,
+  type ClusterImage,
+  MIRRORS_TOPIC,
+  topicConfigValue,
+  topicMirrorState,
+} from '@moldau/metadata';
 import type { DescribeTakeoversRequest, DescribeTakeoversResponse, Takeover, TakeoverPoint } from '@moldau/proto';
-import { FAILOVER_POINT_CONFIG, listValue, TAKEOVERS_CONFIG, TAKEOVERS_TOPIC, takeoverValue } from '@moldau/settings';
+import { FAILOVER_POINT_CONFIG, listValue, TAKEOVERS_CONFIG, takeoverValue } from '@moldau/settings';
 import type { Access } from '../access/authorization/access.ts';
 
 interface Takeovers {
@@ -32,7 +38,7 @@ export function describeTakeovers(
 
 function takeoversOf(image: ClusterImage): Takeovers {
   const generations = new Map<string, number>();
-  const items = listValue(topicConfigValue(image, TAKEOVERS_TOPIC, TAKEOVERS_CONFIG.name));
+  const items = listValue(topicConfigValue(image, MIRRORS_TOPIC, TAKEOVERS_CONFIG.name));
   for (const { clusterId, numbers } of items.flatMap((item) => takeoverValue(item) ?? []))
     generations.set(clusterId, Math.max(numbers[0] ?? 0, generations.get(clusterId) ?? 0));
   const topics = generations.size === 0 ? [] : [...image.topics.values()].map(({ name }) => name);

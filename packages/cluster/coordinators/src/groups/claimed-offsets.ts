@@ -1,12 +1,11 @@
 import { type ErrorCode, splitBySize } from '@moldau/base';
+import { offsetRecordBytes } from '@moldau/metadata';
 import type { ClaimedTopic } from '@moldau/proto';
 import type { GroupShard } from './group-shard.ts';
 import type { GroupRecord, OffsetEntry } from './records.ts';
 
 /** Bytes of one batch, well below the limit of the topic. */
 const BATCH_BYTES_MAX = 256 * 1024;
-/** Bytes of a record besides its group and metadata. */
-const RECORD_BYTES = 350;
 
 /**
  * Marks the offsets that all groups of a shard have in the topics as a mirror's, also of groups with members, and lowers them
@@ -33,10 +32,8 @@ export async function claimOffsets(
       records.push({ kind: 'offset', group, topic, partition, value });
     }
   }
-  const batches = splitBySize(
-    records,
-    BATCH_BYTES_MAX,
-    ({ group, value }) => RECORD_BYTES + 3 * (group.length + (value?.metadata.length ?? 0)),
+  const batches = splitBySize(records, BATCH_BYTES_MAX, ({ group, value }) =>
+    offsetRecordBytes({ groupId: group, metadata: value?.metadata ?? '' }),
   );
   const writes = [...batches].map((batch) => new Promise<ErrorCode | undefined>((done) => shard.write(batch, done)));
   return (await Promise.all(writes)).find((error) => error !== undefined);

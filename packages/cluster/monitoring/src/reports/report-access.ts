@@ -1,5 +1,5 @@
 import { enforce, quoted, RequestError } from '@moldau/base';
-import { CLUSTER_RESOURCE } from '@moldau/metadata';
+import { CLUSTER_RESOURCE, MIRRORS_TOPIC } from '@moldau/metadata';
 import type { MergedReport, SendReportsRequest, WorkReport } from '@moldau/proto';
 import type { Access } from '../broker-view.ts';
 
@@ -16,7 +16,7 @@ const STATES = ['running', 'waiting', 'failed', 'paused'];
  */
 export function mayDescribeReport(access: Access, kind: string, name: string): boolean {
   if (kind === 'connector') return access.allows('describeClusterConfigs', CLUSTER_RESOURCE);
-  return kind === 'mirror' ? access.allows('consume', '__mirrors') : access.allows('describeGroup', name);
+  return kind === 'mirror' ? access.allows('consume', MIRRORS_TOPIC) : access.allows('describeGroup', name);
 }
 
 export function visibleReports(access: Access, reports: readonly MergedReport[]): MergedReport[] {

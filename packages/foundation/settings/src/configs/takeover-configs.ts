@@ -2,9 +2,6 @@
 import type { ConfigDefinition } from './config-definition.ts';
 import { managedConfig } from './mirror-configs.ts';
 
-/** The topic that has {@link TAKEOVERS_CONFIG}. Only those who manage mirrors have rights on it. */
-export const TAKEOVERS_TOPIC = '__mirrors';
-
 export const TAKEOVERS_CONFIG: ConfigDefinition = managedConfig(
   'mirror.takeovers',
   { kind: 'list' },

@@ -9,7 +9,7 @@ import {
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { CommittedOffset } from '../coordinator/committed-offset.ts';
 import { Coordinator, type CoordinatorOptions } from '../coordinator/coordinator.ts';
-import { groupError } from '../coordinator/group-errors.ts';
+import { groupError, throwGroupError } from '../coordinator/group-errors.ts';
 import { fetchCommitted, OFFSETS_PER_REQUEST } from '../coordinator/group-offsets.ts';
 import { type ItemOutcome, MoldauError, PartialFailureError } from '../errors.ts';
 import { shareIn, viewsOf } from '../group/member-messages.ts';
@@ -56,7 +56,7 @@ export async function findGroup(
 ): Promise<FoundGroup> {
   const coordinator = new Coordinator(source, groupId);
   const found = await coordinator.askUntil(ApiService.describeGroup, { groupId }, codeOf, options);
-  throwRejected(found.errorCode, groupId);
+  throwGroupError(found.errorCode, groupId);
   const coordinatorId = await coordinator.brokerId(options);
   return foundGroupOf(source, { groupId, coordinatorId }, found, await fetchCommitted(coordinator, undefined, options));
 }
@@ -115,7 +115,7 @@ function assignedOrNothing(bytes: Uint8Array): readonly PartitionName[] {
 export async function deleteGroup(source: ClientParts, groupId: string, options: CoordinatorOptions): Promise<void> {
   const coordinator = new Coordinator(source, groupId);
   const { errorCode } = await coordinator.askUntil(ApiService.deleteGroup, { groupId }, codeOf, options);
-  throwRejected(errorCode, groupId);
+  throwGroupError(errorCode, groupId);
 }
 
 /** @throws PartialFailureError NON_EMPTY_GROUP, UNKNOWN_TOPIC_OR_PARTITION */
@@ -157,7 +157,7 @@ export async function deleteGroupOffsets(
   const coordinator = new Coordinator(source, groupId);
   const request = { groupId, offsets: partitions.map(({ topic, partition }) => ({ topic, partition })) };
   const { errorCode, errorCodes } = await coordinator.askUntil(ApiService.deleteOffsets, request, codeOf, options);
-  throwRejected(errorCode, groupId);
+  throwGroupError(errorCode, groupId);
   throwPartial(
     partitions.map((each, index) => {
       const number = errorCodes[index] ?? NO_ERROR;
@@ -178,7 +178,7 @@ export function groupCommitter(source: ClientParts, groupId: string, timeoutMs: 
         timeoutMs,
         signal,
       });
-      throwRejected(firstOf(response), groupId);
+      throwGroupError(firstOf(response), groupId);
     },
   };
 }
@@ -207,11 +207,6 @@ function outcomeOf(
 function throwPartial(outcomes: readonly ItemOutcome[]): void {
   const first = outcomes.find(({ error }) => error !== undefined)?.error;
   if (first !== undefined) throw new PartialFailureError(first, outcomes);
-}
-
-/** @throws MoldauError */
-function throwRejected(errorCode: number, groupId: string): void {
-  if (errorCode !== NO_ERROR) throw groupError(errorCodeFromNumber(errorCode), groupId);
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '@moldau/base';
+import { type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { MoldauError, type MoldauErrorDetails } from '../errors.ts';
 
 /** Explanations of a coordinator's error codes for users. */
@@ -36,6 +36,11 @@ export function groupError(code: ErrorCode, groupId: string, details: MoldauErro
     `group ${groupId}: ${EXPLANATIONS[code] ?? `the coordinator answered ${code}`}`,
     details,
   );
+}
+
+/** @throws MoldauError unless the coordinator has answered with success */
+export function throwGroupError(errorCode: number, groupId: string): void {
+  if (errorCode !== NO_ERROR) throw groupError(errorCodeFromNumber(errorCode), groupId);
 }
 
 /** Returns whether another broker is the coordinator, or this broker cannot coordinate the group yet. */

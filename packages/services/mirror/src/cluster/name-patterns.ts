@@ -1,4 +1,4 @@
-import { INTERNAL_TOPICS } from '@moldau/metadata';
+import { INTERNAL_TOPICS, MIRRORS_TOPIC } from '@moldau/metadata';
 
 // A pattern is a name, or a prefix followed by "*". ACLs have the same two kinds, so the names that a link and an ACL
 // have in common are a pattern again.
@@ -12,7 +12,7 @@ const RESERVED_TOPICS = [
   ...INTERNAL_TOPICS,
   '__cluster_metadata',
   '__remote_log_metadata',
-  '__mirrors*',
+  `${MIRRORS_TOPIC}*`,
   '__drill.*',
   '__failback.*',
 ];

@@ -1,7 +1,7 @@
 /** The calls about positions, which are the offsets of groups and the states of queues. All throw MoldauError. */
-import { NO_ERROR, RequestError, type RpcChannel } from '@moldau/base';
+import { RequestError, type RpcChannel } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { errorFromWire, listEverywhere, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
+import { listEverywhere, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
 import type { GroupKind } from '@moldau/metadata';
 import {
   ApiService,
@@ -50,11 +50,6 @@ export async function claimPositions(target: Client, request: ClaimPositionsRequ
   await askAll(target, request.ofQueues ? 'queues' : 'groups', call, (channel, limits) =>
     channel.call(MirrorGroupsApiService.claimPositions, request, limits),
   );
-}
-
-export function throwRejection(errorCode: number): void {
-  if (errorCode === NO_ERROR) return;
-  throw errorFromWire(errorCode, `the coordinator answered ${errorFromWire(errorCode, '').code}`);
 }
 
 async function askByKafka(

@@ -1,11 +1,12 @@
 import { type AbortSignalLike, exponentialBackoffMs, MalformedBytesError, type Offset, withJitter } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
-import { delay, EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
+import { delay, partsOf } from '@moldau/client/parts';
 import type { BatchIdentity } from '@moldau/proto';
 import { batchEndOffset, batchPlaceAt, splitBatches } from '@moldau/records';
 import type { BatchReader, Subscription } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { appendMirrored, type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
+import { rangeOf } from '../cluster/offset-range.ts';
 import { continuesCopy } from './same-batch.ts';
 import type { Throttle } from './throttle.ts';
 
@@ -93,11 +94,15 @@ export class PartitionCopier {
   }
 
   async #copy(): Promise<never> {
-    const { target, reader, creditBytes } = this.#context;
+    const { source, target, reader, creditBytes } = this.#context;
     const copy = await describeMirrored(target, this.#at, this.#call);
     if (copy.state !== 'mirroring')
       throw new MoldauError('POLICY_VIOLATION', `the topic has mirror.state=${copy.state}`);
-    const { start, end } = await this.#sourceRange();
+    const { metadata } = partsOf(source);
+    await metadata.ask([this.#at.topic]);
+    const { start, end } = await rangeOf(source, this.#at, this.#call);
+    if (metadata.topic(this.#at.topic)?.topicId !== this.#sourceTopicId)
+      throw new MoldauError('UNKNOWN_TOPIC_ID', 'the source has another topic of this name');
     this.#checkLength({ sourceEnd: end, copyEnd: copy.endOffset });
     const position = start === end && start > copy.endOffset ? await this.#append(copy, NO_BYTES, start) : copy;
     const last = copy.endOffset > start ? copy.lastBatch : undefined;
@@ -110,17 +115,6 @@ export class PartitionCopier {
     } finally {
       subscription.close();
     }
-  }
-
-  async #sourceRange(): Promise<{ readonly start: Offset; readonly end: Offset }> {
-    const parts = partsOf(this.#context.source);
-    const { topic, partition } = this.#at;
-    await parts.metadata.ask([topic]);
-    const queries = [EARLIEST, LATEST].map((timestamp) => ({ topic, partition, timestamp }));
-    const [start, end] = await listOffsets(parts, queries, { ...this.#call, isolation: 'read-uncommitted' });
-    if (parts.metadata.topic(topic)?.topicId !== this.#sourceTopicId)
-      throw new MoldauError('UNKNOWN_TOPIC_ID', 'the source has another topic of this name');
-    return { start: start?.offset ?? 0, end: end?.offset ?? 0 };
   }
 
   #checkLength({ sourceEnd, copyEnd }: { readonly sourceEnd: Offset; readonly copyEnd: Offset }): void {

@@ -1,31 +1,19 @@
-import type { Offset } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { delay, EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
+import { delay, partsOf } from '@moldau/client/parts';
 import { type BatchHeader, batchEndOffset, splitBatches } from '@moldau/records';
 import { BatchReader } from '../cluster/batch-reader.ts';
 import { type Call, failureOf, withDeadline } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
+import type { Range } from '../cluster/offset-range.ts';
 
 const CREDIT_BYTES = 1024 * 1024;
 const RETRY_MS = 200;
 /** A leader that sends nothing for this long may have been replaced. */
 const SILENCE_MS = 5_000;
 
-interface Range {
-  readonly start: Offset;
-  readonly end: Offset;
-}
-
 export interface Batch {
   readonly header: BatchHeader;
   readonly bytes: Uint8Array;
-}
-
-/** Returns the log start offset and the high watermark. @throws MoldauError */
-export async function rangeOf(client: Client, { topic, partition }: CopyPartition, call: Call): Promise<Range> {
-  const queries = [EARLIEST, LATEST].map((timestamp) => ({ topic, partition, timestamp }));
-  const [start, end] = await listOffsets(partsOf(client), queries, { ...call, isolation: 'read-uncommitted' });
-  return { start: start?.offset ?? 0, end: end?.offset ?? 0 };
 }
 
 /**

@@ -10,8 +10,9 @@ import type { FailoverPoint } from '@moldau/proto';
 import { batchEndOffset, isControl, isTransactional, markerIn } from '@moldau/records';
 import { type Call, hasCode, mapConcurrently } from '../cluster/call.ts';
 import { appendMirrored, type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
+import { rangeOf } from '../cluster/offset-range.ts';
 import { configOf, listTopics, partitionsOf, type Topic, withConfigs } from '../cluster/topics.ts';
-import { rangeOf, readRange } from './read-range.ts';
+import { readRange } from './read-range.ts';
 import { isOfTail, type Original, type Tail } from './tails.ts';
 
 /** The longest name of a topic that leaves room for the prefix of a saved topic. */

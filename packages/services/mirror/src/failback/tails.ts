@@ -11,8 +11,9 @@ import {
 } from '@moldau/records';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
+import { rangeOf } from '../cluster/offset-range.ts';
 import { type ConfiguredTopic, partitionsOf } from '../cluster/topics.ts';
-import { rangeOf, readRange } from './read-range.ts';
+import { readRange } from './read-range.ts';
 
 /** A topic of the old source, and where its copy ended. */
 export interface Original extends ConfiguredTopic {

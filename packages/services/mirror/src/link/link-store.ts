@@ -1,12 +1,12 @@
 import { type AbortSignalLike, bytesEqual, MalformedBytesError, utf8Decode } from '@moldau/base';
 import { bytes, type Client, type Message, MoldauError, string } from '@moldau/client';
 import { EARLIEST, LATEST, listOffsets, partsOf, unlessError } from '@moldau/client/parts';
+import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { type MessageCodec, MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, hasCode, withDeadline } from '../cluster/call.ts';
 
-/** The compacted topic with the links into a cluster. Its values are in proto/moldau/mirror/v1/records.proto. */
-const TOPIC = '__mirrors';
-const AT = { topic: TOPIC, partition: 0 };
+/** The partition with the links into a cluster. Its values are in proto/moldau/mirror/v1/records.proto. */
+const AT = { topic: MIRRORS_TOPIC, partition: 0 };
 const READ_BYTES = 1024 * 1024;
 const TOPIC_CONFIGS = {
   'cleanup.policy': 'compact',
@@ -82,7 +82,7 @@ export class LinkStore {
 
   /** Creates the topic unless it exists. @throws MoldauError */
   async create(call: Call): Promise<void> {
-    const topic = { name: TOPIC, partitions: 1, configs: TOPIC_CONFIGS };
+    const topic = { name: MIRRORS_TOPIC, partitions: 1, configs: TOPIC_CONFIGS };
     await unlessError('TOPIC_ALREADY_EXISTS', this.#client.admin().createTopics([topic], call));
   }
 
@@ -133,7 +133,7 @@ export class LinkStore {
     this.#producer ??= producerOf(this.#client);
     const producer = this.#producer;
     try {
-      await withDeadline(this.#client, call, () => producer.send(TOPIC, { key, value, partition: 0 }));
+      await withDeadline(this.#client, call, () => producer.send(MIRRORS_TOPIC, { key, value, partition: 0 }));
     } catch (error) {
       // It would go on sending, and its record could overwrite a later decision.
       if (this.#producer === producer) this.#producer = undefined;
@@ -150,7 +150,7 @@ export class LinkStore {
       const [start = 0, end = 0] = (await listOffsets(parts, queries, { timeoutMs, signal })).map(
         ({ offset }) => offset,
       );
-      const topicId = parts.metadata.topic(TOPIC)?.topicId ?? '';
+      const topicId = parts.metadata.topic(MIRRORS_TOPIC)?.topicId ?? '';
       if (topicId !== this.#read.topicId || end < this.#read.endOffset) this.#startOver(topicId);
       const offset = Math.max(start, this.#read.endOffset);
       if (offset >= end) return;
@@ -172,7 +172,7 @@ export class LinkStore {
         this.#startOver('');
         return await this.#readOn(call, signal);
       }
-      if (!hasCode(error, 'UNKNOWN_TOPIC_OR_PARTITION')) throw unreadableError(TOPIC, error);
+      if (!hasCode(error, 'UNKNOWN_TOPIC_OR_PARTITION')) throw unreadableError(MIRRORS_TOPIC, error);
       this.#startOver('');
     }
   }
@@ -193,7 +193,7 @@ export class LinkStore {
     try {
       return value && codec.decode(value);
     } catch (error) {
-      throw unreadableError(`the record ${key} of ${TOPIC}`, error);
+      throw unreadableError(`the record ${key} of ${MIRRORS_TOPIC}`, error);
     }
   }
 }

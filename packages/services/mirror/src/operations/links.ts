@@ -1,5 +1,6 @@
 import { topicNameProblem } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
+import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { type MirrorDifference, MirrorLink } from '@moldau/proto';
 import { findDifferences } from '../check/differences.ts';
 import type { Call, Clusters } from '../cluster/call.ts';
@@ -125,7 +126,7 @@ export async function checkClusters({ source, target }: Clusters, call: Call): P
   if (clusterId === (await target.admin().describeCluster(call)).clusterId)
     throw new MoldauError('INVALID_ARGUMENT', 'the source is this cluster itself: name another one');
   // The controller says why if the cluster is too old, or has too few brokers.
-  const probe = { name: '__mirrors-probe', partitions: 1, configs: { 'mirror.state': 'mirroring' } };
+  const probe = { name: `${MIRRORS_TOPIC}-probe`, partitions: 1, configs: { 'mirror.state': 'mirroring' } };
   await target.admin().createTopics([probe], { ...call, validateOnly: true });
   return clusterId;
 }

@@ -2,22 +2,16 @@
 import { NO_ERROR } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { errorFromWire, partsOf } from '@moldau/client/parts';
+import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { AlterConfigsRequest, ApiService, ConfigChange, type MirrorLink } from '@moldau/proto';
-import {
-  FAILOVER_POINT_CONFIG,
-  listValue,
-  TAKEOVERS_CONFIG,
-  TAKEOVERS_TOPIC,
-  takeoverText,
-  takeoverValue,
-} from '@moldau/settings';
+import { FAILOVER_POINT_CONFIG, listValue, TAKEOVERS_CONFIG, takeoverText, takeoverValue } from '@moldau/settings';
 import type { Call } from '../cluster/call.ts';
 import { isWorking } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listTopics, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
 
-/** Longest failover point of a topic. The older versions of Kafka's DescribeConfigs carry no longer value. */
+/** Longest failover point of a topic. The older versions of Kafka's DescribeConfigs limit a value to this length. */
 const POINT_LENGTH_MAX = 32_767;
 
 interface Announcement {
@@ -51,7 +45,7 @@ export async function announceTakeover(of: Announcement, store: LinkStore, call:
   const generation = Math.max(...links.map((link) => link.generation));
   if (generation === 0) return;
   for (const link of links) await storePoints(of, link, call);
-  const [described] = await target.admin().describeConfigs([{ type: 'topic', name: TAKEOVERS_TOPIC }], call);
+  const [described] = await target.admin().describeConfigs([{ type: 'topic', name: MIRRORS_TOPIC }], call);
   const stored = listValue(described?.entries.find((entry) => entry.name === TAKEOVERS_CONFIG.name)?.value ?? '');
   const older = stored.filter((item) => {
     const value = takeoverValue(item);
@@ -91,7 +85,7 @@ async function changeTakeovers(
   const changes = [
     ConfigChange.create({
       resourceType: 'topic',
-      resourceName: TAKEOVERS_TOPIC,
+      resourceName: MIRRORS_TOPIC,
       name: TAKEOVERS_CONFIG.name,
       ...change,
     }),

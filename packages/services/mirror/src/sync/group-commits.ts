@@ -1,16 +1,14 @@
 /** Reads the offsets of groups, and commits them in the target. All calls throw MoldauError. */
 import { errorCodeFromNumber, isRetriable, NO_ERROR, splitBySize } from '@moldau/base';
 import type { Client, CommittedOffset, PartitionName } from '@moldau/client';
-import { Coordinator, fetchCommitted, partsOf } from '@moldau/client/parts';
+import { Coordinator, fetchCommitted, partsOf, throwGroupError } from '@moldau/client/parts';
+import { offsetRecordBytes } from '@moldau/metadata';
 import { type CommitOffsetsResponse, type FailoverPoint, MirrorGroupsApiService } from '@moldau/proto';
 import { type Call, failureOf, hasCode, mapConcurrently } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
-import { throwRejection } from '../cluster/position-calls.ts';
 
 /** The offsets of one request become one batch, which must stay well below 1 MiB. */
 const REQUEST_BYTES_MAX = 256 * 1024;
-/** Bytes of an offset's record besides its group and metadata. */
-const RECORD_BYTES = 350;
 
 export interface StoredOffset extends CommittedOffset {
   readonly offset: bigint;
@@ -56,7 +54,7 @@ export async function commitMarked(
   call: Call,
 ): Promise<CommitOutcome[]> {
   const coordinator = new Coordinator(partsOf(target), groupId);
-  const bytesOf = ({ metadata }: OffsetChange): number => RECORD_BYTES + 3 * (groupId.length + metadata.length);
+  const bytesOf = ({ metadata }: OffsetChange): number => offsetRecordBytes({ groupId, metadata });
   const retriable = ({ errorCodes }: CommitOffsetsResponse): number | undefined =>
     errorCodes.find((code) => code !== NO_ERROR && isRetriable(errorCodeFromNumber(code)));
   const codes: number[] = [];
@@ -71,7 +69,7 @@ export async function commitMarked(
   }
   return codes.map((code) => {
     const outcome = OUTCOMES[errorCodeFromNumber(code)];
-    if (outcome === undefined) throwRejection(code);
+    if (outcome === undefined) throwGroupError(code, groupId);
     return outcome ?? 'stored';
   });
 }

@@ -1,11 +1,11 @@
 /** Reads the states of queues in both clusters. All calls throw MoldauError. */
 
 import type { Offset } from '@moldau/base';
-import { Coordinator, partitionKey, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
+import { Coordinator, partitionKey, partsOf, SHARE_OFFSETS, throwGroupError } from '@moldau/client/parts';
 import { type DescribePositionsResponse, KeptShareState } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
-import { type PlainSource, sourcePositions, targetPositions, throwRejection } from '../cluster/position-calls.ts';
+import { type PlainSource, sourcePositions, targetPositions } from '../cluster/position-calls.ts';
 import { isOfMoldau, listTopics, type Topic, withConfigs } from '../cluster/topics.ts';
 import type { GroupProblem } from './group-problem.ts';
 
@@ -93,12 +93,12 @@ async function startOffsets(
   const { groupId } = coordinator;
   const request = { groups: [{ groupId, topics: null }] };
   const { groups } = await coordinator.askUntil(SHARE_OFFSETS, request, (got) => got.groups[0]?.errorCode, call);
-  for (const { errorCode } of groups) throwRejection(errorCode);
+  for (const { errorCode } of groups) throwGroupError(errorCode, groupId);
   return groups
     .flatMap((group) => group.topics.filter(({ topicName }) => topics.has(topicName)))
     .flatMap(({ topicName: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition, startOffset: stored, lag, errorCode }) => {
-        throwRejection(errorCode);
+        throwGroupError(errorCode, groupId);
         const startOffset = lag === 0 ? Math.max(stored, ends.get(partitionKey({ topic, partition })) ?? -1) : stored;
         return { ...KeptShareState.create({ groupId, partition, startOffset }), topic };
       }),

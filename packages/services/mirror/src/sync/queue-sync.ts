@@ -1,13 +1,13 @@
 /** Copies the states of queues. As for offsets, a round reads the target first, and writes only where that has not changed. */
 import { bytesEqual, type Offset } from '@moldau/base';
-import { partitionKey, partsOf } from '@moldau/client/parts';
+import { partitionKey, partsOf, throwGroupError } from '@moldau/client/parts';
 import { shareStateWithin } from '@moldau/metadata';
 import { KeptShareState, MirrorGroupsApiService, type MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
 import { copiesGroup } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
-import { claimPositions, throwRejection } from '../cluster/position-calls.ts';
+import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { sourceTopics, type Topic } from '../cluster/topics.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
@@ -143,7 +143,7 @@ async function copyQueue(
       (channel, limits) => channel.call(MirrorGroupsApiService.mirrorQueue, request, limits),
       call,
     );
-    throwRejection(errorCode);
+    throwGroupError(errorCode, queue.groupId);
     return undefined;
   } catch (error) {
     const { code, message } = failureOf(error, call.signal);

@@ -15,7 +15,7 @@ import {
 } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import { coordinatorKey, OFFSETS_TOPIC, partitionForKey, SHARE_STATE_TOPIC } from '@moldau/coordinators';
-import { type ClusterImage, shareStateWithin, topicByName } from '@moldau/metadata';
+import { type ClusterImage, POSITION_OVERHEAD_BYTES, shareStateWithin, topicByName } from '@moldau/metadata';
 import {
   type ClosePositionsResponse,
   type GroupPositions,
@@ -33,11 +33,6 @@ const RETRY = { msMin: 20, msMax: 500 };
  * offsets in one request are written as one batch.
  */
 const PAGE_BYTES_MAX = 256 * 1024;
-/**
- * The bytes that a coordinator's record takes besides the group's offset or share state itself: the topic's name and
- * id, and times.
- */
-const RECORD_BYTES = 350;
 /** How long an undelete retries one request. */
 const RESTORE_MS_MAX = 5000;
 
@@ -111,7 +106,7 @@ export class Positions {
    */
   async restore(topic: NewTopic, { offsets, shareStates }: GroupPositions): Promise<boolean> {
     const pages = <Item>(items: readonly Item[], encode: (item: Item) => Uint8Array): Item[][] => [
-      ...splitBySize(items, PAGE_BYTES_MAX, (item) => encode(item).length + RECORD_BYTES),
+      ...splitBySize(items, PAGE_BYTES_MAX, (item) => encode(item).length + POSITION_OVERHEAD_BYTES),
     ];
     let isWhole = true;
     for (const page of [
