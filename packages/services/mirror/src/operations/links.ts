@@ -41,6 +41,12 @@ export type LinkScope = Pick<
   | (typeof SCOPE_FLAGS)[number][0]
 >;
 
+interface StoreOptions extends Call {
+  readonly validateOnly?: boolean;
+  /** Gets the result of {@link compareClusters}. That runs before the link is stored, so its failure changes nothing. */
+  readonly onDifferences?: (differences: readonly MirrorDifference[]) => void;
+}
+
 /**
  * Stores a link, and creates the copies of the topics that the source has now. A copier fills them.
  *
@@ -50,7 +56,7 @@ export type LinkScope = Pick<
 export async function createLink(
   clusters: Clusters,
   wanted: NewLink,
-  { validateOnly, ...call }: Call & { readonly validateOnly?: boolean },
+  { validateOnly, onDifferences, ...call }: StoreOptions,
 ): Promise<readonly { readonly name: string; readonly partitions?: number | undefined }[]> {
   const { target } = clusters;
   const link = await newLink(clusters, wanted, call);
@@ -60,6 +66,7 @@ export async function createLink(
   const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
   const [blocked] = plan.blocked;
   if (blocked !== undefined) throw new MoldauError('POLICY_VIOLATION', `topic ${blocked.topic}: ${blocked.message}`);
+  onDifferences?.(await compareClusters(clusters, link, call));
   if (validateOnly === true) return plan.created;
   await store.create(call);
   await store.putLink(link, call);
@@ -88,12 +95,17 @@ export async function admitLink(clusters: Clusters, wanted: MirrorLink, call: Ca
   return link;
 }
 
-/** Changes what a link copies, and returns it. A list replaces the stored one. @throws MoldauError */
+/**
+ * Changes what a link copies, and returns it. A list replaces the stored one. New addresses must be those of
+ * `clusters.source`, whose cluster id is checked.
+ *
+ * @throws MoldauError
+ */
 export async function editLink(
   clusters: Clusters,
   name: string,
-  change: Partial<LinkScope>,
-  { validateOnly, ...call }: Call & { readonly validateOnly?: boolean },
+  change: Partial<LinkScope & Pick<MirrorLink, 'sourceAddresses'>>,
+  { validateOnly, onDifferences, ...call }: StoreOptions,
 ): Promise<MirrorLink> {
   const { target } = clusters;
   await using store = await LinkStore.open(target, call);
@@ -110,7 +122,10 @@ export async function editLink(
   const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
   const blocked = plan.blocked.find(({ topic }) => !selectsTopic(old, topic));
   if (blocked !== undefined) throw new MoldauError('POLICY_VIOLATION', `topic ${blocked.topic}: ${blocked.message}`);
-  return validateOnly === true ? link : await store.updateLink(name, () => change, call);
+  onDifferences?.(await compareClusters(clusters, link, call));
+  if (validateOnly === true) return link;
+  // A failover may have begun during the comparison.
+  return await store.updateLink(name, () => ({ ...workingLink(store, name), ...change }), call);
 }
 
 /** Lists what programs will find different after a failover. The link need not be stored. @throws MoldauError */

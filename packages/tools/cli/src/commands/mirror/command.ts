@@ -43,9 +43,11 @@ export function addMirror(program: Command, act: Act): void {
   ).action((name: string | undefined, options, command: Command) =>
     act(command, async (context) => (await import('./check.ts')).checkMirror(context, name, options)),
   );
-  withScope('edit', 'change what a mirror copies; a list replaces the stored one').action(
-    (name: string, options, command: Command) =>
-      act(command, async (context) => (await links()).editMirror(context, name, options)),
+  withScope(
+    'edit',
+    'change what a mirror copies, or the addresses of its source; a list replaces the stored one',
+  ).action((name: string, options, command: Command) =>
+    act(command, async (context) => (await links()).editMirror(context, name, options)),
   );
   withScope('create', 'create a mirror and its read-only topics; mirror run fills them')
     .option('--throttle <rate>', RATE_HELP, rate, 0)

@@ -1,4 +1,4 @@
-import { changeLink, compareClusters, createLink, deleteLink, editLink, newLink, readLink } from '@moldau/mirror';
+import { changeLink, createLink, deleteLink, editLink, readLink } from '@moldau/mirror';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
@@ -22,6 +22,23 @@ const COPIES: readonly Column<CopyRow>[] = [
   { header: 'PARTITIONS', value: (each) => each.partitions, right: true },
 ];
 
+/** What remains in the target when a mirror stops copying a kind of state. */
+const LEFT_BEHIND = [
+  ['copiesAcls', 'copied ACLs stay in force here, even if the source revokes them: see moldau acl list'],
+  [
+    'copiesUsers',
+    'copied users stay here with their passwords, even if the source changes or deletes them: see moldau user list',
+  ],
+  [
+    'copiesQuotas',
+    'copied quotas stay in force here, even if the source changes or removes them: see moldau quota list',
+  ],
+  [
+    'copiesQueues',
+    'copied queues stay as they are here, with their configs: jobs that the source finishes from now on run again after a failover',
+  ],
+] as const;
+
 export async function createMirror(context: Context, name: string, options: CreateOptions): Promise<number> {
   if (options.topics === undefined) throw usageError('the topics are missing', "add --topics, such as --topics '*'");
   const validateOnly = context.options.dryRun === true;
@@ -30,8 +47,11 @@ export async function createMirror(context: Context, name: string, options: Crea
   const target = await openTarget(context);
   const link = { name, ...named, ...DEFAULT_SCOPE, ...scopeOf(options), bytesPerSecondMax: options.throttle };
   const clusters = { source, target, registries: openRegistries(context, target, options) };
-  const created = await createLink(clusters, link, { ...context.call, validateOnly });
-  noteDifferences(context, await compareClusters(clusters, await newLink(clusters, link, context.call), context.call));
+  const created = await createLink(clusters, link, {
+    ...context.call,
+    validateOnly,
+    onDifferences: (found) => noteDifferences(context, found),
+  });
   if (created.length === 0) context.note('no topic of the source matches yet');
   context.note(
     validateOnly ? '--dry-run, nothing was created' : `to copy, keep this running: moldau mirror run ${name}`,
@@ -41,15 +61,31 @@ export async function createMirror(context: Context, name: string, options: Crea
 }
 
 export async function editMirror(context: Context, name: string, options: ScopeOptions): Promise<number> {
-  const change = scopeOf(options);
-  if (Object.keys(change).length === 0) throw usageError('nothing is to be changed', 'add an option such as --topics');
+  const scope = scopeOf(options);
+  const hasAddresses = options.source !== undefined;
+  if (Object.keys(scope).length === 0 && !hasAddresses)
+    throw usageError('nothing is to be changed', 'add an option such as --topics');
   const validateOnly = context.options.dryRun === true;
   const target = await openTarget(context);
   const old = await readLink(target, name, context.call);
-  await using source = (await openSource(context, options, old)).client;
+  const { client, named } = await openSource(context, options, old);
+  await using source = client;
+  const change = { ...scope, ...(hasAddresses && { sourceAddresses: named.sourceAddresses }) };
   const clusters = { source, target, registries: openRegistries(context, target, options) };
-  const link = await editLink(clusters, name, change, { ...context.call, validateOnly });
-  noteDifferences(context, await compareClusters(clusters, link, context.call));
+  const link = await editLink(clusters, name, change, {
+    ...context.call,
+    validateOnly,
+    onDifferences: (found) => noteDifferences(context, found),
+  });
+  for (const [field, text] of LEFT_BEHIND) if (old[field] && !link[field]) context.note(text);
+  if (link.sourceAddresses.join() !== old.sourceAddresses.join())
+    context.note(
+      link.sourceProfile === ''
+        ? 'copiers use the new addresses after a restart, unless their own options name the source'
+        : `copiers take the addresses from their profile ${link.sourceProfile}: change them there too, and restart the copiers`,
+    );
+  if (options.sourceProfile !== undefined && options.sourceProfile !== link.sourceProfile)
+    context.note('--source-profile applies only to this command, and is not stored');
   if (link.targetRegistry !== old.targetRegistry) noteImportMode(context, old);
   if (validateOnly) context.note('--dry-run, nothing was changed');
   return await listMirrors(context, name);
