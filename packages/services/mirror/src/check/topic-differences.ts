@@ -2,12 +2,15 @@ import { groupBy } from '@moldau/base';
 import type { MirrorDifference } from '@moldau/proto';
 import { configDefinition } from '@moldau/settings';
 import type { Call, Clusters } from '../cluster/call.ts';
+import { RAISE_LEVEL } from '../cluster/level.ts';
 import { selectsTopic, unmoved } from '../cluster/link-scope.ts';
 import { reservedTopicIn } from '../cluster/name-patterns.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { type ConfiguredTopic, listTopics, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
+import { type ConfiguredTopic, listTopics, targetTopics } from '../cluster/topics.ts';
 import type { SyncRound } from '../sync/state-sync.ts';
-import { isCopiedConfig, planTopics } from '../sync/topic-plan.ts';
+import { isCopiedConfig } from '../sync/topic-plan.ts';
+import { compareTopics } from '../sync/topic-sync.ts';
+import { queueDifferences } from './queue-differences.ts';
 
 interface TopicDifference extends MirrorDifference {
   readonly topic: string;
@@ -19,10 +22,9 @@ export async function topicDifferences(
   { link }: Pick<SyncRound, 'link'>,
   call: Call,
 ): Promise<MirrorDifference[]> {
-  const originals = await withConfigs(source, unmoved(link, await sourceTopics(source, link, call)), call);
   const existing = await targetTopics(target, link, call);
   const copies = new Map(existing.map((topic) => [topic.name, topic]));
-  const { blocked, problems } = planTopics(link, { source: originals, target: existing });
+  const { blocked, problems, originals } = await compareTopics({ source, target }, link, existing, call);
   const others = (await listTopics(source, call)).topics.filter(
     ({ name }) => !selectsTopic(link, name) && reservedTopicIn(name) === undefined,
   );
@@ -40,17 +42,21 @@ export async function topicDifferences(
     ...problems.map((problem) => ({
       ...problem,
       kind: 'limits',
-      remedy: 'set a value that Moldau accepts in the source, and see whether your programs work with it',
+      remedy:
+        problem.why === 'level'
+          ? RAISE_LEVEL
+          : 'set a value that Moldau accepts in the source, and see whether your programs work with it',
     })),
-    ...originals.flatMap((original) => uncopiedConfigs(original, copies.get(original.name))),
+    ...unmoved(link, originals).flatMap((original) => uncopiedConfigs(original, copies.get(original.name))),
   ];
-  return [...groupBy(found, ({ message }) => message).values()].flatMap((alike) =>
+  const merged = [...groupBy(found, ({ message }) => message).values()].flatMap((alike) =>
     alike.slice(0, 1).map(({ kind, message, remedy }) => ({
       kind,
       message: `${someNames(alike.map(({ topic }) => topic))}: ${message}`,
       remedy,
     })),
   );
+  return [...merged, ...queueDifferences(link, { selected: originals, others })];
 }
 
 function uncopiedConfigs(original: ConfiguredTopic, copy: ConfiguredTopic | undefined): TopicDifference[] {

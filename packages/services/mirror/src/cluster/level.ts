@@ -2,7 +2,7 @@ import { type Client, MoldauError } from '@moldau/client';
 import { allowsFullMirrors } from '@moldau/metadata';
 import { type Call, hasCode } from './call.ts';
 
-const RAISE_LEVEL = 'upgrade all nodes and copiers, and raise metadata.version of this cluster to 17';
+export const RAISE_LEVEL = 'upgrade all nodes and copiers, and raise metadata.version of this cluster to 17';
 
 /** Whether the target's `metadata.version` allows the fields and requests of level 17. @throws MoldauError */
 export async function hasFullMirrors(target: Client, call: Call): Promise<boolean> {

@@ -12,6 +12,11 @@ export function copiesGroup({ groups, excludedGroups, movedGroups }: MirrorLink,
   return matches(groups, groupId) && !matches(excludedGroups, groupId) && !matches(movedGroups, groupId);
 }
 
+/** Whether the link copies the state and the configs of the queue. */
+export function copiesQueue(link: MirrorLink, groupId: string): boolean {
+  return link.copiesQueues && copiesGroup(link, groupId);
+}
+
 /** Returns the names of the topics whose failover has begun or ended. Copiers leave them alone. */
 export function movedTopics({ movingTopics, failoverPoints }: MirrorLink): Set<string> {
   return new Set([...movingTopics, ...failoverPoints.map(({ topic }) => topic)]);

@@ -2,6 +2,7 @@ import { NO_ERROR } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { ApiService, type MirrorLink } from '@moldau/proto';
+import { listValue } from '@moldau/settings';
 import type { Call } from './call.ts';
 import { selectsTopic } from './link-scope.ts';
 import type { CopyPartition } from './mirror-calls.ts';
@@ -75,6 +76,11 @@ export async function withConfigs(client: Client, topics: readonly Topic[], call
 /** Returns the empty text for a config that the topic lacks. */
 export function configOf({ configs }: ConfiguredTopic, name: string): string {
   return configs.get(name)?.value ?? '';
+}
+
+/** Returns the groups that the topics declare as their queues. */
+export function declaredQueues(topics: readonly ConfiguredTopic[]): string[] {
+  return [...new Set(topics.flatMap((topic) => listValue(configOf(topic, 'queue.groups'))))];
 }
 
 /** Whether the topic is in a Moldau cluster. Apache Kafka does not describe this config. */

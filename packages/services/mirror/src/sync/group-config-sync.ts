@@ -4,10 +4,11 @@ import { type MirrorDifference, type MirroredGroupConfig, MirroredGroupConfigs }
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { copiesGroup } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { sourceTopics } from '../cluster/topics.ts';
+import { type ConfiguredTopic, declaredQueues, sourceTopics, withConfigs } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import { groupIdsOf, sourceQueues } from './queue-states.ts';
 import type { StateSync, SyncRound } from './state-sync.ts';
+import { planValues } from './value-plan.ts';
 
 const OWNED: Entry<MirroredGroupConfigs> = { kind: 'group-configs', codec: MirroredGroupConfigs };
 const NAME = 'configs of groups';
@@ -20,7 +21,7 @@ export const GROUP_CONFIG_SYNC: StateSync = {
   async copy(clusters, round, call) {
     const { link, store, handover } = round;
     if (!link.copiesQueues || link.groups.length === 0) return [];
-    const { changes, owned, omissions } = await compare(clusters, round, call);
+    const { changes, owned, omissions } = await compare(clusters, round, round.copies, call);
     // The old and the new value are recorded first, so the config stays the link's wherever this round ends.
     const configs = [...owned, ...changes.flatMap(({ value, ...it }) => (value === undefined ? [] : { ...it, value }))];
     const isRecorded = textOf(configs) === textOf(store.get(OWNED, link.name)?.configs ?? []);
@@ -37,7 +38,8 @@ export const GROUP_CONFIG_SYNC: StateSync = {
   },
 
   async differences(clusters, of, call) {
-    const { changes, omissions } = await compare(clusters, of, call);
+    const originals = await withConfigs(clusters.source, await sourceTopics(clusters.source, of.link, call), call);
+    const { changes, omissions } = await compare(clusters, of, originals, call);
     const rejected = of.link.copiesQueues
       ? await apply(clusters.target, changes, { ...call, validateOnly: true })
       : changes.map(({ groupId }) => ({ groupId, why: 'the mirror lacks --queues' }));
@@ -66,48 +68,53 @@ interface Comparison {
   readonly omissions: Omission[];
 }
 
+/** @param topics name the declared queues, which have configs before they have a worker or a state */
 async function compare(
   clusters: Clusters,
   { link, store }: Pick<SyncRound, 'link' | 'store'>,
+  topics: readonly ConfiguredTopic[],
   call: Call,
 ): Promise<Comparison> {
   const { source, target } = clusters;
   const { offers, queues } = await sourceQueues(clusters, await sourceTopics(source, link, call), call);
   // Kafka 3 has no configs of groups.
   const listed = offers === 'no-queues' ? [] : await source.admin().listGroups(call);
-  const recorded = () => groupBy(store.get(OWNED, link.name)?.configs ?? [], ({ groupId }) => groupId);
-  const known = recorded();
-  const groupIds = [...new Set([...listed.map(({ groupId }) => groupId), ...groupIdsOf(queues), ...known.keys()])];
-  const result: Comparison = { changes: [], owned: [], omissions: [] };
-  const found = await mapConcurrently(
-    groupIds.filter((id) => id !== '' && copiesGroup(link, id)),
+  const recorded = () => store.get(OWNED, link.name)?.configs ?? [];
+  const known = new Set(recorded().map(({ groupId }) => groupId));
+  const groupIds = [
+    ...listed.map(({ groupId }) => groupId),
+    ...groupIdsOf(queues),
+    ...declaredQueues(topics),
+    ...known,
+  ];
+  const omissions: Omission[] = [];
+  const answers = await mapConcurrently(
+    [...new Set(groupIds)].filter((id) => id !== '' && copiesGroup(link, id)),
     async (groupId) => {
       try {
         const wanted = await configsOf(source, groupId, call);
-        if (wanted.size === 0 && !known.has(groupId)) return [];
+        if (wanted.length === 0 && !known.has(groupId)) return [];
         return [{ groupId, wanted, existing: await configsOf(target, groupId, call) }];
       } catch (error) {
-        result.omissions.push(omissionOf(groupId, failureOf(error, call.signal)));
+        omissions.push(omissionOf(groupId, failureOf(error, call.signal)));
         return [];
       }
     },
   );
+  const found = answers.flat();
   // After the configs: another copier records a value before it sets it.
-  if (found.flat().length > 0) await store.refresh(call);
-  const rest = recorded();
-  for (const { groupId, wanted, existing } of found.flat()) {
-    for (const name of new Set([...wanted.keys(), ...existing.keys()])) {
-      const [value, old] = [wanted.get(name), existing.get(name)];
-      const isOwn =
-        old === undefined || old === value || rest.get(groupId)?.some((it) => it.name === name && it.value === old);
-      if (isOwn && old !== undefined) result.owned.push({ groupId, name, value: old });
-      if (isOwn && old !== value) result.changes.push({ groupId, name, value });
-      if (!isOwn && value !== undefined) result.omissions.push({ groupId, why: `this cluster has its own ${name}` });
-    }
-    rest.delete(groupId);
-  }
-  result.owned.push(...[...rest.values()].flat());
-  return result;
+  if (found.length > 0) await store.refresh(call);
+  const { set, removed, owned, overridden } = planValues(
+    { source: found.flatMap((it) => it.wanted), target: found.flatMap((it) => it.existing), recorded: recorded() },
+    ({ groupId, name }) => JSON.stringify([groupId, name]),
+  );
+  for (const { groupId, name } of overridden) omissions.push({ groupId, why: `this cluster has its own ${name}` });
+  const compared = new Set(found.map(({ groupId }) => groupId));
+  return {
+    changes: [...set, ...removed.map((config) => ({ ...config, value: undefined }))],
+    owned: [...owned, ...recorded().filter(({ groupId }) => !compared.has(groupId))],
+    omissions,
+  };
 }
 
 async function apply(
@@ -141,9 +148,11 @@ function omissionOf(groupId: string, error: MoldauError): Omission {
   return { groupId, why: error.code === 'GROUP_AUTHORIZATION_FAILED' ? rights : error.message };
 }
 
-async function configsOf(client: Client, name: string, call: Call): Promise<Map<string, string>> {
-  const [found] = await client.admin().describeConfigs([{ type: 'group', name }], call);
-  return new Map(found?.entries.filter(({ source }) => source === 'group').map((entry) => [entry.name, entry.value]));
+async function configsOf(client: Client, groupId: string, call: Call): Promise<MirroredGroupConfig[]> {
+  const [found] = await client.admin().describeConfigs([{ type: 'group', name: groupId }], call);
+  return (
+    found?.entries.flatMap(({ source, name, value }) => (source === 'group' ? { groupId, name, value } : [])) ?? []
+  );
 }
 
 function textOf(configs: readonly MirroredGroupConfig[]): string {

@@ -2,10 +2,10 @@
 import { bytesEqual, type Offset } from '@moldau/base';
 import { partitionKey, partsOf, throwGroupError } from '@moldau/client/parts';
 import { shareStateWithin } from '@moldau/metadata';
-import { KeptShareState, MirrorGroupsApiService, type MirrorLink } from '@moldau/proto';
+import { KeptShareState, MirrorGroupsApiService } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
-import { copiesGroup } from '../cluster/link-scope.ts';
+import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
@@ -26,7 +26,7 @@ import {
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 
 const UNCOPIED = 'these queues are not copied, so their waiting jobs may never run here';
-const UNCOPIED_REMEDY =
+export const UNCOPIED_REMEDY =
   'add them with moldau mirror edit --queues and --groups, which needs level 17 of metadata.version here';
 const HIDDEN =
   'the source is an older Moldau, which does not show the queues of its gRPC workers, so they are not copied';
@@ -70,10 +70,6 @@ export const QUEUE_SYNC: StateSync = {
       await claimPositions(target, { topics: claimedTopics(points), ofQueues: true, isUpgrade: false }, call);
   },
 };
-
-function copiesQueue(link: MirrorLink, groupId: string): boolean {
-  return link.copiesQueues && copiesGroup(link, groupId);
-}
 
 async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
   const { link, handover } = round;

@@ -5,8 +5,8 @@ import { type MirroredQuota, MirroredQuotas } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
 import type { Entry } from '../link/link-store.ts';
-import { planQuotas, type QuotaPlan, quotaText } from './quota-plan.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+import { planValues, type ValuePlan } from './value-plan.ts';
 
 const OWNED: Entry<MirroredQuotas> = { kind: 'quotas', codec: MirroredQuotas };
 const RIGHTS = 'DescribeConfigs on the source cluster, and AlterConfigs on this one';
@@ -80,16 +80,28 @@ async function compareQuotas(
   clusters: Clusters,
   { link, store }: Pick<SyncRound, 'link' | 'store'>,
   call: Call,
-): Promise<QuotaPlan> {
+): Promise<ValuePlan<MirroredQuota>> {
   const source = await quotasOf(clusters.source, call);
   const target = await quotasOf(clusters.target, call);
   // After the quotas: another copier records a value before it sets it.
   await store.refresh(call);
-  return planQuotas({ source, target, recorded: store.get(OWNED, link.name)?.quotas ?? [] });
+  return planValues({ source, target, recorded: store.get(OWNED, link.name)?.quotas ?? [] }, keyOf);
 }
 
 async function quotasOf(client: Client, call: Call): Promise<MirroredQuota[]> {
   return (await client.admin().describeQuotas({}, call)).flatMap(({ entity, values }) =>
     Object.entries(values).map(([key, value]) => ({ entity: quotaEntityParts('entity', entity), key, value })),
   );
+}
+
+/** For example `user "ann" producer_byte_rate=1000`. */
+function quotaText(quota: MirroredQuota): string {
+  return `${keyOf(quota)}=${quota.value}`;
+}
+
+function keyOf({ entity, key }: MirroredQuota): string {
+  const parts = entity.map(({ type, name }) =>
+    name === undefined ? `default ${type}` : `${type} ${JSON.stringify(name)}`,
+  );
+  return `${parts.join(' ')} ${key}`;
 }

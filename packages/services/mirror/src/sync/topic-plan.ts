@@ -1,6 +1,6 @@
 import type { NewTopicSpec, PartitionGrowth } from '@moldau/client';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
-import { configDefinition, configProblem, keptValue } from '@moldau/settings';
+import { configDefinition, configProblem, keptValue, QUEUE_TOPIC_CONFIGS } from '@moldau/settings';
 import { unmoved } from '../cluster/link-scope.ts';
 import { type ConfiguredTopic, configOf, inSource, isCopy, type Topic } from '../cluster/topics.ts';
 
@@ -36,18 +36,20 @@ export interface TopicPlan {
   /** Topics that are not copied. The copy of a topic that the source has deleted is kept. */
   readonly blocked: readonly (MirrorProblem & { readonly why: 'taken' | 'too-many' | 'deleted' | 'replaced' })[];
   /** Configs that are not copied as they are. */
-  readonly problems: readonly MirrorProblem[];
+  readonly problems: readonly (MirrorProblem & { readonly why: 'value' | 'level' })[];
 }
 
+/** @param lacksQueues whether the level of the target is too low for declared queues */
 export function planTopics(
   link: MirrorLink,
   topics: { readonly source: readonly ConfiguredTopic[]; readonly target: readonly ConfiguredTopic[] },
+  lacksQueues = false,
 ): TopicPlan {
   const created: NewTopicSpec[] = [];
   const grown: PartitionGrowth[] = [];
   const configured: TopicPlan['configured'][number][] = [];
   const blocked: TopicPlan['blocked'][number][] = [];
-  const problems: MirrorProblem[] = [];
+  const problems: TopicPlan['problems'][number][] = [];
   const existing = new Map(topics.target.map((topic) => [topic.name, topic]));
   const copies = unmoved(link, topics.target).filter((topic) => isCopy(topic, link));
   let room = PARTITIONS_MAX - copies.reduce((sum, { partitionCount }) => sum + partitionCount, 0);
@@ -61,8 +63,13 @@ export function planTopics(
       continue;
     }
     room -= added;
-    const { values, differences } = copiedConfigs(original);
-    problems.push(...differences.map((message) => ({ topic: name, message })));
+    const leftOut = lacksQueues ? queueConfigsOf(original) : [];
+    if (leftOut.length > 0) {
+      const message = `the copy lacks ${leftOut.join(', ')} until this cluster has level 17 of metadata.version, so retention may delete unfinished jobs`;
+      problems.push({ topic: name, message, why: 'level' });
+    }
+    const { values, differences } = copiedConfigs(original, leftOut);
+    for (const message of differences) problems.push({ topic: name, message, why: 'value' });
     if (copy === undefined) {
       created.push({ name, partitions, configs: { ...values, ...copyConfigs(link.name, topicId) } });
       continue;
@@ -105,11 +112,19 @@ export function isCopiedConfig(name: string): boolean {
   return definition !== undefined && definition.fixed === undefined && !definition.isManaged && !OWN_CONFIGS.test(name);
 }
 
-function copiedConfigs({ configs }: ConfiguredTopic): { values: Record<string, string>; differences: string[] } {
+/** Returns the names of the configs of declared queues that are set on the topic. */
+export function queueConfigsOf({ configs }: ConfiguredTopic): string[] {
+  return QUEUE_TOPIC_CONFIGS.flatMap(({ name }) => (configs.get(name)?.source === 'topic' ? name : []));
+}
+
+function copiedConfigs(
+  { configs }: ConfiguredTopic,
+  leftOut: readonly string[],
+): { values: Record<string, string>; differences: string[] } {
   const values: Record<string, string> = {};
   const differences: string[] = [];
   for (const { name, value, source } of configs.values()) {
-    if (!isCopiedConfig(name) || (source !== 'topic' && !COPIED_DEFAULTS.has(name))) continue;
+    if (!isCopiedConfig(name) || leftOut.includes(name) || (source !== 'topic' && !COPIED_DEFAULTS.has(name))) continue;
     const kept = keptValue('topic', name, value);
     const problem = configProblem('topic', name, kept);
     const taken = problem === undefined ? kept : nearestValue(name, kept);

@@ -1,17 +1,21 @@
 import type { Client } from '@moldau/client';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { hasFullMirrors } from '../cluster/level.ts';
 import { type ConfiguredTopic, setConfigs, sourceTopics, withConfigs } from '../cluster/topics.ts';
-import { planTopics, type TopicPlan } from './topic-plan.ts';
+import { planTopics, queueConfigsOf, type TopicPlan } from './topic-plan.ts';
 
 /** Compares the topics of the source with those of the target. @throws MoldauError */
 export async function compareTopics(
-  { source }: Clusters,
+  { source, target }: Clusters,
   link: MirrorLink,
-  target: readonly ConfiguredTopic[],
+  existing: readonly ConfiguredTopic[],
   call: Call,
-): Promise<TopicPlan> {
-  return planTopics(link, { source: await withConfigs(source, await sourceTopics(source, link, call), call), target });
+): Promise<TopicPlan & { readonly originals: readonly ConfiguredTopic[] }> {
+  const originals = await withConfigs(source, await sourceTopics(source, link, call), call);
+  const hasQueues = originals.some((topic) => queueConfigsOf(topic).length > 0);
+  const lacksQueues = hasQueues && !(await hasFullMirrors(target, call));
+  return { ...planTopics(link, { source: originals, target: existing }, lacksQueues), originals };
 }
 
 export function changesTopics({ created, grown, configured }: TopicPlan): boolean {

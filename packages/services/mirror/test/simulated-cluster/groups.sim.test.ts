@@ -284,3 +284,21 @@ test('mirrored queues: states that exceed one response are read in pages', () =>
     const { queues } = await sourceQueues(world.clusters(), topics, CALL);
     expect(queues.map((queue) => `${queue.groupId} ${queue.batches.length}`)).toEqual(['a 15000', 'b 15000', 'q 0']);
   }));
+
+test('mirrored queues: a config that the source removes stays if the target had the same value by itself', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    const [own, copied] = ['share.delivery.count.limit', 'share.rate.limit'] as const;
+    const set = ({ admin }: Site, settings: readonly string[], value: string | undefined) =>
+      admin.alterConfigs(settings.map((setting) => ({ type: 'group', name: 'g', setting, value })));
+    const follow = async (value: string | undefined) => {
+      await set(east, [own, copied], value);
+      await world.sleep(6_000);
+      const [found] = await west.admin.describeConfigs([{ type: 'group', name: 'g' }]);
+      return found?.entries.flatMap(({ name, source }) => (source === 'group' ? name : [])).sort();
+    };
+    await start(world);
+    await Promise.all([commit(east, 1), set(west, [own], '7')]);
+    expect(await follow('7')).toEqual([own, copied]);
+    expect(await follow(undefined)).toEqual([own]);
+  }));
