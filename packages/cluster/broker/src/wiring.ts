@@ -50,7 +50,7 @@ import { ReplicaManager } from './partitions/replica-manager.ts';
 import { ReplicationClient } from './partitions/replication/replication-client.ts';
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
-import { coordinatedQueues, withCounts } from './queues/coordinated-queues.ts';
+import { countedQueues, withCounts } from './queues/coordinated-queues.ts';
 import { JobSearch } from './queues/ids/job-search.ts';
 import { ShareDelivery } from './queues/share-delivery.ts';
 import { BatchPreparation } from './requests/batch-preparation.ts';
@@ -434,7 +434,7 @@ function wireMonitoring(
     produced: requests.produced,
     done: share.done,
     lag: () => lag.measure(groups.progress()),
-    queues: () => withCounts(requests, share, coordinatedQueues(shareStates, image()), 'sample'),
+    queues: () => withCounts(requests, share, countedQueues(shareStates, requests), 'sample'),
     queueShards: () => [...shareStates.shards].filter(({ fault }) => fault === undefined).length,
   });
   const reportRates = new ReportRates();

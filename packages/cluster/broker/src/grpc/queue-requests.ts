@@ -1,14 +1,14 @@
 import { checkCount, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { decodeRecords, type ShareStateCoordinator } from '@moldau/coordinators';
 import { ShareApiService, ShareCoordinationService } from '@moldau/proto';
-import { coordinatedQueues, READ_MS_MAX, withCounts } from '../queues/coordinated-queues.ts';
+import { countedQueues, READ_MS_MAX, withCounts } from '../queues/coordinated-queues.ts';
 import type { ShareDelivery } from '../queues/share-delivery.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Maximum number of groups that one request names. */
 const GROUPS_MAX = 10_000;
 
-/** Handlers that count the records of share groups. */
+/** Handlers that count the records of share groups, and grant the permits of their rate limits. */
 export function queueHandlers(
   { requests, authorizer }: Services,
   share: ShareDelivery,
@@ -22,7 +22,7 @@ export function queueHandlers(
       const fault = [...coordinator.shards].find((shard) => shard.fault !== undefined)?.fault;
       const errorCode = fault === undefined ? NO_ERROR : errorNumber(fault);
       const { coverage } = coordinator.shards;
-      const queued = coordinatedQueues(coordinator, requests.image()).filter(
+      const queued = countedQueues(coordinator, requests).filter(
         ({ key: { groupId }, topic }) =>
           (named.size === 0 || named.has(groupId)) &&
           access.allows('describeGroupOffsets', groupId) &&
@@ -30,6 +30,7 @@ export function queueHandlers(
       );
       return { errorCode, coverage, partitions: await withCounts(requests, share, queued, 'request') };
     }),
+    unaryHandler(ShareCoordinationService.takePermits, (request) => share.rates.grant(request)),
     unaryHandler(ShareCoordinationService.countShareRecords, async (request) => {
       const { groupId, topicId, partition } = request;
       const stored = decodeRecords(request);

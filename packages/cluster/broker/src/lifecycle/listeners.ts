@@ -4,6 +4,7 @@ import { backupHandlers } from '../grpc/backup-requests.ts';
 import { CallLogins } from '../grpc/call-logins.ts';
 import { findJobHandler } from '../grpc/find-job.ts';
 import { grpcHandlers } from '../grpc/handlers.ts';
+import { jobHandlers } from '../grpc/job-requests.ts';
 import { lagHandlers } from '../grpc/lag-requests.ts';
 import { logDirHandlers } from '../grpc/log-dir-requests.ts';
 import { mirrorGroupHandlers } from '../grpc/mirror-group-requests.ts';
@@ -99,6 +100,7 @@ export class Listeners {
       findJobHandler(services, share),
       ...shareStartHandlers(services, share),
       ...mirrorGroupHandlers({ requests: services.requests, coordinators, share }, authorizer),
+      ...jobHandlers(services, share),
       ...queueHandlers(services, share, coordinators.shareStates),
       ...this.#parts.workReports.handlers(authorizer),
       ...logDirHandlers(this.#parts, authorizer, (name) => upkeep.replace(name)),

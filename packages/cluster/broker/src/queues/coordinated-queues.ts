@@ -1,8 +1,15 @@
-import { RequestError } from '@moldau/base';
-import type { SharePartitionKey, ShareState, ShareStateCoordinator } from '@moldau/coordinators';
-import { type ClusterImage, topicById } from '@moldau/metadata';
+import { NO_LEADER, RequestError } from '@moldau/base';
+import {
+  coordinatorKey,
+  SHARE_STATE_TOPIC,
+  type SharePartitionKey,
+  type ShareState,
+  type ShareStateCoordinator,
+} from '@moldau/coordinators';
+import { type ClusterImage, partitionOf, shareGroupConfig, topicById, topicByName } from '@moldau/metadata';
 import type { QueuePartition } from '@moldau/proto';
 import type { RequestContext } from '../requests/request-context.ts';
+import { declaredPartitions, NO_STATE } from './declared-queues.ts';
 import type { ShareDelivery } from './share-delivery.ts';
 
 // The coordinator of a state knows which queues exist, also those without members. The leader of the partition knows
@@ -23,6 +30,9 @@ interface Queued {
   readonly state: ShareState;
 }
 
+/** A declared queue is counted also before it has a state. */
+type Counted = Omit<Queued, 'state'> & Partial<Queued>;
+
 /** Returns the partitions of queues whose state this broker has loaded. */
 export function coordinatedQueues(coordinator: ShareStateCoordinator, image: ClusterImage): Queued[] {
   return [...coordinator.shards]
@@ -33,10 +43,34 @@ export function coordinatedQueues(coordinator: ShareStateCoordinator, image: Clu
     });
 }
 
+/** Returns the partitions of queues that this broker counts. All brokers together have all of them. */
+export function countedQueues(coordinator: ShareStateCoordinator, requests: RequestContext): Counted[] {
+  const stored = coordinatedQueues(coordinator, requests.image());
+  const declared = [...declaredPartitions(requests.image())].filter(({ key }) =>
+    isCountedHere(coordinator, requests, key),
+  );
+  if (declared.length === 0) return stored;
+  const names = new Set(stored.map(({ key }) => coordinatorKey(key)));
+  return [...stored, ...declared.filter(({ key }) => !names.has(coordinatorKey(key)))];
+}
+
+/** Whether this broker coordinates the partition of a queue. Until the topic of the states exists, its leader stands in. */
+export function isCountedHere(
+  coordinator: ShareStateCoordinator,
+  { image, nodeId }: RequestContext,
+  key: SharePartitionKey,
+): boolean {
+  if (topicByName(image(), SHARE_STATE_TOPIC) !== undefined)
+    return typeof coordinator.shards.of(coordinatorKey(key)) !== 'string';
+  const leader = partitionOf(image(), key.topicId, key.partition)?.leader;
+  // Without a leader each broker reports that the counts are missing.
+  return leader === nodeId || leader === NO_LEADER;
+}
+
 export async function withCounts(
-  { clock, logger }: RequestContext,
+  { clock, logger, image }: RequestContext,
   share: ShareDelivery,
-  queued: readonly Queued[],
+  queued: readonly Counted[],
   purpose: 'request' | 'sample',
 ): Promise<QueuePartition[]> {
   const startedMs = clock.nowMs();
@@ -53,12 +87,13 @@ export async function withCounts(
           : { readMs: Math.max(0, READ_MS_MAX - elapsedMs), sampleMs: undefined };
       let counts: QueuePartition['counts'];
       try {
-        if (elapsedMs < ASK_MS_MAX) counts = await share.states.count(key, state.value, times);
+        if (elapsedMs < ASK_MS_MAX) counts = await share.states.count(key, state?.value ?? NO_STATE, times);
       } catch (err) {
         if (!(err instanceof RequestError)) throw err;
         logger.debug('the records of a share group were not counted', { ...described, err });
       }
-      partitions.push({ ...described, counts });
+      const { isPaused, rateLimit, rateWindowMs } = shareGroupConfig(image(), key.groupId);
+      partitions.push({ ...described, counts, isPaused, rateLimit, rateWindowMs });
     }
   };
   await Promise.all(Array.from({ length: CALLS_MAX }, countRest));

@@ -21,6 +21,7 @@ import type { TurnTask } from '../turn.ts';
 import { DeadLetters } from './dead-letters.ts';
 import { alterJob, type JobOutcome } from './job-actions.ts';
 import { type Candidate, LastAttempts } from './last-attempts.ts';
+import { Permits } from './rate/permits.ts';
 import { type ShareContext, shareRules } from './share-context.ts';
 import {
   type Acknowledgement,
@@ -133,7 +134,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #hasReadRestored = false;
   /** Whether the memory for delayed records stopped its reading when it last looked. */
   #wasStopped = false;
-  /** Whether a failover of a mirror kept a request waiting when it last looked. */
+  /** Whether a pause or a failover of a mirror kept a request waiting when it last looked. */
   #wasClosed = false;
   #leaseEndMs = Number.NEGATIVE_INFINITY;
   #predecessorEndMs = Number.NEGATIVE_INFINITY;
@@ -142,6 +143,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #isWriting = false;
   #isBurying = false;
   #deadLetters: DeadLetters | undefined;
+  /** Only under a rate limit. */
+  #permits: Permits | undefined;
   /** The configs of the group are read again when those in the metadata have changed. */
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
   /** Number of calls of {@link alter} that have not ended. */
@@ -182,9 +185,9 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return this.#hasEnded;
   }
 
-  /** Whether a delivery waits for the disk, for decompression or for the lease. */
+  /** Whether a delivery waits for the disk, for decompression, for the lease or for free permits. */
   get #isPreparing(): boolean {
-    return this.#isReading || this.#isRenewing;
+    return this.#isReading || this.#isRenewing || this.#permits?.isExpected === true;
   }
 
   /** Undefined while the state is being loaded. */
@@ -241,8 +244,25 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return this.#state === undefined || this.#state.locks > 0 || this.#answers.length > 0 || this.#isWriting;
   }
 
-  /** Whether the queue moves to another cluster. Members then finish their records, and get no more. */
+  /** Whether the rate limit has lately kept records from a member. */
+  get isRateLimited(): boolean {
+    return this.config.rateLimit > 0 && this.#permits?.isLimited === true;
+  }
+
+  /** Number of records that the rate limit allows now. */
+  get #permitted(): number {
+    return this.config.rateLimit === 0 ? Number.POSITIVE_INFINITY : (this.#permits?.count ?? 0);
+  }
+
+  /** Time that a member has to take a last attempt. Under a rate limit it also waits for a permit. */
+  get #offerMs(): number {
+    const { lockMs, rateLimit, rateWindowMs } = this.config;
+    return rateLimit === 0 ? lockMs : lockMs + rateWindowMs;
+  }
+
+  /** Whether the queue is paused, or moves to another cluster. Members then finish their records, and get no more. */
   get #isClosed(): boolean {
+    if (this.config.isPaused) return true;
     return closesGroup(closedGroups(this.#context.requests.image(), this.partition.topic, 'queues'), this.key.groupId);
   }
 
@@ -364,7 +384,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#state.rules = this.#rules;
     if (stalledMs > 0 && this.#state.locks > 0) this.#state.extendLocks(stalledMs);
     if (this.#state.tick(now) || (this.#wasClosed && !this.#isClosed)) this.#context.requests.turn.send(this);
-    this.#lastAttempts.review(this.lastAttempt !== undefined, this.#queue, this.config.lockMs);
+    this.#lastAttempts.review(this.lastAttempt !== undefined, this.#queue, this.#offerMs);
     const unread = this.partition.highWatermark - this.#state.endOffset;
     this.#noteMemory();
     if (this.limitReached === 'runs') this.#warnings.full(unread, this.#state.runs);
@@ -432,7 +452,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     state.rules = this.#rules;
     this.#wasClosed = this.#isClosed;
     const { lastAttempt } = this;
-    this.#lastAttempts.review(lastAttempt !== undefined, this.#queue, this.config.lockMs);
+    this.#lastAttempts.review(lastAttempt !== undefined, this.#queue, this.#offerMs);
     for (const [request, sinceMs] of this.#queue) {
       const wanted = request.wants();
       if (wanted === undefined) {
@@ -461,6 +481,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       // A later request may be allowed to take the last attempt.
       if (from >= end && lastAttempt !== undefined) continue;
       if (from >= end) return;
+      // Unread records may be delayed, and reading them needs no permit.
+      if (this.#permitted === 0 && state.hasRead(from, from + 1)) {
+        this.#askPermits(isLast ? 1 : wanted.recordsMax);
+        return;
+      }
       if (sinceMs >= this.#leaseEndMs) {
         this.#renewLease(state);
         return;
@@ -496,6 +521,17 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (offset === undefined || !history.isEvicted(offset) || !history.isUnavailable) return offset;
     this.partition.holdConsumers();
     return undefined;
+  }
+
+  #askPermits(records: number): void {
+    this.#permits ??= new Permits(this.#context, this.key, {
+      isPreparing: () => this.#isPreparing,
+      answered: () => {
+        this.#serve();
+        this.#passOver();
+      },
+    });
+    this.#permits.ask(records, this.config);
   }
 
   #renewLease(state: SharePartition): void {
@@ -553,10 +589,12 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         continue;
       }
       const batchEnds = batches.map(({ header }) => batchEndOffset(header));
-      const { recordsMax, isWholeBatches } = wanted;
+      const hasRateLimit = this.config.rateLimit > 0;
+      const recordsMax = Math.min(wanted.recordsMax, this.#permitted);
+      const isWholeBatches = wanted.isWholeBatches && !hasRateLimit;
       const isLastAttempt = allowed === 'last-attempt';
       const of = { first: from, end: read.nextOffset, recordsMax, isLastAttempt, ...(isWholeBatches && { batchEnds }) };
-      const acquired = this.#state?.acquire(request.memberId, of, this.#now()) ?? [];
+      const acquired = recordsMax === 0 ? [] : (this.#state?.acquire(request.memberId, of, this.#now()) ?? []);
       this.#isSkipping = acquired.length === 0;
       // The request keeps its place. The records wait for their time, or were read for a later request.
       if (acquired.length === 0 && lastAttempt !== undefined) continue;
@@ -567,7 +605,9 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         return isNeeded ? [part.subarray(position, position + header.sizeBytes)] : [];
       });
       const bytes = parts.reduce((sum, part) => sum + part.length, 0);
-      this.#context.counters.deliveries += acquired.reduce((sum, { first, end }) => sum + end - first, 0);
+      const count = acquired.reduce((sum, { first, end }) => sum + end - first, 0);
+      this.#context.counters.deliveries += count;
+      if (hasRateLimit) this.#permits?.use(count);
       if (isLastAttempt) this.#lastAttempts.acquiredBy(request.memberId);
       request.deliver({ acquired, parts, bytes, release: read.release });
       if (isLastAttempt) this.#lastAttempts.delivered();

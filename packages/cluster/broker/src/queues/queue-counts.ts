@@ -19,13 +19,17 @@ import { countBelow } from './waiting-records.ts';
 const READ_BYTES = 256 * 1024;
 
 /** A share partition on its leader. */
-export interface CountedPartition {
+export interface ViewedPartition {
   readonly partition: Partition;
   readonly state: SharePartition;
   readonly isCommittedOnly: boolean;
-  readonly members: number;
   /** See the option of `readBatch`. */
   readonly group: string | undefined;
+}
+
+interface CountedPartition extends ViewedPartition {
+  readonly members: number;
+  readonly isRateLimited: boolean;
   /** Given for the series. */
   readonly memory: CountMemory | undefined;
 }
@@ -40,14 +44,17 @@ export async function queueCounts(context: ShareContext, of: CountedPartition, r
   const { requests } = context;
   const { clock } = requests;
   const { partition, state, members, memory } = of;
-  memory?.forgetBefore(state.startOffset);
   const deadlineMs = clock.nowMs() + readMs;
   const tally = new QueueTally(clock.wallMs(), partition.config.retentionMs);
   const logEnd = of.isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
   const tail: UncountedRecords = { first: state.endOffset, end: logEnd, dueMsMin: 0, count: logEnd - state.endOffset };
   const { locks: running, totals, rules } = state;
   let unread = 0;
-  for (const range of [...state.count(tally), tail]) {
+  const uncounted = state.count(tally);
+  // One distant job keeps the start offset low, and the memory would fill with finished records.
+  memory?.forgetBefore((uncounted[0] ?? tail).first);
+  for (const range of [...uncounted, tail]) {
+    const waitingBefore = tally.waiting;
     const end = Math.min(range.end, logEnd);
     const countBefore = tally.waiting + tally.delayed;
     // The memory knows only times, and these do not tell which records of a list wait.
@@ -66,8 +73,10 @@ export async function queueCounts(context: ShareContext, of: CountedPartition, r
     if (from >= end) continue;
     const left = Math.max(0, Math.min(end - from, range.count - (tally.waiting + tally.delayed - countBefore)));
     unread += left;
-    if (range.dueMsMin > 0) tally.delayed += left;
-    else tally.add(from, left, 0);
+    // A delayed run is read because one of its records is due. Workers that are scaled to zero must start for it.
+    const due = range.dueMsMin === 0 ? left : Math.min(left, Number(tally.waiting === waitingBefore));
+    if (due > 0) tally.add(from, due, range.dueMsMin);
+    tally.delayed += left - due;
   }
   let oldestMs = 0;
   const times = new Map<Offset, number>();
@@ -83,13 +92,24 @@ export async function queueCounts(context: ShareContext, of: CountedPartition, r
   if (memory !== undefined) memory.times = times;
   const { waiting, delayed, expiring } = tally;
   const [failed, deleted] = rules.foldsDelays ? [totals.givenUp, totals.deleted] : [];
-  return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members };
+  return {
+    waiting,
+    delayed,
+    running,
+    failed,
+    deleted,
+    expiring,
+    unread,
+    oldestMs,
+    members,
+    isRateLimited: of.isRateLimited,
+  };
 }
 
 /** Returns undefined if the bucket does not answer in time. @throws RequestError */
-async function readFrom(
+export async function readFrom(
   { requests }: ShareContext,
-  { partition, isCommittedOnly }: CountedPartition,
+  { partition, isCommittedOnly }: ViewedPartition,
   { from, deadlineMs }: { readonly from: Offset; readonly deadlineMs: number },
 ): Promise<ReadResult | undefined> {
   // The read may end behind the range, because it has whole batches.

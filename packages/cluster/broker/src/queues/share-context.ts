@@ -5,6 +5,7 @@ import type { ControllerAccess } from '../controller-link/controller-requests.ts
 import type { RequestContext } from '../requests/request-context.ts';
 import type { DelayMemory } from './delay-memory.ts';
 import type { MemberHoldings } from './member-holdings.ts';
+import type { RateLimits } from './rate/rate-limits.ts';
 import type { ShareCounters } from './share-counters.ts';
 import type { ShareRules } from './share-partition.ts';
 
@@ -19,6 +20,7 @@ export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'ra
   readonly counters: ShareCounters;
   readonly holdings: MemberHoldings;
   readonly delayMemory: DelayMemory;
+  readonly rates: RateLimits;
   /** The errors that workers have reported for records that wait for their dead letters. */
   readonly letterErrors: RecentlyUsed<string, string>;
 }

@@ -1,4 +1,12 @@
-import { type Denial, type MetricSample, type Ports, RecentlyUsed, RequestError, requiredLevel } from '@moldau/base';
+import {
+  type Denial,
+  type MetricSample,
+  type Offset,
+  type Ports,
+  RecentlyUsed,
+  RequestError,
+  requiredLevel,
+} from '@moldau/base';
 import {
   type CountTimes,
   coordinatorKey,
@@ -18,18 +26,23 @@ import {
 import type { CountsByName } from '@moldau/monitoring';
 import type { ActiveGroup, ClusterProblem, QueueCounts } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
-import { isLedHere, notLedHere } from '../requests/leadership.ts';
+import { type LedPartition, ledPartition, notLedHere } from '../requests/leadership.ts';
 import { CountMemories } from './count-memory.ts';
 import { deadLetterProblems } from './dead-letter-problems.ts';
+import { NO_STATE } from './declared-queues.ts';
 import { DelayMemory } from './delay-memory.ts';
 import { fullQueueProblems } from './full-queue-problems.ts';
+import type { JobOutcome } from './job-actions.ts';
+import { checkNotMirrored, storedQueue } from './jobs/job-checks.ts';
+import { JobList, type JobPage, type JobQuery } from './jobs/job-list.ts';
 import { LedSharePartition, type ShareStart } from './led-share-partition.ts';
 import { MemberHoldings } from './member-holdings.ts';
-import { queueCounts } from './queue-counts.ts';
+import { queueCounts, type ViewedPartition } from './queue-counts.ts';
+import { RateLimits } from './rate/rate-limits.ts';
 import { addressedGroup, type ShareContext, shareRules } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
 import { shareSamples } from './share-metrics.ts';
-import { SharePartition } from './share-partition.ts';
+import { type JobAction, SharePartition } from './share-partition.ts';
 import { ShareSessions } from './share-sessions.ts';
 
 /** Errors of workers that are kept until their dead letters are written. Above it the oldest letters get none. */
@@ -47,6 +60,7 @@ export function shareDenial(access: Access, { groupId, topicId }: SharePartition
 export class ShareDelivery {
   readonly sessions: ShareSessions;
   readonly states: ShareStateClient;
+  readonly rates: RateLimits;
   readonly #context: ShareContext;
   readonly #settings: ShareSettings;
   readonly #counters = new ShareCounters();
@@ -55,7 +69,7 @@ export class ShareDelivery {
 
   constructor(
     ports: Pick<Ports, 'compression' | 'timers' | 'random'>,
-    of: Omit<ShareContext, keyof Ports | 'counters' | 'holdings' | 'delayMemory' | 'letterErrors'> & {
+    of: Omit<ShareContext, keyof Ports | 'counters' | 'holdings' | 'delayMemory' | 'letterErrors' | 'rates'> & {
       readonly settings: ShareSettings;
     },
   ) {
@@ -63,6 +77,7 @@ export class ShareDelivery {
     const { settings, ...parts } = of;
     this.states = parts.states;
     this.#settings = settings;
+    this.rates = new RateLimits(parts.requests, parts.channels);
     const letterErrors = new RecentlyUsed<string, string>({ entriesMax: LETTER_ERRORS_MAX });
     const holdings = new MemberHoldings();
     const delayMemory = new DelayMemory(settings.delayedBytesMax);
@@ -75,6 +90,7 @@ export class ShareDelivery {
       holdings,
       delayMemory,
       letterErrors,
+      rates: this.rates,
     };
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
   }
@@ -145,31 +161,61 @@ export class ShareDelivery {
    * @throws RequestError
    */
   async count(key: SharePartitionKey, stored: StoredRecords, { readMs, sampleMs }: CountTimes): Promise<QueueCounts> {
-    const { requests } = this.#context;
-    const partition = requests.partition(key.topicId, key.partition);
-    if (!isLedHere(partition) || !partition.leader.reachedEpochStart) {
-      throw new RequestError(
-        'NOT_LEADER_OR_FOLLOWER',
-        'this broker does not lead the partition, or only since a moment',
-      );
-    }
-    const config = this.configOf(key.groupId);
+    const partition = this.#settled(key);
+    const view = this.#view(key, partition, stored);
     const led = this.#led.get(coordinatorKey(key));
-    // No leader has delivered from a state without a start offset.
-    const startOffset = stored.startOffset < 0 ? partition.highWatermark : stored.startOffset;
-    const state = led?.state ?? new SharePartition(shareRules(this.#context, config), { ...stored, startOffset });
-    state.logStartsAt(partition.history.startOffset ?? 0);
-    const members = led?.members.size ?? 0;
-    const { isCommittedOnly } = config;
     // Under another leader the log may have been truncated.
-    const name = `${partition.leader.leaderEpoch} ${isCommittedOnly} ${coordinatorKey(key)}`;
-    const memory = sampleMs === undefined ? undefined : this.#memories.of(name, requests.clock.nowMs());
-    const group = addressedGroup(this.#context, key.groupId);
-    return await queueCounts(
-      this.#context,
-      { partition, group, state, members, isCommittedOnly, memory },
-      sampleMs ?? readMs,
-    );
+    const name = `${partition.leader.leaderEpoch} ${view.isCommittedOnly} ${coordinatorKey(key)}`;
+    const memory = sampleMs === undefined ? undefined : this.#memories.of(name, this.#context.requests.clock.nowMs());
+    const counted = { ...view, memory, members: led?.members.size ?? 0, isRateLimited: led?.isRateLimited ?? false };
+    return await queueCounts(this.#context, counted, sampleMs ?? readMs);
+  }
+
+  /** Returns a page of the unfinished jobs of a group in a partition that this broker leads. @throws RequestError */
+  async listJobs(key: SharePartitionKey, query: JobQuery): Promise<JobPage> {
+    const stored = this.#isOpen(key) ? NO_STATE : await storedQueue(this.#context, key, this.#settled(key));
+    if (stored === undefined) return { jobs: [], nextOffset: undefined };
+    return await new JobList(this.#context, this.#view(key, this.#settled(key), stored), query).page();
+  }
+
+  /** Cancels a job or makes it due. Only a declared queue gets a state for this. @throws RequestError */
+  async alterJob(key: SharePartitionKey, access: Access, offset: Offset, action: JobAction): Promise<JobOutcome> {
+    const hasJobs = this.#isOpen(key) || (await storedQueue(this.#context, key, this.#settled(key))) !== undefined;
+    checkNotMirrored(this.#context, key.groupId, this.#settled(key));
+    if (!hasJobs) return { outcome: 'unknown', mayHaveStarted: false };
+    const led = this.#open(key, access, 'earliest');
+    if ('code' in led) throw new RequestError(led.code, led.message);
+    return await led.alter(offset, action);
+  }
+
+  #isOpen(key: SharePartitionKey): boolean {
+    return this.#led.get(coordinatorKey(key))?.state !== undefined;
+  }
+
+  /** Returns the partition if this broker leads it and knows its high watermark. @throws RequestError */
+  #settled(key: SharePartitionKey): LedPartition {
+    const partition = ledPartition(this.#context.requests, key);
+    if (partition.leader.reachedEpochStart) return partition;
+    throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'this broker has led the partition only for a moment; try again');
+  }
+
+  /** Returns the open state, or else a copy of the stored one. */
+  #view(key: SharePartitionKey, partition: LedPartition, stored: StoredRecords): ViewedPartition {
+    const config = this.configOf(key.groupId);
+    const logStart = partition.history.startOffset ?? 0;
+    // No leader has delivered from a state without a start offset.
+    const firstOffset = partition.config.queueGroups.includes(key.groupId) ? logStart : partition.highWatermark;
+    const startOffset = stored.startOffset < 0 ? firstOffset : stored.startOffset;
+    const state =
+      this.#led.get(coordinatorKey(key))?.state ??
+      new SharePartition(shareRules(this.#context, config), { ...stored, startOffset });
+    state.logStartsAt(logStart);
+    return {
+      partition,
+      state,
+      isCommittedOnly: config.isCommittedOnly,
+      group: addressedGroup(this.#context, key.groupId),
+    };
   }
 
   /** Returns the groups that take records of the topics from this broker. */
@@ -195,6 +241,7 @@ export class ShareDelivery {
       // The next member opens the state again, because it may have been reset since.
       if (led.members.size === 0 && led.isIdle) led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'nobody reads' });
     }
+    this.rates.sweep();
     this.#context.holdings.prune(this.#context.requests.clock.nowMs());
   }
 
@@ -213,5 +260,6 @@ export class ShareDelivery {
 
   close(): void {
     for (const led of [...this.#led.values()]) led.leadershipEnded();
+    this.rates.close();
   }
 }

@@ -17,6 +17,7 @@ import {
   type ListShareStatesResponse,
   type MirrorQueueRequest,
   type MirrorQueueResponse,
+  type PeekShareStateResponse,
   type QueueCounts,
   type ResetShareState,
   ShareCoordinationService,
@@ -67,10 +68,15 @@ export class ShareStateClient {
     const response = await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch, epochs });
     check(response.errorCode);
     const { stateEpoch, sequence } = response;
-    const records = decodeRecords(response);
-    if (records === undefined)
-      throw new RequestError('UNKNOWN_SERVER_ERROR', 'the stored state of a share group is invalid');
-    return { stateEpoch, sequence, ...records };
+    return { stateEpoch, sequence, ...recordsOf(response) };
+  }
+
+  /** Returns a state that has a start offset, without opening it. It may not be replicated yet. @throws RequestError */
+  async peek(key: SharePartitionKey): Promise<StoredRecords | undefined> {
+    if (this.#topic.topic === undefined) return undefined;
+    const response = await this.#call(await this.#coordinatorOf(key), ShareCoordinationService.peekShareState, key);
+    check(response.errorCode);
+    return response.startOffset < 0 ? undefined : recordsOf(response);
   }
 
   /** Resolves when the changes are replicated. @throws RequestError; unless it was fenced, the write may be stored */
@@ -192,6 +198,12 @@ export class ShareStateClient {
       throw unavailable(`the coordinator of the share state did not answer (${error.message})`, error);
     }
   }
+}
+
+function recordsOf(response: PeekShareStateResponse): StoredRecords {
+  const records = decodeRecords(response);
+  if (records !== undefined) return records;
+  throw new RequestError('UNKNOWN_SERVER_ERROR', 'the stored state of a share group is invalid');
 }
 
 function check(errorCode: number): void {

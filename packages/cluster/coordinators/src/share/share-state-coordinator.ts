@@ -16,6 +16,7 @@ import {
   ListShareStatesResponse,
   type MirrorQueueRequest,
   OpenShareStateResponse,
+  PeekShareStateResponse,
   ShareCoordinationService,
   type ShareStateBatch,
   type ShareStateSummary,
@@ -71,6 +72,11 @@ export class ShareStateCoordinator {
         if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
         const { stateEpoch, sequence } = value;
         return { errorCode: NO_ERROR, stateEpoch, sequence, ...encodeRecords(value) };
+      }),
+      unaryHandler(ShareCoordinationService.peekShareState, async (key) => {
+        const shard = this.#shardOf(key);
+        if (typeof shard === 'string') return PeekShareStateResponse.create({ errorCode: errorNumber(shard) });
+        return { errorCode: NO_ERROR, ...encodeRecords(shard.peek(key) ?? { startOffset: -1, batches: [] }) };
       }),
       unaryHandler(ShareCoordinationService.writeShareState, async (request) => {
         const shard = this.#shardOf(request);

@@ -110,6 +110,10 @@ export class ShareStateShard extends Shard<ShareRecord> {
     });
   }
 
+  peek(key: SharePartitionKey): ShareStateValue | undefined {
+    return this.#states.get(coordinatorKey(key))?.state.value;
+  }
+
   *list(groupId: string): Iterable<{ readonly key: SharePartitionKey; readonly value: ShareStateValue }> {
     for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield { key, value: state.value };
   }

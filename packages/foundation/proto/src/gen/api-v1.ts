@@ -23,6 +23,16 @@ export const shareStartCodec: EnumCodec<ShareStart> = enumCodec([[0, 'unspecifie
 export type ShareOutcome = 'unspecified' | 'accept' | 'release' | 'reject' | 'renew';
 export const shareOutcomeCodec: EnumCodec<ShareOutcome> = enumCodec([[0, 'unspecified'], [1, 'accept'], [2, 'release'], [3, 'reject'], [4, 'renew']]);
 
+/** As in QueueCounts. */
+export type JobState = 'unspecified' | 'waiting' | 'delayed' | 'running';
+export const jobStateCodec: EnumCodec<JobState> = enumCodec([[0, 'unspecified'], [1, 'waiting'], [2, 'delayed'], [3, 'running']]);
+
+export type JobChange = 'unspecified' | 'cancel' | 'run';
+export const jobChangeCodec: EnumCodec<JobChange> = enumCodec([[0, 'unspecified'], [1, 'cancel'], [2, 'run']]);
+
+export type JobOutcome = 'unspecified' | 'changed' | 'running' | 'finished' | 'held' | 'unknown';
+export const jobOutcomeCodec: EnumCodec<JobOutcome> = enumCodec([[0, 'unspecified'], [1, 'changed'], [2, 'running'], [3, 'finished'], [4, 'held'], [5, 'unknown']]);
+
 export interface ProduceRequest {
   readonly items: readonly ProduceItem[];
 }
@@ -9481,20 +9491,30 @@ export interface QueuePartition {
   readonly partition: number;
   /** Absent if the leader of the partition did not answer in time. */
   readonly counts: QueueCounts | undefined;
+  /** The configs share.paused, share.rate.limit and share.rate.window.ms of the group. */
+  readonly isPaused: boolean;
+  readonly rateLimit: number;
+  readonly rateWindowMs: number;
 }
 export const QueuePartition: MessageCodec<QueuePartition> = messageCodec<QueuePartition>({
-  empty: () => ({ groupId: '', topic: '', partition: 0, counts: undefined }),
+  empty: () => ({ groupId: '', topic: '', partition: 0, counts: undefined, isPaused: false, rateLimit: 0, rateWindowMs: 0 }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.topic !== '') w.uint32(18).string(m.topic);
     if (m.partition !== 0) w.uint32(24).int32(m.partition);
     if (m.counts !== undefined) writeNested(w, 34, QueueCounts, m.counts);
+    if (m.isPaused !== false) w.uint32(40).bool(m.isPaused);
+    if (m.rateLimit !== 0) w.uint32(48).int32(m.rateLimit);
+    if (m.rateWindowMs !== 0) w.uint32(56).int32(m.rateWindowMs);
   },
   read(r, end) {
     let groupId: string = '';
     let topic: string = '';
     let partition: number = 0;
     let counts: QueueCounts | undefined = undefined;
+    let isPaused: boolean = false;
+    let rateLimit: number = 0;
+    let rateWindowMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9510,11 +9530,20 @@ export const QueuePartition: MessageCodec<QueuePartition> = messageCodec<QueuePa
         case 34:
           counts = readNested(r, QueueCounts);
           break;
+        case 40:
+          isPaused = r.bool();
+          break;
+        case 48:
+          rateLimit = r.int32();
+          break;
+        case 56:
+          rateWindowMs = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, topic, partition, counts };
+    return { groupId, topic, partition, counts, isPaused, rateLimit, rateWindowMs };
   },
 });
 
@@ -9540,9 +9569,11 @@ export interface QueueCounts {
   readonly oldestMs: number;
   /** Members that take records of the partition. */
   readonly members: number;
+  /** Whether the rate limit has kept records from a member in the last 10 seconds. */
+  readonly isRateLimited: boolean;
 }
 export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>({
-  empty: () => ({ waiting: 0, delayed: 0, running: 0, failed: undefined, deleted: undefined, expiring: 0, unread: 0, oldestMs: 0, members: 0 }),
+  empty: () => ({ waiting: 0, delayed: 0, running: 0, failed: undefined, deleted: undefined, expiring: 0, unread: 0, oldestMs: 0, members: 0, isRateLimited: false }),
   write(w, m) {
     if (m.waiting !== 0) int64Write(w.uint32(8), m.waiting);
     if (m.delayed !== 0) int64Write(w.uint32(16), m.delayed);
@@ -9553,6 +9584,7 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
     if (m.unread !== 0) int64Write(w.uint32(56), m.unread);
     if (m.oldestMs !== 0) int64Write(w.uint32(64), m.oldestMs);
     if (m.members !== 0) w.uint32(72).int32(m.members);
+    if (m.isRateLimited !== false) w.uint32(80).bool(m.isRateLimited);
   },
   read(r, end) {
     let waiting: number = 0;
@@ -9564,6 +9596,7 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
     let unread: number = 0;
     let oldestMs: number = 0;
     let members: number = 0;
+    let isRateLimited: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9594,11 +9627,338 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
         case 72:
           members = r.int32();
           break;
+        case 80:
+          isRateLimited = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members };
+    return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members, isRateLimited };
+  },
+});
+
+/** Needs level 17 of `metadata.version`. */
+export interface ListJobsRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partition: number;
+  readonly fromOffset: number;
+  /** Unspecified: all. */
+  readonly state: JobState;
+  /** 1 to 1,000. A response also ends after about 1 MiB, or half a second. */
+  readonly limit: number;
+}
+export const ListJobsRequest: MessageCodec<ListJobsRequest> = messageCodec<ListJobsRequest>({
+  empty: () => ({ groupId: '', topicId: '', partition: 0, fromOffset: 0, state: jobStateCodec.empty, limit: 0 }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+    if (m.fromOffset !== 0) int64Write(w.uint32(32), m.fromOffset);
+    if (m.state !== jobStateCodec.empty) w.uint32(40).int32(jobStateCodec.number(m.state));
+    if (m.limit !== 0) w.uint32(48).uint32(m.limit);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    let partition: number = 0;
+    let fromOffset: number = 0;
+    let state: JobState = jobStateCodec.empty;
+    let limit: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        case 32:
+          fromOffset = int64Read(r);
+          break;
+        case 40:
+          state = jobStateCodec.name(r.int32());
+          break;
+        case 48:
+          limit = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partition, fromOffset, state, limit };
+  },
+});
+
+export interface ListJobsResponse {
+  readonly errorCode: number;
+  readonly message: string;
+  readonly currentLeader: CurrentLeader | undefined;
+  readonly jobs: readonly ListedJob[];
+  /** Where the list goes on, also after a response without jobs. Absent at the end of the partition. */
+  readonly nextOffset: number | undefined;
+}
+export const ListJobsResponse: MessageCodec<ListJobsResponse> = messageCodec<ListJobsResponse>({
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, jobs: [], nextOffset: undefined }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
+    for (const item of m.jobs) writeNested(w, 34, ListedJob, item);
+    if (m.nextOffset !== undefined) int64Write(w.uint32(40), m.nextOffset);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let message: string = '';
+    let currentLeader: CurrentLeader | undefined = undefined;
+    const jobs: ListedJob[] = [];
+    let nextOffset: number | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 26:
+          currentLeader = readNested(r, CurrentLeader);
+          break;
+        case 34:
+          jobs.push(readNested(r, ListedJob));
+          break;
+        case 40:
+          nextOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, message, currentLeader, jobs, nextOffset };
+  },
+});
+
+export interface ListedJob {
+  readonly offset: number;
+  readonly state: JobState;
+  readonly timestampMs: number;
+  /** Unix time from which the record may be delivered. */
+  readonly dueMs: number;
+  /** Number of deliveries so far. */
+  readonly deliveryCount: number;
+  /** Whether it waits for an earlier record of its key. Absent if the leader has not read all earlier ones. */
+  readonly isHeld: boolean | undefined;
+  readonly key: Uint8Array | undefined;
+  /** The first 64 KiB. */
+  readonly value: Uint8Array | undefined;
+  /** Size of the whole value. */
+  readonly valueBytes: number;
+  readonly headers: readonly JobHeader[];
+}
+export const ListedJob: MessageCodec<ListedJob> = messageCodec<ListedJob>({
+  empty: () => ({ offset: 0, state: jobStateCodec.empty, timestampMs: 0, dueMs: 0, deliveryCount: 0, isHeld: undefined, key: undefined, value: undefined, valueBytes: 0, headers: [] }),
+  write(w, m) {
+    if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
+    if (m.state !== jobStateCodec.empty) w.uint32(16).int32(jobStateCodec.number(m.state));
+    if (m.timestampMs !== 0) int64Write(w.uint32(24), m.timestampMs);
+    if (m.dueMs !== 0) int64Write(w.uint32(32), m.dueMs);
+    if (m.deliveryCount !== 0) w.uint32(40).int32(m.deliveryCount);
+    if (m.isHeld !== undefined) w.uint32(48).bool(m.isHeld);
+    if (m.key !== undefined) w.uint32(58).bytes(m.key);
+    if (m.value !== undefined) w.uint32(66).bytes(m.value);
+    if (m.valueBytes !== 0) w.uint32(72).int32(m.valueBytes);
+    for (const item of m.headers) writeNested(w, 82, JobHeader, item);
+  },
+  read(r, end) {
+    let offset: number = 0;
+    let state: JobState = jobStateCodec.empty;
+    let timestampMs: number = 0;
+    let dueMs: number = 0;
+    let deliveryCount: number = 0;
+    let isHeld: boolean | undefined = undefined;
+    let key: Uint8Array | undefined = undefined;
+    let value: Uint8Array | undefined = undefined;
+    let valueBytes: number = 0;
+    const headers: JobHeader[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          offset = int64Read(r);
+          break;
+        case 16:
+          state = jobStateCodec.name(r.int32());
+          break;
+        case 24:
+          timestampMs = int64Read(r);
+          break;
+        case 32:
+          dueMs = int64Read(r);
+          break;
+        case 40:
+          deliveryCount = r.int32();
+          break;
+        case 48:
+          isHeld = r.bool();
+          break;
+        case 58:
+          key = r.ownBytes();
+          break;
+        case 66:
+          value = r.ownBytes();
+          break;
+        case 72:
+          valueBytes = r.int32();
+          break;
+        case 82:
+          headers.push(readNested(r, JobHeader));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { offset, state, timestampMs, dueMs, deliveryCount, isHeld, key, value, valueBytes, headers };
+  },
+});
+
+export interface JobHeader {
+  readonly name: string;
+  readonly value: Uint8Array | undefined;
+}
+export const JobHeader: MessageCodec<JobHeader> = messageCodec<JobHeader>({
+  empty: () => ({ name: '', value: undefined }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.value !== undefined) w.uint32(18).bytes(m.value);
+  },
+  read(r, end) {
+    let name: string = '';
+    let value: Uint8Array | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          value = r.ownBytes();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, value };
+  },
+});
+
+/** Needs level 17 of `metadata.version`. */
+export interface AlterJobRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly change: JobChange;
+  /** Up to 64 characters that a retry repeats. A broker that has made the change then repeats its answer. Empty: none. */
+  readonly requestId: string;
+}
+export const AlterJobRequest: MessageCodec<AlterJobRequest> = messageCodec<AlterJobRequest>({
+  empty: () => ({ groupId: '', topicId: '', partition: 0, offset: 0, change: jobChangeCodec.empty, requestId: '' }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+    if (m.offset !== 0) int64Write(w.uint32(32), m.offset);
+    if (m.change !== jobChangeCodec.empty) w.uint32(40).int32(jobChangeCodec.number(m.change));
+    if (m.requestId !== '') w.uint32(50).string(m.requestId);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    let partition: number = 0;
+    let offset: number = 0;
+    let change: JobChange = jobChangeCodec.empty;
+    let requestId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        case 32:
+          offset = int64Read(r);
+          break;
+        case 40:
+          change = jobChangeCodec.name(r.int32());
+          break;
+        case 50:
+          requestId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partition, offset, change, requestId };
+  },
+});
+
+export interface AlterJobResponse {
+  readonly errorCode: number;
+  readonly message: string;
+  readonly currentLeader: CurrentLeader | undefined;
+  readonly outcome: JobOutcome;
+  /** The record was delivered before, or an earlier leader may have delivered it. */
+  readonly mayHaveStarted: boolean;
+}
+export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<AlterJobResponse>({
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, outcome: jobOutcomeCodec.empty, mayHaveStarted: false }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
+    if (m.outcome !== jobOutcomeCodec.empty) w.uint32(32).int32(jobOutcomeCodec.number(m.outcome));
+    if (m.mayHaveStarted !== false) w.uint32(40).bool(m.mayHaveStarted);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let message: string = '';
+    let currentLeader: CurrentLeader | undefined = undefined;
+    let outcome: JobOutcome = jobOutcomeCodec.empty;
+    let mayHaveStarted: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 26:
+          currentLeader = readNested(r, CurrentLeader);
+          break;
+        case 32:
+          outcome = jobOutcomeCodec.name(r.int32());
+          break;
+        case 40:
+          mayHaveStarted = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, message, currentLeader, outcome, mayHaveStarted };
   },
 });
 
@@ -9862,10 +10222,16 @@ export const ShareApiService: {
   readonly findJob: UnaryMethod<FindJobRequest, FindJobResponse>;
   /** Counts the records in the partitions whose state this broker coordinates. All brokers together have all of them. */
   readonly describeQueues: UnaryMethod<DescribeQueuesRequest, DescribeQueuesResponse>;
+  /** Lists the unfinished records of a group in one partition, in order. Its leader answers, and changes nothing. */
+  readonly listJobs: UnaryMethod<ListJobsRequest, ListJobsResponse>;
+  /** Cancels a record that no member has, or ends its delay. The leader of the partition answers when that is stored. */
+  readonly alterJob: UnaryMethod<AlterJobRequest, AlterJobResponse>;
 } = {
   share: { kind: 'stream', path: '/moldau.api.v1.ShareApi/Share', request: ShareRequest, response: ShareResponse },
   listShareStarts: { kind: 'unary', path: '/moldau.api.v1.ShareApi/ListShareStarts', request: ListShareStartsRequest, response: ListShareStartsResponse },
   startShare: { kind: 'unary', path: '/moldau.api.v1.ShareApi/StartShare', request: StartShareRequest, response: StartShareResponse },
   findJob: { kind: 'unary', path: '/moldau.api.v1.ShareApi/FindJob', request: FindJobRequest, response: FindJobResponse },
   describeQueues: { kind: 'unary', path: '/moldau.api.v1.ShareApi/DescribeQueues', request: DescribeQueuesRequest, response: DescribeQueuesResponse },
+  listJobs: { kind: 'unary', path: '/moldau.api.v1.ShareApi/ListJobs', request: ListJobsRequest, response: ListJobsResponse },
+  alterJob: { kind: 'unary', path: '/moldau.api.v1.ShareApi/AlterJob', request: AlterJobRequest, response: AlterJobResponse },
 };

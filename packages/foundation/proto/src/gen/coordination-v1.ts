@@ -1182,6 +1182,85 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
   },
 });
 
+export interface PeekShareStateRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partition: number;
+}
+export const PeekShareStateRequest: MessageCodec<PeekShareStateRequest> = messageCodec<PeekShareStateRequest>({
+  empty: () => ({ groupId: '', topicId: '', partition: 0 }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    let partition: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partition };
+  },
+});
+
+export interface PeekShareStateResponse {
+  readonly errorCode: number;
+  /** -1: there is no state, or no leader has chosen its start. */
+  readonly startOffset: number;
+  readonly batches: readonly ShareStateBatch[];
+  readonly totals: ShareTotals | undefined;
+}
+export const PeekShareStateResponse: MessageCodec<PeekShareStateResponse> = messageCodec<PeekShareStateResponse>({
+  empty: () => ({ errorCode: 0, startOffset: 0, batches: [], totals: undefined }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.startOffset !== 0) int64Write(w.uint32(16), m.startOffset);
+    for (const item of m.batches) writeNested(w, 26, ShareStateBatch, item);
+    if (m.totals !== undefined) writeNested(w, 34, ShareTotals, m.totals);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let startOffset: number = 0;
+    const batches: ShareStateBatch[] = [];
+    let totals: ShareTotals | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 16:
+          startOffset = int64Read(r);
+          break;
+        case 26:
+          batches.push(readNested(r, ShareStateBatch));
+          break;
+        case 34:
+          totals = readNested(r, ShareTotals);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, startOffset, batches, totals };
+  },
+});
+
 /** Records that have ended badly since the state was created or replaced. Stored from level 12 of `metadata.version` on. */
 export interface ShareTotals {
   readonly givenUp: number;
@@ -1585,6 +1664,119 @@ export const ShareStateSummary: MessageCodec<ShareStateSummary> = messageCodec<S
       }
     }
     return { topicId, partition, leaderEpoch, startOffset, completedCount };
+  },
+});
+
+/** Ends the holder's last grant, and asks for the next one. A permit allows one delivery. */
+export interface TakePermitsRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partition: number;
+  /** A random id, and a number that rises with each of its requests. */
+  readonly holder: string;
+  readonly sequence: number;
+  /** The last request whose permits have arrived, how many of them were used, and the time since the last use. */
+  readonly usedSequence: number;
+  readonly used: number;
+  readonly usedAgoMs: number;
+  readonly wanted: number;
+  /** Whether the response may take two seconds if no permit is free. */
+  readonly waits: boolean;
+}
+export const TakePermitsRequest: MessageCodec<TakePermitsRequest> = messageCodec<TakePermitsRequest>({
+  empty: () => ({ groupId: '', topicId: '', partition: 0, holder: '', sequence: 0, usedSequence: 0, used: 0, usedAgoMs: 0, wanted: 0, waits: false }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+    if (m.holder !== '') w.uint32(34).string(m.holder);
+    if (m.sequence !== 0) int64Write(w.uint32(40), m.sequence);
+    if (m.usedSequence !== 0) int64Write(w.uint32(48), m.usedSequence);
+    if (m.used !== 0) w.uint32(56).uint32(m.used);
+    if (m.usedAgoMs !== 0) int64Write(w.uint32(64), m.usedAgoMs);
+    if (m.wanted !== 0) w.uint32(72).uint32(m.wanted);
+    if (m.waits !== false) w.uint32(80).bool(m.waits);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    let partition: number = 0;
+    let holder: string = '';
+    let sequence: number = 0;
+    let usedSequence: number = 0;
+    let used: number = 0;
+    let usedAgoMs: number = 0;
+    let wanted: number = 0;
+    let waits: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        case 34:
+          holder = r.string();
+          break;
+        case 40:
+          sequence = int64Read(r);
+          break;
+        case 48:
+          usedSequence = int64Read(r);
+          break;
+        case 56:
+          used = r.uint32();
+          break;
+        case 64:
+          usedAgoMs = int64Read(r);
+          break;
+        case 72:
+          wanted = r.uint32();
+          break;
+        case 80:
+          waits = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partition, holder, sequence, usedSequence, used, usedAgoMs, wanted, waits };
+  },
+});
+
+export interface TakePermitsResponse {
+  readonly permits: number;
+  /** Counted from the sending of the request. */
+  readonly validMs: number;
+}
+export const TakePermitsResponse: MessageCodec<TakePermitsResponse> = messageCodec<TakePermitsResponse>({
+  empty: () => ({ permits: 0, validMs: 0 }),
+  write(w, m) {
+    if (m.permits !== 0) w.uint32(8).uint32(m.permits);
+    if (m.validMs !== 0) int64Write(w.uint32(16), m.validMs);
+  },
+  read(r, end) {
+    let permits: number = 0;
+    let validMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          permits = r.uint32();
+          break;
+        case 16:
+          validMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { permits, validMs };
   },
 });
 
@@ -2304,6 +2496,8 @@ export const ShareCoordinationService: {
    * if there is none.
    */
   readonly openShareState: UnaryMethod<OpenShareStateRequest, OpenShareStateResponse>;
+  /** Returns a state without opening it. It may have changes that are not replicated yet. */
+  readonly peekShareState: UnaryMethod<PeekShareStateRequest, PeekShareStateResponse>;
   /** Answered when the changes are replicated. */
   readonly writeShareState: UnaryMethod<WriteShareStateRequest, WriteShareStateResponse>;
   /** Replaces or deletes the states of a group, whose leaders must then open them again. */
@@ -2314,13 +2508,17 @@ export const ShareCoordinationService: {
   readonly countShareRecords: UnaryMethod<CountShareRecordsRequest, QueueCounts>;
   /** Passes MirrorQueue on to the coordinator. The broker that calls has authorized the client. */
   readonly mirrorShareState: UnaryMethod<MirrorQueueRequest, MirrorQueueResponse>;
+  /** Sent by the leader of a partition to the leader of partition 0, which keeps the `share.rate.limit` of the topic. */
+  readonly takePermits: UnaryMethod<TakePermitsRequest, TakePermitsResponse>;
 } = {
   openShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/OpenShareState', request: OpenShareStateRequest, response: OpenShareStateResponse },
+  peekShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/PeekShareState', request: PeekShareStateRequest, response: PeekShareStateResponse },
   writeShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/WriteShareState', request: WriteShareStateRequest, response: WriteShareStateResponse },
   resetShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ResetShareStates', request: ResetShareStatesRequest, response: ResetShareStatesResponse },
   listShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListShareStates', request: ListShareStatesRequest, response: ListShareStatesResponse },
   countShareRecords: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/CountShareRecords', request: CountShareRecordsRequest, response: QueueCounts },
   mirrorShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/MirrorShareState', request: MirrorQueueRequest, response: MirrorQueueResponse },
+  takePermits: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/TakePermits', request: TakePermitsRequest, response: TakePermitsResponse },
 };
 
 export const TimelineService: {

@@ -3,6 +3,7 @@
 import type { KnownOptions, SeriesFilter } from '@moldau/base';
 import type { AccessCheck, Acl } from './acl-types.ts';
 import type { NewTopicSpec, PartitionGrowth } from './admin-types.ts';
+import type { JobFilter } from './job-types.ts';
 import type { ProblemFilter } from './problem-types.ts';
 import type { EventFilter, SubjectFilter } from './timeline-types.ts';
 import type { NewPassword } from './user-admin.ts';
@@ -35,6 +36,10 @@ export const EVENT_OPTIONS: KnownOptions<keyof EventFilter> = {
 export const SERIES_OPTIONS: KnownOptions<keyof SeriesFilter> = {
   names: { scope: true, names: true, measures: true, sinceMs: true, steps: true, total: true },
   renamed: { name: 'names' },
+};
+
+export const JOB_FILTER_OPTIONS: KnownOptions<keyof JobFilter> = {
+  names: { group: true, topic: true, state: true, limit: true, after: true },
 };
 
 export const PASSWORD_OPTIONS: KnownOptions<keyof NewPassword> = {

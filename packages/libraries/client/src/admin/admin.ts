@@ -3,7 +3,7 @@
 
 import { type KnownOptions, type OptionName, present, type SeriesFilter, type SeriesSet } from '@moldau/base';
 import { CALL_OPTIONS } from '../call-options.ts';
-import { checkList, checkNumber, checkPartition, checkPartitions, checkText } from '../checks.ts';
+import { checkList, checkNumber, checkObject, checkPartition, checkPartitions, checkText } from '../checks.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { describedMetadata } from '../cluster/described-metadata.ts';
 import type { Isolation } from '../cluster/isolation.ts';
@@ -17,7 +17,7 @@ import type { ReportList } from '../reports/report-types.ts';
 import { checkAccess, createAcls, deleteAcls, describeAcls } from './acl-admin.ts';
 import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
 import { askMetadata } from './admin-calls.ts';
-import { PROBLEM_OPTIONS, SERIES_OPTIONS } from './admin-option-names.ts';
+import { JOB_FILTER_OPTIONS, PROBLEM_OPTIONS, SERIES_OPTIONS } from './admin-option-names.ts';
 import {
   type AdminOptions,
   CHANGE_OPTIONS,
@@ -90,6 +90,8 @@ import { alterConfigs, describeConfigs } from './config-admin.ts';
 import { alterGroupOffsets, deleteGroup, deleteGroupOffsets, findGroup, listGroups } from './group-admin.ts';
 import { type LagOptions, withLags } from './group-lags.ts';
 import type { GroupDescription, GroupDescriptions, GroupListing, GroupOffset } from './group-types.ts';
+import { alterJob, listJobs } from './job-admin.ts';
+import type { JobChange, JobFilter, JobName, JobPage } from './job-types.ts';
 import type { ListingOptions } from './list-everywhere.ts';
 import {
   alterReplicaLogDirs,
@@ -104,6 +106,7 @@ import { abortOrphanedTransaction, describeOpenTransactions } from './open-trans
 import { diagnose } from './problem-admin.ts';
 import type { ClusterProblem, Diagnosis, ProblemFilter } from './problem-types.ts';
 import { describeQueues } from './queue-admin.ts';
+import { setPaused } from './queue-pause.ts';
 import type { QueueDescription } from './queue-types.ts';
 import { alterQuotas, describeQuotas } from './quota-admin.ts';
 import type { QuotaAlteration, QuotaDescription, QuotaEntity } from './quota-types.ts';
@@ -683,8 +686,8 @@ export class Admin {
   }
 
   /**
-   * Counts the jobs of these share groups, or of all. A group that has read no partition, or that the caller may not
-   * describe, is left out. Needs gRPC addresses.
+   * Counts the jobs of these share groups, or of all. A group is left out if it is no declared queue and has read no
+   * partition, or if the caller may not describe it. Needs gRPC addresses.
    *
    * @throws MoldauError as {@link listGroups} does
    */
@@ -698,6 +701,53 @@ export class Admin {
     const named = groupIds === 'all' ? [] : groupIds;
     for (const [index, groupId] of named.entries()) checkText(`groupIds[${index}]`, groupId);
     return await describeQueues(this.#source, named, this.#listingOptions(options));
+  }
+
+  /**
+   * Returns a page of the unfinished jobs of a queue. It needs no worker, and changes nothing. Needs gRPC addresses.
+   *
+   * @throws MoldauError GROUP_ID_NOT_FOUND, UNKNOWN_TOPIC_OR_PARTITION, UNSUPPORTED_VERSION
+   */
+  async listJobs(filter: JobFilter, options: AdminOptions = {}): Promise<JobPage> {
+    checkObject('filter', filter);
+    this.#warn('listJobs', filter, JOB_FILTER_OPTIONS);
+    this.#warn('listJobs', options, CALL_OPTIONS);
+    return await listJobs(this.#source, filter, callOptions(options));
+  }
+
+  /**
+   * Cancels a job that no worker has. It gets no dead letter.
+   *
+   * @throws MoldauError as {@link listJobs} does, and POLICY_VIOLATION where a mirror owns the queue
+   */
+  async cancelJob(job: JobName, options: AdminOptions = {}): Promise<JobChange> {
+    checkObject('job', job);
+    this.#checkChange('cancelJob', options, CALL_OPTIONS);
+    return await alterJob(this.#source, job, 'cancel', callOptions(options));
+  }
+
+  /** Ends the delay of a job. A pause and a rate limit still apply. @throws MoldauError as {@link cancelJob} does */
+  async runJob(job: JobName, options: AdminOptions = {}): Promise<JobChange> {
+    checkObject('job', job);
+    this.#checkChange('runJob', options, CALL_OPTIONS);
+    return await alterJob(this.#source, job, 'run', callOptions(options));
+  }
+
+  /**
+   * Stops the delivery of jobs to a share group, which need not exist yet. Workers finish the jobs that they have. Resolves when
+   * all brokers in service know it. Needs gRPC addresses.
+   *
+   * @throws MoldauError INVALID_CONFIG below level 17 of `metadata.version`
+   */
+  async pauseQueue(group: string, options: AdminOptions = {}): Promise<void> {
+    this.#checkChange('pauseQueue', options, CALL_OPTIONS);
+    await setPaused(this.#source, group, true, callOptions(options));
+  }
+
+  /** Undoes {@link pauseQueue}. */
+  async resumeQueue(group: string, options: AdminOptions = {}): Promise<void> {
+    this.#checkChange('resumeQueue', options, CALL_OPTIONS);
+    await setPaused(this.#source, group, false, callOptions(options));
   }
 
   #lagOptions(options: GroupDescriptionOptions): LagOptions {

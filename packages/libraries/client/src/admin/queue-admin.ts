@@ -1,9 +1,9 @@
 import { getOrCreate } from '@moldau/base';
-import { ShareApiService, type QueueCounts as WireCounts } from '@moldau/proto';
+import { ShareApiService, type QueueCounts as WireCounts, type QueuePartition as WirePartition } from '@moldau/proto';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { partitionKey } from '../partition-name.ts';
 import { type ListingOptions, listEverywhere } from './list-everywhere.ts';
-import type { QueueCounts, QueueDescription, QueuePartition } from './queue-types.ts';
+import type { QueueCounts, QueueDescription } from './queue-types.ts';
 
 /**
  * Returns the share groups, sorted. Each broker returns the partitions whose state it coordinates.
@@ -23,25 +23,33 @@ export async function describeQueues(
     options,
   );
   // Two brokers name the same partition while its state moves between them.
-  const groups = new Map<string, Map<string, QueuePartition>>();
-  for (const { groupId, topic, partition, counts } of answers.flatMap(({ response }) => response.partitions)) {
-    const described = { topic, partition, counts: counts && countsOf(counts) };
-    getOrCreate(groups, groupId, () => new Map()).set(partitionKey(described), described);
+  const groups = new Map<string, Map<string, WirePartition>>();
+  for (const each of answers.flatMap(({ response }) => response.partitions)) {
+    getOrCreate(groups, each.groupId, () => new Map()).set(partitionKey(each), each);
   }
   return Array.from(groups, ([groupId, found]) => {
-    const partitions = [...found.values()].sort((left, right) =>
+    const sorted = [...found.values()].sort((left, right) =>
       left.topic === right.topic ? left.partition - right.partition : left.topic < right.topic ? -1 : 1,
     );
+    const partitions = sorted.map(({ topic, partition, counts }) => ({
+      topic,
+      partition,
+      counts: counts && countsOf(counts),
+    }));
+    const limited = sorted.find(({ rateLimit }) => rateLimit > 0);
+    const isReached = sorted.some(({ counts }) => counts?.isRateLimited);
     // Any queue may have more partitions in the part that is missing.
     return {
       groupId,
+      isPaused: sorted.some(({ isPaused }) => isPaused),
+      rateLimit: limited && { jobs: limited.rateLimit, windowMs: limited.rateWindowMs, isReached },
       counts: isWhole ? partitions.map(({ counts }) => counts).reduce(together) : undefined,
       partitions,
     };
   }).sort((left, right) => (left.groupId < right.groupId ? -1 : 1));
 }
 
-function countsOf({ oldestMs, members, ...counts }: WireCounts): QueueCounts {
+function countsOf({ oldestMs, members, isRateLimited: _, ...counts }: WireCounts): QueueCounts {
   return { ...counts, oldestSeconds: oldestMs / 1000, workers: members };
 }
 

@@ -27,9 +27,12 @@ export interface QueuePartition extends PartitionName {
   readonly counts: QueueCounts | undefined;
 }
 
-/** A share group that has read at least one partition. */
+/** A declared queue, or a share group that has read at least one partition. */
 export interface QueueDescription {
   readonly groupId: string;
+  readonly isPaused: boolean;
+  /** Undefined if it has none. `isReached`: the limit has kept jobs from a worker in the last 10 seconds. */
+  readonly rateLimit: { readonly jobs: number; readonly windowMs: number; readonly isReached: boolean } | undefined;
   /** Those of all partitions; undefined if one has none, or if the list is partial. */
   readonly counts: QueueCounts | undefined;
   /** Sorted. */

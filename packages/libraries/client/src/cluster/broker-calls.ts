@@ -49,11 +49,11 @@ const HINTS: Readonly<Record<Bootstrap['protocol'], string>> = {
  * have been carried out.
  */
 export class BrokerCalls {
+  readonly protocol: Bootstrap['protocol'];
   readonly #ports: ClientPorts;
   readonly #connections: Connections;
   readonly #standby: Standby | undefined;
   #bootstrap: readonly string[];
-  readonly #protocol: Bootstrap['protocol'];
   readonly #attemptTimeoutMs: number;
   #brokers: readonly string[] = [];
   /** By address, the rack of each broker, or else its unit. */
@@ -85,7 +85,7 @@ export class BrokerCalls {
     this.#standby = standby;
     this.#connections = connections;
     this.#bootstrap = bootstrap.addresses;
-    this.#protocol = bootstrap.protocol;
+    this.protocol = bootstrap.protocol;
     this.#attemptTimeoutMs = attemptTimeoutMs;
     this.#turn = randomInteger(ports.random, 0, 2 ** 16);
   }
@@ -250,7 +250,7 @@ export class BrokerCalls {
     const before = last.code === 'TIMED_OUT' && this.#unreachable ? `; earlier ${this.#unreachable.message}` : '';
     return new MoldauError(
       last.code,
-      `none of ${asked} answered within ${timeoutMs} ms: ${HINTS[this.#protocol]} (${last.message}${before})`,
+      `none of ${asked} answered within ${timeoutMs} ms: ${HINTS[this.protocol]} (${last.message}${before})`,
       { attempts: last.attempts, cause: last },
     );
   }

@@ -112,6 +112,7 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
     backup('UndeleteTopic'), 200, ...USE_TOPIC, 'Api/DeleteTopics', backup('PurgeDeletedTopic')],
   [shareGroup, 'ShareCoordination/OpenShareState', 'ShareCoordination/WriteShareState', 'ShareCoordination/ListShareStates',
     ...SHARE_STREAM, 'ShareApi/DescribeQueues', 'ShareCoordination/CountShareRecords',
+    'ShareApi/ListJobs', 'ShareApi/AlterJob', 'ShareCoordination/TakePermits',
     'MirrorGroupsApi/DescribePositions', 'MirrorGroupsApi/ClaimPositions', 'ShareCoordination/ResetShareStates'],
 ];
 

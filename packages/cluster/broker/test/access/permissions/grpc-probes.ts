@@ -307,6 +307,16 @@ export const GRPC_PROBES: readonly Probe[] = [
       world.call(ShareApiService.findJob, { groupId, topicId, partitions: [0], id: 'a' }),
   ],
   [
+    'ListJobs',
+    ({ world, topicId, groupId }) => world.call(ShareApiService.listJobs, { groupId, topicId, limit: 1 }),
+    { gets: 'GROUP_ID_NOT_FOUND' },
+  ],
+  [
+    'AlterJob',
+    ({ world, topicId, groupId }) => world.call(ShareApiService.alterJob, { groupId, topicId, change: 'run' }),
+    { gets: 'GROUP_ID_NOT_FOUND' },
+  ],
+  [
     'StartShare',
     ({ world, topicId, groupId }) => world.call(ShareApiService.startShare, { groupId, topicId, partitions: [0] }),
   ],

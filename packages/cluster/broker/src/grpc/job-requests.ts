@@ -1,0 +1,96 @@
+import {
+  enforce,
+  errorNumber,
+  RecentlyUsed,
+  RequestError,
+  type RpcHandler,
+  requiredLevel,
+  shortened,
+  unaryHandler,
+} from '@moldau/base';
+import { coordinatorKey, type SharePartitionKey } from '@moldau/coordinators';
+import { allowsJobs, isLevelTooLow, topicById } from '@moldau/metadata';
+import { type AlterJobRequest, AlterJobResponse, ListJobsResponse, ShareApiService } from '@moldau/proto';
+import type { Access } from '../access/authorization/access.ts';
+import type { ShareDelivery } from '../queues/share-delivery.ts';
+import { leaderInstead } from '../requests/leadership.ts';
+import type { RequestContext } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
+
+const LISTED_JOBS_MAX = 1000;
+const REQUEST_ID_LENGTH_MAX = 64;
+/** The changes whose answers are kept for retries, and the characters of their names. */
+const REMEMBERED = { entriesMax: 10_000, sizeMax: 2_000_000 };
+
+/** Handlers that list the jobs of a share group, and cancel or run one. */
+export function jobHandlers({ authorizer, requests }: Services, share: ShareDelivery): RpcHandler[] {
+  const answers = new RecentlyUsed<string, Promise<AlterJobResponse>>(REMEMBERED);
+  return [
+    unaryHandler(ShareApiService.listJobs, async ({ fromOffset, state, limit, ...key }, call) => {
+      admit(requests, authorizer.admit(call), 'listJobs', key);
+      if (fromOffset < 0 || limit < 1 || limit > LISTED_JOBS_MAX)
+        throw new RequestError('INVALID_REQUEST', `give an offset from 0 on, and a limit from 1 to ${LISTED_JOBS_MAX}`);
+      try {
+        return ListJobsResponse.create(await share.listJobs(key, { fromOffset, state, limit }));
+      } catch (error) {
+        if (!(error instanceof RequestError)) throw error;
+        return ListJobsResponse.create(errorFields(requests, error, key));
+      }
+    }),
+    unaryHandler(ShareApiService.alterJob, async (request, call) => {
+      const { offset, change, requestId } = request;
+      if (offset < 0 || change === 'unspecified' || requestId.length > REQUEST_ID_LENGTH_MAX) {
+        const message = `give a change, an offset from 0 on, and a request id of at most ${REQUEST_ID_LENGTH_MAX} characters`;
+        throw new RequestError('INVALID_REQUEST', message);
+      }
+      const access = authorizer.admit(call);
+      admit(requests, access, `${change}Job`, request);
+      // Without the earlier answer, the retry of a cancellation would find its job finished.
+      const name = `${requestId} ${change} ${offset} ${coordinatorKey(request)}`;
+      const answer = answers.get(name) ?? alter({ requests, share, access }, { ...request, change });
+      if (requestId !== '') answers.set(name, answer, name.length);
+      const response = await answer;
+      if (response.outcome !== 'changed') answers.delete(name);
+      return response;
+    }),
+  ];
+}
+
+/** Makes the change, and audits it. */
+async function alter(
+  {
+    requests,
+    share,
+    access,
+  }: { readonly requests: RequestContext; readonly share: ShareDelivery; readonly access: Access },
+  { groupId, topicId, partition, offset, change }: AlterJobRequest & { readonly change: 'cancel' | 'run' },
+): Promise<AlterJobResponse> {
+  const key = { groupId, topicId, partition };
+  const topic = topicById(requests.image(), topicId)?.name ?? shortened(topicId);
+  const resource = `job @${partition}:${offset} of group ${shortened(groupId)} in topic ${topic}`;
+  try {
+    const result = await share.alterJob(key, access, offset, change);
+    access.changed(`${change}Job`, resource, result.outcome === 'changed' ? undefined : 'INVALID_RECORD_STATE');
+    return AlterJobResponse.create(result);
+  } catch (error) {
+    if (!(error instanceof RequestError)) throw error;
+    access.changed(`${change}Job`, resource, error.code);
+    return AlterJobResponse.create(errorFields(requests, error, key));
+  }
+}
+
+/** @throws RequestError */
+function admit(
+  requests: RequestContext,
+  access: Access,
+  action: 'listJobs' | 'cancelJob' | 'runJob',
+  key: SharePartitionKey,
+): void {
+  enforce(access.rejection(action, key.groupId) ?? access.topicIdRejection('consume', key.topicId));
+  if (isLevelTooLow(requests.image(), allowsJobs))
+    throw new RequestError('UNSUPPORTED_VERSION', `listing and changing jobs needs ${requiredLevel(17)}`);
+}
+
+function errorFields(requests: RequestContext, { code, message }: RequestError, key: SharePartitionKey) {
+  return { errorCode: errorNumber(code), message, currentLeader: leaderInstead(requests, code, key) };
+}

@@ -1,0 +1,94 @@
+import type { ShareGroupConfig } from '@moldau/metadata';
+import type { TakePermitsRequest } from '@moldau/proto';
+
+// The account of a rate limit. Pure: takes requests and monotonic times, returns results.
+//
+//   free ──grant──> open ──reported as used──> used ──a window later──> free
+//                    └──reported as unused, or a window after the grant has expired──> free
+//
+// A permit is free again no sooner than a window after its delivery. So no window has more deliveries than the limit.
+
+/** Deliveries within this part of the window are one entry, with the time of the last. It bounds the memory. */
+const SLOTS = 1000;
+/** Grants without a report. A partition has one, and leaves it behind if its broker fails. */
+const OPEN_GRANTS_MAX = 10_000;
+
+export type Rate = Pick<ShareGroupConfig, 'rateLimit' | 'rateWindowMs'>;
+
+interface Grant {
+  /** That of the request which got it. */
+  readonly sequence: number;
+  readonly count: number;
+  /** It is not used after this time. */
+  readonly endMs: number;
+}
+
+export class RateWindow {
+  /** By holder, the oldest first. */
+  readonly #open = new Map<string, Grant>();
+  /** The oldest first. */
+  readonly #used: { readonly firstMs: number; lastMs: number; count: number }[] = [];
+  /** Permits that are open or used. */
+  #taken = 0;
+
+  get isEmpty(): boolean {
+    return this.#taken === 0;
+  }
+
+  /** Returns the number of permits that may be granted now. */
+  free({ rateLimit, rateWindowMs }: Rate, nowMs: number): number {
+    const startMs = nowMs - rateWindowMs;
+    while ((this.#used[0]?.lastMs ?? nowMs) <= startMs) this.#taken -= this.#used.shift()?.count ?? 0;
+    for (const [holder, { count, endMs }] of this.#open) {
+      if (endMs > startMs) break;
+      this.#open.delete(holder);
+      this.#taken -= count;
+    }
+    return this.#open.size < OPEN_GRANTS_MAX ? Math.max(0, rateLimit - this.#taken) : 0;
+  }
+
+  /** Returns when the next used permit is free again. */
+  nextFreeMs({ rateWindowMs }: Rate): number {
+    return (this.#used[0]?.lastMs ?? Number.POSITIVE_INFINITY) + rateWindowMs;
+  }
+
+  /** The earlier grant of the holder must be settled. */
+  grant(holder: string, grant: Grant): void {
+    this.#open.set(holder, grant);
+    this.#taken += grant.count;
+  }
+
+  /** Ends the open grant of the request's holder. Returns false if the request is not newer than that grant. */
+  settle(
+    {
+      holder,
+      sequence,
+      usedSequence,
+      used,
+      usedAgoMs,
+    }: Pick<TakePermitsRequest, 'holder' | 'sequence' | 'usedSequence' | 'used' | 'usedAgoMs'>,
+    { rateWindowMs }: Rate,
+    nowMs: number,
+  ): boolean {
+    const grant = this.#open.get(holder);
+    if (grant === undefined) return true;
+    if (sequence <= grant.sequence) return false;
+    this.#open.delete(holder);
+    this.#taken -= grant.count;
+    // The grant has never arrived.
+    if (usedSequence < grant.sequence) return true;
+    // If the holder had a later grant, its report of this one has gone to another broker.
+    const count = usedSequence === grant.sequence ? Math.min(used, grant.count) : grant.count;
+    if (count === 0) return true;
+    this.#taken += count;
+    const atMs = Math.min(nowMs - usedAgoMs, grant.endMs);
+    const last = this.#used.at(-1);
+    if (last === undefined || atMs - last.firstMs >= rateWindowMs / SLOTS) {
+      this.#used.push({ firstMs: atMs, lastMs: atMs, count });
+    } else {
+      last.lastMs = Math.max(last.lastMs, atMs);
+      last.count += count;
+    }
+    return true;
+  }
+}
