@@ -51,6 +51,7 @@ import { ReplicationClient } from './partitions/replication/replication-client.t
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
 import { countedQueues, withCounts } from './queues/coordinated-queues.ts';
+import { JobDeduplication } from './queues/ids/job-deduplication.ts';
 import { JobSearch } from './queues/ids/job-search.ts';
 import { ShareDelivery } from './queues/share-delivery.ts';
 import { BatchPreparation } from './requests/batch-preparation.ts';
@@ -68,9 +69,7 @@ import { TransactionStarts } from './requests/transaction-starts.ts';
 import { Turn } from './turn.ts';
 
 /** All parts of a broker. */
-export interface WiredBroker
-  extends BrokerParts,
-    Pick<Services, 'authentication' | 'authorizer' | 'producerIds' | 'requests'> {
+export interface WiredBroker extends BrokerParts, Pick<Services, 'authentication' | 'authorizer' | 'producerIds'> {
   readonly turn: Turn;
   readonly diskReads: DiskReads;
   readonly recurring: Recurring;
@@ -397,6 +396,7 @@ function wireRequests(
     produced: new CountsByName(),
     preparation: new BatchPreparation(ports),
     validation: new SchemaValidation(ports, config.recordValidator),
+    deduplication: new JobDeduplication(ports.random, coordinators.shareSettings.idBytesMax),
     jobSearch: new JobSearch(coordinators.shareSettings.idBytesMax / 4),
     starts: new TransactionStarts(),
     image: () => observer.image,

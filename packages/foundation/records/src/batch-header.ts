@@ -379,6 +379,13 @@ function roundedInt64(view: DataView, at: number): number {
   return view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
 }
 
+/** Returns a copy of the header with fewer records for the same offsets. `withRecords` completes it. */
+export function headerWithCount(batch: Uint8Array, recordCount: number): Uint8Array {
+  const header = new Uint8Array(batch.subarray(0, BATCH_HEADER_BYTES));
+  headerView(header).setInt32(RECORD_COUNT_AT, recordCount);
+  return header;
+}
+
 /** The batch without its records: as compaction leaves it, so that its offsets stay taken. */
 export function emptiedBatch(batch: Uint8Array, checksum: Checksum): Uint8Array {
   const empty = batch.slice(0, BATCH_HEADER_BYTES);

@@ -21,6 +21,7 @@ export {
   DELETE_HORIZON_BIT,
   emptiedBatch,
   hasWideFields,
+  headerWithCount,
   isAppendTime,
   isChecksumRight,
   isControl,

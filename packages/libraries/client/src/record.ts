@@ -69,6 +69,8 @@ const HEADER_OVERHEAD_BYTES_MAX = 10;
 export interface EncodedRecord {
   readonly data: RecordData;
   readonly timestamp: number;
+  /** Whether the caller has chosen the timestamp. */
+  readonly hasOwnTimestamp?: boolean;
   readonly partition: number | undefined;
   /** Bytes that choose the partition instead of the key. */
   readonly partitionKey?: Uint8Array | undefined;
@@ -107,7 +109,13 @@ export function encodeRecord<K, V>(
   const value = record.value === null ? null : encode(topic, 'value', codecs.value, record.value);
   const headers = record.headers === undefined ? NO_HEADERS : headersOf(topic, record.headers);
   const data = { key, value, headers };
-  return { data, timestamp, partition, bytesMax: recordBytesMax(data) };
+  return {
+    data,
+    timestamp,
+    hasOwnTimestamp: record.timestamp !== undefined,
+    partition,
+    bytesMax: recordBytesMax(data),
+  };
 }
 
 /** Returns the record with other headers. @throws MoldauError BAD_RECORD */

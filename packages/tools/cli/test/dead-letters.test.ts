@@ -1,6 +1,6 @@
 import { utf8Decode } from '@moldau/base';
 import { type Client, createClient, json, string } from '@moldau/client';
-import { withDeadLetterFacts } from '@moldau/records';
+import { JOB_ID, withDeadLetterFacts } from '@moldau/records';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { jsonOf, runCommand } from './run-command.ts';
@@ -62,6 +62,18 @@ test('dead-letter: failed jobs are listed, previewed, and sent back once, by fil
   let count = 0;
   await consumer.run(() => count++);
   expect([count, done.length]).toEqual([3, 2]);
+});
+
+test('dead-letter: a job with an id is sent back within the window of ids', async () => {
+  await cluster.createTopic('unique', { partitions: 1, configs: { 'queue.groups': 'unique' } });
+  const ran: bigint[] = [];
+  client.worker('unique', { group: 'unique', retries: 0, deadLetterTopic: 'dlq.unique' }, ({ offset }) => {
+    if (ran.push(offset) === 1) throw new Error('down');
+  });
+  await client.producer({ value: string() }).send('unique', { value: 'job', headers: { [JOB_ID]: 'a' } });
+  await expect.poll(() => items('list', 'dlq.unique'), { timeout: 10_000 }).toHaveLength(1);
+  expect((await moldau('resend', 'dlq.unique', '-y')).code).toBe(0);
+  await expect.poll(() => ran, { timeout: 10_000 }).toEqual([0n, 1n]);
 });
 
 test('dead-letter: what cannot be sent back or judged is reported', async () => {

@@ -9,7 +9,14 @@ import {
   release,
   streamHandler,
 } from '@moldau/base';
-import { ApiService, type ProduceItem, type ProduceRequest, type ProduceResponse, ProduceResult } from '@moldau/proto';
+import {
+  ApiService,
+  type JobIdCheck,
+  type ProduceItem,
+  type ProduceRequest,
+  type ProduceResponse,
+  ProduceResult,
+} from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import type { QuotaClient } from '../access/quotas/client-limit.ts';
 import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
@@ -43,10 +50,15 @@ interface PendingProduce extends ProduceWait {
   readonly correlation: number;
   readonly bytes: number;
   readonly startedMs: number;
+  readonly jobIds: JobIdCheck | undefined;
 }
 
 export function produceHandler(services: Services): RpcHandler {
   return streamHandler(ApiService.produce, (stream, call) => new ProduceStream(services, stream, call));
+}
+
+function duplicatesBytes(jobIds: JobIdCheck | undefined): number {
+  return RESULT_BYTES * (jobIds?.duplicates.length ?? 0);
 }
 
 /** The stream of one producer. All responses of a turn leave in one message. */
@@ -133,7 +145,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   }
 
   produced(wait: ProduceWait, partition: Partition, error: ErrorCode | undefined): void {
-    const { correlation, bytes, baseOffset, startedMs } = wait as PendingProduce;
+    const { correlation, bytes, baseOffset, startedMs, jobIds } = wait as PendingProduce;
     this.#durations.observe(this.#context.clock.nowMs() - startedMs);
     this.#inFlight.remove(bytes);
     const { topicId, partition: number } = partition;
@@ -146,7 +158,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     }
     const logStartOffset = partition.history.startOffset ?? -1;
     const acknowledged = partition.replicatedAs(wait.requiredOffset);
-    this.#answer(ProduceResult.create({ correlation, baseOffset, logStartOffset, acknowledged }));
+    this.#answer(ProduceResult.create({ correlation, baseOffset, logStartOffset, acknowledged, jobIds }));
   }
 
   #hold(isHeld: boolean): void {
@@ -183,15 +195,15 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
       this.#reject(item, outcome);
       return;
     }
-    const { partition, baseOffset } = outcome;
+    const { partition, baseOffset, jobIds } = outcome;
     if (outcome.kind === 'done') {
       const { acknowledged } = outcome;
       if (acknowledged === undefined) return;
       const logStartOffset = partition.history.startOffset ?? -1;
-      this.#answer(ProduceResult.create({ correlation, baseOffset, logStartOffset, acknowledged }));
+      this.#answer(ProduceResult.create({ correlation, baseOffset, logStartOffset, acknowledged, jobIds }));
       return;
     }
-    const bytes = item.records.length + BATCH_OVERHEAD_BYTES;
+    const bytes = item.records.length + BATCH_OVERHEAD_BYTES + duplicatesBytes(jobIds);
     const { requiredOffset, deadlineMs } = outcome;
     const pending: PendingProduce = {
       requiredOffset,
@@ -201,6 +213,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
       correlation,
       bytes,
       startedMs,
+      jobIds,
     };
     this.#inFlight.add(bytes);
     partition.awaitReplication(pending);
@@ -227,7 +240,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   #answer(result: ProduceResult): void {
     if (this.#closed) return;
     this.#results.push(result);
-    let bytes = RESULT_BYTES;
+    let bytes = RESULT_BYTES + duplicatesBytes(result.jobIds);
     for (const { message } of result.recordErrors) bytes += RESULT_BYTES + message.length;
     this.#resultBytes += bytes;
     this.#inFlight.add(bytes);

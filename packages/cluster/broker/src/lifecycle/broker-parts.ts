@@ -25,6 +25,7 @@ import type { ReplicationQuotas } from '../partitions/replication/replication-qu
 import type { ReplicationServer } from '../partitions/replication/replication-server.ts';
 import type { ShareDelivery } from '../queues/share-delivery.ts';
 import type { Departures } from '../requests/departures.ts';
+import type { RequestContext } from '../requests/request-context.ts';
 
 /** The resources that `start` opens for the broker. */
 export interface OpenedBroker {
@@ -63,6 +64,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly quotas: ReplicationQuotas;
   readonly clientQuotas: ClientQuotaManager;
   readonly coordinators: Coordinators;
+  readonly requests: RequestContext;
   readonly share: ShareDelivery;
   /** What connectors, applications and mirrors report. */
   readonly workReports: BrokerReports;

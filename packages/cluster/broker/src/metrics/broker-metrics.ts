@@ -15,6 +15,7 @@ import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
 import type { ShareDelivery } from '../queues/share-delivery.ts';
 import type { Durations } from '../requests/durations.ts';
+import type { RequestContext } from '../requests/request-context.ts';
 import type { SchemaValidation } from '../requests/schema-validation.ts';
 import { isAtMinimum, partitionSamples } from './partition-metrics.ts';
 
@@ -29,6 +30,7 @@ export function* brokerSamples(of: {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly storageCoordinator: StorageCoordinator;
+  readonly requests: Pick<RequestContext, 'deduplication' | 'jobSearch'>;
   readonly share: ShareDelivery;
   readonly series: BrokerSeries;
   readonly outages: number;
@@ -135,6 +137,8 @@ export function* brokerSamples(of: {
     of.outages,
   );
   yield* of.share.samples();
+  yield* of.requests.deduplication.samples();
+  yield* of.requests.jobSearch.samples();
   yield* of.series.samples();
   yield* of.validation.samples();
   yield* of.audit.samples();

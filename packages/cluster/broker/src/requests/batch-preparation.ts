@@ -1,4 +1,4 @@
-import { concatBytes, type Ports } from '@moldau/base';
+import { ByteWriter, concatBytes, type Ports, present } from '@moldau/base';
 import type { TopicConfig } from '@moldau/metadata';
 import {
   assignCreateTime,
@@ -13,6 +13,7 @@ import {
   DECOMPRESSED_BYTES_MAX,
   DEFAULT_LEVELS,
   decompressAtOnce,
+  headerWithCount,
   inSteps,
   partForKafka,
   type RecordBatches,
@@ -40,8 +41,14 @@ const CARRIED_MS_MAX = 2;
 
 type PreparationPorts = Pick<Ports, 'compression' | 'timers' | 'checksum' | 'clock'>;
 
+/** What the check has noticed in the records of a request. */
+interface Noticed {
+  /** Whether the topic has declared queues, and a record has the header of an id. */
+  hasJobIds?: boolean;
+}
+
 /** The batches as the topic stores them, or the reason why their records are rejected. */
-type Prepared = RecordBatches | ProduceRejection;
+type Prepared = (RecordBatches & Noticed) | ProduceRejection;
 
 /**
  * Opens produced batches, checks their records, repairs them, and converts them to the codec of the topic. The usual
@@ -64,14 +71,26 @@ export class BatchPreparation {
     if (records.batches.some(({ header }) => isConverted(header, config))) return this.#prepareLater(records, config);
     if (!looksAtRecords(config)) return records;
     const batches: BatchAt[] = [];
+    const prepared = { bytes: records.bytes, batches, hasJobIds: false };
     for (const { header, position } of records.batches) {
       const batch = records.bytes.subarray(position, position + header.sizeBytes);
-      const checked = this.#withinTurn(batch, header, config);
+      const checked = this.#withinTurn(batch, header, config, prepared);
       if (checked === undefined) return this.#prepareLater(records, config);
       if ('kind' in checked) return checked;
       batches.push({ header: checked, position });
     }
-    return { bytes: records.bytes, batches };
+    return prepared;
+  }
+
+  /** Returns one prepared batch without the records at these indexes. It keeps its offsets and sequences, as after compaction. */
+  async without(records: RecordBatches, dropped: ReadonlySet<number>, config: TopicConfig): Promise<Prepared> {
+    if (dropped.size === 0) return records;
+    const { header } = present(records.batches[0], 'a prepared batch');
+    const kept = await this.read(records.bytes, header, (plain) => recordsWithout(plain, header, dropped));
+    const head = headerWithCount(records.bytes, header.recordCount - dropped.size);
+    const codec = kept.length === 0 ? undefined : codecOf(compressionCodec(header));
+    const batch = await this.#rewriteBatch(head, kept, codec, config);
+    return batch instanceof Uint8Array ? recordBatches(batch) : batch;
   }
 
   /** Reads the records of a batch that may be compressed, until `visit` returns false. @throws MalformedBytesError */
@@ -94,7 +113,12 @@ export class BatchPreparation {
   }
 
   /** Returns the header of the checked batch; undefined if the batch must be done later. */
-  #withinTurn(batch: Uint8Array, header: BatchHeader, config: TopicConfig): BatchHeader | ProduceRejection | undefined {
+  #withinTurn(
+    batch: Uint8Array,
+    header: BatchHeader,
+    config: TopicConfig,
+    noticed: Noticed,
+  ): BatchHeader | ProduceRejection | undefined {
     if (this.#turnMs > TURN_MS_MAX) return undefined;
     const { clock, checksum } = this.#ports;
     const startedMs = clock.nowMs();
@@ -105,6 +129,7 @@ export class BatchPreparation {
       const found = atOnce(checkRecords(plain, header, config, clock.wallMs()));
       if (codec === 'gzip' || codec === 'zstd') releaseDecompressed(plain);
       if (found.kind === 'rejected') return found;
+      noticed.hasJobIds ||= found.hasJobIds;
       return found.isIrregular ? undefined : assignCreateTime(batch, header, found.maxTimestamp, checksum);
     } catch (error) {
       return malformedBatchError(error);
@@ -134,18 +159,24 @@ export class BatchPreparation {
 
   async #prepareLater({ bytes, batches }: RecordBatches, config: TopicConfig): Promise<Prepared> {
     const parts: Uint8Array[] = [];
+    const noticed: Noticed = {};
     for (const { header, position } of batches) {
       const batch = bytes.subarray(position, position + header.sizeBytes);
-      const part = await this.#inLane(batch, header, config).catch(malformedBatchError);
+      const part = await this.#inLane(batch, header, config, noticed).catch(malformedBatchError);
       if (!(part instanceof Uint8Array)) return part;
       parts.push(part);
     }
     const [only] = parts;
-    return recordBatches(parts.length === 1 && only !== undefined ? only : concatBytes(parts));
+    return { ...recordBatches(parts.length === 1 && only !== undefined ? only : concatBytes(parts)), ...noticed };
   }
 
   /** @throws MalformedBytesError */
-  async #inLane(batch: Uint8Array, header: BatchHeader, config: TopicConfig): Promise<Uint8Array | ProduceRejection> {
+  async #inLane(
+    batch: Uint8Array,
+    header: BatchHeader,
+    config: TopicConfig,
+    noticed: Noticed,
+  ): Promise<Uint8Array | ProduceRejection> {
     const { clock, timers, checksum } = this.#ports;
     const codec = codecOf(compressionCodec(header));
     const records = partForKafka(codec, batch.subarray(BATCH_HEADER_BYTES));
@@ -153,6 +184,7 @@ export class BatchPreparation {
       const found = await inSteps(checkRecords(plain, header, config, clock.wallMs()), timers);
       if (found.kind === 'rejected') return found;
       assignCreateTime(batch, header, found.maxTimestamp, checksum);
+      noticed.hasJobIds ||= found.hasJobIds;
       if (found.isIrregular) {
         const regular = await inSteps(regularRecords(plain, header.recordCount), timers);
         return this.#rewriteBatch(batch, regular, targetCodec(codec, config), config);
@@ -190,6 +222,19 @@ export class BatchPreparation {
       `${sizes}, but max.message.bytes is ${maxMessageBytes}: send smaller batches`,
     );
   }
+}
+
+function* recordsWithout(
+  plain: Uint8Array,
+  header: BatchHeader,
+  dropped: ReadonlySet<number>,
+): Generator<void, Uint8Array> {
+  const writer = new ByteWriter(plain.length);
+  yield* walkRecords(plain, header, ({ index, start, end }) => {
+    if (!dropped.has(index)) writer.bytes(plain.subarray(start, end));
+    return true;
+  });
+  return writer.finish();
 }
 
 /** Whether a batch is uncompressed, and small enough for more work on each record than a check. */

@@ -9,10 +9,11 @@ import {
 } from '@moldau/base';
 import { beginsUnjoined } from '@moldau/coordinators';
 import { allowsTransactions, isInternalTopic, sharedUnitText, type TopicConfig, zoneShortage } from '@moldau/metadata';
-import type { Acknowledged } from '@moldau/proto';
+import type { Acknowledged, JobIdCheck } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
 import type { Access } from '../access/authorization/access.ts';
 import type { Partition } from '../partitions/partition.ts';
+import type { JobBatch } from '../queues/ids/job-deduplication.ts';
 import { isConverted } from './batch-preparation.ts';
 import { duplicateRejection } from './foreign-duplicates.ts';
 import {
@@ -76,9 +77,11 @@ export type ProduceOutcome =
       readonly kind: 'done';
       readonly partition: Partition;
       readonly baseOffset: Offset;
-      /** -1 unless the topic uses LogAppendTime. */
+      /** -1 unless the topic uses LogAppendTime, or the batch has jobs with ids. */
       readonly appendTimeMs: number;
       readonly acknowledged: Acknowledged | undefined;
+      /** Set if the ids of its jobs were checked. */
+      readonly jobIds?: JobIdCheck | undefined;
     }
   /**
    * The request must be answered when the high watermark reaches `requiredOffset`. The caller registers it with the
@@ -91,6 +94,8 @@ export type ProduceOutcome =
       readonly appendTimeMs: number;
       readonly requiredOffset: Offset;
       readonly deadlineMs: number;
+      /** Set if the ids of its jobs were checked. */
+      readonly jobIds?: JobIdCheck | undefined;
     };
 
 /**
@@ -166,8 +171,12 @@ function take(
   const { config } = partition;
   const mustWait = config.schemaRules !== undefined || ask.earlier.isBusy(partition);
   const begun = mustWait ? undefined : preparation.prepare(records, config);
-  if (begun !== undefined && !(begun instanceof Promise))
-    return 'kind' in begun ? begun : append(context, ask, partition, begun);
+  if (begun !== undefined && !(begun instanceof Promise)) {
+    if ('kind' in begun) return begun;
+    if (!begun.hasJobIds) return append(context, ask, partition, begun);
+    const outcome = context.deduplication.appendAtOnce(context, jobBatch(context, ask, partition, begun));
+    if (outcome !== undefined) return outcome;
+  }
   return ask.earlier.run(partition, async () => {
     const kept = await (begun ?? preparation.prepare(records, config));
     if ('kind' in kept) return kept;
@@ -181,8 +190,17 @@ function take(
       if (rejection !== undefined) return rejection;
     }
     countConversions(partition, records, config);
+    if (kept.hasJobIds) return context.deduplication.appendLater(context, jobBatch(context, ask, partition, kept));
     return leaderRejection(context, ask, partition) ?? append(context, ask, partition, kept);
   });
+}
+
+function jobBatch(context: RequestContext, ask: ProduceAsk, partition: Partition, records: RecordBatches): JobBatch {
+  return {
+    partition,
+    records,
+    append: (kept, timeMs) => leaderRejection(context, ask, partition) ?? append(context, ask, partition, kept, timeMs),
+  };
 }
 
 function takeTransactional(
@@ -255,19 +273,21 @@ function countConversions({ counters }: Partition, { batches }: RecordBatches, c
   }
 }
 
+/** @param timeMs the append time of a batch that gets one in every topic */
 function append(
   context: RequestContext,
   ask: ProduceAsk,
   partition: Partition,
   checked: RecordBatches,
+  timeMs?: number,
 ): ProduceOutcome | Promise<ProduceOutcome> {
   const { leader, config, counters } = partition;
   assert(leader !== undefined, 'only a leader appends');
   const header = checked.batches[0]?.header;
   if (header !== undefined && isTransactional(header) && beginsUnjoined(partition, header, ask.joinedAfter))
     return tryAgain('the transaction ended while the batch was prepared');
-  const hasAppendTime = config.messageTimestampType === 'LogAppendTime';
-  const appendTimeMs = hasAppendTime ? context.clock.wallMs() : -1;
+  const hasAppendTime = timeMs !== undefined || config.messageTimestampType === 'LogAppendTime';
+  const appendTimeMs = hasAppendTime ? (timeMs ?? context.clock.wallMs()) : -1;
   const records = hasAppendTime ? withAppendTime(checked, appendTimeMs, context.checksum) : checked;
   const outcome = partition.append(records, leader);
   const mayBeForeign = header !== undefined && header.producerId < partition.foreignIdEnd;

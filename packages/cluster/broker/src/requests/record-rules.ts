@@ -19,6 +19,7 @@ import {
   RecordCursor,
   recordCountMax,
 } from '@moldau/records';
+import { isAtJobId } from '../queues/ids/job-records.ts';
 
 // Checks of a topic for produced batches: first of their headers, then of their records. docs/design/listener.md says
 // where they differ from Kafka's.
@@ -39,6 +40,8 @@ interface ValidRecords {
   readonly maxTimestamp: number;
   /** Whether the records must be written again before consumers get them: see regularRecords. */
   readonly isIrregular: boolean;
+  /** Whether the topic has declared queues, and a record has the header of an id. */
+  readonly hasJobIds: boolean;
 }
 
 /** Records and headers checked in one step: about 1 ms. */
@@ -110,7 +113,7 @@ function headerTimeFault(header: BatchHeader, config: TopicConfig, nowWallMs: nu
 /** Whether a config of the topic requires a check of each record. */
 export function looksAtRecords(config: TopicConfig): boolean {
   const { validatesBatches, isCompacted, schemaRules, messageTimestampType, timestampBeforeMsMax } = config;
-  if (validatesBatches || isCompacted || schemaRules !== undefined) return true;
+  if (validatesBatches || isCompacted || schemaRules !== undefined || config.queueGroups.length > 0) return true;
   return messageTimestampType === 'CreateTime' && timestampBeforeMsMax !== UNLIMITED;
 }
 
@@ -130,6 +133,8 @@ export function* checkRecords(
   let [keyless, untimely, fields] = [0, 0, 0];
   let maxTimestamp = -1;
   let isMisnumbered = false;
+  let hasJobIds = false;
+  const hasQueues = config.queueGroups.length > 0;
   for (let index = 0; index < recordCount; index++) {
     cursor.nextRecord();
     const timestampMs = baseTimestamp + cursor.timestampDelta;
@@ -148,13 +153,15 @@ export function* checkRecords(
     }
     while (cursor.headersLeft > 0) {
       cursor.nextHeader();
+      if (hasQueues) hasJobIds ||= isAtJobId(records, cursor);
       if (++fields % FIELDS_PER_STEP === 0) yield;
     }
     if (++fields % FIELDS_PER_STEP === 0) yield;
   }
   cursor.finish();
   const [first] = recordErrors;
-  if (first === undefined) return { kind: 'valid', maxTimestamp, isIrregular: isMisnumbered || cursor.isIrregular };
+  if (first === undefined)
+    return { kind: 'valid', maxTimestamp, isIrregular: isMisnumbered || cursor.isIrregular, hasJobIds };
   const message = `${keyless + untimely} of ${recordCount} records are rejected; record ${first.index}: ${first.message}`;
   return { ...produceError(untimely > 0 ? 'INVALID_TIMESTAMP' : 'INVALID_RECORD', message), recordErrors };
 }

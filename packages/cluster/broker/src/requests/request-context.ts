@@ -4,6 +4,7 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
 import type { ReadBudgets } from '../partitions/disk-reads.ts';
 import type { Partition } from '../partitions/partition.ts';
+import type { JobDeduplication } from '../queues/ids/job-deduplication.ts';
 import type { JobSearch } from '../queues/ids/job-search.ts';
 import type { Turn } from '../turn.ts';
 import type { BatchPreparation } from './batch-preparation.ts';
@@ -27,6 +28,7 @@ export interface RequestContext extends ReadBudgets {
   readonly produced: CountsByName;
   readonly preparation: BatchPreparation;
   readonly validation: SchemaValidation;
+  readonly deduplication: JobDeduplication;
   readonly jobSearch: JobSearch;
   readonly starts: TransactionStarts;
   readonly image: () => ClusterImage;

@@ -1,4 +1,5 @@
 import { assert, type Checksum } from '@moldau/base';
+import type { JobIdCheck } from '@moldau/proto';
 import {
   assignProducer,
   BATCH_HEADER_BYTES,
@@ -15,6 +16,7 @@ import { type EncodedRecord, type RecordMetadata, recordBytesMax } from '../reco
 import type { Deferred } from '../waiting.ts';
 import type { BufferPool } from './buffer-pool.ts';
 import type { InFlightBatch } from './in-flight-batches.ts';
+import { hasCheckedId } from './job-id-header.ts';
 
 /** Settles the promise of one record. Undefined for a record from `enqueue`, unless it is traced. */
 export type RecordSettlement =
@@ -59,6 +61,8 @@ export class ProducerBatch implements InFlightBatch {
   lastError: MoldauError | undefined;
   /** The reasons of the records that the broker has rejected, by their index. */
   recordErrors: ReadonlyMap<number, MoldauError> | undefined;
+  /** What the broker has said about the ids of jobs in its last response. */
+  jobIds: JobIdCheck | undefined;
   /** Whether a flush waits for this batch: it is then sent without linger. */
   urgent = false;
   readonly #pool: BufferPool;
@@ -72,6 +76,10 @@ export class ProducerBatch implements InFlightBatch {
   #compressed: Uint8Array | undefined;
   #packing: 'not begun' | 'begun' | 'done' = 'not begun';
   #isStamped = false;
+  /** The indexes of the records whose ids a broker checks. */
+  #withIds: Set<number> | undefined;
+  /** Whether another record has a timestamp that its caller has chosen. */
+  #hasOwnTimestamps = false;
   #reservedBytes = 0;
   #settled = false;
   #parts: readonly ProducerBatch[] | undefined;
@@ -115,13 +123,23 @@ export class ProducerBatch implements InFlightBatch {
     return this.#settlements.reduce((count, settlement) => count + (isUnawaited(settlement) ? 1 : 0), 0);
   }
 
+  /** Whether it has jobs with ids, of which no broker has said whether they are duplicates. */
+  get hasUnconfirmedIds(): boolean {
+    return this.#withIds !== undefined && this.jobIds === undefined;
+  }
+
   fits(record: EncodedRecord, batchBytesMax: number): boolean {
+    // All records of a batch with ids get the broker's time, which must not replace the timestamp of a neighbour.
+    if (hasCheckedId(record.data) ? this.#hasOwnTimestamps : record.hasOwnTimestamp && this.#withIds !== undefined)
+      return false;
     return this.recordCount === 0 || this.#builder.sizeBytes + record.bytesMax <= batchBytesMax;
   }
 
   append(record: EncodedRecord, settlement: RecordSettlement): void {
     assert(this.#bytes === undefined, 'a closed batch accepts no records');
     this.#builder.append(record.data, record.timestamp);
+    if (hasCheckedId(record.data)) this.#withIds = (this.#withIds ?? new Set<number>()).add(this.recordCount);
+    else if (record.hasOwnTimestamp) this.#hasOwnTimestamps = true;
     this.#timestamps.push(record.timestamp);
     this.#settlements.push(settlement);
     this.#reservedBytes += record.bytesMax;
@@ -250,9 +268,17 @@ export class ProducerBatch implements InFlightBatch {
     this.#settled = true;
     // After a retry, the first attempt may still wait in the socket of another broker.
     this.#leavePool({ isReusable: this.attempts === 1 });
+    const firsts = this.jobIds && new Map(this.jobIds.duplicates.map(({ index, firstOffset }) => [index, firstOffset]));
     for (let index = 0; index < this.#settlements.length; index++) {
-      const offset = baseOffset < 0 ? -1n : BigInt(baseOffset + index);
-      this.#settlements[index]?.resolve({ partition: this.partition, offset, timestamp: this.#timestamps[index] ?? 0 });
+      const first = firsts?.get(index);
+      const offset = baseOffset < 0 ? -1n : BigInt(first ?? baseOffset + index);
+      const settlement = this.#settlements[index];
+      if (settlement === undefined) continue;
+      const { partition } = this;
+      const timestamp = this.#timestamps[index] ?? 0;
+      if (firsts !== undefined && this.#withIds?.has(index))
+        settlement.resolve({ partition, offset, timestamp, duplicate: first !== undefined });
+      else settlement.resolve({ partition, offset, timestamp });
     }
     this.#onSettled(this, BigInt(baseOffset), undefined);
   }

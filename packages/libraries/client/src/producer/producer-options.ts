@@ -25,6 +25,8 @@ export interface DeliveryReport {
   readonly recordCount: number;
   /** Offset of the first record; -1n if it is unknown (acks 0, or an old duplicate). */
   readonly baseOffset: bigint;
+  /** How many of the records were dropped, because a job had their id before. Missing unless the broker checked ids. */
+  readonly duplicateCount?: number;
   /** The latest leader epoch of the partition that the client knows; -1 if it knows none. */
   readonly leaderEpoch: number;
   /** undefined if the batch was acknowledged. */

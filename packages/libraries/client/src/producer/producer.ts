@@ -35,6 +35,7 @@ import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } f
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { BufferPool } from './buffer-pool.ts';
 import { DeliveryClock } from './delivery-clock.ts';
+import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
 import { PartitionQueue } from './partition-queue.ts';
 import { partitionOfKey, StickyPartition } from './partitioner.ts';
 import { PendingRecords, type Unplaced } from './pending-records.ts';
@@ -407,6 +408,12 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       : encodeRecord(topic, record, this.#codecs, nowMs);
     const problem = record.timestamp === undefined ? undefined : unixMsProblem(record.timestamp);
     if (problem !== undefined) this.#warnOnce('producer.timestamp_not_ms', topic, problem);
+    if (record.timestamp !== undefined && hasCheckedId(encoded.data))
+      this.#warnOnce(
+        'producer.timestamp_of_job',
+        topic,
+        "in a declared queue, a job with an id gets the broker's time instead",
+      );
     // Programs spread their own objects into records, so these fields may be plain data.
     if ('delay' in record || 'at' in record) {
       const reason = 'delay or at within a record is ignored: to delay a job, call send(topic, record, { delay })';
@@ -608,10 +615,15 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       const { topic, partition } = queue;
       const { recordCount } = batch;
       if (error !== undefined && batch.unawaitedCount > 0) this.#enqueuedFailed(error, batch.unawaitedCount);
+      if (error === undefined && batch.hasUnconfirmedIds) {
+        const reason = unconfirmedIdReason({ isKafka: this.#context.isKafka, acks: this.#limits.acks });
+        this.#warnOnce('producer.job_id_unconfirmed', topic, reason);
+      }
       this.#release(batch.reservedBytes);
       if (this.#onDelivery !== undefined) {
         const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;
-        this.#onDelivery({ topic, partition, recordCount, baseOffset, leaderEpoch, error });
+        const dropped = batch.jobIds && { duplicateCount: batch.jobIds.duplicates.length };
+        this.#onDelivery({ topic, partition, recordCount, baseOffset, leaderEpoch, error, ...dropped });
       }
       for (const listener of this.#settledListeners) listener();
     });

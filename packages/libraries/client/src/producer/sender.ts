@@ -326,6 +326,7 @@ export class Sender {
       return;
     }
     assert(outcome === 'delivered' || error !== undefined, 'a failed attempt has an error');
+    batch.jobIds = 'jobIds' in end ? end.jobIds : undefined;
     batch.lastError = error;
     if (error !== undefined && outcome !== 'delivered') this.#logFailure(batch, error, outcome);
     if (outcome === 'tooLarge') queue.rejectedSize(batch.sizeBytes);

@@ -1,7 +1,7 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { type Client, MoldauError, type OffsetAndMetadata, type Producer, type ProducerRecord } from '@moldau/client';
 import { abortable, groupCommitter, partsOf } from '@moldau/client/parts';
-import { DELIVER_AFTER, DELIVER_AT, withDeadLetterFacts } from '@moldau/records';
+import { DELIVER_AFTER, DELIVER_AT, JOB_ID, JOB_RESENT, withDeadLetterFacts } from '@moldau/records';
 import { hasRecord, type Letter, type Letters, type Place } from './letters.ts';
 import { resentGroupOf, withRange, writeRanges } from './resent-ranges.ts';
 
@@ -136,6 +136,9 @@ interface Step {
 /** Returns the record as it was sent, but without its delay, which has passed. It keeps a partition below `partitionCount`. */
 function recordOf({ message: { key, value, headers }, facts }: Letter, partitionCount: number): ProducerRecord {
   const own = withDeadLetterFacts(headers, {}).filter(({ name }) => name !== DELIVER_AT && name !== DELIVER_AFTER);
+  const has = (header: string): boolean => own.some(({ name }) => name === header);
+  // A declared queue would drop the job as a duplicate of its first run.
+  if (has(JOB_ID) && !has(JOB_RESENT)) own.push({ name: JOB_RESENT, value: new Uint8Array() });
   const partition = /^\d+$/.test(facts.partition ?? '') ? Number(facts.partition) : partitionCount;
   return { key, value, headers: own, partition: partition < partitionCount ? partition : undefined };
 }

@@ -1,0 +1,79 @@
+import type { Offset, Random } from '@moldau/base';
+import { KeyDigest } from '@moldau/log';
+import type { DuplicateJob, JobIdCheck } from '@moldau/proto';
+import { type AcceptedJob, type IdDigest, IdIndex, type IdMemory } from './id-index.ts';
+import type { JobRecord } from './job-records.ts';
+
+/** Ids stay this long after their window, to answer a batch that is sent again. Producers give up after two minutes. */
+const RETRY_MS = 180_000;
+
+/** A record of a batch whose id is checked. */
+export interface SentJob extends IdDigest {
+  readonly offsetDelta: number;
+}
+
+/** Decides which jobs of one partition are duplicates. */
+export class IdWindow {
+  readonly index: IdIndex;
+  readonly windowMs: number;
+  readonly #ids: KeyDigest;
+  readonly #groups: KeyDigest;
+
+  constructor(windowMs: number, memory: IdMemory, random: Random) {
+    this.index = new IdIndex(memory);
+    this.windowMs = windowMs;
+    this.#ids = KeyDigest.random(random);
+    this.#groups = KeyDigest.random(random);
+  }
+
+  /** Returns the time of the oldest jobs that the index must have. */
+  keptSinceMs(wallMs: number): number {
+    return wallMs - this.windowMs - RETRY_MS;
+  }
+
+  /** The digests of id and group have secrets of their own, so two pairs have the same XOR only by chance. */
+  digest({ id, group, offsetDelta }: JobRecord): SentJob {
+    this.#ids.update(id);
+    if (group === undefined) this.#groups.words.fill(0);
+    else this.#groups.update(group);
+    return { high: this.#word(0), middle: this.#word(1), low: this.#word(2), offsetDelta };
+  }
+
+  /** Returns the jobs of a new batch that are no duplicates, neither of the log's jobs nor of each other. */
+  newJobs(jobs: readonly SentJob[], wallMs: number): SentJob[] {
+    const seen = new Map<number, SentJob>();
+    return jobs.filter((job) => {
+      let slot = job.low;
+      for (let other = seen.get(slot); other !== undefined; other = seen.get(++slot))
+        if (other.high === job.high && other.middle === job.middle && other.low === job.low) return false;
+      seen.set(slot, job);
+      const first = this.index.find(job);
+      return first === undefined || wallMs - first.timeMs >= this.windowMs;
+    });
+  }
+
+  /** Enters the new jobs of a batch that was appended at this offset and time. Their room must be reserved. */
+  accept(jobs: readonly SentJob[], { offset, timeMs }: AcceptedJob): void {
+    for (const job of jobs) this.index.add(job, { offset: offset + job.offsetDelta, timeMs });
+  }
+
+  /**
+   * Returns the answer for a batch that the log has at this offset; undefined if the index no longer tells. A job was
+   * accepted if the index has it at its own offset, so every leader gives every attempt the same answer.
+   */
+  answer(jobs: readonly SentJob[], baseOffset: Offset): JobIdCheck | undefined {
+    if (baseOffset < 0) return undefined;
+    const duplicates: DuplicateJob[] = [];
+    for (const job of jobs) {
+      const offset = baseOffset + job.offsetDelta;
+      const first = this.index.find(job, offset);
+      if (first === undefined) return undefined;
+      if (first.offset < offset) duplicates.push({ index: job.offsetDelta, firstOffset: first.offset });
+    }
+    return { duplicates };
+  }
+
+  #word(at: number): number {
+    return (this.#ids.words[at] ?? 0) ^ (this.#groups.words[at] ?? 0);
+  }
+}

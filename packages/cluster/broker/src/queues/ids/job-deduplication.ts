@@ -1,0 +1,202 @@
+import { counter, gauge, type MetricSample, present, type Random, RequestError } from '@moldau/base';
+import type { JobIdCheck } from '@moldau/proto';
+import { type BatchHeader, isAppendTime, isTransactional, type RecordBatches } from '@moldau/records';
+import type { Partition } from '../../partitions/partition.ts';
+import type { PartitionLeader } from '../../partitions/partition-leader.ts';
+import { isReadAtOnce } from '../../requests/batch-preparation.ts';
+import type { ProduceOutcome } from '../../requests/produce.ts';
+import { type ProduceRejection, produceError } from '../../requests/record-rules.ts';
+import type { RequestContext } from '../../requests/request-context.ts';
+import { tryAgain } from '../../requests/transaction-starts.ts';
+import { WorkQueues } from '../../requests/work-queues.ts';
+import type { AcceptedJob, IdMemory } from './id-index.ts';
+import { IdWindow, type SentJob } from './id-window.ts';
+import { sentJobs } from './sent-jobs.ts';
+import { type OffsetRange, offsetSince, readJobs } from './stored-jobs.ts';
+
+// A batch with ids loses its duplicates before it is appended (docs/design/job-ids.md):
+//
+//   read its ids ──> load the index, once for each leadership ──> decide ──> remove duplicates ──> append, enter the ids
+//
+// A partition does this for one batch at a time, so a decision still holds when its batch is appended. The usual batch is
+// small, uncompressed and without duplicates, and needs no promise.
+
+const LEADER_CHANGED = produceError('NOT_LEADER_OR_FOLLOWER', 'the leader changed before the batch was appended');
+const NO_DUPLICATES: JobIdCheck = { duplicates: [] };
+
+/** Checked batches that have the header of an id. */
+export interface JobBatch {
+  readonly partition: Partition;
+  readonly records: RecordBatches;
+  /** Appends synchronously or not at all. `timeMs` becomes the append time of the records. */
+  readonly append: (records: RecordBatches, timeMs?: number) => ProduceOutcome | Promise<ProduceOutcome>;
+}
+
+/** The ids of a partition during one leadership, in which its log only grows. */
+interface LedWindow {
+  readonly leader: PartitionLeader;
+  readonly window: IdWindow;
+  /** The part of the log that the index lacks; undefined until it is known. */
+  unread: OffsetRange | undefined;
+}
+
+interface Decision {
+  readonly jobs: readonly SentJob[];
+  readonly fresh: readonly SentJob[];
+  readonly timeMs: number;
+}
+
+/** Drops the jobs whose ids were accepted before, in the partitions that this broker leads. */
+export class JobDeduplication {
+  readonly #random: Random;
+  readonly #memory: IdMemory;
+  readonly #led = new Map<Partition, LedWindow>();
+  readonly #batches = new WorkQueues<Partition>();
+  #duplicates = 0;
+  #refused = 0;
+
+  constructor(random: Random, bytesMax: number) {
+    this.#random = random;
+    this.#memory = { bytes: 0, bytesMax };
+  }
+
+  /** Appends the usual batch. Returns undefined, and has done nothing, if the batch needs {@link appendLater}. */
+  appendAtOnce(context: RequestContext, batch: JobBatch): ProduceOutcome | Promise<ProduceOutcome> | undefined {
+    const { partition, records } = batch;
+    const led = this.#led.get(partition);
+    if (led === undefined || !isCurrent(partition, led) || !isLoaded(led) || this.#batches.isBusy(partition))
+      return undefined;
+    const header = headerOf(batch);
+    if (records.batches.length > 1 || !isReadAtOnce(header) || !isNext(batch)) return undefined;
+    const jobs = context.preparation.read(records.bytes, header, (plain) => sentJobs(plain, header, led.window));
+    if (!Array.isArray(jobs) || jobs.length === 0) return undefined;
+    const timeMs = context.clock.wallMs();
+    const fresh = led.window.newJobs(jobs, timeMs);
+    return fresh.length < jobs.length ? undefined : this.#append(batch, led.window, { jobs, fresh, timeMs });
+  }
+
+  /** Appends any batch, after the earlier batches with ids of its partition. */
+  appendLater(context: RequestContext, batch: JobBatch): Promise<ProduceOutcome> {
+    const { partition, records } = batch;
+    return this.#batches.run(partition, async () => {
+      if (records.batches.length > 1)
+        return produceError('INVALID_RECORD', 'send jobs with ids in one batch per partition at a time');
+      if (partition.leader === undefined) return LEADER_CHANGED;
+      const led = this.#open(partition, partition.leader);
+      const { window } = led;
+      const header = headerOf(batch);
+      const jobs = await context.preparation.read(records.bytes, header, (plain) => sentJobs(plain, header, window));
+      if (!Array.isArray(jobs)) return jobs;
+      if (jobs.length === 0) return await batch.append(records);
+      const fault = await load(context, partition, led);
+      if (partition.leader !== led.leader) return LEADER_CHANGED;
+      if (fault !== undefined) return fault === 'full' ? this.#refuse(jobs) : fault;
+      if (!isNext(batch)) {
+        const outcome = await batch.append(records);
+        return outcome.kind === 'rejected' ? outcome : { ...outcome, jobIds: window.answer(jobs, outcome.baseOffset) };
+      }
+      const timeMs = context.clock.wallMs();
+      const fresh = window.newJobs(jobs, timeMs);
+      const dropped = new Set(jobs.map(({ offsetDelta }) => offsetDelta));
+      for (const { offsetDelta } of fresh) dropped.delete(offsetDelta);
+      const kept = await context.preparation.without(records, dropped, partition.config);
+      if ('kind' in kept) return kept;
+      if (partition.leader !== led.leader) return LEADER_CHANGED;
+      if (!isNext(batch)) return tryAgain('its producer wrote another batch while this one was prepared');
+      return await this.#append({ ...batch, records: kept }, window, { jobs, fresh, timeMs });
+    });
+  }
+
+  /** Frees the ids that are too old, and those of partitions that this broker no longer leads. */
+  sweep(wallMs: number): void {
+    for (const [partition, led] of this.#led) {
+      const isOver = !isCurrent(partition, led) && !this.#batches.isBusy(partition);
+      led.window.index.expire(isOver ? Infinity : led.window.keptSinceMs(wallMs));
+      if (isOver) this.#led.delete(partition);
+    }
+  }
+
+  *samples(): Iterable<MetricSample> {
+    const name = 'moldau_broker_job';
+    yield gauge(`${name}_ids_bytes`, 'Memory of the ids with which duplicate jobs are found', this.#memory.bytes);
+    yield gauge(`${name}_ids_max_bytes`, 'Limit of the memory of the ids of jobs', this.#memory.bytesMax);
+    yield counter(`${name}_ids_refused_total`, 'Jobs refused because the memory of ids was full', this.#refused);
+    yield counter(`${name}_duplicates_total`, 'Jobs dropped because their id was accepted before', this.#duplicates);
+  }
+
+  #open(partition: Partition, leader: PartitionLeader): LedWindow {
+    const known = this.#led.get(partition);
+    if (known !== undefined && isCurrent(partition, known)) return known;
+    known?.window.index.expire(Infinity);
+    const window = new IdWindow(partition.config.jobIdWindowMs, this.#memory, this.#random);
+    const led = { leader, window, unread: undefined };
+    this.#led.set(partition, led);
+    return led;
+  }
+
+  /** Appends the next batch of its producer, which has no duplicates any more. */
+  #append(batch: JobBatch, window: IdWindow, { jobs, fresh, timeMs }: Decision): ReturnType<JobBatch['append']> {
+    if (!window.index.reserve(fresh.length)) return this.#refuse(fresh);
+    const outcome = batch.append(batch.records, timeMs);
+    if (outcome instanceof Promise || outcome.kind === 'rejected') return outcome;
+    window.accept(fresh, { offset: outcome.baseOffset, timeMs });
+    this.#duplicates += jobs.length - fresh.length;
+    return { ...outcome, jobIds: fresh.length < jobs.length ? window.answer(jobs, outcome.baseOffset) : NO_DUPLICATES };
+  }
+
+  /** The rejection names the jobs, so that the producer can send the other records again. */
+  #refuse(jobs: readonly SentJob[]): ProduceRejection {
+    this.#refused += jobs.length;
+    const message = `the ids of jobs fill this broker's queue.ids.max.bytes of ${this.#memory.bytesMax}: raise it, shorten queue.id.window.ms of the topic, or send the job later`;
+    const recordErrors = jobs.map(({ offsetDelta }) => ({ index: offsetDelta, message }));
+    return { ...produceError('POLICY_VIOLATION', message), recordErrors };
+  }
+}
+
+/** Enters the ids that the log had before this leadership. After a failure, the next call continues. */
+async function load(
+  context: RequestContext,
+  partition: Partition,
+  led: LedWindow,
+): Promise<ProduceRejection | 'full' | undefined> {
+  const { window } = led;
+  const sinceMs = window.keptSinceMs(context.clock.wallMs());
+  try {
+    led.unread ??= { end: partition.log.endOffset, first: await offsetSince(context, partition, sinceMs) };
+    while (!isLoaded(led) && partition.leader === led.leader) {
+      const found: (readonly [SentJob, AcceptedJob])[] = [];
+      let hasBegun = window.index.count > 0;
+      const read: OffsetRange = await readJobs(context, partition, led.unread, (job, header) => {
+        // A batch whose ids were checked has its leader's time. The index has no gaps, also where that time goes back.
+        if (job.isCopy || !isAppendTime(header) || isTransactional(header)) return;
+        const accepted = { offset: header.baseOffset + job.offsetDelta, timeMs: header.maxTimestamp };
+        hasBegun ||= accepted.timeMs >= sinceMs;
+        if (hasBegun) found.push([window.digest(job), accepted]);
+      });
+      if (!window.index.reserve(found.length)) return 'full';
+      for (const [digest, accepted] of found) window.index.add(digest, accepted);
+      led.unread = { first: read.end, end: led.unread.end };
+    }
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof RequestError)) throw error;
+    return tryAgain(`the ids of earlier jobs cannot be read (${error.message})`);
+  }
+}
+
+function isCurrent({ leader, config }: Partition, led: LedWindow): boolean {
+  return leader === led.leader && config.jobIdWindowMs === led.window.windowMs;
+}
+
+function isLoaded({ unread }: LedWindow): boolean {
+  return unread !== undefined && unread.first >= unread.end;
+}
+
+/** Whether the log would append the batch. It answers a retry, or a gap in the sequence, without an append. */
+function isNext(batch: JobBatch): boolean {
+  return batch.partition.log.isNextOfProducer(headerOf(batch), batch.partition.foreignIdEnd);
+}
+
+function headerOf({ records }: JobBatch): BatchHeader {
+  return present(records.batches[0], 'a produced batch').header;
+}
