@@ -128,6 +128,8 @@ const CASES: Readonly<Record<string, Case>> = {
     after: 'MoldauConsumerGroupBehind',
   },
   MoldauQueueAging: found('queue-aging'),
+  MoldauQueuePaused: found('queue-paused'),
+  MoldauQueueRateLimited: found('queue-rate-limited'),
   MoldauTransactionHanging: found('transaction-hanging'),
   MoldauWorkStopped: found('task-failed', 'task-waiting', 'worker-silent'),
   MoldauMirrorBehind: found('mirror-behind'),

@@ -58,13 +58,19 @@ beforeAll(async () => {
   expect(await use('produce', 'greetings')).toMatchObject({ code: 0 });
   await using client = createClient({ bootstrap: [`kafka://${kafka}`] });
   await client.admin().alterGroupOffsets('readers', [{ topic: 'greetings', partition: 0, offset: 0n }]);
+  await client.admin().alterConfigs([{ type: 'topic', name: 'greetings', setting: 'queue.groups', value: 'mails' }]);
   expect(await use('topic', 'describe', 'unknown')).toMatchObject({ code: 1 });
   // A scrape leaves out the lag if the leader needs more than a second to answer.
   await until('a request has failed, and the lag is known', async () => {
     exposition = await (await fetch(`http://${admin}/metrics`)).text();
-    return ['requestmetrics_errors_total', 'consumergroup_lag_seconds{', 'group-stalled', 'backup_age'].every((each) =>
-      exposition.includes(each),
-    );
+    return [
+      'requestmetrics_errors_total',
+      'consumergroup_lag_seconds{',
+      'group-stalled',
+      'backup_age',
+      'queue_waiting_jobs{',
+      'queue-aging',
+    ].every((each) => exposition.includes(each));
   });
 }, START_TIMEOUT_MS);
 afterAll(() => nodes.close());
@@ -169,5 +175,20 @@ test('alert rules: the problem that the node serves fires the alert of its group
     expected,
     atMinute: 11,
   });
+  expect(code, said).toBe(0);
+});
+
+test('KEDA: the query of the guide counts the job of a queue without workers, unless the queue is paused', (context) => {
+  if (tool.missing !== undefined) return context.skip(tool.missing);
+  const guide = readFileSync(new URL('../docs/guide/scale-workers.md', import.meta.url), 'utf8');
+  const query = /query: >-\n(.*?)\n +threshold:/s.exec(guide)?.[1] ?? '';
+  expect(unserved(query)).toEqual([]);
+  const gauges = served().filter(({ name }) => name.startsWith('moldau_queue_'));
+  const series = gauges.flatMap(({ name, labels, value }) => [
+    [`${name}{${labels}}`, value],
+    [`${name}{${labels.replace('mails', 'paused')}}`, name.endsWith('_paused') ? '1' : value],
+  ]);
+  const expected = { [query]: ['{}'], [`${query.replaceAll('mails', 'paused')} == bool 0`]: ['{}'] };
+  const { code, said } = testQueries(tool.folder, [], { series: Object.fromEntries(series), expected, atMinute: 0 });
   expect(code, said).toBe(0);
 });

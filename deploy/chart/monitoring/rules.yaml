@@ -206,6 +206,22 @@ groups:
         annotations:
           summary: "Jobs of queue {{ $labels.name }} wait too long."
           description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
+      - alert: MoldauQueuePaused
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="queue-paused"}[3m]))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Jobs of queue {{ $labels.name }} wait too long, because it is paused."
+          description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells what to do."
+      - alert: MoldauQueueRateLimited
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="queue-rate-limited"}[3m]))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Jobs of queue {{ $labels.name }} wait too long, because it is at its rate limit."
+          description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells what to do."
       - alert: MoldauTransactionHanging
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="transaction-hanging"}[3m]))
         for: 5m

@@ -12,6 +12,7 @@ import type { StorageEvents } from './lifecycle/storage-events.ts';
 import { brokerDetails, brokerSamples } from './metrics/broker-metrics.ts';
 import { type BrokerInspection, inspectPartition } from './metrics/inspection.ts';
 import type { Partition } from './partitions/partition.ts';
+import { queueGauges } from './queues/queue-gauges.ts';
 import type { ShareDelivery } from './queues/share-delivery.ts';
 import { type WiredBroker, wireBroker } from './wiring.ts';
 
@@ -157,8 +158,9 @@ export class Broker {
   }
 
   async #details(): Promise<Iterable<MetricSample>> {
-    const { lag, problems, replicas } = this.#parts;
+    const { lag, problems, replicas, coordinators, requests, series } = this.#parts;
     const [found, measured] = await Promise.all([problems.samples(), lag.measure(this.groups.progress())]);
-    return brokerDetails(found, measured, [...replicas.led()]);
+    const queues = queueGauges(coordinators.shareStates, requests, series.queues);
+    return brokerDetails(found, queues, measured, [...replicas.led()]);
   }
 }

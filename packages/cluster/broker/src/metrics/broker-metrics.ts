@@ -147,10 +147,12 @@ export function* brokerSamples(of: {
 /** Metrics of single groups and partitions. Those that alerts need come first, since a response may omit the last. */
 export function* brokerDetails(
   problems: readonly MetricSample[],
+  queues: Iterable<MetricSample>,
   lag: MeasuredLag,
   led: readonly Partition[],
 ): Iterable<MetricSample> {
   yield* problems;
+  yield* queues;
   yield* lagSamples(lag.groups, lag);
   yield* partitionSamples(led);
   yield* partitionLagSamples(lag.groups, lag.wallMs);

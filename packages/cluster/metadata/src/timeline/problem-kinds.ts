@@ -39,6 +39,8 @@ const WARNINGS = [
   'storage-short',
   'disk-filling',
   'queue-full',
+  'queue-paused',
+  'queue-rate-limited',
   'task-waiting',
   'group-behind',
   'mirror-behind',

@@ -1,5 +1,5 @@
 import { counted, durationText, lagTrend, type SeriesSet, shortened, TREND_STEPS } from '@moldau/base';
-import { ABANDONED_MS, isThrowawayGroup, problemOf, type ShareGroupConfig } from '@moldau/metadata';
+import { ABANDONED_MS, isThrowawayGroup, type ProblemKind, problemOf, type ShareGroupConfig } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { IF_NORMAL } from './group-causes.ts';
 import { growthOf, type Values } from './growth.ts';
@@ -12,7 +12,7 @@ export interface QueueFacts extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
   readonly name: string;
   readonly topic: string;
   readonly normalMs: number;
-  readonly config: Pick<ShareGroupConfig, 'deadLetterTopic'>;
+  readonly config: Pick<ShareGroupConfig, 'deadLetterTopic' | 'isPaused' | 'rateLimit' | 'rateWindowMs'>;
   readonly waiting: Values;
   /** Whether the latest number of waiting jobs is only a lower bound. */
   readonly isPartlyCounted?: boolean;
@@ -20,6 +20,8 @@ export interface QueueFacts extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
   readonly oldestSeconds: Values;
   readonly done: Values;
   readonly failed: Values;
+  /** Number of partitions in which the rate limit keeps jobs from workers. */
+  readonly rateLimited: Values;
 }
 
 export function queueProblems(facts: QueueFacts): ClusterProblem[] {
@@ -30,7 +32,7 @@ export function queueProblems(facts: QueueFacts): ClusterProblem[] {
 }
 
 /** Returns a problem if jobs wait too long, and the workers will not finish them soon. */
-function aging({ name, normalMs, stepMs, endMs, ...series }: QueueFacts): ClusterProblem[] {
+function aging({ name, normalMs, stepMs, endMs, config, ...series }: QueueFacts): ClusterProblem[] {
   const known = (values: Values): number[] => values.slice(-TREND_STEPS).filter((each) => each !== undefined);
   const [waiting, ages, done] = [known(series.waiting), known(series.oldestSeconds), known(series.done)];
   const [count, oldestMs] = [waiting.at(-1) ?? 0, (ages.at(-1) ?? 0) * 1000];
@@ -42,15 +44,22 @@ function aging({ name, normalMs, stepMs, endMs, ...series }: QueueFacts): Cluste
   const perSecond = done.reduce((sum, rate) => sum + rate / done.length, 0);
   const running = known(series.running).at(-1) ?? 0;
   const isAncient = oldestMs > normalMs + ABANDONED_MS;
-  const found = (cause: string, nextStep: string): ClusterProblem[] => [
-    problemOf('queue-aging', {
+  const found = (cause: string, nextStep: string, kind: ProblemKind = 'queue-aging'): ClusterProblem[] => [
+    problemOf(kind, {
       summary: `queue ${shortened(name)} has ${series.isPartlyCounted ? 'at least ' : ''}${counted(count, 'job')} waiting, the oldest for ${durationText(oldestMs)}`,
       cause,
       nextStep: `${nextStep}; ${IF_NORMAL}`,
       sinceMs: Math.round(endMs - oldestMs),
-      isWarning: perSecond > 0,
+      isWarning: perSecond > 0 || kind !== 'queue-aging',
     }),
   ];
+  if (config.isPaused) return found('the queue is paused (`share.paused`)', 'resume it', 'queue-paused');
+  if (config.rateLimit > 0 && known(series.rateLimited).some((partitions) => partitions > 0))
+    return found(
+      `its rate limit allows only ${counted(config.rateLimit, 'job')} in ${durationText(config.rateWindowMs)}`,
+      'raise `share.rate.limit` or send fewer jobs, because more workers do not help',
+      'queue-rate-limited',
+    );
   if (perSecond === 0 && running > 0)
     return found(
       `its workers have taken ${counted(running, 'job')}, and finish none`,

@@ -26,9 +26,10 @@ export interface QueueFindings {
 }
 
 export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindings {
-  if (topicByName(image, SHARE_STATE_TOPIC) === undefined) return { problems: [], unchecked: [], names: [] };
   const namesOf = (some: readonly Series[]): string[] => [...new Set(some.map(({ name }) => name))];
   const latest = view.read({ scope: 'queue', measures: ['oldestSeconds', 'failed'], steps: ABSENT_STEPS });
+  if (latest.series.length === 0 && topicByName(image, SHARE_STATE_TOPIC) === undefined)
+    return { problems: [], unchecked: [], names: [] };
   const isSuspect = ({ name, measure, values }: Series): boolean => {
     const valueMin = measure === 'failed' ? 1 : normalWaitMs(image, name) / 1000;
     return values.some((value = 0) => value >= valueMin);
@@ -58,6 +59,7 @@ export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindi
       running: of('running'),
       oldestSeconds: of('oldestSeconds'),
       done: of('done'),
+      rateLimited: of('rateLimited'),
       failed: of('failed').map((level, index) => (isNew && index < first ? 0 : level)),
     });
   });

@@ -25,7 +25,7 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import { BrokerChannels } from '@moldau/coordinators';
-import { ApiService, type SeriesSample, SeriesService } from '@moldau/proto';
+import { ApiService, type QueuePartition, type SeriesSample, SeriesService } from '@moldau/proto';
 import type { Authorizer, BrokerView } from '../broker-view.ts';
 import { copyHandlers, copySteps } from './copy-steps.ts';
 import { type OwnSample, type SampledParts, Sampler } from './sampler.ts';
@@ -69,6 +69,7 @@ export class BrokerSeries implements SeriesView {
   /** The sequence number of the last sample of each broker. */
   readonly #sequences = new Map<NodeId, number>();
   #sequence = 0;
+  #queues: readonly QueuePartition[] = [];
   #latest: Promise<OwnSample> | undefined;
   /** Resolves when the next sample is begun. */
   #begun: Deferred<void> = deferred();
@@ -90,6 +91,11 @@ export class BrokerSeries implements SeriesView {
       const broker = parts.image().brokers.get(id);
       return this.#isClosed || broker?.fenced !== false ? undefined : broker.grpcAddress;
     });
+  }
+
+  /** The counts of queues in this broker's last sample. */
+  get queues(): readonly QueuePartition[] {
+    return this.#queues;
   }
 
   read(filter: SeriesFilter): SeriesSet {
@@ -210,7 +216,7 @@ export class BrokerSeries implements SeriesView {
       await this.#sum(end, own);
       this.#isSumming = false;
     }
-    await own;
+    this.#queues = (await own).measured.queues;
   }
 
   #offer(sample: Promise<OwnSample> | undefined): void {

@@ -83,10 +83,18 @@ export function queueRows(queues: readonly QueuePartition[], idOf: IdOf): Sample
 }
 
 /** Returns the values of one partition of a queue. `done` is 0 here, because the partition leaders count it. */
-function queueCells({ waiting, delayed, running, oldestMs, failed, unread }: QueueCounts) {
+function queueCells({ waiting, delayed, running, oldestMs, failed, unread, isRateLimited }: QueueCounts) {
   const certain = (count: number): number => (unread === 0 ? count : partialCell(Math.max(0, count - unread)));
   // Leave the age unknown if all waiting records are ones that the broker has not read yet. The oldest may be delayed,
   // and not due.
   const oldestSeconds = unread === 0 || waiting > unread ? oldestMs / 1000 : undefined;
-  return { waiting: certain(waiting), delayed: certain(delayed), running, oldestSeconds, done: 0, failed };
+  return {
+    waiting: certain(waiting),
+    delayed: certain(delayed),
+    running,
+    oldestSeconds,
+    done: 0,
+    failed,
+    rateLimited: Number(isRateLimited),
+  };
 }

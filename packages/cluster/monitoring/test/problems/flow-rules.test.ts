@@ -19,10 +19,19 @@ const flat = (value: number) => steps(() => value);
 const told = (problems: readonly { kind: string; summary: string; cause: string }[]): string =>
   problems.map(({ kind, summary, cause }) => `${kind}: ${summary} <- ${cause}`).join('\n');
 const NOTHING = /^$/;
+const CONFIG = { deadLetterTopic: '', isPaused: false, rateLimit: 0, rateWindowMs: 60_000 };
+const LIMITED = { ...CONFIG, rateLimit: 5 };
 const AGING = { waiting: flat(50), oldestSeconds: steps((at) => at * 10) };
 
 test.each<[string, Partial<QueueFacts>, RegExp]>([
   ['no worker', AGING, /^queue-aging: queue q has 50 jobs waiting, the oldest for 12 min <- no worker/],
+  ['a pause', { ...AGING, config: { ...CONFIG, isPaused: true } }, /^queue-paused: .* <- the queue is paused/],
+  [
+    'a rate limit',
+    { ...AGING, config: LIMITED, rateLimited: steps((at) => at % 3) },
+    /^queue-rate-limited: .*only 5 jobs in/,
+  ],
+  ['a rate limit and no worker', { ...AGING, config: LIMITED }, /^queue-aging: .* <- no worker/],
   ['hanging workers', { ...AGING, running: flat(2) }, /have taken 2 jobs, and finish none/],
   ['slow workers', { ...AGING, done: flat(0.25) }, /only 15 jobs a minute/],
   ['one partition is left', { ...AGING, done: flat(100) }, /leave the oldest/],
@@ -40,7 +49,7 @@ test.each<[string, Partial<QueueFacts>, RegExp]>([
   ['nightly', { ...AGING, normalMs: 90_000_000 }, NOTHING],
 ])('queue rules: %s', (_, given, expected) => {
   const idle = { waiting: flat(0), running: flat(0), oldestSeconds: flat(0), done: flat(0), failed: flat(0) };
-  const queue = { name: 'q', topic: 't', normalMs: 120_000, config: { deadLetterTopic: '' } };
+  const queue = { name: 'q', topic: 't', normalMs: 120_000, config: CONFIG, rateLimited: flat(0) };
   expect(told(queueProblems({ ...STEPS, ...idle, ...queue, ...given }))).toMatch(expected);
 });
 

@@ -11,7 +11,7 @@ export const SERIES_MEASURES: {
 } & { readonly [S in 'connector' | 'application' | 'mirror']: typeof REPORTED } & {
   readonly producer: readonly ['recordsIn'];
   readonly group: readonly ['lag', 'lagSeconds', 'consumed'];
-  readonly queue: readonly ['waiting', 'delayed', 'running', 'oldestSeconds', 'done', 'failed'];
+  readonly queue: readonly ['waiting', 'delayed', 'running', 'oldestSeconds', 'done', 'failed', 'rateLimited'];
   readonly disk: readonly ['freeBytes', 'totalBytes'];
 } = {
   cluster: TRAFFIC,
@@ -19,7 +19,7 @@ export const SERIES_MEASURES: {
   topic: TRAFFIC,
   producer: ['recordsIn'],
   group: ['lag', 'lagSeconds', 'consumed'],
-  queue: ['waiting', 'delayed', 'running', 'oldestSeconds', 'done', 'failed'],
+  queue: ['waiting', 'delayed', 'running', 'oldestSeconds', 'done', 'failed', 'rateLimited'],
   disk: ['freeBytes', 'totalBytes'],
   connector: REPORTED,
   application: REPORTED,

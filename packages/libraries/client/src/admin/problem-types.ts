@@ -37,6 +37,8 @@ export type ClusterProblemKind =
   | 'group-unused'
   | 'queue-aging'
   | 'queue-full'
+  | 'queue-paused'
+  | 'queue-rate-limited'
   | 'dead-letters-waiting'
   | 'dead-letters-growing'
   | 'transaction-hanging'

@@ -25,6 +25,8 @@ const LABELS: Readonly<Record<string, string>> = {
   'group-stalled': 'Reading stopped',
   'group-behind': 'Reading lags',
   'queue-aging': 'Jobs wait',
+  'queue-paused': 'Paused',
+  'queue-rate-limited': 'At its rate limit',
   'dead-letters-waiting': 'Queue blocked',
   'dead-letters-growing': 'Dead letters',
   'transaction-hanging': 'Left open',
