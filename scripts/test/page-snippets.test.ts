@@ -30,6 +30,10 @@ const CONTEXTS: Readonly<Record<string, string>> = {
     declare function sendMail(mail: Mail, attempt: number): Promise<void>;
     const producer = client.producer({ value: json<Mail>() });
     const consumer = client.consumer({ group: 'billing', topics: ['shop-orders'], value: json<Order>() });`,
+  jobs: `${CLIENT}
+    import { defineQueue, defineTopic } from '@moldau/client';
+    const mails = defineQueue('mails', { value: json<{ to: string }>() });
+    const queue = client.queue(mails);`,
   security: `${CLIENT}
     import { readFileSync } from 'node:fs';`,
   streams: `${CLIENT} ${STREAMS}
@@ -111,13 +115,15 @@ test('pages: the compiler names the wrong field of a call, for a declared topic 
     "client.worker(teas, { group: 'g', retries: 'many' }, () => {});",
     "client.consumer({ group: 'g', topics: [teas], prefetchBytes: 'many' });",
     "client.consumer({ assignments: [{ topic: teas, from: 'latest' }], prefetchBytes: 'many' });",
+    "client.worker(defineQueue('brew', { topic: teas }), { concurrency: 'many' }, () => {});",
+    "defineQueue('brew', { value: z.int(), retries: 'many' });",
     "defineTopic('teas', { value: z.int(), partitions: 'many' });",
     "client.consumer({ group: 'g', topics: ['teas'], prefetchBytes: 'many' });",
     "producer.send('teas', { value: 'many' });",
     "client.worker('teas', { group: 'g', retries: 'many' }, () => {});",
   ];
   const source = `${CLIENT}
-    import { defineTopic, type Transaction } from '@moldau/client';
+    import { defineQueue, defineTopic, type Transaction } from '@moldau/client';
     import { z } from 'zod';
     const teas = defineTopic('teas', { value: z.object({ grams: z.int() }) });
     const producer = client.producer({ value: json<number>() });

@@ -251,10 +251,16 @@ export class Client {
     options: QueueWorkerOptions,
     handler: (job: QueueJob<Key, Value>) => unknown,
   ): Worker<Key, Value>;
-  worker<K = Uint8Array, V = Uint8Array, Key = unknown, Value = unknown>(
-    topic: ByTopic<Value, string, DeclaredTopic<unknown, Key, unknown, Value>>,
-    options: ByTopic<Value, WorkerOptions<K, V>, TypedWorkerOptions>,
-    handler: (job: ByTopic<Value, Job<K, V>, Job<Key, Value>>) => unknown,
+  worker<K = Uint8Array, V = Uint8Array, Key = unknown, Value = unknown, OfQueue = unknown>(
+    topic: ByTopic<
+      OfQueue,
+      ByTopic<Value, string, DeclaredTopic<unknown, Key, unknown, Value>>,
+      DeclaredQueue<unknown, Key, unknown, OfQueue>
+    >,
+    options: ByTopic<OfQueue, ByTopic<Value, WorkerOptions<K, V>, TypedWorkerOptions>, QueueWorkerOptions>,
+    handler: (
+      job: ByTopic<OfQueue, ByTopic<Value, Job<K, V>, Job<Key, Value>>, NoInfer<QueueJob<Key, OfQueue>>>,
+    ) => unknown,
   ): ByTopic<Value, Worker<K, V>, Worker<Key, Value>>;
   worker(
     topic: string | DeclaredTopic | DeclaredQueue,
@@ -314,7 +320,9 @@ export class Client {
    *
    * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION with `kafka://` addresses, CLOSED
    */
-  queue<Key, Value>(declared: DeclaredQueue<Key, unknown, Value, unknown>): Queue<Key, Value>;
+  queue<Key, Value, ReadKey, ReadValue>(
+    declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>,
+  ): Queue<Key, Value, ReadKey, ReadValue>;
   queue(declared: DeclaredQueue): Queue<unknown, unknown> {
     if (this.#areQueuesClosed) this.#throwIfClosed();
     const open = this.#queues.get(declared);

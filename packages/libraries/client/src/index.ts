@@ -68,6 +68,7 @@ export type {
   SendOptions,
 } from './producer/producer-options.ts';
 export { type DeclaredQueue, defineQueue, type QueueDefinition, type QueueRules } from './queue/declared-queue.ts';
+export type { QueuedJob, QueuedJobPage } from './queue/listed-jobs.ts';
 export { Queue } from './queue/queue.ts';
 export type { JobOptions, QueueJob, QueueWorkerOptions, SentJob } from './queue/queue-options.ts';
 export type { HeadersInit, Message, ProducerRecord, RecordMetadata } from './record.ts';

@@ -20,10 +20,16 @@ export function shareStartHandlers({ authorizer, requests }: Services, share: Sh
       checkCount(partitions.length, ITEMS_PER_MESSAGE_MAX, 'partitions');
       const results = partitions.map(async (partition) => {
         const key = { groupId, topicId, partition };
-        const rejection = await share.start(key, access, start === 'unspecified' ? undefined : start);
-        if (rejection === undefined) return StartShareResult.create({ errorCode: NO_ERROR });
-        const { code, message } = rejection;
-        return { errorCode: errorNumber(code), message, currentLeader: leaderInstead(requests, code, key) };
+        const started = await share.start(key, access, start === 'unspecified' ? undefined : start);
+        if (!('code' in started))
+          return StartShareResult.create({ errorCode: NO_ERROR, skippedOffsets: started.skippedOffsets });
+        const { code, message } = started;
+        return {
+          errorCode: errorNumber(code),
+          message,
+          currentLeader: leaderInstead(requests, code, key),
+          skippedOffsets: 0,
+        };
       });
       return { results: await Promise.all(results) };
     }),

@@ -107,6 +107,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   readonly partition: Partition;
   /** Members that have asked for records or acknowledged some, and have not left. */
   readonly members: Set<string> = new Set();
+  /** Number of offsets in the log before the start of the group, if this leader has fixed it. */
+  skippedOffsets = 0;
   readonly #context: ShareContext;
   readonly #leader: PartitionLeader;
   readonly #start: ShareStart;
@@ -637,6 +639,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
           // The high watermark may be too low until it has reached the start of this epoch.
           if (!this.#leader.reachedEpochStart) throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'not settled');
           startOffset = await this.#firstOffset();
+          this.skippedOffsets = Math.max(startOffset - (this.partition.history.startOffset ?? 0), 0);
           await states.write(this.key, this.#nextWriter(), { startOffset, batches: [] });
         }
         if (this.#hasEnded) return;

@@ -117,9 +117,13 @@ export class ShareDelivery {
   }
 
   /** Resolves when the group has a stored start offset in the partition, or with the reason why it has none yet. */
-  async start(key: SharePartitionKey, access: Access, start: ShareStart): Promise<ShareRejection | undefined> {
+  async start(
+    key: SharePartitionKey,
+    access: Access,
+    start: ShareStart,
+  ): Promise<ShareRejection | Pick<LedSharePartition, 'skippedOffsets'>> {
     const led = this.#open(key, access, start);
-    return 'code' in led ? led : await led.opened();
+    return 'code' in led ? led : ((await led.opened()) ?? led);
   }
 
   #open(key: SharePartitionKey, access: Access, start: ShareStart): LedSharePartition | ShareRejection {

@@ -8918,18 +8918,22 @@ export interface StartShareResult {
   readonly errorCode: number;
   readonly message: string;
   readonly currentLeader: CurrentLeader | undefined;
+  /** Number of offsets in the log before the start, if this leader has fixed it. */
+  readonly skippedOffsets: number;
 }
 export const StartShareResult: MessageCodec<StartShareResult> = messageCodec<StartShareResult>({
-  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined }),
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, skippedOffsets: 0 }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
     if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
+    if (m.skippedOffsets !== 0) int64Write(w.uint32(32), m.skippedOffsets);
   },
   read(r, end) {
     let errorCode: number = 0;
     let message: string = '';
     let currentLeader: CurrentLeader | undefined = undefined;
+    let skippedOffsets: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8942,11 +8946,14 @@ export const StartShareResult: MessageCodec<StartShareResult> = messageCodec<Sta
         case 26:
           currentLeader = readNested(r, CurrentLeader);
           break;
+        case 32:
+          skippedOffsets = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, currentLeader };
+    return { errorCode, message, currentLeader, skippedOffsets };
   },
 });
 

@@ -23,8 +23,8 @@ export function typedFields(topics: readonly DeclaredTopic[]): FieldsReader<unkn
   return ({ topic, partition }, record: BatchRecord) => {
     const typed = present(byName.get(topic), 'the definition of a topic that is read');
     const { offset } = record;
-    const key = read(typed.key, record.key, { topic, partition, offset, part: 'key' });
-    const value = read(typed.value, record.value, { topic, partition, offset, part: 'value' });
+    const key = readField(typed.key, record.key, { topic, partition, offset, part: 'key' });
+    const value = readField(typed.value, record.value, { topic, partition, offset, part: 'value' });
     if (key instanceof Promise || value instanceof Promise) return Promise.all([key, value]).then(joinFields);
     return joinFields([key, value]);
   };
@@ -35,7 +35,8 @@ function joinFields([key, value]: readonly [Validated<unknown>, Validated<unknow
   return value instanceof MoldauError ? value : { key: key.output, value: value.output };
 }
 
-function read(
+/** Decodes and validates one key or value. */
+export function readField(
   part: TopicPart,
   bytes: Uint8Array | null,
   field: FieldPlace,

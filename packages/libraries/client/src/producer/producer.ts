@@ -15,7 +15,7 @@ import type { Connections } from '../cluster/connections.ts';
 import type { Standby } from '../cluster/standby.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { codecOrBytes } from '../codec.ts';
-import { checkDelayHeaders, type DelayOptions, delayHeader, isDelayHeader } from '../delays.ts';
+import { checkDelayHeaders, type DelayOptions, delayHeader, delayOf, isDelayHeader } from '../delays.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
 import {
@@ -34,6 +34,7 @@ import { encodeTypedRecord } from '../typed/typed-record.ts';
 import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { BufferPool } from './buffer-pool.ts';
+import { DelayRetention } from './delay-retention.ts';
 import { DeliveryClock } from './delivery-clock.ts';
 import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
 import { PartitionQueue } from './partition-queue.ts';
@@ -112,6 +113,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #declared = new WeakSet<DeclaredTopic>();
   readonly #pool: BufferPool;
   readonly #deliveryClock: DeliveryClock;
+  readonly #delayRetention: DelayRetention;
   readonly #sender: Sender;
   readonly #transactions: Transactions<K, V> | undefined;
   readonly #topics = new Map<string, TopicQueues>();
@@ -135,6 +137,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#limits = producerLimits(options);
     this.#pool = new BufferPool(this.#limits);
     this.#deliveryClock = new DeliveryClock(context.ports.clock);
+    this.#delayRetention = new DelayRetention(context, this.#aborter);
     this.#missingMs = options.topicTimeoutMs;
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
@@ -422,7 +425,13 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const added = delay && delayHeader(topic, delay, record.timestamp === undefined ? undefined : nowMs);
     const isDelayed = added !== undefined || encoded.data.headers.some(isDelayHeader);
     const checked = this.#checkSize(topic, isDelayed ? this.#delayed(topic, encoded, added) : encoded);
-    return this.#context.asJob?.(checked) ?? checked;
+    if (this.#context.asJob !== undefined) return this.#context.asJob(checked);
+    if (isDelayed)
+      this.#delayRetention.note(
+        topic,
+        delayOf(checked.data.headers, checked.timestamp < 0 ? nowMs : checked.timestamp),
+      );
+    return checked;
   }
 
   /** @throws MoldauError BAD_RECORD */

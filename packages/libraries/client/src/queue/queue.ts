@@ -1,12 +1,18 @@
 import { type Clock, utf8Encode } from '@moldau/base';
 import { JOB_GROUP, JOB_ID, type RecordHeader } from '@moldau/records';
+import type { Admin } from '../admin/admin.ts';
+import { type AdminOptions, callOptions } from '../admin/admin-options.ts';
+import type { JobChange, JobFilter } from '../admin/job-types.ts';
+import type { QueueCounts } from '../admin/queue-types.ts';
 import { MoldauError } from '../errors.ts';
 import { jobTimeOf } from '../ports.ts';
 import { Producer } from '../producer/producer.ts';
 import type { StartingWorkers } from '../producer/starting-workers.ts';
 import { type EncodedRecord, headersOf } from '../record.ts';
+import { within } from '../waiting.ts';
 import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
 import { checkJobId } from './job-ids.ts';
+import { type QueuedJobPage, queuedJob } from './listed-jobs.ts';
 import { JOB_OPTIONS, type JobOptions, type SentJob } from './queue-options.ts';
 import { QueuePresence } from './queue-presence.ts';
 import type { QueueParts } from './queue-setup.ts';
@@ -17,17 +23,20 @@ export interface QueueContext extends QueueParts {
   readonly onClosed: () => void;
 }
 
-/** Sends and manages the jobs of a declared queue. Created by `client.queue(...)`, and closed with its client. */
-export class Queue<Key = string, Value = unknown> {
+/**
+ * Sends and manages the jobs of a declared queue. Created by `client.queue(...)`, and closed with its client. `send` takes
+ * `Key` and `Value`; the other two types are what the schemas make of them.
+ */
+export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Value> {
   readonly #context: QueueContext;
-  readonly #declared: DeclaredQueue;
+  readonly #declared: DeclaredQueue<unknown, ReadKey, unknown, ReadValue>;
   readonly #presence: QueuePresence;
   readonly #producer: Producer;
   readonly #clock: Clock;
   /** Keeps a job from the other queues of a shared topic. */
   readonly #groupHeader: RecordHeader | undefined;
 
-  constructor(context: QueueContext, declared: DeclaredQueue<Key, unknown, Value, unknown>) {
+  constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
     const { source, registrations, startingWorkers } = context;
     const { name, topic } = declared;
     this.#context = context;
@@ -59,6 +68,47 @@ export class Queue<Key = string, Value = unknown> {
     return { id: id ?? `@${partition}:${offset}`, partition, offset, duplicate: sent.duplicate === true };
   }
 
+  /** Cancels a job that no worker has. @throws MoldauError like `admin.cancelJob` */
+  async cancel(id: string, options: AdminOptions = {}): Promise<JobChange> {
+    return await (await this.#admin(options)).cancelJob({ ...this.#names, id }, options);
+  }
+
+  /** Ends the delay or the backoff of a job. @throws MoldauError like `admin.runJob` */
+  async runNow(id: string, options: AdminOptions = {}): Promise<JobChange> {
+    return await (await this.#admin(options)).runJob({ ...this.#names, id }, options);
+  }
+
+  /** Lets no further job start, on any worker, until {@link resume}. The queue still accepts jobs. */
+  async pause(options: AdminOptions = {}): Promise<void> {
+    await (await this.#admin(options)).pauseQueue(this.#declared.name, options);
+  }
+
+  async resume(options: AdminOptions = {}): Promise<void> {
+    await (await this.#admin(options)).resumeQueue(this.#declared.name, options);
+  }
+
+  /** Counts the jobs by their state. @throws MoldauError LEADER_NOT_AVAILABLE, and like `admin.describeQueues` */
+  async counts(options: AdminOptions = {}): Promise<QueueCounts> {
+    const { group, topic } = this.#names;
+    const [found] = await (await this.#admin(options)).describeQueues([group], options);
+    if (found?.counts !== undefined) return found.counts;
+    const reason =
+      found === undefined
+        ? 'no broker shows it: check that this client may describe its group'
+        : 'the leader of a partition has not answered: try again';
+    throw new MoldauError('LEADER_NOT_AVAILABLE', `queue ${group} cannot be counted, because ${reason}`, { topic });
+  }
+
+  /** Returns a page of the unfinished jobs. @throws MoldauError like `admin.listJobs` */
+  async jobs(
+    filter: Omit<JobFilter, 'group' | 'topic'> = {},
+    options: AdminOptions = {},
+  ): Promise<QueuedJobPage<ReadKey, ReadValue>> {
+    checkOptionNames('queue.jobs', filter, { names: { state: true, limit: true, after: true } });
+    const { jobs, next } = await (await this.#admin(options)).listJobs({ ...filter, ...this.#names }, options);
+    return { jobs: await Promise.all(jobs.map((job) => queuedJob(this.#declared.topic, job))), next };
+  }
+
   /** Accepts no more jobs, and delivers those that were sent, unless `drain` is false. The queue stays in the cluster. */
   async close(options: { readonly drain?: boolean } = {}): Promise<void> {
     await this.#producer.close(options);
@@ -67,6 +117,22 @@ export class Queue<Key = string, Value = unknown> {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
+  }
+
+  get #names(): Pick<JobFilter, 'group' | 'topic'> {
+    return { group: this.#declared.name, topic: this.#declared.topic.name };
+  }
+
+  /** Returns the admin when the queue is set up. */
+  async #admin(options: AdminOptions): Promise<Admin> {
+    const { admin, source } = this.#context;
+    const { timeoutMs, signal } = callOptions(options);
+    const late = (): MoldauError =>
+      new MoldauError('TIMED_OUT', `queue ${this.#declared.name} was not set up within ${timeoutMs} ms`);
+    const checked = this.#presence.check();
+    const error = checked && (await within(source.ports.timers, checked, { timeoutMs, signal, late }));
+    if (error !== undefined) throw error;
+    return admin;
   }
 
   #headers({ id, headers: given = [] }: JobOptions<Key>): readonly RecordHeader[] {

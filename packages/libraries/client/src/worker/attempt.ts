@@ -4,7 +4,7 @@ import type { RecordHeader } from '@moldau/records';
 import { MoldauError } from '../errors.ts';
 import { jobIdOf } from '../queue/job-ids.ts';
 import type { Message } from '../record.ts';
-import type { JobSignal, RunningJob } from './worker-options.ts';
+import type { RunningJob } from './worker-options.ts';
 
 /** Time that a handler gets to end after its timeout. Waiting without a limit would let one job stop its worker. */
 const GRACE_MS = 3_000;
@@ -17,7 +17,7 @@ export class Attempt {
   #timer: Timer | undefined;
 
   /** Created when it is first read, because most handlers never read it. */
-  get signal(): JobSignal {
+  get signal(): AbortSignal {
     this.#controller ??= new AbortController();
     if (this.#reason !== undefined) this.#controller.abort(this.#reason);
     return this.#controller.signal;
@@ -112,7 +112,7 @@ export class AttemptedJob<K, V> implements RunningJob<K, V> {
     return jobIdOf(this);
   }
 
-  get signal(): JobSignal {
+  get signal(): AbortSignal {
     return this.#of.signal;
   }
 }

@@ -98,9 +98,9 @@ export class GroupConfigs {
     await this.#forOption(`from: ${from}`, this.set(this.#group, { [OFFSET_RESET]: from }));
   }
 
-  /** Whether the group is known to start at the first record of each partition. */
-  async startsEarliest(): Promise<boolean> {
-    return (await this.#read(this.#group))[OFFSET_RESET] === 'earliest';
+  /** Returns where the group starts in a partition that it has never read; the default if that is not shown. */
+  async offsetReset(): Promise<string> {
+    return (await this.#read(this.#group))[OFFSET_RESET] ?? 'latest';
   }
 
   /** Whether the group is known to get the records of aborted transactions. */
@@ -166,6 +166,7 @@ export class GroupConfigs {
     }
   }
 
+  /** Writes the configs unless they have these values, and gives the brokers time to learn of them. */
   async set(target: ConfigTarget, wanted: Configs): Promise<void> {
     if (includes(await this.#read(target), wanted)) return;
     const changes = Object.entries(wanted).map(([setting, value]) => ({ ...target, setting, value }));

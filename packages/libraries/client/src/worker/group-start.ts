@@ -3,6 +3,7 @@ import { ShareApiService, type ShareStart } from '@moldau/proto';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { KnownTopic } from '../cluster/cluster-metadata.ts';
 import { askLeaders } from '../cluster/leader-calls.ts';
+import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { Coordinator } from '../coordinator/coordinator.ts';
 import { MoldauError } from '../errors.ts';
 import { SHARE_OFFSETS } from '../kafka/calls/share-calls.ts';
@@ -55,6 +56,8 @@ export class GroupStart {
   #started = { topicId: '', partitions: new Set<number>() };
   /** With a standby: the stay in the cluster whose group has got its configs. */
   #configuredIn: AbortSignalLike | undefined;
+  /** Number of records before the start offsets that this worker has fixed, until it is logged. */
+  #skipped = 0;
   #readsAll = false;
   #isReady = false;
   #reason = 'no broker has answered yet';
@@ -152,6 +155,7 @@ export class GroupStart {
     for (let at = 0; at < others.length; at += PARTITIONS_PER_CALL)
       await this.#start(topicId, others.slice(at, at + PARTITIONS_PER_CALL), start);
     if (!started.has(0)) await this.#start(topicId, [0], start);
+    this.#logSkipped();
     return missing.length === 0 ? topic : undefined;
   }
 
@@ -175,8 +179,12 @@ export class GroupStart {
             signal: this.#aborter,
           });
           // These are read at once, also if another partition is offline.
-          for (const [index, { partition }] of asked.entries())
-            if (results[index]?.errorCode === NO_ERROR) started.add(partition);
+          for (const [index, { partition }] of asked.entries()) {
+            const result = results[index];
+            if (result?.errorCode !== NO_ERROR) continue;
+            started.add(partition);
+            this.#skipped += result.skippedOffsets;
+          }
           this.#events.onChange();
           return results;
         },
@@ -191,10 +199,12 @@ export class GroupStart {
     const { clock, timers, logger } = this.#source.ports;
     const { group, from } = this.#settings;
     if (from !== undefined) await this.#patiently(() => this.configs.startFrom(from));
+    let topic = await this.#patiently(() => this.#currentTopic());
+    const reset = from ?? (await this.#patiently(() => this.configs.offsetReset()));
+    if (isKafka && reset === 'latest') await this.#countSkipped(topic);
     this.#readsAll = true;
     this.#events.onChange();
-    let topic = await this.#patiently(() => this.#currentTopic());
-    if (from === 'earliest' || (await this.#patiently(() => this.configs.startsEarliest()))) return this.#ready();
+    if (reset === 'earliest') return this.#ready();
     const warn = (event: string, reason: string): void =>
       logger.warn(event, { group, topic: this.#topic, reason: `${reason}; with from: 'earliest' no job is missed` });
     const warnOfAdded = (): void =>
@@ -218,27 +228,59 @@ export class GroupStart {
     }
   }
 
+  /** Counts the records of the partitions that the group has never read, by the Kafka protocol. It must precede the reads. */
+  async #countSkipped(topic: KnownTopic): Promise<void> {
+    const { group } = this.#settings;
+    try {
+      const limits = { timeoutMs: CONFIRM_MS_MAX, signal: this.#aborter };
+      const partitions = await this.#withoutStart(new Coordinator(this.#source, group), topic, limits.timeoutMs);
+      const sum = async (timestamp: number): Promise<number> => {
+        const queries = partitions.map((partition) => ({ topic: this.#topic, partition, timestamp }));
+        return (await listOffsets(this.#source, queries, limits)).reduce((total, { offset }) => total + offset, 0);
+      };
+      if (partitions.length > 0) this.#skipped = (await sum(LATEST)) - (await sum(EARLIEST));
+      this.#logSkipped();
+    } catch (err) {
+      if (!(err instanceof MoldauError) || this.#aborter.aborted) throw err;
+      this.#source.ports.logger.info('worker.skipped_records_unknown', { group, err });
+    }
+  }
+
+  #logSkipped(): void {
+    const records = this.#skipped;
+    this.#skipped = 0;
+    if (records <= 0) return;
+    const reason = `the group is new, and skips up to ${records} earlier records: a declared queue, or a new group with from: 'earliest', gets them`;
+    this.#source.ports.logger.warn('worker.records_skipped', {
+      group: this.#settings.group,
+      topic: this.#topic,
+      records,
+      reason,
+    });
+  }
+
+  /** Returns the partitions for which the coordinator shows no start offset, by the Kafka protocol. */
+  async #withoutStart(coordinator: Coordinator, { partitionCount }: KnownTopic, timeoutMs: number): Promise<number[]> {
+    const partitions = Array.from({ length: partitionCount }, (_, index) => index);
+    const request = { groups: [{ groupId: coordinator.groupId, topics: [{ topicName: this.#topic, partitions }] }] };
+    const limits = { timeoutMs, signal: this.#aborter };
+    const { groups } = await coordinator.askUntil(SHARE_OFFSETS, request, (got) => got.groups[0]?.errorCode, limits);
+    const shown = groups[0]?.topics[0]?.partitions ?? [];
+    const stored = shown.filter(({ errorCode, startOffset }) => errorCode === NO_ERROR && startOffset >= 0);
+    const started = new Set(stored.map(({ partitionIndex }) => partitionIndex));
+    return partitions.filter((partition) => !started.has(partition));
+  }
+
   /** Whether the coordinator soon shows a start offset for each partition, by the Kafka protocol. */
-  async #isStartStored({ partitionCount }: KnownTopic): Promise<boolean> {
+  async #isStartStored(topic: KnownTopic): Promise<boolean> {
     const { clock, timers, logger } = this.#source.ports;
     const { group } = this.#settings;
     const coordinator = new Coordinator(this.#source, group);
-    const partitions = Array.from({ length: partitionCount }, (_, index) => index);
-    const request = { groups: [{ groupId: group, topics: [{ topicName: this.#topic, partitions }] }] };
-    // Apache Kafka can take seconds for its first answer with an offset.
-    const limits = { timeoutMs: ATTEMPT_TIMEOUT_MS, signal: this.#aborter };
     const deadlineMs = clock.nowMs() + CONFIRM_MS_MAX;
     try {
       while (clock.nowMs() < deadlineMs) {
-        const { groups } = await coordinator.askUntil(
-          SHARE_OFFSETS,
-          request,
-          (got) => got.groups[0]?.errorCode,
-          limits,
-        );
-        const shown = groups[0]?.topics[0]?.partitions ?? [];
-        const stored = shown.filter(({ errorCode, startOffset }) => errorCode === NO_ERROR && startOffset >= 0);
-        if (stored.length === partitionCount) return true;
+        // Apache Kafka can take seconds for its first answer with an offset.
+        if ((await this.#withoutStart(coordinator, topic, ATTEMPT_TIMEOUT_MS)).length === 0) return true;
         await delay(timers, FIRST_READ_MS, this.#aborter);
       }
     } catch (err) {

@@ -25,13 +25,9 @@ export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
   /** The id that its sender gave it, or `@PARTITION:OFFSET`. It is the same in each attempt. */
   readonly id: string;
   /** Aborts after `timeout`, when the worker loses the job, and at `close({ drain: false })`. Its reason is a MoldauError. */
-  readonly signal: JobSignal;
+  // biome-ignore lint/style/noRestrictedGlobals: fetch takes only the platform's signal
+  readonly signal: AbortSignal;
 }
-
-/** The platform's `AbortSignal`. Written like this, it also compiles in programs without the types of Node or the DOM. */
-export type JobSignal = typeof globalThis extends { AbortSignal: { prototype: infer Signal } }
-  ? Signal
-  : AbortSignalLike;
 
 /** Options of `client.worker`. */
 export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {

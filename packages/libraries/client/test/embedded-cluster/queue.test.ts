@@ -8,12 +8,14 @@ import {
   createClient,
   type DeclaredQueue,
   defineQueue,
+  defineTopic,
   json,
+  type NewAcl,
   type QueueJob,
   type SentJob,
   string,
 } from '../../src/index.ts';
-import { take } from '../outcomes.ts';
+import { codeOf, take } from '../outcomes.ts';
 
 const HOUR_MS = 3_600_000;
 const value = string();
@@ -116,14 +118,13 @@ test('queue: a handler can send a job while its client closes', async () => {
     await closing.promise;
     await client.queue(next).send('b', { headers });
   });
-  await client.queue(first).send('a');
+  await client.queue(first).send('a', { id: 'only of a' });
   await started.promise;
   const closed = client.close();
   closing.resolve();
   await closed;
   expect(() => client.queue(next)).toThrow('the client is closed');
-  const got = collect(next);
-  await until(() => expect(got).toEqual(['b']));
+  expect((await connect().queue(next).jobs()).jobs).toMatchObject([{ id: '@0:0', value: 'b' }]);
 });
 
 test('queue: the clock of the test cluster drives delays, timeouts and retries', async () => {
@@ -150,4 +151,142 @@ test('queue: the clock of the test cluster drives delays, timeouts and retries',
   const letters = await take(client.consumer({ assignments: [{ topic: 'dlq.prepared', from: 'earliest' }], value }), 1);
   expect(letters).toMatchObject([{ value: 'slow' }]);
   await worker.close();
+});
+
+test('queue: it counts, lists, cancels and runs its jobs, before any worker and while it is paused', async () => {
+  const declared = defineQueue('managed', { value: json<number>() });
+  const client = connect();
+  const queue = client.queue(declared);
+  await queue.pause();
+  await queue.send(1, { id: 'first', delay: '1d' });
+  const second = await queue.send(2, { key: 'k', delay: '1d' });
+  await client.producer().send('managed', { value: null });
+  expect(await queue.counts()).toMatchObject({ waiting: 1, delayed: 2 });
+  expect((await queue.jobs()).jobs).toMatchObject([
+    { id: 'first', value: 1 },
+    { id: second.id, key: 'k', value: 2 },
+    { error: { code: 'BAD_RECORD' } },
+  ]);
+  expect(await queue.cancel('first')).toMatchObject({ outcome: 'changed' });
+  expect(await queue.runNow(second.id)).toMatchObject({ outcome: 'changed' });
+  const got = collect(declared);
+  await until(async () => expect(await queue.counts()).toMatchObject({ waiting: 2, delayed: 0, workers: 1 }));
+  expect(got).toEqual([]);
+  await queue.resume();
+  await until(async () => expect(await queue.counts()).toMatchObject({ waiting: 0, running: 0, failed: 1 }));
+  expect(got).toEqual([2]);
+});
+
+test('queue: an id counts once within its window, and chooses the partition unless the key is needed for the order', async () => {
+  const client = connect();
+  const topic = defineTopic('ids', { value, partitions: 4 });
+  const loose = client.queue(defineQueue('loose', { topic, idWindow: '10m' }));
+  const ordered = client.queue(defineQueue('ordered', { topic, orderBy: 'key' }));
+  const first = await loose.send('v', { id: 'same' });
+  const letters = [...'abcdef'];
+  const repeated = await Promise.all(letters.map((key) => loose.send('v', { id: 'same', key })));
+  expect(repeated).toEqual(letters.map(() => ({ ...first, duplicate: true })));
+  const ofKey = await Promise.all(letters.map((id) => ordered.send('v', { id, key: 'same' })));
+  expect(ofKey).toMatchObject(letters.map((id) => ({ id, partition: first.partition, duplicate: false })));
+  await cluster.clock.advance(11 * 60_000);
+  expect(await loose.send('v', { id: 'same' })).toMatchObject({ duplicate: false });
+});
+
+test('queue: a sender refuses jobs after its queue was deleted, until it is set up again', async () => {
+  const declared = defineQueue('deleted', { value });
+  const client = connect();
+  await client.queue(declared).send('a');
+  await client.admin().alterConfigs([{ type: 'topic', name: 'deleted', setting: 'queue.groups', value: undefined }]);
+  await cluster.clock.advance(5_000);
+  await expect(client.queue(declared).send('b')).rejects.toMatchObject({ code: 'GROUP_ID_NOT_FOUND' });
+  expect(events('queue.deleted')).toHaveLength(1);
+  await connect().ensureQueue(declared);
+  expect(await client.queue(declared).send('c')).toMatchObject({ offset: 1n });
+});
+
+test.each<[object, string]>([
+  [{ attempts: 3 }, 'use retries'],
+  [{ limiter: { max: 1 } }, 'use rateLimit'],
+  [{ rateLimit: { max: 1, duration: 1000 } }, 'use jobs'],
+  [{ rateLimit: { jobs: 0, per: '1s' } }, 'rateLimit.jobs must be'],
+  [{ backoff: { type: 'fixed' } }, 'always doubles'],
+  [{ timeout: '30' }, 'timeout is "30"'],
+  [{ idWindow: 60 }, 'from 1000'],
+  [{ orderBy: 'id' }, "orderBy must be 'key'"],
+  [{ topic: prepared.topic }, 'both topic and value'],
+  [{ configs: { 'queue.groups': 'a' } }, 'adds itself'],
+])('queue: wrong declaration %# is refused', (options, message) => {
+  expect(() => defineQueue('q', { value, ...options })).toThrow(message);
+});
+
+test('queue: options that would have no effect, and kafka:// addresses, are refused', async () => {
+  const client = connect();
+  const advice = { jobId: 'use id', priority: 'second queue', repeat: 'schedules', timeout: 'option of defineQueue' };
+  for (const [name, message] of Object.entries(advice)) {
+    await expect(client.queue(prepared).send('v', { [name]: 1 })).rejects.toThrow(message);
+    expect(() => client.worker(prepared, { [name]: 1 }, () => undefined)).toThrow(message);
+  }
+  expect(() => connect('Kafka').queue(prepared)).toThrow('does not work with kafka://');
+  expect(() => connect('Kafka').worker(prepared, {}, () => undefined)).toThrow('does not work with kafka://');
+});
+
+test.each(['gRPC', 'Kafka'] as const)(
+  'plain topic over %s: skipped records and a delay beyond the retention are logged',
+  async (protocol) => {
+    const topic = `plain-${protocol}`;
+    await cluster.createTopic(topic, { partitions: 2 });
+    const client = connect(protocol);
+    const producer = client.producer({ value });
+    await producer.send(topic, { value: 'soon', partition: 0 }, { delay: '6d' });
+    await producer.send('prepared', { value: 'kept' }, { delay: '30d' });
+    await producer.send(topic, { value: 'trial ends', partition: 1 }, { delay: '30d' });
+    client.worker(topic, { group: topic }, () => undefined);
+    await until(() => expect(events('worker.records_skipped')).toMatchObject([{ topic, records: 2 }]));
+    await until(() =>
+      expect(events('producer.delay_beyond_retention')).toMatchObject([{ topic, delayMs: 720 * HOUR_MS }]),
+    );
+  },
+);
+
+test('queue: a prepared queue needs exactly the listed rights', async () => {
+  await using locked = await startCluster({
+    settings: { 'authorizer.class.name': 'StandardAuthorizer', 'allow.everyone.if.no.acl.found': true },
+  });
+  const declared = defineQueue('q', { value, orderBy: 'key', retries: 9, rateLimit: { jobs: 99, per: '1s' } });
+  const admin = locked.client().admin();
+  const acl = (right: string, principal = 'User:ANONYMOUS'): NewAcl => {
+    const [operation, resourceType, resourceName] = right.split(' ');
+    return { principal, operation, resourceType, resourceName } as NewAcl;
+  };
+  // With an ACL for everything, nothing is open to all.
+  await admin.createAcls([
+    acl('alter cluster kafka-cluster'),
+    acl('all topic *', 'User:other'),
+    acl('all group *', 'User:other'),
+  ]);
+  const withRights = async (rights: readonly string[], work: (client: Client) => Promise<unknown>): Promise<string> => {
+    const acls = rights.map((right) => acl(right));
+    await admin.deleteAcls(
+      (['topic', 'group'] as const).map((resourceType) => ({ principal: 'User:ANONYMOUS', resourceType })),
+    );
+    await admin.createAcls(acls);
+    await until(async () => expect(await admin.describeAcls()).toHaveLength(3 + acls.length));
+    await using client = locked.client();
+    return await codeOf(work(client));
+  };
+  const both = ['describe-configs topic q', 'describe-configs group q'];
+  const ofLetters = ['create', 'write', 'describe-configs'].map((operation) => `${operation} topic dlq.q`);
+  const ofSetup = [...both, ...ofLetters, 'describe topic q', 'create topic q', 'alter-configs group q'];
+  expect(await withRights(ofSetup, (client) => client.ensureQueue(declared))).toBe('no error');
+  const send = (client: Client) => client.queue(declared).send('v', { id: 'a' });
+  const work = (client: Client) =>
+    new Promise((resolve, reject) => void client.worker(declared, {}, resolve).closed.catch(reject));
+  for (const [rights, use] of [
+    [[...both, 'write topic q'], send],
+    [[...both, 'read topic q', 'read group q'], work],
+  ] as const) {
+    for (const index of rights.keys())
+      expect(await withRights(rights.toSpliced(index, 1), use)).toMatch(/AUTHORIZATION_FAILED/);
+    expect(await withRights(rights, use)).toBe('no error');
+  }
 });

@@ -1,4 +1,4 @@
-import { Client, type ClientOptions, type MoldauError, string } from '@moldau/client';
+import { Client, type ClientOptions, defineQueue, type MoldauError, string } from '@moldau/client';
 import { sampled } from '@moldau/sim-host/test-tier';
 import { describe, expect, test } from 'vitest';
 import { createLink, failBack, failOver, planFailback } from '../../src/index.ts';
@@ -116,6 +116,23 @@ describe('a client with a standby', () => {
       expect(await idOf(await follower(world, 'late'))).toBe(await idOf(east));
     }),
   );
+
+  test('sends and runs the jobs of a declared queue across a planned failover', () =>
+    MirrorWorld.run({}, async (world) => {
+      await mirror(world);
+      const { client, moves } = await follower(world);
+      const declared = defineQueue('t', { value: string(), orderBy: 'key' });
+      const jobs: string[] = [];
+      client.worker(declared, { concurrency: 2 }, ({ value }) => jobs.push(value));
+      await client.queue(declared).send('before', { key: 'k', delay: '10s' });
+      await world.failOver(false);
+      await client.queue(declared).send('during', { key: 'k' });
+      await client.queue(declared).send('after', { key: 'k' });
+      expect([moves, jobs]).toEqual([['standby'], []]);
+      await world.until('all jobs have run', async () => jobs.length === 3);
+      expect(jobs).toEqual(['before', 'during', 'after']);
+      expect(await world.west.admin.listTopics()).toContain('dlq.t');
+    }));
 
   test('reports what a forced failover has lost or left open, and goes on', () =>
     MirrorWorld.run({}, async (world) => {
