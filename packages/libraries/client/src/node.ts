@@ -97,6 +97,7 @@ export function createClient(options: NodeClientOptions): Client {
     crypto: nodeCrypto,
     logger,
     jobTime,
+    abortController: () => new AbortController(),
     tracing: tracing(options),
     registry: registry === undefined ? undefined : schemaRegistry(registry, logger),
   };

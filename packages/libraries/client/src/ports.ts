@@ -1,4 +1,4 @@
-import type { AbortSignalLike, LoginCrypto, Ports } from '@moldau/base';
+import { type AbortSignalLike, type LoginCrypto, type Ports, PureAbortController } from '@moldau/base';
 import { MoldauError } from './errors.ts';
 import type { Tracing } from './tracing/tracing.ts';
 
@@ -17,9 +17,25 @@ export type ClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'rpc' | 'c
   readonly backgroundTimers?: Pick<Ports['timers'], 'after'>;
   /** Without it, typed topics write plain JSON. */
   readonly registry?: SchemaRegistry | undefined;
+  /** Creates the platform's `AbortController`. Without it, as in a simulation, `job.signal` is only an `AbortSignalLike`. */
+  readonly abortController?: () => JobAborter;
   /** Default: `clock` and `timers`. */
   readonly jobTime?: JobTime | undefined;
 };
+
+/** The signal of a job: the platform's `AbortSignal`, which `fetch` takes. */
+export type JobSignal = NonNullable<RequestInit['signal']>;
+
+export interface JobAborter {
+  readonly signal: JobSignal;
+  abort(reason: MoldauError): void;
+}
+
+export function newJobAborter({ abortController }: ClientPorts): JobAborter {
+  if (abortController !== undefined) return abortController();
+  const pure = new PureAbortController<MoldauError>();
+  return { signal: pure as AbortSignalLike as JobSignal, abort: (reason) => pure.abort(reason) };
+}
 
 /** The time of jobs: of their delays, timeouts and schedules. A test can advance it without timing out calls to brokers. */
 export type JobTime = Pick<Ports, 'clock' | 'timers'>;

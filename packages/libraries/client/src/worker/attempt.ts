@@ -1,7 +1,7 @@
-// biome-ignore-all lint/style/noRestrictedGlobals: fetch takes only the platform's signal, and its controller reads no clock
-import type { Timer, Timers } from '@moldau/base';
+import type { Timer } from '@moldau/base';
 import type { RecordHeader } from '@moldau/records';
 import { MoldauError } from '../errors.ts';
+import { type ClientPorts, type JobAborter, type JobSignal, jobTimeOf, newJobAborter } from '../ports.ts';
 import { jobIdOf } from '../queue/job-ids.ts';
 import type { Message } from '../record.ts';
 import type { RunningJob } from './worker-options.ts';
@@ -11,14 +11,19 @@ const GRACE_MS = 3_000;
 
 /** One delivery of a job to this worker, with its abort signal. It can time out, and it can be lost. */
 export class Attempt {
-  #controller: AbortController | undefined;
+  readonly #ports: ClientPorts;
+  #controller: JobAborter | undefined;
   #reason: MoldauError | undefined;
   #isLost = false;
   #timer: Timer | undefined;
 
+  constructor(ports: ClientPorts) {
+    this.#ports = ports;
+  }
+
   /** Created when it is first read, because most handlers never read it. */
-  get signal(): AbortSignal {
-    this.#controller ??= new AbortController();
+  get signal(): JobSignal {
+    this.#controller ??= newJobAborter(this.#ports);
     if (this.#reason !== undefined) this.#controller.abort(this.#reason);
     return this.#controller.signal;
   }
@@ -51,10 +56,10 @@ export class Attempt {
    * @throws the error of the handler; MoldauError TIMED_OUT
    */
   async within(
-    timers: Pick<Timers, 'after'>,
     limit: { readonly timeoutMs: number; readonly onAbandoned: (reason: string) => void },
     handle: () => unknown,
   ): Promise<void> {
+    const { timers } = jobTimeOf(this.#ports);
     let late: MoldauError | undefined;
     const abandoned = new Promise<void>((resolve) => {
       this.#timer = timers.after(limit.timeoutMs, () => {
@@ -112,7 +117,7 @@ export class AttemptedJob<K, V> implements RunningJob<K, V> {
     return jobIdOf(this);
   }
 
-  get signal(): AbortSignal {
+  get signal(): JobSignal {
     return this.#of.signal;
   }
 }

@@ -11,6 +11,7 @@ import { checkIsolation, type Isolation } from '../cluster/isolation.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { type DelayText, durationMs } from '../delays.ts';
 import { MoldauError } from '../errors.ts';
+import type { JobSignal } from '../ports.ts';
 import type { Message } from '../record.ts';
 import { BULLMQ_ADVICE } from './bullmq-advice.ts';
 
@@ -25,8 +26,7 @@ export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
   /** The id that its sender gave it, or `@PARTITION:OFFSET`. It is the same in each attempt. */
   readonly id: string;
   /** Aborts after `timeout`, when the worker loses the job, and at `close({ drain: false })`. Its reason is a MoldauError. */
-  // biome-ignore lint/style/noRestrictedGlobals: fetch takes only the platform's signal
-  readonly signal: AbortSignal;
+  readonly signal: JobSignal;
 }
 
 /** Options of `client.worker`. */

@@ -13,7 +13,6 @@ import {
 import { errorText, MoldauError } from '../errors.ts';
 import { frameWarning } from '../frames.ts';
 import { connectionHealth, type Health, health } from '../health.ts';
-import { jobTimeOf } from '../ports.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import { type Deferred, deferred, within } from '../waiting.ts';
@@ -318,7 +317,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
             lockedMs,
             confirmedMs: lockedMs,
             isLastAttempt: isLast,
-            attempt: new Attempt(),
+            attempt: new Attempt(this.#source.ports),
           };
           this.#held.add(held);
           if (held.record === 'absent') this.#acknowledge(held, 'accept');
@@ -408,7 +407,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     const { ports } = this.#source;
     const onAbandoned = (reason: string): void =>
       ports.logger.error('worker.handler_abandoned', { ...this.#fieldsOf(held), reason });
-    return held.attempt.within(jobTimeOf(ports).timers, { timeoutMs, onAbandoned }, () => this.#handler(job));
+    return held.attempt.within({ timeoutMs, onAbandoned }, () => this.#handler(job));
   }
 
   #fieldsOf({ from, offset, deliveryCount }: HeldRecord): LogFields {
