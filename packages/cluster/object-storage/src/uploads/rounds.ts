@@ -74,8 +74,10 @@ export async function uploadRound(
       if (repacks) repackBytes -= Math.min(led.manifest.bytes, limits.extentBytes);
       const end = Math.min(led.uploadEnd, led.partition.log.damagedAt ?? Infinity);
       const job = { out, log: logOf(led), config: led.config, end, bytesMax, wallMs, sealsOnly, repacks };
+      const { queueGroups, isCompacted } = led.partition.config;
       return upload(new RemoteLog(cache, led.manifest), {
         ...job,
+        dropsDuplicates: queueGroups.length > 0 && !isCompacted,
         onDamage: (damage) => noteDamage(context, led, damage),
       });
     };

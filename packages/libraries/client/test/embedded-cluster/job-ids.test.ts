@@ -53,7 +53,7 @@ test('job ids: the neighbours of a job keep their timestamps, and do not fail wi
   await declare('mixed');
   const client = connect();
   const producer = client.producer(TEXT);
-  const dated = { value: '', partition: 0, timestamp: Date.now() - 60_000 };
+  const dated = { value: '', partition: 0, timestamp: Math.floor(cluster.clock.now()) - 60_000 };
   const sent = [dated, job('a'), job('@'), dated].map((record) => codeOf(producer.send('mixed', record)));
   expect(await Promise.all(sent)).toEqual(['no error', 'no error', 'INVALID_RECORD', 'no error']);
   expect((await read(client, 'mixed')).map(({ timestamp }) => timestamp === dated.timestamp)).toEqual([

@@ -1,5 +1,6 @@
 import { Admin } from '@moldau/client';
 import { KeptShareState, MirrorGroupsApiService, type MirrorLink, ShareStateBatch } from '@moldau/proto';
+import { JOB_ID } from '@moldau/records';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { listTopics } from '../../src/cluster/topics.ts';
 import { compareClusters } from '../../src/index.ts';
@@ -45,6 +46,19 @@ test('declared queues: the configs are copied before any worker has run, and a f
     expect(await configsOf(west, 'topic')).toEqual({ ...OF_TOPIC, 'queue.max.bytes': '1' });
     expect(await configsOf(west, 'group')).toEqual(OF_GROUP);
     expect(await differences(world)).toBe('');
+  }));
+
+test('declared queues: a promoted mirror drops the jobs whose ids its source has accepted', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    await east.admin.createTopics([{ name: 't', partitions: 1, configs: { 'queue.groups': 'q' } }]);
+    const send = (site: Site, id: string) => site.producer().send('t', { value: id, headers: { [JOB_ID]: id } });
+    for (const id of ['a', 'b', 'a']) await send(east, id);
+    await world.link();
+    world.copier();
+    await world.expectEqual('t');
+    await world.failOver(false);
+    expect(await send(west, 'b')).toMatchObject({ offset: 1n, duplicate: true });
   }));
 
 test('declared queues: a target below level 17 gets the records at once, and the configs after its upgrade', () =>

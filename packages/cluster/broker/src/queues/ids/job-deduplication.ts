@@ -184,8 +184,9 @@ async function load(
   }
 }
 
+/** A mirror appends past the index, and a longer window needs older ids. */
 function isCurrent({ leader, config }: Partition, led: LedWindow): boolean {
-  return leader === led.leader && config.jobIdWindowMs === led.window.windowMs;
+  return leader === led.leader && config.mirrorState === 'none' && config.jobIdWindowMs === led.window.windowMs;
 }
 
 function isLoaded({ unread }: LedWindow): boolean {

@@ -3,6 +3,7 @@ import { abortedBy, EpochHistory } from '@moldau/log';
 import type { TierRoot, TierTransaction } from '@moldau/proto';
 import {
   batchEndOffset,
+  isAppendTime,
   isControl,
   isProducerReset,
   isTransactional,
@@ -24,6 +25,8 @@ const EPOCHS_MAX = 64;
 export class UploadScan {
   /** Whether compaction has removed records from the added batches, or between them. */
   hasGaps = false;
+  /** Whether a batch with its leader's time lacks records. They may have been duplicate jobs, so `hasGaps` leaves them out. */
+  hasAppendTimeGaps = false;
   readonly #start: Offset;
   readonly #nowMs: number;
   /** The first offset of each open transaction, by producer, in ascending order. */
@@ -69,7 +72,10 @@ export class UploadScan {
       const { producerId, baseOffset, maxTimestamp } = header;
       assert(batchEndOffset(header) > this.#end, 'a batch is uploaded once', { baseOffset, end: this.#end });
       this.#epochs.observe(header.leaderEpoch, baseOffset, this.#end);
-      this.hasGaps ||= batchEndOffset(header) - this.#end > header.recordCount;
+      if (batchEndOffset(header) - this.#end > header.recordCount) {
+        if (isAppendTime(header) && baseOffset <= this.#end) this.hasAppendTimeGaps = true;
+        else this.hasGaps = true;
+      }
       this.#end = batchEndOffset(header);
       const timeMs = maxTimestamp < 0 ? this.#nowMs : Math.min(maxTimestamp, this.#nowMs);
       piece.oldestMs = Math.min(piece.oldestMs, timeMs);

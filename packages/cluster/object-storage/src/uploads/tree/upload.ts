@@ -24,6 +24,8 @@ interface UploadJob {
    * old packs can then be deleted.
    */
   readonly repacks: boolean;
+  /** Set for a topic with declared queues and no compaction by key. The duplicate jobs that it drops were never in its log. */
+  readonly dropsDuplicates?: boolean;
   /** Called for damage that does not stop the upload. */
   readonly onDamage: (damage: DamagedRange) => void;
 }
@@ -68,6 +70,7 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Partiti
   // When the extents in packs are rewritten, do not describe the new root by its difference from the earlier root. That
   // would keep the earlier root's pack from being deleted.
   const earlier = manifest.root === undefined || job.repacks ? undefined : { at: manifest.root, root };
+  const hasGaps = scan.hasGaps || (scan.hasAppendTimeGaps && !job.dropsDuplicates);
   return {
     ...manifest,
     ...scan.facts,
@@ -76,7 +79,7 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Partiti
     // If the uploaded batches have gaps, assume that compaction has reached the log end. It is unknown how far an
     // unfinished compaction got, or that of another replica. Otherwise use the log's compacted end, because manifests
     // written at level 15 of `metadata.version` have recorded no gaps.
-    wholeFrom: Math.max(manifest.wholeFrom, scan.hasGaps ? log.endOffset : log.compactedEnd),
+    wholeFrom: Math.max(manifest.wholeFrom, hasGaps ? log.endOffset : log.compactedEnd),
     packedMs: job.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
   };
 }
