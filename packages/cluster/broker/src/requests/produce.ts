@@ -13,9 +13,9 @@ import type { Acknowledged, JobIdCheck } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
 import type { Access } from '../access/authorization/access.ts';
 import type { Partition } from '../partitions/partition.ts';
-import type { JobBatch } from '../queues/ids/job-deduplication.ts';
 import { isConverted } from './batch-preparation.ts';
 import { duplicateRejection } from './foreign-duplicates.ts';
+import type { JobBatch } from './job-ids/job-deduplication.ts';
 import {
   aheadOfDeposed,
   epochFault,

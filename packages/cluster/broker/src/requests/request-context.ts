@@ -4,10 +4,10 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
 import type { ReadBudgets } from '../partitions/disk-reads.ts';
 import type { Partition } from '../partitions/partition.ts';
-import type { JobDeduplication } from '../queues/ids/job-deduplication.ts';
-import type { JobSearch } from '../queues/ids/job-search.ts';
 import type { Turn } from '../turn.ts';
 import type { BatchPreparation } from './batch-preparation.ts';
+import type { JobDeduplication } from './job-ids/job-deduplication.ts';
+import type { JobSearch } from './job-ids/job-search.ts';
 import type { SchemaValidation } from './schema-validation.ts';
 import type { TransactionStarts } from './transaction-starts.ts';
 
