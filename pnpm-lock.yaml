@@ -45,6 +45,9 @@ catalogs:
     commander:
       specifier: ^14.0.0
       version: 14.0.3
+    croner:
+      specifier: ^11.2.0
+      version: 11.2.0
     diff:
       specifier: ^9.0.0
       version: 9.0.0
@@ -613,6 +616,9 @@ importers:
       '@moldau/registry-client':
         specifier: workspace:*
         version: link:../../foundation/registry-client
+      croner:
+        specifier: 'catalog:'
+        version: 11.2.0
     devDependencies:
       '@moldau/bench':
         specifier: workspace:*
@@ -2939,6 +2945,10 @@ packages:
   crc32-stream@6.0.0:
     resolution: {integrity: sha512-piICUB6ei4IlTv1+653yq5+KoqfBYmj9bw6LqXoOneTMDXk5nM1qt12mFW1caG3LlJXEKW1Bp0WggEmIfQB34g==}
     engines: {node: '>= 14'}
+
+  croner@11.2.0:
+    resolution: {integrity: sha512-+Aq6/3KuXdJLKVS7sjykUMyqgfIOogCJwcaqhB/6QU/toTrOnEWNhr5EPblhms5Wx+rlOr63N9m7al6lQR0NrQ==}
+    engines: {node: '>=18.0'}
 
   cross-spawn@7.1.2:
     resolution: {integrity: sha512-8BPK2r+sKWC8sDinRwLwrFMq2lXTBBwzYYEB9LiCznfMurOi4FOvQflq3XOLGG+HPdMSVpe+k/s96+AtDEOgPg==}
@@ -5420,6 +5430,8 @@ snapshots:
     dependencies:
       crc-32: 1.2.2
       readable-stream: 4.8.0
+
+  croner@11.2.0: {}
 
   cross-spawn@7.1.2:
     dependencies:

@@ -20,6 +20,7 @@ catalog:
   ajv: ^8.20.0
   avsc: ^5.7.9
   commander: ^14.0.0
+  croner: ^11.2.0
   diff: ^9.0.0
   fast-check: ^4.10.0
   hono: ^4.12.0

@@ -114,7 +114,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   client: {
     workspace: ['base', 'host', 'proto', 'kafka-protocol', 'records', 'registry-client'],
-    npm: [],
+    npm: ['croner'],
     tests: ['bench', 'local-cluster', 'metadata', 'streams'],
   },
   mirror: {

@@ -71,7 +71,15 @@ export {
 } from './control-record.ts';
 export { cutError, type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } from './dead-letter-headers.ts';
 export { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt } from './delay-headers.ts';
-export { JOB_COPY_HEADERS, JOB_GROUP, JOB_ID, JOB_RESENT, jobIdProblem } from './job-headers.ts';
+export {
+  JOB_COPY_HEADERS,
+  JOB_GROUP,
+  JOB_ID,
+  JOB_RESENT,
+  JOB_SCHEDULE,
+  JOB_TICK,
+  jobIdProblem,
+} from './job-headers.ts';
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export type { RecordData, RecordHeader } from './record.ts';

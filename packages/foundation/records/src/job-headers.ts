@@ -20,3 +20,8 @@ export function jobIdProblem(id: Uint8Array): string | undefined {
   if (id[0] !== AT_SIGN) return undefined;
   return 'the id of a job must not begin with @, because @PARTITION:OFFSET names a job without an id';
 }
+
+/** The name of the schedule that made the job. Only clients read it. */
+export const JOB_SCHEDULE = '__job.schedule';
+/** The tick of {@link JOB_SCHEDULE}, as Unix ms in decimal digits. */
+export const JOB_TICK = '__job.tick';

@@ -1,4 +1,4 @@
-import { type AbortSignalLike, type KnownOptions, utf8Encode, warnOfUnknownOptions } from '@moldau/base';
+import { type AbortSignalLike, getOrCreate, type KnownOptions, utf8Encode, warnOfUnknownOptions } from '@moldau/base';
 import { Admin } from './admin/admin.ts';
 import type { AdminOptions } from './admin/admin-options.ts';
 import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/ensure-topic.ts';
@@ -11,6 +11,7 @@ import { ClusterMetadata } from './cluster/cluster-metadata.ts';
 import { Connections } from './cluster/connections.ts';
 import { Standby } from './cluster/standby.ts';
 import { type Failover, type StandbyOptions, standbyAddresses } from './cluster/standby-options.ts';
+import { checkTopicName } from './cluster/topic-name.ts';
 import { Consumer } from './consumer/consumer.ts';
 import type { ConsumerOptions } from './consumer/consumer-options.ts';
 import { typedFields } from './consumer/typed-fields.ts';
@@ -25,8 +26,11 @@ import { checkOptionNames, type DeclaredQueue, isDeclaredQueue } from './queue/d
 import { Queue } from './queue/queue.ts';
 import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './queue/queue-options.ts';
 import { ensureQueue, type QueueParts, QueueSetup, withoutQueues } from './queue/queue-setup.ts';
+import { Schedules, type SchedulesContext } from './queue/schedules.ts';
 import { ReportSender } from './reports/report-sender.ts';
 import type { Reporter, ReportSource } from './reports/report-types.ts';
+import { ScheduleStore } from './schedules/schedule-store.ts';
+import { SchedulerElection } from './schedules/scheduler-election.ts';
 import { Credentials } from './security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
 import { registeredCodecs } from './typed/registered-codecs.ts';
@@ -110,6 +114,7 @@ export class Client {
   readonly #source: ClientParts;
   readonly #open = new Set<{ close(options?: { readonly drain?: boolean }): Promise<void> }>();
   readonly #queues = new Map<DeclaredQueue, Queue<unknown, unknown>>();
+  readonly #scheduleStores = new Map<string, ScheduleStore>();
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #startingWorkers: StartingWorkers;
@@ -309,6 +314,7 @@ export class Client {
       handler,
       onClosed: () => this.#open.delete(worker),
       isKafka: false,
+      election: new SchedulerElection(this, { queue: queue.name, topic: queue.topic.name }),
       setUpQueue: (signal) => new QueueSetup(parts, queue, signal).attempt(),
     });
     this.#open.add(worker);
@@ -331,11 +337,36 @@ export class Client {
       if (this.#queues.get(declared) === queue) this.#queues.delete(declared);
     };
     const queue = new Queue(
-      { ...this.#partsFor(declared), startingWorkers: this.#startingWorkers, onClosed },
+      {
+        ...this.#partsFor(declared),
+        schedules: this.#schedulesContext(declared.name),
+        startingWorkers: this.#startingWorkers,
+        onClosed,
+      },
       declared,
     );
     this.#queues.set(declared, queue);
     return queue;
+  }
+
+  /**
+   * Returns the schedules of a queue by its name, to list, remove or run them. Setting one needs `queue.schedules`.
+   *
+   * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION with `kafka://` addresses
+   */
+  schedules(queue: string): Schedules {
+    checkTopicName(queue);
+    if (this.#isKafka) throw withoutQueues({ name: queue });
+    return new Schedules(this.#schedulesContext(queue));
+  }
+
+  #schedulesContext(queue: string): SchedulesContext {
+    const stores = this.#scheduleStores;
+    const store = (): ScheduleStore => {
+      this.#throwIfClosed();
+      return getOrCreate(stores, queue, () => new ScheduleStore(this, queue, () => stores.delete(queue)));
+    };
+    return { client: this, queue, store };
   }
 
   /**
@@ -437,7 +468,7 @@ export class Client {
 
   async #close({ drain = true }: { readonly drain?: boolean }): Promise<void> {
     this.#signal?.removeEventListener('abort', this.#onAbort);
-    await Promise.all([...this.#open].map((each) => each.close({ drain })));
+    await Promise.all([...this.#open, ...this.#scheduleStores.values()].map((each) => each.close({ drain })));
     this.#areQueuesClosed = true;
     if (this.#queues.size > 0) await Promise.all([...this.#queues.values()].map((queue) => queue.close({ drain })));
     this.#registrations?.close();

@@ -197,7 +197,7 @@ export function listsQueue(configs: Configs, name: string): boolean {
 }
 
 /** Returns the error for a queue of a client with `kafka://` addresses. */
-export function withoutQueues({ name }: DeclaredQueue): MoldauError {
+export function withoutQueues({ name }: Pick<DeclaredQueue, 'name'>): MoldauError {
   const needed = 'use the gRPC addresses of a Moldau cluster';
   return new MoldauError('UNSUPPORTED_VERSION', `queue ${name} does not work with kafka:// addresses: ${needed}`);
 }

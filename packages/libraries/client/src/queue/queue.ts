@@ -1,5 +1,5 @@
 import { type Clock, utf8Encode } from '@moldau/base';
-import { JOB_GROUP, JOB_ID, type RecordHeader } from '@moldau/records';
+import { JOB_GROUP, JOB_ID, JOB_SCHEDULE, JOB_TICK, type RecordHeader } from '@moldau/records';
 import type { Admin } from '../admin/admin.ts';
 import { type AdminOptions, callOptions } from '../admin/admin-options.ts';
 import type { JobChange, JobFilter } from '../admin/job-types.ts';
@@ -16,10 +16,12 @@ import { type QueuedJobPage, queuedJob } from './listed-jobs.ts';
 import { JOB_OPTIONS, type JobOptions, type SentJob } from './queue-options.ts';
 import { QueuePresence } from './queue-presence.ts';
 import type { QueueParts } from './queue-setup.ts';
+import { QueueSchedules, type SchedulesContext } from './schedules.ts';
 
 /** Objects that a queue shares with its client. */
 export interface QueueContext extends QueueParts {
   readonly startingWorkers: StartingWorkers;
+  readonly schedules: SchedulesContext;
   readonly onClosed: () => void;
 }
 
@@ -28,6 +30,8 @@ export interface QueueContext extends QueueParts {
  * `Key` and `Value`; the other two types are what the schemas make of them.
  */
 export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Value> {
+  /** Jobs that the queue gets at set times. */
+  readonly schedules: QueueSchedules<Key, Value>;
   readonly #context: QueueContext;
   readonly #declared: DeclaredQueue<unknown, ReadKey, unknown, ReadValue>;
   readonly #presence: QueuePresence;
@@ -42,6 +46,8 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     this.#context = context;
     this.#declared = declared;
     this.#presence = new QueuePresence(context, declared);
+    const setUp = () => this.#presence.check();
+    this.schedules = new QueueSchedules({ ...context.schedules, declared, registrations, setUp });
     this.#clock = jobTimeOf(source.ports).clock;
     this.#groupHeader = name === topic.name ? undefined : { name: JOB_GROUP, value: utf8Encode(name) };
     const asJob = (record: EncodedRecord): EncodedRecord => this.#asJob(record);
@@ -138,7 +144,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
   #headers({ id, headers: given = [] }: JobOptions<Key>): readonly RecordHeader[] {
     // A handler may pass on the headers of its job. With their id or group the new job would never run.
     const headers = headersOf(this.#declared.topic.name, given).filter(
-      ({ name }) => name !== JOB_ID && name !== JOB_GROUP,
+      ({ name }) => name !== JOB_ID && name !== JOB_GROUP && name !== JOB_SCHEDULE && name !== JOB_TICK,
     );
     if (this.#groupHeader !== undefined) headers.push(this.#groupHeader);
     if (id === undefined) return headers;

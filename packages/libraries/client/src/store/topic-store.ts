@@ -128,9 +128,9 @@ export class TopicStore {
     await this.readTo(offset + 1n);
   }
 
-  /** Delivers the records that are being written, and ends {@link follow}. */
-  async close(): Promise<void> {
-    await Promise.all([this.#producer.close(), this.#consumer.close()]);
+  /** Delivers the records that are being written, unless `drain` is false, and ends {@link follow}. */
+  async close(options: { readonly drain?: boolean } = {}): Promise<void> {
+    await Promise.all([this.#producer.close(options), this.#consumer.close()]);
   }
 
   async #readTo(end: bigint, firstTimeoutMs: number): Promise<void> {

@@ -4,6 +4,8 @@ import { MoldauError } from '../errors.ts';
 import { type ClientPorts, type JobAborter, type JobSignal, jobTimeOf, newJobAborter } from '../ports.ts';
 import { jobIdOf } from '../queue/job-ids.ts';
 import type { Message } from '../record.ts';
+import type { JobSchedule } from '../schedules/schedule-types.ts';
+import { scheduleOf } from '../schedules/scheduled-job.ts';
 import type { RunningJob } from './worker-options.ts';
 
 /** Time that a handler gets to end after its timeout. Waiting without a limit would let one job stop its worker. */
@@ -111,6 +113,10 @@ export class AttemptedJob<K, V> implements RunningJob<K, V> {
     this.headers = message.headers;
     this.attempt = deliveryCount;
     this.#of = of;
+  }
+
+  get schedule(): JobSchedule | undefined {
+    return scheduleOf(this.headers);
   }
 
   get id(): string {

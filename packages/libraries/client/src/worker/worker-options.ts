@@ -13,6 +13,7 @@ import { type DelayText, durationMs } from '../delays.ts';
 import { MoldauError } from '../errors.ts';
 import type { JobSignal } from '../ports.ts';
 import type { Message } from '../record.ts';
+import type { JobSchedule } from '../schedules/schedule-types.ts';
 import { BULLMQ_ADVICE } from './bullmq-advice.ts';
 
 /** A record that a worker handles. */
@@ -25,6 +26,8 @@ export interface Job<K = Uint8Array, V = Uint8Array> extends Omit<Message<K, V>,
 export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
   /** The id that its sender gave it, or `@PARTITION:OFFSET`. It is the same in each attempt. */
   readonly id: string;
+  /** The schedule and the tick that made the job; undefined for a job that was sent. */
+  readonly schedule?: JobSchedule | undefined;
   /** Aborts after `timeout`, when the worker loses the job, and at `close({ drain: false })`. Its reason is a MoldauError. */
   readonly signal: JobSignal;
 }

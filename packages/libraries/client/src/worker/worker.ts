@@ -14,6 +14,8 @@ import { errorText, MoldauError } from '../errors.ts';
 import { frameWarning } from '../frames.ts';
 import { connectionHealth, type Health, health } from '../health.ts';
 import type { Message } from '../record.ts';
+import type { SchedulerHealth } from '../schedules/schedule-types.ts';
+import type { SchedulerElection } from '../schedules/scheduler-election.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import { type Deferred, deferred, within } from '../waiting.ts';
 import { Attempt, AttemptedJob } from './attempt.ts';
@@ -53,6 +55,8 @@ export interface WorkerHealth extends Health {
   readonly running: number;
   /** Time for which the oldest of them has run, in ms; 0 without one. Only the application knows how long is too long. */
   readonly longestMs: number;
+  /** Only for a declared queue. It has no effect on `isReady` and `isLive`. */
+  readonly schedules?: SchedulerHealth;
 }
 
 /**
@@ -90,6 +94,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #handler: (job: RunningJob<K, V>) => unknown;
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
+  /** Only for a declared queue. */
+  readonly #election: SchedulerElection | undefined;
   readonly #groupStart: GroupStart;
   readonly #deliveryLimit: DeliveryLimit;
   readonly #partitions: SharedPartitions;
@@ -129,7 +135,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       isKafka,
       readFields,
       setUpQueue,
+      election,
     }: {
+      readonly election?: SchedulerElection;
       readonly setUpQueue?: GroupStartEvents['setUpQueue'];
       readonly readFields?: FieldsReader<K, V> | undefined;
       readonly handler: (job: RunningJob<K, V>) => unknown;
@@ -148,6 +156,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#readFields = readFields;
     this.#handler = tracedHandler(source.ports.tracing, this.#settings.group, handler);
     this.#onClosed = onClosed;
+    this.#election = election;
     this.#needsValues = setUpQueue !== undefined;
     this.closed = this.#finished.promise.then(() => {
       if (this.#failure !== undefined) throw this.#failure;
@@ -160,7 +169,10 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#membership = isKafka ? new ShareMembership(source, this.#of) : undefined;
     this.#groupStart = new GroupStart(source, topic, this.#settings, {
       onChange: () => this.#partitions.assigned(),
-      onReady: () => this.#ready.resolve(undefined),
+      onReady: () => {
+        this.#ready.resolve(undefined);
+        election?.run().catch((error: unknown) => this.#fail(asFailure(error)));
+      },
       isReading: () => this.#partitions.isReading,
       setUpQueue,
     });
@@ -206,7 +218,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     const nowMs = this.#source.ports.clock.nowMs();
     let longestMs = 0;
     for (const { startedMs = nowMs } of this.#held) longestMs = Math.max(longestMs, Math.round(nowMs - startedMs));
-    return { ...this.#state(), running: this.#running, longestMs };
+    return {
+      ...this.#state(),
+      running: this.#running,
+      longestMs,
+      ...(this.#election && { schedules: this.#election.health() }),
+    };
   }
 
   #state(): Health {
@@ -237,6 +254,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#ready.reject(this.#failure ?? new MoldauError('CLOSED', 'the worker was closed before it was ready'));
     this.#partitions.unsubscribe();
     for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
+    if (this.#election !== undefined) await this.#election.close();
     await this.#membership?.leave();
     const { timers } = this.#source.ports;
     while (this.#running + this.#arriving + this.#lastAttempts.length > 0) await this.#nextSettled();
