@@ -153,6 +153,9 @@ importers:
       commander:
         specifier: ^14.0.0
         version: 14.0.3
+      croner:
+        specifier: ^11.2.0
+        version: 11.2.0
       diff:
         specifier: ^9.0.0
         version: 9.0.0

@@ -112,8 +112,10 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
     backup('UndeleteTopic'), 200, ...USE_TOPIC, 'Api/DeleteTopics', backup('PurgeDeletedTopic')],
   [shareGroup, 'ShareCoordination/OpenShareState', 'ShareCoordination/WriteShareState', 'ShareCoordination/ListShareStates',
     ...SHARE_STREAM, 'ShareApi/DescribeQueues', 'ShareCoordination/CountShareRecords',
-    'ShareApi/ListJobs', 'ShareApi/AlterJob', 'ShareCoordination/TakePermits',
     'MirrorGroupsApi/DescribePositions', 'MirrorGroupsApi/ClaimPositions', 'ShareCoordination/ResetShareStates'],
+  [shareGroup, config('group', 'share.rate.limit', '5'), 'Api/AlterConfigs', 'ShareApi/StartShare', ...SHARE_STREAM,
+    'ShareCoordination/PeekShareState', 'ShareApi/ListJobs', 'ShareApi/FindJob', 'ShareApi/AlterJob',
+    'ShareCoordination/TakePermits', undo, 'Api/AlterConfigs'],
 ];
 
 const VOTER_CHANGE: readonly Step[] = [

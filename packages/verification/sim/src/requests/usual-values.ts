@@ -11,6 +11,7 @@ import {
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
 import { METADATA_VERSION, METADATA_VERSION_DEFAULT } from '@moldau/metadata';
+import { KeptShareState } from '@moldau/proto';
 import type { SimRandom } from '@moldau/sim-host';
 import { drawBatch, drawMirroredBatch } from './batches.ts';
 import { clamp, cut, oneOf } from './boundaries.ts';
@@ -114,6 +115,16 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
   acknowledgeTypes: either(0, 1, 1, 2, 3),
   stateEpoch: (f) => f.stateEpoch,
   'WriteShareState.sequence': (f) => f.stateSequence + 1,
+  'ListJobs.limit TakePermits.wanted': either(1, 10),
+  'FindJob.id': () => 'job',
+  'MirrorQueue.state MirrorShareState.state': ({ groupId }) =>
+    KeptShareState.encode(KeptShareState.create({ groupId: `${groupId}-mirrored` })),
+  expectedStateEpoch: () => -1,
+
+  // Monitoring.
+  'DescribeSeries.scope': either('topic', 'group', 'queue'),
+  'SendReports.kind': either('connector', 'application'),
+  'SendReports.owner SendReports.instance reports.name': (f) => f.groupId,
 
   // Transactions.
   'transactionalId transactionalIds v3AndBelowTransactionalId': (f) => f.transactionalId,
