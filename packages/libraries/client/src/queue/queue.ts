@@ -11,7 +11,7 @@ import type { StartingWorkers } from '../producer/starting-workers.ts';
 import { type EncodedRecord, headersOf } from '../record.ts';
 import { within } from '../waiting.ts';
 import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
-import { checkJobId } from './job-ids.ts';
+import { checkJobId } from '../cluster/job-ids.ts';
 import { type QueuedJobPage, queuedJob } from './listed-jobs.ts';
 import { JOB_OPTIONS, type JobOptions, type SentJob } from './queue-options.ts';
 import { QueuePresence } from './queue-presence.ts';

@@ -11,7 +11,7 @@ import { scheduledJob } from '../schedules/scheduled-job.ts';
 import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
-import { jobIdOf } from './job-ids.ts';
+import { jobIdOf } from '../cluster/job-ids.ts';
 import type { SentJob } from './queue-options.ts';
 import { listsQueue } from './queue-setup.ts';
 import { scheduleSettings } from './schedule-options.ts';

@@ -22,6 +22,8 @@ export interface PushSource {
 
 export interface SharedPartitionsEvents {
   readonly mayRead: (partition: { readonly topicId: string; readonly partition: number }) => boolean;
+  /** Whether the worker is about to create the topic, so that its absence needs no warning. */
+  readonly createsTopic: () => boolean;
   readonly onPush: (push: SharePush, from: PushSource) => void;
   /** The worker must look at {@link SharedPartitions.holdsJobsBack} again, and set its load. */
   readonly onTurn: () => void;
@@ -197,7 +199,7 @@ export class SharedPartitions {
     const { group, topic: name } = this.#of;
     if (topic === undefined) {
       const { metadata, ports } = this.#source;
-      if (!this.#isMissingLogged && metadata.gone(name, 0) !== undefined) {
+      if (!this.#isMissingLogged && !this.#events.createsTopic() && metadata.gone(name, 0) !== undefined) {
         this.#isMissingLogged = true;
         ports.logger.warn('worker.topic_missing', { group, topic: name });
       }

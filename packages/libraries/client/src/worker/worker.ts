@@ -180,6 +180,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#partitions = new SharedPartitions(source, this.#of, this.#membership, {
       mayRead: (partition) => this.#groupStart.mayRead(partition) && this.#isAssigned(partition),
       onPush: (push, from) => this.#onPush(push, from),
+      createsTopic: () => setUpQueue !== undefined && !this.#groupStart.isReady,
       onLoss: () => this.#noticeLosses(),
       onTurn: () => this.#start(),
       onFailure: (error) => this.#fail(error),

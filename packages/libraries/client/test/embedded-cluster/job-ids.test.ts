@@ -3,7 +3,7 @@ import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type Client, createClient, string } from '../../src/index.ts';
 import { partsOf } from '../../src/parts-of.ts';
-import { checkJobId, findJob, jobIdOf } from '../../src/queue/job-ids.ts';
+import { checkJobId, findJob, jobIdOf } from '../../src/cluster/job-ids.ts';
 import { codeOf, take, warningsInto } from '../outcomes.ts';
 
 const TEXT = { value: string() };

@@ -125,6 +125,7 @@ test('queue: a handler can send a job while its client closes', async () => {
   await closed;
   expect(() => client.queue(next)).toThrow('the client is closed');
   expect((await connect().queue(next).jobs()).jobs).toMatchObject([{ id: '@0:0', value: 'b' }]);
+  expect(logged).toEqual([]);
 });
 
 test('queue: the clock of the test cluster drives delays, timeouts and retries', async () => {
