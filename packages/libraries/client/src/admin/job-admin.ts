@@ -10,9 +10,9 @@ import {
 import { checkNumber, checkText } from '../checks.ts';
 import type { CallOptions } from '../cluster/broker-calls.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
+import { findJob, jobIdOf } from '../cluster/job-ids.ts';
 import { askLeaders } from '../cluster/leader-calls.ts';
 import { MoldauError } from '../errors.ts';
-import { findJob, jobIdOf } from '../cluster/job-ids.ts';
 import { recordBytesMax } from '../record.ts';
 import type { JobChange, JobFilter, JobName, JobPage, ListedJob } from './job-types.ts';
 

@@ -2,11 +2,11 @@ import { type AbortSignalLike, quoted, utf8DecodeLossy, utf8Encode } from '@mold
 import { ShareApiService } from '@moldau/proto';
 import { JOB_ID, jobIdProblem } from '@moldau/records';
 import { checkText } from '../checks.ts';
-import type { ClientParts } from './client-parts.ts';
-import { askLeaders } from './leader-calls.ts';
 import { MoldauError } from '../errors.ts';
 import type { Message } from '../record.ts';
 import { within } from '../waiting.ts';
+import type { ClientParts } from './client-parts.ts';
+import { askLeaders } from './leader-calls.ts';
 
 type JobPosition = Pick<Message, 'partition' | 'offset'>;
 

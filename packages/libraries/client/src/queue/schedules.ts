@@ -1,6 +1,7 @@
 import type { Clock } from '@moldau/base';
 import { checkText } from '../checks.ts';
 import type { Client } from '../client.ts';
+import { jobIdOf } from '../cluster/job-ids.ts';
 import { MoldauError, unlessError } from '../errors.ts';
 import { partsOf } from '../parts-of.ts';
 import { jobTimeOf } from '../ports.ts';
@@ -11,7 +12,6 @@ import { scheduledJob } from '../schedules/scheduled-job.ts';
 import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
-import { jobIdOf } from '../cluster/job-ids.ts';
 import type { SentJob } from './queue-options.ts';
 import { listsQueue } from './queue-setup.ts';
 import { scheduleSettings } from './schedule-options.ts';

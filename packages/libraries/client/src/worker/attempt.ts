@@ -1,8 +1,8 @@
 import type { Timer } from '@moldau/base';
 import type { RecordHeader } from '@moldau/records';
+import { jobIdOf } from '../cluster/job-ids.ts';
 import { MoldauError } from '../errors.ts';
 import { type ClientPorts, type JobAborter, type JobSignal, jobTimeOf, newJobAborter } from '../ports.ts';
-import { jobIdOf } from '../cluster/job-ids.ts';
 import type { Message } from '../record.ts';
 import type { JobSchedule } from '../schedules/schedule-types.ts';
 import { scheduleOf } from '../schedules/scheduled-job.ts';

@@ -1,9 +1,9 @@
 import { JOB_ID } from '@moldau/records';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { checkJobId, findJob, jobIdOf } from '../../src/cluster/job-ids.ts';
 import { type Client, createClient, string } from '../../src/index.ts';
 import { partsOf } from '../../src/parts-of.ts';
-import { checkJobId, findJob, jobIdOf } from '../../src/cluster/job-ids.ts';
 import { codeOf, take, warningsInto } from '../outcomes.ts';
 
 const TEXT = { value: string() };
