@@ -51,6 +51,8 @@ import { ReplicationClient } from './partitions/replication/replication-client.t
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
 import { countedQueues, withCounts } from './queues/coordinated-queues.ts';
+import { QueueStorage } from './queues/retention/queue-storage.ts';
+import { releaseQueue } from './queues/retention/release-queue.ts';
 import { ShareDelivery } from './queues/share-delivery.ts';
 import { BatchPreparation } from './requests/batch-preparation.ts';
 import { ClientGroups } from './requests/client-groups.ts';
@@ -233,6 +235,7 @@ function wireCoordinators(
     events: timeline.events,
     hasAuthorizer,
     newProducerId: () => producerIds.take(),
+    releaseQueue: (groupId) => releaseQueue(controllers, observer.image, groupId),
   });
   const storageCoordination = new StorageCoordination({ ...ports, logger }, coordinators, {
     nodeId: config.nodeId,
@@ -382,6 +385,10 @@ function wireRequests(
     () => observer.image.quotas,
     (limit) => timeline.events.clientThrottled(limit),
   );
+  const queues = new QueueStorage(
+    { ...ports, logger, states: coordinators.shareStateClient },
+    coordinators.shareSettings.delayedBytesMax,
+  );
   const requests: RequestContext = {
     nodeId: config.nodeId,
     givenConfigs: config.givenConfigs ?? new Map<string, string>(),
@@ -394,6 +401,7 @@ function wireRequests(
     bucketReads: new DiskReads(BUCKET_READS_MAX),
     cacheReads: new DiskReads(),
     produced: new CountsByName(),
+    queues,
     preparation: new BatchPreparation(ports),
     validation: new SchemaValidation(ports, config.recordValidator),
     deduplication: new JobDeduplication(ports.random, coordinators.shareSettings.idBytesMax),
@@ -406,6 +414,7 @@ function wireRequests(
     stopProcess,
   };
   const share = new ShareDelivery(ports, {
+    storage: queues,
     requests,
     channels: coordinators.channels,
     controllers: { observer, link },

@@ -1,4 +1,4 @@
-import type { Logger, NodeId, Ports, ProducerId, RpcHandler } from '@moldau/base';
+import type { ErrorCode, Logger, NodeId, Ports, ProducerId, RpcHandler } from '@moldau/base';
 import type { ClusterDelta } from '@moldau/metadata';
 import { GroupCoordinator, type GroupCoordinatorOptions } from './groups/group-coordinator.ts';
 import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
@@ -38,6 +38,8 @@ interface BrokerServices extends Pick<GroupCoordinatorOptions, 'events' | 'hasAu
   readonly metadata: MetadataAccess;
   /** Returns an unused producer id. @throws RequestError when there is none now */
   readonly newProducerId: () => Promise<ProducerId>;
+  /** Removes a group from `queue.groups` of all topics. Returns GROUP_ID_NOT_FOUND if none lists it. */
+  readonly releaseQueue: (groupId: string) => Promise<ErrorCode | undefined>;
 }
 
 type HostedShards = Pick<Shards<AnyShard>, 'leads' | 'outages' | 'sweep'>;
@@ -81,10 +83,18 @@ export class Coordinators {
     this.groups = new GroupCoordinator(ownPorts, {
       ...broker,
       transactionPartitions: this.transactionPartitions,
-      shareStates: this.shareStateClient,
+      shareStates: { delete: (groupId) => this.#deleteQueue(broker, groupId) },
       settings: this.groupSettings,
     });
     this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards];
+  }
+
+  /** The states go last: a queue that stayed declared without them would run its finished jobs again. */
+  async #deleteQueue({ releaseQueue }: BrokerServices, groupId: string): Promise<ErrorCode | undefined> {
+    const ofRelease = await releaseQueue(groupId);
+    if (ofRelease !== undefined && ofRelease !== 'GROUP_ID_NOT_FOUND') return ofRelease;
+    const ofStates = await this.shareStateClient.delete(groupId);
+    return ofStates === 'GROUP_ID_NOT_FOUND' ? ofRelease : ofStates;
   }
 
   /** Adds a coordinator of another package. From now on it gets the same events as these. */

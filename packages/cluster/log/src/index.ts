@@ -5,6 +5,7 @@ export { enterKeys } from './compaction/enter-keys.ts';
 export { KeyDigest } from './compaction/key-digest.ts';
 export { OffsetMap } from './compaction/offset-map.ts';
 export { TombstoneGuard, UNCOMPACTABLE_EVENT } from './compaction/tombstone-guard.ts';
+export type { RangeCount, UnfinishedRecords } from './compaction/unfinished-records.ts';
 export type { CleanerLimits } from './directory/cleaner.ts';
 export type { LogDirectoryEvents, LogDirectoryPorts, LogObserver } from './directory/directory-core.ts';
 export { LogDirectory, type LogDirectoryOptions } from './directory/log-directory.ts';

@@ -29,6 +29,17 @@ export interface LogConfig {
    * they remove nothing that the bucket still needs. Default false.
    */
   readonly isTiered: boolean;
+  /** Set if the topic has declared queues. The log then does not raise its start offset by itself. */
+  readonly queues?: QueuesConfig | undefined;
+}
+
+/** How a log keeps the jobs of declared queues. */
+interface QueuesConfig {
+  readonly groups: readonly string[];
+  /** Age that a record must have before it expires, by time or by size. */
+  readonly ageMsMin: number;
+  /** Time for which the marker of a transaction is kept after its last record was removed. */
+  readonly tombstoneMs: number;
 }
 
 /** When a log is compacted, and which records it keeps for a time. */

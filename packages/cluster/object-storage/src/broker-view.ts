@@ -87,6 +87,8 @@ export interface OpenManifest {
   readonly safeEnd: Offset;
   /** Number of offsets whose copy is known to be missing or damaged. */
   readonly damagedOffsets: () => number;
+  /** Whether a declared queue keeps evicted records that have expired. */
+  readonly holdsExpired: () => boolean;
   /**
    * The highest timestamp of the records that are only in the bucket, and the offset `end` below which those records
    * lie.

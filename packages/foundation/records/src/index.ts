@@ -79,6 +79,7 @@ export {
   JOB_SCHEDULE,
   JOB_TICK,
   jobIdProblem,
+  QUEUE_FULL,
 } from './job-headers.ts';
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';

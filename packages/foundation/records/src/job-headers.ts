@@ -25,3 +25,6 @@ export function jobIdProblem(id: Uint8Array): string | undefined {
 export const JOB_SCHEDULE = '__job.schedule';
 /** The tick of {@link JOB_SCHEDULE}, as Unix ms in decimal digits. */
 export const JOB_TICK = '__job.tick';
+
+/** Begins the message of a POLICY_VIOLATION with which a declared queue refuses records. Kafka has no code for that. */
+export const QUEUE_FULL = 'queue is full: ';

@@ -54,8 +54,10 @@ export class DirectoryUpkeep {
   }
 
   applyRetention(): void {
-    for (const directory of this.#parts.directories.online)
-      if (this.#setAgeClock(directory)) directory.applyRetention();
+    const { directories, replicas, share } = this.#parts;
+    const dated = directories.online.filter((directory) => this.#setAgeClock(directory));
+    for (const directory of dated) directory.applyRetention();
+    if (dated.length === directories.online.length) share.storage.applyRetention(replicas.partitions());
   }
 
   /** Lets the directories use the formats that the level of `metadata.version` allows. */

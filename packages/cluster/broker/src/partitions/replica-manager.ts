@@ -531,6 +531,7 @@ function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): L
     lagMsMax: config.compactionLagMsMax,
     tombstoneMs: config.deleteRetentionMs,
   };
+  const groups = config.queueGroups;
   return {
     durability: config.durability,
     segmentBytesMax: config.segmentBytes,
@@ -540,6 +541,10 @@ function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): L
     retentionBytes: config.localRetentionBytes,
     compaction: isCompacted ? compaction : undefined,
     isTiered: config.isTiered,
+    queues:
+      groups.length === 0
+        ? undefined
+        : { groups, ageMsMin: config.jobIdWindowMs, tombstoneMs: config.deleteRetentionMs },
   };
 }
 

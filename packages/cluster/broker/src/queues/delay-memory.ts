@@ -4,6 +4,8 @@ import type { RecordState } from './record-state.ts';
 const RUN_BYTES = 500;
 /** An offset and a time. */
 const RECORD_BYTES = 16;
+/** Two neighbours are joined if they fit into one run, so runs of delayed records are at least half full on average. */
+const RECORDS_PER_RUN = 512;
 /** A partition that takes less reads on at the limit, so that one full queue does not stop those with few delays. */
 const SMALL_BYTES_MAX = 16 * 1024;
 
@@ -11,6 +13,16 @@ const SMALL_BYTES_MAX = 16 * 1024;
 export function delayBytes({ kind, dueMs, waiting }: RecordState): number {
   if (kind === 'delayed') return RUN_BYTES + RECORD_BYTES * (waiting?.offsets.length ?? 0);
   return kind === 'available' && dueMs > 0 ? RUN_BYTES : 0;
+}
+
+/** Returns about the number of runs that so many delayed records take, once they are read. */
+export function expectedRuns(records: number): number {
+  return records / RECORDS_PER_RUN;
+}
+
+/** Returns about the memory of these waiting runs and delayed records, and of further runs for the records. */
+export function expectedDelayBytes({ runs, records }: { readonly runs: number; readonly records: number }): number {
+  return Math.ceil(RUN_BYTES * (runs + expectedRuns(records)) + RECORD_BYTES * records);
 }
 
 /** The memory that delayed records take on a broker, over all groups and partitions. */
@@ -34,8 +46,8 @@ export class DelayMemory {
     else this.#parts.set(partition, bytes);
   }
 
-  /** Whether the partition may read no new records now. They stay in the log. */
-  stops(partition: object): boolean {
-    return this.#bytes >= this.bytesMax && (this.#parts.get(partition) ?? 0) > SMALL_BYTES_MAX;
+  /** Whether the partition may read no new records now, or if it took `moreBytes`. They stay in the log. */
+  stops(partition: object, moreBytes = 0): boolean {
+    return this.#bytes + moreBytes >= this.bytesMax && (this.#parts.get(partition) ?? 0) + moreBytes > SMALL_BYTES_MAX;
   }
 }

@@ -674,7 +674,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   async #firstOffset(): Promise<Offset> {
     const offsetReset = this.#start ?? this.config.offsetReset;
     const { history, highWatermark } = this.partition;
-    if (offsetReset === 'earliest') return history.knownStart();
+    const isDeclared = this.partition.config.queueGroups.includes(this.key.groupId);
+    if (offsetReset === 'earliest' || isDeclared) return history.knownStart();
     if (offsetReset === 'latest') return Math.min(this.#firstEnd, highWatermark);
     const sinceMs = Math.max(0, this.#now().wallMs - offsetReset.agoMs);
     const found = await recordByTime(this.#context.requests, this.partition, sinceMs);

@@ -45,7 +45,8 @@ export async function queueCounts(context: ShareContext, of: CountedPartition, r
   const { clock } = requests;
   const { partition, state, members, memory } = of;
   const deadlineMs = clock.nowMs() + readMs;
-  const tally = new QueueTally(clock.wallMs(), partition.config.retentionMs);
+  const isDeclared = partition.config.queueGroups.some((group) => group === of.group);
+  const tally = new QueueTally(clock.wallMs(), isDeclared ? -1 : partition.config.retentionMs);
   const logEnd = of.isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
   const tail: UncountedRecords = { first: state.endOffset, end: logEnd, dueMsMin: 0, count: logEnd - state.endOffset };
   const { locks: running, totals, rules } = state;

@@ -6,6 +6,7 @@ import type { RequestContext } from '../requests/request-context.ts';
 import type { DelayMemory } from './delay-memory.ts';
 import type { MemberHoldings } from './member-holdings.ts';
 import type { RateLimits } from './rate/rate-limits.ts';
+import type { QueueStorage } from './retention/queue-storage.ts';
 import type { ShareCounters } from './share-counters.ts';
 import type { ShareRules } from './share-partition.ts';
 
@@ -13,6 +14,7 @@ import type { ShareRules } from './share-partition.ts';
 export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'random'> {
   readonly requests: RequestContext;
   readonly states: ShareStateClient;
+  readonly storage: QueueStorage;
   readonly channels: BrokerChannels;
   readonly controllers: ControllerAccess;
   /** @throws RequestError */

@@ -39,6 +39,7 @@ import { LedSharePartition, type ShareStart } from './led-share-partition.ts';
 import { MemberHoldings } from './member-holdings.ts';
 import { queueCounts, type ViewedPartition } from './queue-counts.ts';
 import { RateLimits } from './rate/rate-limits.ts';
+import type { QueueStorage } from './retention/queue-storage.ts';
 import { addressedGroup, type ShareContext, shareRules } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
 import { shareSamples } from './share-metrics.ts';
@@ -98,6 +99,10 @@ export class ShareDelivery {
   /** Whether the cluster has share groups, or this broker does not know it yet. */
   get isEnabled(): boolean {
     return !isLevelTooLow(this.#context.requests.image(), allowsShareGroups);
+  }
+
+  get storage(): QueueStorage {
+    return this.#context.storage;
   }
 
   get done(): CountsByName {
@@ -246,7 +251,15 @@ export class ShareDelivery {
       if (led.members.size === 0 && led.isIdle) led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'nobody reads' });
     }
     this.rates.sweep();
+    this.storage.sweep(() => this.#undeclaredDelayBytes());
     this.#context.holdings.prune(this.#context.requests.clock.nowMs());
+  }
+
+  #undeclaredDelayBytes(): number {
+    let bytes = 0;
+    for (const { key, partition, state } of this.#led.values())
+      if (!partition.config.queueGroups.includes(key.groupId)) bytes += state?.delayBytes ?? 0;
+    return bytes;
   }
 
   /** What is wrong on this broker now, for `moldau why`. */
@@ -255,6 +268,7 @@ export class ShareDelivery {
     return [
       ...deadLetterProblems(this.#led.values(), { nodeId, wallMs: clock.wallMs() }),
       ...fullQueueProblems(this.#led.values(), nodeId),
+      ...this.storage.problems(),
     ];
   }
 

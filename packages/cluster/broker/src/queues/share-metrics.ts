@@ -7,7 +7,7 @@ import type { ShareContext } from './share-context.ts';
 export function* shareSamples(
   led: Iterable<LedSharePartition>,
   sessions: number,
-  { counters, delayMemory, requests }: ShareContext,
+  { counters, delayMemory, requests, storage }: ShareContext,
 ): Iterable<MetricSample> {
   let [partitions, locks, runs, waiting, full] = [0, 0, 0, 0, 0];
   const tally = new QueueTally(requests.clock.wallMs());
@@ -19,6 +19,7 @@ export function* shareSamples(
     runs += state?.runs ?? 0;
     waiting += state?.deadCount ?? 0;
   }
+  yield* storage.samples();
   const metrics = 'moldau_broker_share';
   yield gauge(
     `${metrics}_partitions`,

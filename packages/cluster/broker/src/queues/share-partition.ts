@@ -47,7 +47,7 @@ import { type UnfinishedRecords, unfinishedIn } from './unfinished-records.ts';
  * Maximum number of runs. Above it no record behind the end offset is read. It bounds the records that wait: a run has
  * one that waits for its retry, or up to 1,024 that are delayed.
  */
-const RUNS_MAX = 20_000;
+export const RUNS_MAX = 20_000;
 /** Above it delayed records stay in their runs. It is higher, because a full partition must split runs to get empty. */
 const RUNS_WITH_WOKEN_MAX = 30_000;
 /** With fewer runs, none is joined if it would need a list of its waiting records. A few runs cost less than lists. */

@@ -39,8 +39,8 @@ export class ShareWarnings {
 
   /** Reports the new records of a batch that retention may delete before they are due. */
   checkRetention(header: BatchHeader, records: readonly ReadRecords[], isNew: (offset: Offset) => boolean): void {
-    const { retentionMs } = this.#partition.config;
-    if (retentionMs < 0) return;
+    const { retentionMs, queueGroups } = this.#partition.config;
+    if (retentionMs < 0 || queueGroups.includes(this.#groupId)) return;
     const sentMs = header.maxTimestamp < 0 ? this.#context.requests.clock.wallMs() : header.maxTimestamp;
     let offset = header.baseOffset;
     for (const { end, due } of records) {

@@ -169,7 +169,8 @@ function take(
 ): ProduceOutcome | Promise<ProduceOutcome> {
   const { preparation } = context;
   const { config } = partition;
-  const mustWait = config.schemaRules !== undefined || ask.earlier.isBusy(partition);
+  const mustWait =
+    config.schemaRules !== undefined || ask.earlier.isBusy(partition) || context.queues.mayReject(partition, records);
   const begun = mustWait ? undefined : preparation.prepare(records, config);
   if (begun !== undefined && !(begun instanceof Promise)) {
     if ('kind' in begun) return begun;
@@ -188,6 +189,10 @@ function take(
       const of = { topic: partition.topic, rules: config.schemaRules };
       const rejection = leaderRejection(context, ask, partition) ?? (await context.validation.rejection(kept, of));
       if (rejection !== undefined) return rejection;
+    }
+    if (context.queues.mayReject(partition, kept)) {
+      const rejection = await context.queues.rejection(partition, kept);
+      if (rejection !== undefined) return leaderRejection(context, ask, partition) ?? rejection;
     }
     countConversions(partition, records, config);
     if (kept.hasJobIds) return context.deduplication.appendLater(context, jobBatch(context, ask, partition, kept));

@@ -8,6 +8,7 @@ import type { Turn } from '../turn.ts';
 import type { BatchPreparation } from './batch-preparation.ts';
 import type { JobDeduplication } from './job-ids/job-deduplication.ts';
 import type { JobSearch } from './job-ids/job-search.ts';
+import type { QueueLimits } from './queue-limits.ts';
 import type { SchemaValidation } from './schema-validation.ts';
 import type { TransactionStarts } from './transaction-starts.ts';
 
@@ -26,6 +27,7 @@ export interface RequestContext extends ReadBudgets {
   readonly timers: Timers;
   /** Appended records by client id. */
   readonly produced: CountsByName;
+  readonly queues: QueueLimits;
   readonly preparation: BatchPreparation;
   readonly validation: SchemaValidation;
   readonly deduplication: JobDeduplication;

@@ -37,11 +37,9 @@ import {
   partitionChanges,
   rejection,
 } from './decision.ts';
+import { changedQueueProblem, GROUP_ID_LENGTH_MAX } from './queues.ts';
 import { tierChanges, tieringProblem, withStore } from './tiers.ts';
 import { checkZonesAllowed, raisedZonesProblem } from './zones.ts';
-
-/** Maximum length of a group id, the same as in the group coordinator. */
-const GROUP_ID_LENGTH_MAX = 4096;
 
 /** Applies or rejects all changes of one resource together, in the order in which the resources are first named. */
 export function alterConfigs(
@@ -67,6 +65,7 @@ export function alterConfigs(
         ? changes
         : (durabilityProblem(changed, after, changes) ??
           zonesProblem(changed, after, changes) ??
+          changedQueueProblem({ before: changed, after }, changes) ??
           (type === 'topic'
             ? tieringProblem(changed, name, (config) => topicConfigValue(after, name, config))
             : undefined));

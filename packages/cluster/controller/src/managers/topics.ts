@@ -59,6 +59,7 @@ import type {
 import { configProblem, integerValue, keptValue, TIERING } from '@moldau/settings';
 import { isTieredForBackups } from './backup-switch.ts';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
+import { checkQueueGrowth, queueProblem } from './queues.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
 
@@ -219,6 +220,8 @@ function planTopic(
     values.find(({ name }) => name === config)?.value ?? topicConfigValue(image, topic.name, config);
   const ofTiering = tieringProblem(image, topic.name, inForce, { hasHistory: Boolean(topic.tierId) });
   if (isChecked && ofTiering !== undefined) throw ofTiering;
+  const ofQueues = queueProblem(topic.name, inForce);
+  if (isChecked && ofQueues !== undefined) throw ofQueues;
   if (!topic.configs.has(TIERING) && isTieredForBackups(image, topic.name, inForce))
     values.push({ name: TIERING, value: 'true' });
   const own = (config: string): number | undefined => {
@@ -491,6 +494,7 @@ function planGrowth(
       `The number of partitions of ${topic.name} determines where brokers store their state. It cannot change.`,
     );
   }
+  checkQueueGrowth(image, topic.name);
   const today = topic.partitions.length;
   if (grow.partitions <= today) {
     throw new RequestError(

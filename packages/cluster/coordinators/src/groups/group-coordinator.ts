@@ -143,7 +143,7 @@ export type SyncGroup = Omit<SyncRequest, 'ticket'>;
 interface OtherCoordinators {
   readonly transactionPartitions: TransactionPartitions;
   readonly shareStates: {
-    /** Deletes the delivery states of a share group. Returns GROUP_ID_NOT_FOUND if there are none. */
+    /** Deletes the declaration and the delivery states of a share group. Returns GROUP_ID_NOT_FOUND if it has neither. */
     delete(groupId: string): Promise<ErrorCode | undefined>;
   };
 }

@@ -17,7 +17,7 @@ import {
   type ListShareStatesResponse,
   type MirrorQueueRequest,
   type MirrorQueueResponse,
-  type PeekShareStateResponse,
+  type OpenShareStateResponse,
   type QueueCounts,
   type ResetShareState,
   ShareCoordinationService,
@@ -65,18 +65,14 @@ export class ShareStateClient {
     epochs: readonly ShareEpochStart[] = [],
   ): Promise<OpenedState> {
     const method = ShareCoordinationService.openShareState;
-    const response = await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch, epochs });
-    check(response.errorCode);
-    const { stateEpoch, sequence } = response;
-    return { stateEpoch, sequence, ...recordsOf(response) };
+    return decodeState(await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch, epochs }));
   }
 
-  /** Returns a state that has a start offset, without opening it. It may not be replicated yet. @throws RequestError */
-  async peek(key: SharePartitionKey): Promise<StoredRecords | undefined> {
-    if (this.#topic.topic === undefined) return undefined;
-    const response = await this.#call(await this.#coordinatorOf(key), ShareCoordinationService.peekShareState, key);
-    check(response.errorCode);
-    return response.startOffset < 0 ? undefined : recordsOf(response);
+  /** Returns the replicated state without opening it. Without a state, the start offset is -1. @throws RequestError */
+  async read(key: SharePartitionKey, leaderEpoch: number, epochs: readonly ShareEpochStart[]): Promise<OpenedState> {
+    if (this.#topic.topic === undefined) return { stateEpoch: 0, sequence: 0, startOffset: -1, batches: [] };
+    const method = ShareCoordinationService.readShareState;
+    return decodeState(await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch, epochs }));
   }
 
   /** Resolves when the changes are replicated. @throws RequestError; unless it was fenced, the write may be stored */
@@ -200,10 +196,13 @@ export class ShareStateClient {
   }
 }
 
-function recordsOf(response: PeekShareStateResponse): StoredRecords {
+function decodeState(response: OpenShareStateResponse): OpenedState {
+  check(response.errorCode);
+  const { stateEpoch, sequence } = response;
   const records = decodeRecords(response);
-  if (records !== undefined) return records;
-  throw new RequestError('UNKNOWN_SERVER_ERROR', 'the stored state of a share group is invalid');
+  if (records === undefined)
+    throw new RequestError('UNKNOWN_SERVER_ERROR', 'the stored state of a share group is invalid');
+  return { stateEpoch, sequence, ...records };
 }
 
 function check(errorCode: number): void {

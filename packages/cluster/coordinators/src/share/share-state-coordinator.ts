@@ -15,8 +15,8 @@ import {
   KeptShareState,
   ListShareStatesResponse,
   type MirrorQueueRequest,
+  type OpenShareStateRequest,
   OpenShareStateResponse,
-  PeekShareStateResponse,
   ShareCoordinationService,
   type ShareStateBatch,
   type ShareStateSummary,
@@ -66,18 +66,8 @@ export class ShareStateCoordinator {
 
   handlers(): RpcHandler[] {
     return [
-      unaryHandler(ShareCoordinationService.openShareState, async ({ leaderEpoch, epochs, ...key }) => {
-        const shard = this.#shardOf(key);
-        const value = typeof shard === 'string' ? shard : await shard.open(key, leaderEpoch, epochs);
-        if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
-        const { stateEpoch, sequence } = value;
-        return { errorCode: NO_ERROR, stateEpoch, sequence, ...encodeRecords(value) };
-      }),
-      unaryHandler(ShareCoordinationService.peekShareState, async (key) => {
-        const shard = this.#shardOf(key);
-        if (typeof shard === 'string') return PeekShareStateResponse.create({ errorCode: errorNumber(shard) });
-        return { errorCode: NO_ERROR, ...encodeRecords(shard.peek(key) ?? { startOffset: -1, batches: [] }) };
-      }),
+      unaryHandler(ShareCoordinationService.openShareState, (request) => this.#stateFor('open', request)),
+      unaryHandler(ShareCoordinationService.readShareState, (request) => this.#stateFor('read', request)),
       unaryHandler(ShareCoordinationService.writeShareState, async (request) => {
         const shard = this.#shardOf(request);
         if (typeof shard === 'string') return { errorCode: errorNumber(shard) };
@@ -134,6 +124,17 @@ export class ShareStateCoordinator {
               : shard.claim(key, records, value.leaderEpoch);
           }),
       );
+  }
+
+  async #stateFor(
+    use: 'open' | 'read',
+    { leaderEpoch, epochs, ...key }: OpenShareStateRequest,
+  ): Promise<OpenShareStateResponse> {
+    const shard = this.#shardOf(key);
+    const value = typeof shard === 'string' ? shard : await shard[use](key, leaderEpoch, epochs);
+    if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
+    const { stateEpoch, sequence } = value;
+    return { errorCode: NO_ERROR, stateEpoch, sequence, ...encodeRecords(value) };
   }
 
   #list(groupId: string): ListShareStatesResponse {

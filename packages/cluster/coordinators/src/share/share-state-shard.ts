@@ -34,6 +34,7 @@ export class ShareStateShard extends Shard<ShareRecord> {
   readonly #context: ShareStateContext;
   readonly #states = new Map<string, StateEntry>();
   readonly #unanswered = new Set<Outcome>();
+  #lastWrite: Promise<ErrorCode | undefined> | undefined;
 
   constructor(context: ShareStateContext, of: ShardPartition) {
     super(context, SHARE_RECORDS, of);
@@ -69,6 +70,23 @@ export class ShareStateShard extends Shard<ShareRecord> {
     // Written although the state does not change: the next coordinator must reject the earlier leaders, too.
     const change = state.change({ stateEpoch: value.stateEpoch, leaderEpoch, sequence }, { ...value, batches: [] });
     return (await this.#write(key, change)) ?? { ...value, leaderEpoch, sequence };
+  }
+
+  /** Returns what {@link open} would return, as soon as that is replicated. It writes nothing. */
+  async read(
+    key: SharePartitionKey,
+    leaderEpoch: LeaderEpoch,
+    epochs: readonly ShareEpochStart[],
+  ): Promise<ShareStateValue | ErrorCode> {
+    const state = this.#states.get(coordinatorKey(key))?.state;
+    if (state === undefined) return this.#created(-1, leaderEpoch);
+    const { value } = state;
+    if (leaderEpoch < value.leaderEpoch) return 'FENCED_LEADER_EPOCH';
+    const { stateEpoch, sequence } = value;
+    const cut = state.truncation({ stateEpoch, leaderEpoch, sequence }, epochs);
+    const { endOffset } = this.log;
+    if (this.log.highWatermark < endOffset) await this.#lastWrite;
+    return this.fault ?? (this.log.highWatermark < endOffset ? 'COORDINATOR_NOT_AVAILABLE' : (cut?.value ?? value));
   }
 
   /** Resolves when the changes are replicated, or with the error. */
@@ -108,10 +126,6 @@ export class ShareStateShard extends Shard<ShareRecord> {
       kind: 'snapshot',
       value: { ...this.#created(-1, leaderEpoch), ...records, isMirrored: true },
     });
-  }
-
-  peek(key: SharePartitionKey): ShareStateValue | undefined {
-    return this.#states.get(coordinatorKey(key))?.state.value;
   }
 
   *list(groupId: string): Iterable<{ readonly key: SharePartitionKey; readonly value: ShareStateValue }> {
@@ -155,7 +169,8 @@ export class ShareStateShard extends Shard<ShareRecord> {
   }
 
   #write(key: SharePartitionKey, change: ShareStateChange | 'deletion'): Promise<ErrorCode | undefined> {
-    return new Promise((resolve) => this.#append(key, change, resolve));
+    this.#lastWrite = new Promise((resolve) => this.#append(key, change, resolve));
+    return this.#lastWrite;
   }
 
   #append(key: SharePartitionKey, change: ShareStateChange | 'deletion', done: Outcome): void {

@@ -28,6 +28,7 @@ import { APPEND_PREFIX_BYTES } from '../journal/partition-frames.ts';
 import type { OffsetMap } from './offset-map.ts';
 import { RECORDS_PER_STEP, walkInOrder } from './record-walk.ts';
 import type { TombstoneGuard } from './tombstone-guard.ts';
+import type { UnfinishedRecords } from './unfinished-records.ts';
 
 /** Maximum size of a compacted batch. A follower must be able to write the batch to its journal as one frame. */
 const BATCH_BYTES_MAX = FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES;
@@ -92,7 +93,7 @@ export async function cleanedBatch(
   if (isControl(header)) return cleanedMarker(ports, batch, header, rules);
   if (header.recordCount === 0) return rules.isNeeded(header) ? batch : undefined;
   if (rules.isAborted(header)) return rules.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
-  const kept = await keptRecords(ports, batch, header, rules);
+  const kept = await keptRecords(ports, batch, header, latestOfKeys(header, rules));
   if (kept === undefined) return uncompacted(batch, header, rules);
   const isDeferred = kept.isDoubtful && rules.guard.defers(header.baseOffset);
   if (rules.guard.isCollecting && kept.hasTombstone)
@@ -113,6 +114,25 @@ export async function cleanedBatch(
   if (dated !== undefined) return dated;
   if (kept.count === header.recordCount) return batch;
   return (await rebuiltBatch(ports, { batch, header }, kept, undefined)) ?? uncompacted(batch, header, rules);
+}
+
+/** Like {@link cleanedBatch}, but removes the records that all declared queues have finished. */
+export async function thinnedBatch(
+  ports: CompressionPorts & { readonly checksum: Checksum },
+  { batch, header }: { readonly batch: Uint8Array; readonly header: BatchHeader },
+  rules: KeepRules,
+  unfinished: UnfinishedRecords,
+): Promise<Uint8Array | undefined> {
+  if (isControl(header) || header.recordCount === 0) return cleanedBatch(ports, batch, header, rules);
+  const isUnfinished = await unfinished.within(batch, header);
+  if (isUnfinished !== undefined) {
+    const kept = await keptRecords(ports, batch, header, (_, { offsetDelta }) =>
+      isUnfinished(header.baseOffset + offsetDelta),
+    );
+    if (kept === undefined || kept.count === header.recordCount) return batch;
+    if (kept.count > 0) return (await rebuiltBatch(ports, { batch, header }, kept, undefined)) ?? batch;
+  }
+  return rules.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
 }
 
 function uncompacted(batch: Uint8Array, { baseOffset }: BatchHeader, { guard }: KeepRules): Uint8Array {
@@ -191,19 +211,13 @@ interface Survey extends KeptRecords {
   readonly isDoubtful: boolean;
 }
 
-/** Decides which records of the batch are kept. Returns undefined when the records cannot be read. */
-async function keptRecords(
-  ports: CompressionPorts,
-  batch: Uint8Array,
-  header: BatchHeader,
-  rules: KeepRules,
-): Promise<Survey | undefined> {
-  const ranges: number[] = [];
-  let [count, hasTombstone, hasInvalidTimestamp] = [0, false, false];
-  let [earliestMs, latestMs] = [Infinity, -Infinity];
+type RecordFilter = (plain: Uint8Array, record: WalkedRecord) => boolean;
+
+/** Returns the filter that keeps the last record of each key, unless it is a tombstone that has expired. */
+function latestOfKeys(header: BatchHeader, rules: KeepRules): RecordFilter {
   const horizonMs = ownHorizonMs(header, rules);
   const isExpired = horizonMs !== undefined && horizonMs <= rules.nowMs && !isHeld(header, rules);
-  const isKept = (plain: Uint8Array, { offsetDelta, key, valueBytes }: WalkedRecord): boolean => {
+  return (plain, { offsetDelta, key, valueBytes }) => {
     const offset = header.baseOffset + offsetDelta;
     if (offset >= rules.mapEnd) return true;
     if (key === undefined) return false;
@@ -211,6 +225,18 @@ async function keptRecords(
     if (offset < rules.map.lastOffset(keyBytes) || rules.guard.isDeleted(keyBytes, offset)) return false;
     return valueBytes >= 0 || !isExpired || rules.guard.keeps(offset);
   };
+}
+
+/** Finds the records of the batch that are kept. Returns undefined when the records cannot be read. */
+async function keptRecords(
+  ports: CompressionPorts,
+  batch: Uint8Array,
+  header: BatchHeader,
+  isKept: RecordFilter,
+): Promise<Survey | undefined> {
+  const ranges: number[] = [];
+  let [count, hasTombstone, hasInvalidTimestamp] = [0, false, false];
+  let [earliestMs, latestMs] = [Infinity, -Infinity];
   const visit = (plain: Uint8Array, record: WalkedRecord): boolean => {
     const { timestampMs } = record;
     hasInvalidTimestamp ||= !isValidTimestamp(timestampMs);

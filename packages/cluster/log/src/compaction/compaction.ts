@@ -2,7 +2,7 @@ import { type Checksum, type Disk, isMissing, type Offset, type Random } from '@
 import { type BatchHeader, batchEndOffset, type CompressionPorts, isControl, isProducerReset } from '@moldau/records';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import { scanSegment } from '../segment/segment-scan.ts';
-import { cleanedBatch, type KeepRules } from './cleaned-batch.ts';
+import { cleanedBatch, type KeepRules, thinnedBatch } from './cleaned-batch.ts';
 import { CompactedSegment } from './compacted-segment.ts';
 import type { CompactionTarget } from './compaction-target.ts';
 import { AbortedBatches, EmptiedTransactions } from './emptied-transactions.ts';
@@ -190,7 +190,7 @@ export class Compaction {
       const sourceRules = { ...rules, isFromLeader, isAborted: (header: BatchHeader) => aborted.has(header) };
       await this.#scan(source, 0, async (batch, header) => {
         const isKept = this.#log.endsEvicted(batch, header);
-        const kept = isKept ? batch : await cleanedBatch(this.#ports, batch, header, sourceRules);
+        const kept = isKept ? batch : await this.#cleaned(batch, header, sourceRules);
         isChanged ||= kept !== batch;
         if (kept === undefined) return true;
         transactions.keep(header);
@@ -200,6 +200,12 @@ export class Compaction {
       });
     }
     return { compacted, isChanged };
+  }
+
+  #cleaned(batch: Uint8Array, header: BatchHeader, rules: KeepRules): Promise<Uint8Array | undefined> {
+    const { unfinished } = this.#plan;
+    if (unfinished === undefined) return cleanedBatch(this.#ports, batch, header, rules);
+    return thinnedBatch(this.#ports, { batch, header }, rules, unfinished);
   }
 
   /**
@@ -212,6 +218,8 @@ export class Compaction {
       if (!this.#log.isCurrent()) return false;
       finished.push({ sources, compacted: await compacted.finish() });
     }
+    const { unfinished } = this.#plan;
+    if (unfinished !== undefined && !(await unfinished.confirm())) return false;
     return this.#host.swap(finished, compactedEnd);
   }
 

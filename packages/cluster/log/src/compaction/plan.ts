@@ -1,6 +1,7 @@
 import type { Offset } from '@moldau/base';
 import type { CompactionConfig } from '../log-config.ts';
 import type { Segment } from '../segment/segment.ts';
+import type { UnfinishedRecords } from './unfinished-records.ts';
 
 /** The parts of a log that the planner needs. */
 export interface CompactibleLog {
@@ -26,6 +27,8 @@ export interface CompactionPlan {
   readonly isDue: boolean;
   /** See {@link CompactionConfig.tombstoneMs}. */
   readonly tombstoneMs: number;
+  /** Set for a log with declared queues. The compaction then keeps exactly these records, whatever their keys. */
+  readonly unfinished?: UnfinishedRecords;
 }
 
 /**

@@ -50,7 +50,7 @@ export interface HostedLog extends ObservedLog {
   /** The time, by the age clock, before which {@link applyRetention} has nothing to do unless the log changes. */
   readonly retentionDueMs: number;
 
-  /** Whether the log's config turns compaction on, and closed segments have records that no compaction has covered. */
+  /** Whether closed segments may have work for the cleaner: records that no compaction has covered, or finished jobs. */
   readonly hasUncompactedSegments: boolean;
 
   /** Whether the log belongs to this data directory now. */

@@ -1,5 +1,6 @@
 import type { LeaderEpoch, Offset, ProducerId } from '@moldau/base';
 import type { BatchHeader, RecordBatches } from '@moldau/records';
+import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import type { EpochEntry } from '../epoch-history.ts';
 import type { ReplicaName } from '../journal/partition-frames.ts';
 import type { LogConfig } from '../log-config.ts';
@@ -54,6 +55,21 @@ export interface PartitionLog extends LogStatus {
 
   /** The offsets that limit retention and compaction in a tiered log; undefined when the log is not tiered. */
   readonly bounds: LogBounds | undefined;
+
+  /** The size of all batches that were appended since the log was opened. */
+  readonly takenBytes: number;
+
+  /** The declared queues have finished all records below this offset. 0 while that is unknown; Infinity without queues. */
+  readonly finishedEnd: Offset;
+
+  /**
+   * Tells what the declared queues have not finished; undefined if that is unknown. The cleaner removes the other records
+   * from expired segments, unless the log is tiered. The log forgets it when its queues change, or it is truncated.
+   */
+  setUnfinished(unfinished: UnfinishedRecords | undefined): void;
+
+  /** Estimates the size of the counted records from the indexes. @throws as {@link read} does */
+  bytesOf(count: RangeCount): Promise<number>;
 
   /** Applies a change of the topic's configs. */
   setConfig(config: LogConfig): void;

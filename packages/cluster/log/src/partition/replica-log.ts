@@ -20,6 +20,7 @@ import {
 } from '@moldau/records';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, compactionPlan } from '../compaction/plan.ts';
+import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import type { LogNumber, PartitionFrame, ReplicaName } from '../journal/partition-frames.ts';
 import type { LogConfig } from '../log-config.ts';
@@ -37,6 +38,7 @@ import {
   followerFault,
   leaderRejection,
 } from './append-checks.ts';
+import { countedBytes } from './counted-bytes.ts';
 import type { HostedLog, LogPlace } from './hosted-log.ts';
 import { type CheckedLog, LogCheck } from './log-check.ts';
 import { LogDamage } from './log-damage.ts';
@@ -55,6 +57,7 @@ import { LogWriter, type WrittenLog } from './log-writer.ts';
 import { mirroredRejection, mirroredRuns } from './mirrored-batches.ts';
 import type { PartitionLog } from './partition-log.ts';
 import { NO_PRODUCERS, type ProducerDescription, ProducerState, type TransactionEnd } from './producer-state.ts';
+import { QueueHold } from './queue-hold.ts';
 import { RecentAborts } from './recent-aborts.ts';
 import { type RecordCount, RecordTally, STRETCH_BYTES } from './record-tally.ts';
 import { expiredBelow, expiryMs } from './retention.ts';
@@ -100,6 +103,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   #stableMax: Offset = Number.POSITIVE_INFINITY;
   #config: LogConfig;
   #bounds: LogBounds | undefined;
+  /** Undefined unless the topic has declared queues. */
+  #hold: QueueHold | undefined;
   #compactedEnd: Offset;
   #compactableEnd: Offset | undefined;
   #damage: LogDamage | undefined;
@@ -120,6 +125,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.directory = parts.directory;
     this.#segments = parts.segments;
     this.#config = config;
+    this.#renewHold();
     this.#at = new LogOffsets(beginnings);
     this.#tally.forget(this.#at.start, this.#at.end);
     const { damagedAt, isIntactBefore } = beginnings;
@@ -237,8 +243,28 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   setConfig(config: LogConfig): void {
+    const hasSameQueues = config.queues?.groups.join() === this.#config.queues?.groups.join();
     this.#config = config;
+    if (!hasSameQueues) this.#renewHold();
     this.#host.changed(this);
+  }
+
+  get finishedEnd(): Offset {
+    return this.#hold === undefined ? Infinity : (this.#hold.unfinished?.first ?? 0);
+  }
+
+  setUnfinished(unfinished: UnfinishedRecords | undefined): void {
+    if (this.#hold !== undefined) this.#hold.unfinished = unfinished;
+  }
+
+  bytesOf(count: RangeCount): Promise<number> {
+    const log = {
+      store: this.#segments,
+      writtenEnd: this.#at.written,
+      unwritten: this.unwrittenChunks,
+      hold: this.#hold,
+    };
+    return this.#orFail(countedBytes(log, count));
   }
 
   get bounds(): LogBounds | undefined {
@@ -417,6 +443,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.writer.reset(offset);
     this.#damage = undefined;
     this.#compactedEnd = 0;
+    this.#renewHold();
     this.#aborts.reset(offset);
     this.#at.reset(offset);
     this.#tally.forget(this.#at.start, this.#at.end);
@@ -456,6 +483,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       endOffset: Math.min(end, this.#at.highWatermark),
       writtenEnd: this.#at.written,
       unwrittenBytes: this.unwrittenBytes,
+      ageMsMin: this.#config.queues?.ageMsMin,
     };
     return Math.max(expiredBelow(this.#segments.segments, retention, limits) ?? 0, this.#at.start);
   }
@@ -485,7 +513,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   applyRetention(): void {
     const nowMs = this.#host.ageClock.nowMs();
     const isClamped = this.#segments.clampFutureTimes(nowMs);
-    this.advanceStartOffset(this.retainedFrom(this.#config, this.bounds?.evictableEnd));
+    this.advanceStartOffset(this.retainedFrom(this.#config, this.#deletableEnd));
     const { producerCount } = this;
     this.#producers.expire(nowMs, this.#host.producerExpiryMs);
     if (isClamped || this.producerCount < producerCount) this.#host.changed(this);
@@ -541,7 +569,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const sinceMs = this.writer.sharedSinceMs;
     const sharedMs = sinceMs === undefined ? Number.POSITIVE_INFINITY : this.writer.sharedUntilMs(sinceMs);
     const { segments } = this.#segments;
-    const isHeld = (segments[1]?.baseOffset ?? this.#at.written) > (this.bounds?.evictableEnd ?? Infinity);
+    const isHeld = (segments[1]?.baseOffset ?? this.#at.written) > this.#deletableEnd;
     return Math.min(isHeld ? Infinity : expiryMs(segments, this.#config), producersMs, sharedMs);
   }
 
@@ -554,27 +582,34 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   get hasUncompactedSegments(): boolean {
+    if (this.#hold !== undefined) return !this.#isClosed && this.segmentCount > 1;
     if (this.#config.compaction === undefined || this.#isClosed) return false;
     return (this.#segments.segments.at(-1)?.baseOffset ?? 0) > Math.max(this.#at.start, this.#compactedEnd);
   }
 
   planCompaction(): CompactionPlan | undefined {
-    const { compaction } = this.#config;
-    if (compaction === undefined || this.#damage !== undefined || this.#isClosed) return undefined;
+    const { compaction, queues } = this.#config;
+    if (this.#damage !== undefined || this.#isClosed) return undefined;
     if (this.#departure !== undefined) return undefined;
     // Wait until the segments are truncated: a closed segment could become the last one, and grow during its
     // compaction.
     if (this.writer.hasUnappliedTruncation) return undefined;
     const { segments } = this.#segments;
     const stableEnd = Math.min(this.#stableEnd, this.#compactableEnd ?? Infinity);
+    if (queues !== undefined) {
+      if (this.bounds !== undefined) return undefined;
+      return this.#hold?.plan(segments, { ...queues, expiredEnd: this.retainedFrom(this.#config, stableEnd) });
+    }
     const log = { segments, startOffset: this.#at.start, stableEnd, compactedEnd: this.#compactedEnd };
-    return compactionPlan(log, compaction, this.#host.ageClock.nowMs());
+    return compaction && compactionPlan(log, compaction, this.#host.ageClock.nowMs());
   }
 
   openForCompaction(): CompactionTarget {
     const generation = this.#generation;
     const bound = (): Offset => this.bounds?.cleanableEnd ?? Infinity;
     const cleanableEnd = bound();
+    const hold = this.#hold;
+    const unfinished = hold?.unfinished;
     return {
       cleanableEnd,
       directory: this.directory,
@@ -585,6 +620,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
         generation === this.#generation &&
         this.#damage === undefined &&
         this.#departure === undefined &&
+        hold === this.#hold &&
         bound() >= cleanableEnd,
       isEpochRight: (header) => {
         const lastOffset = batchEndOffset(header) - 1;
@@ -598,7 +634,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       damaged: (offset) => this.reportDamage(offset),
       replace: (sources, compacted) => this.#replace(sources, compacted),
       compactedTo: (endOffset) => {
-        this.#compactedEnd = endOffset;
+        // A thinning has not looked at keys. A later compaction must do that.
+        if (hold === undefined) this.#compactedEnd = endOffset;
+        else hold.thinned = { end: endOffset, count: unfinished?.count({ first: 0, end: endOffset }) ?? 0 };
         this.writer.markFilesBehind();
       },
     };
@@ -786,6 +824,15 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     if (aborted !== undefined) this.#aborts.add(aborted);
   }
 
+  #renewHold(): void {
+    this.#hold = this.#config.queues && new QueueHold();
+  }
+
+  /** The log's own retention deletes nothing from this offset on. */
+  get #deletableEnd(): Offset {
+    return this.#hold === undefined ? (this.bounds?.evictableEnd ?? Infinity) : 0;
+  }
+
   /** The offset below which records are replicated, belong to no open transaction, and are written to the segments. */
   get #stableEnd(): Offset {
     return Math.min(this.#at.highWatermark, this.lastStableOffset, this.#at.written);
@@ -836,6 +883,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.writer.truncated(boundary);
     this.#epochs.truncateTo(boundary);
     this.#compactedEnd = Math.min(this.#compactedEnd, boundary);
+    this.#renewHold();
     this.#aborts.truncateTo(boundary);
     this.#at.truncateTo(boundary);
     this.#tally.keep(this.#at.start, this.#at.end);

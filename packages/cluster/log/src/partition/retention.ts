@@ -11,6 +11,8 @@ export interface RetentionLimits {
   readonly writtenEnd: Offset;
   /** Size of the batches that are not in segments yet. */
   readonly unwrittenBytes: number;
+  /** A segment with a younger record does not expire. */
+  readonly ageMsMin?: number | undefined;
 }
 
 /**
@@ -27,6 +29,7 @@ export function expiredBelow(
   for (const [index, segment] of segments.entries()) {
     const end = segments[index + 1]?.baseOffset ?? limits.writtenEnd;
     if (end > limits.endOffset) break;
+    if (limits.ageMsMin !== undefined && segment.newestMs >= limits.nowMs - limits.ageMsMin) break;
     const isOld = config.retentionMs >= 0 && segment.newestMs < limits.nowMs - config.retentionMs;
     leftBytes -= segment.sizeBytes;
     const isTooMuch = config.retentionBytes >= 0 && leftBytes >= config.retentionBytes;

@@ -32,6 +32,7 @@ const ERRORS = [
   'dead-letters-waiting',
   'group-stalled',
   'queue-aging',
+  'queue-refusing',
 ] as const;
 const WARNINGS = [
   'storage-unavailable',
@@ -60,6 +61,7 @@ const WARNINGS = [
   'unit-in-several-racks',
   'in-too-few-zones',
   'replicas-share-host',
+  'queue-holding',
   'group-unused',
 ] as const;
 const ORDER: readonly string[] = [...ERRORS, ...WARNINGS];

@@ -71,6 +71,9 @@ function placesOf({ topics }: ClusterProblem): string[] {
   return topics.flatMap(({ topic, partitions }) => partitions.map((partition) => `${topic}/${partition}`));
 }
 
+/** The problems of a queue that the leader of each partition reports. */
+const OF_LEADERS: readonly string[] = ['queue-full', 'queue-refusing', 'queue-holding'];
+
 /**
  * Joins the problems that a group, a transaction or a topic has in several partitions. The texts are those of the most
  * severe one.
@@ -79,10 +82,10 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
   const alike = new Map<unknown, { readonly worst: ClusterProblem; readonly all: ClusterProblem[] }>();
   for (const each of [...problems].sort(bySeverity)) {
     const isJoined = each.subject?.kind === 'group' || each.subject?.kind === 'transaction';
-    // Also join the problems of one kind about one topic or one full queue, because each leader reports only its own
+    // Also join the problems of one kind about one topic or one queue, because each leader reports only its own
     // partitions.
     const own =
-      each.subject?.kind === 'topic' || each.kind === 'queue-full' ? `${each.kind} ${each.subject?.name}` : each;
+      each.subject?.kind === 'topic' || OF_LEADERS.includes(each.kind) ? `${each.kind} ${each.subject?.name}` : each;
     getOrCreate(alike, isJoined ? keyOf(each.subject) : own, () => ({ worst: each, all: [] })).all.push(each);
   }
   const whole = [...alike.values()].map(({ worst, all }): ClusterProblem => {

@@ -40,10 +40,10 @@ export class KeptRecords {
     return this.#isWhole && this.#hasLimitsOf(this.#config);
   }
 
-  /** Whether local retention differs from the topic's, so that the disks may delete records before the bucket does. */
+  /** Whether the disks may delete records before the bucket does: by local retention, or because a queue holds the bucket's. */
   get hasLocalRetention(): boolean {
-    const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes } = this.#partition.config;
-    return localRetentionMs !== retentionMs || localRetentionBytes !== retentionBytes;
+    const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes, queueGroups } = this.#partition.config;
+    return localRetentionMs !== retentionMs || localRetentionBytes !== retentionBytes || queueGroups.length > 0;
   }
 
   /** Returns the range that the disks should keep, or undefined while it is unknown. See {@link retainedExtents}. */
@@ -87,6 +87,7 @@ export class KeptRecords {
 
   #hasLimitsOf(other: TopicConfig): boolean {
     const { config } = this.#partition;
+    if ((config.queueGroups.length === 0) !== (other.queueGroups.length === 0)) return false;
     return config === other || LIMITS.every((name) => config[name] === other[name]);
   }
 }

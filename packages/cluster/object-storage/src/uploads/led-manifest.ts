@@ -44,9 +44,10 @@ export class LedManifest {
   wantedStart: Offset = 0;
   /**
    * The result of the last retention check: the log start offset for which it computed the manifest's size, and the
-   * time from which the oldest records that are only in the bucket age.
+   * time from which the oldest records that are only in the bucket age. `isHeld`: they have expired, and a declared
+   * queue keeps them.
    */
-  measured: { readonly start: Offset; readonly firstMs: number | undefined } | undefined;
+  measured: { readonly start: Offset; readonly firstMs: number | undefined; readonly isHeld: boolean } | undefined;
   /** When the leader last checked whether the copy in the bucket needs compaction, and the size of the copy then. */
   considered: { readonly wallMs: number; readonly bytes: number } | undefined;
   compaction: RemoteCompaction | undefined;
@@ -190,7 +191,8 @@ export class LedManifest {
     // Start an unfinished first upload of a compacted log again if another replica may have begun it. Replicas may have
     // compacted differently before tiering began, so the whole upload must come from one replica.
     const mayBeForeign = this.manifest.end < 0 || this.#beginsAgain || manifest.end < this.manifest.end;
-    const mayDiffer = mayBeForeign && manifest.root !== undefined && (config.isCompacted || log.compactedEnd > 0);
+    const mayHaveGaps = config.isCompacted || log.compactedEnd > 0 || config.queueGroups.length > 0;
+    const mayDiffer = mayBeForeign && manifest.root !== undefined && mayHaveGaps;
     if (!hasSameRecords(manifest, this.manifest)) this.compaction = undefined;
     this.committed(manifest, saved);
     this.#beginsAgain =

@@ -24,6 +24,7 @@ export function openManifest(context: TieringContext, led: LedManifest): OpenMan
   return {
     ...manifest,
     ...led.bounds,
+    holdsExpired: () => led.measured?.isHeld === true,
     damagedOffsets: () => led.damagedOffsets,
     keepFrom: led.isMismatched ? undefined : led.kept.of(manifest)?.keepFrom,
     isWhole: led.kept.isWhole,

@@ -22,7 +22,7 @@ export function retainedOnDisk(
   // has deleted only records that have expired in the bucket too.
   const isFirst =
     manifest.root === undefined || manifest.start >= log.startOffset || (kept.isWhole && !kept.hasLocalRetention);
-  return isFirst ? startingAt(manifest, log.retainedFrom(config)) : manifest;
+  return isFirst ? startingAt(manifest, log.retainedFrom(config, log.finishedEnd)) : manifest;
 }
 
 /**
@@ -38,13 +38,17 @@ export async function retained({ cache, ports }: TieringContext, led: LedManifes
   const isYoung = config.retentionMs < 0 || (measured?.firstMs ?? 0) >= job.nowMs - config.retentionMs;
   const isSettled = log.startOffset <= base.start || (isSmall && isYoung && base.evictedTimes?.end === log.startOffset);
   if (base.root === undefined || (measured?.start === base.start && isSettled)) return base;
-  const { start, firstMs } = await evictedRetainedFrom(new RemoteLog(cache, base), log.startOffset, job);
+  // One record beyond the finished ones shows whether a declared queue holds records that have expired.
+  const end = Math.min(log.startOffset, Math.max(base.start, log.finishedEnd) + 1);
+  const { start: expiredEnd, firstMs } = await evictedRetainedFrom(new RemoteLog(cache, base), end, job);
+  const start = Math.max(base.start, Math.min(expiredEnd, log.finishedEnd));
+  const isHeld = start < expiredEnd;
   const manifest = retainedOnDisk(led, startingAt(base, start));
   const remote = new RemoteLog(cache, manifest);
   const bytes = await remote.bytesFrom(manifest.start);
   const isSame = manifest.start === base.start && bytes === base.bytes;
   const isKnown = isSame && base.evictedTimes?.end === log.startOffset;
   const times = isKnown ? base.evictedTimes : await evictedTimes(remote, log.startOffset);
-  led.measured = { start: manifest.start, firstMs };
+  led.measured = { start: manifest.start, firstMs: isHeld ? undefined : firstMs, isHeld };
   return isSame && times === base.evictedTimes ? base : { ...manifest, bytes, evictedTimes: times };
 }

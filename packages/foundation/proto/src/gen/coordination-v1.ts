@@ -1182,85 +1182,6 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
   },
 });
 
-export interface PeekShareStateRequest {
-  readonly groupId: string;
-  readonly topicId: string;
-  readonly partition: number;
-}
-export const PeekShareStateRequest: MessageCodec<PeekShareStateRequest> = messageCodec<PeekShareStateRequest>({
-  empty: () => ({ groupId: '', topicId: '', partition: 0 }),
-  write(w, m) {
-    if (m.groupId !== '') w.uint32(10).string(m.groupId);
-    if (m.topicId !== '') w.uint32(18).string(m.topicId);
-    if (m.partition !== 0) w.uint32(24).int32(m.partition);
-  },
-  read(r, end) {
-    let groupId: string = '';
-    let topicId: string = '';
-    let partition: number = 0;
-    while (r.pos < end) {
-      const tag = r.uint32();
-      switch (tag) {
-        case 10:
-          groupId = r.string();
-          break;
-        case 18:
-          topicId = r.string();
-          break;
-        case 24:
-          partition = r.int32();
-          break;
-        default:
-          r.skipType(tag & 7);
-      }
-    }
-    return { groupId, topicId, partition };
-  },
-});
-
-export interface PeekShareStateResponse {
-  readonly errorCode: number;
-  /** -1: there is no state, or no leader has chosen its start. */
-  readonly startOffset: number;
-  readonly batches: readonly ShareStateBatch[];
-  readonly totals: ShareTotals | undefined;
-}
-export const PeekShareStateResponse: MessageCodec<PeekShareStateResponse> = messageCodec<PeekShareStateResponse>({
-  empty: () => ({ errorCode: 0, startOffset: 0, batches: [], totals: undefined }),
-  write(w, m) {
-    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
-    if (m.startOffset !== 0) int64Write(w.uint32(16), m.startOffset);
-    for (const item of m.batches) writeNested(w, 26, ShareStateBatch, item);
-    if (m.totals !== undefined) writeNested(w, 34, ShareTotals, m.totals);
-  },
-  read(r, end) {
-    let errorCode: number = 0;
-    let startOffset: number = 0;
-    const batches: ShareStateBatch[] = [];
-    let totals: ShareTotals | undefined = undefined;
-    while (r.pos < end) {
-      const tag = r.uint32();
-      switch (tag) {
-        case 8:
-          errorCode = r.int32();
-          break;
-        case 16:
-          startOffset = int64Read(r);
-          break;
-        case 26:
-          batches.push(readNested(r, ShareStateBatch));
-          break;
-        case 34:
-          totals = readNested(r, ShareTotals);
-          break;
-        default:
-          r.skipType(tag & 7);
-      }
-    }
-    return { errorCode, startOffset, batches, totals };
-  },
-});
-
 /** Records that have ended badly since the state was created or replaced. Stored from level 12 of `metadata.version` on. */
 export interface ShareTotals {
   readonly givenUp: number;
@@ -2496,8 +2417,11 @@ export const ShareCoordinationService: {
    * if there is none.
    */
   readonly openShareState: UnaryMethod<OpenShareStateRequest, OpenShareStateResponse>;
-  /** Returns a state without opening it. It may have changes that are not replicated yet. */
-  readonly peekShareState: UnaryMethod<PeekShareStateRequest, PeekShareStateResponse>;
+  /**
+   * Sent by any replica of the partition. Returns the replicated state as an opening would, but changes
+   * nothing. Without a state, the start offset is -1.
+   */
+  readonly readShareState: UnaryMethod<OpenShareStateRequest, OpenShareStateResponse>;
   /** Answered when the changes are replicated. */
   readonly writeShareState: UnaryMethod<WriteShareStateRequest, WriteShareStateResponse>;
   /** Replaces or deletes the states of a group, whose leaders must then open them again. */
@@ -2512,7 +2436,7 @@ export const ShareCoordinationService: {
   readonly takePermits: UnaryMethod<TakePermitsRequest, TakePermitsResponse>;
 } = {
   openShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/OpenShareState', request: OpenShareStateRequest, response: OpenShareStateResponse },
-  peekShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/PeekShareState', request: PeekShareStateRequest, response: PeekShareStateResponse },
+  readShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ReadShareState', request: OpenShareStateRequest, response: OpenShareStateResponse },
   writeShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/WriteShareState', request: WriteShareStateRequest, response: WriteShareStateResponse },
   resetShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ResetShareStates', request: ResetShareStatesRequest, response: ResetShareStatesResponse },
   listShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListShareStates', request: ListShareStatesRequest, response: ListShareStatesResponse },

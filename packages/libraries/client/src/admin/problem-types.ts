@@ -39,6 +39,8 @@ export type ClusterProblemKind =
   | 'queue-full'
   | 'queue-paused'
   | 'queue-rate-limited'
+  | 'queue-refusing'
+  | 'queue-holding'
   | 'dead-letters-waiting'
   | 'dead-letters-growing'
   | 'transaction-hanging'

@@ -92,7 +92,11 @@ test('job ids: a job is found in every partition, also in a new one, newest firs
   const [client, other] = [connect(), connect()];
   const find = (id: string) => findJob(partsOf(client), { topic: 'found', group: 'found', id }, { timeoutMs: 10_000 });
   expect(await find('a')).toEqual([]);
+  const setGroups = (value: string) =>
+    other.admin().alterConfigs([{ type: 'topic', name: 'found', setting: 'queue.groups', value }]);
+  await setGroups('');
   await other.admin().createPartitions([{ name: 'found', partitions: 3 }]);
+  await setGroups('found');
   for (const partition of [1, 2, 0]) {
     await other.producer(TEXT).send('found', job('a', partition));
     await cluster.clock.advance(10);

@@ -27,6 +27,8 @@ const LABELS: Readonly<Record<string, string>> = {
   'queue-aging': 'Jobs wait',
   'queue-paused': 'Paused',
   'queue-rate-limited': 'At its rate limit',
+  'queue-refusing': 'Jobs refused',
+  'queue-holding': 'Queue never read',
   'dead-letters-waiting': 'Queue blocked',
   'dead-letters-growing': 'Dead letters',
   'transaction-hanging': 'Left open',

@@ -87,6 +87,8 @@ export class LinkRun {
       creditBytes: () => this.#creditBytes(),
       isCompacted: (name) => {
         const copy = this.#copies.get(name);
+        // The cleaner also removes finished jobs.
+        if (copy !== undefined && configOf(copy.topic, 'queue.groups') !== '') return true;
         return copy !== undefined && listValue(configOf(copy.topic, 'cleanup.policy')).includes('compact');
       },
       copied: ({ bytes, records }) => {

@@ -114,7 +114,7 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
     ...SHARE_STREAM, 'ShareApi/DescribeQueues', 'ShareCoordination/CountShareRecords',
     'MirrorGroupsApi/DescribePositions', 'MirrorGroupsApi/ClaimPositions', 'ShareCoordination/ResetShareStates'],
   [shareGroup, config('group', 'share.rate.limit', '5'), 'Api/AlterConfigs', 'ShareApi/StartShare', ...SHARE_STREAM,
-    'ShareCoordination/PeekShareState', 'ShareApi/ListJobs', 'ShareApi/FindJob', 'ShareApi/AlterJob',
+    'ShareCoordination/ReadShareState', 'ShareApi/ListJobs', 'ShareApi/FindJob', 'ShareApi/AlterJob',
     'ShareCoordination/TakePermits', undo, 'Api/AlterConfigs'],
 ];
 

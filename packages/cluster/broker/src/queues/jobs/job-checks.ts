@@ -14,10 +14,10 @@ import type { ShareContext } from '../share-context.ts';
 export async function storedQueue(
   { states }: ShareContext,
   key: SharePartitionKey,
-  { topic, config }: Partition,
+  { topic, config, leaderEpoch, log }: Partition,
 ): Promise<StoredRecords | undefined> {
-  const stored = await states.peek(key);
-  if (stored !== undefined) return stored;
+  const stored = await states.read(key, leaderEpoch, log.epochs.entries);
+  if (stored.startOffset >= 0) return stored;
   if (config.queueGroups.includes(key.groupId)) return NO_STATE;
   if ((await states.list(key.groupId)).some(({ topicId }) => topicId === key.topicId)) return undefined;
   const message = `${shortened(key.groupId)} is no declared queue of topic ${topic}, and no worker of it has read the topic; moldau group list shows the queues`;

@@ -312,6 +312,11 @@ export class Forks implements CoordinatorTask {
       }
     }
 
+    if (configs.get('queue.groups') && positions === undefined)
+      warnings.push(
+        `Its declared queues have finished none of its records, so retention keeps all. If no worker will read it: moldau topic config unset ${name} queue.groups`,
+      );
+
     const usable = [...this.#image.brokers.values()].filter(({ brokerId }) => !isCordoned(this.#image, brokerId));
     const { replicationFactor = Math.min(source.template.replicationFactor, countDomains(usable)) } = request;
     if (replicationFactor < (request.replicationFactor ?? source.template.replicationFactor))

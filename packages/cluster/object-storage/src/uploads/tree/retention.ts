@@ -16,7 +16,7 @@ const AHEAD_MS_MAX = 3_600_000;
 type SegmentLimits = Pick<LogConfig, 'segmentBytesMax' | 'segmentMsMax'>;
 
 interface RetentionJob {
-  readonly config: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>;
+  readonly config: Pick<LogConfig, 'retentionMs' | 'retentionBytes' | 'queues'>;
   /** The current time by the log's retention clock, which follows the wall clock but never jumps ahead. */
   readonly nowMs: number;
   readonly wallMs: number;
@@ -47,7 +47,8 @@ export async function evictedRetainedFrom(
   let [start, bytes] = [manifest.start, await remote.bytesFrom(manifest.start)];
   for await (const segment of segmentsBelow(remote, end, { ...job.config, wallMs: job.wallMs })) {
     bytes -= segment.bytes;
-    if (!isEnough(bytes, job) && !isOld(segment.newestMs, job)) return { start, firstMs: segment.newestMs };
+    if (!hasExpired({ newestMs: segment.newestMs, laterBytes: bytes }, job))
+      return { start, firstMs: segment.newestMs };
     start = Math.min(segment.end, end);
   }
   return { start };
@@ -66,7 +67,7 @@ export async function retainedExtents(
   const first = await remote.firstExtent(manifest.start, (entry) => {
     // Look inside a page that spans the log start offset, because its size includes deleted extents.
     if (entry.height > 0 && entry.base < manifest.start) return true;
-    if (!isEnough(bytes - entry.bytes, job) && !isOld(writtenMsOf(entry, job.wallMs), job)) return true;
+    if (!hasExpired({ newestMs: writtenMsOf(entry, job.wallMs), laterBytes: bytes - entry.bytes }, job)) return true;
     bytes -= entry.bytes;
     return false;
   });
@@ -111,8 +112,18 @@ async function* segmentsBelow(
   if (open !== undefined) yield open;
 }
 
-function isOld(timeMs: number, { config: { retentionMs }, nowMs }: RetentionJob): boolean {
-  return retentionMs >= 0 && timeMs < nowMs - retentionMs;
+/** Whether records have expired by time, or by the size of the extents after them. */
+function hasExpired(
+  { newestMs, laterBytes }: { readonly newestMs: number; readonly laterBytes: number },
+  job: RetentionJob,
+): boolean {
+  const { queues } = job.config;
+  if (queues !== undefined && newestMs >= job.nowMs - queues.ageMsMin) return false;
+  return isEnough(laterBytes, job) || isOld(newestMs, job);
+}
+
+function isOld(timeMs: number, { config: { retentionMs, queues }, nowMs }: RetentionJob): boolean {
+  return retentionMs >= 0 && timeMs < nowMs - Math.max(retentionMs, queues?.ageMsMin ?? 0);
 }
 
 /** Whether extents of this size, together with the records that are not uploaded yet, reach `retention.bytes`. */

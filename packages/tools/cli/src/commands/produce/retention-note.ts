@@ -13,6 +13,7 @@ export async function noteRetention(context: Context, topic: string, timestamp: 
   const config = (wanted: string): string => described[0]?.entries.find(({ name }) => name === wanted)?.value ?? '';
   const retentionMs = Number(config('retention.ms'));
   const isByTime = config('cleanup.policy').includes('delete') && config('message.timestamp.type') === 'CreateTime';
+  if (config('queue.groups') !== '') return;
   if (!isByTime || retentionMs < 0 || timestamp >= Date.now() - retentionMs) return;
   context.note(
     `a record of ${timeText(timestamp)} is older than retention.ms=${retentionMs} of ${topic}, and may be deleted at once`,

@@ -1,0 +1,28 @@
+import type { Partition } from '../../partitions/partition.ts';
+import { type QueuePorts, readQueues } from './stored-queues.ts';
+import { unfinishedOfAny } from './unfinished-jobs.ts';
+
+/**
+ * Applies retention to a replica with declared queues, whose log deletes nothing by itself. The leader raises the log
+ * start, and its followers follow. Each replica tells its log what is unfinished, for the cleaner and for the bucket.
+ */
+export async function retainUnfinished(ports: QueuePorts, partition: Partition): Promise<void> {
+  const { log, history } = partition;
+  const hasWork = history.isTiered ? partition.leader !== undefined : log.retainedFrom(log.config) > log.startOffset;
+  const queues = hasWork ? await readQueues(ports, partition) : undefined;
+  if (queues === undefined || queues.length === 0) {
+    log.setUnfinished(undefined);
+    return;
+  }
+  const unfinished = unfinishedOfAny(
+    ports,
+    queues.map(({ jobs }) => jobs),
+  );
+  const confirm = async (): Promise<boolean> => {
+    const now = await readQueues(ports, partition);
+    return now !== undefined && queues.every(({ stateEpoch }, at) => stateEpoch === now[at]?.stateEpoch);
+  };
+  log.setUnfinished({ ...unfinished, confirm });
+  if (partition.servesAsLeader() && !history.isTiered)
+    log.advanceStartOffset(log.retainedFrom(log.config, log.finishedEnd));
+}

@@ -1,0 +1,45 @@
+import { type Ports, RequestError } from '@moldau/base';
+import type { ShareStateClient } from '@moldau/coordinators';
+import type { Partition } from '../../partitions/partition.ts';
+import { UnfinishedJobs } from './unfinished-jobs.ts';
+
+/** What the retention and the limits of declared queues need. */
+export interface QueuePorts extends Pick<Ports, 'clock' | 'timers' | 'compression' | 'logger' | 'stopProcess'> {
+  readonly states: Pick<ShareStateClient, 'read'>;
+}
+
+/** A declared queue in one partition, as its coordinator has stored it. */
+export interface StoredQueue {
+  readonly groupId: string;
+  /** Changes when the offsets are reset. Undefined if the queue has never read the partition. */
+  readonly stateEpoch: number | undefined;
+  readonly jobs: UnfinishedJobs;
+}
+
+/**
+ * Reads the states of a partition's declared queues, and changes none. Returns undefined if one is not available, or if
+ * this replica's records may not be those that the states speak of.
+ */
+export async function readQueues(
+  { states, logger }: QueuePorts,
+  replica: Partition,
+): Promise<StoredQueue[] | undefined> {
+  if (!replica.servesReads('any replica')) return undefined;
+  const { topicId, topic, partition, role, leaderEpoch, highWatermark, log, history } = replica;
+  const groups = replica.config.queueGroups;
+  const epochs = [...log.epochs.entries];
+  const read = async (groupId: string): Promise<StoredQueue> => {
+    const state = await states.read({ groupId, topicId, partition }, leaderEpoch, epochs);
+    const jobs = new UnfinishedJobs(state, { first: history.startOffset ?? 0, end: highWatermark });
+    return { groupId, stateEpoch: state.startOffset < 0 ? undefined : state.stateEpoch, jobs };
+  };
+  try {
+    const queues = await Promise.all([...new Set(groups)].map(read));
+    const isSame = replica.role === role && replica.config.queueGroups.join() === groups.join();
+    return isSame && replica.servesReads('any replica') && !log.isClosed ? queues : undefined;
+  } catch (err) {
+    if (!(err instanceof RequestError)) throw err;
+    logger.debug('the state of a declared queue is not available', { topic, partition, err });
+    return undefined;
+  }
+}

@@ -1,0 +1,61 @@
+/** The rules for topics with declared queues. */
+import { RequestError } from '@moldau/base';
+import { type ClusterImage, isInternalTopic, topicConfig, topicConfigValue } from '@moldau/metadata';
+import type { ConfigChange } from '@moldau/proto';
+import { listValue } from '@moldau/settings';
+
+/** Maximum length of a group id, the same as in the group coordinator. */
+export const GROUP_ID_LENGTH_MAX = 4096;
+/** Maximum number of declared queues of a topic. Each replica reads the state of each one for its retention. */
+const QUEUE_GROUPS_MAX = 32;
+
+/** Returns why a topic cannot have its `queue.groups` beside its other configs. */
+export function queueProblem(topic: string, inForce: (config: string) => string): RequestError | undefined {
+  const groups = listValue(inForce('queue.groups'));
+  if (groups.length === 0) return undefined;
+  if (isInternalTopic(topic))
+    return invalid(`${topic} holds internal state of the brokers. Declare the queue on another topic.`);
+  if (groups.length > QUEUE_GROUPS_MAX)
+    return invalid(
+      `queue.groups of ${topic} would have ${groups.length} groups, and the limit is ${QUEUE_GROUPS_MAX}. Delete a group, or use another topic.`,
+    );
+  if (groups.some(({ length }) => length === 0 || length > GROUP_ID_LENGTH_MAX))
+    return invalid(`A group id has 1 to ${GROUP_ID_LENGTH_MAX} characters. Check queue.groups of ${topic}.`);
+  if (!listValue(inForce('cleanup.policy')).includes('compact')) return undefined;
+  return invalid(
+    `Topic ${topic} cannot have both queue.groups and compaction, which would remove jobs that wait. Set cleanup.policy=delete on the topic.`,
+  );
+}
+
+/** Returns why changes of configs would harm a declared queue. A default of the cluster concerns all topics. */
+export function changedQueueProblem(
+  { before, after }: Readonly<Record<'before' | 'after', ClusterImage>>,
+  changes: readonly ConfigChange[],
+): RequestError | undefined {
+  const topics = changes.some(({ resourceType, name }) => resourceType === 'cluster' && name.endsWith('cleanup.policy'))
+    ? [...after.topics.values()].map(({ name }) => name)
+    : changes.flatMap(({ resourceType, resourceName }) => (resourceType === 'topic' ? resourceName : []));
+  for (const topic of new Set(topics)) {
+    const { queueGroups, isTiered } = topicConfig(after, topic);
+    if (queueGroups.length === 0) continue;
+    if (!isTiered && topicConfig(before, topic).isTiered)
+      return invalid(
+        `Topic ${topic} has declared queues, whose waiting jobs may be only in the bucket. To end its tiering and give those up, first unset queue.groups.`,
+      );
+    const problem = queueProblem(topic, (config) => topicConfigValue(after, topic, config));
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+/** Refuses more partitions for a topic with declared queues. The copy of a mirror follows its source. @throws RequestError */
+export function checkQueueGrowth(image: ClusterImage, topic: string): void {
+  const { queueGroups, mirrorState } = topicConfig(image, topic);
+  if (queueGroups.length === 0 || mirrorState === 'mirroring') return;
+  const message = `Topic ${topic} has declared queues. With more partitions, the keys and ids of their jobs would move. Declare a new queue; or let all jobs finish, and unset queue.groups first.`;
+  throw new RequestError('INVALID_PARTITIONS', message);
+}
+
+function invalid(message: string): RequestError {
+  return new RequestError('INVALID_CONFIG', message);
+}
