@@ -23,6 +23,8 @@ const PATTERNS_MAX = 64;
 /** Most steps of one search. A tick takes about five; only an expression whose times are skipped each year takes more. */
 const STEPS_MAX = 1_000;
 
+/** Parsed at its first use, because that loads the data of time zones. */
+let unixEpoch: CronDate | undefined;
 const patterns = new RecentlyUsed<string, CronPattern>({ entriesMax: PATTERNS_MAX });
 
 /** Returns the first tick after a time; Infinity if there is none. The timing must have no {@link cronProblem}. */
@@ -88,8 +90,11 @@ function offsetAt(timeZone: string, unixMs: number): number {
 
 /** Returns the calendar date and time in a zone; 0 is UTC. */
 function dateIn(timeZone: string | 0, unixMs: number): CronDate {
-  // biome-ignore lint/style/noRestrictedGlobals: croner takes a time as Date. This reads no clock.
-  return new CronDate(new Date(unixMs), timeZone);
+  unixEpoch ??= new CronDate('1970-01-01T00:00:00Z', 0);
+  // croner takes no number, and carries the excess of a field over to the others.
+  const utc = new CronDate(unixEpoch, 0);
+  utc.ms = unixMs;
+  return new CronDate(utc.getDate(), timeZone);
 }
 
 /** Returns the first second that has the offset of `untilMs`. */

@@ -109,6 +109,19 @@ describe('schedules', { timeout: 60_000 }, () => {
     await expect.poll(() => [hours('small'), health()?.state], SOON).toEqual([[1, 2], 'active']);
   });
 
+  test('wait while their queue is full', async () => {
+    const full = defineQueue('full', { value: string(), maxBytes: 1_000 });
+    const queue = client.queue(full);
+    await queue.schedules.set('a', { every: '1h', value: 'v', missed: 'all' });
+    await queue.pause();
+    await expect.poll(() => queue.send('v'.repeat(2_000)).catch(String), SOON).toContain('queue is full');
+    await cluster.clock.advance(2 * HOUR_MS);
+    const { hours, health } = work(full);
+    await expect.poll(() => health()?.reason, SOON).toMatch(/^schedule a: .*queue is full/);
+    await queue.resume();
+    await expect.poll(() => [hours('a'), health()?.state], SOON).toEqual([[1, 2], 'active']);
+  });
+
   test('run at once by the name of their queue, and only for that queue of a shared topic', async () => {
     const topic = defineTopic('orders', { value: string(), partitions: 3 });
     const [shipping, stock] = [defineQueue('shipping', { topic }), defineQueue('stock', { topic })];
