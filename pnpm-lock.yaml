@@ -1398,6 +1398,9 @@ importers:
       oidc-provider:
         specifier: ^9.12.0
         version: 9.16.1
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       playwright-core:
         specifier: 'catalog:'
         version: 1.66.1

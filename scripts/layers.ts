@@ -353,6 +353,7 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
 
 /** Entry points of packages. A package that is not listed has one, `src/index.ts`. */
 export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  connectors: { '.': './src/index.ts', './outbox': './src/outbox/index.ts' },
   // The second one is for the tests of the packages that run within a broker. It is not published.
   broker: { '.': './src/index.ts', './test-support': './test/support/index.ts' },
   // The second one is for the mirror, which reads and writes whole batches. It is not published.

@@ -4,11 +4,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, json } from '@moldau/client';
 import { RetriableError } from '@moldau/connect';
 import type { Database } from '../../packages/services/connectors/src/sql/database.ts';
-import { CommandProcess } from '../support/command.ts';
 import { connectTo, type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
 import { freePort } from '../support/ports.ts';
 import { TestCluster } from '../support/test-cluster.ts';
 import { until } from '../support/until.ts';
+import { WorkerProcess } from './worker-process.ts';
 
 const TOPIC = 'load.public.load_rows';
 const PARTITIONS = 3;
@@ -44,7 +44,7 @@ export async function runFaults(postgres: DatabaseServer, options: FaultOptions)
   const { seconds, rate, downMs, say } = options;
   await using cleanup = new AsyncDisposableStack();
   const cluster = cleanup.adopt(await TestCluster.start({ brokers: BROKERS }), (each) => each.close());
-  const worker = cleanup.adopt(new Worker(cluster, await freePort()), (each) => each.kill());
+  const worker = cleanup.adopt(new WorkerProcess(cluster, await freePort()), (each) => each.kill());
   const configs = { 'min.insync.replicas': '2' };
   await cluster.client
     .admin()
@@ -54,7 +54,7 @@ export async function runFaults(postgres: DatabaseServer, options: FaultOptions)
     insert(1, rate),
   );
   const tally = cleanup.use(new Tally(cluster.client));
-  await worker.createConnector(postgres.port);
+  await createConnector(await worker.url(), postgres.port);
 
   const untilMore = (what: string, holds: () => boolean): Promise<void> =>
     until(what, async () => {
@@ -215,69 +215,26 @@ class Tally implements AsyncDisposable {
   }
 }
 
-/** `moldau connect worker` in a process of its own. */
-class Worker {
-  readonly #argv: readonly string[];
-  readonly #url: string;
-  #process: CommandProcess;
-  #checkedMs = 0;
-
-  constructor(cluster: TestCluster, port: number) {
-    const listen = `127.0.0.1:${port}`;
-    this.#argv = [
-      '-b',
-      cluster.local.bootstrap.join(),
-      'connect',
-      'worker',
-      '--listen',
-      listen,
-      '--session-timeout',
-      '6s',
-    ];
-    this.#url = `http://${listen}/connectors/load`;
-    this.#process = new CommandProcess(this.#argv);
-  }
-
-  start(): void {
-    this.#process = new CommandProcess(this.#argv);
-  }
-
-  kill(): Promise<void> {
-    return this.#process.kill();
-  }
-
-  async createConnector(port: number): Promise<void> {
-    await this.#process.untilSaid(/^http:/m);
-    const body = JSON.stringify({
-      'connector.class': 'PostgresCdcSource',
-      'exactly.once.support': 'required',
-      'key.converter.schemas.enable': 'false',
-      'value.converter.schemas.enable': 'false',
-      'database.hostname': '127.0.0.1',
-      'database.port': String(port),
-      'database.user': USER,
-      'database.password': PASSWORD,
-      'database.dbname': 'postgres',
-      'topic.prefix': 'load',
-      'slot.name': 'load',
-      'table.include.list': 'public\\.load_rows',
-      'heartbeat.interval.ms': '100',
-    });
-    const response = await fetch(`${this.#url}/config`, {
-      method: 'PUT',
-      headers: { 'content-type': 'application/json' },
-      body,
-    });
-    if (!response.ok) throw new Error(`The worker rejected the connector: ${await response.text()}`);
-  }
-
-  /** Throws if the worker has ended or the task has failed. Asks at most once a second. */
-  async checkTask(): Promise<void> {
-    const { child, out, err } = this.#process;
-    if (child.exitCode !== null) throw new Error(`The worker has ended: ${err.slice(-2000)}`);
-    if (!/^http:/m.test(out) || performance.now() - this.#checkedMs < 1000) return;
-    this.#checkedMs = performance.now();
-    const status = await (await fetch(`${this.#url}/status`)).text();
-    if (status.includes('FAILED')) throw new Error(`The task has failed: ${status}`);
-  }
+async function createConnector(url: string, port: number): Promise<void> {
+  const body = JSON.stringify({
+    'connector.class': 'PostgresCdcSource',
+    'exactly.once.support': 'required',
+    'key.converter.schemas.enable': 'false',
+    'value.converter.schemas.enable': 'false',
+    'database.hostname': '127.0.0.1',
+    'database.port': String(port),
+    'database.user': USER,
+    'database.password': PASSWORD,
+    'database.dbname': 'postgres',
+    'topic.prefix': 'load',
+    'slot.name': 'load',
+    'table.include.list': 'public\\.load_rows',
+    'heartbeat.interval.ms': '100',
+  });
+  const response = await fetch(`${url}/connectors/load/config`, {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body,
+  });
+  if (!response.ok) throw new Error(`The worker rejected the connector: ${await response.text()}`);
 }

@@ -19,6 +19,8 @@ import {
 import type { Installed } from '../support/installed.ts';
 import { IS_NIGHTLY } from '../support/tier.ts';
 import { runFaults } from './cdc-faults.ts';
+import { outboxCases } from './outbox-cases.ts';
+import { outboxFaultCases } from './outbox-fault-cases.ts';
 import { postgresCdcCases } from './postgres-cdc-cases.ts';
 import { randomCopyCases } from './random-copy.ts';
 import { type Product, type SqlFixture, sqlCases } from './sql-cases.ts';
@@ -66,6 +68,8 @@ describe('PostgreSQL', () => {
   if (IS_NIGHTLY) sqlServerCases(server, pgBouncer);
   uncleanElectionCases(server);
   postgresCdcCases(server);
+  outboxCases(server);
+  if (IS_NIGHTLY) outboxFaultCases(server);
 
   test('PostgresCdcSource: the topic has every row once after kills of worker, broker and database', async () => {
     const result = await runFaults(server(), { seconds: 1, rate: 500, downMs: 0, say: () => undefined });

@@ -30,6 +30,9 @@ afterAll(async () => {
   rmSync(secrets, { recursive: true });
 });
 
+/** The REST API of the worker. */
+export const workerUrl: string = worker.url;
+
 /** A client of the cluster of the worker. */
 export const client: Client = cluster.client();
 

@@ -181,6 +181,11 @@ export class DatabaseServer implements AsyncDisposable {
     return pool.#startFirst();
   }
 
+  /** The URL of this PostgreSQL with its login, as applications write it. */
+  get url(): string {
+    return `postgres://${USER}:${encodeURIComponent(PASSWORD)}@127.0.0.1:${this.port}/postgres`;
+  }
+
   /** The certificate of the server, which signed itself. */
   get certificate(): string {
     return readFileSync(this.#file('cert.pem'), 'utf8');
@@ -215,6 +220,16 @@ export class DatabaseServer implements AsyncDisposable {
   /** Ends all processes of the server at once and without a checkpoint. The next start recovers from the log. */
   crash(): Promise<void> {
     return this.signal(this.#product === 'postgresql' ? 'SIGQUIT' : 'SIGKILL');
+  }
+
+  /** Sends SIGKILL to the server and to each of its processes. */
+  async kill(): Promise<void> {
+    const pid = this.#child?.pid;
+    // A stopped server starts no further process, and keeps the ids of those that have ended.
+    if (!this.#child?.kill('SIGSTOP')) return;
+    const children = execFileSync('pgrep', ['-P', String(pid)], { encoding: 'utf8' });
+    for (const child of children.trim().split('\n')) process.kill(Number(child), 'SIGKILL');
+    await this.signal('SIGKILL');
   }
 
   /** Sends a signal, and resolves when the server has ended. */

@@ -17,6 +17,8 @@ import type { ConsumerOptions } from './consumer/consumer-options.ts';
 import { typedFields } from './consumer/typed-fields.ts';
 import { MoldauError } from './errors.ts';
 import { KafkaRpc } from './kafka/kafka-rpc.ts';
+import { Outbox, type OutboxOptions } from './outbox/outbox.ts';
+import { outboxTable } from './outbox/outbox-table.ts';
 import { registerParts } from './parts-of.ts';
 import type { ClientPorts, LibraryPorts } from './ports.ts';
 import { Producer } from './producer/producer.ts';
@@ -115,6 +117,7 @@ export class Client {
   readonly #open = new Set<{ close(options?: { readonly drain?: boolean }): Promise<void> }>();
   readonly #queues = new Map<DeclaredQueue, Queue<unknown, unknown>>();
   readonly #scheduleStores = new Map<string, ScheduleStore>();
+  readonly #outboxes = new Map<string, Outbox>();
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #startingWorkers: StartingWorkers;
@@ -419,6 +422,20 @@ export class Client {
     return await registeredCodecs(topic, this.#registrations);
   }
 
+  /**
+   * Returns the object that writes records and jobs within a transaction of PostgreSQL; the same one for the same table.
+   *
+   * @throws MoldauError INVALID_ARGUMENT, CLOSED
+   */
+  outbox(options: OutboxOptions = {}): Outbox {
+    if (this.#areQueuesClosed) this.#throwIfClosed();
+    checkOptionNames('client.outbox', options, { names: { table: true } });
+    const table = outboxTable(options.table);
+    const checkQueue = (queue: DeclaredQueue): void => void this.#partsFor(queue);
+    const context = { source: this.#source, admin: this.#admin, registrations: this.#registrations, checkQueue };
+    return getOrCreate(this.#outboxes, table.sql, () => new Outbox(context, table));
+  }
+
   /** Clock, timers, random numbers and logger of this client, for libraries that are built on it. */
   get ports(): LibraryPorts {
     const { clock, timers, random, logger } = this.#ports;
@@ -471,6 +488,7 @@ export class Client {
     await Promise.all([...this.#open, ...this.#scheduleStores.values()].map((each) => each.close({ drain })));
     this.#areQueuesClosed = true;
     if (this.#queues.size > 0) await Promise.all([...this.#queues.values()].map((queue) => queue.close({ drain })));
+    for (const outbox of this.#outboxes.values()) outbox.close();
     this.#registrations?.close();
     this.#calls.close();
     this.#source.standby?.close();

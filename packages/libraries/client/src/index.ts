@@ -56,6 +56,8 @@ export type { CustomAssignor, MemberShare, ReceivedShare, Subscriber } from './g
 export type { GroupProtocolName, MembershipOptions, RebalanceListener } from './group/membership-options.ts';
 export type { Health, HealthState } from './health.ts';
 export { createClient, type NodeClientOptions, type RegistryOptions } from './node.ts';
+export type { SqlTransaction } from './outbox/insert-event.ts';
+export { Outbox, type OutboxOptions } from './outbox/outbox.ts';
 export { type PartitionName, partitionKey } from './partition-name.ts';
 export type { ClientPorts, JobTime, LibraryPorts, SchemaRegistry } from './ports.ts';
 export { partitionOfKey } from './producer/partitioner.ts';

@@ -1,6 +1,6 @@
 /** The inside of a client, for packages of this workspace that make calls of their own. It is not published. */
 
-export { isValidTimestamp, letterTimestamp } from '@moldau/records';
+export { isValidTimestamp, JOB_ID, letterTimestamp } from '@moldau/records';
 export { createTopicIfMissing } from './admin/create-if-missing.ts';
 export { groupCommitter } from './admin/group-admin.ts';
 export { silentLeaders } from './admin/leader-survey.ts';
@@ -15,6 +15,7 @@ export { throwGroupError } from './coordinator/group-errors.ts';
 export { fetchCommitted } from './coordinator/group-offsets.ts';
 export { errorFromCall, errorFromWire, unlessError } from './errors.ts';
 export { SHARE_OFFSETS } from './kafka/calls/share-calls.ts';
+export { OUTBOX_TABLE_DEFAULT, type OutboxTable, outboxTable, outboxTableProblem } from './outbox/outbox-table.ts';
 export { partitionKey } from './partition-name.ts';
 export { partsOf } from './parts-of.ts';
 export { TopicStore } from './store/topic-store.ts';

@@ -63,6 +63,7 @@ export { SinkDriver } from './testing/sink-driver.ts';
 export { SourceDriver, type SourceDriverOptions } from './testing/source-driver.ts';
 export { datePattern } from './transforms/date-pattern.ts';
 export { pathReader } from './transforms/field-path.ts';
+export { topicRenamer } from './transforms/routing.ts';
 export { OTHER_OVERRIDES } from './worker/client-overrides.ts';
 export {
   COMMON_FIELDS,

@@ -6,6 +6,8 @@ export { webhookSource } from './http/webhook-source.ts';
 export { kafkaSource } from './kafka/kafka-source.ts';
 export { mqttSink } from './mqtt/mqtt-sink.ts';
 export { mqttSource } from './mqtt/mqtt-source.ts';
+export { eventRouter } from './outbox/event-router.ts';
+export { postgresOutboxSource } from './outbox/source.ts';
 export { postgresCdcSource } from './postgres-cdc/source.ts';
 export { extractNewRecordState } from './postgres-cdc/unwrap.ts';
 export { redisSink } from './redis/redis-sink.ts';

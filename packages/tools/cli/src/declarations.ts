@@ -120,6 +120,8 @@ export const DECLARATIONS: Readonly<Record<string, CommandDeclaration>> = {
   'mirror run': refuses('it copies records'),
   'mirror status': READS,
   'mirror throttle': PREVIEWS,
+  'outbox create': ofService(PREVIEWS),
+  'outbox sql': local(READS),
   produce: PREVIEWS,
   'profile create': { ...PREVIEWS, ignores: ['profile', 'verbose', 'timeout'] },
   'profile delete': local(PREVIEWS),

@@ -15,6 +15,7 @@ import { addGroup } from './commands/group/command.ts';
 import { addKafkaTools } from './commands/kafka-tools/command.ts';
 import { addLeader } from './commands/leader/command.ts';
 import { addMirror } from './commands/mirror/command.ts';
+import { addOutbox } from './commands/outbox/command.ts';
 import { addProduce } from './commands/produce/command.ts';
 import { addProfile } from './commands/profile/command.ts';
 import { addQuota } from './commands/quota/command.ts';
@@ -90,6 +91,7 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addBackup(program, act);
   addMirror(program, act);
   addConnect(program, act);
+  addOutbox(program, act);
   addRegistry(program, act);
   addSchema(program, act);
   addStreams(program, act);

@@ -86,6 +86,8 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'mirror run': 'no-such-mirror',
   'mirror status': { words: 'copies', stopsAt: 'copier' },
   'mirror throttle': 'copies 1MiB',
+  'outbox create': { words: '--database postgres://ann@127.0.0.1:1/shop', stopsAt: 'PostgreSQL' },
+  'outbox sql': '',
   produce: 'orders',
   'profile create': 'second -b 127.0.0.1:1',
   'profile delete': 'first',

@@ -1,17 +1,16 @@
-import { type Clock, utf8Encode } from '@moldau/base';
-import { JOB_GROUP, JOB_ID, JOB_SCHEDULE, JOB_TICK, type RecordHeader } from '@moldau/records';
+import type { Clock } from '@moldau/base';
 import type { Admin } from '../admin/admin.ts';
 import { type AdminOptions, callOptions } from '../admin/admin-options.ts';
 import type { JobChange, JobFilter } from '../admin/job-types.ts';
 import type { QueueCounts } from '../admin/queue-types.ts';
-import { checkJobId } from '../cluster/job-ids.ts';
 import { MoldauError } from '../errors.ts';
 import { jobTimeOf } from '../ports.ts';
 import { Producer } from '../producer/producer.ts';
 import type { StartingWorkers } from '../producer/starting-workers.ts';
-import { type EncodedRecord, headersOf } from '../record.ts';
+import type { EncodedRecord } from '../record.ts';
 import { within } from '../waiting.ts';
 import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
+import { jobPartitionKey, jobRecord } from './job-record.ts';
 import { type QueuedJobPage, queuedJob } from './listed-jobs.ts';
 import { JOB_OPTIONS, type JobOptions, type SentJob } from './queue-options.ts';
 import { QueuePresence } from './queue-presence.ts';
@@ -37,19 +36,15 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
   readonly #presence: QueuePresence;
   readonly #producer: Producer;
   readonly #clock: Clock;
-  /** Keeps a job from the other queues of a shared topic. */
-  readonly #groupHeader: RecordHeader | undefined;
 
   constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
     const { source, registrations, startingWorkers } = context;
-    const { name, topic } = declared;
     this.#context = context;
     this.#declared = declared;
     this.#presence = new QueuePresence(context, declared);
     const setUp = () => this.#presence.check();
     this.schedules = new QueueSchedules({ ...context.schedules, declared, registrations, setUp });
     this.#clock = jobTimeOf(source.ports).clock;
-    this.#groupHeader = name === topic.name ? undefined : { name: JOB_GROUP, value: utf8Encode(name) };
     const asJob = (record: EncodedRecord): EncodedRecord => this.#asJob(record);
     const onClosed = (): void => this.#presence.close();
     this.#producer = new Producer({ ...source, registrations, startingWorkers, isKafka: false, asJob, onClosed }, {});
@@ -63,12 +58,10 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
    * `producer.send`
    */
   async send(value: Value, options: JobOptions<Key> = {}): Promise<SentJob> {
-    const { name, topic } = this.#declared;
+    const { topic } = this.#declared;
     checkOptionNames('queue.send', options, JOB_OPTIONS);
-    if (value === null || value === undefined)
-      throw new MoldauError('BAD_RECORD', `a job of queue ${name} needs a value, not ${value}`, { topic: topic.name });
-    const { key, id, delay, at, signal } = options;
-    const record = { key, value, headers: this.#headers(options) };
+    const { id, delay, at, signal } = options;
+    const record = jobRecord(this.#declared, value, options);
     const sent = await this.#producer.send(topic, record, signal ? { delay, at, signal } : { delay, at });
     const { partition, offset } = sent;
     return { id: id ?? `@${partition}:${offset}`, partition, offset, duplicate: sent.duplicate === true };
@@ -141,27 +134,13 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     return admin;
   }
 
-  #headers({ id, headers: given = [] }: JobOptions<Key>): readonly RecordHeader[] {
-    // A handler may pass on the headers of its job. With their id or group the new job would never run.
-    const headers = headersOf(this.#declared.topic.name, given).filter(
-      ({ name }) => name !== JOB_ID && name !== JOB_GROUP && name !== JOB_SCHEDULE && name !== JOB_TICK,
-    );
-    if (this.#groupHeader !== undefined) headers.push(this.#groupHeader);
-    if (id === undefined) return headers;
-    checkJobId(id);
-    return [...headers, { name: JOB_ID, value: utf8Encode(id) }];
-  }
-
   /** During the setup a job is `pending` in the producer's buffer, which bounds the memory and keeps the order. */
   #asJob({ data, partition, partitionKey, bytesMax, pending }: EncodedRecord): EncodedRecord {
-    // Each partition drops its own duplicates, so the id chooses the partition unless the order needs the key.
-    const needsKey = data.key !== null && this.#declared.rules.orderBy === 'key';
-    const id = needsKey ? undefined : data.headers.find(({ name }) => name === JOB_ID)?.value;
     return {
       data,
       timestamp: this.#clock.wallMs(),
       partition,
-      partitionKey: id ?? partitionKey,
+      partitionKey: jobPartitionKey(this.#declared, { data, partitionKey }),
       bytesMax,
       pending: this.#presence.check()?.then((error) => error ?? pending ?? data) ?? pending,
     };

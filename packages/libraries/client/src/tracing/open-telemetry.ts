@@ -169,7 +169,7 @@ class Spans {
 
 function placeOf({ partition, offset }: Pick<Message, 'partition' | 'offset'>): SpanAttributes {
   return {
-    'messaging.destination.partition.id': String(partition),
+    'messaging.destination.partition.id': partition < 0 ? undefined : String(partition),
     'messaging.kafka.offset': offset < 0n ? undefined : Number(offset),
   };
 }

@@ -51,6 +51,11 @@ export interface SourceOffset {
 
 /** Records, and the positions after them. With exactly-once delivery a batch is never split between transactions. */
 export interface SourceBatch {
+  /**
+   * Whether the records are jobs with ids, which brokers refuse in a transaction. They are sent before it, and may overtake
+   * batches that are not committed yet. After a restart the brokers drop them by their ids. Default: false.
+   */
+  readonly hasJobIds?: boolean;
   readonly records: readonly ConnectRecord[];
   readonly offsets?: readonly SourceOffset[] | undefined;
   /** The worker creates the topics of these records with at least so many partitions, or adds the missing ones. */
@@ -72,6 +77,8 @@ export interface SourceConnector<S extends ConfigSchema = ConfigSchema> extends 
   tasksMax?(config: ConfigOf<S>): number;
   /** Whether a task continues exactly at its committed offsets. Default: false. */
   isExactlyOnce?(config: ConfigOf<S>): boolean;
+  /** Whether the worker creates a missing topic. Otherwise the task restarts until it exists. Default: true. */
+  readonly createsTopics?: boolean;
   /** Returns what is wrong with an offset that an operator sets. */
   checkOffset?(offset: SourceOffset): string | undefined;
   /**

@@ -8,6 +8,7 @@ import { type ClientErrorCode, MoldauError, type Producer, type ProducerRecord }
 import { createTopicIfMissing, unlessError } from '@moldau/client/parts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { JsonObject, SourceBatch, SourceConnector } from '../sdk/connector.ts';
+import { RetriableError } from '../sdk/errors.ts';
 import { configOf } from '../sdk/parse-config.ts';
 import { offsetKey } from '../storage/offset-store.ts';
 import { logRecord } from '../storage/topic-log.ts';
@@ -37,6 +38,7 @@ const BAD_RECORD: ReadonlySet<ClientErrorCode> = new Set([
 interface ReadyBatch {
   readonly records: readonly OutgoingRecord[];
   readonly offsets: readonly (readonly [key: string, record: ProducerRecord])[];
+  readonly hasJobIds?: boolean | undefined;
   readonly partitionCount?: number | undefined;
   readonly onCommitted?: (() => void | Promise<void>) | undefined;
 }
@@ -46,6 +48,8 @@ export class SourceRun {
   readonly #connector: SourceConnector;
   readonly #settings: ConfigOf<typeof SOURCE_FIELDS>;
   readonly #producer: Producer;
+  /** For jobs with ids. It is created when the first one comes. */
+  #jobProducer: Producer | undefined;
   readonly #queue = new BatchQueue<ReadyBatch>(QUEUE_BYTES_MAX);
   /** Topics that exist, with a number of partitions that they have at least. */
   readonly #knownTopics = new Map<string, number>();
@@ -55,7 +59,11 @@ export class SourceRun {
     this.#attempt = attempt;
     this.#connector = connector;
     this.#settings = configOf({ config: SOURCE_FIELDS }, config);
-    this.#producer = attempt.client.producer({
+    this.#producer = this.#newProducer(transactionalId);
+  }
+
+  #newProducer(transactionalId: string | undefined): Producer {
+    return this.#attempt.client.producer({
       onBadDelay: 'send',
       compression: this.#settings['producer.override.compression.type'],
       bufferBytesMax: this.#settings['producer.override.buffer.memory'],
@@ -88,7 +96,7 @@ export class SourceRun {
         else failures.push(error);
       })
       .finally(close);
-    await this.#write().catch((error: unknown) => failures.push(error));
+    await this.#write().catch((error: unknown) => failures.push(withTopic(error)));
     link.stop.removeEventListener('abort', close);
     close();
     this.#attempt.abort();
@@ -126,7 +134,8 @@ export class SourceRun {
       const key = offsetKey(spec.connector, partition);
       return [key, logRecord(key, offset)] as const;
     });
-    this.#push({ records, offsets, partitionCount: batch.partitionCount, onCommitted: batch.onCommitted?.bind(batch) });
+    const { partitionCount, hasJobIds } = batch;
+    this.#push({ records, offsets, partitionCount, hasJobIds, onCommitted: batch.onCommitted?.bind(batch) });
   }
 
   #push(batch: ReadyBatch): void {
@@ -159,7 +168,8 @@ export class SourceRun {
       const endWait = this.#attempt.link.notices.beginWait(`the cluster to commit ${records.length} records`);
       for (const { records: own, partitionCount = 1 } of batches)
         for (const topic of new Set(own.map((record) => record.topic))) await this.#prepareTopic(topic, partitionCount);
-      if (records.length + offsets.length > 0) await this.#commit(records, offsets);
+      const jobs = new Set(batches.flatMap((batch) => (batch.hasJobIds ? batch.records : [])));
+      if (records.length + offsets.length > 0) await this.#commit(records, offsets, jobs);
       endWait();
       for (const { onCommitted } of batches) await onCommitted?.();
       this.#attempt.progressed();
@@ -167,7 +177,11 @@ export class SourceRun {
     }
   }
 
-  async #commit(records: readonly OutgoingRecord[], offsets: readonly ProducerRecord[]): Promise<void> {
+  async #commit(
+    records: readonly OutgoingRecord[],
+    offsets: readonly ProducerRecord[],
+    jobs: ReadonlySet<OutgoingRecord>,
+  ): Promise<void> {
     const { spec, link, errors } = this.#attempt;
     const producer = this.#producer;
     const offsetsTopic = workerTopics(spec.groupId).offsets;
@@ -175,8 +189,10 @@ export class SourceRun {
     topics.delete(errors.deadLetterTopic);
     const rejected = new Set<OutgoingRecord>();
     if (spec.transactionalId !== undefined) {
+      if (jobs.size > 0) await this.#sendJobs(jobs);
+      const others = jobs.size > 0 ? records.filter((record) => !jobs.has(record)) : records;
       await producer.transaction(async (transaction) => {
-        for (const record of records) while (!transaction.enqueue(record.topic, record)) await transaction.ready();
+        for (const record of others) while (!transaction.enqueue(record.topic, record)) await transaction.ready();
         for (const offset of offsets) while (!transaction.enqueue(offsetsTopic, offset)) await transaction.ready();
       });
     } else {
@@ -195,6 +211,12 @@ export class SourceRun {
     link.counters.commits++;
   }
 
+  async #sendJobs(jobs: ReadonlySet<OutgoingRecord>): Promise<void> {
+    this.#jobProducer ??= this.#newProducer(undefined);
+    const producer = this.#jobProducer;
+    await Promise.all([...jobs].map((job) => producer.send(job.topic, job)));
+  }
+
   /** Throws the error of a send, unless it concerns this record alone and errors are tolerated. */
   #tolerate(record: OutgoingRecord, error: unknown): void {
     const { errors } = this.#attempt;
@@ -209,6 +231,12 @@ export class SourceRun {
     if (Object.values(workerTopics(spec.groupId)).includes(topic))
       throw new Error(`a source must not write to ${topic}, which belongs to the workers`);
     const admin = client.admin();
+    if (this.#connector.createsTopics === false) {
+      if ((await unlessError('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([topic]))) === undefined)
+        throw new RetriableError(`The topic ${topic} does not exist. All records wait until you create it.`);
+      this.#knownTopics.set(topic, partitionCount);
+      return;
+    }
     const rule = topicSpec(spec.config, this.#settings['topic.creation.groups'], topic);
     const partitions = partitionCount > (rule.partitions ?? 1) ? partitionCount : rule.partitions;
     const isNew = await createTopicIfMissing(admin, { ...rule, partitions });
@@ -220,4 +248,11 @@ export class SourceRun {
     }
     this.#knownTopics.set(topic, partitionCount);
   }
+}
+
+/** Adds its topic to the rejection of a record, because the status of a task shows only the message. */
+function withTopic(error: unknown): unknown {
+  if (!(error instanceof MoldauError) || !BAD_RECORD.has(error.code) || error.topic === undefined) return error;
+  const { code, topic, partition, retriable } = error;
+  return new MoldauError(code, `topic ${topic}: ${error.message}`, { topic, partition, retriable, cause: error.cause });
 }

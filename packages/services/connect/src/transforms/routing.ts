@@ -25,20 +25,8 @@ export const ROUTING_TRANSFORMS: readonly TransformPlugin[] = [
       return problem === undefined ? {} : { replacement: problem };
     },
     create({ regex, replacement }) {
-      const pattern = compilePattern(regex);
-      const parts = partsOf(replacement, pattern);
-      const route = (topic: string): string => {
-        const matcher = pattern.matcher(topic);
-        return matcher.matches()
-          ? parts.map((part) => (typeof part === 'string' ? part : (matcher.group(part) ?? ''))).join('')
-          : topic;
-      };
-      // Records come in runs of one topic, and the engine is slow at groups.
-      let last: { readonly from: string; readonly to: string } | undefined;
-      return (record) => {
-        if (last?.from !== record.topic) last = { from: record.topic, to: route(record.topic) };
-        return { ...record, topic: last.to };
-      };
+      const rename = topicRenamer({ regex, replacement });
+      return (record) => ({ ...record, topic: rename(record.topic) });
     },
   }),
   defineTransform({
@@ -71,6 +59,27 @@ export const ROUTING_TRANSFORMS: readonly TransformPlugin[] = [
     create: () => () => null,
   }),
 ];
+
+/** Returns a function that replaces a name which matches the expression, and keeps any other. Throws `DataError`. */
+export function topicRenamer(rule: {
+  readonly regex: string;
+  readonly replacement: string;
+}): (topic: string) => string {
+  const pattern = compilePattern(rule.regex);
+  const parts = partsOf(rule.replacement, pattern);
+  const rename = (topic: string): string => {
+    const matcher = pattern.matcher(topic);
+    return matcher.matches()
+      ? parts.map((part) => (typeof part === 'string' ? part : (matcher.group(part) ?? ''))).join('')
+      : topic;
+  };
+  // Records come in runs of one topic, and the engine is slow at groups.
+  let last: { readonly from: string; readonly to: string } | undefined;
+  return (topic) => {
+    if (last?.from !== topic) last = { from: topic, to: rename(topic) };
+    return last.to;
+  };
+}
 
 /** Splits a replacement into text and numbers of groups. As in Java, `$12` is group 1 and a 2 unless group 12 exists. */
 function partsOf(replacement: string, pattern: RE2JS): readonly (string | number)[] {

@@ -1,10 +1,9 @@
-import { INT32_MAX } from '@moldau/base';
 import { type ConfigOf, type ConfigProblems, defineSource, field, type SourceConnector } from '@moldau/connect';
 import { patternCheck } from '../services/setting-checks.ts';
-import { TLS_FIELDS } from '../services/tls.ts';
-import { checkSslMode, SERVER_FIELDS, type Server, tlsOf } from '../sql/server.ts';
+import { checkSslMode } from '../sql/server.ts';
 import { topicName } from '../sql/topic-name.ts';
 import { untilStopped } from '../sql/until-stopped.ts';
+import { DATABASE_FIELDS, serverOf } from './database-fields.ts';
 import { FOREIGN } from './foreign-settings.ts';
 import { checkOffset } from './position.ts';
 import type { CaptureRules } from './rules.ts';
@@ -12,7 +11,6 @@ import { checkMasks, SELECTION_FIELDS, selectionOf } from './selection.ts';
 import { PLACEHOLDER } from './unwrap.ts';
 
 const VERSION = '1';
-const group = 'Connection';
 const lenient = true;
 const HEARTBEAT_MS = 10_000;
 /** The checks follow a heartbeat that is shorter than its default, down to this. */
@@ -20,26 +18,7 @@ const CHECK_INTERVAL_MS_MIN = 50;
 const checkTopicPart = patternCheck(/^[\w.-]{1,100}$/, 'up to 100 letters, digits, dots, hyphens and underscores');
 
 const CONFIG = {
-  'database.hostname': field.string({
-    doc: 'Name or address of the server.',
-    group,
-    check: patternCheck(/^[\w.:-]+$/, 'a host'),
-  }),
-  'database.port': field.int({ doc: 'Port of the server.', default: 5432, min: 1, max: 65_535, group }),
-  'database.user': field.string({
-    doc: 'A user with the attribute REPLICATION.',
-    group,
-    check: patternCheck(/./, 'a name'),
-  }),
-  'database.password': SERVER_FIELDS.password,
-  'database.dbname': field.string({ doc: 'The database to capture.', group, check: patternCheck(/./, 'a name') }),
-  'database.sslmode': SERVER_FIELDS.sslMode,
-  ...TLS_FIELDS,
-  'database.query.timeout.ms': {
-    ...SERVER_FIELDS.queryTimeoutMs,
-    doc: `${SERVER_FIELDS.queryTimeoutMs.doc} 0 is no limit.`,
-    min: 0,
-  },
+  ...DATABASE_FIELDS,
   'topic.prefix': field.string({
     doc: 'Topics are named `PREFIX.SCHEMA.TABLE`. The offset is stored under this name.',
     aliases: ['database.server.name'],
@@ -215,17 +194,5 @@ function rulesOf(config: Config): CaptureRules {
     hasTombstones: config['tombstones.on.delete'],
     placeholder: config['unavailable.value.placeholder'],
     ...selectionOf(config, snapshot !== 'no_data'),
-  };
-}
-
-function serverOf(config: Config): Server {
-  return {
-    host: config['database.hostname'],
-    port: config['database.port'],
-    database: config['database.dbname'],
-    user: config['database.user'],
-    password: config['database.password'],
-    ...tlsOf(config, config['database.sslmode']),
-    queryTimeoutMs: config['database.query.timeout.ms'] || INT32_MAX,
   };
 }

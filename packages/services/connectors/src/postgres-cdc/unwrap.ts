@@ -188,7 +188,8 @@ function resolve(references: readonly Reference[], envelope: Data, onMissing: (p
   });
 }
 
-function child({ value, schema }: Data, name: string): Data | undefined {
+/** Returns a field of a struct with its schema. */
+export function child({ value, schema }: Data, name: string): Data | undefined {
   const own = isStruct(value) ? fieldOf(value, name) : undefined;
   if (own === undefined) return undefined;
   return {

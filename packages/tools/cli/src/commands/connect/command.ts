@@ -34,15 +34,7 @@ export function addConnect(program: Command, act: Act): void {
       act(command, async (context) => (await import('./worker.ts')).runWorker(context, options)),
     );
   const remote = (usage: string, description: string, parent = connect): Command =>
-    parent
-      .command(usage)
-      .description(description)
-      .option('--url <url>', 'REST API of a worker (env MOLDAU_CONNECT_URL); default http://127.0.0.1:8083')
-      .option(
-        '--user <name>',
-        'login there (env MOLDAU_CONNECT_USER); the password is typed, or in MOLDAU_CONNECT_PASSWORD',
-      )
-      .option('--ca <file>', 'authorities of its certificate (env MOLDAU_CONNECT_CA); default: the public ones');
+    withWorkerOptions(parent.command(usage).description(description));
   remote('plugins [name]', 'list the plugins of a worker, or the settings of one').action(
     (name: string | undefined, options, command: Command) =>
       act(command, async (context) => (await show()).showPlugins(context, name, options)),
@@ -95,4 +87,15 @@ export function addConnect(program: Command, act: Act): void {
   ).action((name: string, options, command: Command) =>
     act(command, async (context) => (await offsets()).resetOffsets(context, name, options)),
   );
+}
+
+/** Adds the options that name the REST API of a worker. */
+export function withWorkerOptions(command: Command): Command {
+  return command
+    .option('--url <url>', 'REST API of a worker (env MOLDAU_CONNECT_URL); default http://127.0.0.1:8083')
+    .option(
+      '--user <name>',
+      'login there (env MOLDAU_CONNECT_USER); the password is typed, or in MOLDAU_CONNECT_PASSWORD',
+    )
+    .option('--ca <file>', 'authorities of its certificate (env MOLDAU_CONNECT_CA); default: the public ones');
 }

@@ -99,7 +99,7 @@ function allWarnings({ warnings, tasks }: Pick<Status, 'warnings' | 'tasks'>): R
   return new Set([...warnings, ...tasks.flatMap((task) => task.warnings)]);
 }
 
-function statusOf(json: unknown): Status {
+export function statusOf(json: unknown): Status {
   const tasks = listIn(json, 'tasks').map((task) => ({
     task: Number(valueIn(task, 'id')),
     state: textIn(task, 'state'),

@@ -1,0 +1,2 @@
+export { OutboxDatabase } from './outbox-database.ts';
+export { creationSql, publicationOf, slotOf } from './table.ts';

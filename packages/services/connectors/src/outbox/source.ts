@@ -1,0 +1,72 @@
+import { OUTBOX_TABLE_DEFAULT, outboxTable, outboxTableProblem } from '@moldau/client/parts';
+import { type ConfigOf, configOf, defineSource, field, type SourceConnector } from '@moldau/connect';
+import { DATABASE_FIELDS, serverOf } from '../postgres-cdc/database-fields.ts';
+import { postgresCdcSource } from '../postgres-cdc/source.ts';
+import { checkSslMode } from '../sql/server.ts';
+import { untilStopped } from '../sql/until-stopped.ts';
+import { publicationOf, slotOf } from './table.ts';
+
+/** The offset lists the ids of one batch, with 37 bytes for each. */
+const BATCH_EVENTS_MAX = 1000;
+
+const CONFIG = {
+  ...DATABASE_FIELDS,
+  'table.name': field.string({
+    doc: 'The table that `moldau outbox create` has made, as `TABLE` in the schema public or as `SCHEMA.TABLE`.',
+    default: OUTBOX_TABLE_DEFAULT,
+    check: outboxTableProblem,
+  }),
+  'heartbeat.interval.ms': field.int({
+    doc: 'Time after which the slot advances without events, so that the server can remove WAL, in ms.',
+    default: 10_000,
+    min: 1,
+  }),
+};
+
+/** Publishes the events of `client.outbox()`. */
+export const postgresOutboxSource: SourceConnector = defineSource({
+  name: 'PostgresOutboxSource',
+  version: '1',
+  description:
+    'Publishes the rows of an outbox table in the order of their commits, and then deletes them. It creates no topics.',
+  config: CONFIG,
+  defaults: () => ({
+    'key.converter': 'ByteArrayConverter',
+    'value.converter': 'ByteArrayConverter',
+    'header.converter': 'ByteArrayConverter',
+    'exactly.once.support': 'required',
+    'errors.tolerance': 'none',
+    'errors.retry.delay.max.ms': '5000',
+  }),
+  check: (config) => checkSslMode(config, config['database.sslmode']),
+  isExactlyOnce: () => true,
+  createsTopics: false,
+  checkOffset: ({ offset }) =>
+    offset === null ? undefined : 'The offsets of an outbox cannot be set. To leave an event out, delete its row.',
+  poll: (context) =>
+    untilStopped(context.signal, async function* (own) {
+      const { PostgresDatabase } = await import('../sql/drivers/postgres.ts');
+      const { relay } = await import('./relay.ts');
+      const { config } = context;
+      const database = own(await PostgresDatabase.open(serverOf(config), {}));
+      const inserts = postgresCdcSource.poll({ ...context, config: captureConfigOf(config) });
+      yield* relay({ context, database, table: outboxTable(config['table.name']) }, inserts);
+    }),
+});
+
+function captureConfigOf(config: ConfigOf<typeof CONFIG>): Readonly<Record<string, unknown>> {
+  const table = outboxTable(config['table.name']);
+  const slot = slotOf(table, config['database.dbname']);
+  return configOf(postgresCdcSource, {
+    ...Object.fromEntries(Object.entries(config).map(([name, value]) => [name, String(value)])),
+    'topic.prefix': slot,
+    'slot.name': slot,
+    'publication.name': publicationOf(table),
+    'publication.autocreate.mode': 'disabled',
+    'table.include.list': `${table.schema}\\.${table.name}`,
+    'skipped.operations': 'u,d,t',
+    // The table has exactly the events that wait, so a snapshot makes up for a lost slot.
+    'snapshot.mode': 'when_needed',
+    'max.batch.size': String(BATCH_EVENTS_MAX),
+  });
+}

@@ -1,0 +1,32 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import { collect } from '../../input/option-values.ts';
+import { withWorkerOptions } from '../connect/command.ts';
+
+const TABLE = ['--table <name>', 'TABLE or SCHEMA.TABLE; default moldau_outbox'] as const;
+
+/** Adds `moldau outbox`. */
+export function addOutbox(program: Command, act: Act): void {
+  const code = () => import('./outbox.ts');
+  const outbox = program
+    .command('outbox')
+    .description('events that are published when a transaction of PostgreSQL commits');
+  const create = outbox
+    .command('create')
+    .description('create the table, publication, slot and connector that are missing, and wait until they work')
+    .option(
+      '--database <url>',
+      'postgres://USER@HOST:PORT/DATABASE (env DATABASE_URL); the password is in it, or in PGPASSWORD',
+    )
+    .option(...TABLE)
+    .option('--name <name>', 'name of the connector; default outbox-DATABASE')
+    .option('--set <name=value>', 'setting of the connector, such as its own database.user; repeatable', collect);
+  withWorkerOptions(create).action((options, command: Command) =>
+    act(command, async (context) => (await code()).createOutbox(context, options)),
+  );
+  outbox
+    .command('sql')
+    .description('print the SQL of the table and the publication, for a migration')
+    .option(...TABLE)
+    .action((options, command: Command) => act(command, async (context) => (await code()).printSql(context, options)));
+}

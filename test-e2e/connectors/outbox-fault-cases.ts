@@ -1,0 +1,142 @@
+/**
+ * Each transaction appends random tokens to the list of an account, and writes them to the outbox. Whatever the faults made
+ * of a COMMIT, the lists in the database then say which events each key must have, and in which order.
+ */
+
+import { randomInt, randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { defineQueue, defineTopic, type Outbox, string } from '@moldau/client';
+import { RetriableError } from '@moldau/connect';
+import pg from 'pg';
+import { expect, test } from 'vitest';
+import { postgresError } from '../../packages/services/connectors/src/sql/drivers/postgres.ts';
+import { moldau } from '../support/command.ts';
+import type { DatabaseServer } from '../support/databases.ts';
+import { freePort } from '../support/ports.ts';
+import { TestCluster } from '../support/test-cluster.ts';
+import { until } from '../support/until.ts';
+import { untilReleased } from './change-capture/fixture.ts';
+import { WorkerProcess } from './worker-process.ts';
+
+const BROKERS = ['1', '2', '3'];
+const ACCOUNTS = 20;
+const WRITERS = 4;
+const PAUSE_MS = 50;
+const TEST_MS_MAX = 600_000;
+const entries = defineTopic('entries', {
+  value: string(),
+  partitions: 3,
+  replicationFactor: 3,
+  configs: { 'min.insync.replicas': '2' },
+});
+const audit = defineQueue('audit', { topic: entries, orderBy: 'key' });
+
+export function outboxFaultCases(server: () => DatabaseServer): void {
+  test('PostgresOutboxSource: lost server, broker, worker and slot leave each committed event once and in order', {
+    timeout: TEST_MS_MAX,
+  }, async ({ annotate }) => {
+    const postgres = server();
+    const cell = async (query: string): Promise<unknown> => (await postgres.sql(query))[0]?.[0];
+    await using cleanup = new AsyncDisposableStack();
+    const cluster = cleanup.adopt(await TestCluster.start({ brokers: BROKERS.length }), (each) => each.close());
+    const worker = cleanup.adopt(new WorkerProcess(cluster, await freePort()), (each) => each.kill());
+    await cluster.client.ensureQueue(audit);
+    await postgres.sql('CREATE TABLE ledger (account text PRIMARY KEY, tokens text NOT NULL)');
+    const create = ['outbox', 'create', '--database', postgres.url, '--url', await worker.url(), '--timeout', '60s'];
+    expect(await moldau(create)).toMatchObject({ code: 0, err: '' });
+
+    const load = { isStopped: false, commits: 0, rollbacks: 0 };
+    const writers = Promise.allSettled(
+      Array.from({ length: WRITERS }, () => write(postgres.url, cluster.client.outbox(), load)),
+    );
+    const stopLoad = () => {
+      load.isStopped = true;
+      return writers;
+    };
+    cleanup.defer(async () => void (await stopLoad()));
+    const moreCommits = (count = load.commits + 20) => until('transactions commit', () => load.commits >= count);
+    const published = async (): Promise<void> => {
+      const waiting = `SELECT count(*) FROM moldau_outbox WHERE position <= ${await cell('SELECT coalesce(max(position), 0) FROM moldau_outbox')}`;
+      await until(
+        'the events are published',
+        async () => (await worker.checkTask().then(() => cell(waiting))) === '0',
+        { pollMs: 250, deadlineMs: 120_000 },
+      );
+      await moreCommits(load.isStopped ? 0 : undefined);
+    };
+
+    await published();
+    for (const broker of BROKERS) {
+      await worker.kill();
+      await moreCommits();
+      if (broker === BROKERS.at(-1)) {
+        await untilReleased(postgres);
+        await postgres.sql('SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots');
+      }
+      worker.start();
+      await published();
+
+      await cluster.local.kill(broker);
+      await moreCommits();
+      cluster.local.start(broker);
+      await cluster.local.untilReady([broker]);
+      await published();
+
+      await postgres.kill();
+      await postgres.start();
+      await moreCommits();
+      await published();
+    }
+    expect((await stopLoad()).filter(({ status }) => status === 'rejected')).toEqual([]);
+    await published();
+
+    // These marks follow all transactions of the connector.
+    await using producer = cluster.client.producer();
+    const open = new Set([0, 1, 2]);
+    for (const partition of open) await producer.send(entries, { partition, value: null });
+    const read = new Map<unknown, string[]>();
+    await using consumer = cluster.client.consumer({ assignments: [{ topic: entries, from: 'earliest' }] });
+    for await (const { key, value, partition } of consumer) {
+      if (value !== null) read.set(key, [...(read.get(key) ?? []), value]);
+      else if (open.delete(partition) && open.size === 0) break;
+    }
+    const rows = await postgres.sql('SELECT account, tokens FROM ledger');
+    expect(read).toEqual(new Map(rows.map(([account, tokens]) => [account, String(tokens).split(' ')])));
+    expect(load.rollbacks).toBeGreaterThan(0);
+    await annotate(`${[...read.values()].flat().length} events, ${load.rollbacks} rollbacks`);
+  });
+}
+
+async function write(
+  url: string,
+  outbox: Outbox,
+  load: { isStopped: boolean; commits: number; rollbacks: number },
+): Promise<void> {
+  for (; !load.isStopped; await sleep(PAUSE_MS)) {
+    let isLost = false;
+    const connection = new pg.Client(url).on('error', () => {
+      isLost = true;
+    });
+    try {
+      await connection.connect();
+      for (; !load.isStopped; await sleep(randomInt(2 * PAUSE_MS))) {
+        const [key, tokens] = [String(randomInt(ACCOUNTS)), [randomUUID(), randomUUID()] as const];
+        await connection.query('BEGIN');
+        await connection.query(
+          "INSERT INTO ledger VALUES ($1, $2) ON CONFLICT (account) DO UPDATE SET tokens = ledger.tokens || ' ' || $2",
+          [key, tokens.join(' ')],
+        );
+        await outbox.send(connection, entries, { key, value: tokens[0] });
+        // A job with an id takes the other way, outside the transactions of the connector.
+        await outbox.sendJob(connection, audit, tokens[1], { key, id: randomInt(10) === 0 ? tokens[1] : undefined });
+        const isUndone = randomInt(5) === 0;
+        await connection.query(isUndone ? 'ROLLBACK' : 'COMMIT');
+        load[isUndone ? 'rollbacks' : 'commits']++;
+      }
+    } catch (error) {
+      if (!isLost && !(postgresError(error) instanceof RetriableError)) throw error;
+    } finally {
+      await connection.end();
+    }
+  }
+}
