@@ -85,8 +85,8 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'mirror', modules: /^(mirror\/|cli\/src\/commands\/mirror\/)/ },
   { name: 'streams-shared', modules: /^streams\// },
   { name: 'connect-shared', modules: /^connect\// },
-  // A driver is loaded when a task needs it.
-  { name: 'connectors-shared', modules: /^connectors\/(?!src\/sql\/drivers\/)/ },
+  // A driver is loaded when a task needs it, and so is the file that imports one.
+  { name: 'connectors-shared', modules: /^connectors\/(?!src\/(sql\/drivers\/|postgres-cdc\/transaction))/ },
 ];
 
 /** Peer dependencies that our code does not import itself. Yarn does not install them unless we name them. */
