@@ -6,6 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { checkShop } from './shop.ts';
+import { installPostgres } from './support/databases.ts';
 import { required } from './support/installed.ts';
 import { IS_NIGHTLY } from './support/tier.ts';
 import { type Options, Running, run } from './support/user-program.ts';
@@ -72,6 +74,7 @@ const COMMAND = path.join('node_modules', '.bin', 'moldau');
 
 // Not in a hook, whose timeout would depend on the network.
 for (const tool of await installUserTools()) required(tool);
+const postgres = await installPostgres();
 
 const scratch = mkdtempSync(path.join(tmpdir(), 'moldau-install-'));
 /** The `moldau` commands of all installations share the pinned Node that the first one fetches. */
@@ -266,6 +269,11 @@ describe.each(IS_NIGHTLY ? (['npm-packed', 'pnpm-git'] as const) : (['npm-packed
     });
   },
 );
+
+// npm puts the pg and the zod of Moldau where the shop finds them.
+test('the shop runs from packed files', { timeout: RUN_TIMEOUT_MS }, async () => {
+  await checkShop(required(postgres), { cwd: path.join(scratch, 'npm-packed'), node: nodes['24'] });
+});
 
 describe('an outdated Node', () => {
   const cwd = path.join(scratch, IS_NIGHTLY ? 'pnpm-packed' : 'npm-packed');
