@@ -227,8 +227,8 @@ export class DatabaseServer implements AsyncDisposable {
     const pid = this.#child?.pid;
     // A stopped server starts no further process, and keeps the ids of those that have ended.
     if (!this.#child?.kill('SIGSTOP')) return;
-    const children = execFileSync('pgrep', ['-P', String(pid)], { encoding: 'utf8' });
-    for (const child of children.trim().split('\n')) process.kill(Number(child), 'SIGKILL');
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8');
+    for (const child of children.match(/\d+/g) ?? []) process.kill(Number(child), 'SIGKILL');
     await this.signal('SIGKILL');
   }
 
