@@ -165,7 +165,7 @@ export function outboxCases(server: () => DatabaseServer): void {
     });
 
     if (IS_NIGHTLY)
-      test('PostgresOutboxSource: bad input is reported, and waits until its topic or its row is mended', async () => {
+      test('PostgresOutboxSource: bad input is reported, and waits until its topic, row or queue is mended', async () => {
         await create();
         const reported = (text: string) =>
           until(`the status says ${text}`, async () =>
@@ -181,6 +181,16 @@ export function outboxCases(server: () => DatabaseServer): void {
         await command('connect', 'restart', 'outbox-postgres');
         expect(textsOf(await firstRecords('outbox-late', 2))).toEqual(['before', 'after']);
         await reported('position 2 was left out');
+
+        const small = defineQueue('outbox-small', { value: string(), maxBytes: 1000 });
+        await expect
+          .poll(() => client.queue(small).send('x'.repeat(2000)).catch(String), { timeout: READ_MS })
+          .toContain('queue is full');
+        await transact((tx) => outbox.sendJob(tx, small, 'late'));
+        await reported('queue is full');
+        const jobs: string[] = [];
+        await using _worker = client.worker(small, {}, ({ value }) => jobs.push(value));
+        await until('the job has run', () => jobs.includes('late'));
       });
 
     test('EventRouter: a configuration for Debezium publishes a row that its transaction has deleted again', async () => {
