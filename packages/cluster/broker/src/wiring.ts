@@ -4,9 +4,10 @@
  * Some parts call one another in circles. A function reaches a part that is made after it through `later()`, and only
  * in callbacks: `later()` throws until all parts exist.
  */
+
 import type { BrokerEpoch, Logger, NodeId, Ports } from '@moldau/base';
 import { Coordinators, outageProblem, type StorageMetadata } from '@moldau/coordinators';
-import { brokerDynamicConfig, domainsIn, zonesIn } from '@moldau/metadata';
+import { brokerDynamicConfig, domainsIn, shareGroupConfig, zonesIn } from '@moldau/metadata';
 import {
   BrokerProblems,
   BrokerReports,
@@ -386,7 +387,12 @@ function wireRequests(
     (limit) => timeline.events.clientThrottled(limit),
   );
   const queues = new QueueStorage(
-    { ...ports, logger, states: coordinators.shareStateClient },
+    {
+      ...ports,
+      logger,
+      states: coordinators.shareStateClient,
+      isOrderedByKey: (groupId) => shareGroupConfig(observer.image, groupId).isOrderedByKey,
+    },
     coordinators.shareSettings.delayedBytesMax,
   );
   const requests: RequestContext = {

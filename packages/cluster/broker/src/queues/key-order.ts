@@ -14,7 +14,7 @@ import { countBelow, hasOffset } from './waiting-records.ts';
 /** With so many held records no further ones are read. It is how far a partition looks past its hot keys. */
 const HELD_MAX = 250_000;
 /** About the memory of a {@link Link} with its entries in both maps. */
-const LINK_BYTES = 170;
+export const LINK_BYTES = 170;
 
 /** A record that has a key. */
 export interface KeyedRecord {

@@ -1,6 +1,7 @@
 import { DiskError, type Offset, RequestError } from '@moldau/base';
 import type { Partition } from '../../partitions/partition.ts';
 import { expectedDelayBytes, expectedRuns } from '../delay-memory.ts';
+import { LINK_BYTES } from '../key-order.ts';
 import { type QueuePorts, readQueues, type StoredQueue } from './stored-queues.ts';
 
 /** Time from the start of a measurement for which producers wait for it. A coordinator may hang. */
@@ -39,6 +40,8 @@ export class QueueLoad {
   readonly #role: Partition['role'];
   #groups: readonly string[];
   #needs: Needs;
+  /** Memory of one job's key, in all queues that had an order at the last measurement. */
+  #keyBytes: number;
   #running: Promise<void> | undefined;
   #pauseEndMs = Number.NEGATIVE_INFINITY;
 
@@ -47,6 +50,7 @@ export class QueueLoad {
     this.partition = partition;
     this.#role = partition.role;
     this.#groups = partition.config.queueGroups;
+    this.#keyBytes = this.#keyBytesOf(this.#groups);
     const { endOffset, takenBytes } = partition.log;
     this.#needs = { endOffset, takenBytes, bytes: endOffset === 0 ? 0 : Infinity, runs: 0, delayBytes: 0 };
   }
@@ -76,8 +80,9 @@ export class QueueLoad {
 
   /** Returns the memory that the queues would take with `more` records, if all their unfinished jobs were delayed. */
   delayBytes(more: number): number {
+    const records = this.appended + more;
     return (
-      this.#needs.delayBytes + this.#groups.length * expectedDelayBytes({ runs: 0, records: this.appended + more })
+      this.#needs.delayBytes + this.#groups.length * expectedDelayBytes({ runs: 0, records }) + this.#keyBytes * records
     );
   }
 
@@ -120,12 +125,18 @@ export class QueueLoad {
       return;
     }
     const needs = { endOffset, takenBytes, bytes: 0, runs: 0, delayBytes: 0 };
-    for (const { jobs, bytes, count } of this.queues) {
+    for (const { groupId, jobs, bytes, count } of this.queues) {
       needs.bytes = Math.max(needs.bytes, bytes);
       needs.runs = Math.max(needs.runs, jobs.runs + expectedRuns(Math.min(count, endOffset - jobs.unreadFrom)));
-      needs.delayBytes += expectedDelayBytes({ runs: jobs.waitingRuns, records: count });
+      needs.delayBytes +=
+        expectedDelayBytes({ runs: jobs.waitingRuns, records: count }) + count * this.#keyBytesOf([groupId]);
     }
     this.#needs = needs;
+    this.#keyBytes = this.#keyBytesOf(this.#groups);
+  }
+
+  #keyBytesOf(groups: readonly string[]): number {
+    return LINK_BYTES * groups.filter(this.#ports.isOrderedByKey).length;
   }
 
   async #measured(queue: StoredQueue): Promise<MeasuredQueue> {

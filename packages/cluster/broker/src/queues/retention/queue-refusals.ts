@@ -26,7 +26,7 @@ export function delayRefusal(
   const summary = `queue ${shortened(groupId)} takes no delayed jobs`;
   if (limit === 'runs') {
     const cause = `too many of its jobs in partition ${partition} of ${topic} wait for their time, a retry or a dead letter`;
-    return { groupId, summary, cause, nextStep: 'mend what makes its jobs fail, or wait until some are done' };
+    return { groupId, summary, cause, nextStep: 'fix what makes its jobs fail, or wait until some are done' };
   }
   const cause = `the waiting jobs of all queues on broker ${nodeId} are close to its group.share.delayed.max.bytes`;
   return { groupId, summary, cause, nextStep: 'raise that setting, add brokers, or wait until some jobs are done' };

@@ -6,6 +6,7 @@ import { UnfinishedJobs } from './unfinished-jobs.ts';
 /** What the retention and the limits of declared queues need. */
 export interface QueuePorts extends Pick<Ports, 'clock' | 'timers' | 'compression' | 'logger' | 'stopProcess'> {
   readonly states: Pick<ShareStateClient, 'read'>;
+  readonly isOrderedByKey: (groupId: string) => boolean;
 }
 
 /** A declared queue in one partition, as its coordinator has stored it. */

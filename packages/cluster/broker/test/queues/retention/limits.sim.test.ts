@@ -80,6 +80,27 @@ describe('limits of declared queues', () => {
     expect((await world.send([['now']])).errorCode).toBe(0);
   });
 
+  test('the keys of an ordered queue count towards the memory of delayed jobs', async () => {
+    const world = await QueueWorld.create('keys', {}, { share: { delayedBytesMax: 40_000 } });
+    world.controller.commit([
+      {
+        record: {
+          kind: 'config',
+          value: { resourceType: 'group', resourceName: 'g', name: 'share.order', value: 'key' },
+        },
+      },
+    ]);
+    await world.run(500);
+    const producer = world.user.producer({ key: string(), value: string() });
+    let refused = 0;
+    for (let key = 0; key < 300; key++)
+      await world.settle(producer.send('q', { key: `${key}`, value: 'later' }, { delay: '1h' }).catch(() => refused++));
+    expect(refused).toBeGreaterThan(100);
+    await world.settle(producer.send('q', { key: 'other', value: 'now' }));
+    await world.work(1);
+    expect(world.ran).toEqual(['now']);
+  });
+
   test('delayed jobs are refused before their memory stops the queue, also without a worker', async () => {
     const world = await QueueWorld.create('delays', {}, { share: { delayedBytesMax: 40_000 } });
     const later = (count: number): Job[] =>
