@@ -262,9 +262,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return rateLimit === 0 ? lockMs : lockMs + rateWindowMs;
   }
 
-  /** Whether the queue is paused, or moves to another cluster. Members then finish their records, and get no more. */
+  /**
+   * Whether the queue is paused, or moves to another cluster. Members then finish their records, and get no more. An ordered
+   * queue also waits for the end of the predecessor's lease, in which that leader could deliver a job after a later one of its key.
+   */
   get #isClosed(): boolean {
-    if (this.config.isPaused) return true;
+    const { isPaused, isOrderedByKey } = this.config;
+    if (isPaused || (isOrderedByKey && this.#now().ms < this.#predecessorEndMs)) return true;
     return closesGroup(closedGroups(this.#context.requests.image(), this.partition.topic, 'queues'), this.key.groupId);
   }
 

@@ -49,6 +49,26 @@ test("order by key: Kafka's members get one job of a key at a time, through a re
   expect(await fetched(next)).toEqual(['a3']);
 });
 
+test('order by key: a new leader delivers no later job while its predecessor may still deliver an earlier one', async () => {
+  const world = await worldWith(['a0', 'a1'], 17, { 'share.order': 'key' });
+  expect(await fetched(new ShareMember(world, 'first'))).toEqual(['a0']);
+  await world.settle(world.broker(world.leader).close());
+  await world.run(3000);
+  const startMs = world.scheduler.nowMs;
+  const [one, other] = [new ShareMember(world, 'one'), new ShareMember(world, 'other')];
+  expect(await fetched(one)).toEqual(['a0']);
+  // The confirmation waits for the end of the lease anyway, so the test does not wait for it.
+  const acknowledgementBatches = [{ firstOffset: 0, lastOffset: 0, acknowledgeTypes: [REJECT] }];
+  const topics = [{ topicId: world.topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
+  const waiting = other.sendFetch({ maxWaitMs: 3000 });
+  await world.run(20);
+  one.sendFetch({ topics });
+  expect((await other.fetched(waiting)).responses[0]?.partitions[0]?.acquiredRecords).toMatchObject([
+    { firstOffset: 1 },
+  ]);
+  expect(world.scheduler.nowMs - startMs).toBeGreaterThan(250);
+});
+
 test.each([
   [16, ['a', 'b g', 'c h']],
   [17, ['a', 'b g']],
