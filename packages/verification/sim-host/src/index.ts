@@ -1,6 +1,6 @@
 export type { Phase, RunEnd, RunOptions, ScheduleOptions } from './ports/scheduler.ts';
 export { Scheduler } from './ports/scheduler.ts';
-export { SimClock } from './ports/sim-clock.ts';
+export { SimClock, WALL_ORIGIN_MS } from './ports/sim-clock.ts';
 export { gunzipAtOnce, SimCompression } from './ports/sim-compression.ts';
 export { decryptAtOnce, simCrypto } from './ports/sim-crypto.ts';
 export { type DiskFault, type DiskLatency, type DiskOperation, SimDisk } from './ports/sim-disk.ts';

@@ -16,6 +16,7 @@ import { sendRequests } from './command/requests.ts';
 import { runJob } from './command/run-job.ts';
 import { serveJobs } from './command/worker.ts';
 import { addCoverage, type Coverage, emptyCoverage, shortfalls, sumsBelow } from './coverage.ts';
+import { emptyJobCoverage, JOB_SUMS_MIN } from './jobs/job-coverage.ts';
 import { Pairs } from './mixed/pairs.ts';
 import { FAULT_KINDS, TIERED_FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
@@ -33,6 +34,9 @@ const REQUESTS_SHARE = 0.2;
 const SEEDS_PER_TIERED = 5;
 /** One of this many nightly seeds has units, unless it is mixed. It shares no factor with the other turns. */
 const SEEDS_PER_UNITS = 7;
+/** After one of this many nightly seeds, a seed with jobs and the same number runs in addition. */
+const SEEDS_PER_JOBS = 23;
+const CI_JOB_SEEDS = IS_NIGHTLY ? 48 : 4;
 const CI_UNIT_SEEDS = IS_NIGHTLY ? 12 : 2;
 const CI_TIERED_SEEDS = IS_NIGHTLY ? 12 : 4;
 const CI_MIXED_SEEDS = IS_NIGHTLY ? 16 : 6;
@@ -49,18 +53,20 @@ function* seedsOf({
   isTiered,
   isMixed,
   hasUnits,
+  hasJobs,
   mix,
 }: Command): Generator<Job> {
   const endMs = performance.now() + minutes * 60_000;
   if (kind === 'minutes') {
     let seed = seedStart;
-    do yield { seed: seed++, only, planted, isTiered, isMixed, hasUnits, mix };
+    do yield { seed: seed++, only, planted, isTiered, isMixed, hasUnits, hasJobs, mix };
     while (performance.now() < endMs);
     return;
   }
+  const isOfOneKind = isTiered || isMixed || hasUnits || hasJobs;
   const isTimed = kind === 'nightly';
   for (let seed = seedStart; seed < seedEnd && !(isTimed && performance.now() >= endMs); seed++) {
-    const turn = isTimed && !isTiered && !isMixed && !hasUnits ? seed % SEEDS_PER_TIERED : undefined;
+    const turn = isTimed && !isOfOneKind ? seed % SEEDS_PER_TIERED : undefined;
     const drawsUnits = turn !== undefined && turn !== 1 && seed % SEEDS_PER_UNITS === 0;
     yield {
       seed,
@@ -70,12 +76,15 @@ function* seedsOf({
       isTiered: isTiered || turn === 0,
       isMixed: isMixed || turn === 1,
       hasUnits: hasUnits || drawsUnits,
+      hasJobs,
     };
+    if (turn !== undefined && seed % SEEDS_PER_JOBS === 0) yield { seed, only, planted, hasJobs: true };
   }
-  if (kind !== 'ci' || isTiered || isMixed || hasUnits) return;
+  if (kind !== 'ci' || isOfOneKind) return;
   for (let seed = 1; seed <= CI_UNIT_SEEDS; seed++) yield { seed, only, planted, hasUnits: true };
   for (let seed = 1; seed <= CI_TIERED_SEEDS; seed++) yield { seed, only, planted, isTiered: true };
   for (let seed = 1; seed <= CI_MIXED_SEEDS; seed++) yield { seed, only, planted, isMixed: true };
+  for (let seed = 1; seed <= CI_JOB_SEEDS; seed++) yield { seed, only, planted, hasJobs: true };
 }
 
 async function runOne(job: Job, trace: boolean): Promise<boolean> {
@@ -94,6 +103,7 @@ async function runOne(job: Job, trace: boolean): Promise<boolean> {
 async function runMany(command: Command): Promise<boolean> {
   const total = emptyCoverage();
   const tiered = { total: emptyTierCoverage(), count: 0 };
+  const jobs = { total: emptyJobCoverage(), count: 0 };
   const pairs = new Pairs();
   const hasTiered = command.isTiered || command.kind === 'nightly';
   const kinds = command.only ?? (hasTiered ? TIERED_FAULT_KINDS : FAULT_KINDS);
@@ -102,6 +112,8 @@ async function runMany(command: Command): Promise<boolean> {
   let passed = 0;
   let failed = 0;
   let thin = 0;
+  /** Without the additional seeds with jobs. */
+  let ended = 0;
   const isNightly = command.kind === 'nightly';
   const seedCount = command.seedEnd - command.seedStart;
   await runJobs(import.meta.filename, seedsOf(command), {
@@ -113,7 +125,10 @@ async function runMany(command: Command): Promise<boolean> {
         addCoverage(tiered.total, tierCoverage);
         tiered.count++;
       }
-      if (done.job.isMixed) pairs.add(failure === undefined ? (done.result.mixed ?? []) : []);
+      if (done.job.hasJobs) {
+        addCoverage(jobs.total, done.result.jobCoverage ?? emptyJobCoverage());
+        jobs.count++;
+      } else if (done.job.isMixed) pairs.add(failure === undefined ? (done.result.mixed ?? []) : []);
       else {
         addCoverage(total, coverage);
         places.add(optionsOf(done.job), done.result.struck, coverage);
@@ -123,12 +138,13 @@ async function runMany(command: Command): Promise<boolean> {
       else if (isThin) thin++;
       else passed++;
       if (!isNightly || failure !== undefined) say(describeFailure(done) + describeResult(done));
-      const ended = passed + failed + thin;
+      if (done.job.hasJobs && !command.hasJobs) return;
+      ended++;
       if (isNightly && ended % SEEDS_PER_REPORT === 0) say(`${ended} of ${seedCount} seeds, ${failed} failed`);
     },
   });
-  const count = passed + failed + thin;
-  if (isNightly) say(`${count} of ${seedCount} seeds, starting at ${command.seedStart}`);
+  const count = passed + failed + thin - jobs.count;
+  if (isNightly) say(`${ended} of ${seedCount} seeds, starting at ${command.seedStart}`);
   if (count > pairs.seedCount) {
     say(`met: ${describeCoverage(total)}`);
     if (tiered.count > 0) say(`${tiered.count} tiered seeds met: ${describeCoverage(tiered.total)}`);
@@ -137,6 +153,7 @@ async function runMany(command: Command): Promise<boolean> {
     if (unvisited.length > 0) say(`met by no seed: ${unvisited.join(', ')}`);
   }
   if (pairs.seedCount > 0) say(pairs.describe());
+  if (jobs.count > 0) say(`${jobs.count} seeds with jobs met: ${describeCoverage(jobs.total)}`);
   say(describePartitions(partitions));
   if (thin > 0) say(`${thin} seeds met too little to count`);
   // With chosen kinds of faults or a planted bug, the coverage is not representative. Tiered seeds draw fewer faults.
@@ -147,6 +164,7 @@ async function runMany(command: Command): Promise<boolean> {
           ...missed(total, places, count - tiered.count - pairs.seedCount, isNightly),
           ...pairs.shortfalls(),
           ...sumsBelow(TIER_SUMS_MIN, tiered.total, tiered.count),
+          ...sumsBelow(JOB_SUMS_MIN, jobs.total, jobs.count),
         ];
   for (const each of missing) say(`FAILED coverage: ${each}`);
   failed += missing.length;
@@ -164,10 +182,10 @@ function missed(total: Coverage, places: Places, seedCount: number, isNightly: b
 
 async function main(args: readonly string[]): Promise<boolean> {
   const command = parseCommand(args, Date.now() % FRESH_SEED_END);
-  const { only, planted, seedStart, isTiered, isMixed, hasUnits, mix } = command;
+  const { only, planted, seedStart, isTiered, isMixed, hasUnits, hasJobs, mix } = command;
   switch (command.kind) {
     case 'seed':
-      return runOne({ seed: seedStart, only, planted, isTiered, isMixed, hasUnits, mix }, command.trace);
+      return runOne({ seed: seedStart, only, planted, isTiered, isMixed, hasUnits, hasJobs, mix }, command.trace);
     case 'planted':
       return planted !== undefined && (await catchPlanted(import.meta.filename, planted, command, say));
     case 'all-planted':

@@ -2,6 +2,7 @@ import type { NodeId, StorageTuning } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { drawEnds, type End } from './ends.ts';
 import { drawJump } from './faults/clock-jump.ts';
+import type { JobPlan } from './jobs/job-plan.ts';
 import type { Mix } from './mixed/mix.ts';
 import { pick } from './pick.ts';
 import { smaller } from './small-seeds.ts';
@@ -232,6 +233,8 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly backups?: BackupPlan;
   /** Features and operator actions. Only mixed seeds have them. */
   readonly mix?: Mix;
+  /** Only seeds with jobs have it. */
+  readonly jobs?: JobPlan;
   /** The unit of each broker that is a shard. Only seeds with units have it. */
   readonly units?: ReadonlyMap<NodeId, NodeId>;
   /** The brokers with their racks, instead of the usual ones. No seed draws it. */
@@ -389,13 +392,14 @@ function drawCompaction(seed: number): number {
 }
 
 export function describeOptions(options: SimOptions): string {
-  const { faultEveryMs, racks, units, ends, tiering, backups, mix, ...rest } = options;
+  const { faultEveryMs, racks, units, ends, tiering, backups, mix, jobs, ...rest } = options;
   const faults = [...faultEveryMs].map(([kind, everyMs]) => `${kind}/${everyMs}ms`).join(' ') || 'none';
   const text = (value: number | boolean | string): string =>
     String(typeof value === 'number' ? Math.round(value * 1000) / 1000 : value);
   const others = Object.entries({ ...rest, ...tiering, ...backups }).map(([name, value]) => `${name}=${text(value)}`);
   if (racks !== undefined) others.push(`racks=${[...racks].map(([id, rack]) => `${id}:${rack}`).join()}`);
   if (units !== undefined) others.push(`units=${[...units].map(([id, unit]) => `${id}:${unit}`).join()}`);
+  if (jobs !== undefined) others.push(`jobs=${JSON.stringify(jobs)}`);
   if (mix !== undefined) others.push(`mix=${mix.join()}`);
   return `${others.join(' ')} ends: ${ends.join(', ') || 'none'}; faults: ${faults}`;
 }

@@ -14,6 +14,8 @@ import { type Coverage, emptyCoverage, isEnough } from './coverage.ts';
 import type { End } from './ends.ts';
 import { FaultDriver } from './faults/driver.ts';
 import { History, readRecords } from './history/history.ts';
+import { isEnoughForJobs, type JobCoverage, jobCoverageOf } from './jobs/job-coverage.ts';
+import { runQueues } from './jobs/run-queues.ts';
 import type { Mix } from './mixed/mix.ts';
 import { runMixed } from './mixed/run-mixed.ts';
 import { Stage } from './mixed/stage.ts';
@@ -87,6 +89,8 @@ export interface SeedResult {
   readonly tierCoverage?: TierCoverage;
   /** Only of a mixed seed: the features and actions that had an effect. */
   readonly mixed?: Mix;
+  /** Only of a seed with jobs. */
+  readonly jobCoverage?: JobCoverage;
   /** Kinds of faults that struck, and ends that were crossed. */
   readonly struck: readonly (FaultKind | End)[];
   /** Whether the seed met too little to count. */
@@ -105,7 +109,8 @@ export async function runSeed(options: SimOptions, surroundings: SeedHooks = {})
   let failure: SeedFailure | undefined;
   const stage = options.mix && new Stage(world, options.mix);
   try {
-    await (stage === undefined ? runWorld(world) : runMixed(stage));
+    if (options.jobs !== undefined) await runQueues(world, options.jobs);
+    else await (stage === undefined ? runWorld(world) : runMixed(stage));
     await surroundings.beforeVerdict?.();
     world.check();
   } catch (error) {
@@ -115,17 +120,26 @@ export async function runSeed(options: SimOptions, surroundings: SeedHooks = {})
     seed: options.seed,
     failure,
     coverage: world.coverage,
-    ...(stage ? { mixed: stage.met() } : options.tiering && { tierCoverage: world.ghost.tierCoverage }),
+    ...metByKind(world, stage),
     struck: [...world.met],
-    isThin: stage
-      ? stage.met().length < 2
-      : !(options.tiering ? isEnoughForTiering(world) : isEnough(world.coverage, options)),
     traceHash: world.scheduler.traceHash,
     eventCount: world.scheduler.eventCount,
     virtualMs: Math.round(world.nowMs),
     events: world.lines(),
     partitions: countPartitions(world),
   };
+}
+
+/** Returns what only this kind of seed counts, and whether that was enough. */
+function metByKind(
+  world: World,
+  stage: Stage | undefined,
+): Pick<SeedResult, 'isThin' | 'mixed' | 'jobCoverage' | 'tierCoverage'> {
+  const { options, ghost, coverage } = world;
+  if (stage) return { mixed: stage.met(), isThin: stage.met().length < 2 };
+  if (options.jobs) return { jobCoverage: jobCoverageOf(world), isThin: !isEnoughForJobs(world) };
+  if (options.tiering) return { tierCoverage: ghost.tierCoverage, isThin: !isEnoughForTiering(world) };
+  return { isThin: !isEnough(coverage, options) };
 }
 
 /** Faults of the bucket cause no election, and a small seed has few records. */

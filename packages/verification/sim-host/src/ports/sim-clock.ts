@@ -2,7 +2,7 @@ import type { Clock } from '@moldau/base';
 import type { Life } from './sim-process.ts';
 
 /** Wall time at virtual time 0: 2026-01-01T00:00:00Z. */
-const WALL_ORIGIN_MS = 1_767_225_600_000;
+export const WALL_ORIGIN_MS = 1_767_225_600_000;
 
 /** Virtual time as one process sees it: its monotonic clock has its own rate, and its wall clock its own date. */
 export class SimClock implements Clock {

@@ -17,6 +17,12 @@ import { oneCoordinator } from './groups/one-coordinator.ts';
 import { oneOwner } from './groups/one-owner.ts';
 import { sharedUntilAcknowledged } from './groups/shared-until-acknowledged.ts';
 import { staleEpochsAreRejected } from './groups/stale-epochs-are-refused.ts';
+import { cancelledStaysCancelled } from './jobs/cancelled-stays-cancelled.ts';
+import { keysInOrder } from './jobs/keys-in-order.ts';
+import { noJobIsLost } from './jobs/no-job-is-lost.ts';
+import { noneIsEarly } from './jobs/none-is-early.ts';
+import { oneJobPerId } from './jobs/one-job-per-id.ts';
+import { oneJobPerTick } from './jobs/one-job-per-tick.ts';
 import { atLeastOneResult } from './loops/at-least-one-result.ts';
 import { atMostOneResult } from './loops/at-most-one-result.ts';
 import { completeDeadLetters } from './loops/complete-dead-letters.ts';
@@ -125,6 +131,16 @@ export const MIXED_INVARIANTS: readonly Invariant[] = [
   deniedStaysUnwritten,
 ];
 
+/** Invariants that only a seed with jobs can violate. */
+export const JOB_INVARIANTS: readonly Invariant[] = [
+  keysInOrder,
+  oneJobPerId,
+  oneJobPerTick,
+  noJobIsLost,
+  noneIsEarly,
+  cancelledStaysCancelled,
+];
+
 /**
  * All invariants, in the order in which they run. The fifth (`stateMachineSafety`) records the committed entries, which
  * the fourth (`leaderCompleteness`) reads one step later.
@@ -187,5 +203,6 @@ export const INVARIANTS: readonly Invariant[] = [
   completeDeadLetters,
   neverSilent,
   ...MIXED_INVARIANTS,
+  ...JOB_INVARIANTS,
   deposedLeaderIsSilent,
 ];

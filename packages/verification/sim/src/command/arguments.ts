@@ -17,6 +17,7 @@ export interface Command {
   readonly isTiered: boolean;
   readonly isMixed: boolean;
   readonly hasUnits: boolean;
+  readonly hasJobs: boolean;
   readonly mix: Mix | undefined;
   readonly trace: boolean;
   /** Number of processes; undefined for one per core. */
@@ -38,12 +39,13 @@ const USAGE = `usage: npm run sim -- one of
   --planted BUG          run up to 1,000 seeds until one catches the planted bug
   --all-planted          do so for each bug of sim/src/planted/caught.md, and begin with the seed that it names
   --table [--seeds A..B] search these seeds for every planted bug; writes sim/src/planted/caught.md
-  --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}, and a few tiered ones, mixed ones and ones with units
+  --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}, and a few tiered ones, mixed ones and ones with units or jobs
   --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
 and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS.join(', ')}
      --planted BUG       with --seed or --seeds: enable this bug
      --tiered            give the cluster a bucket, tier its topics, and restore it at the end
      --units             make some brokers the shards of units, and end whole units, also with --only
+     --jobs              run declared queues with their senders, workers and schedules, and no other workload
      --mixed             let random features and operator actions meet on one topic, and count the pairs
      --with ITEM[,ITEM]  with --mixed: exactly these, actions in this order: ${MIX_ITEMS.join(', ')}
      --workers N         run N seeds at a time, instead of one per core`;
@@ -70,7 +72,11 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   if (values.with !== undefined && !isMixed) throw new UsageError('--with needs --mixed');
   const hasUnits = values.units ?? false;
   if (isMixed && hasUnits) throw new UsageError('--units does not go with --mixed');
+  const hasJobs = values.jobs ?? false;
+  if (hasJobs && (isTiered || isMixed || hasUnits))
+    throw new UsageError('--jobs does not go with --tiered, --mixed or --units');
   const common = {
+    hasJobs,
     hasUnits,
     isTiered,
     isMixed,
@@ -107,6 +113,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
         values.nightly,
         values.mixed,
         values.units,
+        values.jobs,
       ].some((each) => each !== undefined)
     )
       throw new UsageError('--requests goes only with --seed, --trace and --tiered');
@@ -137,7 +144,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
 type Values = Readonly<
   Partial<
     Record<'seed' | 'seeds' | 'minutes' | 'planted' | 'only' | 'requests' | 'with' | 'workers', string> &
-      Record<'all-planted' | 'table' | 'ci' | 'trace' | 'nightly' | 'tiered' | 'mixed' | 'units', boolean>
+      Record<'all-planted' | 'table' | 'ci' | 'trace' | 'nightly' | 'tiered' | 'mixed' | 'units' | 'jobs', boolean>
   >
 >;
 
@@ -159,6 +166,7 @@ function parse(args: readonly string[]): { readonly values: Values } {
     tiered: flag,
     mixed: flag,
     units: flag,
+    jobs: flag,
     with: text,
     workers: text,
   };

@@ -1,4 +1,5 @@
 import { emptyCoverage } from '../coverage.ts';
+import { jobOptions } from '../jobs/job-plan.ts';
 import { type Mix, mixedOptions } from '../mixed/mix.ts';
 import { drawOptions, type FaultKind, type SimOptions } from '../options.ts';
 import type { SeedResult } from '../run-seed.ts';
@@ -12,6 +13,8 @@ export interface Job {
   readonly isTiered?: boolean;
   readonly isMixed?: boolean;
   readonly hasUnits?: boolean;
+  /** Whether the seed runs declared queues. */
+  readonly hasJobs?: boolean;
   /** Of a mixed seed, instead of the features and actions that it draws. */
   readonly mix?: Mix | undefined;
 }
@@ -22,18 +25,19 @@ export interface JobResult {
   readonly durationMs: number;
 }
 
-export function optionsOf({ seed, only, isTiered, isMixed, hasUnits, mix }: Job): SimOptions {
+export function optionsOf({ seed, only, isTiered, isMixed, hasUnits, hasJobs, mix }: Job): SimOptions {
+  if (hasJobs) return jobOptions(seed, only);
   if (isMixed) return mixedOptions(seed, only, mix);
   const options = drawOptions(seed, only, isTiered);
   return hasUnits ? withUnits(options) : options;
 }
 
 /** Returns the command that repeats this job. */
-export function replayCommand({ seed, only, planted, isTiered, isMixed, hasUnits, mix }: Job): string {
+export function replayCommand({ seed, only, planted, isTiered, isMixed, hasUnits, hasJobs, mix }: Job): string {
   const kind = isMixed ? ` --mixed${mix === undefined ? '' : ` --with ${mix.join(',')}`}` : isTiered ? ' --tiered' : '';
   const restricted = only === undefined ? '' : ` --only ${only.join(',')}`;
   const bug = planted === undefined ? '' : ` --planted ${planted}`;
-  return `npm run sim -- --seed ${seed}${kind}${hasUnits ? ' --units' : ''}${restricted}${bug}`;
+  return `npm run sim -- --seed ${seed}${kind}${hasUnits ? ' --units' : ''}${hasJobs ? ' --jobs' : ''}${restricted}${bug}`;
 }
 
 /** Result of a job without a verdict. Its observations are lost with its process. */

@@ -12,7 +12,7 @@ import { runJob } from './run-job.ts';
 const TABLE_PATH = path.join(import.meta.dirname, '../planted/caught.md');
 const SEED_COLUMN = 6;
 
-type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only' | 'isTiered' | 'hasUnits' | 'workers'> & {
+type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only' | 'isTiered' | 'hasUnits' | 'hasJobs' | 'workers'> & {
   /** A seed to try before the others. */
   readonly firstSeed?: number;
 };
@@ -61,10 +61,11 @@ export function recordedSeeds(page: string = readFileSync(TABLE_PATH, 'utf8')): 
   return seeds;
 }
 
-/** Searches seeds for every planted bug, for those of tiered seeds, or for the given one, in turn. Writes each row as soon as it is known. */
+/** Searches seeds for every planted bug, for those of one kind of seed, or for the given one, in turn. Writes each row as soon as it is known. */
 export async function writeTable(entry: string, command: Command, say: (line: string) => void): Promise<boolean> {
   const cases = PLANTED_CASES.filter(
-    ({ bug, isTiered }) => (command.planted ?? bug) === bug && (isTiered || !command.isTiered),
+    ({ bug, isTiered, hasJobs }) =>
+      (command.planted ?? bug) === bug && (hasJobs || !command.hasJobs) && (isTiered || !command.isTiered),
   );
   let caughtCount = 0;
   for (const planted of cases) {
@@ -80,7 +81,7 @@ export async function writeTable(entry: string, command: Command, say: (line: st
 async function search(
   entry: string,
   planted: PlantedCase,
-  { seedStart, seedEnd, firstSeed, only = planted.only, isTiered, hasUnits, workers }: Range,
+  { seedStart, seedEnd, firstSeed, only = planted.only, isTiered, hasUnits, hasJobs, workers }: Range,
   say: (line: string) => void,
 ): Promise<PlantedVerdict> {
   const { bug, mix } = planted;
@@ -89,6 +90,7 @@ async function search(
     planted: bug,
     isTiered: isTiered || planted.isTiered === true,
     hasUnits: hasUnits || planted.hasUnits === true,
+    hasJobs: hasJobs || planted.hasJobs === true,
     isMixed: mix !== undefined,
     mix,
   };
@@ -150,10 +152,10 @@ function rowStart({ bug, inverts }: PlantedCase): string {
 }
 
 function rowOf({ planted, seed, invariant, others }: PlantedVerdict): string {
-  const { primary, alternative, only, isTiered, hasUnits, mix } = planted;
+  const { primary, alternative, only, isTiered, hasUnits, hasJobs, mix } = planted;
   const other = alternative === undefined ? '' : `${alternative.invariant}: ${alternative.because}`;
   const seen = seed === undefined ? '**not caught**' : invariant;
-  const world = [isTiered && '--tiered', hasUnits && '--units'].filter(Boolean).join(' ');
+  const world = [isTiered && '--tiered', hasUnits && '--units', hasJobs && '--jobs'].filter(Boolean).join(' ');
   const kind = mix === undefined ? world : `--mixed --with ${mix.join(',')}`;
   const flags = `${kind} ${only === undefined ? '' : `--only ${only.join(',')}`}`.trim();
   const needed = flags === '' || seed === undefined ? (seed ?? '') : `${seed}, \`${flags}\``;

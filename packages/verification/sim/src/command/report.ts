@@ -1,6 +1,7 @@
 // biome-ignore lint/style/noRestrictedImports: asks git which commit this is
 import { execFileSync } from 'node:child_process';
 import type { Coverage } from '../coverage.ts';
+import type { JobCoverage } from '../jobs/job-coverage.ts';
 import { describeOptions } from '../options.ts';
 import type { PartitionCounts } from '../run-seed.ts';
 import type { TierCoverage } from '../tiering.ts';
@@ -30,12 +31,14 @@ export function describeResult({ job, result, durationMs }: JobResult): string {
   const verdict = failure ? `FAILED ${failure.check}` : isThin ? 'passed, met too little' : 'passed';
   const run = `${eventCount} events, ${(virtualMs / 1000).toFixed(1)} virtual s, ${(durationMs / 1000).toFixed(1)} s`;
   const exempt = partitions.exempt > 0 ? `, ${partitions.exempt} partitions exempt` : '';
+  if (result.jobCoverage !== undefined)
+    return `seed ${job.seed} with jobs: ${verdict} (${run}, trace ${traceHash.toString(16)}; ${describeCoverage(result.jobCoverage)}${exempt})`;
   if (result.mixed !== undefined)
     return `mixed seed ${job.seed}: ${verdict} (${run}, trace ${traceHash.toString(16)}; met ${result.mixed.join(', ') || 'nothing'})`;
   return `${job.isTiered ? 'tiered ' : ''}seed ${job.seed}${job.hasUnits ? ' with units' : ''}: ${verdict} (${run}, trace ${traceHash.toString(16)}; ${describeCoverage({ ...coverage, ...result.tierCoverage })}${exempt})`;
 }
 
-export function describeCoverage(coverage: Coverage | TierCoverage): string {
+export function describeCoverage(coverage: Coverage | TierCoverage | JobCoverage): string {
   return Object.entries(coverage)
     .map(([name, count]) => `${name} ${count}`)
     .join(', ');

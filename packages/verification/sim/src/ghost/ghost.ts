@@ -13,6 +13,7 @@ import type { Audit } from './audits.ts';
 import { BackupGhost } from './backup-ghost.ts';
 import { BucketGhost } from './bucket-ghost.ts';
 import { type GroupEvent, GroupHistory } from './group-history.ts';
+import { JobHistory } from './job-history.ts';
 import type { LoopEvent } from './loop-history.ts';
 import type { PartitionGhost, Witnessed, WitnessKind } from './partition-ghost.ts';
 import { partitionKey } from './partition-key.ts';
@@ -77,6 +78,9 @@ export class Ghost {
   readonly loops: LoopEvent[] = [];
   /** What the clients of a mixed seed have found. */
   readonly audits: Audit[] = [];
+  readonly jobs: JobHistory = new JobHistory(() => {
+    this.isAlarmed = true;
+  });
   readonly bucket: BucketGhost = new BucketGhost();
   readonly backup: BackupGhost = new BackupGhost();
   readonly tierCoverage: TierCoverage = emptyTierCoverage();

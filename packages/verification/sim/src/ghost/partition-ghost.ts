@@ -64,6 +64,10 @@ export class PartitionGhost {
   hasRetention: boolean;
   /** Undefined if the topic is not compacted. */
   compaction: GhostCompaction | undefined;
+  /** Only for the topic of declared queues: whether a record has expired, and no queue needs it any more. */
+  isDispensable: ((record: PlacedRecord) => boolean) | undefined;
+  /** Offsets of such a topic whose records a replica has removed from between the others. */
+  readonly thinned: Set<Offset> = new Set();
   /** Replicated records of a compacted topic, and the last one of each key. */
   readonly #keyed = new Map<Offset, KeyedRecord>();
   readonly #lastOfKey = new Map<string, Offset>();
@@ -207,6 +211,8 @@ export class PartitionGhost {
   }
 
   #isDeletable(startOffset: Offset): boolean {
+    if (this.isDispensable !== undefined)
+      return this.pastWithin({ start: this.#movedStart, end: startOffset }).every(this.isDispensable);
     return this.hasRetention || this.#deletions.some(({ beforeOffset }) => beforeOffset >= startOffset);
   }
 
@@ -329,8 +335,15 @@ export class PartitionGhost {
     this.#lastOfKey.set(key, Math.max(offset, this.#lastOfKey.get(key) ?? 0));
   }
 
-  /** Returns whether compaction may have removed the record at this offset. */
+  /**
+   * Returns whether compaction or the thinning of a queue may have removed the record at this offset. A queue also has
+   * offsets that were replicated without a record, which `jobs/one-job-per-id` judges.
+   */
   mayLack(offset: Offset, nowMs: number): boolean {
+    if (this.isDispensable !== undefined) {
+      const job = this.past.get(offset);
+      return job === undefined ? offset < this.committedEnd : this.tierId === '' && this.isDispensable(job);
+    }
     const record = this.#keyed.get(offset);
     if (record === undefined) return false;
     return (this.#lastOfKey.get(record.key) ?? offset) > offset || nowMs >= record.removableMs;

@@ -24,6 +24,7 @@ export interface GhostRecord {
   readonly transaction?: { readonly producerId: ProducerId; readonly outcome: 'commit' | 'abort' | undefined };
   /** The highest timestamp of its batch. */
   readonly batchMs?: number;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 export interface PlacedRecord extends GhostRecord {
@@ -50,7 +51,7 @@ function recordsOf(bytes: Uint8Array, header: BatchHeader, position: number): re
 
 function remembered(header: BatchHeader, record: BatchRecord): PlacedRecord {
   const { leaderEpoch, producerId } = header;
-  const { key, value } = record;
+  const { key, value, headers } = record;
   const outcome = isControl(header) ? decodeMarker(record).outcome : undefined;
   return {
     offset: record.offset,
@@ -58,6 +59,9 @@ function remembered(header: BatchHeader, record: BatchRecord): PlacedRecord {
     batchMs: header.maxTimestamp,
     value: valueText(value),
     key: key === null ? undefined : keyText(key),
+    ...(headers.length > 0 && {
+      headers: Object.fromEntries(headers.map((each) => [each.name, valueText(each.value)])),
+    }),
     ...(isTransactional(header) && { transaction: { producerId, outcome } }),
   };
 }

@@ -41,7 +41,7 @@ const ACTION_SHARE = 0.3;
  * Faults that harm no disk, and leave the clocks right. So only `replace-disk` and `unclean-election` cost copies, and no
  * partition is ever exempt.
  */
-const NODE_FAULT_KINDS: readonly FaultKind[] = [
+export const NODE_FAULT_KINDS: readonly FaultKind[] = [
   'kill',
   'power-loss',
   'power-loss-of-all',

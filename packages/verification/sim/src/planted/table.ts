@@ -14,6 +14,8 @@ export interface PlantedCase {
   readonly isTiered?: boolean;
   /** Whether the bug needs seeds with units. */
   readonly hasUnits?: boolean;
+  /** Whether the bug needs seeds with jobs. */
+  readonly hasJobs?: boolean;
   /** The features and actions of the mixed seeds that the bug needs. */
   readonly mix?: Mix;
   /** Another invariant that the bug may violate first, and why. */

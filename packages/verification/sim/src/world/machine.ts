@@ -36,6 +36,8 @@ export interface MachineParts {
   readonly tap: Tap;
   /** What monotonic clocks show at virtual time 0. Default 0. */
   readonly clockStartMs?: number;
+  /** The offset with which wall clocks begin. Default 0. */
+  readonly wallOffsetMs?: number;
   /** Each machine adds itself. */
   readonly all?: Set<Machine<unknown>>;
 }
@@ -82,6 +84,7 @@ export class Machine<Node> {
       name: options.host,
       clockRate: options.clockRate,
       clockStartMs: parts.clockStartMs ?? 0,
+      wallOffsetMs: parts.wallOffsetMs ?? 0,
       onError: (error) => this.#crash(error),
     });
     this.#parts = parts;

@@ -11,6 +11,13 @@ import {
 /** A stream that this process opened. The same object is passed for as long as the stream lasts. */
 export type TappedStream = Pick<RpcStream<unknown>, 'pause' | 'resume'>;
 
+/** Observes a stream that another process has opened. */
+interface AcceptedTap {
+  heard(message: unknown): void;
+  sent(message: unknown): void;
+  closed(): void;
+}
+
 /** Observes the messages of one process when they leave or arrive. The path determines the message type. */
 export interface Tap {
   /** Called when a message leaves on a stream that this process opened. */
@@ -19,6 +26,8 @@ export interface Tap {
   readonly heard?: (path: string, message: unknown, stream: TappedStream) => void;
   /** Called when a request arrives at this address. May return a function that gets the response when it leaves. */
   readonly asked?: (path: string, request: unknown, address: string) => ((response: unknown) => void) | undefined;
+  /** Called when a stream arrives at this address. At most one tap observes it. */
+  readonly accepted?: (path: string, address: string) => AcceptedTap | undefined;
   /** Returns for how many ms a request is held up on its way. */
   readonly delays?: (path: string) => number;
   /** Returns after how many ms the request arrives once more. Its second response is lost. */
@@ -40,6 +49,7 @@ export function joinTaps(taps: readonly Tap[]): Tap {
         for (const listener of listeners) listener?.(response);
       };
     },
+    accepted: (path, address) => taps.flatMap((tap) => tap.accepted?.(path, address) ?? [])[0],
     delays: (path) => taps.reduce((sum, tap) => sum + (tap.delays?.(path) ?? 0), 0),
     repeats: (path, request) => {
       for (const tap of taps) {
@@ -65,7 +75,7 @@ export function tapRpc(rpc: Rpc, tap: Tap, timers: Pick<Timers, 'after'>): Rpc {
 }
 
 function tapHandler(handler: RpcHandler, address: string, tap: Tap, timers: Pick<Timers, 'after'>): RpcHandler {
-  if (!('handle' in handler)) return handler;
+  if (!('handle' in handler)) return tapAccepted(handler, address, tap);
   const { method, handle } = handler;
   return {
     method,
@@ -90,14 +100,33 @@ function tapHandler(handler: RpcHandler, address: string, tap: Tap, timers: Pick
   };
 }
 
+function tapAccepted(handler: Exclude<RpcHandler, { handle: unknown }>, address: string, tap: Tap): RpcHandler {
+  return {
+    ...handler,
+    open: (stream, context) => {
+      const own = tap.accepted?.(handler.method.path, address);
+      if (own === undefined) return handler.open(stream, context);
+      const events = handler.open(tapStream(stream, own.sent), context);
+      return {
+        ...tapEvents(events, own.heard),
+        onClose: (reason) => {
+          own.closed();
+          events.onClose(reason);
+        },
+      };
+    },
+  };
+}
+
 function tapChannel(channel: RpcChannel, tap: Tap): RpcChannel {
   return {
     address: channel.address,
     call: (method, request, options) => channel.call(method, request, options),
     open: (method, events) => {
       const tapped: TappedStream = { pause: () => stream.pause(), resume: () => stream.resume() };
-      const stream = channel.open(method, tapEvents(events, method.path, tapped, tap));
-      return tapStream(stream, method.path, tapped, tap);
+      const heard = (message: unknown): void => tap.heard?.(method.path, message, tapped);
+      const stream = channel.open(method, tapEvents(events, heard));
+      return tapStream(stream, (message) => tap.sent?.(method.path, message, tapped));
     },
     close: () => channel.close(),
   };
@@ -105,13 +134,11 @@ function tapChannel(channel: RpcChannel, tap: Tap): RpcChannel {
 
 function tapEvents<Incoming>(
   events: RpcStreamEvents<Incoming>,
-  path: string,
-  tapped: TappedStream,
-  tap: Tap,
+  onHeard: (message: unknown) => void,
 ): RpcStreamEvents<Incoming> {
   return {
     onMessage(message, memory) {
-      tap.heard?.(path, message, tapped);
+      onHeard(message);
       events.onMessage(message, memory);
     },
     onReady: () => events.onReady(),
@@ -119,15 +146,10 @@ function tapEvents<Incoming>(
   };
 }
 
-function tapStream<Outgoing>(
-  stream: RpcStream<Outgoing>,
-  path: string,
-  tapped: TappedStream,
-  tap: Tap,
-): RpcStream<Outgoing> {
+function tapStream<Outgoing>(stream: RpcStream<Outgoing>, onSent: (message: unknown) => void): RpcStream<Outgoing> {
   return {
     send(message, sent) {
-      tap.sent?.(path, message, tapped);
+      onSent(message);
       return stream.send(message, sent);
     },
     ready: () => stream.ready(),

@@ -7,7 +7,7 @@ import { type DirectoryId, InvariantError, type NodeId } from '@moldau/base';
 import type { Broker } from '@moldau/broker';
 import type { Controller } from '@moldau/controller';
 import type { LogObserver } from '@moldau/log';
-import { type Life, LogRing, Scheduler, SimDisk, SimNetwork, SimRandom } from '@moldau/sim-host';
+import { type Life, LogRing, Scheduler, SimDisk, SimNetwork, SimRandom, WALL_ORIGIN_MS } from '@moldau/sim-host';
 import { type Coverage, emptyCoverage } from '../coverage.ts';
 import type { End } from '../ends.ts';
 import { Ghost } from '../ghost/ghost.ts';
@@ -18,6 +18,7 @@ import { Machine, type MachineParts } from './machine.ts';
 import { MetadataFeeds } from './metadata-feeds.ts';
 import { BROKER_IDS, brokerHost, controllerHost, SPARE_BROKER_IDS } from './names.ts';
 import { bootBroker, bootController, controllerIds } from './nodes.ts';
+import { deliveryTap } from './observe/deliveries.ts';
 import { deposedControllersTap } from './observe/deposed-controllers.ts';
 import { leaseTap } from './observe/leases.ts';
 import { logGhosts } from './observe/log-ghosts.ts';
@@ -109,6 +110,7 @@ export class World {
   /** The clusters of the seed. */
   readonly #worlds: World[];
   #isDestroyed = false;
+  #wallOffsetMs = 0;
 
   constructor(options: SimOptions, hasPlantedBug = false, succession?: Succession) {
     const first = succession?.first;
@@ -169,6 +171,17 @@ export class World {
     return this.scheduler.nowMs;
   }
 
+  /** What a right wall clock shows. */
+  get wallMs(): number {
+    return Math.floor(WALL_ORIGIN_MS + this.nowMs + this.#wallOffsetMs);
+  }
+
+  /** Changes the date on all hosts, also on those that are created later. */
+  moveClocks(byMs: number): void {
+    this.#wallOffsetMs += byMs;
+    for (const { process } of this.#all) process.wallOffsetMs += byMs;
+  }
+
   get parts(): MachineParts {
     const { scheduler, network, ring, random, ghost, feeds, lateMarkers, clockStartMs } = this;
     const taps = [
@@ -180,8 +193,10 @@ export class World {
       lateMarkers.tap,
       this.bucket?.tap ?? {},
       this.bucket?.steps.tap ?? {},
+      this.options.jobs ? deliveryTap(this) : {},
     ];
-    return { scheduler, network, ring, random, clockStartMs, tap: joinTaps(taps), all: this.#all };
+    const wallOffsetMs = this.#wallOffsetMs;
+    return { scheduler, network, ring, random, clockStartMs, wallOffsetMs, tap: joinTaps(taps), all: this.#all };
   }
 
   /** Controllers and brokers. */

@@ -5,6 +5,7 @@ import { InvariantViolation } from '../../src/checkers/checker.ts';
 import { INVARIANTS } from '../../src/checkers/index.ts';
 import { BACKUP_STORIES } from './backup-stories.ts';
 import { GROUP_STORIES } from './group-stories.ts';
+import { JOB_STORIES } from './job-stories.ts';
 import { LOOP_STORIES } from './loop-stories.ts';
 import { METADATA_STORIES } from './metadata-stories.ts';
 import { MIXED_STORIES } from './mixed-stories.ts';
@@ -26,6 +27,7 @@ const STORIES: Readonly<Record<string, readonly Story[]>> = {
   ...TIER_STORIES,
   ...BACKUP_STORIES,
   ...MIXED_STORIES,
+  ...JOB_STORIES,
 };
 
 const CHECKERS = path.join(import.meta.dirname, '../../src/checkers');

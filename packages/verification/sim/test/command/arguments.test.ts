@@ -28,3 +28,8 @@ test('sim --tiered: goes with other options, and the faults of the bucket need i
   expect(parseCommand([...args, '--tiered'], 7)).toMatchObject({ isTiered: true, only: ['late-put', 'kill'] });
   expect(() => parseCommand(args, 7)).toThrow('the fault late-put needs --tiered');
 });
+
+test('sim --jobs: is a kind of seed of its own', () => {
+  expect(parseCommand(['--jobs', '--seeds', '1..3'], 7)).toMatchObject({ kind: 'seeds', hasJobs: true });
+  expect(() => parseCommand(['--jobs', '--ci', '--tiered'], 7)).toThrow('--jobs does not go with');
+});

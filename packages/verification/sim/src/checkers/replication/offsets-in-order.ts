@@ -1,4 +1,5 @@
 import type { Offset } from '@moldau/base';
+import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import type { ReplicaLog } from '../../ghost/replica-log.ts';
 import type { ReplicaView } from '../../observation.ts';
 import { changedReplicas } from '../changes.ts';
@@ -15,7 +16,7 @@ interface Looked {
 export const offsetsInOrder: Invariant = {
   name: 'replication/offsets-in-order',
   sentence:
-    'Log start <= high watermark <= log end, flushed end <= log end, offsets have no gaps except in compacted topics, and the epoch history ascends and agrees with the epoch of each record.',
+    'Log start <= high watermark <= log end, flushed end <= log end, offsets have no gaps except in compacted topics and for the duplicates and expired finished jobs of queues, and the epoch history ascends and agrees with the epoch of each record.',
   create() {
     const check = violationReporter(offsetsInOrder.name);
     const looked = new Map<ReplicaLog, Looked>();
@@ -34,10 +35,13 @@ export const offsetsInOrder: Invariant = {
           log.endOffset === endOffset,
           () => `${place()}: the log ends at ${endOffset}, but records up to ${log.endOffset} were appended`,
         );
-        const { compaction, firstOffset = 0 } = ghost.partition(replica.key) ?? ghost.everKnown.get(replica.key) ?? {};
+        const partition = ghost.partition(replica.key) ?? ghost.everKnown.get(replica.key);
+        const { compaction, firstOffset = 0 } = partition ?? {};
         const mayHaveGaps = compaction !== undefined || log.startOffset < firstOffset;
         check(
-          log.recordCount === log.endOffset - log.startOffset || mayHaveGaps,
+          log.recordCount === log.endOffset - log.startOffset ||
+            mayHaveGaps ||
+            hasGapsOfQueue(replica, log, partition, observation.nowMs),
           () => `${place()}: ${log.recordCount} records in [${log.startOffset}, ${log.endOffset})`,
         );
         const before = looked.get(log);
@@ -55,6 +59,19 @@ export const offsetsInOrder: Invariant = {
     };
   },
 };
+
+/** Returns whether a queue explains all gaps. Those above the high watermark are judged when it passes them. */
+function hasGapsOfQueue(
+  { highWatermark }: ReplicaView,
+  log: ReplicaLog,
+  partition: PartitionGhost | undefined,
+  nowMs: number,
+): boolean {
+  if (partition?.isDispensable === undefined) return false;
+  for (let offset = log.startOffset; offset < highWatermark; offset++)
+    if (log.at(offset) === undefined && !partition.mayLack(offset, nowMs)) return false;
+  return true;
+}
 
 /** Describes the first fault in the history, or in a record at or above `from`; undefined if there is none. */
 function historyFault({ epochs, endOffset }: ReplicaView, log: ReplicaLog, from: Offset): string | undefined {

@@ -74,6 +74,7 @@ export function logGhosts(world: LogContext, brokerId: NodeId): SeenLogObserver 
         const isServed = copies.place === undefined || copies.place === log.directory;
         recover(world, brokerId, log, isServed ? copies.serve(log.directory) : copies.at(log.directory));
         noteRecovered(world.ghost, brokerId, log, copies.at(log.directory));
+        noteThinned(world.ghost, log, copies.at(log.directory));
         if (data.verdict === 'damaged') noteDamaged(world.ghost, brokerId, log, copies.at(log.directory));
       }
       for (const copies of world.ghost.copiesOn(brokerId)) {
@@ -115,6 +116,7 @@ export function logGhosts(world: LogContext, brokerId: NodeId): SeenLogObserver 
       world.ghost.touched.add(partitionKey(log.name.topicId, log.name.partition));
       world.coverage.compactions++;
       compact(world, brokerId, log, copiesOf(log).at(log.directory));
+      noteThinned(world.ghost, log, copiesOf(log).at(log.directory));
     },
   };
 }
@@ -173,6 +175,13 @@ function compact(world: LogContext, brokerId: NodeId, log: SeenLog, ghost: Repli
   if (last === undefined || paths.some((path) => host?.rottenPaths.has(path))) return;
   const batches = paths.map((path) => host?.disk.contents(path) ?? new Uint8Array(0));
   ghost.compact(0, last.baseOffset, batches);
+}
+
+function noteThinned(ghost: Ghost, { name, startOffset, highWatermark }: SeenLog, log: ReplicaLog): void {
+  const partition = ghost.partition(partitionKey(name.topicId, name.partition));
+  if (partition?.isDispensable === undefined) return;
+  for (const { offset } of partition.pastWithin({ start: startOffset, end: highWatermark }))
+    if (log.at(offset) === undefined) partition.thinned.add(offset);
 }
 
 /** Returns the batches before the first damaged one. */

@@ -43,6 +43,8 @@ export function topicGhosts(ghost: Ghost, onImage: (image: ClusterImage) => void
       known.flushed = flushed;
       known.hasRetention ||= hasRetention;
       const local = known.localRetention;
+      // The disks of a tiered queue evict expired jobs, which the bucket keeps.
+      if (config.queueGroups.length > 0 && retentionMs >= 0) local.ms = Math.min(local.ms, retentionMs);
       if (config.localRetentionMs !== retentionMs) local.ms = Math.min(local.ms, config.localRetentionMs);
       if (config.localRetentionBytes !== retentionBytes)
         local.bytes = Math.min(local.bytes, config.localRetentionBytes);

@@ -2,7 +2,13 @@ import type { NodeId } from '@moldau/base';
 import type { Broker } from '@moldau/broker';
 import type { Controller } from '@moldau/controller';
 import type { ClusterImage } from '@moldau/metadata';
-import { INVARIANTS, MIXED_INVARIANTS, QUORUM_INVARIANTS, TIER_INVARIANTS } from '../../checkers/index.ts';
+import {
+  INVARIANTS,
+  JOB_INVARIANTS,
+  MIXED_INVARIANTS,
+  QUORUM_INVARIANTS,
+  TIER_INVARIANTS,
+} from '../../checkers/index.ts';
 import { newestImage } from '../../checkers/partition-state.ts';
 import { coverageWatcher } from '../../coverage.ts';
 import type { BrokerView, Observation } from '../../observation.ts';
@@ -11,6 +17,7 @@ import type { World } from '../world.ts';
 import { transactionTimes } from './backup-ghosts.ts';
 import { brokerView, changedKeys } from './broker-view.ts';
 import { noteCommitted } from './commit-ghosts.ts';
+import { JobGhosts } from './job-ghosts.ts';
 import { quorumView, type SeenQuorumView, sameQuorumView } from './quorum-view.ts';
 import { topicGhosts } from './topic-ghosts.ts';
 import { noteReplicated } from './transaction-ghosts.ts';
@@ -54,7 +61,12 @@ export class Watch {
     this.#brokers = watchedOf(world.brokers);
     const { bucket } = world;
     const noteTiers: Check = (observation) => bucket?.ghosts.look(observation);
-    const idle = [...(bucket ? [] : TIER_INVARIANTS), ...(world.options.mix ? [] : MIXED_INVARIANTS)];
+    const jobs = world.options.jobs && new JobGhosts(world, world.options.jobs);
+    const idle = [
+      ...(bucket ? [] : TIER_INVARIANTS),
+      ...(world.options.mix ? [] : MIXED_INVARIANTS),
+      ...(jobs ? [] : JOB_INVARIANTS),
+    ];
     const all = INVARIANTS.filter((invariant) => !idle.includes(invariant)).map((invariant) => ({
       invariant,
       check: invariant.create(),
@@ -64,6 +76,7 @@ export class Watch {
     };
     const noteUnclean = uncleanGhosts(world.ghost, world.coverage);
     const notes = [noteTiers, noteUnclean, noteCommitted, noteReplicated, ...(bucket ? [transactionTimes()] : [])];
+    if (jobs !== undefined) notes.push(() => jobs.look());
     this.#all = [
       topicGhosts(world.ghost, tell),
       ...notes,

@@ -1,0 +1,49 @@
+import { type GhostJob, type JobEvent, type JobHistory, nameOf, placeId, type Send } from '../../ghost/job-history.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
+import { eachJobEvent } from './each-job-event.ts';
+
+export const oneJobPerId: Invariant = {
+  name: 'jobs/one-job-per-id',
+  sentence:
+    'A queue accepts an id once in its window, and a send makes at most one job. An offset is replicated without a record only for a duplicate. A sender is told the offset of its job, or that it is a duplicate and the offset of the job in whose window it fell.',
+  create() {
+    const check = violationReporter(oneJobPerId.name);
+    return eachJobEvent((event, jobs) => {
+      if (event.kind === 'stored' && event.job.tick === undefined) {
+        const { job, wallMs } = event;
+        const twin = jobs.all.find((other) => other.step < job.step && repeats(job, other, jobs.idWindowMs));
+        check(twin === undefined, () => `${nameOf(job)} with the id ${job.id} repeats ${twin && nameOf(twin)}`);
+        check(
+          job.timeMs >= (jobs.sends.get(job.value)?.wallMs ?? Infinity) && job.timeMs <= wallMs,
+          () => `${nameOf(job)} has the time ${job.timeMs}, at which it was not on its way`,
+        );
+      } else if (event.kind === 'answered') {
+        const told = event.duplicate ? 'a duplicate of' : 'stored at';
+        check(isTrue(event, jobs), () => `the sender is told that ${event.send.value} is ${told} ${placeId(event)}`);
+      } else if (event.kind === 'gap' || event.kind === 'end') {
+        const gaps = jobs.events.filter(({ kind }) => kind === 'gap').length;
+        const duplicates = [...jobs.sends.values()].filter((send) => firstJobs(send, jobs).length > 0).length;
+        check(gaps <= duplicates, () => `${gaps} offsets have no record, but only ${duplicates} sends are duplicates`);
+      }
+    });
+  },
+};
+
+function repeats(job: GhostJob, earlier: GhostJob, windowMs: number): boolean {
+  const isInWindow = job.id !== undefined && job.id === earlier.id && job.timeMs - earlier.timeMs < windowMs;
+  return job.queue === earlier.queue && (job.value === earlier.value || isInWindow);
+}
+
+function isTrue(answer: Extract<JobEvent, { kind: 'answered' }>, jobs: JobHistory): boolean {
+  const { send, duplicate } = answer;
+  const job = jobs.at(send.queue, answer);
+  if (job !== undefined) return duplicate ? firstJobs(send, jobs).includes(job) : job.value === send.value;
+  // A new leader cannot tell a retry that it was a duplicate once retention has deleted the first job.
+  return !duplicate && firstJobs(send, jobs).some(({ isDeleted }) => isDeleted());
+}
+
+/** Returns the jobs for which a send may have been dropped; none if it has made a job. */
+function firstJobs({ queue, id, value, wallMs }: Send, { all, idWindowMs }: JobHistory): GhostJob[] {
+  const same = id === undefined ? [] : all.filter((job) => job.id === id && job.queue.name === queue);
+  return same.some((job) => job.value === value) ? [] : same.filter(({ timeMs }) => wallMs - timeMs < idWindowMs);
+}

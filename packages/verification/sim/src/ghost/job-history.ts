@@ -1,0 +1,220 @@
+import type { LeaderEpoch, Offset, PartitionId } from '@moldau/base';
+import type { JobChange } from '@moldau/client';
+import type { QueuePlan, SchedulePlan } from '../jobs/job-plan.ts';
+
+// A *step* is a position in the list of events. Times that end in `wallMs` or come from records are Unix ms.
+
+export interface JobPlace {
+  readonly partition: PartitionId;
+  readonly offset: Offset;
+}
+
+/** What a job and its dead letter have in common. */
+export interface JobContent {
+  readonly key: string | undefined;
+  readonly value: string;
+  /** Only an id that the sender has chosen. */
+  readonly id: string | undefined;
+}
+
+/** A replicated and committed record, as the job of one queue. */
+export interface GhostJob extends JobPlace, JobContent {
+  readonly queue: QueuePlan;
+  /** The timestamp of its batch. */
+  readonly timeMs: number;
+  readonly tick: { readonly schedule: string; readonly ms: number } | undefined;
+  readonly step: number;
+  readonly deliveries: Delivery[];
+  readonly attempts: Attempt[];
+  hasLetter: boolean;
+  /** Returns whether retention has removed it from a replica. */
+  readonly isDeleted: () => boolean;
+}
+
+/** A broker has sent a job to a member between the steps `since` and `step`. They differ only with the Kafka protocol. */
+export interface Delivery {
+  readonly since: number;
+  readonly step: number;
+  readonly wallMs: number;
+  readonly count: number;
+  /** Only with gRPC. */
+  readonly lock?: {
+    readonly leaderEpoch: LeaderEpoch | undefined;
+    /** In true time, without renewals. */
+    readonly endMs: number;
+    readonly stream: { readonly isOpen: boolean };
+  };
+}
+
+interface Push extends Omit<Delivery, 'since' | 'step'> {
+  readonly queue: string;
+  readonly place: JobPlace;
+}
+
+/** One call of a handler. It stays `running` if its process ends. */
+export interface Attempt {
+  readonly count: number;
+  state: 'running' | 'done' | 'failed' | 'timed out' | 'lost';
+}
+
+/** One call of `send`. Its value is unique. */
+export interface Send extends JobContent {
+  readonly queue: string;
+  readonly wallMs: number;
+  readonly dueMs: number;
+}
+
+/** One call of `cancel` or `runNow`. Without an answer, it may have its effect at any later time. */
+export interface Alteration {
+  readonly action: 'cancel' | 'run';
+  readonly queue: string;
+  readonly id: string;
+  readonly step: number;
+  answer?: JobChange & { readonly step: number };
+}
+
+export interface GhostSchedule extends SchedulePlan {
+  /** The wall times at which its first `set` was called and answered, and at which `remove` was answered. */
+  readonly askedMs: number;
+  readonly setMs: number;
+  removedMs?: number;
+}
+
+export type JobEvent =
+  | { readonly kind: 'stored'; readonly job: GhostJob; readonly wallMs: number }
+  /** An offset was replicated without a record. */
+  | ({ readonly kind: 'gap' } & JobPlace)
+  | ({ readonly kind: 'answered'; readonly send: Send; readonly duplicate: boolean } & JobPlace)
+  | { readonly kind: 'delivered'; readonly job: GhostJob; readonly delivery: Delivery }
+  | ({ readonly kind: 'started' | 'letter'; readonly queue: string } & JobPlace & JobContent)
+  | { readonly kind: 'altered'; readonly alteration: Alteration }
+  /** The healed cluster has had its time for all jobs, and for the ticks up to `throughMs`. */
+  | { readonly kind: 'end'; readonly throughMs: number; readonly wallMs: number };
+
+/** What happened to the jobs of declared queues, from the replicated logs, the network, the senders and the handlers. */
+export class JobHistory {
+  readonly events: JobEvent[] = [];
+  readonly all: GhostJob[] = [];
+  /** By value. */
+  readonly sends: Map<string, Send> = new Map();
+  readonly alterations: Alteration[] = [];
+  readonly schedules: GhostSchedule[] = [];
+  /** Pushes of the current event. They become deliveries after it, because it may also have replicated their jobs. */
+  readonly #pushes: Push[] = [];
+  idWindowMs = 0;
+  /** Number of replicated records whose transactions have no marker yet. */
+  undecidedCount = 0;
+  readonly #byPlace = new Map<string, GhostJob>();
+  readonly #onEvent: () => void;
+
+  constructor(onEvent: () => void) {
+    this.#onEvent = onEvent;
+  }
+
+  /** The step of the next event. */
+  get now(): number {
+    return this.events.length;
+  }
+
+  add(event: JobEvent): void {
+    this.events.push(event);
+    this.#onEvent();
+  }
+
+  at(queue: string, place: JobPlace): GhostJob | undefined {
+    return this.#byPlace.get(`${queue} ${placeId(place)}`);
+  }
+
+  stored(
+    record: JobPlace & JobContent & Pick<GhostJob, 'queue' | 'timeMs' | 'tick' | 'isDeleted'>,
+    wallMs: number,
+  ): void {
+    const job = { ...record, step: this.now, deliveries: [], attempts: [], hasLetter: false };
+    this.all.push(job);
+    this.#byPlace.set(nameOf(job), job);
+    this.add({ kind: 'stored', job, wallMs });
+  }
+
+  pushed(push: Push): void {
+    this.#pushes.push(push);
+    this.#onEvent();
+  }
+
+  enterPushes(): void {
+    for (const { queue, place, ...sent } of this.#pushes.splice(0))
+      this.delivered(queue, place, { ...sent, since: this.now });
+  }
+
+  /** Ignores an offset without a job. It is a violation only if a handler gets it. */
+  delivered(queue: string, place: JobPlace, sent: Omit<Delivery, 'step'>): void {
+    const job = this.at(queue, place);
+    if (job === undefined) return;
+    const delivery = { ...sent, step: this.now };
+    job.deliveries.push(delivery);
+    this.add({ kind: 'delivered', job, delivery });
+  }
+
+  started(queue: string, got: JobPlace & JobContent, count: number): Attempt {
+    const attempt: Attempt = { count, state: 'running' };
+    this.at(queue, got)?.attempts.push(attempt);
+    this.add({ ...got, kind: 'started', queue });
+    return attempt;
+  }
+
+  letterStored(queue: string, letter: JobPlace & JobContent): void {
+    const job = this.at(queue, letter);
+    if (job !== undefined) job.hasLetter = true;
+    this.add({ ...letter, kind: 'letter', queue });
+  }
+
+  /** Returns the function that takes the answer. */
+  asked(call: Pick<Alteration, 'action' | 'queue' | 'id'>): (answer: JobChange) => void {
+    const alteration: Alteration = { ...call, step: this.now };
+    this.alterations.push(alteration);
+    return (answer) => {
+      alteration.answer = { ...answer, step: this.now };
+      this.add({ kind: 'altered', alteration });
+    };
+  }
+
+  /** Returns the jobs that a call may have found. */
+  targetsOf(alteration: Alteration): GhostJob[] {
+    return this.all.filter((job) => isTarget(job, alteration));
+  }
+
+  /**
+   * Returns whether a call may have changed the job. The answer for several jobs with one id tells of only one. And after
+   * a failover, a call meets its own effect: a cancelled job is `finished`, and one that it made due may be `running` too.
+   */
+  mayBeAltered(job: GhostJob, action: Alteration['action']): boolean {
+    const outcomes = action === 'cancel' ? ['changed', 'finished'] : ['changed', 'finished', 'running'];
+    return this.alterations.some(
+      (each) =>
+        each.action === action &&
+        isTarget(job, each) &&
+        (each.answer === undefined || outcomes.includes(each.answer.outcome) || this.targetsOf(each).length > 1),
+    );
+  }
+
+  /** Returns whether the cluster may forget the job: a handler has done it, it has a dead letter, or it may be cancelled. */
+  isSettled(job: GhostJob): boolean {
+    return job.hasLetter || job.attempts.some(({ state }) => state === 'done') || this.mayBeAltered(job, 'cancel');
+  }
+}
+
+/** Returns whether an attempt has failed after which no retry is left. */
+export function isGivenUp({ attempts, queue }: GhostJob): boolean {
+  return attempts.some(({ state, count }) => (state === 'failed' || state === 'timed out') && count > queue.retries);
+}
+
+export function isTarget(job: GhostJob, { queue, id, answer }: Alteration): boolean {
+  return job.queue.name === queue && (id === job.id || id === placeId(job)) && job.step < (answer?.step ?? Infinity);
+}
+
+export function placeId({ partition, offset }: JobPlace): string {
+  return `@${partition}:${offset}`;
+}
+
+export function nameOf(job: GhostJob): string {
+  return `${job.queue.name} ${placeId(job)}`;
+}

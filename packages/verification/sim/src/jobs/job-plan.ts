@@ -1,0 +1,107 @@
+/** What a seed with jobs draws: its queues, senders, workers, schedules and faults. */
+import { present } from '@moldau/base';
+import { SimRandom, WALL_ORIGIN_MS } from '@moldau/sim-host';
+import { mixedOptions, NODE_FAULT_KINDS } from '../mixed/mix.ts';
+import { BUCKET_FAULT_KINDS, type FaultKind, type SimOptions } from '../options.ts';
+import { pick, shuffled } from '../pick.ts';
+import { CLOCK_CHANGES_MS, DAYLIGHT_TIMES, STEADY_TIMES, type Times } from './schedule-times.ts';
+
+/** The topic of all queues. */
+export const JOB_TOPIC = 'jobs';
+export const LETTER_TOPIC = 'dlq.jobs';
+
+export interface QueuePlan {
+  readonly name: string;
+  readonly isOrdered: boolean;
+  readonly retries: number;
+  /** 0: no timeout. */
+  readonly timeoutMs: number;
+  readonly hasRateLimit: boolean;
+}
+
+export interface SchedulePlan {
+  readonly name: string;
+  readonly times: Times;
+  readonly missed: 'once' | 'all' | 'skip';
+  readonly key: string | undefined;
+  /** Whether an operator removes it under faults. */
+  readonly isRemoved: boolean;
+}
+
+export interface JobPlan {
+  /** The first one has the schedules, and the member that uses the Kafka protocol. */
+  readonly queues: readonly [QueuePlan, ...QueuePlan[]];
+  readonly partitions: number;
+  readonly keys: number;
+  readonly workers: number;
+  readonly hasKafkaMember: boolean;
+  /** Shares of the attempts that fail, and of the jobs with a delay, with an id, and that are cancelled or run at once. */
+  readonly failingShare: number;
+  readonly delayedShare: number;
+  readonly idShare: number;
+  readonly alteredShare: number;
+  readonly idWindowMs: number;
+  /** Infinity: no retention. */
+  readonly retentionMs: number;
+  readonly schedules: readonly SchedulePlan[];
+  /** By how much the date of all hosts differs from that of other seeds. */
+  readonly dateOffsetMs: number;
+  /** All wall clocks leap ahead once by this time, so that ticks are missed as in a long outage. 0: they do not. */
+  readonly leapMs: number;
+}
+
+/** Each seed has one of these, because a new leader must rebuild what queues keep in memory. */
+const FAILOVER_KINDS: readonly FaultKind[] = ['power-loss', 'clean-restart', 'power-loss-of-all'];
+
+export function jobOptions(seed: number, only?: readonly FaultKind[]): SimOptions {
+  const random = new SimRandom(seed).fork('jobs');
+  const isTiered = random.chance(0.2);
+  const { mix, ...usual } = mixedOptions(seed, [], isTiered ? ['tiering'] : []);
+  const families = [FAILOVER_KINDS, NODE_FAULT_KINDS, NODE_FAULT_KINDS, ...(isTiered ? [BUCKET_FAULT_KINDS] : [])];
+  const kinds = families.flatMap((family) => pick(random, family) ?? []);
+  return {
+    ...usual,
+    jobs: drawPlan(random.fork('plan')),
+    faultPhaseMs: Math.round(random.between(4_000, 7_000)),
+    // Some faults outlast a lock.
+    faultMsMax: Math.round(random.between(300, 3_000)),
+    reassignEveryMs: random.chance(0.3) ? Math.round(random.between(300, 1_500)) : 0,
+    faultEveryMs: new Map((only ?? kinds).map((kind) => [kind, Math.round(random.between(1_000, 3_000))])),
+  };
+}
+
+function drawPlan(random: SimRandom): JobPlan {
+  const oneOf = <T>(...all: readonly T[]): T => present(pick(random, all), 'a choice');
+  const queue = (name: string): QueuePlan => ({
+    name,
+    isOrdered: random.chance(0.75),
+    retries: oneOf(0, 1, 3),
+    timeoutMs: oneOf(0, 200),
+    hasRateLimit: random.chance(0.15),
+  });
+  const changeMs = oneOf(0, ...CLOCK_CHANGES_MS);
+  const times = [...shuffled(random, STEADY_TIMES).slice(0, 2), ...(changeMs > 0 ? DAYLIGHT_TIMES : [])];
+  const schedules = (random.chance(0.5) ? times : []).map((each, index) => ({
+    name: `schedule-${index}`,
+    times: each,
+    missed: oneOf<SchedulePlan['missed']>('once', 'all', 'skip'),
+    key: random.chance(0.5) ? `key-${index}` : undefined,
+    isRemoved: index === 1 && random.chance(0.5),
+  }));
+  return {
+    queues: random.chance(0.35) ? [queue('mails'), queue('stock')] : [queue(JOB_TOPIC)],
+    partitions: oneOf(1, 1, 2, 3),
+    keys: oneOf(1, 3, 12),
+    workers: oneOf(2, 3),
+    hasKafkaMember: random.chance(0.3),
+    failingShare: oneOf(0, 0.1, 0.3),
+    delayedShare: oneOf(0, 0.1, 0.4),
+    idShare: oneOf(0, 0.3, 0.7),
+    alteredShare: oneOf(0, 0.1, 0.25),
+    idWindowMs: oneOf(1_000, 1_000, 2_500, 3_600_000),
+    retentionMs: oneOf(300, 1_000, Infinity),
+    schedules,
+    dateOffsetMs: changeMs > 0 ? changeMs - WALL_ORIGIN_MS - Math.round(random.between(4_000, 7_000)) : 0,
+    leapMs: schedules.length > 0 && random.chance(0.5) ? Math.round(random.between(58_000, 75_000)) : 0,
+  };
+}
