@@ -1,4 +1,4 @@
-import { string } from '@moldau/client';
+import { defineQueue, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { streams, topic } from '@moldau/streams';
 import type { Page } from 'playwright-core';
@@ -42,6 +42,38 @@ describe('console', () => {
     await confirm(dialog, 'Send back');
     await shown(page, 'No dead letters');
     await expect.poll(() => done, PATIENT).toHaveLength(3);
+  });
+
+  test('jobs and schedules are run and removed, and their queue is paused and deleted', async (context) => {
+    const queue = client.queue(
+      defineQueue('bills', { value: string(), orderBy: 'key', rateLimit: { jobs: 100, per: '1m' } }),
+    );
+    const bill = (at: number) => queue.send(`<b>Bill ${at}</b>`, { id: `bill-${at}`, delay: '1h' });
+    await Promise.all(Array.from({ length: 23 }, (_, at) => bill(at)));
+    await queue.schedules.set('nightly', { cron: '0 2 * * *', timeZone: 'Europe/Prague', value: 'reminders' });
+    const page = await open(context, `${site.url}/#/queues/bills`);
+    await confirm(await openDialog(page, 'Pause'), 'Pause');
+    for (const text of [/^Paused$/, 'Ordered by key', 'At most 100 jobs']) await shown(page, text);
+    await press(page, 'Next');
+    await confirm(await openDialog(page, 'Run now bill-20'), 'Run now');
+    await page.getByRole('row', { name: 'bill-20 Waiting <b>Bill 20</b>' }).waitFor();
+    await expectUsable(page, 'jobs');
+    await confirm(await openDialog(page, 'Cancel bill-21'), 'Cancel the job');
+    const late = await openDialog(page, 'Cancel bill-22');
+    await queue.cancel('bill-22');
+    await press(late, 'Cancel the job');
+    await shown(page, 'is finished');
+    await confirm(late, 'Back');
+    await confirm(await openDialog(page, 'Run now nightly'), 'Run now');
+    await confirm(await openDialog(page, 'Remove nightly'), 'Remove');
+    await shown(page, 'No schedules');
+    await fill(page, { 'Show jobs': 'Waiting' });
+    await expect.poll(() => rowNames(page), PATIENT).toEqual(['bill-20', '@0:23', 'bills']);
+    await confirm(await openDialog(page, 'Resume'), 'Resume');
+    const deletion = await openDialog(page, 'Delete', { 'Type bills to confirm': 'bills' });
+    await shown(page, '22 unfinished jobs will not run');
+    await confirm(deletion, 'Delete');
+    await expect.poll(() => client.admin().describeQueues(['bills']), PATIENT).toEqual([]);
   });
 
   test('an open transaction shows whom it holds up, and is aborted', async (context) => {

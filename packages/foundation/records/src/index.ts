@@ -80,6 +80,7 @@ export {
   JOB_TICK,
   jobIdProblem,
   QUEUE_FULL,
+  SCHEDULE_TOPIC,
 } from './job-headers.ts';
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';

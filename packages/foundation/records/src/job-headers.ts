@@ -25,6 +25,8 @@ export function jobIdProblem(id: Uint8Array): string | undefined {
 export const JOB_SCHEDULE = '__job.schedule';
 /** The tick of {@link JOB_SCHEDULE}, as Unix ms in decimal digits. */
 export const JOB_TICK = '__job.tick';
+/** On the stored definition of a schedule: the topic of its jobs. A server that masks that topic hides the definition. */
+export const SCHEDULE_TOPIC = '__schedule.topic';
 
 /** Begins the message of a POLICY_VIOLATION with which a declared queue refuses records. Kafka has no code for that. */
 export const QUEUE_FULL = 'queue is full: ';

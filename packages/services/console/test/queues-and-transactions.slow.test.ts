@@ -1,5 +1,5 @@
 import { deferred } from '@moldau/base';
-import { createClient, type NewAcl, string } from '@moldau/client';
+import { createClient, defineQueue, defineTopic, type NewAcl, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -60,7 +60,12 @@ async function failedQueue(id: string, jobs: readonly string[]) {
 describe('dead letters', () => {
   test('each is sent back once, however the requests repeat and race', async () => {
     const { list, resend, sentAgain } = await failedQueue('mails', ['a', 'b', 'c', 'd']);
-    expect(await resend(1, 2)).toEqual({ sent_count: 1, is_transactional: true, error: null });
+    expect(await resend(1, 2)).toEqual({
+      sent_count: 1,
+      is_transactional: true,
+      other_readers: { consumer_groups: [], queues: [], gaps: [] },
+      error: null,
+    });
     expect(await list()).toMatchObject({ count: 3, data: [{ offset: 3 }, { offset: 2 }, { offset: 0 }] });
     expect(await resend(1, 2, second)).toMatchObject({ sent_count: 0 });
     await Promise.all([viewer, second, viewer, second].map((by) => resend(0, 99, by)));
@@ -177,5 +182,87 @@ describe('open transactions', () => {
     using _ = vi.spyOn(kafka.ports.clock, 'wallMs').mockReturnValue(Date.now() + 960_000);
     await kafka.admin().abortOrphanedTransaction(producerId);
     expect(await valuesIn('old')).toEqual(['after']);
+  });
+});
+
+describe('declared queues', () => {
+  test('a letter goes back only to its queue, and a preview names the consumer groups', async () => {
+    const topic = defineTopic('sales', { value: string(), partitions: 1 });
+    await client.ensureQueue(defineQueue('stock', { topic }));
+    await admin.alterGroupOffsets('archive', [{ topic: 'sales', partition: 0, offset: 0n }]);
+    await client.producer({ value: string() }).send('sales', { value: 'order' });
+    const ran: bigint[] = [];
+    await using _ = client.worker(defineQueue('bills', { topic, retries: 0 }), {}, ({ offset }) => {
+      if (ran.push(offset) === 1) throw new Error('down');
+    });
+    const path = `${CLUSTER}/queues/bills/dead-letters`;
+    await expect.poll(async () => (await viewer.get(path)).json.count, PATIENT).toBe(1);
+    const { ranges } = (await viewer.get(path)).json;
+    for (const validate_only of [true, false])
+      expect((await viewer.ask('POST', `${path}:resend`, { ranges, validate_only })).json).toMatchObject({
+        sent_count: validate_only ? 0 : 1,
+        other_readers: { consumer_groups: ['archive'], queues: [], gaps: [] },
+      });
+    await expect.poll(() => ran, PATIENT).toEqual([0n, 1n]);
+    expect((await admin.listJobs({ group: 'stock', topic: 'sales' })).jobs).toMatchObject([{ offset: 0n }]);
+  });
+
+  test('masks, read-only mode, rights and the audit log apply to jobs and schedules', async () => {
+    const queue = client.queue(
+      defineQueue('charges', { topic: defineTopic('fee', { value: string(), partitions: 1 }) }),
+    );
+    const value = '{"card":"secret"}';
+    await queue.send(value, { id: 'secret' });
+    await queue.send(JSON.stringify({ card: 'secret', cut: 'x'.repeat(70_000) }));
+    await queue.schedules.set('daily', { every: '1d', value });
+    const masked = await serve({
+      masks: [
+        { topic: 'fee', part: 'value', path: '$.card' },
+        { topic: 'fee', part: 'headers' },
+      ],
+    });
+    const path = `${CLUSTER}/queues/charges`;
+    for (const [list, secret] of [
+      [`${path}/jobs`, 'secret'],
+      [`${path}/schedules`, 'secret'],
+      ['/api/topics/charges.schedules/partitions/0/records?offset=0', btoa(value)],
+    ] as const) {
+      expect(JSON.stringify((await viewer.get(list)).json)).toContain(secret);
+      const text = JSON.stringify((await masked.get(list)).json);
+      expect(text).toContain('"masked":true');
+      expect(text).not.toContain(secret);
+    }
+    expect((await masked.ask('POST', `${path}/jobs:cancel`, { job_id: 'secret' })).json.code).toBe('MASKING');
+    const [job, schedule] = [{ job_id: '@0:0' }, { schedule_name: 'daily' }];
+    const changes = {
+      pause: undefined,
+      resume: undefined,
+      delete: {},
+      'jobs:cancel': job,
+      'jobs:run': job,
+      'schedules:run': schedule,
+      'schedules:remove': schedule,
+    };
+    for (const [below, body] of Object.entries(changes))
+      expect((await guarded.ask('POST', `${path}/${below}`, body)).json.code).toBe('READ_ONLY');
+    const cancel = () => viewer.ask('POST', `${path}/jobs:cancel`, job);
+    await cancel();
+    await cancel();
+    const acl: NewAcl = {
+      principal: 'User:ANONYMOUS',
+      operation: 'describe',
+      resourceType: 'group',
+      resourceName: 'charges',
+    };
+    await admin.createAcls([acl]);
+    await expect.poll(() => admin.describeAcls(acl), PATIENT).toHaveLength(1);
+    await cancel();
+    expect((await viewer.get('/api/audit')).json.data.slice(0, 3)).toMatchObject(
+      ['denied', 'failed', 'done'].map((outcome) => ({
+        action: 'cancelJob',
+        resource: 'queue_id=charges {"job_id":"@0:0"}',
+        outcome,
+      })),
+    );
   });
 });

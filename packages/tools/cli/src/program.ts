@@ -18,6 +18,7 @@ import { addMirror } from './commands/mirror/command.ts';
 import { addOutbox } from './commands/outbox/command.ts';
 import { addProduce } from './commands/produce/command.ts';
 import { addProfile } from './commands/profile/command.ts';
+import { addQueue } from './commands/queue/command.ts';
 import { addQuota } from './commands/quota/command.ts';
 import { addReassign } from './commands/reassign/command.ts';
 import { addRegistry } from './commands/registry/command.ts';
@@ -76,6 +77,7 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addProduce(program, act);
   addConsume(program, act);
   addGroup(program, act);
+  addQueue(program, act);
   addDeadLetter(program, act);
   addTransaction(program, act);
   addUser(program, act);

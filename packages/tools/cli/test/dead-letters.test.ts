@@ -1,6 +1,6 @@
 import { utf8Decode } from '@moldau/base';
-import { type Client, createClient, json, string } from '@moldau/client';
-import { JOB_ID, withDeadLetterFacts } from '@moldau/records';
+import { type Client, createClient, defineQueue, defineTopic, json, string } from '@moldau/client';
+import { JOB_GROUP, JOB_ID, withDeadLetterFacts } from '@moldau/records';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { jsonOf, runCommand } from './run-command.ts';
@@ -87,4 +87,69 @@ test('dead-letter: what cannot be sent back or judged is reported', async () => 
   expect(await items('list', 'odd')).toMatchObject([{ offset: 1 }]);
   expect((await moldau('list', 'odd', '--filter', 'value.to == "a"')).err).toContain('the filter cannot judge');
   expect((await moldau('list', 'odd', '--filter', 'value.to ==')).code).toBe(2);
+});
+
+/** Declares three queues on a topic. `sentAgain` returns those that have a job after offset 0. */
+async function sharedTopic(name: string) {
+  const topic = defineTopic(name, { value: string(), partitions: 1 });
+  const queueOf = (part: string) => defineQueue(`${name}-${part}`, { topic, retries: 0 });
+  const queues = { mail: queueOf('mail'), ship: queueOf('ship'), stock: queueOf('stock') };
+  for (const queue of Object.values(queues)) await client.ensureQueue(queue);
+  const sentAgain = async () => {
+    const found: string[] = [];
+    for (const [part, queue] of Object.entries(queues)) {
+      const { jobs } = await client.admin().listJobs({ group: queue.name, topic: name });
+      if (jobs.some(({ offset }) => offset > 0n)) found.push(part);
+    }
+    return found;
+  };
+  await client.producer({ value: string() }).send(name, { value: 'order' });
+  return { ...queues, sentAgain };
+}
+
+test('dead-letter: of three queues on one topic only the one that failed gets the job again', async () => {
+  const { mail, sentAgain } = await sharedTopic('orders');
+  await client.admin().alterGroupOffsets('archive', [{ topic: 'orders', partition: 0, offset: 0n }]);
+  const worker = client.worker(mail, {}, () => Promise.reject(new Error('down')));
+  await expect.poll(() => items('list', 'dlq.orders-mail'), { timeout: 10_000 }).toHaveLength(1);
+  await worker.close();
+  const dry = await moldau('resend', 'dlq.orders-mail', '--dry-run');
+  expect((await moldau('resend', 'dlq.orders-mail', '-y')).code).toBe(0);
+  await expect.poll(sentAgain).toEqual(['mail']);
+  expect(dry.err).toContain('the letters of orders-mail in orders also go to: consumer group archive\n');
+});
+
+test.each([
+  { name: 'plain', header: undefined, isMoved: false, gets: ['mail', 'ship', 'stock'] },
+  { name: 'addressed', header: 'addressed-mail', isMoved: false, gets: [] },
+  { name: 'moved', header: 'old', isMoved: true, gets: ['mail', 'ship', 'stock'] },
+])(
+  'dead-letter: the $name letter of a consumer group reaches the queues that are named',
+  async ({ name, header, isMoved, gets }) => {
+    const { sentAgain } = await sharedTopic(name);
+    const letters = `dlq.${name}`;
+    await cluster.createTopic(letters, { partitions: 1 });
+    const headers = {
+      '__dlq.errors.topic': isMoved ? 'mails' : name,
+      '__dlq.errors.group': 'billing',
+      ...(header && { [JOB_GROUP]: header }),
+    };
+    await client.producer({ value: string() }).send(letters, { value: 'order', headers });
+    expect(await items('resend', letters, '-y', ...(isMoved ? ['--to', name] : []))).toMatchObject([
+      { otherReaders: { queues: gets.map((part) => `${name}-${part}`), isComplete: true } },
+    ]);
+    // A committed reader sees the record only after the marker of its transaction.
+    await using consumer = client.consumer({ assignments: [{ topic: name, partition: 0, from: 1n }] });
+    await consumer[Symbol.asyncIterator]().next();
+    expect(await sentAgain()).toEqual(gets);
+  },
+);
+
+test('dead-letter: a warning says when the queues cannot be listed', async () => {
+  await cluster.createTopic('unlisted', { partitions: 1 });
+  await client
+    .producer({ value: string() })
+    .send('unlisted', { value: 'job', headers: { '__dlq.errors.topic': 'mails' } });
+  const argv = ['-b', `kafka://${cluster.kafka[0]}`, 'dead-letter', 'resend', 'unlisted', '--dry-run'];
+  expect((await runCommand(argv, {}, createClient)).err).toContain('warning: the queues cannot all be listed');
 });

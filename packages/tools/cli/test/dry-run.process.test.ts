@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deferred } from '@moldau/base';
-import { type Admin, createClient, string } from '@moldau/client';
+import { type Admin, createClient, defineQueue, string } from '@moldau/client';
 import { streams, topic } from '@moldau/streams';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -133,7 +133,12 @@ beforeAll(async () => {
   env['MOLDAU_CONNECT_URL'] = await serve('connect worker --allow-dir data');
   const headers = { '__dlq.errors.topic': 'orders', '__dlq.errors.partition': '0', '__dlq.errors.offset': '0' };
   await cluster.client().producer({ value: string() }).send('letters', { value: 'job', headers });
+  const jobs = cluster.client().queue(defineQueue('jobs', { value: string() }));
+  await jobs.send('job', { id: 'later', delay: '1h' });
+  await jobs.schedules.set('daily', { every: '1d', value: 'job' });
+  await cluster.client().ensureQueue(defineQueue('paused', { value: string() }));
   await prepare(
+    'queue pause paused',
     'produce orders',
     'produce deleted',
     'consume orders -g readers -n 1',
@@ -245,6 +250,7 @@ test('dry run: produce counts its records and finds a bad line; consume reads fr
 test.each([
   'produce orders',
   'consume orders -g readers -n 1',
+  'queue cancel jobs later',
   'backup create',
   'dev kill 1 --data DEV_DIRECTORY',
   'profile use first',

@@ -6,7 +6,14 @@ import {
   type ShareState,
   type ShareStateCoordinator,
 } from '@moldau/coordinators';
-import { type ClusterImage, partitionOf, shareGroupConfig, topicById, topicByName } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  partitionOf,
+  shareGroupConfig,
+  topicById,
+  topicByName,
+  topicConfig,
+} from '@moldau/metadata';
 import type { QueuePartition } from '@moldau/proto';
 import type { RequestContext } from '../requests/request-context.ts';
 import { declaredPartitions, NO_STATE } from './declared-queues.ts';
@@ -92,8 +99,9 @@ export async function withCounts(
         if (!(err instanceof RequestError)) throw err;
         logger.debug('the records of a share group were not counted', { ...described, err });
       }
-      const { isPaused, rateLimit, rateWindowMs } = shareGroupConfig(image(), key.groupId);
-      partitions.push({ ...described, counts, isPaused, rateLimit, rateWindowMs });
+      const { isOrderedByKey, isPaused, rateLimit, rateWindowMs } = shareGroupConfig(image(), key.groupId);
+      const isDeclared = topicConfig(image(), topic).queueGroups.includes(key.groupId);
+      partitions.push({ ...described, counts, isDeclared, isOrderedByKey, isPaused, rateLimit, rateWindowMs });
     }
   };
   await Promise.all(Array.from({ length: CALLS_MAX }, countRest));

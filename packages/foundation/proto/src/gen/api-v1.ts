@@ -9502,9 +9502,13 @@ export interface QueuePartition {
   readonly isPaused: boolean;
   readonly rateLimit: number;
   readonly rateWindowMs: number;
+  /** Whether share.order of the group is key. */
+  readonly isOrderedByKey: boolean;
+  /** Whether queue.groups of the topic lists the group. */
+  readonly isDeclared: boolean;
 }
 export const QueuePartition: MessageCodec<QueuePartition> = messageCodec<QueuePartition>({
-  empty: () => ({ groupId: '', topic: '', partition: 0, counts: undefined, isPaused: false, rateLimit: 0, rateWindowMs: 0 }),
+  empty: () => ({ groupId: '', topic: '', partition: 0, counts: undefined, isPaused: false, rateLimit: 0, rateWindowMs: 0, isOrderedByKey: false, isDeclared: false }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.topic !== '') w.uint32(18).string(m.topic);
@@ -9513,6 +9517,8 @@ export const QueuePartition: MessageCodec<QueuePartition> = messageCodec<QueuePa
     if (m.isPaused !== false) w.uint32(40).bool(m.isPaused);
     if (m.rateLimit !== 0) w.uint32(48).int32(m.rateLimit);
     if (m.rateWindowMs !== 0) w.uint32(56).int32(m.rateWindowMs);
+    if (m.isOrderedByKey !== false) w.uint32(64).bool(m.isOrderedByKey);
+    if (m.isDeclared !== false) w.uint32(72).bool(m.isDeclared);
   },
   read(r, end) {
     let groupId: string = '';
@@ -9522,6 +9528,8 @@ export const QueuePartition: MessageCodec<QueuePartition> = messageCodec<QueuePa
     let isPaused: boolean = false;
     let rateLimit: number = 0;
     let rateWindowMs: number = 0;
+    let isOrderedByKey: boolean = false;
+    let isDeclared: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9546,11 +9554,17 @@ export const QueuePartition: MessageCodec<QueuePartition> = messageCodec<QueuePa
         case 56:
           rateWindowMs = r.int32();
           break;
+        case 64:
+          isOrderedByKey = r.bool();
+          break;
+        case 72:
+          isDeclared = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, topic, partition, counts, isPaused, rateLimit, rateWindowMs };
+    return { groupId, topic, partition, counts, isPaused, rateLimit, rateWindowMs, isOrderedByKey, isDeclared };
   },
 });
 

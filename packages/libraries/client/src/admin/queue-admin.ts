@@ -41,6 +41,8 @@ export async function describeQueues(
     // Any queue may have more partitions in the part that is missing.
     return {
       groupId,
+      declaredTopics: [...new Set(sorted.filter(({ isDeclared }) => isDeclared).map(({ topic }) => topic))],
+      isOrderedByKey: sorted.some(({ isOrderedByKey }) => isOrderedByKey),
       isPaused: sorted.some(({ isPaused }) => isPaused),
       rateLimit: limited && { jobs: limited.rateLimit, windowMs: limited.rateWindowMs, isReached },
       counts: isWhole ? partitions.map(({ counts }) => counts).reduce(together) : undefined,

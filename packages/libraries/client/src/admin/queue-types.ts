@@ -30,6 +30,9 @@ export interface QueuePartition extends PartitionName {
 /** A declared queue, or a share group that has read at least one partition. */
 export interface QueueDescription {
   readonly groupId: string;
+  /** The topics that list it in `queue.groups`: one for a declared queue, and none for a plain share group. */
+  readonly declaredTopics: readonly string[];
+  readonly isOrderedByKey: boolean;
   readonly isPaused: boolean;
   /** Undefined if it has none. `isReached`: the limit has kept jobs from a worker in the last 10 seconds. */
   readonly rateLimit: { readonly jobs: number; readonly windowMs: number; readonly isReached: boolean } | undefined;

@@ -18,7 +18,7 @@ import {
   utf8DecodeLossy,
   utf8Encode,
 } from '@moldau/base';
-import { isValidTimestamp } from '@moldau/records';
+import { isValidTimestamp, type RecordHeader, SCHEDULE_TOPIC } from '@moldau/records';
 import type { MissedTicks, SkippedTicks } from './schedule-types.ts';
 import { isMissedTicks, type Timing, timingProblem } from './ticks.ts';
 
@@ -47,6 +47,7 @@ export interface Progress {
 export interface ScheduleRecord {
   readonly key: Uint8Array;
   readonly value: Uint8Array | null;
+  readonly headers?: readonly RecordHeader[];
   readonly partition: 0;
 }
 
@@ -62,7 +63,8 @@ export function definitionRecord(name: string, definition: Definition | null): S
   const [key, value, partitionKey] = [definition.key, definition.value, definition.partitionKey].map(
     (bytes) => bytes && base64Encode(bytes),
   );
-  return record(`schedule/${name}`, { topic, ...timing, missed, key, value, partitionKey, sinceMs });
+  const headers = [{ name: SCHEDULE_TOPIC, value: utf8Encode(topic) }];
+  return { ...record(`schedule/${name}`, { topic, ...timing, missed, key, value, partitionKey, sinceMs }), headers };
 }
 
 /** Returns the record that stores a progress; with null, the one that deletes it. */

@@ -60,6 +60,8 @@ export function Dialog({ title, wide, busy, onClose, children }: DialogProps) {
 interface FormDialogProps extends Omit<DialogProps, 'children' | 'busy'> {
   /** The text of the button that makes the change. */
   readonly submit: string;
+  /** The text of the button that leaves. Default `Cancel`. */
+  readonly dismiss?: string;
   readonly danger?: boolean | undefined;
   /** A name that the user must type to confirm. It is for changes that destroy records. */
   readonly confirmName?: string;
@@ -74,6 +76,7 @@ interface FormDialogProps extends Omit<DialogProps, 'children' | 'busy'> {
 /** A dialog that makes one change. A change that was sent cannot be cancelled, so the dialog waits for its outcome. */
 export function FormDialog({
   submit,
+  dismiss = 'Cancel',
   danger,
   confirmName,
   disabled,
@@ -107,7 +110,7 @@ export function FormDialog({
         <div class="row end">
           {buttons}
           <Button disabled={action.busy} onClick={dialog.onClose}>
-            Cancel
+            {dismiss}
           </Button>
           <Button look="primary" danger={danger} disabled={action.busy || unconfirmed || disabled}>
             {submit}

@@ -73,7 +73,7 @@ export function Table<Row>({ title, rows, columns: given, rowKey, sortBy, empty,
         </div>
         <div class="row">
           {tools}
-          {(rows.length >= FILTER_ROWS_MIN || filter !== '') && (
+          {(rows.length >= FILTER_ROWS_MIN || filter !== '') && columns.some(({ value }) => value) && (
             <input
               type="search"
               class="input filter"

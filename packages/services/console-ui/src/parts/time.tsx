@@ -8,3 +8,14 @@ export function Ago({ timeMs, nowMs = Date.now() }: { readonly timeMs: number; r
     </time>
   );
 }
+
+/** Like {@link Ago}, for a time that may be in the future. */
+export function Due({ timeMs }: { readonly timeMs: number }) {
+  const leftMs = timeMs - Date.now();
+  if (leftMs <= 0) return <Ago timeMs={timeMs} />;
+  return (
+    <time class="nowrap" title={formatTime(timeMs, { exact: true })}>
+      in {formatDuration(leftMs)}
+    </time>
+  );
+}

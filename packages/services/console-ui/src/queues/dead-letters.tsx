@@ -11,6 +11,7 @@ import { Table } from '../parts/table.tsx';
 import { Ago } from '../parts/time.tsx';
 import { formatCount } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
+import { contentText } from './content-text.ts';
 import { queuePath } from './queue-path.ts';
 import { SendBack } from './send-back.tsx';
 
@@ -114,10 +115,6 @@ function LettersTable({
   );
 }
 
-function jobText({ key, value, has_record }: DeadLetter): string {
-  if (!has_record) return '(not copied, so it cannot be sent back)';
-  return [key, value]
-    .flatMap((part) => (part === null ? [] : String(part.data ?? '(masked)')))
-    .join(' ')
-    .replace(/\s+/g, ' ');
+function jobText(letter: DeadLetter): string {
+  return letter.has_record ? contentText(letter) : '(not copied, so it cannot be sent back)';
 }

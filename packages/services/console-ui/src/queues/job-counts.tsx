@@ -1,4 +1,4 @@
-import type { JobCounts } from '@moldau/gateway';
+import type { JobCounts, QueueSummary } from '@moldau/gateway';
 import { asSent } from '../api/last-known.ts';
 import { Badge } from '../parts/badge.tsx';
 import type { Column } from '../parts/table.tsx';
@@ -29,9 +29,10 @@ export function figureText(counts: JobCounts, field: keyof JobCounts): string {
   return counts.waiting === 0 ? 'None' : formatSeconds(counts.oldest_seconds);
 }
 
-/** A badge that says whether a queue's workers are working, idle or absent. */
-export function QueueState({ queue }: { readonly queue: JobCounts }) {
-  const { workers = null, waiting, running } = asSent(queue) ?? {};
+/** A badge that says whether a queue is paused, or whether its workers are working, idle or absent. */
+export function QueueState({ queue }: { readonly queue: QueueSummary }) {
+  const { workers = null, waiting, running, is_paused } = asSent(queue) ?? {};
+  if (is_paused) return <Badge tone="warn">Paused</Badge>;
   if (workers === null) return <Badge>Unknown</Badge>;
   if (workers === 0) return <Badge tone={waiting ? 'warn' : 'plain'}>No workers</Badge>;
   return <Badge tone="good">{waiting || running ? 'Working' : 'Idle'}</Badge>;

@@ -4,6 +4,7 @@ import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { SeriesCharts } from '../charts/series-charts.tsx';
 import { FlowLink } from '../flow/flow-link.tsx';
+import { Badge } from '../parts/badge.tsx';
 import { Gaps } from '../parts/gaps.tsx';
 import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
@@ -12,10 +13,13 @@ import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
 import { ProblemsOf } from '../problems/problems-of.tsx';
 import type { PageProps } from '../state/page-props.ts';
-import { pluralize } from '../text/format.ts';
+import { formatDuration, pluralize } from '../text/format.ts';
 import { DeadLetters } from './dead-letters.tsx';
 import { figureText, JOB_COLUMNS, JOB_FIGURES, QueueState } from './job-counts.tsx';
+import { Jobs } from './jobs.tsx';
+import { QueueActions } from './queue-actions.tsx';
 import { queuePath } from './queue-path.ts';
+import { Schedules } from './schedules.tsx';
 
 const REMARKS = [
   ['deleted', 'did not finish before retention or a user deleted the records.'],
@@ -23,15 +27,20 @@ const REMARKS = [
   ['unread', 'could not be read in time, and may be waiting or delayed.'],
 ] as const;
 
-/** The page of one queue: its jobs, and its dead letters. */
+/** The page of one queue: its jobs, schedules and dead letters. */
 export function QueuePage({ name }: PageProps) {
   const load = useGet<QueueDetail>(queuePath(name));
   return (
     <Page
       title={name}
       parent={{ label: 'Queues', href: '#/queues' }}
-      actions={<FlowLink kind="queue" name={name} />}
-      badges={load.data && <QueueState queue={load.data} />}
+      actions={
+        <>
+          <FlowLink kind="queue" name={name} />
+          <QueueActions key={name} name={name} queue={load.data} />
+        </>
+      }
+      badges={load.data && <QueueBadges queue={load.data} />}
     >
       <ProblemsOf kind="queue" name={name} />
       <Loaded load={load}>
@@ -51,6 +60,8 @@ export function QueuePage({ name }: PageProps) {
                 </Note>
               ) : null,
             )}
+            {queue.topics !== null && <Jobs key={name} queue={queue} topics={queue.topics} />}
+            {queue.is_declared && <Schedules queue={name} />}
             <DeadLetters queue={queue} />
             <SeriesCharts scope="queue" name={name} />
             {queue.topics !== null && (
@@ -75,5 +86,21 @@ export function QueuePage({ name }: PageProps) {
         )}
       </Loaded>
     </Page>
+  );
+}
+
+function QueueBadges({ queue }: { readonly queue: QueueDetail }) {
+  const limit = queue.rate_limit;
+  return (
+    <>
+      <QueueState queue={queue} />
+      {queue.is_ordered_by_key !== null && <Badge>{queue.is_ordered_by_key ? 'Ordered by key' : 'Not ordered'}</Badge>}
+      {limit && (
+        <Badge tone={limit.is_reached ? 'info' : 'plain'}>
+          {limit.is_reached ? 'At its limit of' : 'At most'} {pluralize(limit.jobs, 'job')} in{' '}
+          {formatDuration(limit.window_ms)}
+        </Badge>
+      )}
+    </>
   );
 }

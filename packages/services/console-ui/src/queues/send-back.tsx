@@ -1,13 +1,5 @@
-import type {
-  DeadLetter,
-  DeadLetterList,
-  GroupSummary,
-  PartialList,
-  QueueSummary,
-  ResendResult,
-} from '@moldau/gateway';
-import { lacksRows } from '../api/last-known.ts';
-import { CLUSTER, get, send } from '../api/request.ts';
+import type { DeadLetter, DeadLetterList, QueueSummary, ResendResult } from '@moldau/gateway';
+import { send } from '../api/request.ts';
 import { useLoad } from '../api/use-load.ts';
 import { FormDialog } from '../parts/dialog.tsx';
 import { Name } from '../parts/name.tsx';
@@ -30,7 +22,7 @@ interface SendBackProps {
  * The dialog that sends dead letters back to the queue's topic. It first says which other readers will get them too.
  */
 export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
-  const others = useLoad(`readers beside ${queue.queue_id}`, (signal) => otherReaders(queue, signal), 0);
+  const others = useLoad(`readers beside ${queue.queue_id}`, () => otherReaders(queue, list), 0);
   const resend = async (): Promise<string> => {
     const ranges =
       letter === undefined
@@ -66,8 +58,12 @@ export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
       <Loaded load={others}>
         {({ names, isWhole }) => (
           <Note tone={names.length === 0 && isWhole ? 'plain' : 'warn'}>
-            <strong>Every other reader of the topic gets it a second time.</strong>{' '}
-            {names.length === 0 && isWhole && 'No other group or queue that you may see reads it.'}
+            <strong>
+              {queue.is_declared
+                ? 'No other queue gets it, but consumers of the topic get it a second time.'
+                : 'Every other reader of the topic gets it a second time.'}
+            </strong>{' '}
+            {names.length === 0 && isWhole && 'You can see no such group.'}
             {!isWhole && 'Not all of them are known right now.'}
             {names.slice(0, READERS_NAMED_MAX).map((name) => (
               <p key={name}>
@@ -88,17 +84,10 @@ export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
   );
 }
 
-async function otherReaders(queue: QueueSummary, signal: AbortSignal) {
-  const [groups, queues] = await Promise.all([
-    get<PartialList<GroupSummary>>(`${CLUSTER}/consumer-group-summaries?lag_seconds=false`, signal),
-    get<PartialList<QueueSummary>>(`${CLUSTER}/queues`, signal),
-  ]);
-  const reads = ({ topics }: Pick<QueueSummary, 'topics'>) => topics?.some((topic) => queue.topics?.includes(topic));
-  const names = [
-    ...groups.data.filter(reads).map((each) => `Group ${each.consumer_group_id}`),
-    ...queues.data
-      .filter((each) => reads(each) && each.queue_id !== queue.queue_id)
-      .map((each) => `Queue ${each.queue_id}`),
-  ];
-  return { names, isWhole: groups.gaps.every(({ part }) => part === 'lag') && !lacksRows(queues) };
+async function otherReaders(queue: QueueSummary, { ranges }: DeadLetterList) {
+  const path = queuePath(queue.queue_id, '/dead-letters:resend');
+  const { consumer_groups, queues, gaps } = (await send<ResendResult>('POST', path, { ranges, validate_only: true }))
+    .other_readers;
+  const names = [...consumer_groups.map((name) => `Group ${name}`), ...queues.map((name) => `Queue ${name}`)];
+  return { names, isWhole: gaps.length === 0 };
 }

@@ -4,10 +4,12 @@ import { backupRoutes } from './routes/backup-routes.ts';
 import { clusterRoutes } from './routes/cluster-routes.ts';
 import { configRoutes } from './routes/config-routes.ts';
 import { groupRoutes } from './routes/group-routes.ts';
+import { jobRoutes } from './routes/job-routes.ts';
 import { offsetRoutes } from './routes/offset-routes.ts';
 import { partitionRoutes } from './routes/partition-routes.ts';
 import { placementRoutes } from './routes/placement-routes.ts';
 import { queueRoutes } from './routes/queue-routes.ts';
+import { scheduleRoutes } from './routes/schedule-routes.ts';
 import { seriesRoutes } from './routes/series-routes.ts';
 import { topicRoutes } from './routes/topic-routes.ts';
 import { transactionRoutes } from './routes/transaction-routes.ts';
@@ -26,6 +28,8 @@ export function adminRoutes(): Route[] {
     groupRoutes,
     offsetRoutes,
     queueRoutes,
+    jobRoutes,
+    scheduleRoutes,
     placementRoutes,
     aclRoutes,
     userRoutes,

@@ -4,6 +4,7 @@ export type * from './shapes/backup.ts';
 export type * from './shapes/cluster.ts';
 export type * from './shapes/config.ts';
 export type * from './shapes/group.ts';
+export type * from './shapes/job.ts';
 export type * from './shapes/placement.ts';
 export type * from './shapes/queue.ts';
 export type { Gap, PartialList, PartitionOutcomes, ResourceList } from './shapes/resource.ts';

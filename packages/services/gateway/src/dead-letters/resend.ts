@@ -1,7 +1,7 @@
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import { type Client, MoldauError, type OffsetAndMetadata, type Producer, type ProducerRecord } from '@moldau/client';
 import { abortable, groupCommitter, partsOf } from '@moldau/client/parts';
-import { DELIVER_AFTER, DELIVER_AT, JOB_ID, JOB_RESENT, withDeadLetterFacts } from '@moldau/records';
+import { DELIVER_AFTER, DELIVER_AT, JOB_GROUP, JOB_ID, JOB_RESENT, withDeadLetterFacts } from '@moldau/records';
 import { hasRecord, type Letter, type Letters, type Place } from './letters.ts';
 import { resentGroupOf, withRange, writeRanges } from './resent-ranges.ts';
 
@@ -74,19 +74,23 @@ interface Targets {
   readonly to?: string | undefined;
   /** Of the topics that may get letters. */
   readonly partitionCounts: ReadonlyMap<string, number>;
+  /** The declared queues of each of these topics. */
+  readonly declared: ReadonlyMap<string, readonly string[]>;
 }
 
 /** Sends letters back in steps, and yields the number of each step when it is stored. @throws MoldauError */
 export async function* resend(
   found: Letters,
   sender: LetterSender,
-  { to, partitionCounts }: Targets,
+  { to, partitionCounts, declared }: Targets,
 ): AsyncGenerator<number> {
   const { resent, filter } = found.selection;
   const addressed = (letter: Letter) => {
     const topic = to ?? letter.facts.topic;
     const partitionCount = partitionCounts.get(topic);
-    if (partitionCount !== undefined) return [topic, recordOf(letter, to === undefined ? partitionCount : 0)] as const;
+    const addressee = addresseeOf(letter, topic, declared.get(topic) ?? []);
+    if (partitionCount !== undefined)
+      return [topic, recordOf(letter, to === undefined ? partitionCount : 0, addressee)] as const;
     const { partition, offset } = letter.message;
     throw new MoldauError(
       'INVALID_REQUEST',
@@ -133,9 +137,26 @@ interface Step {
   bytes: number;
 }
 
+/** Returns the only share group that is to get a letter in a topic with these declared queues; null for all. */
+export function addresseeOf({ message, facts }: Letter, topic: string, declared: readonly string[]): string | null {
+  if (facts.group !== undefined && declared.includes(facts.group)) return facts.group;
+  const before = message.headers.findLast(({ name }) => name === JOB_GROUP)?.value;
+  // In another topic, the old header would hide the job from all workers.
+  if (topic !== facts.topic || !before?.length) return null;
+  // A consumer group can fail at the job of a queue. With the old header that queue would run it again, and with none all would.
+  return facts.group ?? utf8DecodeLossy(before);
+}
+
 /** Returns the record as it was sent, but without its delay, which has passed. It keeps a partition below `partitionCount`. */
-function recordOf({ message: { key, value, headers }, facts }: Letter, partitionCount: number): ProducerRecord {
-  const own = withDeadLetterFacts(headers, {}).filter(({ name }) => name !== DELIVER_AT && name !== DELIVER_AFTER);
+function recordOf(
+  { message: { key, value, headers }, facts }: Letter,
+  partitionCount: number,
+  addressee: string | null,
+): ProducerRecord {
+  const own = withDeadLetterFacts(headers, {}).filter(
+    ({ name }) => name !== DELIVER_AT && name !== DELIVER_AFTER && name !== JOB_GROUP,
+  );
+  if (addressee !== null) own.push({ name: JOB_GROUP, value: utf8Encode(addressee) });
   const has = (header: string): boolean => own.some(({ name }) => name === header);
   // A declared queue would drop the job as a duplicate of its first run.
   if (has(JOB_ID) && !has(JOB_RESENT)) own.push({ name: JOB_RESENT, value: new Uint8Array() });

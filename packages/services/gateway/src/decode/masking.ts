@@ -1,5 +1,6 @@
 import { utf8DecodeLossy } from '@moldau/base';
 import type { RecordHeader } from '@moldau/client';
+import { SCHEDULE_TOPIC } from '@moldau/records';
 import type { RE2JS } from 're2js';
 import { type PathStep, parseJsonPath } from './json-path.ts';
 import { compilePattern, PatternError } from './pattern.ts';
@@ -30,13 +31,15 @@ interface CompiledRule {
   readonly path: PathStep | undefined;
 }
 
-/** The headers that name the topic from which a dead letter or a dropped record was copied. */
-export const ORIGIN_HEADER = /^__((dlq|connect|streams)\.errors|streams\.dropped)\.topic$/;
+/** The headers that name the topic from which a dead letter or a dropped record was copied, or for which a schedule makes jobs. */
+export const ORIGIN_HEADER = /^__((dlq|connect|streams)\.errors|streams\.dropped|schedule)\.topic$/;
 /** The error of a dead letter may quote its record. */
 const ERROR_RULE = compileRule(
   { topic: '.*', part: 'headers', header: '__(dlq|connect|streams)\\.errors\\.(exception\\.)?(message|stacktrace)' },
   0,
 );
+/** A stored schedule has the key and value of its job in base64, where no path finds them. */
+const SCHEDULE_RULE = compileRule({ topic: '.*', part: 'value' }, 0);
 
 /** The masking rules of a server. */
 export class Masking {
@@ -56,9 +59,11 @@ export class Masking {
     const origins = (this.rules.length === 0 ? [] : headers).flatMap(({ name, value }) =>
       value !== null && ORIGIN_HEADER.test(name) ? utf8DecodeLossy(value) : [],
     );
-    const key = origins.length === 0 ? topic : JSON.stringify([topic, origins]);
+    const isSchedule = origins.length > 0 && headers.some(({ name }) => name === SCHEDULE_TOPIC);
+    const key = origins.length === 0 ? topic : JSON.stringify([topic, origins, isSchedule]);
     if (this.#last?.key !== key) {
       const rules = this.#rules.filter((rule) => [topic, ...origins].some((name) => rule.topic.testExact(name)));
+      if (isSchedule && rules.length > 0) rules.push(SCHEDULE_RULE);
       this.#last = {
         key,
         masks: new TopicMasks(origins.length > 0 && rules.length > 0 ? [...rules, ERROR_RULE] : rules),

@@ -35,6 +35,9 @@ export const FormatQuery = z.object({
 });
 export type FormatQuery = z.infer<typeof FormatQuery>;
 
+/** The form of a record in a list of jobs, schedules or dead letters. */
+export const PREVIEW: FormatQuery = FormatQuery.parse({ json_as_text: 'true', max_length: '400' });
+
 export const DecodedPart = z
   .object({
     type: z.enum(['JSON', 'STRING', 'HEX', 'BINARY', 'AVRO', 'PROTOBUF', 'JSONSCHEMA', 'HIDDEN']),

@@ -1,4 +1,4 @@
-import { createClient, string } from '@moldau/client';
+import { createClient, defineQueue, string } from '@moldau/client';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type AdminApi, PATIENT, startAdminApi } from './admin-api.ts';
@@ -259,6 +259,32 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     expect(json).toMatchObject(protocol === 'grpc' ? { sent_count: 1 } : { error_code: 501 });
   });
 
+  test('jobs and schedules are managed, and their queue is paused and deleted, only over gRPC', async () => {
+    const path = `/queues/${named('jobs')}`;
+    const status = async (below: string, body?: unknown) => (await api.ask('POST', path + below, body)).status;
+    expect(await status('/pause')).toBe(protocol === 'grpc' ? 404 : 501);
+    if (protocol === 'kafka') return;
+    await using client = cluster.client();
+    const queue = client.queue(defineQueue(named('jobs'), { value: string(), orderBy: 'key' }));
+    for (const id of ['a', 'b']) await queue.send(id, { id, delay: '1h' });
+    await queue.schedules.set('daily', { every: '1d', value: 'c' });
+    await api.ok('POST', `${path}/pause`);
+    expect(await api.get(path)).toMatchObject({ is_paused: true, is_declared: true, is_ordered_by_key: true });
+    await api.ok('POST', `${path}/resume`);
+    const { next } = await api.get(`${path}/jobs?limit=1`);
+    expect(await api.get(`${path}/jobs?after=${next}`)).toMatchObject({ data: [{ job_id: 'b' }], next: null });
+    const cancel = (job_id: string) => status('/jobs:cancel', { job_id });
+    expect([await cancel('a'), await cancel('a'), await cancel('z')]).toEqual([200, 409, 404]);
+    await api.ok('POST', `${path}/jobs:run`, { job_id: 'b' });
+    expect((await api.get(`${path}/schedules`)).data).toMatchObject([{ every_ms: 24 * HOUR_MS }]);
+    const daily = (verb: string) => status(`/schedules:${verb}`, { schedule_name: 'daily' });
+    expect([await daily('run'), await daily('remove'), await daily('remove')]).toEqual([200, 204, 404]);
+    await api.ok('POST', `${path}/delete`, { validate_only: true });
+    await soon(`${path}/jobs?state=waiting`).toMatchObject({ data: [{ job_id: 'b' }, { value: { data: 'c' } }] });
+    expect(await api.ok('POST', `${path}/delete`, {})).toMatchObject({ error: null });
+    await soon(path).toMatchObject({ code: 'GROUP_ID_NOT_FOUND' });
+  });
+
   test('ACLs are created, selected and deleted; a mistyped filter deletes none', async () => {
     const principal = `User:${protocol}`;
     const acl = {
@@ -406,7 +432,16 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
         : [
             'listEvents',
             'listSeries',
+            'pauseQueue',
+            'resumeQueue',
+            'deleteQueue',
             'resendDeadLetters',
+            'listJobs',
+            'cancelJob',
+            'runJob',
+            'listSchedules',
+            'runSchedule',
+            'removeSchedule',
             'checkAccess',
             'listBackups',
             'createBackup',

@@ -1,11 +1,20 @@
+import { deleteQueue, findQueue, noQueue, planQueueDeletion } from '@moldau/admin-plans';
 import { MoldauError } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
 import { adminRoute } from '../admin-route.ts';
-import { DeadLetterList, QueueDetail, QueueSummary, ResendRequest, ResendResult } from '../shapes/queue.ts';
+import {
+  DeadLetterList,
+  DeleteQueueRequest,
+  QueueDeletion,
+  QueueDetail,
+  QueueSummary,
+  ResendRequest,
+  ResendResult,
+} from '../shapes/queue.ts';
 import { gaps as gapsField, listOf } from '../shapes/resource.ts';
 import { Gaps } from '../views/gaps.ts';
 import { listLetters, resendLetters } from '../views/queue-letters.ts';
-import { noQueue, summariseQueues } from '../views/queue-summaries.ts';
+import { summariseQueues } from '../views/queue-summaries.ts';
 
 const QUEUE = '/queues/{queue_id}';
 
@@ -40,6 +49,34 @@ export function queueRoutes(): Route[] {
           : new MoldauError('COORDINATOR_NOT_AVAILABLE', passing.message);
       },
     ),
+    ...(
+      [
+        ['pause', 'Let no job of a queue start'],
+        ['resume', 'Let the jobs of a paused queue start'],
+      ] as const
+    ).map(([verb, summary]) =>
+      adminRoute(
+        { method: 'post', path: `${QUEUE}/${verb}`, id: `${verb}Queue`, summary },
+        async ({ admin, path, call }) => {
+          await findQueue(admin, path.queue_id, call);
+          await admin[`${verb}Queue`](path.queue_id, call);
+        },
+      ),
+    ),
+    adminRoute(
+      {
+        method: 'post',
+        path: `${QUEUE}/delete`,
+        id: 'deleteQueue',
+        summary: 'Delete a queue and its schedules; its topic stays',
+        body: DeleteQueueRequest,
+        response: QueueDeletion,
+      },
+      async ({ client, admin, path, body, call }) => {
+        const plan = await planQueueDeletion(client, path.queue_id, call);
+        return { effects: [...plan.effects], error: body.validate_only ? null : await deleteQueue(admin, plan, call) };
+      },
+    ),
     adminRoute(
       {
         method: 'get',
@@ -55,7 +92,7 @@ export function queueRoutes(): Route[] {
         method: 'post',
         path: `${QUEUE}/dead-letters:resend`,
         id: 'resendDeadLetters',
-        summary: 'Send dead letters back to their topic, where every group gets them',
+        summary: 'Send dead letters back to their topic, and name the other groups that get them',
         body: ResendRequest,
         response: ResendResult,
         subject: ({ body }) => body.ranges,

@@ -16,9 +16,14 @@ export const JobCounts = z.object({
 export type JobCounts = z.infer<typeof JobCounts>;
 
 /** `GET ~/queues` returns a `PartialList` of them. */
-export const QueueSummary = JobCounts.extend({ queue_id: z.string(), topics: z.array(z.string()).nullable() }).openapi(
-  'QueueSummary',
-);
+export const QueueSummary = JobCounts.extend({
+  queue_id: z.string(),
+  topics: z.array(z.string()).nullable(),
+  is_declared: z.boolean().nullable().openapi({ description: 'Whether its topic lists it in `queue.groups`.' }),
+  is_ordered_by_key: z.boolean().nullable(),
+  is_paused: z.boolean().nullable(),
+  rate_limit: z.object({ jobs: z.int(), window_ms: z.int(), is_reached: z.boolean() }).nullable(),
+}).openapi('QueueSummary');
 export type QueueSummary = z.infer<typeof QueueSummary>;
 
 /** `GET ~/queues/{queue_id}` */
@@ -27,6 +32,24 @@ export const QueueDetail = QueueSummary.extend({
   ...gaps,
 }).openapi('QueueDetail');
 export type QueueDetail = z.infer<typeof QueueDetail>;
+
+/** `POST ~/queues/{queue_id}/delete` */
+export const DeleteQueueRequest = z
+  .strictObject({ validate_only: z.boolean().optional() })
+  .openapi('DeleteQueueRequest');
+
+export const QueueDeletion = z
+  .object({
+    effects: z
+      .array(z.string())
+      .openapi({ description: 'What happens to its jobs, schedules and topic, in sentences.' }),
+    error: z
+      .object({ code: z.string(), message: z.string() })
+      .nullable()
+      .openapi({ description: 'Why its schedules stay, although the queue is deleted.' }),
+  })
+  .openapi('QueueDeletion');
+export type QueueDeletion = z.infer<typeof QueueDeletion>;
 
 const OffsetRange = z.strictObject({ partition_id: PartitionId, start_offset: Long.min(0), end_offset: Long.min(0) });
 
@@ -67,6 +90,7 @@ export const ResendRequest = z
       .array(OffsetRange)
       .min(1)
       .refine((all) => new Set(all.map((each) => each.partition_id)).size === all.length, 'give each partition once'),
+    validate_only: z.boolean().optional().openapi({ description: 'Only finds `other_readers`, and sends nothing.' }),
   })
   .openapi('ResendRequest');
 export type ResendRequest = z.infer<typeof ResendRequest>;
@@ -75,6 +99,9 @@ export const ResendResult = z
   .object({
     sent_count: Long,
     is_transactional: z.boolean(),
+    other_readers: z
+      .object({ consumer_groups: z.array(z.string()), queues: z.array(z.string()), ...gaps })
+      .openapi({ description: 'The groups that get the letters too, as far as the caller may describe them.' }),
     error: z
       .object({ code: z.string(), message: z.string() })
       .nullable()

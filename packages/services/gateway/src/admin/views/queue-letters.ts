@@ -1,4 +1,4 @@
-import { offsetRanges, unlessRejected } from '@moldau/admin-plans';
+import { noQueue, offsetRanges, topicsOf, unlessRejected } from '@moldau/admin-plans';
 import { present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
@@ -8,11 +8,13 @@ import { hasRecord, type Letter, Letters, type Place } from '../../dead-letters/
 import { openSender, resend } from '../../dead-letters/resend.ts';
 import { readRanges, resentEnd } from '../../dead-letters/resent-ranges.ts';
 import type { RecordDecoder } from '../../decode/record-decoder.ts';
-import { FormatQuery } from '../../decode/shapes.ts';
+import { PREVIEW } from '../../decode/shapes.ts';
 import { type AdminScope, requireFound } from '../admin-route.ts';
 import { findPartitions } from '../lookups.ts';
 import type { DeadLetter, DeadLetterList, ResendRequest, ResendResult } from '../shapes/queue.ts';
-import { noQueue, queueConfigs, topicsOf } from './queue-summaries.ts';
+import { Gaps } from './gaps.ts';
+import { findReaders } from './letter-readers.ts';
+import { queueConfigs } from './queue-summaries.ts';
 
 /** A list reads so much from the end of the topic. A page asks for it again and again. */
 const LIST_RECORDS_MAX = 5_000;
@@ -22,7 +24,6 @@ const LETTERS_LISTED_MAX = 200;
 const RESEND_MS_MAX = 30_000;
 /** Time of one request for the filters of earlier runs. Other users have written them, and they run in the server's thread. */
 const FILTERS_MS_MAX = 1_000;
-const PREVIEW = FormatQuery.parse({ json_as_text: 'true', max_length: '400' });
 
 /** Lists the letters of a queue that were not sent back. @throws MoldauError */
 export async function listLetters(scope: AdminScope, group: string, decoder: RecordDecoder): Promise<DeadLetterList> {
@@ -69,7 +70,7 @@ export async function listLetters(scope: AdminScope, group: string, decoder: Rec
 export async function resendLetters(
   scope: AdminScope,
   group: string,
-  { ranges }: ResendRequest,
+  { ranges, validate_only }: ResendRequest,
   busy: Set<string>,
 ): Promise<ResendResult> {
   const { client, admin, call } = scope;
@@ -78,6 +79,13 @@ export async function resendLetters(
   const topic = requireFound(configs?.letterTopic ?? undefined, `queue ${group} keeps no dead letters`);
   const targets = await admin.describeTopics(topicsOf(queue), call);
   const partitionCounts = new Map(targets.map(({ name, partitions }) => [name, partitions.length]));
+  const declared = new Map(queue.declaredTopics.map((name) => [name, [group]]));
+  const gaps = new Gaps(call);
+  const deliveries = targets.map(({ name }) => ({ topic: name, group, addressee: declared.has(name) ? group : null }));
+  const { consumerGroups, queues } = (await findReaders(admin, gaps))(deliveries);
+  const other_readers = { consumer_groups: consumerGroups, queues, gaps: gaps.all };
+  const result = { sent_count: 0, is_transactional: false, other_readers };
+  if (validate_only) return { ...result, error: null };
   if (busy.has(topic))
     throw new HttpError(
       409,
@@ -85,7 +93,6 @@ export async function resendLetters(
       `letters of ${topic} are being sent back: wait until that has ended`,
     );
   busy.add(topic);
-  const result = { sent_count: 0, is_transactional: false };
   const send = async (signal: AbortSignal): Promise<void> => {
     await using sender = await openSender(client, topic, signal);
     result.is_transactional = sender.isTransactional;
@@ -99,7 +106,7 @@ export async function resendLetters(
       };
     });
     const letters = new Letters(client, { ...log, places, filter: { group }, signal });
-    for await (const count of resend(letters, sender, { partitionCounts })) result.sent_count += count;
+    for await (const count of resend(letters, sender, { partitionCounts, declared })) result.sent_count += count;
   };
   const failure = await unlessRejected(call, inTime(RESEND_MS_MAX, send)).finally(() => busy.delete(topic));
   if (!(failure instanceof MoldauError)) return { ...result, error: null };

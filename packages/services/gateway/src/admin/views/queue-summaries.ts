@@ -1,4 +1,5 @@
-import { MoldauError, type QueueCounts, type QueueDescription } from '@moldau/client';
+import { topicsOf } from '@moldau/admin-plans';
+import type { QueueCounts, QueueDescription } from '@moldau/client';
 import { silentLeaders, unlessError } from '@moldau/client/parts';
 import type { AdminScope } from '../admin-route.ts';
 import { partitionRef } from '../outcomes.ts';
@@ -30,27 +31,23 @@ export async function summariseQueues(
     });
     return (await admin.listGroups(partial))
       .filter(({ groupId, protocolType }) => protocolType === 'share' && (id ?? groupId) === groupId)
-      .map(({ groupId }) => ({ queue_id: groupId, topics: null, partitions: [], ...jobCounts(undefined) }));
+      .map(({ groupId }) => ({
+        queue_id: groupId,
+        topics: null,
+        partitions: [],
+        ...rulesOf(undefined),
+        ...jobCounts(undefined),
+      }));
   }
   const silent = queues.flatMap(({ partitions }) => partitions.filter(({ counts }) => counts === undefined));
   if (silent.length > 0 && gaps.all.length === 0) gaps.add('some jobs', silentLeaders(silent), COUNT_FIELDS);
   return queues.map((queue) => ({
     queue_id: queue.groupId,
     topics: topicsOf(queue),
+    ...rulesOf(queue),
     ...jobCounts(queue.counts),
     partitions: queue.partitions.map((each) => ({ ...partitionRef(each), ...jobCounts(each.counts) })),
   }));
-}
-
-export function topicsOf({ partitions }: QueueDescription): string[] {
-  return [...new Set(partitions.map(({ topic }) => topic))];
-}
-
-export function noQueue(id: string): MoldauError {
-  return new MoldauError(
-    'GROUP_ID_NOT_FOUND',
-    `there is no queue ${id} that you may see: a queue appears when its first worker starts`,
-  );
 }
 
 /** Returns the configs of queues in their order. @throws MoldauError */
@@ -69,6 +66,17 @@ export async function queueConfigs({ admin, call }: Pick<AdminScope, 'admin' | '
       readsCommitted: value('share.isolation.level') === 'read_committed',
     };
   });
+}
+
+function rulesOf(queue: QueueDescription | undefined) {
+  const limit = queue?.rateLimit;
+  return {
+    is_declared: queue === undefined ? null : queue.declaredTopics.length > 0,
+    is_ordered_by_key: queue?.isOrderedByKey ?? null,
+    is_paused: queue?.isPaused ?? null,
+    rate_limit:
+      limit === undefined ? null : { jobs: limit.jobs, window_ms: limit.windowMs, is_reached: limit.isReached },
+  };
 }
 
 function jobCounts(counts: Partial<QueueCounts> = {}): JobCounts {

@@ -26,7 +26,7 @@ export function addDeadLetter(program: Command, act: Act): void {
     (topic: string, options, command: Command) =>
       act(command, async (context) => (await import('./list.ts')).listLetters(context, topic, options)),
   );
-  verb('resend <topic>', 'send letters back to the topics that they came from; shows them by error, then asks')
+  verb('resend <topic>', 'send letters back to the topics that they came from; shows them and who gets them, then asks')
     .option('--to <topic>', 'send them to this topic instead')
     .action((topic: string, options, command: Command) =>
       act(command, async (context) => (await import('./resend.ts')).resendLetters(context, topic, options)),

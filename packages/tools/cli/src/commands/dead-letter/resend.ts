@@ -1,5 +1,16 @@
 import { counted } from '@moldau/base';
-import { hasRecord, Letters, openSender, readRanges, resend } from '@moldau/gateway';
+import {
+  addresseeOf,
+  declaredQueues,
+  findReaders,
+  Gaps,
+  hasRecord,
+  Letters,
+  type OtherReaders,
+  openSender,
+  readRanges,
+  resend,
+} from '@moldau/gateway';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
@@ -14,12 +25,16 @@ export interface ResendOptions extends LetterOptions {
 interface Pile {
   readonly topic: string;
   readonly group: string;
+  /** The only share group that gets them; null for all. */
+  readonly addressee: string | null;
   readonly error: string;
   letters: number;
   /** Unix ms. */
   firstTimestamp: number;
   lastTimestamp: number;
 }
+
+const KIND = 'DeadLetterResendList';
 
 const PILE: readonly Column<Pile>[] = [
   { header: 'TO-TOPIC', value: (pile) => pile.topic },
@@ -37,8 +52,9 @@ const ERRORS_SHOWN_MAX = 20;
 export async function resendLetters(context: Context, topic: string, options: ResendOptions): Promise<number> {
   if (options.to === topic) throw usageError('--to names the dead-letter topic itself');
   const found = await findLetters(context, topic, options);
-  const { piles, emptyCount } = await preview(found, options);
-  await context.show({ kind: 'DeadLetterResendList', items: piles, columns: PILE });
+  const { piles, emptyCount, declared } = await preview(context, found, options);
+  if (piles.length === 0) await context.show({ kind: KIND, items: [], columns: PILE });
+  else await showWithReaders(context, piles);
   noteSkipped(context, found);
   if (emptyCount > 0) {
     const message = `${counted(emptyCount, 'letter')} without the record cannot be sent back`;
@@ -54,7 +70,8 @@ export async function resendLetters(context: Context, topic: string, options: Re
   const targets = [...new Set(piles.map((pile) => pile.topic))];
   // A missing topic shows before anything is sent.
   const described = await (await context.admin()).describeTopics(targets, context.call);
-  const what = `this sends ${counted(total, 'letter')} to ${targets.join(', ')}, where every group gets them. This cannot be undone; the letters also stay in ${topic} for its retention`;
+  const reach = piles.every(({ addressee }) => addressee === null) ? ', where every group gets them' : '';
+  const what = `this sends ${counted(total, 'letter')} to ${targets.join(', ')}${reach}. This cannot be undone; the letters also stay in ${topic} for its retention`;
   if (!(await context.mayChange(what))) return code;
   const partitionCounts = new Map(described.map(({ name, partitions }) => [name, partitions.length]));
   const client = await context.client();
@@ -65,7 +82,7 @@ export async function resendLetters(context: Context, topic: string, options: Re
   const left = new Letters(client, { ...found.selection, resent });
   const advance = context.progress('letter', { isDrawn: true });
   let sent = 0;
-  for await (const count of resend(left, sender, { to: options.to, partitionCounts })) {
+  for await (const count of resend(left, sender, { to: options.to, partitionCounts, declared })) {
     sent += count;
     advance({ count: sent, share: Math.min(sent / total, 1) });
   }
@@ -73,7 +90,35 @@ export async function resendLetters(context: Context, topic: string, options: Re
   return code;
 }
 
-async function preview(found: Letters, { to }: ResendOptions): Promise<{ piles: Pile[]; emptyCount: number }> {
+/** Prints the piles, and says on stderr who gets them. */
+async function showWithReaders(context: Context, piles: readonly Pile[]): Promise<void> {
+  const gaps = new Gaps(context.call);
+  const readersOf = await findReaders(await context.admin(), gaps);
+  const isComplete = gaps.all.length === 0;
+  const items = piles.map((pile) => ({ ...pile, otherReaders: { ...readersOf([pile]), isComplete } }));
+  await context.show({ kind: KIND, items, columns: PILE });
+  const lines = items.flatMap(({ topic, group, addressee, otherReaders }) => {
+    const letters = `the letters${group && ` of ${group}`} in ${topic}`;
+    const others = namesOf(otherReaders);
+    return [
+      ...(addressee === group ? [`no other queue gets ${letters}`] : []),
+      ...(others === '' ? [] : [`${letters} also go to: ${others}`]),
+    ];
+  });
+  for (const line of new Set(lines)) context.note(line);
+  for (const { part, message } of gaps.all)
+    context.warn(`the ${part} cannot all be listed, so more may get the letters: ${message}`);
+}
+
+function namesOf({ consumerGroups, queues }: OtherReaders): string {
+  return [...queues.map((name) => `queue ${name}`), ...consumerGroups.map((name) => `consumer group ${name}`)].join(
+    ', ',
+  );
+}
+
+async function preview(context: Context, found: Letters, { to }: ResendOptions) {
+  const admin = await context.admin();
+  const declared = new Map<string, readonly string[]>();
   const piles = new Map<string, Pile>();
   let emptyCount = 0;
   for await (const { letters } of found.read()) {
@@ -86,7 +131,11 @@ async function preview(found: Letters, { to }: ResendOptions): Promise<{ piles: 
         facts,
         message: { timestamp },
       } = letter;
-      const own = { topic: to ?? facts.topic, group: facts.group ?? '', error: shownError(facts.message ?? '') };
+      const topic = to ?? facts.topic;
+      const queues = declared.get(topic) ?? (await declaredQueues(admin, topic, context.call));
+      declared.set(topic, queues);
+      const addressee = addresseeOf(letter, topic, queues);
+      const own = { topic, group: facts.group ?? '', addressee, error: shownError(facts.message ?? '') };
       const isShown = piles.size < ERRORS_SHOWN_MAX || piles.has(JSON.stringify(own));
       const of = isShown ? own : { ...own, error: '(other errors)' };
       const pile = piles.get(JSON.stringify(of)) ?? {
@@ -101,5 +150,5 @@ async function preview(found: Letters, { to }: ResendOptions): Promise<{ piles: 
       piles.set(JSON.stringify(of), pile);
     }
   }
-  return { piles: [...piles.values()].sort((left, right) => right.letters - left.letters), emptyCount };
+  return { piles: [...piles.values()].sort((left, right) => right.letters - left.letters), emptyCount, declared };
 }

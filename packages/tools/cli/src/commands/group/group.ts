@@ -94,7 +94,7 @@ export async function describeGroups(
   for (const queue of queues) {
     const unnamed = ofMembers ? '; the workers of a queue are not listed' : '';
     context.note(
-      `${queue.groupId}: ${stateOf(queue)}, queue, ${queue.counts === undefined ? 'at least ' : ''}${counted(workersOf(queue), 'worker')}${unnamed}`,
+      `${queue.groupId}: ${stateOf(queue)}, ${queue.isPaused ? 'paused ' : ''}queue, ${queue.counts === undefined ? 'at least ' : ''}${counted(workersOf(queue), 'worker')}${unnamed}`,
     );
     noteLosses(context, queue);
   }
@@ -140,6 +140,10 @@ export async function deleteGroups(context: Context, names: readonly string[]): 
     ...queues.filter((queue) => !busy.includes(queue)),
   ];
   if (going.length === 0) return await context.show({ kind, items: [], columns: GROUP, errors: rejected });
+  for (const { groupId } of queues.filter((queue) => queue.declaredTopics.length > 0 && going.includes(queue)))
+    context.note(
+      `${groupId} is a declared queue: its unfinished jobs will not run, and its schedules stay; npx moldau queue delete removes those too`,
+    );
   const offsets = going.reduce((sum, { partitions }) => sum + partitions.length, 0);
   const found = going.map(({ groupId }) => groupId);
   const what = `this deletes ${found.join(', ')} with its committed offsets (${counted(offsets, 'partition')})`;

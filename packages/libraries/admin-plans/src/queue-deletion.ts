@@ -1,0 +1,67 @@
+import { counted, topicNameProblem } from '@moldau/base';
+import { type Admin, type Client, MoldauError } from '@moldau/client';
+import { checkScheduleTopic, unlessError } from '@moldau/client/parts';
+import { type Call, unlessRejected } from './call.ts';
+import { findQueue, topicsOf } from './queues.ts';
+
+/** What the deletion of a queue removes and leaves. */
+interface QueueDeletion {
+  readonly queue: string;
+  /** They stay. */
+  readonly topics: readonly string[];
+  /** null: a leader did not answer. */
+  readonly unfinishedJobs: number | null;
+  /** It is deleted; null if the queue has none. */
+  readonly scheduleTopic: string | null;
+  /** Sentences for whoever confirms the deletion. */
+  readonly effects: readonly string[];
+}
+
+/** Changes nothing. @throws MoldauError, with NON_EMPTY_GROUP while the queue has workers */
+export async function planQueueDeletion(client: Client, name: string, call: Call): Promise<QueueDeletion> {
+  const queue = await findQueue(client.admin(), name, call);
+  if (queue.partitions.some(({ counts }) => (counts?.workers ?? 0) > 0))
+    throw new MoldauError('NON_EMPTY_GROUP', `queue ${name} has workers: stop them first`);
+  const isDeclared = queue.declaredTopics.length > 0;
+  const scheduleTopic = isDeclared ? await scheduleTopicOf(client, name) : null;
+  const namesake = await unlessError('GROUP_ID_NOT_FOUND', client.admin().describeGroup(name, call));
+  const [{ counts }, topics] = [queue, topicsOf(queue)];
+  const unfinishedJobs = counts === undefined ? null : counts.waiting + counts.delayed + counts.running;
+  const effects = [
+    `${unfinishedJobs === null ? 'An unknown number of unfinished jobs' : counted(unfinishedJobs, 'unfinished job')} will not run.`,
+    scheduleTopic !== null && `Its schedules go with the topic ${scheduleTopic}.`,
+    namesake !== undefined && `The consumer group ${name} and its offsets go too, because it has the same id.`,
+    `The records stay in ${topics.join(', ')} until retention deletes them. Dead letters and the group's configs stay too${queue.isPaused ? ', and so does the pause' : ''}.`,
+    isDeclared &&
+      'A program that declares the queue again runs all jobs that the topic still has, also finished and cancelled ones.',
+  ].filter((effect) => effect !== false);
+  return { queue: name, topics, unfinishedJobs, scheduleTopic, effects };
+}
+
+/**
+ * Deletes the group first, so that a queue whose deletion is refused keeps its schedules. Returns the error if only the
+ * schedules stay.
+ *
+ * @throws MoldauError
+ */
+export async function deleteQueue(
+  admin: Admin,
+  { queue, scheduleTopic }: QueueDeletion,
+  call: Call,
+): Promise<{ readonly code: string; readonly message: string } | null> {
+  await admin.deleteGroup(queue, call);
+  if (scheduleTopic === null) return null;
+  const failure = await unlessRejected(call, admin.deleteTopics([scheduleTopic], call));
+  if (!(failure instanceof MoldauError)) return null;
+  const message = `queue ${queue} is deleted, but its schedules are not (${failure.message}): delete the topic ${scheduleTopic}`;
+  return { code: failure.code, message };
+}
+
+/** Returns null also for a topic that has the name but not the configs, because it is one of the user's own. */
+async function scheduleTopicOf(client: Client, queue: string): Promise<string | null> {
+  if (topicNameProblem(queue) !== undefined) return null;
+  const { topic } = client.schedules(queue);
+  if (topicNameProblem(topic) !== undefined) return null;
+  const checked = checkScheduleTopic(client, queue).then(() => topic);
+  return (await unlessError('INVALID_CONFIG', unlessError('UNKNOWN_TOPIC_OR_PARTITION', checked))) ?? null;
+}

@@ -1,0 +1,103 @@
+import type { Schedule, ScheduledJob, ScheduleList } from '@moldau/gateway';
+import { send } from '../api/request.ts';
+import { useGet } from '../api/use-load.ts';
+import { ConfirmButton } from '../parts/confirm-button.tsx';
+import { Name } from '../parts/name.tsx';
+import { Empty, Loaded } from '../parts/states.tsx';
+import { Table } from '../parts/table.tsx';
+import { Ago, Due } from '../parts/time.tsx';
+import { formatDuration, NONE } from '../text/format.ts';
+import { sentence, visible } from '../text/visible.ts';
+import { contentText } from './content-text.ts';
+import { queuePath } from './queue-path.ts';
+
+/** The schedules of a declared queue. */
+export function Schedules({ queue }: { readonly queue: string }) {
+  const load = useGet<ScheduleList>(queuePath(queue, '/schedules'));
+  return (
+    <Loaded load={load}>
+      {({ data }) => (
+        <Table<Schedule>
+          title="Schedules"
+          rows={data}
+          rowKey={(row) => row.schedule_name}
+          empty={
+            <Empty title="No schedules">
+              A program adds one with <code>queue.schedules.set</code>.
+            </Empty>
+          }
+          columns={[
+            { title: 'Name', value: (row) => row.schedule_name, cell: (row) => <Name>{row.schedule_name}</Name> },
+            { title: 'When', value: timingText },
+            {
+              title: 'Job',
+              value: contentText,
+              cell: (row) => (
+                <span class="mono">
+                  <Name>{contentText(row)}</Name>
+                </span>
+              ),
+            },
+            data.some(({ problem }) => problem !== null) && {
+              title: 'Problem',
+              kind: 'prose',
+              value: ({ problem }) => problem && sentence(problem),
+            },
+            {
+              title: 'Last tick',
+              kind: 'number',
+              value: (row) => row.last_tick_ms,
+              cell: ({ last_tick_ms }) => (last_tick_ms === null ? NONE : <Ago timeMs={last_tick_ms} />),
+            },
+            {
+              title: 'Next tick',
+              kind: 'number',
+              value: (row) => row.next_tick_ms,
+              cell: ({ next_tick_ms }) => (next_tick_ms === null ? NONE : <Due timeMs={next_tick_ms} />),
+            },
+            { title: 'Actions', kind: 'actions', cell: (row) => <Actions queue={queue} name={row.schedule_name} /> },
+          ]}
+        />
+      )}
+    </Loaded>
+  );
+}
+
+function Actions({ queue, name }: { readonly queue: string; readonly name: string }) {
+  const run = async (): Promise<string> => {
+    const { job_id } = await send<ScheduledJob>('POST', queuePath(queue, '/schedules:run'), { schedule_name: name });
+    return `Sent the job ${job_id}.`;
+  };
+  const remove = async (): Promise<string> => {
+    await send('POST', queuePath(queue, '/schedules:remove'), { schedule_name: name });
+    return `Removed the schedule ${name}.`;
+  };
+  return (
+    <>
+      <ConfirmButton
+        look="quiet"
+        text="Run now"
+        label={`Run now ${name}`}
+        question={`Run the schedule ${name} now?`}
+        onConfirm={run}
+      >
+        The queue gets one extra job. The times of the schedule stay.
+      </ConfirmButton>
+      <ConfirmButton
+        look="quiet"
+        danger
+        text="Remove"
+        label={`Remove ${name}`}
+        question={`Remove the schedule ${name}?`}
+        onConfirm={remove}
+      >
+        It makes no further job, and its jobs in the queue stay. It returns when a program sets it again.
+      </ConfirmButton>
+    </>
+  );
+}
+
+function timingText({ cron, time_zone, every_ms }: Schedule): string {
+  if (every_ms !== null) return `Every ${formatDuration(every_ms)}`;
+  return cron === null ? NONE : visible(`${cron} (${time_zone})`);
+}

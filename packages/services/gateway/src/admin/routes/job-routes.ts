@@ -1,0 +1,81 @@
+import { findQueue, jobRefusal, topicOfQueue } from '@moldau/admin-plans';
+import { present } from '@moldau/base';
+import type { ListedJob } from '@moldau/client';
+import { HttpError } from '@moldau/http';
+import { JOB_ID } from '@moldau/records';
+import type { Route } from '../../app/route.ts';
+import type { Masking } from '../../decode/masking.ts';
+import { type DecodedRecord, PREVIEW } from '../../decode/shapes.ts';
+import { adminRoute } from '../admin-route.ts';
+import { type Job, JobList, JobQuery, JobRequest, JobResult } from '../shapes/job.ts';
+
+const JOBS = '/queues/{queue_id}/jobs';
+
+export function jobRoutes(): Route[] {
+  return [
+    adminRoute(
+      {
+        method: 'get',
+        path: JOBS,
+        id: 'listJobs',
+        summary: 'List the unfinished jobs of a queue',
+        query: JobQuery,
+        response: JobList,
+      },
+      async ({ admin, call, decoder, path: { queue_id: group }, query: { topic_name, state, limit, after } }) => {
+        const topic = topicOfQueue(await findQueue(admin, group, call), topic_name);
+        const { jobs, next = null } = await admin.listJobs({ group, topic, state, limit, after }, call);
+        const records = await decoder.decode(
+          jobs.map((job) => ({ ...job, topic })),
+          PREVIEW,
+        );
+        return { data: jobs.map((job, at) => jobData(job, present(records[at], 'its record'), decoder.masking)), next };
+      },
+    ),
+    changeRoute('cancel', 'Cancel a job that is waiting or delayed'),
+    changeRoute('run', 'Make a delayed job due now'),
+  ];
+}
+
+function changeRoute(verb: 'cancel' | 'run', summary: string): Route {
+  return adminRoute(
+    {
+      method: 'post',
+      path: `${JOBS}:${verb}`,
+      id: `${verb}Job`,
+      summary,
+      body: JobRequest,
+      response: JobResult,
+      subject: ({ body }) => body,
+    },
+    async ({ admin, call, decoder, path: { queue_id: group }, body: { job_id: id, topic_name } }) => {
+      const topic = topicOfQueue(await findQueue(admin, group, call), topic_name);
+      // The answer would tell whether a hidden id exists.
+      if (!id.startsWith('@') && decoder.masking.of(topic).header(JOB_ID).length > 0)
+        throw new HttpError(403, 'MASKING', 'the ids of these jobs are masked: name the job as @PARTITION:OFFSET');
+      const { outcome, mayHaveStarted } = await admin[`${verb}Job`]({ group, topic, id }, call);
+      if (outcome === 'changed') return { may_have_started: mayHaveStarted };
+      const { code, message } = jobRefusal({ group, topic, id }, outcome);
+      throw new HttpError(outcome === 'unknown' ? 404 : 409, code, message);
+    },
+  );
+}
+
+function jobData(job: ListedJob, record: DecodedRecord, masking: Masking): Job {
+  const { topic_name, partition_id, offset, timestamp, key, value } = record;
+  const isIdMasked = masking.of(topic_name, job.headers).header(JOB_ID).length > 0;
+  return {
+    job_id: isIdMasked ? `@${partition_id}:${offset}` : job.id,
+    state: job.state,
+    due_ms: job.dueMs,
+    attempts: job.attempts,
+    is_held: job.isHeld ?? null,
+    topic_name,
+    partition_id,
+    offset,
+    timestamp,
+    key,
+    // The broker sends only the start of a large value.
+    value: value === null || value.size === null ? value : { ...value, size: job.valueBytes },
+  };
+}

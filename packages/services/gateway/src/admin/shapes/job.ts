@@ -1,0 +1,75 @@
+import { z } from '@hono/zod-openapi';
+import { wholeNumber } from '../../app/parameters.ts';
+import { DecodedRecord } from '../../decode/shapes.ts';
+import { Long } from './resource.ts';
+
+const JobState = z.enum(['waiting', 'delayed', 'running']);
+const topic_name = z.string().optional().openapi({ description: 'Needed only if the queue reads several topics.' });
+
+/** `GET ~/queues/{queue_id}/jobs` */
+export const JobQuery = z.object({
+  topic_name,
+  state: JobState.optional(),
+  limit: wholeNumber(1, 1000).optional().openapi({ description: 'Default 100.' }),
+  after: z.string().optional().openapi({ description: 'The `next` of the page before.' }),
+});
+
+const Job = DecodedRecord.pick({
+  topic_name: true,
+  partition_id: true,
+  offset: true,
+  timestamp: true,
+  key: true,
+  value: true,
+})
+  .extend({
+    job_id: z.string().openapi({ description: '`@PARTITION:OFFSET` if it has no id, or if that header is masked.' }),
+    state: JobState,
+    due_ms: Long.openapi({ description: 'Unix time from which it may start.' }),
+    attempts: z.int(),
+    is_held: z.boolean().nullable().openapi({ description: 'Whether it waits for an earlier job of its key.' }),
+  })
+  .openapi('Job');
+export type Job = z.infer<typeof Job>;
+
+export const JobList = z
+  .object({
+    data: z.array(Job).openapi({ description: 'By partition and offset. Any page may be short or empty.' }),
+    next: z.string().nullable().openapi({ description: 'null on the last page.' }),
+  })
+  .openapi('JobList');
+export type JobList = z.infer<typeof JobList>;
+
+/** `POST ~/queues/{queue_id}/jobs:cancel` and `jobs:run` */
+export const JobRequest = z
+  .strictObject({ job_id: z.string().openapi({ description: 'Its id, or `@PARTITION:OFFSET`.' }), topic_name })
+  .openapi('JobRequest');
+
+export const JobResult = z
+  .object({ may_have_started: z.boolean().openapi({ description: 'Whether a worker may have had the job before.' }) })
+  .openapi('JobResult');
+export type JobResult = z.infer<typeof JobResult>;
+
+const Schedule = DecodedRecord.pick({ key: true, value: true })
+  .extend({
+    schedule_name: z.string(),
+    cron: z.string().nullable(),
+    time_zone: z.string().nullable(),
+    every_ms: Long.nullable(),
+    missed: z.enum(['skip', 'once', 'all']).nullable(),
+    next_tick_ms: Long.nullable(),
+    last_tick_ms: Long.nullable(),
+    problem: z.string().nullable(),
+  })
+  .openapi('Schedule');
+export type Schedule = z.infer<typeof Schedule>;
+
+/** `GET ~/queues/{queue_id}/schedules` */
+export const ScheduleList = z.object({ data: z.array(Schedule) }).openapi('ScheduleList');
+export type ScheduleList = z.infer<typeof ScheduleList>;
+
+/** `POST ~/queues/{queue_id}/schedules:run` and `schedules:remove` */
+export const ScheduleRequest = z.strictObject({ schedule_name: z.string() }).openapi('ScheduleRequest');
+
+export const ScheduledJob = z.object({ job_id: z.string() }).openapi('ScheduledJob');
+export type ScheduledJob = z.infer<typeof ScheduledJob>;

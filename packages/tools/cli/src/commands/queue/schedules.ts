@@ -1,0 +1,71 @@
+import { findSchedules, noSchedule } from '@moldau/admin-plans';
+import { MoldauError, type ScheduleDescription } from '@moldau/client';
+import { abortable } from '@moldau/client/parts';
+import type { Context } from '../../context.ts';
+import { jsonBytes } from '../../output/record-json.ts';
+import type { Column } from '../../output/table.ts';
+import { timeText } from '../../output/time-text.ts';
+import { bytesCell, intervalCell } from './cells.ts';
+import { noteStandstill } from './jobs.ts';
+
+interface ScheduleName {
+  readonly queue: string;
+  readonly name: string;
+}
+
+const NAME: Column<{ readonly name: string }> = { header: 'SCHEDULE', value: (row) => row.name };
+const SCHEDULE: readonly Column<ReturnType<typeof rowOf>>[] = [
+  NAME,
+  { header: 'NEXT', value: (row) => (row.nextTickMs === undefined ? '' : timeText(row.nextTickMs)) },
+  { header: 'LAST', value: (row) => (row.lastTickMs === undefined ? '' : timeText(row.lastTickMs)) },
+  { header: 'ZONE', value: (row) => row.timeZone ?? '' },
+  {
+    header: 'WHEN',
+    value: ({ cron = '?', everyMs }) => (everyMs === undefined ? cron : `every ${intervalCell(everyMs)}`),
+  },
+  { header: 'VALUE', value: (row) => bytesCell(row.value) },
+];
+
+export async function listSchedules(context: Context, queue: string): Promise<number> {
+  const { all } = await readSchedules(context, queue);
+  for (const { name, problem } of all) if (problem !== undefined) context.warn(`schedule ${name}: ${problem}`);
+  return await context.show({ kind: 'ScheduleList', items: all.map(rowOf), columns: SCHEDULE });
+}
+
+export async function runSchedule(context: Context, named: ScheduleName): Promise<number> {
+  const { schedules, all, queue } = await readSchedules(context, named.queue);
+  const { name, value, problem } = oneOf(all, named);
+  if (value === undefined) throw new MoldauError('BAD_RECORD', `schedule ${name}: ${problem}`);
+  const isDry = context.options.dryRun === true;
+  if (isDry) context.note('nothing was changed: --dry-run');
+  const jobId = isDry ? null : (await schedules.runNow(name)).id;
+  noteStandstill(context, queue);
+  return await context.show({
+    kind: 'ScheduleRunList',
+    items: [{ name, jobId }],
+    columns: [NAME, { header: 'JOB', value: (row) => row.jobId ?? '' }],
+  });
+}
+
+export async function removeSchedule(context: Context, named: ScheduleName): Promise<number> {
+  const { schedules, all } = await readSchedules(context, named.queue);
+  const schedule = oneOf(all, named);
+  const what = `this removes schedule ${named.name} of queue ${named.queue}. Its jobs in the queue stay, and it returns when a program sets it again`;
+  if ((await context.mayChange(what)) && !(await schedules.remove(named.name)).removed) throw noSchedule(named);
+  return await context.show({ kind: 'RemovedScheduleList', items: [rowOf(schedule)], columns: [NAME] });
+}
+
+async function readSchedules(context: Context, queue: string) {
+  const found = await findSchedules(await context.client(), queue, context.call);
+  return { ...found, all: await abortable(found.schedules.list(), context.call.signal) };
+}
+
+function oneOf(all: readonly ScheduleDescription[], named: ScheduleName): ScheduleDescription {
+  const schedule = all.find(({ name }) => name === named.name);
+  if (schedule === undefined) throw noSchedule(named);
+  return schedule;
+}
+
+function rowOf({ key = null, value = null, ...schedule }: ScheduleDescription) {
+  return { ...schedule, key: jsonBytes(key), value: jsonBytes(value) };
+}
