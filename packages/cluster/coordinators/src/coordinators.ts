@@ -77,8 +77,8 @@ export class Coordinators {
     this.shareSettings = { ...SHARE_SETTINGS_DEFAULT, ...config.share };
     const shareTopic = new InternalTopic(metadata, shareStateTopic(this.shareSettings));
     const shareTimeoutMs = this.shareSettings.writeTimeoutMs + SHARE_STATE_GRACE_MS;
-    this.shareStateClient = new ShareStateClient(channels, shareTopic, shareTimeoutMs);
     this.shareStates = new ShareStateCoordinator(ownPorts, shareTopic, this.shareSettings);
+    this.shareStateClient = new ShareStateClient(channels, shareTopic, this.shareStates, shareTimeoutMs);
     this.groupSettings = { ...GROUP_SETTINGS_DEFAULT, ...config.groups };
     this.groups = new GroupCoordinator(ownPorts, {
       ...broker,

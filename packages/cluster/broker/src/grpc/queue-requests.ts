@@ -1,4 +1,4 @@
-import { checkCount, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, outcomeNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { decodeRecords, type ShareStateCoordinator } from '@moldau/coordinators';
 import { ShareApiService, ShareCoordinationService } from '@moldau/proto';
 import { countedQueues, READ_MS_MAX, withCounts } from '../queues/coordinated-queues.ts';
@@ -20,7 +20,7 @@ export function queueHandlers(
       const access = authorizer.admit(call);
       const named = new Set(groupIds);
       const fault = [...coordinator.shards].find((shard) => shard.fault !== undefined)?.fault;
-      const errorCode = fault === undefined ? NO_ERROR : errorNumber(fault);
+      const errorCode = outcomeNumber(fault);
       const { coverage } = coordinator.shards;
       const queued = countedQueues(coordinator, requests).filter(
         ({ key: { groupId }, topic }) =>

@@ -1,9 +1,8 @@
 import {
-  byteLength,
   concatBytes,
   type ErrorCode,
   errorNumber,
-  NO_ERROR,
+  outcomeNumber,
   type Random,
   type RpcContext,
   type RpcHandler,
@@ -33,6 +32,7 @@ import type {
 } from '../queues/led-share-partition.ts';
 import { type ShareDelivery, shareDenial } from '../queues/share-delivery.ts';
 import type { AcknowledgeType } from '../queues/share-partition.ts';
+import { trimmedBatch } from '../queues/trimmed-batch.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
@@ -111,13 +111,12 @@ class ShareSubscription implements RecordsRequest {
     return undefined;
   }
 
-  deliver({ acquired, parts, bytes, release }: DeliveredRecords): void {
+  deliver({ acquired, parts, release }: DeliveredRecords): void {
     const { counters } = this.led.partition;
     for (const { first, end } of acquired) {
       this.credit -= end - first;
       counters.offsetsOut += end - first;
     }
-    counters.bytesOut += bytes;
     this.#stream.push(this, acquired, parts);
     // The message contains a copy.
     release();
@@ -250,9 +249,11 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       deliveryCount,
     }));
     const { lockMs, deliveriesMax: deliveryLimit } = led.config;
-    const push = { subscription: number, records: concatBytes(parts), acquired: shared, lockMs, deliveryLimit };
+    const records = concatBytes(parts.map((batch) => trimmedBatch(batch, acquired, this.#context.checksum)));
+    led.partition.counters.bytesOut += records.length;
+    const push = { subscription: number, records, acquired: shared, lockMs, deliveryLimit };
     this.#stream.send({ pushes: [SharePush.create(push)], results: [] });
-    this.#throttle.charge('consumer_byte_rate', this.#call, byteLength(parts));
+    this.#throttle.charge('consumer_byte_rate', this.#call, records.length);
   }
 
   offer({ number: subscription }: ShareSubscription, offer: number): void {
@@ -321,7 +322,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   }
 
   #answer(correlation: number, error: ErrorCode | undefined): void {
-    this.#results.push({ correlation, errorCode: error === undefined ? NO_ERROR : errorNumber(error) });
+    this.#results.push({ correlation, errorCode: outcomeNumber(error) });
     this.#context.turn.send(this);
   }
 

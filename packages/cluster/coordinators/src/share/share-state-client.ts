@@ -5,6 +5,7 @@ import {
   NO_LEADER,
   type NodeId,
   type Offset,
+  outcomeNumber,
   RequestError,
   RpcError,
   type TopicPartition,
@@ -28,7 +29,7 @@ import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import type { InternalTopic } from '../runtime/internal-topic.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { Writer } from './share-state.ts';
-import { decodeRecords, encodeRecords } from './share-state-coordinator.ts';
+import { decodeRecords, encodeRecords, type ShareStateCoordinator } from './share-state-coordinator.ts';
 import type { StoredRecords } from './state-batch.ts';
 
 /** Timestamp that stands for the high watermark. */
@@ -50,9 +51,11 @@ export class ShareStateClient {
   readonly #channels: BrokerChannels;
   readonly #topic: InternalTopic;
   readonly #timeoutMs: number;
+  readonly #own: ShareStateCoordinator;
 
   /** @param timeoutMs of a request: longer than the coordinator waits for replication */
-  constructor(channels: BrokerChannels, topic: InternalTopic, timeoutMs: number) {
+  constructor(channels: BrokerChannels, topic: InternalTopic, own: ShareStateCoordinator, timeoutMs: number) {
+    this.#own = own;
     this.#channels = channels;
     this.#topic = topic;
     this.#timeoutMs = timeoutMs;
@@ -81,6 +84,9 @@ export class ShareStateClient {
     { stateEpoch, leaderEpoch, sequence }: Writer,
     records: StoredRecords,
   ): Promise<void> {
+    // Each acknowledgement causes a write, and a call through the network would be most of its cost.
+    const written = this.#own.writeOwn(key, { stateEpoch, leaderEpoch, sequence }, records);
+    if (written !== undefined) return check(outcomeNumber(await written));
     const request = { ...key, stateEpoch, leaderEpoch, sequence, ...encodeRecords(records) };
     const method = ShareCoordinationService.writeShareState;
     check((await this.#call(await this.#coordinatorOf(key), method, request)).errorCode);

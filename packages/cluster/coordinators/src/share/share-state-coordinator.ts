@@ -28,7 +28,7 @@ import type { ShardPartition } from '../runtime/shard.ts';
 import { Shards } from '../runtime/shards.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
-import { completedCount } from './share-state.ts';
+import { completedCount, type Writer } from './share-state.ts';
 import { type ShareStateContext, ShareStateShard } from './share-state-shard.ts';
 import { DELIVERY_COUNT_MAX, type StateBatch, type StoredRecords } from './state-batch.ts';
 import { isWaitingList } from './waiting-list.ts';
@@ -62,6 +62,12 @@ export class ShareStateCoordinator {
   /** Returns the shard of a partition, for checkers and tests. */
   inspect(partition: number): ShareStateShard | undefined {
     return this.shards.get(partition);
+  }
+
+  /** Stores the changes of a leader on this broker. Returns undefined if this broker does not coordinate the state now. */
+  writeOwn(key: SharePartitionKey, writer: Writer, records: StoredRecords): Promise<ErrorCode | undefined> | undefined {
+    const shard = this.#shardOf(key);
+    return typeof shard === 'string' ? undefined : shard.write(key, writer, records);
   }
 
   handlers(): RpcHandler[] {

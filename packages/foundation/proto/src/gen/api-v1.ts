@@ -9273,7 +9273,7 @@ export const ShareResponse: MessageCodec<ShareResponse> = messageCodec<ShareResp
 
 export interface SharePush {
   readonly subscription: number;
-  /** Whole v2 batches as they are stored. They can contain records that the member did not get. */
+  /** v2 batches. They can contain records that the member did not get, or lack those, as after compaction. */
   readonly records: Uint8Array;
   /** The records that the member got. Only these may be processed. */
   readonly acquired: readonly SharedRecords[];
