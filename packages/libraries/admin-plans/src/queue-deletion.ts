@@ -25,12 +25,15 @@ export async function planQueueDeletion(client: Client, name: string, call: Call
   const isDeclared = queue.declaredTopics.length > 0;
   const scheduleTopic = isDeclared ? await scheduleTopicOf(client, name) : null;
   const namesake = await unlessError('GROUP_ID_NOT_FOUND', client.admin().describeGroup(name, call));
+  if (namesake !== undefined) {
+    const message = `a consumer group has the id of queue ${name}, and the brokers would delete it instead: remove it first with moldau group delete ${name}`;
+    throw new MoldauError('INVALID_REQUEST', message);
+  }
   const [{ counts }, topics] = [queue, topicsOf(queue)];
   const unfinishedJobs = counts === undefined ? null : counts.waiting + counts.delayed + counts.running;
   const effects = [
     `${unfinishedJobs === null ? 'An unknown number of unfinished jobs' : counted(unfinishedJobs, 'unfinished job')} will not run.`,
     scheduleTopic !== null && `Its schedules go with the topic ${scheduleTopic}.`,
-    namesake !== undefined && `The consumer group ${name} and its offsets go too, because it has the same id.`,
     `The records stay in ${topics.join(', ')} until retention deletes them. Dead letters and the group's configs stay too${queue.isPaused ? ', and so does the pause' : ''}.`,
     isDeclared &&
       'A program that declares the queue again runs all jobs that the topic still has, also finished and cancelled ones.',

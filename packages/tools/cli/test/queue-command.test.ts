@@ -88,6 +88,14 @@ test('queue: a deletion leaves a topic that only has the name of the schedules',
   expect(await client.admin().listTopics()).toContain('trains.schedules');
 });
 
+test('queue: a deletion is refused while a consumer group has the same id', async () => {
+  await client.ensureQueue(defineQueue('twin', { value }));
+  await client.admin().alterGroupOffsets('twin', [{ topic: 'twin', partition: 0, offset: 0n }]);
+  expect(await answer('delete twin')).toMatchObject(refused('INVALID_REQUEST'));
+  await client.admin().deleteGroup('twin');
+  expect(await items('delete twin')).toMatchObject([{ isDeleted: true }]);
+});
+
 test.each(['jobs typo', 'cancel typo a', 'run typo a', 'pause typo', 'resume typo', 'delete typo', 'schedules typo'])(
   'queue: %s fails',
   async (line) => {
