@@ -12,8 +12,8 @@ const MODULES = '**/node_modules/**';
 
 const setupFiles = ['scripts/fixed-seed.ts'];
 
-/** Tests of real processes that cover the README, and install nothing. */
-const SMOKE = ['command-line', 'killed-cluster', 'page-programs'].map((name) => `test-e2e/${name}.process.test.ts`);
+/** Tests of real processes that are short, and install nothing. */
+const SMOKE = ['command-line', 'killed-cluster'].map((name) => `test-e2e/${name}.process.test.ts`);
 
 /** Tests of real processes that check a rate or a short deadline. */
 const TIMED = ['packages/foundation/host/test/grpc/rpc', 'test-e2e/hostile-bytes', 'test-e2e/overload/overload'].map(
@@ -47,7 +47,7 @@ class LongFilesFirst extends BaseSequencer {
 const REAL_PROCESSES = {
   setupFiles,
   globalSetup: 'scripts/test-setup.mjs',
-  // Each file loads the product anew. Node does that itself, with its compile cache, in half of Vite's time.
+  // Node loads the product itself, with its compile cache, in half of Vite's time.
   // Only the console's pages need Vite, for their JSX.
   server: { deps: { external: [/\/packages\/[^/]+\/(?!console-ui\/)[^/]+\/src\//] } },
   // The commands that tests start must not find the profiles or the cluster of the person who runs the tests.
@@ -114,6 +114,9 @@ export default defineConfig({
         test: {
           ...REAL_PROCESSES,
           name: 'process',
+          // A new worker for each file would spend two seconds on loading and compiling the product.
+          isolate: false,
+          setupFiles: ['scripts/fresh-file.ts', ...setupFiles],
           include: testFiles('.process'),
           exclude: [MODULES, ...SMOKE, ...TIMED, ...(IS_NIGHTLY ? [] : NIGHTLY)],
         },

@@ -32,8 +32,11 @@ const STEPS: readonly Step[] = [
   { name: 'imports and tidy', args: ['scripts/tidy.ts'] },
 ];
 
-/** The compiler and the type-aware linter are Go programs. Rarer garbage collection saves a quarter of their time. */
-const ENVIRONMENT = { GOGC: '300', ...process.env };
+/**
+ * The compiler and the type-aware linter are Go programs. Rarer garbage collection saves a quarter of their time. They run
+ * side by side, so each gets half of the cores: every further thread of the linter computes the common types again.
+ */
+const ENVIRONMENT = { GOGC: '300', GOMAXPROCS: String(Math.ceil(availableParallelism() / 2)), ...process.env };
 
 /** Runs all steps, also after one has failed, so that all failures appear at once. */
 export async function runChecks(): Promise<CheckResult[]> {

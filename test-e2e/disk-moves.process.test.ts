@@ -92,7 +92,7 @@ test('disk moves: the only replica moves under load and through kills, and its d
   const drain = ['broker', 'drain-directory', '1', from];
   expect(envelopeOf(await run(...drain, '--dry-run', '-o', 'json')).items).toMatchObject([{ topic: 't', path: to }]);
   const slow = run(...drain, '--rate', '1KiB', '-y');
-  await until('the drain runs', async () => (await replica())?.future?.path === to);
+  await until('the drain runs', async () => (await replica())?.future?.path === to, { pollMs: 20 });
   expect(await overKafka.admin().describeReplicaLogDirs(1)).toMatchObject([{ path: from, future: { path: to } }]);
   expect((await run('broker', 'drain-directory', '1', to, '-y')).err).toContain('no other data directory');
   expect(await run(...drain, '--cancel', '-y')).toMatchObject({ code: 0 });

@@ -38,6 +38,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await cluster.close();
   await provider.shutdown();
+  for (const registered of [trace, openTelemetry.context, openTelemetry.propagation]) registered.disable();
 });
 beforeEach(async () => {
   topic = `t${++topics}`;

@@ -1,3 +1,5 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { ClientProcess } from './client-process.ts';
 import { javaIn } from './install.ts';
@@ -13,6 +15,8 @@ const TOOLS = {
   'kafka-console-share-consumer': 'org.apache.kafka.tools.consumer.ConsoleShareConsumer',
   'kafka-share-groups': 'org.apache.kafka.tools.consumer.group.ShareGroupCommand',
 } as const;
+
+const SEND_EVERY_MS = 500;
 
 const { java } = installed;
 
@@ -56,13 +60,17 @@ export function consoleToolCases(): void {
   test('console tools: a share group reads records, and its lag is shown', async (context) => {
     if (java.missing !== undefined) return context.skip(java.missing);
     const run = (line: string, input = ''): Promise<readonly string[]> => tool(java.folder, line, input);
-    await run('kafka-topics --create --topic jobs --partitions 1 --replication-factor 3');
+    await cluster().createTopic('jobs', 1);
     let isRead = false;
     const reading = run('kafka-console-share-consumer --topic jobs --max-messages 3 --group workers').finally(() => {
       isRead = true;
     });
     // A new share group begins at the end of the topic, so records are sent until it has read some.
-    while (!isRead) await run('kafka-console-producer --topic jobs', 'a\nb\nc\n');
+    await using producer = cluster().client.producer({ value: string() });
+    while (!isRead) {
+      await Promise.all(['a', 'b', 'c'].map((value) => producer.send('jobs', { value })));
+      await delay(SEND_EVERY_MS);
+    }
     const read = await reading;
     expect(read.filter((line) => /^[abc]$/.test(line))).toHaveLength(3);
     const described = await run('kafka-share-groups --describe --group workers');

@@ -9,6 +9,7 @@ import { type Client, createClient } from '@moldau/client';
 import { ensureTopic, runScript, wholeNumber } from '@moldau/harness';
 import { pinoLogger } from '@moldau/host';
 import { LocalCluster } from '@moldau/local-cluster';
+import { NODE_FILE } from '../support/programs.ts';
 import { until } from '../support/until.ts';
 import { InstanceProcess } from './instance-process.ts';
 import { ITEM_WINDOWS, ITEMS, JOIN_MS, ORDERS, PAID, PAYMENTS, WINDOWS } from './topology.ts';
@@ -61,7 +62,15 @@ async function main(options: Options): Promise<number> {
     ['group.min.session.timeout.ms', `${SESSION_MS}`],
     ['group.initial.rebalance.delay.ms', '0'],
   ]);
-  const cluster = await LocalCluster.start({ data, brokers: 3, controllers: 1, port: 0, restart: false, settings });
+  const cluster = await LocalCluster.start({
+    data,
+    brokers: 3,
+    controllers: 1,
+    port: 0,
+    restart: false,
+    settings,
+    entryFile: NODE_FILE,
+  });
   const bootstrap = options.kafka ? cluster.kafkaBootstrap.map((address) => `kafka://${address}`) : cluster.bootstrap;
   const instances = [1, 2, 3].map(
     (id) => new InstanceProcess(path.join(data, `instance-${id}`), { bootstrap, sessionMs: SESSION_MS }),

@@ -1,6 +1,6 @@
 /**
  * Ports for processes that tests start. A port is unused while its process starts or is down, and a test file that runs
- * at the same time could then choose it too. So each port has a second one as its lock, on which the file that chose it
+ * at the same time could then choose it too. So each port has a second one as its lock, on which the worker that chose it
  * listens until it ends. Both ranges lie below the one that `findFreePorts` of the product searches.
  */
 import { randomInt } from 'node:crypto';
@@ -14,7 +14,7 @@ const LOCK_DISTANCE = PORT_END - PORT_FIRST;
 /** Ranges of ports to try before the search fails. */
 const ATTEMPTS_MAX = 1000;
 
-/** Returns the first of `count` consecutive free ports, which no other test gets until this file has ended. */
+/** Returns the first of `count` consecutive free ports, which no other test gets until this worker has ended. */
 export async function freePort(count = 1): Promise<number> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const first = randomInt(PORT_FIRST, PORT_END - count);

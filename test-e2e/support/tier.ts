@@ -1,1 +1,1 @@
-export { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
+export { IS_NIGHTLY, sampled } from '@moldau/sim-host/test-tier';

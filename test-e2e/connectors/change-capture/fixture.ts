@@ -38,7 +38,7 @@ export class Capture extends SourceDriver {
   }
 
   until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-    return until(what, () => this.readFor(5).then(holds));
+    return until(what, () => this.readFor(5).then(holds), { pollMs: 20 });
   }
 
   async streaming(): Promise<this> {

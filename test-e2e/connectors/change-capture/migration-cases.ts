@@ -57,7 +57,7 @@ export function migrationCases(server: () => DatabaseServer, seeds: number): voi
           isDone = true;
         });
         // A snapshot keeps its locks until its batches are read.
-        await Promise.all([migration, until('the migration is done', () => read().then(() => isDone))]);
+        await Promise.all([migration, until('the migration is done', () => read().then(() => isDone), { pollMs: 20 })]);
         if (restarts) await task.stop();
       }
       const names = await sql("SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^q'");

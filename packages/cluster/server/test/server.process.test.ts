@@ -32,7 +32,7 @@ class ServerProcess {
     { ipc = false, stderr = 'pipe' }: { readonly ipc?: boolean; readonly stderr?: number | 'pipe' } = {},
   ) {
     const args = Object.entries(sets).flatMap(([name, value]) => ['--set', `${name}=${value}`]);
-    this.child = spawn(process.execPath, [SERVER_ENTRY_FILE, ...args], {
+    this.child = spawn(process.execPath, [process.env['TEST_NODE_FILE'] ?? SERVER_ENTRY_FILE, ...args], {
       stdio: ipc ? ['ignore', 'pipe', stderr, 'ipc'] : ['ignore', 'pipe', stderr],
       env: { ...process.env, UV_THREADPOOL_SIZE: '40' },
     });

@@ -26,12 +26,14 @@ async function moldau(directory: string, way: 'grpc' | 'kafka'): Promise<Cluster
   const settings = new Map(
     ['consumer', 'share'].map((kind) => [`group.${kind}.heartbeat.interval.ms`, `${HEARTBEAT_MS}`]),
   );
+  const entryFile = process.env['TEST_NODE_FILE'];
   const cluster = await LocalCluster.start({
     data: directory,
     brokers: 2,
     controllers: 1,
     port: 0,
     restart: false,
+    ...(entryFile !== undefined && { entryFile }),
     settings,
   });
   await cluster.untilReady();

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readNodeInfo } from '@moldau/server';
+import { readNodeInfo, SERVER_ENTRY_FILE } from '@moldau/server';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { NodePlan } from '../src/cluster-plan.ts';
 import { planNodes } from '../src/cluster-plan.ts';
@@ -32,7 +32,8 @@ afterEach(async () => {
 const small = (): LocalClusterOptions => ({ data, brokers: 2, controllers: 1, port: 0, restart: false });
 
 async function startCluster(options: Partial<LocalClusterOptions> = {}): Promise<LocalCluster> {
-  const cluster = await LocalCluster.start({ ...small(), ...options });
+  const entryFile = process.env['TEST_NODE_FILE'] ?? SERVER_ENTRY_FILE;
+  const cluster = await LocalCluster.start({ ...small(), entryFile, ...options });
   clusters.push(cluster);
   return cluster;
 }
