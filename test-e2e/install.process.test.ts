@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { checkShop } from './shop.ts';
 import { installPostgres } from './support/databases.ts';
 import { required } from './support/installed.ts';
-import { IS_NIGHTLY } from './support/tier.ts';
+import { IS_NIGHTLY, sampled } from './support/tier.ts';
 import { type Options, Running, run } from './support/user-program.ts';
 import {
   INSTALLERS,
@@ -126,15 +126,16 @@ describe.each(MADE)('installation %s', (installed) => {
   });
 
   // The sample has one cluster, on which all programs run.
-  const sampled = hasSchemas ? [OLDEST_NODES] : [];
-  const pairs = IS_NIGHTLY ? [OLDEST_NODES, PINNED_NODES] : sampled;
+  const sample = hasSchemas ? [OLDEST_NODES] : [];
+  const pairs = IS_NIGHTLY ? [OLDEST_NODES, PINNED_NODES] : sample;
   test.each(pairs)(
     'a cluster on Node $cluster with programs on Node $client',
     { timeout: RUN_TIMEOUT_MS },
     async (used) => {
       const data = ['--data', `data-${used.cluster}`];
       const options = { cwd: folder, node: nodes[used.cluster] };
-      const up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...data], options);
+      const size = IS_NIGHTLY ? [] : ['--brokers', '1', '--controllers', '1'];
+      const up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...size, ...data], options);
       try {
         const [, server = ''] = await up.says(/^ready in .* grpc ([\d.:]+)/m);
         await up.says(/^prices [1-9]\d*\/s acknowledged/m);
@@ -161,8 +162,8 @@ describe.each(MADE)('installation %s', (installed) => {
 describe.each(SAMPLE)('tests of users with %s', (installed) => {
   const cwd = path.join(scratch, installed);
 
-  const sampled = installed === 'npm-packed' ? '22.15' : '24';
-  test.each(IS_NIGHTLY ? (['22.15', '24'] as const) : ([sampled] as const))(
+  const sample = installed === 'npm-packed' ? '22.15' : '24';
+  test.each(IS_NIGHTLY ? (['22.15', '24'] as const) : ([sample] as const))(
     'node:test on Node %s can start a cluster',
     { timeout: RUN_TIMEOUT_MS },
     async (node) => {
@@ -209,38 +210,42 @@ describe.each(IS_NIGHTLY ? (['npm-packed', 'pnpm-git'] as const) : (['npm-packed
       expect(said.replace(warning, '')).toBe(trips(checksum));
     }
 
-    test.each([
-      ['esbuild', 'esm'],
+    const bundles = [
       ['esbuild', 'cjs'],
       ['vite', 'esm'],
+      ['esbuild', 'esm'],
       ['vite', 'cjs'],
-    ] as const)('a bundle of %s as %s produces and consumes without node_modules', async (tool, format) => {
-      const outDir = path.join(scratch, `${installed}-${tool}-${format}`);
-      const file = format === 'esm' ? 'app.mjs' : 'app.cjs';
-      const build = {
-        ssr: 'client.mjs',
-        outDir,
-        emptyOutDir: false,
-        rolldownOptions: { output: { format, entryFileNames: file } },
-      };
-      writeFileSync(
-        path.join(cwd, 'vite.config.mjs'),
-        `export default ${JSON.stringify({ ssr: { noExternal: true }, build })};`,
-      );
-      const args = {
-        esbuild: [
-          'client.mjs',
-          '--bundle',
-          '--platform=node',
-          `--format=${format}`,
-          `--outfile=${outDir}/${file}`,
-          '--log-level=warning',
-        ],
-        vite: ['build', '--logLevel', 'warn'],
-      };
-      expect(await runTool(tool, args[tool], { cwd })).toBe('');
-      expectClient(await run(process.execPath, [file, ...addresses], { cwd: outDir }), 'JavaScript');
-    });
+    ] as const;
+    test.each(sampled(bundles, 2))(
+      'a bundle of %s as %s produces and consumes without node_modules',
+      async (tool, format) => {
+        const outDir = path.join(scratch, `${installed}-${tool}-${format}`);
+        const file = format === 'esm' ? 'app.mjs' : 'app.cjs';
+        const build = {
+          ssr: 'client.mjs',
+          outDir,
+          emptyOutDir: false,
+          rolldownOptions: { output: { format, entryFileNames: file } },
+        };
+        writeFileSync(
+          path.join(cwd, 'vite.config.mjs'),
+          `export default ${JSON.stringify({ ssr: { noExternal: true }, build })};`,
+        );
+        const args = {
+          esbuild: [
+            'client.mjs',
+            '--bundle',
+            '--platform=node',
+            `--format=${format}`,
+            `--outfile=${outDir}/${file}`,
+            '--log-level=warning',
+          ],
+          vite: ['build', '--logLevel', 'warn'],
+        };
+        expect(await runTool(tool, args[tool], { cwd })).toBe('');
+        expectClient(await run(process.execPath, [file, ...addresses], { cwd: outDir }), 'JavaScript');
+      },
+    );
 
     test('require and import have the same classes on Node', async () => {
       const client = `'${WAYS[way]}client'`;

@@ -5,6 +5,7 @@ import { streams, string, topic, tumbling } from '@moldau/streams';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { envelopeOf, moldau } from './support/command.ts';
+import { sampled } from './support/tier.ts';
 import { until } from './support/until.ts';
 
 async function setUp(scheme: 'grpc' | 'kafka') {
@@ -42,47 +43,50 @@ async function setUp(scheme: 'grpc' | 'kafka') {
   };
 }
 
-test.each(['grpc', 'kafka'] as const)('streams commands: list, describe and reset with %s', async (scheme) => {
-  const { run, items, topics, count } = await setUp(scheme);
-  const app = await count('shop', 'counts');
-  await (await count('shop-eu', 'counts')).close();
-  expect(await items('list')).toMatchObject([
-    { applicationId: 'shop', state: 'Stable', instanceCount: 1 },
-    { applicationId: 'shop-eu', state: 'Empty', instanceCount: 0, storeCount: 1 },
-  ]);
-  expect(await items('describe', 'shop')).toMatchObject([
-    { topic: 'words', kind: 'source', lag: 0 },
-    { topic: 'shop-counts-repartition', kind: 'repartition' },
-    { topic: 'shop-counts-changelog', kind: 'changelog', store: 'counts', partitionCount: 1 },
-    { topic: 'shop-topology', kind: 'manifest' },
-  ]);
-  expect(await run('reset', 'network', '-y')).toMatchObject({
-    code: 1,
-    err: expect.stringContaining('there is no application network'),
-  });
+test.each(sampled(['grpc', 'kafka'] as const, 1))(
+  'streams commands: list, describe and reset with %s',
+  async (scheme) => {
+    const { run, items, topics, count } = await setUp(scheme);
+    const app = await count('shop', 'counts');
+    await (await count('shop-eu', 'counts')).close();
+    expect(await items('list')).toMatchObject([
+      { applicationId: 'shop', state: 'Stable', instanceCount: 1 },
+      { applicationId: 'shop-eu', state: 'Empty', instanceCount: 0, storeCount: 1 },
+    ]);
+    expect(await items('describe', 'shop')).toMatchObject([
+      { topic: 'words', kind: 'source', lag: 0 },
+      { topic: 'shop-counts-repartition', kind: 'repartition' },
+      { topic: 'shop-counts-changelog', kind: 'changelog', store: 'counts', partitionCount: 1 },
+      { topic: 'shop-topology', kind: 'manifest' },
+    ]);
+    expect(await run('reset', 'network', '-y')).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('there is no application network'),
+    });
 
-  expect((await run('list')).out).toMatch(/^shop +Stable +1 +1 +\d+$/m);
-  expect((await run('describe', 'shop')).out).toMatch(/^shop-counts-changelog +changelog +1 +- +counts +\S+$/m);
+    expect((await run('list')).out).toMatch(/^shop +Stable +1 +1 +\d+$/m);
+    expect((await run('describe', 'shop')).out).toMatch(/^shop-counts-changelog +changelog +1 +- +counts +\S+$/m);
 
-  const before = await topics();
-  const running = await run('reset', 'shop', '-y');
-  expect([running.code, running.err]).toEqual([1, expect.stringContaining('still runs, with 1 instance')]);
-  await app.close();
-  const named = expect.stringContaining('shop-counts-repartition, shop-counts-changelog, shop-topology');
-  expect(await run('reset', 'shop')).toMatchObject({ code: 2, err: named });
-  expect(await run('reset', 'shop', '--dry-run', '-y')).toMatchObject({ code: 0, err: named });
-  expect(await topics()).toEqual(before);
+    const before = await topics();
+    const running = await run('reset', 'shop', '-y');
+    expect([running.code, running.err]).toEqual([1, expect.stringContaining('still runs, with 1 instance')]);
+    await app.close();
+    const named = expect.stringContaining('shop-counts-repartition, shop-counts-changelog, shop-topology');
+    expect(await run('reset', 'shop')).toMatchObject({ code: 2, err: named });
+    expect(await run('reset', 'shop', '--dry-run', '-y')).toMatchObject({ code: 0, err: named });
+    expect(await topics()).toEqual(before);
 
-  expect((await items('reset', 'shop', '-y')).map(({ kind }) => kind).join()).toBe(
-    'group,repartition,changelog,manifest',
-  );
-  expect(await topics()).toEqual(before.filter((name) => name.startsWith('shop-eu-')));
-  // With its old local state it would count on from 2.
-  const again = await count('shop', 'counts');
-  await again.close();
-  await using restarted = await count('shop', 'counts');
-  expect((await restarted.query('counts')).entries).toMatchObject([{ key: 'a', value: 2n }]);
-});
+    expect((await items('reset', 'shop', '-y')).map(({ kind }) => kind).join()).toBe(
+      'group,repartition,changelog,manifest',
+    );
+    expect(await topics()).toEqual(before.filter((name) => name.startsWith('shop-eu-')));
+    // With its old local state it would count on from 2.
+    const again = await count('shop', 'counts');
+    await again.close();
+    await using restarted = await count('shop', 'counts');
+    expect((await restarted.query('counts')).entries).toMatchObject([{ key: 'a', value: 2n }]);
+  },
+);
 
 test('streams commands: describe shows event time and dropped records', async () => {
   const { run, items, client } = await setUp('grpc');

@@ -4,6 +4,7 @@ import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../test-e2e/support/tier.ts';
 import { root } from '../check.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
@@ -59,7 +60,7 @@ if (fs.existsSync('mode') && fs.readFileSync('mode', 'utf8') === 'broken') proce
 const scripts = (file: string): string => readFileSync(path.join(root, 'scripts', file), 'utf8');
 
 /** Installers that a host may have on its PATH. */
-const INSTALLERS = ['pnpm', 'npx'] as const;
+const INSTALLERS = ['npx', 'pnpm'] as const;
 type Installer = (typeof INSTALLERS)[number];
 
 function checkout(...installers: readonly Installer[]): MadeUpTree {
@@ -147,7 +148,7 @@ async function runToEnd(tree: MadeUpTree, ...args: string[]): Promise<{ code: nu
 const installs = (tree: MadeUpTree): string[] =>
   readFileSync(path.join(tree.root, 'installs'), 'utf8').trimEnd().split('\n');
 
-describe.each(INSTALLERS)('bootstrap with %s on PATH', (installer) => {
+describe.each(sampled(INSTALLERS, 1))('bootstrap with %s on PATH', (installer) => {
   test('only the first start installs, and arguments are passed unchanged', async () => {
     using tree = checkout(installer);
     const first = await runToEnd(tree, 'moldau', 'dev', 'up', '--port', '5');

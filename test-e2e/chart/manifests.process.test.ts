@@ -5,6 +5,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { OPERATION_FLAGS } from '../../packages/tools/cli/src/input/acl-rights.ts';
+import { sampled } from '../support/tier.ts';
 import { CHART, EXAMPLES, HELM, OIDC, type Release, render } from './render.ts';
 import type { Resources } from './resources.ts';
 import { findKubernetesValidate, VALIDATE } from './tools.ts';
@@ -90,7 +91,10 @@ function fieldsOf(value: unknown, name: string): unknown[] {
   return Object.entries(value).flatMap(([field, inner]) => (field === name ? inner : fieldsOf(inner, name)));
 }
 
-test('chart: the resources match the strict schemas of the oldest and the newest Kubernetes', async (context) => {
+/** The oldest and the newest Kubernetes. */
+const VERSIONS = sampled(['1.31', '1.37'], 1);
+
+test(`chart: the resources match the strict schemas of Kubernetes ${VERSIONS.join(' and ')}`, async (context) => {
   const validate = await findKubernetesValidate();
   if (validate.path === undefined) return context.skip(validate.missing);
   const folder = mkdtempSync(path.join(tmpdir(), 'moldau-chart-'));
@@ -101,7 +105,7 @@ test('chart: the resources match the strict schemas of the oldest and the newest
   const documents = new Set(builtIn.map((resource) => stringify(resource, { version: '1.1' })));
   const file = path.join(folder, 'all.yaml');
   writeFileSync(file, [...documents].join('---\n'));
-  const argv = ['--strict', '--kubernetes-version', '1.31', '--kubernetes-version', '1.37', file];
+  const argv = ['--strict', ...VERSIONS.flatMap((version) => ['--kubernetes-version', version]), file];
   const { status, stdout, stderr } = spawnSync(validate.path, [...VALIDATE, ...argv], { encoding: 'utf8' });
   const lines = stdout.trim().split('\n');
   expect({ status, stderr, others: lines.filter((line) => !line.startsWith('INFO')) }).toEqual({
@@ -109,7 +113,7 @@ test('chart: the resources match the strict schemas of the oldest and the newest
     stderr: '',
     others: [],
   });
-  expect(lines).toHaveLength(2 * documents.size);
+  expect(lines).toHaveLength(VERSIONS.length * documents.size);
 });
 
 describe.each(Object.keys(RELEASES))('chart: %s', (name) => {

@@ -57,7 +57,7 @@ describe('SQLite', () => {
 
 describe('MariaDB', () => {
   const server = started(mariadb, DatabaseServer.mariadb);
-  allSqlCases('mariadb', () => fixtureOf(server()));
+  if (IS_NIGHTLY) allSqlCases('mariadb', () => fixtureOf(server()));
   randomCopyCases('mariadb', server, [0]);
 });
 

@@ -93,8 +93,11 @@ const PAGES: readonly (readonly [address: string, text: string, ...buttons: stri
   ['/nothing', 'no page at this address'],
 ];
 
-/** A check of accessibility takes about a second. So every fifth page and its dialogs get one, and all pages at night. */
-const ACCESSIBILITY_STRIDE = IS_NIGHTLY ? 1 : 5;
+/**
+ * A check of accessibility takes about a second. So every tenth page and its dialogs get one, and all pages at night. The
+ * same pages are measured on a phone.
+ */
+const ACCESSIBILITY_STRIDE = IS_NIGHTLY ? 1 : 10;
 
 describe('console pages', () => {
   test('each is accessible in both themes, fits a phone, and shows odd names as text', {
@@ -110,7 +113,7 @@ describe('console pages', () => {
       await shown(page, text);
       const isInSample = index % ACCESSIBILITY_STRIDE === 0;
       if (isInSample) expect.soft(await accessibilityFaults(page), address).toEqual([]);
-      expect.soft(await overflowOnPhone(page), address).toBe(0);
+      if (isInSample) expect.soft(await overflowOnPhone(page), address).toBe(0);
       expect(await page.locator('#planted').count(), address).toBe(0);
       expect(await page.locator('body').textContent(), address).not.toContain('\u202e');
       for (const button of buttons) {
@@ -243,10 +246,14 @@ describe('console pages', () => {
     );
     const page = await open(context, `${site.url}/#/groups`, { hasTouch: true });
     let offset = 0n;
-    await until('a trend', async () => {
-      await commit(++offset);
-      return await page.getByRole('row', { name: /^charted.*Falling.*catches up in about \d/ }).isVisible();
-    });
+    await until(
+      'a trend',
+      async () => {
+        await commit(++offset);
+        return await page.getByRole('row', { name: /^charted.*Falling.*catches up in about \d/ }).isVisible();
+      },
+      { pollMs: 20 },
+    );
     await visit(page, '/groups/charted');
     const chart = page.getByRole('slider', { name: 'Offsets behind over time' });
     const box = chart.locator('.chart-box');

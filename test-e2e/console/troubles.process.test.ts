@@ -33,7 +33,7 @@ const scene = {
   killBroker: (id: number) => site.cluster.kill(id),
 };
 
-test.for([...(IS_NIGHTLY ? CURABLE : [FAILED_CONNECTOR, STUCK_CONSUMER]), DEAD_BROKER])(
+test.for([...(IS_NIGHTLY ? CURABLE : [FAILED_CONNECTOR]), DEAD_BROKER])(
   'troubles: the first screen shows $name, and one click its cause',
   async (trouble, context) => {
     if (trouble === FILLING_DISK && !hasSmallDisk) context.skip('there are no mount namespaces');

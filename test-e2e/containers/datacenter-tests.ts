@@ -19,17 +19,17 @@ const TIMEOUT_MS = 180_000 * CYCLES;
 const GAP_MS_MAX = 30_000;
 
 const SAMPLED_FAULTS = {
-  'kill of a leader': { kind: 'kill', node: 'leader', downMs: FAULT_MS },
-  'lost volume of a leader': { kind: 'wipe-disk', node: 'leader' },
   'network disconnect of a zone': { kind: 'cut', node: 'zone', forMs: FAULT_MS },
 };
 const OTHER_FAULTS = {
+  'kill of a leader': { kind: 'kill', node: 'leader', downMs: FAULT_MS },
+  'lost volume of a leader': { kind: 'wipe-disk', node: 'leader' },
   'pause of a leader': { kind: 'freeze', node: 'leader', forMs: FAULT_MS },
   'network disconnect of a leader': { kind: 'cut', node: 'leader', forMs: FAULT_MS },
   'kill of a zone': { kind: 'kill', node: 'zone', downMs: FAULT_MS },
   'rolling restart': { kind: 'rolling-restart' },
 };
-/** The upgrade and all faults run at night, and when they are repeated for a measurement. */
+/** The upgrade, all faults and the failover run at night, and when they are repeated for a measurement. */
 export const IS_WHOLE: boolean = IS_NIGHTLY || CYCLES > 1;
 const FAULTS = { ...SAMPLED_FAULTS, ...(IS_WHOLE && OTHER_FAULTS) };
 const STANDBY = '127.0.0.1:19200';
@@ -111,6 +111,8 @@ export function datacenterTests(sandbox: Sandbox, open: () => Promise<Site>): vo
       expect(figures.errors).toBe(0);
     },
   );
+
+  if (!IS_WHOLE) return;
 
   test('mirror failover: after the loss of all datacenters, a standby lacks only the newest records', async () => {
     await site.startOnHost(['server', ...STANDBY_SETTINGS.flatMap((setting) => ['--set', setting])]);

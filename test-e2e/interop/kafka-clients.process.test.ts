@@ -118,8 +118,8 @@ describe('compression', () => {
   const values = Array.from({ length: 200 }, (_, index) => `${'the same words again and again, '.repeat(20)}${index}`);
 
   for (const [turn, codec] of CODECS.entries()) {
-    // At night all clients write each codec. Otherwise they take turns, so that each writes one or two.
-    const writers = present.filter((_, index) => IS_NIGHTLY || index % 3 === turn % 3);
+    // At night all clients write each codec. Otherwise they take turns, so that each writes one.
+    const writers = present.filter((_, index) => IS_NIGHTLY || index % CODECS.length === turn);
     const topics = writers.map((name) => topicOf(codec, name));
 
     describe(codec, () => {

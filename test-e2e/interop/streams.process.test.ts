@@ -16,7 +16,7 @@ import { KafkaStreams } from './streams/kafka-streams.ts';
 
 /* Kafka Streams and @moldau/streams run the same topologies on the same input. Their outputs must have the same bytes. */
 
-const SEEDS = Number(env['MOLDAU_STREAMS_SEEDS'] ?? (IS_NIGHTLY ? 6 : 3));
+const SEEDS = Number(env['MOLDAU_STREAMS_SEEDS'] ?? (IS_NIGHTLY ? 6 : 1));
 const DRIVEN_RECORDS = 150;
 const CLUSTER_RECORDS = 400;
 const PARTITIONS = 2;
@@ -57,7 +57,7 @@ test.for(Object.entries(CASES))(
       for (const [index, { side, ...record }] of inputs.entries()) {
         driver.pipe(steps.input(side), record);
         // What the tasks know must also be in their stores.
-        if (index % 25 === 0 && seed % 3 === 0) driver.restart();
+        if (index % 25 === 0 && seed % 3 === 1) driver.restart();
       }
       const expected = await kafka.drive(name, inputs);
       expect(expected.length).toBeGreaterThan(0);

@@ -8,7 +8,7 @@ import { int64, streams, topic } from '@moldau/streams';
 import type { Cluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { moldau } from '../support/command.ts';
-import { IS_NIGHTLY } from '../support/tier.ts';
+import { IS_NIGHTLY, sampled } from '../support/tier.ts';
 import { sharedBucket } from './shared-bucket.ts';
 
 const until = <T>(look: () => T | Promise<T>) => expect.poll(look, { interval: 20, timeout: 30_000 });
@@ -67,37 +67,40 @@ test('restore: a share group gets the jobs that were unfinished at the point, an
   await work(await restore(point), 'xy', [expect.stringMatching(/^c/), 'x1', 'y1']);
 });
 
-test.each(['gRPC', 'Kafka'])('restore: streams over %s discard the counts of lost records', async (protocol) => {
-  const { root, old, admin, restore } = await backedUp();
-  const count = async (cluster: Cluster, folder: string, letters: string, totals: object): Promise<void> => {
-    const bootstrap = protocol === 'Kafka' ? cluster.kafka.map((each) => `kafka://${each}`) : cluster.bootstrap;
-    await using client = createClient({ bootstrap });
-    const builder = streams();
-    const counts = topic('counts', string(), int64());
-    builder
-      .stream(topic('events', string(), string()))
-      .groupByKey()
-      .count({ store: 'totals' })
-      .to(counts);
-    await say(cluster, letters);
-    const stateDirectory = `${root}/${folder}`;
-    await using _app = await builder.run({ applicationId: 'app', client, stateDirectory, commitIntervalMs: 10 });
-    await until(async () => {
-      const assignments = [{ topic: 'counts', from: 'earliest' }] as const;
-      await using consumer = client.consumer({ assignments, until: 'end', key: string(), value: int64() });
-      const found: Record<string, number> = {};
-      for await (const { key, value } of consumer) found[String(key)] = Number(value);
-      return found;
-    }).toMatchObject(totals);
-  };
-  await count(old, 'state', 'aa', { a: 2 });
-  const point = await admin.createBackup();
-  await count(old, 'state', 'aaa', { a: 5 });
-  const cluster = await restore(point);
-  // The changelog passes the first instance's checkpoint again.
-  await count(cluster, 'other', 'bcdefghij', { a: 2, j: 1 });
-  await count(cluster, 'state', 'ab', { a: 3, b: 2 });
-});
+test.each(sampled(['gRPC', 'Kafka'], 1))(
+  'restore: streams over %s discard the counts of lost records',
+  async (protocol) => {
+    const { root, old, admin, restore } = await backedUp();
+    const count = async (cluster: Cluster, folder: string, letters: string, totals: object): Promise<void> => {
+      const bootstrap = protocol === 'Kafka' ? cluster.kafka.map((each) => `kafka://${each}`) : cluster.bootstrap;
+      await using client = createClient({ bootstrap });
+      const builder = streams();
+      const counts = topic('counts', string(), int64());
+      builder
+        .stream(topic('events', string(), string()))
+        .groupByKey()
+        .count({ store: 'totals' })
+        .to(counts);
+      await say(cluster, letters);
+      const stateDirectory = `${root}/${folder}`;
+      await using _app = await builder.run({ applicationId: 'app', client, stateDirectory, commitIntervalMs: 10 });
+      await until(async () => {
+        const assignments = [{ topic: 'counts', from: 'earliest' }] as const;
+        await using consumer = client.consumer({ assignments, until: 'end', key: string(), value: int64() });
+        const found: Record<string, number> = {};
+        for await (const { key, value } of consumer) found[String(key)] = Number(value);
+        return found;
+      }).toMatchObject(totals);
+    };
+    await count(old, 'state', 'aa', { a: 2 });
+    const point = await admin.createBackup();
+    await count(old, 'state', 'aaa', { a: 5 });
+    const cluster = await restore(point);
+    // The changelog passes the first instance's checkpoint again.
+    await count(cluster, 'other', 'bcdefghij', { a: 2, j: 1 });
+    await count(cluster, 'state', 'ab', { a: 3, b: 2 });
+  },
+);
 
 test('restore: KafkaSource reports the lost records, and copies those that have their offsets', async () => {
   const { old, admin, restore } = await backedUp();

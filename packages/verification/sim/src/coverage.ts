@@ -127,7 +127,7 @@ const SUMS_MIN: Readonly<Coverage> = {
   deadLetters: 40,
 };
 
-/** Seeds over which coverage is judged, and the fixed seeds of `--ci`. Fewer may all be quiet by chance. */
+/** Seeds over which coverage is judged, and the fixed seeds of `--ci` at night. Fewer may all be quiet by chance. */
 export const SEEDS_JUDGED = 24;
 
 export function emptyCoverage(): Coverage {

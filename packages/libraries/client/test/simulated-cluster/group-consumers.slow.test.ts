@@ -72,26 +72,27 @@ describe.each<GroupProtocolName>(['classic', 'consumer'])('protocol %s', (protoc
       expect(last.seen).toEqual([]);
     });
 
-    test('a rolling restart of the brokers revokes nothing and repeats no record', async () => {
-      const world = await worldWith(seed, protocol);
-      const readers = [world.join('one'), world.join('other')];
-      await world.shared(readers, PARTITIONS);
-      for (const id of BROKER_IDS) {
-        let isDown = false;
-        const machine = world.world.brokers.get(id);
-        machine?.stop(() => {
-          isDown = true;
-        });
-        await world.until(() => isDown, `${brokerHost(id)} to stop`);
-        await world.run(1_000);
-        machine?.start();
-        await world.run(10_000);
-      }
-      await world.stopProducing();
-      await world.allIsSeen();
-      expect(repeated(readers)).toEqual([]);
-      expect(readers.map(({ events }) => events.filter((each) => each.startsWith('!')))).toEqual([[], []]);
-    });
+    if (IS_NIGHTLY || protocol === 'consumer')
+      test('a rolling restart of the brokers revokes nothing and repeats no record', async () => {
+        const world = await worldWith(seed, protocol);
+        const readers = [world.join('one'), world.join('other')];
+        await world.shared(readers, PARTITIONS);
+        for (const id of BROKER_IDS) {
+          let isDown = false;
+          const machine = world.world.brokers.get(id);
+          machine?.stop(() => {
+            isDown = true;
+          });
+          await world.until(() => isDown, `${brokerHost(id)} to stop`);
+          await world.run(1_000);
+          machine?.start();
+          await world.run(10_000);
+        }
+        await world.stopProducing();
+        await world.allIsSeen();
+        expect(repeated(readers)).toEqual([]);
+        expect(readers.map(({ events }) => events.filter((each) => each.startsWith('!')))).toEqual([[], []]);
+      });
 
     test('a new member: partitions that stay are read without a pause, and no record is repeated', async () => {
       const world = await worldWith(seed, protocol);

@@ -106,4 +106,4 @@ async function run(seed: number): Promise<void> {
 
 const SEEDS = Array.from({ length: 8 }, (_, index) => index + 100);
 
-test.each(sampled(SEEDS, 2))('group consumers: every record is processed despite faults, seed %i', run);
+test.each(sampled(SEEDS, 1))('group consumers: every record is processed despite faults, seed %i', run);

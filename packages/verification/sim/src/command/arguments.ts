@@ -1,5 +1,6 @@
 // biome-ignore lint/style/noRestrictedImports: the command line is read by its entry alone
 import { parseArgs } from 'node:util';
+import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
 import { SEEDS_JUDGED } from '../coverage.ts';
 import { MIX_ITEMS, type Mix } from '../mixed/mix.ts';
 import { FAULT_KINDS, type FaultKind, TIERED_FAULT_KINDS } from '../options.ts';
@@ -31,6 +32,9 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
+/** The ordinary seeds of `--ci`. Twelve take all turns at the loops. Only the night runs enough to judge their coverage. */
+const SEEDS_CI = IS_NIGHTLY ? SEEDS_JUDGED : 12;
+
 const USAGE = `usage: npm run sim -- one of
   --seed N [--trace]     run one seed; --trace prints everything that its nodes logged
   --seeds A..B           run the seeds from A to B
@@ -39,7 +43,7 @@ const USAGE = `usage: npm run sim -- one of
   --planted BUG          run up to 1,000 seeds until one catches the planted bug
   --all-planted          do so for each bug of sim/src/planted/caught.md, and begin with the seed that it names
   --table [--seeds A..B] search these seeds for every planted bug; writes sim/src/planted/caught.md
-  --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}, and a few tiered ones, mixed ones and ones with units or jobs
+  --ci                   run the fixed seeds, 1 to ${SEEDS_CI}, and a few tiered ones, mixed ones and ones with units or jobs
   --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
 and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS.join(', ')}
      --planted BUG       with --seed or --seeds: enable this bug
@@ -136,7 +140,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   if (range != null) return command('seeds', Number(range[1]), Number(range[2]) + 1);
   if (minutes !== undefined)
     return command('minutes', freshSeed, Number.MAX_SAFE_INTEGER, positive('minutes', minutes));
-  if (ci) return command('ci', 1, 1 + SEEDS_JUDGED);
+  if (ci) return command('ci', 1, 1 + SEEDS_CI);
   if (planted !== undefined) return command('planted', 1, 1 + SEEDS_MAX_PLANTED);
   throw new UsageError(USAGE);
 }

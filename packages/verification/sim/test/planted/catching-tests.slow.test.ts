@@ -8,8 +8,8 @@ import { CATCHING_TESTS } from './catching-tests.ts';
 
 const RUNNER = path.join(import.meta.dirname, 'run-with-bug.ts');
 const RUN_MS_MAX = 280_000;
-/** The list is ordered by package, so the sample takes every twelfth entry. */
-const CASES = CATCHING_TESTS.filter((_, index) => IS_NIGHTLY || index % 12 === 0);
+/** The list is ordered by package, so the sample takes every thirty-sixth entry. */
+const CASES = CATCHING_TESTS.filter((_, index) => IS_NIGHTLY || index % 36 === 0);
 
 // The ordinary run of each test shows that it passes without the bug, with the same seeds.
 test.each(CASES)('planted bugs: $bug makes a test fail: $name', ({ bug, file, name, failure }) => {

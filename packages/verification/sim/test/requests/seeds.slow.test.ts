@@ -1,5 +1,6 @@
 import { assert } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
+import { IS_NIGHTLY, sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { RequestCluster } from '../../src/requests/request-cluster.ts';
 import { runRequests } from '../../src/requests/run-requests.ts';
@@ -18,26 +19,31 @@ const DEEP = [
   'Replication/Replicate',
 ];
 
-test('generated requests: no node ends, whatever the rights, and the requests get deep', async () => {
-  const total: Tally = {};
-  const seen: string[] = [];
-  for (const seed of [1, 2, 3]) {
-    const isTiered = seed === 3;
-    const { failure, tally, rights } = await runRequests({ seed, requests: REQUESTS, isTiered });
-    expect(
-      failure?.stack,
-      `npm run sim -- --requests ${REQUESTS} --seed ${seed}${isTiered ? ' --tiered' : ''}`,
-    ).toBeUndefined();
-    addTally(total, tally);
-    seen.push(rights);
-  }
-  expect(seen.sort()).toEqual(['all', 'few', 'open']);
-  const rows = byName(total);
-  expect(rows.flatMap(({ unsent }) => unsent)).toEqual([]);
-  const accepted = rows.filter((row) => row.accepted > 0).map(({ name }) => name);
-  expect(accepted).toEqual(expect.arrayContaining(DEEP));
-  expect(accepted.length).toBeGreaterThan(0.8 * rows.length);
-}, 300_000);
+/** Each seed draws other rights for its user. */
+const SEEDS = sampled([3, 1, 2], 1);
+const total: Tally = {};
+const seen: string[] = [];
+
+test.each(SEEDS)('generated requests: no node ends, seed %i', async (seed) => {
+  const isTiered = seed === 3;
+  const { failure, tally, rights } = await runRequests({ seed, requests: REQUESTS, isTiered });
+  expect(
+    failure?.stack,
+    `npm run sim -- --requests ${REQUESTS} --seed ${seed}${isTiered ? ' --tiered' : ''}`,
+  ).toBeUndefined();
+  addTally(total, tally);
+  seen.push(rights);
+});
+
+if (IS_NIGHTLY)
+  test('generated requests: these seeds together have all rights, send every request, and get deep', () => {
+    expect(seen.sort()).toEqual(['all', 'few', 'open']);
+    const rows = byName(total);
+    expect(rows.flatMap(({ unsent }) => unsent)).toEqual([]);
+    const accepted = rows.filter((row) => row.accepted > 0).map(({ name }) => name);
+    expect(accepted).toEqual(expect.arrayContaining(DEEP));
+    expect(accepted.length).toBeGreaterThan(0.8 * rows.length);
+  });
 
 test('generated requests: a seed gives the same run twice', async () => {
   const options = { seed: 6, requests: 600 };

@@ -5,8 +5,7 @@ import { addCoverage, emptyCoverage } from '../../src/coverage.ts';
 import type { SeedResult } from '../../src/run-seed.ts';
 
 /**
- * Chosen for their coverage. The sample is small, because `npm run sim -- --ci` runs all of these seeds too, and has a
- * minimum for every counter.
+ * Chosen for their coverage. The sample is small, because `npm run sim -- --ci` runs the others too.
  */
 const SEEDS = [4, 16, 1, 2, 3, 7, 11, 12];
 
