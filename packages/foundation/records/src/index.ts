@@ -79,6 +79,7 @@ export {
   JOB_SCHEDULE,
   JOB_TICK,
   jobIdProblem,
+  LETTER_ORIGIN,
   QUEUE_FULL,
   SCHEDULE_TOPIC,
 } from './job-headers.ts';

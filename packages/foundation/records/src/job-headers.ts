@@ -2,12 +2,14 @@
 
 /** The id of a job. A topic with declared queues drops a second job with the same id and {@link JOB_GROUP}. */
 export const JOB_ID = '__job.id';
-/** The only share group that gets the record. Without this header all groups get it. */
+/** The only share group that gets the record. Without this header all groups get it. In a dead letter it has no effect. */
 export const JOB_GROUP = '__job.group';
 /** Marks a job that is sent again on purpose, with any value. It keeps its id, and is never dropped as a duplicate. */
 export const JOB_RESENT = '__job.resent';
+/** A header that each dead letter has. */
+export const LETTER_ORIGIN = '__dlq.errors.topic';
 /** The headers that exempt a record from the check of its id: it is a resent job or a dead letter. */
-export const JOB_COPY_HEADERS: readonly string[] = [JOB_RESENT, '__dlq.errors.topic'];
+export const JOB_COPY_HEADERS: readonly string[] = [JOB_RESENT, LETTER_ORIGIN];
 
 /** Enough for a name of 255 characters with a key or a time. */
 const JOB_ID_BYTES_MAX = 512;

@@ -1,4 +1,5 @@
 import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcError } from '@moldau/base';
+import { QUEUE_FULL } from '@moldau/records';
 
 /**
  * Kafka's error codes as a broker returns them, and codes of the client:
@@ -13,6 +14,7 @@ import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcErro
  * - `INVALID_ARGUMENT`: the arguments of the call are invalid.
  * - `BAD_RECORD`: a codec or a schema rejected a record, or a part of it is not bytes.
  * - `INCOMPATIBLE_SCHEMA`: the registry rejected the schema of a typed topic, because of its earlier versions.
+ * - `QUEUE_FULL`: a declared queue takes no jobs, or no delayed ones, until workers have finished some. Nothing was stored.
  * - `LOG_TRUNCATED`: the log no longer contains records that this consumer has delivered.
  * - `NO_COMMITTED_OFFSET`: the group has no committed offset for a partition, and `autoOffsetReset` is `none`.
  */
@@ -28,6 +30,7 @@ export type ClientErrorCode =
   | 'INVALID_ARGUMENT'
   | 'BAD_RECORD'
   | 'INCOMPATIBLE_SCHEMA'
+  | 'QUEUE_FULL'
   | 'LOG_TRUNCATED'
   | 'NO_COMMITTED_OFFSET';
 
@@ -109,6 +112,7 @@ function isCodeRetriable(code: ClientErrorCode): boolean {
     case 'BAD_RECORD':
     case 'INCOMPATIBLE_SCHEMA':
     case 'LOG_TRUNCATED':
+    case 'QUEUE_FULL':
     case 'NO_COMMITTED_OFFSET':
       return false;
     default:
@@ -119,6 +123,8 @@ function isCodeRetriable(code: ClientErrorCode): boolean {
 /** Returns the error for an error code of a response. */
 export function errorFromWire(code: number, message: string, details: MoldauErrorDetails = {}): MoldauError {
   const name = errorCodeFromNumber(code);
+  if (name === 'POLICY_VIOLATION' && message.startsWith(QUEUE_FULL))
+    return new MoldauError('QUEUE_FULL', message, details);
   return new MoldauError(name, message === '' ? `the broker answered ${name}` : message, details);
 }
 

@@ -1,6 +1,6 @@
 /** The inside of a client, for packages of this workspace that make calls of their own. It is not published. */
 
-export { isValidTimestamp, JOB_ID, letterTimestamp, QUEUE_FULL } from '@moldau/records';
+export { isValidTimestamp, JOB_ID, letterTimestamp } from '@moldau/records';
 export { createTopicIfMissing } from './admin/create-if-missing.ts';
 export { groupCommitter } from './admin/group-admin.ts';
 export { silentLeaders } from './admin/leader-survey.ts';

@@ -5,6 +5,7 @@ import {
   DELIVER_AT,
   isAppendTime,
   JOB_GROUP,
+  LETTER_ORIGIN,
   parseDeliverAfter,
   parseDeliverAt,
 } from '@moldau/records';
@@ -12,6 +13,9 @@ import type { ReadRecords } from './delayed-runs.ts';
 
 /** Records visited in one step: about 1 ms. */
 const RECORDS_PER_STEP = 10_000;
+
+/** Other headers are skipped without decoding their names. */
+const NAME_LENGTHS = [DELIVER_AT, DELIVER_AFTER, JOB_GROUP, LETTER_ORIGIN].map(({ length }) => length);
 
 /** A header that should delay its record, but has a value that cannot be read. */
 export interface UnreadableDelay {
@@ -82,11 +86,10 @@ function dueOf(
   { group, onUnreadable }: ReadOptions,
 ): ReadRecords['due'] {
   let dueMs = 0;
-  let isForOthers = false;
+  let [isForOthers, isLetter] = [false, false];
   for (let count = reader.varint(); count > 0; count--) {
     const nameBytes = reader.varint();
-    const isTime = nameBytes === DELIVER_AT.length || nameBytes === DELIVER_AFTER.length;
-    if (!isTime && nameBytes !== JOB_GROUP.length) {
+    if (!NAME_LENGTHS.includes(nameBytes)) {
       reader.skip(nameBytes);
       skipNullable(reader);
       continue;
@@ -94,6 +97,7 @@ function dueOf(
     const name = decodeText(reader.bytes(nameBytes));
     const valueBytes = reader.varint();
     const value = valueBytes < 0 ? '' : decodeText(reader.bytes(valueBytes));
+    isLetter ||= name === LETTER_ORIGIN;
     if (name === JOB_GROUP) isForOthers = group !== undefined && value !== '' && value !== group;
     if (name !== DELIVER_AT && name !== DELIVER_AFTER) continue;
     const ms = name === DELIVER_AT ? parseDeliverAt(value) : parseDeliverAfter(value);
@@ -102,7 +106,7 @@ function dueOf(
       ms === undefined || (name === DELIVER_AT ? unixMsProblem(ms, 'due') !== undefined : !Number.isSafeInteger(dueMs));
     if (isMisread) onUnreadable?.({ offset, header: name, value });
   }
-  if (isForOthers) return 'absent';
+  if (isForOthers && !isLetter) return 'absent';
   return Number.isSafeInteger(dueMs) ? dueMs : 0;
 }
 

@@ -1,9 +1,9 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
-import { BatchBuilder, JOB_GROUP } from '@moldau/records';
+import { BatchBuilder, JOB_GROUP, LETTER_ORIGIN } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { REJECT, RELEASE, ShareMember, ShareWorld } from '../support/share-world.ts';
 
-/** Opens a cluster with one batch of jobs. The first letter of a job is its key, and a group may follow a space. */
+/** Opens a cluster with one batch of jobs. The first letter of a job is its key, and its further words are its group and the origin of a dead letter. */
 async function worldWith(jobs: readonly string[], level: number, configs = {}): Promise<ShareWorld> {
   const world = new ShareWorld('order');
   await world.openWith(3, { 'share.auto.offset.reset': 'earliest', ...configs });
@@ -14,7 +14,7 @@ async function worldWith(jobs: readonly string[], level: number, configs = {}): 
     const headers = job
       .split(' ')
       .slice(1)
-      .map((group) => ({ name: JOB_GROUP, value: utf8Encode(group) }));
+      .map((word, at) => ({ name: at === 0 ? JOB_GROUP : LETTER_ORIGIN, value: utf8Encode(word) }));
     const record = { key: utf8Encode(job.slice(0, 1)), value: utf8Encode(job), headers };
     builder.append(record, Math.floor(world.client.clock.wallMs()));
   }
@@ -70,9 +70,9 @@ test('order by key: a new leader delivers no later job while its predecessor may
 });
 
 test.each([
-  [16, ['a', 'b g', 'c h']],
-  [17, ['a', 'b g']],
+  [16, ['a', 'b g', 'c h', 'd h mails']],
+  [17, ['a', 'b g', 'd h mails']],
 ])('a job that names its group: at level %i the group g gets %j', async (level, expected) => {
-  const world = await worldWith(['a', 'b g', 'c h'], level);
+  const world = await worldWith(['a', 'b g', 'c h', 'd h mails'], level);
   expect(await fetched(new ShareMember(world, 'one'))).toEqual(expected);
 });

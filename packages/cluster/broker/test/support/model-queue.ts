@@ -5,7 +5,7 @@ import { QueueTally } from '../../src/queues/queue-tally.ts';
 import { type JobAction, SharePartition, type ShareRules } from '../../src/queues/share-partition.ts';
 
 export const KEY = { groupId: 'g', topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partition: 0 };
-export const RULES: ShareRules = {
+const RULES: ShareRules = {
   lockMs: 1e9,
   deliveriesMax: 1000,
   locksMax: 500,

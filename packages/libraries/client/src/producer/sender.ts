@@ -1,6 +1,5 @@
 import { assert, boundedDelayMs, present, type RpcCloseReason, type Timer } from '@moldau/base';
 import { ApiService, InitProducerIdRequest, type ProduceResult } from '@moldau/proto';
-import { QUEUE_FULL } from '@moldau/records';
 import type { BrokerCalls } from '../cluster/broker-calls.ts';
 import type { ClusterMetadata, Leader } from '../cluster/cluster-metadata.ts';
 import type { Connections } from '../cluster/connections.ts';
@@ -358,9 +357,8 @@ export class Sender {
     end: ProduceResult | RpcCloseReason,
     error: MoldauError | undefined,
   ): AttemptOutcome {
-    const isClosed = awaitsTakeover(this.#context, error?.code) && !end.message.startsWith(QUEUE_FULL);
     // A transaction must not wait, because the failover waits for its end.
-    if (isClosed && !batch.isTransactional) return 'notAppended';
+    if (awaitsTakeover(this.#context, error?.code) && !batch.isTransactional) return 'notAppended';
     const { topic, partition } = queue;
     const { recordCount } = batch;
     const errors = rejectedRecords(end, { topic, partition, recordCount });

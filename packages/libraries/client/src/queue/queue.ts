@@ -54,7 +54,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
    * Sends a job, and resolves when all in-sync replicas have it. The first call sets the queue up. The jobs of a partition
    * are stored in the order of the calls.
    *
-   * @throws MoldauError by rejection: GROUP_ID_NOT_FOUND if the queue was deleted, and like `client.ensureQueue` and
+   * @throws MoldauError by rejection: QUEUE_FULL, GROUP_ID_NOT_FOUND if the queue was deleted, and like `client.ensureQueue` and
    * `producer.send`
    */
   async send(value: Value, options: JobOptions<Key> = {}): Promise<SentJob> {

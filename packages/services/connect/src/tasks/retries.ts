@@ -1,6 +1,5 @@
 import { exponentialBackoffMs } from '@moldau/base';
 import { type ClientErrorCode, MoldauError } from '@moldau/client';
-import { QUEUE_FULL } from '@moldau/client/parts';
 import { type DependencyError, RetriableError } from '../sdk/errors.ts';
 
 const FIRST_WAIT_MS = 300;
@@ -14,18 +13,15 @@ const RESTART_CODES: ReadonlySet<ClientErrorCode> = new Set([
   'UNKNOWN_MEMBER_ID',
   'ILLEGAL_GENERATION',
   'REBALANCE_IN_PROGRESS',
+  // A declared queue takes records again when its workers have caught up.
+  'QUEUE_FULL',
 ]);
 
 /** Whether a failure may pass. A plugin may have its own copy of this package, so the name of the class counts too. */
 export function isTransient(error: unknown): boolean {
-  if (error instanceof MoldauError) return error.retriable || RESTART_CODES.has(error.code) || isQueueFull(error);
+  if (error instanceof MoldauError) return error.retriable || RESTART_CODES.has(error.code);
   if (isDependencyError(error)) return error.retriable;
   return error instanceof RetriableError || (error instanceof Error && error.name === 'RetriableError');
-}
-
-/** A declared queue takes records again when its workers have caught up. */
-function isQueueFull({ code, message }: MoldauError): boolean {
-  return code === 'POLICY_VIOLATION' && message.includes(QUEUE_FULL);
 }
 
 /** Whether a failure concerns a system that a converter depends on, and not the record. */

@@ -1,5 +1,5 @@
 import { utf8Encode } from '@moldau/base';
-import { type BatchHeader, JOB_COPY_HEADERS, JOB_GROUP, JOB_ID, RecordCursor } from '@moldau/records';
+import { type BatchHeader, JOB_COPY_HEADERS, JOB_GROUP, JOB_ID, LETTER_ORIGIN, RecordCursor } from '@moldau/records';
 
 /** A record with an id. Its bytes are views of the decompressed records of its batch. */
 export interface JobRecord {
@@ -15,6 +15,7 @@ export interface JobRecord {
 const FIELDS_PER_STEP = 5_000;
 const ID_NAME = utf8Encode(JOB_ID);
 const GROUP_NAME = utf8Encode(JOB_GROUP);
+const LETTER_NAME = utf8Encode(LETTER_ORIGIN);
 const COPY_NAMES = JOB_COPY_HEADERS.map((name) => utf8Encode(name));
 
 /** Whether the header at the cursor is the id of a job. */
@@ -40,15 +41,16 @@ export function* walkJobs(
     cursor.nextRecord();
     let id: Uint8Array | undefined;
     let group: Uint8Array | undefined;
-    let isCopy = false;
+    let [isCopy, isLetter] = [false, false];
     while (cursor.headersLeft > 0) {
       cursor.nextHeader();
       if (isAt(ID_NAME)) id = valueAt(records, cursor);
       else if (isAt(GROUP_NAME)) group = cursor.valueBytes === 0 ? undefined : valueAt(records, cursor);
       else isCopy ||= COPY_NAMES.some(isAt);
+      isLetter ||= isAt(LETTER_NAME);
       if (++fields % FIELDS_PER_STEP === 0) yield;
     }
-    if (id !== undefined) visit({ offsetDelta: cursor.offsetDelta, id, group, isCopy });
+    if (id !== undefined) visit({ offsetDelta: cursor.offsetDelta, id, group: isLetter ? undefined : group, isCopy });
     if (++fields % FIELDS_PER_STEP === 0) yield;
   }
 }

@@ -30,7 +30,7 @@ describe('limits of declared queues', () => {
     const producers = clients.map((client) => client.producer({ value: string() }));
     for (const producer of producers) {
       await expect(world.settle(producer.send('q', { value: 'more' }))).rejects.toMatchObject({
-        code: 'POLICY_VIOLATION',
+        code: 'QUEUE_FULL',
         message: expect.stringMatching(/queue g takes no new jobs.*topic config set q queue.max.bytes/),
       });
     }
