@@ -837,4 +837,68 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'manifest.stableEnd',
     },
   ],
+  // Jobs.
+  'key-is-freed-before-its-end-is-stored': [
+    {
+      file: 'cluster/broker/src/queues/share-partition.ts',
+      find: 'next({ wallMs }: ShareNow): Offset | undefined {',
+      replace: 'next({ wallMs }: ShareNow): Offset | undefined { this.#order?.stored(Infinity);',
+    },
+  ],
+  'retry-frees-its-key': [
+    {
+      file: 'cluster/broker/src/queues/share-partition.ts',
+      find: 'if (isFinished(state)) this.#order?.finished(',
+      replace: 'if (true) this.#order?.finished(',
+    },
+  ],
+  'ids-are-not-rebuilt': [
+    {
+      file: 'cluster/broker/src/requests/job-ids/job-deduplication.ts',
+      find: 'if (hasBegun) found.push(',
+      replace: 'if (false) found.push(',
+    },
+  ],
+  'progress-outside-its-transaction': [
+    {
+      file: 'libraries/client/src/schedules/scheduler.ts',
+      find: 'transaction.send(scheduleTopic, record)',
+      replace: '(this.plain ??= this.#client.producer()).send(scheduleTopic, record)',
+    },
+  ],
+  'retention-ignores-queues': [
+    {
+      file: 'cluster/broker/src/queues/retention/queue-retention.ts',
+      find: 'log.retainedFrom(log.config, log.finishedEnd)',
+      replace: 'log.retainedFrom(log.config)',
+    },
+  ],
+  'thinning-drops-delayed-jobs': [
+    {
+      file: 'cluster/broker/src/queues/retention/unfinished-jobs.ts',
+      find: 'due >= delayed.dueMs',
+      replace: 'due > delayed.dueMs',
+    },
+  ],
+  'timed-out-job-is-accepted': [
+    {
+      file: 'libraries/client/src/worker/attempt.ts',
+      find: 'if (late !== undefined) throw late;',
+      replace: '',
+    },
+  ],
+  'delays-end-early': [
+    {
+      file: 'cluster/broker/src/queues/delivery-times.ts',
+      find: 'Number.isSafeInteger(dueMs) ? dueMs : 0',
+      replace: 'dueMs - (dueMs % 1000)',
+    },
+  ],
+  'cancel-takes-running-jobs': [
+    {
+      file: 'cluster/broker/src/queues/job-actions.ts',
+      find: "{ outcome: 'running', mayHaveStarted: true }",
+      replace: "{ outcome: 'changed', mayHaveStarted: false }",
+    },
+  ],
 };

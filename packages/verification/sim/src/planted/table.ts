@@ -607,4 +607,58 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     primary: 'mixed/denied-stays-unwritten',
     mix: ['acls', 'tiering'],
   },
+  {
+    bug: 'key-is-freed-before-its-end-is-stored',
+    inverts: 'the next job of a key is delivered before the end of the earlier one is stored',
+    primary: 'jobs/keys-in-order',
+    hasJobs: true,
+  },
+  {
+    bug: 'retry-frees-its-key',
+    inverts: 'later jobs of a key overtake one that waits for its retry',
+    primary: 'jobs/keys-in-order',
+    hasJobs: true,
+  },
+  {
+    bug: 'ids-are-not-rebuilt',
+    inverts: 'a new leader does not read the ids of earlier jobs',
+    primary: 'jobs/one-job-per-id',
+    hasJobs: true,
+  },
+  {
+    bug: 'progress-outside-its-transaction',
+    inverts: 'the progress of a schedule is stored before the transaction of its jobs commits',
+    primary: 'jobs/one-job-per-tick',
+    hasJobs: true,
+  },
+  {
+    bug: 'retention-ignores-queues',
+    inverts: 'the log start passes unfinished jobs',
+    primary: 'replication/nothing-safe-is-cut',
+    hasJobs: true,
+  },
+  {
+    bug: 'thinning-drops-delayed-jobs',
+    inverts: 'a thinning takes the earliest delayed job of a run for finished',
+    primary: CANDIDATES,
+    hasJobs: true,
+  },
+  {
+    bug: 'timed-out-job-is-accepted',
+    inverts: 'a handler that returns after its timeout counts as a success',
+    primary: 'jobs/no-job-is-lost',
+    hasJobs: true,
+  },
+  {
+    bug: 'delays-end-early',
+    inverts: 'the time of a delayed job is rounded down to a second',
+    primary: 'jobs/none-is-early',
+    hasJobs: true,
+  },
+  {
+    bug: 'cancel-takes-running-jobs',
+    inverts: 'cancel reports a job that a worker has as cancelled',
+    primary: 'jobs/cancelled-stays-cancelled',
+    hasJobs: true,
+  },
 ];

@@ -46,3 +46,11 @@ if (IS_NIGHTLY)
   test('simulation: these seeds together cover every counter', () => {
     expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([]);
   });
+
+if (IS_NIGHTLY)
+  test('simulation: a seed with jobs replays event by event', async () => {
+    const job = { seed: 7, only: undefined, planted: undefined, hasJobs: true };
+    const [first, second] = [await runJob(job), await runJob(job)];
+    expect(first.result.failure?.message).toBeUndefined();
+    expect(second.result.traceHash).toBe(first.result.traceHash);
+  });
