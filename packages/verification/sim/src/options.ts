@@ -2,7 +2,7 @@ import type { NodeId, StorageTuning } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { drawEnds, type End } from './ends.ts';
 import { drawJump } from './faults/clock-jump.ts';
-import type { JobPlan } from './jobs/job-plan.ts';
+import type { JobPlan } from './job-plan.ts';
 import type { Mix } from './mixed/mix.ts';
 import { pick } from './pick.ts';
 import { smaller } from './small-seeds.ts';

@@ -1,5 +1,5 @@
 import { emptyCoverage } from '../coverage.ts';
-import { jobOptions } from '../jobs/job-plan.ts';
+import { jobOptions } from '../job-plan.ts';
 import { type Mix, mixedOptions } from '../mixed/mix.ts';
 import { drawOptions, type FaultKind, type SimOptions } from '../options.ts';
 import type { SeedResult } from '../run-seed.ts';

@@ -1,6 +1,6 @@
 import type { LeaderEpoch, Offset, PartitionId } from '@moldau/base';
 import type { JobChange } from '@moldau/client';
-import type { QueuePlan, SchedulePlan } from '../jobs/job-plan.ts';
+import type { QueuePlan, SchedulePlan } from '../job-plan.ts';
 
 // A *step* is a position in the list of events. Times that end in `wallMs` or come from records are Unix ms.
 

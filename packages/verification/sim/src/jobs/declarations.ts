@@ -1,7 +1,7 @@
 import { type Client, type DeclaredQueue, type DeclaredTopic, defineQueue, defineTopic, string } from '@moldau/client';
+import { JOB_TOPIC, type JobPlan, LETTER_TOPIC, type QueuePlan, type SchedulePlan } from '../job-plan.ts';
 import type { WorkloadContext } from '../workloads/context.ts';
 import type { World } from '../world/world.ts';
-import { JOB_TOPIC, type JobPlan, LETTER_TOPIC, type QueuePlan, type SchedulePlan } from './job-plan.ts';
 
 type TextQueue = DeclaredQueue<string, string, string, string>;
 

@@ -1,8 +1,8 @@
 import type { Alteration, GhostJob } from '../ghost/job-history.ts';
+import { JOB_TOPIC } from '../job-plan.ts';
+import { CLOCK_CHANGES_MS, ticksOf } from '../schedule-times.ts';
 import { partitionsOfTopic } from '../world/topic-partitions.ts';
 import type { World } from '../world/world.ts';
-import { JOB_TOPIC } from './job-plan.ts';
-import { CLOCK_CHANGES_MS, ticksOf } from './schedule-times.ts';
 
 /** What a seed with jobs has met. */
 export type JobCoverage = Record<

@@ -3,6 +3,7 @@ import { shareGroupHeartbeat } from '@moldau/kafka-protocol';
 import type { SimRandom } from '@moldau/sim-host';
 import type { Attempt } from '../ghost/job-history.ts';
 import { ReplicaLog } from '../ghost/replica-log.ts';
+import { JOB_TOPIC } from '../job-plan.ts';
 import { sleep } from '../workloads/client-machine.ts';
 import { speakTopicIds } from '../workloads/kafka/assigned-partitions.ts';
 import { CoordinatorClient } from '../workloads/kafka/coordinator-client.ts';
@@ -13,7 +14,6 @@ import { type AcknowledgeType, type SharedFetch, ShareSession } from '../workloa
 import type { Machine } from '../world/machine.ts';
 import { contentOf } from '../world/observe/job-ghosts.ts';
 import type { JobContext } from './declarations.ts';
-import { JOB_TOPIC } from './job-plan.ts';
 
 const FETCH = { waitMs: 300, recordsMax: 5 };
 const REST_MS_MAX = 100;

@@ -8,6 +8,7 @@
 import { emptyCoverage } from '../coverage.ts';
 import { FaultDriver } from '../faults/driver.ts';
 import { History } from '../history/history.ts';
+import { JOB_TOPIC, type JobPlan } from '../job-plan.ts';
 import { type Errand, runErrand } from '../workloads/backup/errand.ts';
 import { operatorMachine } from '../workloads/operator.ts';
 import { ReassignerWorkload } from '../workloads/reassigner.ts';
@@ -17,7 +18,6 @@ import { Topics } from '../world/topics.ts';
 import type { World } from '../world/world.ts';
 import { disturbClients } from './client-faults.ts';
 import { declare, type JobContext, setSchedule } from './declarations.ts';
-import { JOB_TOPIC, type JobPlan } from './job-plan.ts';
 import { kafkaMemberMachine } from './kafka-member.ts';
 import { alter, DISTANT_MS, QUEUE_CODES, senderMachine } from './sender.ts';
 import { workerMachine } from './worker.ts';

@@ -1,7 +1,7 @@
 import { present } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { offsetsInOrder } from '../../src/checkers/replication/offsets-in-order.ts';
-import { JOB_TOPIC, jobOptions } from '../../src/jobs/job-plan.ts';
+import { JOB_TOPIC, jobOptions } from '../../src/job-plan.ts';
 import { JobGhosts } from '../../src/world/observe/job-ghosts.ts';
 import { batch, broker, ghostWith, KEY, observation, replica } from '../checkers/states.ts';
 

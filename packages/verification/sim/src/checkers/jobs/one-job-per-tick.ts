@@ -1,5 +1,5 @@
 import { type GhostSchedule, type JobHistory, nameOf } from '../../ghost/job-history.ts';
-import { ticksOf } from '../../jobs/schedule-times.ts';
+import { ticksOf } from '../../schedule-times.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
 import { eachJobEvent } from './each-job-event.ts';
 

@@ -1,9 +1,9 @@
 /** What a seed with jobs draws: its queues, senders, workers, schedules and faults. */
 import { present } from '@moldau/base';
 import { SimRandom, WALL_ORIGIN_MS } from '@moldau/sim-host';
-import { mixedOptions, NODE_FAULT_KINDS } from '../mixed/mix.ts';
-import { BUCKET_FAULT_KINDS, type FaultKind, type SimOptions } from '../options.ts';
-import { pick, shuffled } from '../pick.ts';
+import { mixedOptions, NODE_FAULT_KINDS } from './mixed/mix.ts';
+import { BUCKET_FAULT_KINDS, type FaultKind, type SimOptions } from './options.ts';
+import { pick, shuffled } from './pick.ts';
 import { CLOCK_CHANGES_MS, DAYLIGHT_TIMES, STEADY_TIMES, type Times } from './schedule-times.ts';
 
 /** The topic of all queues. */
