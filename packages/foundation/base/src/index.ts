@@ -57,6 +57,7 @@ export { LogThrottle } from './log-throttle.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
 export { nearestName } from './nearest-name.ts';
 export * from './object-storage.ts';
+export { partitionPoint } from './partition-point.ts';
 export { hasPlumbingSuffix, isPlumbingTopic, PLUMBING_SEGMENT_BYTES } from './plumbing-topics.ts';
 export type {
   ByteListener,

@@ -1,4 +1,4 @@
-import { assert, getOrCreate, type Offset, present } from '@moldau/base';
+import { assert, getOrCreate, type Offset, partitionPoint, present } from '@moldau/base';
 
 /** Consecutive records `[first, end)` in the same state. */
 export interface Run<S> {
@@ -163,13 +163,7 @@ export class RecordRuns<S> {
 
 /** Returns the index of the first item that ends after the offset. */
 function indexOf(items: readonly { readonly end: Offset }[], offset: Offset): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((items[middle]?.end ?? 0) <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(items.length, (at) => (items[at]?.end ?? 0) <= offset);
 }
 
 /** Divides the runs into as few blocks as possible, of about the same size. */

@@ -1,4 +1,4 @@
-import type { Offset } from '@moldau/base';
+import { type Offset, partitionPoint } from '@moldau/base';
 
 /** The ready time of a record that waits for an earlier one with its key. */
 export const HELD: number = Number.POSITIVE_INFINITY;
@@ -55,13 +55,7 @@ export function withHeld(waiting: WaitingRecords, changed: readonly Offset[], is
 
 /** Returns how many of the sorted offsets are below this one. That is its index, if it is among them. */
 export function countBelow(offsets: readonly Offset[], offset: Offset): number {
-  let [low, high] = [0, offsets.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((offsets[middle] ?? 0) < offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(offsets.length, (at) => (offsets[at] ?? 0) < offset);
 }
 
 export function hasOffset(offsets: readonly Offset[], offset: Offset): boolean {

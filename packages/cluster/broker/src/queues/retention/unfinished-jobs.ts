@@ -1,4 +1,4 @@
-import type { Offset } from '@moldau/base';
+import { type Offset, partitionPoint } from '@moldau/base';
 import { decodeWaitingList, type StateBatch, type StoredRecords } from '@moldau/coordinators';
 import type { RangeCount, UnfinishedRecords } from '@moldau/log';
 import { type BatchHeader, batchEndOffset, type CompressionPorts } from '@moldau/records';
@@ -57,12 +57,7 @@ export class UnfinishedJobs {
   /** Yields the parts of the range that may have unfinished records. */
   *spansIn({ first, end }: Range): Generator<Span> {
     if (first >= end) return;
-    let [at, high] = [0, this.#spans.length];
-    while (at < high) {
-      const middle = (at + high) >> 1;
-      if ((this.#spans[middle]?.end ?? 0) > first) high = middle;
-      else at = middle + 1;
-    }
+    let at = partitionPoint(this.#spans.length, (index) => (this.#spans[index]?.end ?? 0) <= first);
     for (let span = this.#spans[at]; span !== undefined && span.first < end; span = this.#spans[++at])
       yield { ...span, first: Math.max(span.first, first), end: Math.min(span.end, end) };
   }

@@ -1,4 +1,4 @@
-import { bytesEqual, gauge, type MetricSample, type Offset, RequestError } from '@moldau/base';
+import { bytesEqual, gauge, type MetricSample, type Offset, partitionPoint, RequestError } from '@moldau/base';
 import type { FoundJob } from '@moldau/proto';
 import { xxhash32 } from '@moldau/records';
 import type { Partition } from '../../partitions/partition.ts';
@@ -155,15 +155,4 @@ function countBelow(summaries: readonly Summary[], offset: Offset): number {
 
 function hasHash({ hashes }: Summary, hash: number): boolean {
   return hashes[partitionPoint(hashes.length, (at) => (hashes[at] ?? 0) < hash)] === hash;
-}
-
-/** Binary search for the first index that is not before the wanted one. */
-function partitionPoint(length: number, isBefore: (index: number) => boolean): number {
-  let [low, high] = [0, length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isBefore(middle)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
