@@ -82,12 +82,17 @@ export function folded(
     from = end;
   }
   endPart(from, from);
-  const waitingCount = Math.max(0, run.state.waitingCount - found);
-  // What is left to read joins nothing, or it could take back what was read.
-  const left = { ...run.state, waitingCount, passedMs: Number.POSITIVE_INFINITY, change };
-  const state = run.state.kind === 'unread' ? run.state : left;
-  const before = run.first < first ? [{ first: run.first, end: first, state }] : [];
-  return [...before, ...runs, ...(from < run.end ? [{ first: from, end: run.end, state }] : [])];
+  const left = (begin: Offset, end: Offset): Run<RecordState>[] => {
+    if (begin >= end) return [];
+    if (run.state.kind === 'unread') return [{ first: begin, end, state: run.state }];
+    const waitingCount =
+      listed === undefined
+        ? Math.max(0, run.state.waitingCount - found)
+        : countBelow(listed, end) - countBelow(listed, begin);
+    // What is left to read joins nothing, or it could take back what was read.
+    return [{ first: begin, end, state: { ...run.state, waitingCount, passedMs: Number.POSITIVE_INFINITY, change } }];
+  };
+  return [...left(run.first, first), ...runs, ...left(from, run.end)];
 }
 
 /** Splits the records from `first` on, so that each of the offsets is alone. */

@@ -17,6 +17,7 @@ import type { Partition, PartitionReader } from '../partitions/partition.ts';
 import type { PartitionLeader } from '../partitions/partition-leader.ts';
 import { readFault } from '../requests/fetch.ts';
 import { recordByTime } from '../requests/record-by-time.ts';
+import { WorkQueues } from '../requests/work-queues.ts';
 import type { TurnTask } from '../turn.ts';
 import { DeadLetters } from './dead-letters.ts';
 import { alterJob, type JobOutcome } from './job-actions.ts';
@@ -151,6 +152,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
   /** Number of calls of {@link alter} that have not ended. */
   #alterations = 0;
+  readonly #alterTurns = new WorkQueues<this>();
   /** Unix time until which an earlier leader may have delivered records. */
   #predecessorEndWallMs = 0;
   #hasEnded = false;
@@ -329,21 +331,17 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     try {
       const denial = this.#hasEnded ? undefined : await this.opened();
       if (denial !== undefined) throw new RequestError(denial.code, denial.message);
-      const state = this.#currentState();
+      this.#currentState();
       if (offset >= this.partition.log.endOffset) return { outcome: 'unknown', mayHaveStarted: false };
       if (offset >= this.#reader.end)
         throw new RequestError(
           'OFFSET_NOT_AVAILABLE',
           'the job is not replicated yet, or waits behind an open transaction; try again',
         );
-      for (let from = state.firstToRead(offset); from !== undefined; from = this.#currentState().firstToRead(offset)) {
-        if (!state.mayAlter && state.isNew(offset)) break;
-        await this.#reader.readAside(state, from, from === offset ? 1 : READ_BYTES_MAX);
-      }
-      const deliveredUntilMs = offset < this.#leader.epochStart ? this.#predecessorEndWallMs : -1;
-      const outcome = alterJob(state, { offset, action, deliveredUntilMs });
+      // One at a time, because each change may make the state forget what was read for another.
+      const outcome = await this.#alterTurns.run(this, () => this.#readAndAlter(offset, action));
       // Also without a change: the outcome may rest on one that is not stored, and this leader may be deposed.
-      const stored = this.#awaitStored(state.touch(), 0);
+      const stored = this.#awaitStored(this.#currentState().touch(), 0);
       this.#context.requests.turn.send(this);
       const error = await stored;
       if (error !== undefined) throw new RequestError(error, 'the change of the job may not be stored; try again');
@@ -351,6 +349,17 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     } finally {
       this.#alterations--;
     }
+  }
+
+  /** @throws RequestError */
+  async #readAndAlter(offset: Offset, action: JobAction): Promise<JobOutcome> {
+    const state = this.#currentState();
+    for (let range = state.toRead(offset); range !== undefined; range = this.#currentState().toRead(offset)) {
+      if (!state.mayAlter && state.isNew(offset)) break;
+      await this.#reader.readAside(state, range);
+    }
+    const deliveredUntilMs = offset < this.#leader.epochStart ? this.#predecessorEndWallMs : -1;
+    return alterJob(state, { offset, action, deliveredUntilMs });
   }
 
   /** @throws RequestError */

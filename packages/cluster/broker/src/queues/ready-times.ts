@@ -1,5 +1,5 @@
 import type { Measure } from './record-runs.ts';
-import type { RecordState } from './record-state.ts';
+import { isUnread, type RecordState } from './record-state.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -15,7 +15,7 @@ export interface ReadyTimes {
 /** Returns the measures for a delivery limit. Searches keep their results for each function, so keep these. */
 export function readyTimes(deliveriesMax: number): ReadyTimes {
   const withoutDelayed = (state: RecordState): number => {
-    const isReady = state.kind === 'unread' || (state.kind === 'available' && !hasOneAttemptLeft(state, deliveriesMax));
+    const isReady = isUnread(state) || (state.kind === 'available' && !hasOneAttemptLeft(state, deliveriesMax));
     return isReady && !state.isHeld ? state.dueMs : NEVER;
   };
   return {

@@ -58,6 +58,11 @@ export function listOf({ waiting, listed, passedMs, dueMs }: RecordState): reado
   return waiting !== undefined && passedMs >= dueMs ? waiting.offsets : listed;
 }
 
+/** Whether the records are read in their turn, and not at a time. `unread-lists.ts` explains the second case. */
+export function isUnread({ kind, listed, dueMs }: RecordState): boolean {
+  return kind === 'unread' || (listed !== undefined && dueMs === 0);
+}
+
 /** Whether the log must be read to learn which of the records wait, and until when. */
 export function needsReading({ kind, waiting }: RecordState): boolean {
   return kind === 'unread' || (kind === 'delayed' && waiting === undefined);

@@ -20,6 +20,7 @@ import {
   DUE_BY_REQUEST,
   isDone,
   isFinished,
+  isUnread,
   joinedEqual,
   listOf,
   needsReading,
@@ -29,6 +30,8 @@ import {
   UNREAD,
 } from './record-state.ts';
 import { type UnfinishedRecords, unfinishedIn } from './unfinished-records.ts';
+import { listUnread } from './unread-lists.ts';
+import { hasOffset } from './waiting-records.ts';
 
 // The delivery state of one share group in one partition. Pure: takes requests and times, returns results.
 //
@@ -54,6 +57,8 @@ const RUNS_WITH_WOKEN_MAX = 30_000;
 const RUNS_WITH_LISTS_MIN = 100;
 /** Maximum number of records in those lists. Each takes up to about 4 bytes of the stored state. */
 const LISTED_MAX = 500_000;
+/** With so many, unread records get no new list. Reading them needs the rest. */
+const LISTED_UNREAD_MAX = 400_000;
 /** Share of the runs above which no job is cancelled, so that cancelling alone cannot stop a partition. */
 const ALTERED_RUNS_SHARE = 0.9;
 
@@ -167,8 +172,7 @@ export class SharePartition {
     this.#storedStart = stored.startOffset;
     this.#givenUp = stored.totals?.givenUp ?? 0;
     this.#deleted = stored.totals?.deleted ?? 0;
-    const mayList = (): boolean =>
-      this.rules.listsWaiting === true && this.runs >= RUNS_WITH_LISTS_MIN && this.#runs.sum(listedCount) < LISTED_MAX;
+    const mayList = (): boolean => this.#mayList(LISTED_MAX);
     this.#runs = new RecordRuns(stored.startOffset, (left, right, length) => {
       if (left.kind !== 'delayed' && right.kind !== 'delayed') return joinedEqual(left, right);
       return joinedDelayed(left, right, { length, runs: this.runs }, mayList);
@@ -281,7 +285,7 @@ export class SharePartition {
   /** Whether the record is unread, also by earlier leaders as far as the stored state tells. */
   isNew(offset: Offset): boolean {
     const run = this.#runs.at(offset);
-    return offset >= this.endOffset || run?.state.kind === 'unread';
+    return offset >= this.endOffset || (run !== undefined && isUnread(run.state));
   }
 
   /** Adds what was read about the records from `first` on. Records that were read before keep their state. */
@@ -314,11 +318,12 @@ export class SharePartition {
     for (const run of this.#runs.within(from)) yield* unfinishedIn(run, from);
   }
 
-  /** Returns where the log must be read to learn whether the record waits; undefined when that is known. */
-  firstToRead(offset: Offset): Offset | undefined {
-    if (this.isNew(offset)) return offset;
+  /** Returns the records that must be read to learn whether this one waits; undefined when that is known. */
+  toRead(offset: Offset): { readonly first: Offset; readonly end: Offset } | undefined {
     const run = this.#runs.at(offset);
-    return run !== undefined && needsReading(run.state) ? run.first : undefined;
+    if (run?.state.listed !== undefined && !hasOffset(run.state.listed, offset)) return undefined;
+    if (this.isNew(offset)) return { first: offset, end: offset + 1 };
+    return run !== undefined && needsReading(run.state) ? run : undefined;
   }
 
   /** Whether {@link alter} may split a run. Part of the runs is kept for deliveries. */
@@ -337,6 +342,15 @@ export class SharePartition {
         : ({ kind: 'available', dueMs: DUE_BY_REQUEST } as const);
     this.#runs.set(withRecord(run, offset, { ...fields, change }));
     this.#advance();
+    const keptEnd = Math.max(this.#order?.end ?? this.startOffset, this.#logStart);
+    listUnread(this.#runs, { offset, change, keptEnd, mayBeginList: this.#mayList(LISTED_UNREAD_MAX) });
+    this.#advance();
+  }
+
+  #mayList(listedMax: number): boolean {
+    return (
+      this.rules.listsWaiting === true && this.runs >= RUNS_WITH_LISTS_MIN && this.#runs.sum(listedCount) < listedMax
+    );
   }
 
   /** Adds the records that wait or are delayed to the tally. Returns those that cannot be told apart without reading. */
@@ -664,8 +678,8 @@ export class SharePartition {
   }
 }
 
-function restoredMs({ kind, dueMs, waiting }: RecordState): number {
-  return kind === 'delayed' && waiting === undefined ? dueMs : Number.POSITIVE_INFINITY;
+function restoredMs(state: RecordState): number {
+  return needsReading(state) && !isUnread(state) ? state.dueMs : Number.POSITIVE_INFINITY;
 }
 
 function listedCount(state: RecordState): number {

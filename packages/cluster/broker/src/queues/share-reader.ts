@@ -49,22 +49,31 @@ export class ShareReader {
     return isCommittedOnly() ? partition.lastStableOffset : partition.highWatermark;
   }
 
-  read(state: SharePartition, from: Offset, bytesMax: number): ReadBatches | Promise<ReadBatches> {
+  /** @param until batches that begin at this offset or later are left out */
+  read(
+    state: SharePartition,
+    from: Offset,
+    bytesMax: number,
+    until: Offset = Infinity,
+  ): ReadBatches | Promise<ReadBatches> {
     const { history } = this.#of.partition;
     const withAborted = this.#of.isCommittedOnly();
     const limits = { maxBytes: Math.min(bytesMax, READ_BYTES_MAX), end: this.end, minOneBatch: true, withAborted };
     const isInMemory = from >= history.memoryStart && !history.isEvicted(from);
     const read = isInMemory ? history.read(from, limits) : history.readWithin(this.#context.requests, from, limits);
     return read instanceof Promise
-      ? read.then((result) => this.#examine(state, from, result))
-      : this.#examine(state, from, read);
+      ? read.then((result) => this.#examine(state, { from, until }, result))
+      : this.#examine(state, { from, until }, read);
   }
 
-  /** Reads for the state alone, without a delivery. @throws RequestError */
-  async readAside(state: SharePartition, from: Offset, bytesMax: number): Promise<void> {
+  /** Reads for the state alone, without a delivery. It learns of no later records, which would cost runs. @throws RequestError */
+  async readAside(
+    state: SharePartition,
+    { first: from, end }: { readonly first: Offset; readonly end: Offset },
+  ): Promise<void> {
     let read: ReadResult;
     try {
-      ({ read } = await this.read(state, from, bytesMax));
+      ({ read } = await this.read(state, from, end - from === 1 ? 1 : READ_BYTES_MAX, end));
     } catch (error) {
       const { code, message } = readFault(this.#context.requests, this.#of.partition, error);
       throw new RequestError(code, message, { cause: error });
@@ -74,11 +83,17 @@ export class ShareReader {
       throw new RequestError('OFFSET_NOT_AVAILABLE', `the log has no batch at offset ${from} yet; try again`);
   }
 
-  #examine(state: SharePartition, from: Offset, read: ReadResult): ReadBatches | Promise<ReadBatches> {
+  #examine(
+    state: SharePartition,
+    { from, until }: Record<'from' | 'until', Offset>,
+    read: ReadResult,
+  ): ReadBatches | Promise<ReadBatches> {
     const { groupId, warnings, onRead } = this.#of;
     const batches = read.parts.flatMap((part) => splitBatches(part).map((batch) => ({ ...batch, part })));
     const records = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
     if (records > 0) this.recordBytes = Math.ceil(read.bytes / records);
+    // The first batch stays, because it ends a gap of compaction.
+    while (batches.length > 1 && (batches.at(-1)?.header.baseOffset ?? 0) >= until) batches.pop();
     const later: Promise<void>[] = [];
     const isNew = (offset: Offset): boolean => state.isNew(offset);
     const group = addressedGroup(this.#context, groupId);

@@ -47,8 +47,8 @@ export class Queue {
   }
 
   alter(offset: number, action: JobAction): string {
-    for (let from = this.leader.firstToRead(offset); from !== undefined; from = this.leader.firstToRead(offset))
-      this.#read(from);
+    for (let range = this.leader.toRead(offset); range !== undefined; range = this.leader.toRead(offset))
+      this.#read(range.first);
     return alterJob(this.leader, { offset, action, deliveredUntilMs: -1 }).outcome;
   }
 

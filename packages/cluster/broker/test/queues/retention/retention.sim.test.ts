@@ -35,6 +35,23 @@ describe('retention of declared queues', () => {
     },
   );
 
+  test('jobs that are cancelled before any worker leave the disk, and the others run in order after a crash', async () => {
+    const world = await QueueWorld.create('cancelled', EXPIRING, { replicas: [1, 2] });
+    const kept = Array.from({ length: 80 }, (_, index) => `k${index}`);
+    for (const text of kept) await world.send([[text], ...fillers(1)]);
+    const [admin, queue] = [world.user.admin(), { group: 'g', topic: 'q' }];
+    await world.settle(Promise.all(kept.map((_, index) => admin.cancelJob({ ...queue, id: `@0:${2 * index + 1}` }))));
+    const key = { groupId: 'g', topicId: world.topicId, partition: 0 };
+    const { batches } = await world.settle(world.broker(1).share.states.read(key, 0, []));
+    expect(batches).toMatchObject([{ state: 'delayed', waitingCount: kept.length }]);
+    await world.until(() => [1, 2].every((id) => world.log(id).sizeBytes < 12_000), 10_000);
+    await world.crash(world.leader);
+    const { jobs } = await world.settle(admin.listJobs({ ...queue, state: 'waiting' }));
+    expect(jobs.map(({ id }) => id)).toEqual(kept.map((_, index) => `@0:${2 * index}`));
+    await world.work(kept.length);
+    expect(world.ran).toEqual(kept);
+  });
+
   test('distant jobs keep no other records, on any replica, and run at their time', async () => {
     const world = await QueueWorld.create('distant', EXPIRING, { replicas: [1, 2] });
     const distant = Array.from({ length: 20 }, (_, index) => `d${index}`);
