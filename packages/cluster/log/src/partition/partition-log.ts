@@ -162,9 +162,10 @@ export interface PartitionLog extends LogStatus {
 
   /**
    * Returns the log start offset that retention with these settings would leave. Retention deletes nothing at or above
-   * the high watermark or `end`. The default of `end` is the log end.
+   * the high watermark or `end`. The default of `end` is the log end. Records younger than `ageMsMin` stay; its default is
+   * that of the log's queues.
    */
-  retainedFrom(retention: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>, end?: Offset): Offset;
+  retainedFrom(retention: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>, end?: Offset, ageMsMin?: number): Offset;
 
   /**
    * Returns the producer state for a follower whose log starts at this offset. The state must not include later

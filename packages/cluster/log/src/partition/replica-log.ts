@@ -477,13 +477,17 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     }
   }
 
-  retainedFrom(retention: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>, end: Offset = this.#at.end): Offset {
+  retainedFrom(
+    retention: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>,
+    end: Offset = this.#at.end,
+    ageMsMin: number | undefined = this.#config.queues?.ageMsMin,
+  ): Offset {
     const limits = {
       nowMs: this.#host.ageClock.nowMs(),
       endOffset: Math.min(end, this.#at.highWatermark),
       writtenEnd: this.#at.written,
       unwrittenBytes: this.unwrittenBytes,
-      ageMsMin: this.#config.queues?.ageMsMin,
+      ageMsMin,
     };
     return Math.max(expiredBelow(this.#segments.segments, retention, limits) ?? 0, this.#at.start);
   }

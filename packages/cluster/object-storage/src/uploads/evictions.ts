@@ -159,5 +159,6 @@ export class Evictions {
 function expiredEnd({ bounds, unrepaired, partition: { log } }: LedManifest, end: Offset = Infinity): Offset {
   const damage = unrepaired.find((each) => each.end > log.startOffset);
   const endMax = Math.min(bounds.safeEnd, damage?.base ?? Infinity, end);
-  return endMax <= log.startOffset ? log.startOffset : log.retainedFrom(log.config, endMax);
+  // The bucket keeps the id window of a queue, so no record is too young to be evicted.
+  return endMax <= log.startOffset ? log.startOffset : log.retainedFrom(log.config, endMax, -Infinity);
 }

@@ -80,7 +80,9 @@ export class KeptRecords {
   async measure(remote: RemoteLog, wallMs: number): Promise<void> {
     const { config, log } = this.#partition;
     if (!this.hasLocalRetention) return;
-    const job = { config: log.config, nowMs: log.ageNowMs, wallMs, laterBytes: log.bytesFrom(remote.manifest.end) };
+    // The id window of a queue does not keep records on the disks.
+    const local = { ...log.config, queues: undefined };
+    const job = { config: local, nowMs: log.ageNowMs, wallMs, laterBytes: log.bytesFrom(remote.manifest.end) };
     const measured = await retainedExtents(remote, job);
     if (this.#hasLimitsOf(config)) this.#measured = measured;
   }
