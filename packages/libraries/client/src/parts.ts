@@ -19,6 +19,6 @@ export { SHARE_OFFSETS } from './kafka/calls/share-calls.ts';
 export { OUTBOX_TABLE_DEFAULT, type OutboxTable, outboxTable, outboxTableProblem } from './outbox/outbox-table.ts';
 export { partitionKey } from './partition-name.ts';
 export { partsOf } from './parts-of.ts';
-export { checkScheduleTopic } from './schedules/schedule-log.ts';
+export { checkScheduleTopic, scheduleTopicOf } from './schedules/schedule-log.ts';
 export { TopicStore } from './store/topic-store.ts';
 export { abortable, type Deferred, deferred, delay, LinkedAbortController } from './waiting.ts';

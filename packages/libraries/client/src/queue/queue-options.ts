@@ -18,8 +18,11 @@ export interface SentJob {
   readonly id: string;
   readonly partition: number;
   readonly offset: bigint;
-  /** Whether the job was dropped because of its id. `offset` is then that of the first job. */
-  readonly duplicate: boolean;
+  /**
+   * Whether the job was dropped because of its id. `offset` is then that of the first job. Undefined if the broker could
+   * not tell: after a very late retry, or when the queue has just been deleted.
+   */
+  readonly duplicate: boolean | undefined;
 }
 
 /** A job of a declared queue. It always has a value. */

@@ -64,7 +64,12 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     const record = jobRecord(this.#declared, value, options);
     const sent = await this.#producer.send(topic, record, signal ? { delay, at, signal } : { delay, at });
     const { partition, offset } = sent;
-    return { id: id ?? `@${partition}:${offset}`, partition, offset, duplicate: sent.duplicate === true };
+    return {
+      id: id ?? `@${partition}:${offset}`,
+      partition,
+      offset,
+      duplicate: id === undefined ? false : sent.duplicate,
+    };
   }
 
   /** Cancels a job that no worker has. @throws MoldauError like `admin.cancelJob` */

@@ -79,6 +79,7 @@ export async function createScheduleTopic(client: Client, { queue, topic }: Queu
   const { replicas, addingReplicas } = present(jobs?.partitions[0], 'a partition of the queue');
   const replicationFactor = replicas.length - addingReplicas.length;
   await createTopicIfMissing(client.admin(), { name, partitions: 1, replicationFactor, configs: CONFIGS });
+  // Infinity forces a look-up: the client may still know a deleted topic of this name.
   const limits = { timeoutMs: STORE_TIMEOUT_MS, missingMs: STORE_TIMEOUT_MS, partitionsMin: Infinity };
   return (await partsOf(client).metadata.awaitTopic(name, limits)).topicId;
 }

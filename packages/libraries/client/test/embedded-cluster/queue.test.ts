@@ -193,6 +193,14 @@ test('queue: an id counts once within its window, and chooses the partition unle
   expect(await loose.send('v', { id: 'same' })).toMatchObject({ duplicate: false });
 });
 
+test('queue: a job whose id no broker has checked is not reported as new', async () => {
+  const client = connect();
+  const queue = client.queue(defineQueue('unchecked', { value }));
+  expect(await queue.send('v', { id: 'a' })).toMatchObject({ duplicate: false });
+  await client.admin().deleteGroup('unchecked');
+  await until(async () => expect((await queue.send('v', { id: 'a' })).duplicate).toBeUndefined());
+});
+
 test('queue: a sender refuses jobs after its queue was deleted, until it is set up again', async () => {
   const declared = defineQueue('deleted', { value });
   const client = connect();

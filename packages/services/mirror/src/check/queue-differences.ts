@@ -1,3 +1,4 @@
+import { scheduleTopicOf } from '@moldau/client/parts';
 import type { MirrorDifference, MirrorLink } from '@moldau/proto';
 import { copiesQueue } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
@@ -13,7 +14,7 @@ export function queueDifferences(
   const queues = declaredQueues(source.selected).filter((groupId) => !matches(link.movedGroups, groupId));
   const others = new Set(source.others.map(({ name }) => name));
   const withoutGroup = queues.filter((groupId) => !copiesQueue(link, groupId));
-  const withoutSchedules = queues.filter((groupId) => others.has(schedulesTopic(groupId)));
+  const withoutSchedules = queues.filter((groupId) => others.has(scheduleTopicOf(groupId)));
   const lacking = (names: readonly string[], what: string, remedy: string): MirrorDifference[] => {
     const message = `these declared queues are copied without their ${what}: ${someNames(names)}`;
     return names.length === 0 ? [] : [{ kind: 'queues', message, remedy }];
@@ -23,11 +24,7 @@ export function queueDifferences(
     ...lacking(
       withoutSchedules,
       'schedules, which will send no jobs here',
-      `add ${someNames(withoutSchedules.map(schedulesTopic))} to --topics`,
+      `add ${someNames(withoutSchedules.map(scheduleTopicOf))} to --topics`,
     ),
   ];
-}
-
-function schedulesTopic(groupId: string): string {
-  return `${groupId}.schedules`;
 }
