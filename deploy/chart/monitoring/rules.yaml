@@ -222,6 +222,14 @@ groups:
         annotations:
           summary: "Jobs of queue {{ $labels.name }} wait too long, because it is at its rate limit."
           description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells what to do."
+      - alert: MoldauQueueRefusing
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="queue-refusing"}[3m]))
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Queue {{ $labels.name }} has reached a limit, and refuses jobs."
+          description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` names the limit, and tells what to do."
       - alert: MoldauTransactionHanging
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="transaction-hanging"}[3m]))
         for: 5m

@@ -53,7 +53,12 @@ function aging({ name, normalMs, stepMs, endMs, config, ...series }: QueueFacts)
       isWarning: perSecond > 0 || kind !== 'queue-aging',
     }),
   ];
-  if (config.isPaused) return found('the queue is paused (`share.paused`)', 'resume it', 'queue-paused');
+  if (config.isPaused)
+    return found(
+      'the queue is paused (`share.paused`)',
+      `resume it with \`moldau queue resume ${shortened(name)}\``,
+      'queue-paused',
+    );
   if (config.rateLimit > 0 && known(series.rateLimited).some((partitions) => partitions > 0))
     return found(
       `its rate limit allows only ${counted(config.rateLimit, 'job')} in ${durationText(config.rateWindowMs)}`,

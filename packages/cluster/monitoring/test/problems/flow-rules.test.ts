@@ -21,6 +21,8 @@ const told = (problems: readonly { kind: string; summary: string; cause: string 
 const NOTHING = /^$/;
 const CONFIG = { deadLetterTopic: '', isPaused: false, rateLimit: 0, rateWindowMs: 60_000 };
 const LIMITED = { ...CONFIG, rateLimit: 5 };
+const IDLE = { waiting: flat(0), running: flat(0), oldestSeconds: flat(0), done: flat(0), failed: flat(0) };
+const QUEUE = { ...STEPS, ...IDLE, name: 'q', topic: 't', normalMs: 120_000, config: CONFIG, rateLimited: flat(0) };
 const AGING = { waiting: flat(50), oldestSeconds: steps((at) => at * 10) };
 
 test.each<[string, Partial<QueueFacts>, RegExp]>([
@@ -48,9 +50,12 @@ test.each<[string, Partial<QueueFacts>, RegExp]>([
   ['abandoned', { ...AGING, oldestSeconds: flat(400_000) }, NOTHING],
   ['nightly', { ...AGING, normalMs: 90_000_000 }, NOTHING],
 ])('queue rules: %s', (_, given, expected) => {
-  const idle = { waiting: flat(0), running: flat(0), oldestSeconds: flat(0), done: flat(0), failed: flat(0) };
-  const queue = { name: 'q', topic: 't', normalMs: 120_000, config: CONFIG, rateLimited: flat(0) };
-  expect(told(queueProblems({ ...STEPS, ...idle, ...queue, ...given }))).toMatch(expected);
+  expect(told(queueProblems({ ...QUEUE, ...given }))).toMatch(expected);
+});
+
+test('queue rules: a pause names the command that ends it', () => {
+  const [problem] = queueProblems({ ...QUEUE, ...AGING, config: { ...CONFIG, isPaused: true } });
+  expect(problem?.nextStep).toContain('`moldau queue resume q`');
 });
 
 const task = (state: string, ageMs = 600_000): ReportedTask => ({
