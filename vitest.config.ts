@@ -21,7 +21,12 @@ const TIMED = ['packages/foundation/host/test/grpc/rpc', 'test-e2e/hostile-bytes
 );
 
 /** Tests of real processes that run only at night. */
-const NIGHTLY = ['test-e2e/interop/frameworks/**', 'test-e2e/interop/failover/**', 'test-e2e/move/**'];
+const NIGHTLY = [
+  'test-e2e/interop/frameworks/**',
+  'test-e2e/interop/failover/**',
+  'test-e2e/move/**',
+  'test-e2e/queues/**',
+];
 
 /** One file at a time, after all others: a loaded machine would make their deadlines meaningless. */
 const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };

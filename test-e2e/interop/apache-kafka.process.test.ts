@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { KafkaPeer, LoneKafka } from '@moldau/bench';
-import { type Client, createClient, string } from '@moldau/client';
+import { type Client, createClient, defineQueue, string } from '@moldau/client';
 import { SourceDriver } from '@moldau/connect';
 import { kafkaSource } from '@moldau/connectors';
 import { startConsole } from '@moldau/console';
@@ -132,6 +132,32 @@ if (IS_NIGHTLY)
       expect.objectContaining({ name: 'share.auto.offset.reset', value: 'earliest' }),
     );
   });
+
+test('queues: what Apache Kafka lacks is refused, and the error names Moldau', async (context) => {
+  if (kafka === undefined) return context.skip(missing);
+  const { client } = kafka;
+  const admin = client.admin();
+  await admin.createTopics([{ name: 'plain', partitions: 1, replicationFactor: 1 }]);
+  const of = { group: 'plain', topic: 'plain' };
+  const declared = defineQueue('declared', { value: string() });
+  const calls = {
+    orderBy: () => client.worker('plain', { group: 'plain', orderBy: 'key' }, () => undefined).closed,
+    send: () => client.queue(declared).send('v'),
+    worker: () => client.worker(declared, {}, () => undefined).closed,
+    ensureQueue: () => client.ensureQueue(declared),
+    listJobs: () => admin.listJobs(of),
+    cancelJob: () => admin.cancelJob({ ...of, id: 'a' }),
+    runJob: () => admin.runJob({ ...of, id: '@0:0' }),
+    pauseQueue: () => admin.pauseQueue('plain'),
+  };
+  for (const [name, call] of Object.entries(calls)) {
+    const error = await Promise.resolve()
+      .then<unknown>(call)
+      .catch((thrown: unknown) => thrown);
+    expect(error, name).toMatchObject({ code: 'UNSUPPORTED_VERSION', message: expect.stringContaining('Moldau') });
+  }
+  expect(await admin.listTopics()).not.toContain('declared');
+});
 
 test('KafkaSource reads Apache Kafka, and hides its aborted records', async (context) => {
   if (kafka === undefined) return context.skip(missing);

@@ -89,7 +89,8 @@ export interface InteropClient {
   send(topic: string, samples: readonly Sample[], options?: SendOptions): Promise<readonly (string | undefined)[]>;
   /** Sends one record with each login. Returns the error for each; undefined if it was acknowledged. */
   logIn(topic: string, attempts: readonly LoginAttempt[]): Promise<readonly (string | undefined)[]>;
-  stream(topic: string, options?: SendOptions): ValueStream;
+  /** `onError` gets the error of each value that fails. kcat reports none before its end. */
+  stream(topic: string, options?: SendOptions, onError?: (error: string) => void): ValueStream;
   /** Reads up to `count` records of these topics, from the beginning or from a time. */
   read(topics: readonly string[], count: number, fromMs?: number): Promise<readonly ReadRecord[]>;
   /**

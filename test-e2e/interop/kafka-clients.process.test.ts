@@ -8,6 +8,7 @@ import { consoleToolCases } from './console-tools.ts';
 import { groupFeatures } from './groups.ts';
 import { type Codec, type ReadRecord, type Sample, sampleOf } from './interop-client.ts';
 import { pageExampleCases } from './page-examples.ts';
+import { queueCases } from './queues.ts';
 import {
   aroundFeatures,
   clientOf,
@@ -247,6 +248,7 @@ groupFeatures();
 administrationFeatures();
 consoleToolCases();
 transactionCases();
+if (IS_NIGHTLY) queueCases();
 pageExampleCases();
 
 describe('killed leader', () => {

@@ -67,10 +67,11 @@ export class ScriptClient implements InteropClient {
     return errors;
   }
 
-  stream(topic: string, options: SendOptions = {}): ValueStream {
+  stream(topic: string, options: SendOptions = {}, onError?: (error: string) => void): ValueStream {
     const values: string[] = [];
     const acknowledged: string[] = [];
-    const process = this.#start('produce', produceOptions(topic, options), ({ sent }) => {
+    const process = this.#start('produce', produceOptions(topic, options), ({ sent, error }) => {
+      if (error !== undefined) onError?.(error);
       const value = sent === undefined ? undefined : values[sent];
       if (value !== undefined) acknowledged.push(value);
     });
