@@ -1,6 +1,6 @@
 export { activeController, ensureTopic, type PartitionFacts, partitionsOf } from './cluster-facts.ts';
 export { DOWNLOADS, downloadFolder, fillOnce } from './download-cache.ts';
-export { ensureConda, ensureInstalled, ensureJars, KAFKA_VERSION } from './installed.ts';
+export { ensureConda, ensureInstalled, ensureJars, ensureNpm, KAFKA_VERSION } from './installed.ts';
 export { killOnExit } from './kill-on-exit.ts';
 export { withLock } from './lock.ts';
 export { html, Markup } from './markup.ts';

@@ -54,6 +54,15 @@ export async function ensureInstalled(
   return folder;
 }
 
+/** Installs npm packages (`name@version`) without their scripts, and returns the folder of their project. @throws DevError */
+export function ensureNpm(wanted: Installation): Promise<string> {
+  return ensureInstalled(wanted, async (folder, step) => {
+    writeFileSync(path.join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
+    const quiet = ['--no-package-lock', '--no-audit', '--no-fund', '--ignore-scripts'];
+    await step('npm', ['install', '--prefix', folder, ...quiet, ...wanted.packages]);
+  });
+}
+
 /** Installs packages of conda-forge (`name=version`), and returns the folder with their `bin`. @throws DevError */
 export async function ensureConda(wanted: Installation): Promise<string> {
   const create = ['create', '--quiet', '--yes', '--override-channels', '--channel', 'conda-forge'];

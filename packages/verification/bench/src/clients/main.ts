@@ -1,14 +1,14 @@
 /** npm run bench -- clients: compares clients for JavaScript at one broker. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createClient } from '@moldau/client';
-import { ensureInstalled, runScript, runTool } from '@moldau/harness';
+import { ensureNpm, runScript, runTool } from '@moldau/harness';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { LoneKafka } from '../against/contestants/lone-kafka.ts';
-import { summarize } from '../against/statistics.ts';
 import { MEASURES, type Measure } from '../client-run/measures.ts';
 import { recordValue } from '../client-run/record-value.ts';
+import { FigureTable } from '../figure-table.ts';
 import { CLIENTS_USAGE, type ClientsOptions, clientsOptions } from './clients-options.ts';
 
 const CLIENTS = ['moldau', 'kafkajs', '@platformatic/kafka'] as const;
@@ -19,12 +19,7 @@ const WARM_UP: readonly Measure[] = ['latency-under-load', 'produce'];
 const PARTITIONS = 6;
 const FILLED = { topic: 'filled', records: 200_000 };
 const READY_MS = 120_000;
-/** Width of the longest name of a figure, with a space after it. */
-const FIGURE_WIDTH = 36;
 const RUN_MS_MAX = 60_000;
-
-/** Values of each round, by figure and client. */
-type ValuesByFigure = Map<string, Map<string, number[]>>;
 
 await runScript({ usage: CLIENTS_USAGE, read: (argv) => clientsOptions(argv.slice(1)), run: main });
 
@@ -33,14 +28,14 @@ async function main(options: ClientsOptions): Promise<number> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(signal, () => stop.abort(new DevError(`stopped by ${signal}`)));
   }
-  const folder = await installClients(stop.signal);
+  const folder = await ensureNpm({ name: 'clients', packages: PACKAGES, signal: stop.signal });
   mkdirSync(options.data, { recursive: true });
   const data = mkdtempSync(path.join(options.data, '.moldau-bench-'));
   try {
     const broker = await startBroker(options, path.join(data, 'broker'), stop.signal);
     try {
       const measured = await measureAll(options, { address: broker.address, folder, signal: stop.signal });
-      process.stdout.write(`\n${tableOf(measured)}`);
+      process.stdout.write(`\n${measured.text('moldau')}`);
     } finally {
       await broker.close();
     }
@@ -48,14 +43,6 @@ async function main(options: ClientsOptions): Promise<number> {
     rmSync(data, { recursive: true, maxRetries: 20, retryDelay: 100 });
   }
   return 0;
-}
-
-async function installClients(signal: AbortSignal): Promise<string> {
-  return await ensureInstalled({ name: 'clients', packages: PACKAGES, signal }, async (folder, step) => {
-    writeFileSync(path.join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
-    const quiet = ['--no-package-lock', '--no-audit', '--no-fund', '--ignore-scripts'];
-    await step('npm', ['install', '--prefix', folder, ...quiet, ...PACKAGES]);
-  });
 }
 
 interface Broker {
@@ -73,8 +60,8 @@ async function startBroker({ broker }: ClientsOptions, directory: string, signal
 async function measureAll(
   { rounds, seconds }: ClientsOptions,
   { address, folder, signal }: { readonly address: string; readonly folder: string; readonly signal: AbortSignal },
-): Promise<ValuesByFigure> {
-  const measured: ValuesByFigure = new Map();
+): Promise<FigureTable> {
+  const measured = new FigureTable();
   let runs = 0;
   const run = async (client: string, measure: Measure): Promise<Record<string, number>> => {
     const topic = await newTopic(address, `${measure}-${runs++}`);
@@ -95,10 +82,7 @@ async function measureAll(
       for (const client of [...CLIENTS.slice(first), ...CLIENTS.slice(0, first)]) {
         const figures = await run(client, measure);
         process.stderr.write(`round ${round + 1} of ${rounds}, ${client}: ${JSON.stringify(figures)}\n`);
-        for (const [name, value] of Object.entries(figures)) {
-          const ofFigure = measured.get(name) ?? new Map<string, number[]>();
-          measured.set(name, ofFigure.set(client, [...(ofFigure.get(client) ?? []), value]));
-        }
+        measured.add(client, figures);
       }
     }
   }
@@ -122,22 +106,4 @@ async function newTopic(address: string, name: string): Promise<string> {
   await using client = createClient({ bootstrap: [`kafka://${address}`] });
   await client.admin().createTopics([{ name, partitions: PARTITIONS }], { timeoutMs: READY_MS });
   return name;
-}
-
-/** Median, lowest and highest value, and the ratio of the median to that of `@moldau/client`. */
-function tableOf(measured: ValuesByFigure): string {
-  const lines: string[] = [];
-  for (const [figure, clients] of measured) {
-    const ours = summarize(clients.get('moldau') ?? [])?.median ?? Number.NaN;
-    for (const [client, values] of clients) {
-      const { median, lowest, highest } = summarize(values) ?? { median: NaN, lowest: NaN, highest: NaN };
-      const digits = figure.endsWith('records/s') ? 0 : 2;
-      const [middle, low, high] = [median, lowest, highest].map((value) => value.toFixed(digits));
-      const range = `(${low} to ${high})`.padEnd(24);
-      lines.push(
-        `${figure.padEnd(FIGURE_WIDTH)}${client.padEnd(22)}${middle?.padStart(10)} ${range}${(median / ours).toFixed(2)}`,
-      );
-    }
-  }
-  return `${lines.join('\n')}\n`;
 }
