@@ -133,10 +133,14 @@ export function outboxCases(server: () => DatabaseServer): void {
         async () => (await server().sql('CHECKPOINT', 'SHOW synchronous_standby_names'))[0]?.[0] === 'absent',
       );
       const committed = commitNotes('second');
-      await until('the task waits', async () => {
-        expect(await task.readFor(5)).toEqual([]);
-        return /synchronous standby/.test(task.status.note ?? '');
-      }).finally(() => standbys(''));
+      try {
+        await until('the task waits', async () => {
+          expect(await task.readFor(5)).toEqual([]);
+          return /synchronous standby/.test(task.status.note ?? '');
+        });
+      } finally {
+        await standbys('');
+      }
       await committed;
       expect(textsOf(await task.read(1, READ_MS))).toEqual(['second']);
       await untilEmpty();

@@ -78,7 +78,7 @@ test.for(['x', 'xy', 'xyz'])(
     };
     const sendBack = async (end: bigint): Promise<number> => {
       await using sender = await openSender(client, 'log', call.signal);
-      const steps = resend(await unsent(end), sender, { partitionCounts: new Map([['jobs', 1]]) });
+      const steps = resend(await unsent(end), sender, { partitionCounts: new Map([['jobs', 1]]), declared: new Map() });
       let sent = 0;
       for await (const count of steps) sent += count;
       return sent;

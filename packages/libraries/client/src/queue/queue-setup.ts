@@ -22,7 +22,7 @@ export interface QueueParts {
   readonly registrations: Registrations | undefined;
 }
 
-export const QUEUE_GROUPS = 'queue.groups';
+const QUEUE_GROUPS = 'queue.groups';
 const GETS_ALL_JOBS: Configs = { 'share.auto.offset.reset': 'earliest', 'share.isolation.level': 'read_committed' };
 /** Default time for all attempts of a setup. It covers the election of a controller and of leaders. */
 const SETUP_TIMEOUT_MS = 60_000;

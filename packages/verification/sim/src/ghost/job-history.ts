@@ -84,7 +84,7 @@ export type JobEvent =
   | { readonly kind: 'stored'; readonly job: GhostJob; readonly wallMs: number }
   /** An offset was replicated without a record. */
   | ({ readonly kind: 'gap' } & JobPlace)
-  | ({ readonly kind: 'answered'; readonly send: Send; readonly duplicate: boolean } & JobPlace)
+  | ({ readonly kind: 'answered'; readonly send: Send; readonly duplicate: boolean | undefined } & JobPlace)
   | { readonly kind: 'delivered'; readonly job: GhostJob; readonly delivery: Delivery }
   | ({ readonly kind: 'started' | 'letter'; readonly queue: string } & JobPlace & JobContent)
   | { readonly kind: 'altered'; readonly alteration: Alteration }

@@ -94,7 +94,7 @@ class Sender {
       ? this.#plainProducer().send(topic, { key, value }, time)
       : queue.send(value, { key, id, ...time }));
     const place = { partition: sent.partition, offset: Number(sent.offset) };
-    world.ghost.jobs.add({ kind: 'answered', send, ...place, duplicate: sent.duplicate === true });
+    world.ghost.jobs.add({ kind: 'answered', send, ...place, duplicate: id === undefined ? false : sent.duplicate });
     if (!random.chance(plan.alteredShare)) return;
     // About when the job is due, so that the call races with its delivery.
     await sleep(ports, random.between(0, 1.2 * Math.min(dueMs - wallMs, DELAY_MS_MAX)));

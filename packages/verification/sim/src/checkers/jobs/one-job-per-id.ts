@@ -38,8 +38,8 @@ function isTrue(answer: Extract<JobEvent, { kind: 'answered' }>, jobs: JobHistor
   const { send, duplicate } = answer;
   const job = jobs.at(send.queue, answer);
   if (job !== undefined) return duplicate ? firstJobs(send, jobs).includes(job) : job.value === send.value;
-  // A new leader cannot tell a retry that it was a duplicate once retention has deleted the first job.
-  return !duplicate && firstJobs(send, jobs).some(({ isDeleted }) => isDeleted());
+  // Once retention has deleted the first job, a new leader cannot tell that a retry was a duplicate, and says so.
+  return duplicate === undefined && firstJobs(send, jobs).some(({ isDeleted }) => isDeleted());
 }
 
 /** Returns the jobs for which a send may have been dropped; none if it has made a job. */
