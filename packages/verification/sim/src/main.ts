@@ -37,6 +37,8 @@ const SEEDS_PER_UNITS = 7;
 /** After one of this many nightly seeds, a seed with jobs and the same number runs in addition. */
 const SEEDS_PER_JOBS = 23;
 const CI_JOB_SEEDS = IS_NIGHTLY ? 48 : 4;
+/** They have found a false deletion by stale metadata, a lost answer about a duplicate, and a late acknowledgement. */
+const FAILED_JOB_SEEDS = [154, 389, 480];
 const CI_UNIT_SEEDS = IS_NIGHTLY ? 12 : 2;
 const CI_TIERED_SEEDS = IS_NIGHTLY ? 12 : 4;
 const CI_MIXED_SEEDS = IS_NIGHTLY ? 16 : 6;
@@ -85,6 +87,7 @@ function* seedsOf({
   for (let seed = 1; seed <= CI_TIERED_SEEDS; seed++) yield { seed, only, planted, isTiered: true };
   for (let seed = 1; seed <= CI_MIXED_SEEDS; seed++) yield { seed, only, planted, isMixed: true };
   for (let seed = 1; seed <= CI_JOB_SEEDS; seed++) yield { seed, only, planted, hasJobs: true };
+  for (const seed of FAILED_JOB_SEEDS) yield { seed, only, planted, hasJobs: true };
 }
 
 async function runOne(job: Job, trace: boolean): Promise<boolean> {

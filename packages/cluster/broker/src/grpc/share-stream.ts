@@ -316,7 +316,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     }
     const dueMs = delayMs > 0 ? this.#context.clock.wallMs() + delayMs : 0;
     subscription.led
-      .acknowledge(this.#memberId, [{ first, end, type, dueMs }], request.error)
+      .acknowledge(this.#memberId, [{ first, end, type, dueMs, deliveryCount: request.deliveryCount }], request.error)
       .then((error) => this.#answer(correlation, error))
       .catch(this.#context.stopProcess);
   }

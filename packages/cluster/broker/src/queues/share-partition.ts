@@ -75,6 +75,8 @@ export interface Acknowledgement {
   readonly type: AcknowledgeType;
   /** Released records wait until this Unix time in ms; 0: not at all. */
   readonly dueMs?: number;
+  /** The delivery that it is about. Default and 0: any. */
+  readonly deliveryCount?: number;
 }
 
 /** Records `[first, end)` that a member has acquired. */
@@ -401,10 +403,17 @@ export class SharePartition {
    */
   acknowledge(memberId: string, acknowledgements: readonly Acknowledgement[], now: ShareNow): AcknowledgeResult {
     let from = 0;
-    for (const { first, end } of acknowledgements) {
+    for (const { first, end, deliveryCount = 0 } of acknowledgements) {
       if (first < from || end <= first) return { error: 'INVALID_REQUEST' };
       from = end;
       if (!this.#isAcquiredBy(memberId, first, end)) return { error: 'INVALID_RECORD_STATE' };
+      // The member may have got the record again since. The late outcome must not free its key while that attempt runs.
+      if (
+        this.#order !== undefined &&
+        deliveryCount > 0 &&
+        deliveryCount < (this.#runs.at(first)?.state.deliveryCount ?? 0)
+      )
+        return { error: 'INVALID_RECORD_STATE' };
     }
     // A lock is not stored, so a renewal is no change.
     const change = acknowledgements.some(({ type }) => type !== 'renew') ? ++this.#change : 0;

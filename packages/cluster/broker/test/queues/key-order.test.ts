@@ -184,6 +184,18 @@ test('order by key: turning it on also orders the jobs that were read or have fa
   expect(work(queue, () => expect(queue.leader.locks).toBe(1))).toEqual([1, 2, 3]);
 });
 
+test('order by key: the late outcome of an attempt does not end the next attempt of the same member', () => {
+  const queue = new Queue(10, ORDERED);
+  for (let count = 0; count < 2; count++) send(queue, 0, 0);
+  expect(queue.take(2)).toEqual([0]);
+  queue.leader.tick({ ...queue.now, ms: FAR_MS });
+  expect(queue.take(2)).toEqual([0]);
+  const accept = (deliveryCount: number) =>
+    queue.leader.acknowledge('m', [{ first: 0, end: 1, type: 'accept', deliveryCount }], queue.now).error;
+  expect([accept(1), work(queue)]).toEqual(['INVALID_RECORD_STATE', []]);
+  expect([accept(2), work(queue)]).toEqual([undefined, [1]]);
+});
+
 test('cancel: every second of 30,000 delayed jobs is cancelled in few runs, and stays so after a failover', () => {
   const queue = new Queue(500, { listsWaiting: true });
   for (let count = 0; count < 30_000; count++) send(queue, 5000 + count);

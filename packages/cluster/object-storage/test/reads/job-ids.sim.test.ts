@@ -26,7 +26,7 @@ test('job ids: a new leader reads its window from the bucket, and accepts no id 
   await world.send([recordAt(30)]);
   world.bucket.heal();
   await world.run(5000);
-  expect((await sendJob(world)).jobIds).toEqual({ duplicates: [{ index: 0, firstOffset: 0 }] });
+  expect((await sendJob(world)).jobIds).toEqual({ duplicates: [{ index: 0, firstOffset: 0 }], unknown: [] });
 });
 
 test('job ids: a dropped job does not count as compaction, so a fork can end before it', async () => {

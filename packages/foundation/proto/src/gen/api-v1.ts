@@ -246,25 +246,39 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
 export interface JobIdCheck {
   /** The records that were dropped, in order. Their offsets stay without a record. */
   readonly duplicates: readonly DuplicateJob[];
+  /** Indexes of the records of a repeated batch whose first jobs the broker has forgotten. */
+  readonly unknown: readonly number[];
 }
 export const JobIdCheck: MessageCodec<JobIdCheck> = messageCodec<JobIdCheck>({
-  empty: () => ({ duplicates: [] }),
+  empty: () => ({ duplicates: [], unknown: [] }),
   write(w, m) {
     for (const item of m.duplicates) writeNested(w, 10, DuplicateJob, item);
+    if (m.unknown.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.unknown) w.int32(item);
+      w.ldelim();
+    }
   },
   read(r, end) {
     const duplicates: DuplicateJob[] = [];
+    const unknown: number[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
           duplicates.push(readNested(r, DuplicateJob));
           break;
+        case 16:
+          unknown.push(r.int32());
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) unknown.push(r.int32());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { duplicates };
+    return { duplicates, unknown };
   },
 });
 
@@ -9189,9 +9203,14 @@ export interface ShareAcknowledgement {
    * characters. The leader keeps them in memory only. Older brokers ignore the field.
    */
   readonly error: string;
+  /**
+   * The delivery that is acknowledged. With share.order=key, a late outcome of an earlier one gets INVALID_RECORD_STATE.
+   * 0: any delivery.
+   */
+  readonly deliveryCount: number;
 }
 export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageCodec<ShareAcknowledgement>({
-  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '' }),
+  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '', deliveryCount: 0 }),
   write(w, m) {
     if (m.correlation !== 0) w.uint32(8).uint32(m.correlation);
     if (m.subscription !== 0) w.uint32(16).uint32(m.subscription);
@@ -9200,6 +9219,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     if (m.outcome !== shareOutcomeCodec.empty) w.uint32(40).int32(shareOutcomeCodec.number(m.outcome));
     if (m.delayMs !== 0) int64Write(w.uint32(48), m.delayMs);
     if (m.error !== '') w.uint32(58).string(m.error);
+    if (m.deliveryCount !== 0) w.uint32(64).int32(m.deliveryCount);
   },
   read(r, end) {
     let correlation: number = 0;
@@ -9209,6 +9229,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     let outcome: ShareOutcome = shareOutcomeCodec.empty;
     let delayMs: number = 0;
     let error: string = '';
+    let deliveryCount: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9233,11 +9254,14 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
         case 58:
           error = r.string();
           break;
+        case 64:
+          deliveryCount = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error };
+    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error, deliveryCount };
   },
 });
 

@@ -125,7 +125,7 @@ export class ProducerBatch implements InFlightBatch {
 
   /** Whether it has jobs with ids, of which no broker has said whether they are duplicates. */
   get hasUnconfirmedIds(): boolean {
-    return this.#withIds !== undefined && this.jobIds === undefined;
+    return this.#withIds !== undefined && this.jobIds?.unknown.length !== 0;
   }
 
   fits(record: EncodedRecord, batchBytesMax: number): boolean {
@@ -268,6 +268,7 @@ export class ProducerBatch implements InFlightBatch {
     this.#settled = true;
     // After a retry, the first attempt may still wait in the socket of another broker.
     this.#leavePool({ isReusable: this.attempts === 1 });
+    for (const index of this.jobIds?.unknown ?? []) this.#withIds?.delete(index);
     const firsts = this.jobIds && new Map(this.jobIds.duplicates.map(({ index, firstOffset }) => [index, firstOffset]));
     for (let index = 0; index < this.#settlements.length; index++) {
       const first = firsts?.get(index);

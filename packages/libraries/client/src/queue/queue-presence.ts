@@ -1,10 +1,9 @@
 import type { AbortSignalLike, Clock } from '@moldau/base';
-import { MoldauError, unlessError } from '../errors.ts';
+import { MoldauError } from '../errors.ts';
 import { jobTimeOf } from '../ports.ts';
 import { LinkedAbortController } from '../waiting.ts';
-import { GroupConfigs } from '../worker/group-configs.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
-import { ensureQueue, listsQueue, type QueueParts } from './queue-setup.ts';
+import { ensureQueue, hasQueue, type QueueParts } from './queue-setup.ts';
 
 /** Age of the last check from which a send starts another one beside it. */
 const CHECK_AGE_MS = 2_000;
@@ -73,12 +72,10 @@ export class QueuePresence {
   }
 
   async #lookForQueue(): Promise<void> {
-    const { source } = this.#parts;
+    const { source, admin } = this.#parts;
     const [queue, topic] = [this.#queue.name, this.#queue.topic.name];
     try {
-      const configs = new GroupConfigs(source, queue, this.#aborter);
-      const described = configs.describe({ type: 'topic', name: topic }, { timeoutMs: CHECK_TIMEOUT_MS });
-      if (listsQueue((await unlessError('UNKNOWN_TOPIC_OR_PARTITION', described)) ?? {}, queue)) {
+      if (await hasQueue(admin, { queue, topic }, { timeoutMs: CHECK_TIMEOUT_MS, signal: this.#aborter })) {
         this.#deleted = undefined;
       } else if (this.#deleted === undefined) {
         const reason = `queue ${queue} was deleted, and its jobs do not run: start a worker or call client.ensureQueue to create it again`;

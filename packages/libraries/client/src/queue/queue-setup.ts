@@ -191,8 +191,30 @@ export async function ensureQueue(
   }
 }
 
+/**
+ * Whether a topic has the declared queue. One broker may lack a recent change, so it is absent only if all brokers in
+ * service say so.
+ *
+ * @throws MoldauError
+ */
+export async function hasQueue(
+  admin: Admin,
+  { queue, topic }: Readonly<Record<'queue' | 'topic', string>>,
+  options: AdminOptions,
+): Promise<boolean> {
+  const isListedAt = async (broker?: { readonly brokerId: number }): Promise<boolean> => {
+    const asked = admin.describeConfigs([{ type: 'topic', name: topic }], { ...options, ...broker });
+    const entries = (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', asked))?.[0]?.entries ?? [];
+    return listsQueue(Object.fromEntries(entries.map(({ name, value }) => [name, value])), queue);
+  };
+  if (await isListedAt()) return true;
+  const { brokers } = await admin.describeCluster(options);
+  const inService = brokers.filter(({ fenced }) => !fenced);
+  return (await Promise.all(inService.map(({ brokerId }) => isListedAt({ brokerId })))).includes(true);
+}
+
 /** Whether these configs of a topic make the group a declared queue. */
-export function listsQueue(configs: Configs, name: string): boolean {
+function listsQueue(configs: Configs, name: string): boolean {
   return (configs[QUEUE_GROUPS] ?? '').split(',').some((each) => each.trim() === name);
 }
 

@@ -2,7 +2,7 @@ import type { Clock } from '@moldau/base';
 import { checkText } from '../checks.ts';
 import type { Client } from '../client.ts';
 import { jobIdOf } from '../cluster/job-ids.ts';
-import { MoldauError, unlessError } from '../errors.ts';
+import { MoldauError } from '../errors.ts';
 import { partsOf } from '../parts-of.ts';
 import { jobTimeOf } from '../ports.ts';
 import { scheduleTopicOf } from '../schedules/schedule-log.ts';
@@ -13,7 +13,7 @@ import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
 import type { SentJob } from './queue-options.ts';
-import { listsQueue } from './queue-setup.ts';
+import { hasQueue } from './queue-setup.ts';
 import { scheduleSettings } from './schedule-options.ts';
 
 /** What the schedules of a queue use of their client. */
@@ -100,9 +100,7 @@ export class Schedules {
   /** This also keeps whoever may write a definition from sending to other topics with the rights of an operator. */
   async #checkQueue(topic: string): Promise<void> {
     const { client, queue } = this.#context;
-    const asked = client.admin().describeConfigs([{ type: 'topic', name: topic }], { timeoutMs: RUN_TIMEOUT_MS });
-    const entries = (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', asked))?.[0]?.entries ?? [];
-    if (listsQueue(Object.fromEntries(entries.map(({ name, value }) => [name, value ?? ''])), queue)) return;
+    if (await hasQueue(client.admin(), { queue, topic }, { timeoutMs: RUN_TIMEOUT_MS })) return;
     const message = `topic ${topic} has no queue ${queue}, so the job would not run: start a worker to create the queue again`;
     throw new MoldauError('GROUP_ID_NOT_FOUND', message, { topic });
   }

@@ -495,9 +495,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     answered: (code: ErrorCode | undefined) => void,
   ): void {
     const { stream, subscription, partition } = held.from;
-    const { offset } = held;
+    const { offset, deliveryCount } = held;
     stream
-      .acknowledge({ subscription, firstOffset: offset, endOffset: offset + 1, outcome, ...failure })
+      .acknowledge({ subscription, firstOffset: offset, endOffset: offset + 1, outcome, deliveryCount, ...failure })
       .then((code: ErrorCode | undefined) => {
         if (code !== undefined) {
           // Another worker may handle the record again.

@@ -58,19 +58,20 @@ export class IdWindow {
   }
 
   /**
-   * Returns the answer for a batch that the log has at this offset; undefined if the index no longer tells. A job was
+   * Returns the answer for a batch that the log has at this offset; undefined if the offset is unknown. A job was
    * accepted if the index has it at its own offset, so every leader gives every attempt the same answer.
    */
   answer(jobs: readonly SentJob[], baseOffset: Offset): JobIdCheck | undefined {
     if (baseOffset < 0) return undefined;
     const duplicates: DuplicateJob[] = [];
+    const unknown: number[] = [];
     for (const job of jobs) {
       const offset = baseOffset + job.offsetDelta;
       const first = this.index.find(job, offset);
-      if (first === undefined) return undefined;
-      if (first.offset < offset) duplicates.push({ index: job.offsetDelta, firstOffset: first.offset });
+      if (first === undefined) unknown.push(job.offsetDelta);
+      else if (first.offset < offset) duplicates.push({ index: job.offsetDelta, firstOffset: first.offset });
     }
-    return { duplicates };
+    return { duplicates, unknown };
   }
 
   #word(at: number): number {

@@ -22,7 +22,7 @@ import { type OffsetRange, offsetSince, readJobs } from './stored-jobs.ts';
 // small, uncompressed and without duplicates, and needs no promise.
 
 const LEADER_CHANGED = produceError('NOT_LEADER_OR_FOLLOWER', 'the leader changed before the batch was appended');
-const NO_DUPLICATES: JobIdCheck = { duplicates: [] };
+const NO_DUPLICATES: JobIdCheck = { duplicates: [], unknown: [] };
 
 /** Checked batches that have the header of an id. */
 export interface JobBatch {
