@@ -137,18 +137,18 @@ test('queues: what Apache Kafka lacks is refused, and the error names Moldau', a
   if (kafka === undefined) return context.skip(missing);
   const { client } = kafka;
   const admin = client.admin();
-  await admin.createTopics([{ name: 'plain', partitions: 1, replicationFactor: 1 }]);
-  const of = { group: 'plain', topic: 'plain' };
+  await admin.createTopics([{ name: 'undeclared', partitions: 1, replicationFactor: 1 }]);
+  const of = { group: 'undeclared', topic: 'undeclared' };
   const declared = defineQueue('declared', { value: string() });
   const calls = {
-    orderBy: () => client.worker('plain', { group: 'plain', orderBy: 'key' }, () => undefined).closed,
+    orderBy: () => client.worker('undeclared', { group: 'undeclared', orderBy: 'key' }, () => undefined).closed,
     send: () => client.queue(declared).send('v'),
     worker: () => client.worker(declared, {}, () => undefined).closed,
     ensureQueue: () => client.ensureQueue(declared),
     listJobs: () => admin.listJobs(of),
     cancelJob: () => admin.cancelJob({ ...of, id: 'a' }),
     runJob: () => admin.runJob({ ...of, id: '@0:0' }),
-    pauseQueue: () => admin.pauseQueue('plain'),
+    pauseQueue: () => admin.pauseQueue('undeclared'),
   };
   for (const [name, call] of Object.entries(calls)) {
     const error = await Promise.resolve()

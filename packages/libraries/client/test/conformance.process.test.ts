@@ -374,7 +374,10 @@ describe.each(sampled(WAYS, 2))('the client and %s', (way, start) => {
     const work = () => own.worker(topic, { group: 'starters' }, () => jobs++);
     const first = work();
     await first.ready;
-    expect(warnings.splice(0)).toEqual(way === 'Apache Kafka' ? [expect.stringContaining('start_unconfirmed')] : []);
+    expect(warnings.splice(0)).toEqual([
+      expect.stringMatching(/records_skipped.* 1 earlier/),
+      ...(way === 'Apache Kafka' ? [expect.stringContaining('start_unconfirmed')] : []),
+    ]);
     await send();
     await expect.poll(() => jobs, { timeout: 30_000 }).toBe(1);
     await first.close();

@@ -24,7 +24,7 @@ test('window of ids: decides as a map of all ids does, and frees its memory', ()
     const fresh = window.newJobs(jobs, timeMs);
     expect(window.index.reserve(fresh.length)).toBe(true);
     window.accept(fresh, { offset, timeMs });
-    expect(window.answer(jobs, offset)).toEqual({ duplicates });
+    expect(window.answer(jobs, offset)).toEqual({ duplicates, unknown: [] });
   }
   window.index.expire(Infinity);
   expect(memory.bytes).toBe(0);

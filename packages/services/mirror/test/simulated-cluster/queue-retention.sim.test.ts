@@ -39,5 +39,5 @@ test('declared queue: a client with a standby does not take a full queue for a c
     await east.admin.createTopics([{ name: 't', partitions: 1, configs: { ...CONFIGS, 'queue.max.bytes': '1' } }]);
     const producer = new Client(ports, { bootstrap: east.grpc, standby: west.grpc }).producer({ value: string() });
     await producer.send('t', { value: 'first' });
-    await expect(producer.send('t', { value: 'second' })).rejects.toMatchObject({ code: 'POLICY_VIOLATION' });
+    await expect(producer.send('t', { value: 'second' })).rejects.toMatchObject({ code: 'QUEUE_FULL' });
   }));

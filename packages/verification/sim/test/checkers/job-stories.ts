@@ -67,7 +67,7 @@ function altered(
   return (jobs) => jobs.asked({ action, queue: 'q', id: `@0:${offset}` })({ outcome, mayHaveStarted });
 }
 
-function answered(offset: number, duplicate: boolean, fields: Partial<Send>): Step {
+function answered(offset: number, duplicate: boolean | undefined, fields: Partial<Send>): Step {
   return (jobs) => jobs.add({ kind: 'answered', send: sent(jobs, 9, fields), partition: 0, offset, duplicate });
 }
 
@@ -142,9 +142,10 @@ export const JOB_STORIES: Readonly<Record<string, readonly Story[]>> = {
       /stored at @0:3/,
       FIRST,
       stored(1, { id: 'b', isDeleted: () => true }),
-      answered(2, false, { id: 'b' }),
-      answered(3, false, { id: 'a' }),
+      answered(2, undefined, { id: 'b' }),
+      answered(3, undefined, { id: 'a' }),
     ),
+    story(/stored at @0:2/, FIRST, stored(1, { id: 'b', isDeleted: () => true }), answered(2, false, { id: 'b' })),
     story(/2 offsets have no record/, FIRST, answered(0, true, { id: 'a' }), gap, gap),
   ],
   'jobs/one-job-per-tick': [
