@@ -49,7 +49,12 @@ export class QueueTally {
     }
   }
 
-  addEach({ offsets, times }: WaitingRecords): void {
+  addEach({ offsets, times, dueMs }: WaitingRecords): void {
+    // Each sample of the series counts. A look at each of a million delayed records would hold up deliveries.
+    if (dueMs > this.wallMs && this.#keptUntilMs === Number.POSITIVE_INFINITY) {
+      this.delayed += offsets.length;
+      return;
+    }
     for (let index = 0; index < offsets.length; index++) this.add(offsets[index] ?? 0, 1, times[index] ?? 0);
   }
 }
