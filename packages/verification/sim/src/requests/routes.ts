@@ -1,5 +1,7 @@
 /** Finds the node that can serve a request, as a client would. These lookups are valid requests, and are not counted. */
+
 import { errorNumber, present, type UnaryMethod } from '@moldau/base';
+import { coordinatorKey, partitionForKey, SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import {
   ApiService,
   type FindCoordinatorRequest,
@@ -31,7 +33,8 @@ const NOT_COORDINATOR = errorNumber('NOT_COORDINATOR');
 
 const TO_CONTROLLER = /^(Controller|Quorum)\/|^Timeline\/(Write|List)/;
 const TO_LEADER =
-  /Produce|Fetch$|Share$|ShareAck|ListOffsets|LeaderEpoch|DeleteRecords|Markers|Mirrored|^Lag|RecordTimes/;
+  /Produce|Fetch$|Share$|ShareAck|ListOffsets|LeaderEpoch|DeleteRecords|Markers|Mirrored|^Lag|RecordTimes|Jobs?$|ShareRecords|InPartition/;
+const TO_SHARE_STATES = /^ShareCoordination\/\w+ShareStates?$/;
 const TO_TRANSACTIONS = /InitProducerId|ToTxn|EndTxn|Transactions?$/;
 const TO_GROUPS = /Group|Offset|^Heartbeat/;
 
@@ -71,6 +74,7 @@ export class Routes {
       return present(controllers.get(controllerId) ?? [...controllers.values()][0], 'a controller');
     let nodeId = brokerId;
     if (TO_TRANSACTIONS.test(name)) nodeId = await this.#coordinator(asker, { groupId: '', transactionalId });
+    else if (TO_SHARE_STATES.test(name)) nodeId = await this.#shareCoordinator(asker);
     else if (TO_LEADER.test(name) && name !== 'OffsetFetch') nodeId = leaderId;
     else if (TO_GROUPS.test(name)) nodeId = await this.#coordinator(asker, { groupId, transactionalId: '' });
     return present(brokers.get(nodeId) ?? brokers.get(brokerId), 'a broker')[protocol];
@@ -97,6 +101,13 @@ export class Routes {
       await this.#ask(asker, ApiService.createTopics, { topics: [topic], validateOnly: false });
     }
     return found;
+  }
+
+  async #shareCoordinator(asker: Asker): Promise<number> {
+    const found = await this.#ask(asker, ApiService.metadata, MetadataRequest.create({ topics: [SHARE_STATE_TOPIC] }));
+    const partitions = found?.topics[0]?.partitions ?? [];
+    if (partitions.length === 0) return -1;
+    return partitions[partitionForKey(coordinatorKey(asker.facts), partitions.length)]?.leaderId ?? -1;
   }
 
   async #coordinator(asker: Asker, request: FindCoordinatorRequest): Promise<number> {

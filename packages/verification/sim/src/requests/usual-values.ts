@@ -116,6 +116,7 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
   stateEpoch: (f) => f.stateEpoch,
   'WriteShareState.sequence': (f) => f.stateSequence + 1,
   'ListJobs.limit TakePermits.wanted': either(1, 10),
+  'ListJobs.fromOffset AlterJob.offset': () => 0,
   'FindJob.id': () => 'job',
   'MirrorQueue.state MirrorShareState.state': ({ groupId }) =>
     KeptShareState.encode(KeptShareState.create({ groupId: `${groupId}-mirrored` })),
