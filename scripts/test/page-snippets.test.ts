@@ -4,60 +4,23 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, onTestFinished, test } from 'vitest';
 import { packageFolder } from '../packages.ts';
+import { CLIENT, CLIENT_CONTEXTS } from './page-contexts/client.ts';
+import { SECURITY_CONTEXTS } from './page-contexts/security.ts';
+import { STREAMS_CONTEXTS } from './page-contexts/streams.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const IMPORT = /^import .*\n/gm;
-const CLIENT = `
-  import { type Client, createClient, json, MoldauError, string } from '@moldau/client';
-  declare const client: Client;`;
-const STREAMS = `
-  import { float64, int64, keyValueStore, streams, topic, windowed } from '@moldau/streams';
-  const builder = streams();`;
 
 /**
- * What the fragments of a page take for granted. A whole program gets none of it: a first snippet with imports, or one
- * that imports `createClient`.
+ * What the fragments of a page take for granted, by the page's path in docs/. A whole program gets none of it: a first
+ * snippet with imports, or one that imports `createClient`.
  */
-const CONTEXTS: Readonly<Record<string, string>> = {
-  client: `${CLIENT}
-    interface Order { item: string; count: number }
-    interface Invoice { total: number }
-    interface Mail { to: string }
-    declare const order: Order;
-    declare const reminder: Mail;
-    declare function bill(order: Order): Promise<void>;
-    declare function invoiceFor(order: Order): Promise<Invoice>;
-    declare function sendMail(mail: Mail, attempt: number): Promise<void>;
-    const producer = client.producer({ value: json<Mail>() });
-    const consumer = client.consumer({ group: 'billing', topics: ['shop-orders'], value: json<Order>() });`,
-  jobs: `${CLIENT}
-    import { defineQueue, defineTopic } from '@moldau/client';
-    const mails = defineQueue('mails', { value: json<{ to: string }>() });
-    const queue = client.queue(mails);`,
-  security: `${CLIENT}
-    import { readFileSync } from 'node:fs';`,
-  streams: `${CLIENT} ${STREAMS}
-    const orders = topic('orders', string(), json<{ user: string; total: number }>());
-    const perUser = topic('orders-per-user', windowed(string(), '5m'), int64());
-    const events = topic('events', string(), json<{ id: string }>());
-    const payments = topic('payments', string(), float64());
-    const accounts = builder.table(topic('accounts', string(), json<{ user: string }>()));
-    const users = builder.table(topic('users', string(), json<{ name: string }>()));`,
-  'streams-operate': `${CLIENT} ${STREAMS}`,
-  'streams-queries': `${CLIENT} ${STREAMS}
-    declare const cert: string, key: string, ca: string;
-    declare function isCustomer(cookie: string | undefined): boolean;`,
-  testing: `
-    import { expect } from 'vitest';
-    declare const cluster: import('@moldau/testing').Cluster;`,
-  'typed-topics': `${CLIENT}
-    declare const bootstrap: string[];`,
-};
+const CONTEXTS = { ...CLIENT_CONTEXTS, ...SECURITY_CONTEXTS, ...STREAMS_CONTEXTS };
 
 /** Returns the TypeScript snippets of a page as modules. A first line `// NAME.ts` names one, so that others can import it. */
 function modulesOf(page: string): [file: string, source: string][] {
   const text = readFileSync(path.join(ROOT, page), 'utf8');
-  const name = path.basename(page, '.md');
+  const name = page.replaceAll('\\', '/').replaceAll(/^docs\/|\.md$/g, '');
   return [...text.matchAll(/^```ts\n(.*?)^```$/gms)].map(({ 1: code = '', index }, position) => {
     const file = /^\/\/ ([\w-]+\.ts)\b/.exec(code)?.[1] ?? `line-${text.slice(0, index).split('\n').length}.ts`;
     const imports = code.match(IMPORT) ?? [];
@@ -98,8 +61,8 @@ function compile(modules: readonly [file: string, source: string][]): string {
   return stdout.replaceAll('\r\n', '\n');
 }
 
-test('pages: each TypeScript snippet of the README and the guides compiles under strict', () => {
-  const modules = globSync(['README.md', 'docs/guide/*.md'], { cwd: ROOT }).flatMap(modulesOf);
+test('pages: each TypeScript snippet of the README and the manual compiles under strict', () => {
+  const modules = globSync(['README.md', 'docs/{tutorial,guide,reference}/*.md'], { cwd: ROOT }).flatMap(modulesOf);
   expect(modules.length).toBeGreaterThan(20);
   const control: [string, string] = ['control.ts', 'export const text: string = null;'];
   expect(compile([...modules, control])).toBe(
