@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type LockedCluster, startLockedCluster } from './support/locked-cluster.ts';
 import { until } from './support/until.ts';
 
-/** The operations on the topic, as docs/guide/schemas.md lists them. */
+/** The operations on the topic, as docs/reference/schema-registry.md lists them. */
 const USERS: Readonly<Record<string, readonly AclOperation[]>> = {
   registry: ['read', 'write', 'create', 'describe-configs'],
   owner: ['describe', 'create', 'alter-configs'],
