@@ -1,5 +1,5 @@
 # In the root of a checkout: docker build -f deploy/Dockerfile -t moldau .
-# docs/guide/containers.md says what BASE must contain, and how to build for amd64 and arm64, or without a registry.
+# docs/reference/container-image.md says what BASE must contain, and how to build for amd64 and arm64, or without a registry.
 ARG BASE=node:24-bookworm-slim
 
 # Collects the files of the image. Its tools and caches stay behind. It runs on the platform of the image, for tini.
@@ -8,7 +8,10 @@ FROM ${BASE} AS files
 RUN command -v tini-static || { apt-get update && apt-get install -y --no-install-recommends tini; }
 # With deploy/dist and lib, if the script below has run before the build. It replaces them if they are out of date.
 COPY . /checkout
-RUN /checkout/deploy/image/install-modules.sh
+# For `moldau version`, because the build has no .git: --build-arg COMMIT=$(git describe --always --dirty --abbrev=12 --exclude='*')
+# Without it, the image has the commit of a lib that matches the sources, or else "unknown".
+ARG COMMIT=
+RUN /checkout/deploy/image/install-modules.sh && if [ -n "$COMMIT" ]; then echo "$COMMIT" >/checkout/lib/.commit; fi
 # rm: Node can require the ES modules, so only Jest needs the copies in CommonJS.
 # @moldau/connect: plugins below /opt/moldau import it.
 # chmod: the checkout may be readable only for its owner.
@@ -26,6 +29,7 @@ RUN cd /image/opt/moldau && node --input-type=module --eval "import 'level'; imp
 FROM ${BASE}
 LABEL org.opencontainers.image.title="Moldau" \
       org.opencontainers.image.description="An event-streaming platform of Apache Kafka's kind" \
+      org.opencontainers.image.version="0.2.0" \
       org.opencontainers.image.licenses="Apache-2.0"
 # A new volume gets the owner of the directory that it covers. Group 0 is for OpenShift, which chooses the user itself.
 RUN echo 'moldau:x:10001:10001::/var/lib/moldau:/bin/sh' >>/etc/passwd \

@@ -10,12 +10,12 @@ import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 
 /*
- * Follows "From open to locked without downtime" of the guide, with the flags that the page has, while producers send
+ * Follows the guide "Lock a running cluster without downtime", with the flags that the page has, while producers send
  * over gRPC and the Kafka protocol. The certificates are renewed on the way.
  */
 
-const GUIDE = readFileSync(new URL('../docs/guide/security.md', import.meta.url), 'utf8');
-const STEP_1 = [...GUIDE.matchAll(/^ +--set '?([^'\n]+)/gm)].map(([, setting = '']) => setting);
+const GUIDE = readFileSync(new URL('../docs/guide/lock-a-running-cluster.md', import.meta.url), 'utf8');
+const STEP_1 = [...GUIDE.matchAll(/^ +--set '?([^'\s]+)/gm)].map(([, setting = '']) => setting);
 const IDS = [1, 2, 3];
 const LISTENERS = ['CONTROLLER', 'GRPC', 'KAFKA', 'SASL_SSL'];
 const TOPIC = 'orders';

@@ -1,4 +1,4 @@
-# docs/guide/kubernetes.md explains these values. values.schema.json rejects all others.
+# docs/reference/helm-chart.md explains these values. values.schema.json rejects all others.
 
 # The start of the names of all resources. Default: RELEASE-moldau, or RELEASE if that contains "moldau".
 fullnameOverride: ""
@@ -72,7 +72,7 @@ brokers:
 #   caSecret: store-ca            # has ca.crt, if that store has a private authority
 #   credentialsSecret: bucket-key # has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the role of the service account NAME-broker
 #   serviceAccountAnnotations: { eks.amazonaws.com/role-arn: "arn:aws:iam::123456789012:role/history" }
-#   awaitRestore: true            # starts no services and provisions nothing, for docs/guide/backup.md. It restarts no broker
+#   awaitRestore: true            # starts no services and provisions nothing, for docs/guide/restore.md. It restarts no broker
 objectStorage: {}
 
 # Whether a machine must not have two brokers, or two controllers. With false, the scheduler only prefers that.
@@ -127,7 +127,7 @@ external:
   # Allows external access, also to the services below, with "tls.source: none".
   allowOpen: false
 
-# docs/guide/kubernetes-services.md explains the four services. Each takes these values:
+# docs/guide/kubernetes-services.md shows how to enable the four services. Each takes these values:
 #   replicas: 2                 # default of the console: 1
 #   args: [--read-only]         # further flags of its command
 #   acls: []                    # further rights of its login, as in provisioning.users

@@ -1,4 +1,4 @@
-/** Runs the commands and programs of docs/guide/http.md against `moldau gateway`. Only the address differs. */
+/** Runs the commands and programs of the pages on HTTP against `moldau gateway`. Only the address differs. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -13,7 +13,10 @@ import { browserOfFile } from '../console/browser.ts';
 import { CommandProcess } from '../support/command.ts';
 import { until } from '../support/until.ts';
 
-const GUIDE = readFileSync(path.join(import.meta.dirname, '../../docs/guide/http.md'), 'utf8');
+/** In this order, because the offsets that each page shows continue those of the one before. */
+const GUIDE = ['guide/http.md', 'reference/gateway.md', 'guide/http-consume.md']
+  .map((page) => readFileSync(path.join(import.meta.dirname, '../../docs', page), 'utf8'))
+  .join('\n');
 const env = { ...process.env, no_proxy: '*', NO_PROXY: '*' };
 const openPage = await browserOfFile();
 const site = createServer((_request, response) => {
@@ -28,6 +31,15 @@ let address: string;
 function blocks(language: string): string[] {
   const found = GUIDE.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms'));
   return [...found].map(([, text = '']) => text.replaceAll('localhost:8082', address));
+}
+
+/** Returns each shell command with the output that the page shows after it, or '' if it shows none. */
+function commands(): { command: string; shown: string }[] {
+  const found = GUIDE.matchAll(/^```sh\n([^`]*)^```\n(?:\n```text\n([^`]*)\n```)?/gm);
+  return [...found].map(([, text = '', shown = '']) => ({
+    command: text.replaceAll('localhost:8082', address),
+    shown,
+  }));
 }
 
 async function startGateway(): Promise<void> {
@@ -58,18 +70,18 @@ afterAll(async () => {
 });
 
 describe.skipIf(onPath('curl') === undefined)('guide of HTTP', () => {
-  test('each command of curl prints what its comment shows', async () => {
-    const steps = blocks('sh').flatMap((block) => block.split(/^(?=curl|printf|for)/m));
+  test('each command of curl prints what the page shows', async () => {
+    const steps = commands();
     expect(steps).toHaveLength(10);
-    for (const step of steps.filter((each) => !each.includes('event-stream'))) {
-      const { stdout } = await promisify(execFile)('sh', ['-c', step], { env });
-      const shown = [...step.matchAll(/^# (.*)/gm)].map(([, line = '']) => line).join('\n');
+    for (const { command, shown } of steps.filter((each) => !each.command.includes('event-stream'))) {
+      const { stdout } = await promisify(execFile)('sh', ['-c', command], { env });
       const pattern = shown.split('...').map((part) => part.replace(/[[\]{}.]/g, '\\$&'));
-      expect(stdout.trim(), step).toMatch(
+      expect(stdout.trim(), command).toMatch(
         shown === '' ? /"topic_name":"orders"/ : new RegExp(`^${pattern.join('.*')}$`),
       );
     }
-    const curl = spawn('sh', ['-c', `exec ${steps.find((each) => each.includes('event-stream'))}`], { env });
+    const stream = steps.find(({ command }) => command.includes('event-stream'));
+    const curl = spawn('sh', ['-c', `exec ${stream?.command}`], { env });
     let events = '';
     curl.stdout.on('data', (part) => {
       events += part;

@@ -1,4 +1,4 @@
-/** What docs/guide/kubernetes.md tells an operator to do, on six machines and under load. Each test can run alone. */
+/** What docs/guide/kubernetes*.md tell an operator to do, on six machines and under load. Each test can run alone. */
 import { X509Certificate } from 'node:crypto';
 import process from 'node:process';
 import { renewCertificates } from '@moldau/cli/authority';

@@ -174,7 +174,7 @@
   {{- with lookup "apps/v1" "StatefulSet" $root.Release.Namespace $name }}
     {{- $replicas := int $own.replicas }}
     {{- if and (lt $replicas (int .spec.replicas)) (ne $replicas (int $own.confirmScaleIn)) }}
-      {{- fail (printf "this would stop the %s from %s-%d on for good. Remove them from the cluster first (docs/guide/kubernetes.md), then set %s.confirmScaleIn=%d" $roles $name $replicas $roles $replicas) }}
+      {{- fail (printf "this would stop the %s from %s-%d on for good. Remove them from the cluster first (docs/guide/kubernetes-operate.md), then set %s.confirmScaleIn=%d" $roles $name $replicas $roles $replicas) }}
     {{- end }}
     {{- $shards := include "moldau.shards" $root | int }}
     {{- range (first .spec.template.spec.containers).ports }}
