@@ -161,11 +161,11 @@ function inJob(job: string, series: Series): [string, string][] {
   return Object.entries(series).map(([name, values]) => [name.replace('job="moldau"', `job="${job}"`), values]);
 }
 
-test('alert rules: each has cases here, and a row in the guide', () => {
+test('alert rules: each has cases here, and a row in the reference', () => {
   const alerts = [...readFileSync(RULES, 'utf8').matchAll(/- alert: (\w+)/g)].map(([, name]) => name);
-  const guide = readFileSync(new URL('../docs/guide/monitoring.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../docs/reference/monitoring.md', import.meta.url), 'utf8');
   expect(Object.keys(CASES)).toEqual(alerts);
-  expect([...guide.matchAll(/^\| `(Moldau\w+)`/gm)].map(([, name]) => name)).toEqual(alerts);
+  expect([...page.matchAll(/^\| `(Moldau\w+)`/gm)].map(([, name]) => name)).toEqual(alerts);
 });
 
 test('alert rules: promtool accepts the file', (context) => {

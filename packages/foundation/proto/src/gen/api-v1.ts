@@ -4412,7 +4412,7 @@ export const DescribeEventsResponse: MessageCodec<DescribeEventsResponse> = mess
 
 export interface ClusterEvent {
   readonly id: string;
-  /** docs/guide/monitoring.md lists the kinds. */
+  /** docs/reference/monitoring.md lists the kinds. */
   readonly kind: string;
   readonly timeMs: number;
   /** Time of the last repetition. */
@@ -4784,7 +4784,7 @@ export const ProblemRecord: MessageCodec<ProblemRecord> = messageCodec<ProblemRe
 });
 
 export interface ClusterProblem {
-  /** docs/guide/monitoring.md lists the kinds. */
+  /** docs/reference/monitoring.md lists the kinds. */
   readonly kind: string;
   readonly summary: string;
   /** Empty if it is unknown. */

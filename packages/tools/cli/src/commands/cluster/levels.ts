@@ -1,4 +1,4 @@
-/** What each level of `metadata.version` enables, and what to do for it. The guide on upgrades has the details. */
+/** What each level of `metadata.version` enables, and what to do for it. docs/reference/metadata-versions.md has the details. */
 export const LEVELS: ReadonlyMap<number, string> = new Map([
   [2, 'brokers write large appends directly to their segments'],
   [3, 'controllers confirm their leadership before they answer'],
