@@ -5,7 +5,6 @@ import process from 'node:process';
 import { expect, onTestFinished, test } from 'vitest';
 import { packageFolder } from '../packages.ts';
 import { CLIENT, CLIENT_CONTEXTS } from './page-contexts/client.ts';
-import { SECURITY_CONTEXTS } from './page-contexts/security.ts';
 import { STREAMS_CONTEXTS } from './page-contexts/streams.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -15,7 +14,7 @@ const IMPORT = /^import .*\n/gm;
  * What the fragments of a page take for granted, by the page's path in docs/. A whole program gets none of it: a first
  * snippet with imports, or one that imports `createClient`.
  */
-const CONTEXTS = { ...CLIENT_CONTEXTS, ...SECURITY_CONTEXTS, ...STREAMS_CONTEXTS };
+const CONTEXTS = { ...CLIENT_CONTEXTS, ...STREAMS_CONTEXTS };
 
 /** Returns the TypeScript snippets of a page as modules. A first line `// NAME.ts` names one, so that others can import it. */
 function modulesOf(page: string): [file: string, source: string][] {
