@@ -467,6 +467,7 @@ export class Client {
     return this.#source.standby?.listen({ onMoved }) ?? (() => undefined);
   }
 
+  /** Returns the methods that manage the cluster. They use the connections of this client, and need no closing. */
   admin(): Admin {
     return this.#admin;
   }
@@ -480,6 +481,7 @@ export class Client {
     return this.#closing;
   }
 
+  /** Calls {@link close} at the end of the block of `await using`. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }

@@ -3,6 +3,7 @@ export const TREND_STEPS = 12;
 /** Two for each third. */
 const KNOWN_MIN = 6;
 
+/** Whether the lag of a group falls or rises, and how fast. */
 export interface LagTrend {
   readonly direction: 'caught-up' | 'falling' | 'steady' | 'rising';
   /** Change of the lag. It is 0 unless the lag falls or rises. */

@@ -26,11 +26,14 @@ export const SERIES_MEASURES: {
   mirror: REPORTED,
 };
 
+/** The kind of thing that a time series is about. */
 export type SeriesScope = keyof typeof SERIES_MEASURES;
+/** The quantity that a time series measures. */
 export type SeriesMeasure = (typeof SERIES_MEASURES)[SeriesScope][number];
 
 export const SERIES_SCOPES: readonly SeriesScope[] = Object.keys(SERIES_MEASURES) as SeriesScope[];
 
+/** Selects time series. */
 export interface SeriesFilter {
   readonly scope: SeriesScope;
   /** Default, and if empty: all. */

@@ -5,6 +5,7 @@ import { CALL_OPTIONS } from '../call-options.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { MoldauError } from '../errors.ts';
 
+/** Options that each method of `Admin` takes. */
 export interface AdminOptions {
   readonly signal?: AbortSignalLike | undefined;
   /** Maximum time for all attempts, in ms; default 30,000. */

@@ -23,6 +23,7 @@ export interface CreatedTopicInfo {
   readonly replicationFactor: number;
 }
 
+/** A topic that gets more partitions. */
 export interface PartitionGrowth {
   readonly name: string;
   /** The new total. */

@@ -134,11 +134,17 @@ import { describeWritability, type Writability } from './writability.ts';
 export class Admin {
   readonly #source: ClientParts;
 
+  /** @internal Programs call `client.admin()`. */
   constructor(source: ClientParts) {
     this.#source = source;
   }
 
-  /** @throws MoldauError TOPIC_ALREADY_EXISTS, INVALID_TOPIC_EXCEPTION, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR, INVALID_CONFIG */
+  /**
+   * Creates topics. Fails for a topic that exists; `client.ensureTopic` accepts one.
+   *
+   * @throws MoldauError TOPIC_ALREADY_EXISTS, INVALID_TOPIC_EXCEPTION, INVALID_PARTITIONS,
+   * INVALID_REPLICATION_FACTOR, INVALID_CONFIG
+   */
   async createTopics(
     topics: readonly NewTopicSpec[],
     options: ChangeOptions = {},
@@ -147,7 +153,11 @@ export class Admin {
     return await createTopics(this.#source, topics, options);
   }
 
-  /** @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_TOPIC_EXCEPTION where brokers keep their own state */
+  /**
+   * Deletes topics with their records.
+   *
+   * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_TOPIC_EXCEPTION where brokers keep their own state
+   */
   async deleteTopics(names: readonly string[], options: AdminOptions = {}): Promise<void> {
     this.#checkChange('deleteTopics', options, CALL_OPTIONS);
     await deleteTopics(this.#source, names, options);
@@ -175,6 +185,7 @@ export class Admin {
     return describeTopics(this.#source, names, options, describedMetadata);
   }
 
+  /** Returns the id of the cluster and its brokers. */
   async describeCluster(options: AdminOptions = {}): Promise<ClusterDescription> {
     this.#warn('describeCluster', options, CALL_OPTIONS);
     return await describeCluster(this.#source, options);
@@ -561,7 +572,11 @@ export class Admin {
     await addVoter(this.#source, voter, options);
   }
 
-  /** @throws MoldauError VOTER_NOT_FOUND, INVALID_REQUEST */
+  /**
+   * Removes a controller from the voters of the metadata quorum.
+   *
+   * @throws MoldauError VOTER_NOT_FOUND, INVALID_REQUEST
+   */
   async removeVoter(voter: VoterIdentity, options: AdminOptions = {}): Promise<void> {
     this.#checkChange('removeVoter', options, CALL_OPTIONS);
     await removeVoter(this.#source, voter, options);

@@ -31,6 +31,7 @@ export interface StoreDescription {
   readonly usedBy: readonly string[];
 }
 
+/** Selects a restore point. */
 export interface PointChoice {
   /** The id of a cluster folder in the bucket. Default: that of this cluster. */
   readonly storeId?: string | undefined;
@@ -59,6 +60,7 @@ export interface DamagedRange {
   readonly reason: string;
 }
 
+/** Selects the restore point to restore a cluster from, and says what the restore accepts. */
 export interface RestoreSpec extends PointChoice {
   readonly storeId: string;
   /** Accepts a point that has left out topics. They come back empty. Default false. */
@@ -99,6 +101,7 @@ export interface ForkSpec {
   readonly replicationFactor?: number | undefined;
 }
 
+/** Selects a deleted topic to bring back, and says under which name and with which configs. */
 export interface UndeleteSpec {
   readonly name: string;
   /** Chooses among the deleted topics of that name. Default: the last, with a warning if there are others. */

@@ -96,6 +96,7 @@ export interface SilentNode {
   readonly reason: string;
 }
 
+/** One page of the cluster's timeline of events. */
 export interface EventPage {
   /** The newest first. */
   readonly events: readonly ClusterEvent[];

@@ -23,6 +23,7 @@ export interface UserDescription {
   readonly credentials: readonly { readonly mechanism: ScramMechanismName; readonly iterations: number }[];
 }
 
+/** The password of a user, for logins with SCRAM. */
 export interface NewPassword {
   readonly name: string;
   readonly password: string;

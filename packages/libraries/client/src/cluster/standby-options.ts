@@ -11,6 +11,7 @@ export interface Failover {
   readonly to: 'bootstrap' | 'standby';
 }
 
+/** Options with which a client follows a failover to a second cluster. */
 export interface StandbyOptions {
   /**
    * gRPC addresses of some brokers of a cluster that mirrors the one of `bootstrap`. The client moves there when that

@@ -90,7 +90,10 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #failure: string | undefined;
   #closing: Promise<void> | undefined;
 
-  /** @throws MoldauError INVALID_ARGUMENT */
+  /**
+   * @internal Programs call `client.consumer()`.
+   * @throws MoldauError INVALID_ARGUMENT
+   */
   constructor(
     source: ClientParts,
     options: ConsumerOptions<K, V>,
@@ -322,6 +325,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     for (const { topic, partition } of partitions) this.#reader(topic, partition).paused = true;
   }
 
+  /** Delivers these partitions (default: all) again after {@link pause}. */
   resume(partitions: readonly PartitionName[] = this.#readers.all): void {
     for (const { topic, partition } of partitions) this.#reader(topic, partition).paused = false;
     this.#arrival.resolve();
@@ -409,6 +413,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     return this.#closing;
   }
 
+  /** Calls {@link close} at the end of the block of `await using`. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }

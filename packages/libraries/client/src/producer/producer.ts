@@ -131,6 +131,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   #closing: Promise<void> | undefined;
   #closed = false;
 
+  /** @internal Programs call `client.producer()`. */
   constructor(context: ProducerContext, options: ProducerOptions<K, V>) {
     warnOfUnknownOptions(context.ports.logger, 'producer', options, PRODUCER_OPTIONS);
     this.#context = context;
@@ -346,6 +347,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     return this.#closing;
   }
 
+  /** Calls {@link close} at the end of the block of `await using`. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }

@@ -37,6 +37,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
   readonly #producer: Producer;
   readonly #clock: Clock;
 
+  /** @internal Programs call `client.queue()`. */
   constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
     const { source, registrations, startingWorkers } = context;
     this.#context = context;
@@ -87,6 +88,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     await (await this.#admin(options)).pauseQueue(this.#declared.name, options);
   }
 
+  /** Lets jobs start again after {@link pause}. */
   async resume(options: AdminOptions = {}): Promise<void> {
     await (await this.#admin(options)).resumeQueue(this.#declared.name, options);
   }
@@ -119,6 +121,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     this.#context.onClosed();
   }
 
+  /** Calls {@link close} at the end of the block of `await using`. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }

@@ -1,3 +1,4 @@
+/** The kinds of program that report their state to the brokers. */
 export type ReportKind = 'connector' | 'application' | 'mirror';
 
 /** The work on one connector, streams application or mirror. */
@@ -25,6 +26,7 @@ export interface WorkReport {
   readonly steps: readonly ReportedStep[];
 }
 
+/** The state of one task of a connector, a streams application or a mirror. */
 export interface ReportedTask {
   readonly id: string;
   readonly state: 'running' | 'waiting' | 'failed' | 'paused';
@@ -34,6 +36,7 @@ export interface ReportedTask {
   readonly reason: string;
 }
 
+/** One step of the topology of a streams application. */
 export interface ReportedStep {
   /** The method that has added it, such as `filter`. */
   readonly kind: string;
@@ -58,6 +61,7 @@ export interface Report extends WorkReport {
   readonly isSilent: boolean;
 }
 
+/** What connectors, streams applications and mirrors have reported to the brokers. */
 export interface ReportList {
   /** Sorted by kind and name. */
   readonly reports: readonly Report[];
@@ -77,6 +81,7 @@ export interface ReportSource extends Pick<Report, 'kind' | 'owner'> {
   reports(): readonly OwnReport[];
 }
 
+/** Sends the reports of one instance to the brokers until it is ended. */
 export interface Reporter {
   /** Tells the brokers that the instance ends. They keep showing `last`, such as a failure. Does not throw. */
   end(last?: readonly OwnReport[]): Promise<void>;

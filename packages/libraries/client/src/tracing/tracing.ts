@@ -22,6 +22,7 @@ export interface Tracing {
   readonly commit: TraceChannel<CommitContext>;
 }
 
+/** What tracing reports about a record that is sent. */
 export interface SendContext {
   readonly topic: string;
   /** The record is sent with these headers. A subscriber may add some at the start. */
@@ -29,6 +30,7 @@ export interface SendContext {
   readonly isTombstone: boolean;
 }
 
+/** What tracing reports about records that a consumer has received. */
 export interface ReceiveContext {
   /** Undefined for a consumer with fixed partitions. */
   readonly group: string | undefined;
@@ -36,12 +38,14 @@ export interface ReceiveContext {
   readonly messages: readonly Message<unknown, unknown>[];
 }
 
+/** What tracing reports about one call of a handler. */
 export interface ProcessContext {
   /** Undefined for a consumer with fixed partitions. */
   readonly group: string | undefined;
   readonly message: Message<unknown, unknown>;
 }
 
+/** What tracing reports about a commit of offsets. */
 export interface CommitContext {
   readonly group: string;
   readonly offsets: readonly (PartitionName & { readonly offset: bigint })[];

@@ -60,6 +60,7 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
   readonly #commits: Promise<void>[] = [];
   #hasEnded = false;
 
+  /** @internal Programs call `producer.transaction()`. */
   constructor(parts: TransactionParts<K, V>) {
     this.#parts = parts;
   }

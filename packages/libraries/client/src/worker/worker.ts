@@ -124,7 +124,10 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #checksIsolation: boolean;
   #failure: MoldauError | undefined;
 
-  /** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
+  /**
+   * @internal Programs call `client.worker()`.
+   * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION
+   */
   constructor(
     source: ClientParts,
     topic: string,
@@ -210,6 +213,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     return this.#finished.promise;
   }
 
+  /** Calls {@link close} at the end of the block of `await using`. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }

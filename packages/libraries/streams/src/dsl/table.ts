@@ -16,6 +16,7 @@ import type { Stream } from './stream.ts';
 /** Tables and streams create one another. This function spares their files a cycle of imports. */
 export type StreamOf = <K, V>(flow: Flow<K, V>) => Stream<K, V>;
 
+/** Says how many of its updates a table passes on. */
 export interface UpdateOptions {
   /**
    * `each` (default) passes on every update, so the output depends only on the input. `latest` passes on the last

@@ -74,6 +74,7 @@ export interface StateQuery {
   readonly toMs?: number | undefined;
 }
 
+/** One entry of a store, as a query returns it. */
 export interface StateEntry {
   readonly key: unknown;
   readonly value: unknown;

@@ -25,6 +25,7 @@ export interface TestDriverOptions {
   readonly onBadRecord?: ((bad: BadRecord) => void) | undefined;
 }
 
+/** A record that a test sends into a topology. */
 export interface TestInput<K, V> {
   readonly key?: K | null | undefined;
   readonly value: V | null;

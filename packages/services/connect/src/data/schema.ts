@@ -26,6 +26,7 @@ export interface Field {
   readonly schema: Schema;
 }
 
+/** The type of a key or a value, in Kafka Connect's model of data. */
 export type Schema = SchemaFacts &
   (
     | { readonly type: PrimitiveType }
@@ -61,6 +62,7 @@ export type Value =
   | ReadonlyMap<Value, Value>
   | Struct;
 
+/** A value with named fields. */
 export interface Struct {
   readonly [field: string]: Value;
 }

@@ -30,6 +30,7 @@ export interface FieldOptions<T> {
   check?(value: T): string | undefined;
 }
 
+/** The description of one setting. The functions of `field` create one. */
 export interface ConfigField<T> extends FieldOptions<T> {
   readonly type: ConfigType;
   readonly choices?: readonly string[];
@@ -67,6 +68,7 @@ export interface ForeignSettings {
   }[];
 }
 
+/** The settings of a plugin, by their names. */
 export type ConfigSchema = Readonly<Record<string, ConfigField<unknown>>>;
 
 /** The schema of a configuration of this type. */

@@ -20,6 +20,7 @@ export interface Definition<S extends ConfigSchema> extends Configurable<S> {
   defaults?(config: ConfigOf<S>): RawConfig;
 }
 
+/** What the worker gives each task of a connector. `C` is the type of the configuration. */
 export interface TaskContext<C> {
   /** Name of the connector. */
   readonly connector: string;
@@ -64,6 +65,7 @@ export interface SourceBatch {
   onCommitted?(): void | Promise<void>;
 }
 
+/** What the worker gives the task of a source connector. */
 export interface SourceContext<C> extends TaskContext<C> {
   /** Returns the position that was committed when the task started. */
   offset(partition: JsonObject): JsonObject | undefined;
@@ -71,6 +73,7 @@ export interface SourceContext<C> extends TaskContext<C> {
   reject(input: Uint8Array | string, error: Error): void;
 }
 
+/** A connector that brings data into topics. `defineSource` creates one. */
 export interface SourceConnector<S extends ConfigSchema = ConfigSchema> extends Definition<S> {
   readonly type: 'source';
   /** Returns how many tasks it can use. Default: 1. */
@@ -88,6 +91,7 @@ export interface SourceConnector<S extends ConfigSchema = ConfigSchema> extends 
   poll(context: SourceContext<ConfigOf<S>>): AsyncIterable<SourceBatch>;
 }
 
+/** What the worker gives the task of a sink connector. */
 export interface SinkContext<C> extends TaskContext<C> {
   /** Sends a record to the dead letter topic, if there is one. Throws `error` unless `errors.tolerance` is `all`. */
   reject(record: SinkRecord, error: Error): void;
@@ -119,6 +123,7 @@ export interface SinkTask {
   close?(): Promise<void>;
 }
 
+/** A connector that takes data out of topics. `defineSink` creates one. */
 export interface SinkConnector<S extends ConfigSchema = ConfigSchema> extends Definition<S> {
   readonly type: 'sink';
   open(context: SinkContext<ConfigOf<S>>): SinkTask | Promise<SinkTask>;

@@ -21,6 +21,7 @@ export interface Configurable<S extends ConfigSchema = ConfigSchema> {
   warnings?(config: ConfigOf<S>): ConfigProblems;
 }
 
+/** The result of checking a configuration against its schema. */
 export interface ParsedConfig<S extends ConfigSchema> {
   /** The fields that are valid, with their defaults. */
   readonly values: Partial<ConfigOf<S>>;

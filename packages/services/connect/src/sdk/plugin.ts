@@ -57,6 +57,7 @@ export interface TransformPlugin<S extends ConfigSchema = ConfigSchema>
 }
 export type PredicatePlugin<S extends ConfigSchema = ConfigSchema> = Factory<'predicate', S, Predicate>;
 
+/** Anything that a worker can load: a connector, a converter, a transform or a predicate. */
 export type Plugin =
   | Connector
   | ConverterPlugin<ConfigSchema, AsyncConverter>

@@ -5,6 +5,7 @@ import type { TaskContext } from '../sdk/connector.ts';
 import { type Configurable, configOf } from '../sdk/parse-config.ts';
 import { TaskNotices } from '../tasks/task-notices.ts';
 
+/** Options of the drivers that run a connector in a test. */
 export interface DriverOptions {
   /** Default: 0. */
   readonly taskId?: number;

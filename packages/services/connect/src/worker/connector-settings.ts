@@ -14,6 +14,7 @@ const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter';
 const common = { group: 'Common' };
 const errors = { group: 'Error Handling' };
 
+/** The settings that each connector has. */
 export const COMMON_FIELDS: Fields<{
   name: string;
   'connector.class': string;
@@ -88,6 +89,7 @@ export const COMMON_FIELDS: Fields<{
   }),
 };
 
+/** The settings that each source connector has in addition. */
 export const SOURCE_FIELDS: Fields<{
   'exactly.once.support': 'requested' | 'required' | 'disabled';
   'topic.creation.groups': readonly string[];
@@ -106,6 +108,7 @@ export const SOURCE_FIELDS: Fields<{
   ...PRODUCER_FIELDS,
 };
 
+/** The settings that each sink connector has in addition. */
 export const SINK_FIELDS: Fields<{
   topics: readonly string[];
   'topics.regex': string;
@@ -184,10 +187,12 @@ export function countField(group: string, doc: string): ConfigField<number> {
   return field.int({ group, doc, default: -1, min: -1, check });
 }
 
+/** Returns why this regular expression is invalid, or undefined if it is valid. */
 export function checkPattern(pattern: string): string | undefined {
   return problemOf(() => compilePattern(pattern));
 }
 
+/** Returns why this name of a topic is invalid, or undefined if it is valid. */
 export function checkTopic(name: string): string | undefined {
   return topicNameProblem(name) === undefined ? undefined : 'The name of a topic has 1 to 249 of: a-z A-Z 0-9 . _ -';
 }

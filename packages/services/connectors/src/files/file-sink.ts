@@ -29,6 +29,7 @@ const CONFIG = {
 
 type Context = SinkContext<ConfigOf<typeof CONFIG>>;
 
+/** Appends the value of each record to a file, as a line. */
 export const fileSink: SinkConnector = defineSink({
   name: 'FileSink',
   aliases: ['org.apache.kafka.connect.file.FileStreamSinkConnector', 'FileStreamSinkConnector', 'FileStreamSink'],

@@ -64,6 +64,7 @@ const CONFIG = {
 
 type Context = SourceContext<ConfigOf<typeof CONFIG>>;
 
+/** Reads the lines of a file into a topic. */
 export const fileSource: SourceConnector = defineSource({
   name: 'FileSource',
   aliases: ['org.apache.kafka.connect.file.FileStreamSourceConnector', 'FileStreamSourceConnector', 'FileStreamSource'],

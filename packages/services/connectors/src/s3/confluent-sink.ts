@@ -137,6 +137,7 @@ const CONFIG = {
 
 type Config = ConfigOf<typeof CONFIG>;
 
+/** The S3 sink with Confluent's settings, defaults and names of objects. */
 export const confluentS3Sink: SinkConnector = defineSink({
   name: 'S3SinkConnector',
   aliases: ['io.confluent.connect.s3.S3SinkConnector'],
