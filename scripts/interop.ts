@@ -1,13 +1,13 @@
 /**
  * `npm run interop` runs the whole suite with third-party Kafka clients. With `--table` it writes the results to the
- * guide. Other arguments go to Vitest (`npm run interop -- -t kcat`).
+ * reference. Other arguments go to Vitest (`npm run interop -- -t kcat`).
  */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
 import { root } from './check.ts';
 
-const PAGE = path.join(root, 'docs/guide/kafka-clients.md');
+const PAGE = path.join(root, 'docs/reference/kafka-clients.md');
 const args = process.argv.slice(2).filter((arg) => arg !== '--table');
 const wantsTable = args.length < process.argv.length - 2;
 const { status } = spawnSync(

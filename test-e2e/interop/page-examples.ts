@@ -11,16 +11,18 @@ import { cluster, installed } from './suite.ts';
 
 /* Runs the examples of guide/kafka-clients.md as written. */
 
-const SECTION = '## Examples';
 /** The address in the examples. The cluster of this test has another one. */
 const ADDRESS = '127.0.0.1:9092';
 
 const page = readFileSync(fileURLToPath(new URL('../../docs/guide/kafka-clients.md', import.meta.url)), 'utf8');
-const section = page.slice(page.indexOf(SECTION)).split('\n## ', 1)[0] ?? '';
 
 function block(language: string): string {
-  const [, code] = new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'ms').exec(section) ?? [];
+  const [, code] = new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'ms').exec(page) ?? [];
   if (code === undefined) throw new Error(`the page has no example in ${language}`);
+  return withAddress(code);
+}
+
+function withAddress(code: string): string {
   return code.replaceAll(ADDRESS, cluster().kafka.split(',')[0] ?? '');
 }
 
@@ -53,10 +55,8 @@ export function pageExampleCases(): void {
         const PATH = `${path.dirname(program)}:${process.env['PATH']}`;
         return { program: 'sh', first: ['-c', `exec 2>&1; ${line}`], env: { ...env, PATH } };
       };
-      const [write = '', show = '', read = '', member = '', ...more] = block('sh')
-        .trimEnd()
-        .split('\n')
-        .filter((line) => !line.startsWith('#'));
+      const lines = withAddress(page).match(/^(echo \w+ \| )?kcat .*/gm) ?? [];
+      const [write = '', read = '', show = '', member = '', ...more] = lines;
       expect(more).toEqual([]);
       await new ClientProcess(shell(write), []).finish();
       await says(shell(show), ['  topic "greetings" with 1 partitions:']);
