@@ -19,7 +19,7 @@ import {
 } from './layers.ts';
 import { checkFolderList, checkPackageTable } from './listings.ts';
 import { packageFolders } from './packages.ts';
-import { Checkout, checkPage } from './pages.ts';
+import { Checkout, checkIndex, checkPage, INDEX } from './pages.ts';
 import { checkPaths, type Entry } from './portable-paths.ts';
 
 export interface Finding {
@@ -44,7 +44,7 @@ const FOLDERS_SKIPPED = new Set(['node_modules', 'dist', 'lib', '.git', '.moldau
 const GENERATED = /(^|\/)gen\//;
 const TEXT = /\.(ts|tsx|mjs|js|json|md|ya?ml|proto|txt|grit|html|css)$|(^|\/)(run|Dockerfile|LICENSE|\.[a-z]+)$/;
 /** Pages may link to these, but nothing in them is checked. */
-const PICTURE = /\.png$/;
+const PICTURE = /\.(png|svg)$/;
 const SCOPE = '@moldau/';
 const ARCHITECTURE = 'docs/design/architecture.md';
 /** The only compiler options that a package may set: another one could add the types of Node again. */
@@ -277,7 +277,7 @@ function checkDecisions(root: string, folders: readonly string[], files: readonl
   });
 }
 
-/** Compares the README of each package with its folders, and the page of the architecture with the packages. */
+/** Compares the README of each package with its folders, the index with the pages, and the architecture with the packages. */
 function checkListings(root: string, folders: readonly string[], files: readonly string[]): Finding[] {
   const check = (file: string, errorsOf: (text: string) => string[]): Finding[] =>
     files.includes(file)
@@ -288,6 +288,7 @@ function checkListings(root: string, folders: readonly string[], files: readonly
       const own = files.filter((file) => file.startsWith(`${folder}/`)).map((file) => file.slice(folder.length + 1));
       return check(`${folder}/README.md`, (text) => checkFolderList(text, own));
     }),
+    ...check(INDEX, (text) => checkIndex(text, files)),
     ...check(ARCHITECTURE, (text) => checkPackageTable(text, folders)),
   ];
 }
