@@ -12,7 +12,7 @@ const COMMAND = 'node_modules/.bin/moldau';
 const DEV_UP = 'dev up --no-example --connect --port 0 --brokers 1 --controllers 1 --data shop-data';
 const LINES_MAX = 200;
 
-/** Follows the README of the shop in a project that has the packed files, `pg` and `zod`. */
+/** Follows docs/tutorial/shop.md in a project that has the packed files, `pg` and `zod`. */
 export async function checkShop(postgresFolder: string, project: Options & { readonly cwd: string }): Promise<void> {
   expect(readFileSync(SHOP, 'utf8').split('\n').length).toBeLessThanOrEqual(LINES_MAX);
   copyFileSync(SHOP, path.join(project.cwd, 'shop.mts'));

@@ -4,7 +4,7 @@
  *
  *     npm run program -- test-e2e/console/pictures/main.ts FOLDER [PATTERN OF NAMES]
  *
- * The README has `stuck-consumer-light.png` as its overview, and `flow-light.png`.
+ * `stuck-consumer-light.png` is docs/pictures/overview.png, and `flow-light.png` is docs/pictures/flow.png.
  */
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
