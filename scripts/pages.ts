@@ -1,6 +1,15 @@
 /** Checks of Markdown pages against the checkout. */
 import path from 'node:path';
 
+/** A longer guide has more than one task, or cases that belong in the reference. */
+const GUIDE_WORDS_MAX = 1_200;
+const UPGRADE_GUIDE = 'docs/guide/upgrade.md';
+/** The home page of the manual. The site derives its sidebar from it. */
+export const INDEX = 'docs/README.md';
+const LISTED = /^docs\/(tutorial|guide|reference|design)\/.+\.md$/;
+/** A number close behind the name, as in "`metadata.version` 16" or "metadata.version of at least 16", or before it. */
+const LEVEL = /metadata[.-]version\W*(?:[a-z]+\W+){0,4}?(?<!\n[#\s]*)\d+\b|\blevel \d+ of\W+metadata\.version/;
+
 /** Files of the checkout, relative to its root, to check the paths in pages. */
 export class Checkout {
   readonly #paths: readonly string[];
@@ -24,7 +33,42 @@ export class Checkout {
 /** Returns the errors of a page: a wrong title, or links and paths that do not exist. */
 export function checkPage(file: string, text: string, checkout: Checkout): string[] {
   const prose = text.replaceAll(/^```[\s\S]*?^```/gm, '');
-  return [...checkTitle(file, text, prose), ...checkLinks(file, prose, checkout), ...checkPaths(file, prose, checkout)];
+  return [
+    ...checkTitle(file, text, prose),
+    ...checkLinks(file, prose, checkout),
+    ...checkPaths(file, prose, checkout),
+    ...(file.startsWith('docs/guide/') ? checkGuide(file, text) : []),
+  ];
+}
+
+/** Returns an error for each page of the manual among the files that is not an item of a list in the index. */
+export function checkIndex(index: string, files: readonly string[]): string[] {
+  const listed = [...index.matchAll(/^- \[.+?\]\(([^)#]+)\)/gm)].map(([, link = '']) => path.posix.join('docs', link));
+  return files
+    .filter((file) => LISTED.test(file) && !listed.includes(file))
+    .map((file) => `does not list ${file}: add a line "- [Title](${path.posix.relative('docs', file)}): what for"`);
+}
+
+/** Returns the anchor that GitHub gives a heading with this text. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{M}\p{Nd}_ -]/gu, '')
+    .replaceAll(' ', '-');
+}
+
+function checkGuide(file: string, text: string): string[] {
+  const errors: string[] = [];
+  // As `wc -w` counts.
+  const words = text.match(/\S+/g)?.length ?? 0;
+  if (words > GUIDE_WORDS_MAX) {
+    errors.push(`has ${words} words, the limit is ${GUIDE_WORDS_MAX}: split it, or move rare cases to docs/reference`);
+  }
+  const [level] = LEVEL.exec(text) ?? [];
+  if (level !== undefined && file !== UPGRADE_GUIDE) {
+    errors.push(`names a level of metadata.version ("${level.replaceAll(/\s+/g, ' ')}"): only ${UPGRADE_GUIDE} may`);
+  }
+  return errors;
 }
 
 function checkTitle(file: string, text: string, prose: string): string[] {

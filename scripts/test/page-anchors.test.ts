@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { anchorOf } from '../pages.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
@@ -10,12 +11,7 @@ function readProse(page: string): string {
 
 /** Returns the anchors that GitHub gives the headings of a page. */
 function anchorsOf(page: string): string[] {
-  return [...readProse(page).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\w -]/g, '')
-      .replaceAll(' ', '-'),
-  );
+  return [...readProse(page).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) => anchorOf(heading));
 }
 
 test('pages: each link to a section names a heading that exists', () => {

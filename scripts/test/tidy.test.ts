@@ -331,7 +331,38 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     { 'packages/cluster/raft/src/x.ts': `const x = '/${'tmp'}/x';\n` },
     /a path that only some machines have/,
   ],
+  ['a guide that is too long', { 'docs/guide/x.md': guideOf(1_201) }, /x\.md: has 1201 words, the limit is 1200/],
+  ...[
+    'It needs `metadata.version` 16.',
+    'It needs a `metadata.version` of at\nleast 16.',
+    '```sh\nkafka-features.sh upgrade --feature metadata.version=16\n```',
+    'It needs level 16 of `metadata.version`.',
+  ].map((text): (typeof UNTIDY)[number] => [
+    `a level in a guide: ${JSON.stringify(text)}`,
+    { 'docs/guide/x.md': `# X\n\n${text}\n` },
+    /x\.md: names a level of metadata\.version/,
+  ]),
+  ...['tutorial', 'guide', 'reference', 'design'].map((folder): (typeof UNTIDY)[number] => [
+    `a page of ${folder}/ that the index mentions, but does not list`,
+    { 'docs/README.md': `# Manual\n\nSee [X](${folder}/x.md).\n`, [`docs/${folder}/x.md`]: '# X\n' },
+    RegExp(`README\\.md: does not list docs/${folder}/x\\.md`),
+  ]),
 ];
+
+function guideOf(words: number): string {
+  return `# Title\n\n${'word\n'.repeat(words - 2)}`;
+}
+
+test('tidy: a guide may have 1,200 words and name metadata.version, and other pages may have more and name a level', () => {
+  const pages = {
+    'docs/guide/full.md': guideOf(1_200),
+    'docs/guide/raise.md': '# Raise\n\nRaise `metadata.version` first.\n\n## 2. Go on\n',
+    'docs/guide/upgrade.md': '# Upgrade\n\nRaise `metadata.version` to 16.\n',
+    'docs/reference/long.md': `${guideOf(1_201)}\`metadata.version\` 16\n`,
+  };
+  const lines = Object.keys(pages).map((page) => `- [Title](${path.posix.relative('docs', page)}): what for`);
+  expect(findings({ ...pages, 'docs/README.md': ['# Manual', ...lines].join('\n') })).toEqual([]);
+});
 
 test.each(UNTIDY)('tidy: finds %s', (_what, changes, message) => {
   expect(findings(changes)).toEqual([expect.stringMatching(message)]);
