@@ -25,6 +25,7 @@ const TIMED = [
 
 /** Tests of real processes that run only at night. */
 const NIGHTLY = [
+  'scripts/test/site.process.test.ts',
   'test-e2e/console/sso/recipes/**',
   'test-e2e/interop/frameworks/**',
   'test-e2e/interop/failover/**',

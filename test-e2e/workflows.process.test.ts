@@ -77,6 +77,10 @@ test('workflows: npm test runs on each other platform that has a pinned Node, an
   expect(platforms(image)).toEqual(['linux/amd64', 'linux/arm64']);
 });
 
+test('workflows: each push builds the site', () => {
+  expect(parse(read('.github/workflows/ci.yml')).jobs.site.steps).toContainEqual({ run: 'npm run docs' });
+});
+
 test('workflows: a skipped test becomes a warning', () => {
   const { regexp } = JSON.parse(read('.github/skipped-tests.json')).problemMatcher[0].pattern[0];
   const skips = [{ file: 'a.test.ts', test: 'a case', note: 'no cgroups' }];

@@ -1,4 +1,4 @@
-# The first two tiers of tests, for each push and each pull request.
+# The first two tiers of tests and the site of the manual, for each push and each pull request.
 name: CI
 
 on:
@@ -19,3 +19,16 @@ jobs:
       command: .ci/run
       minutes: 90
       downloads: ci
+
+  # Fails on a dead link. On Node 20, the oldest that a checkout supports.
+  site:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
+      - run: npm run docs

@@ -1,0 +1,64 @@
+/** `npm run docs`: builds the site of the manual, checks its links, and serves it on request. */
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import process from 'node:process';
+import { parseArgs } from 'node:util';
+import { preview } from 'vite';
+import { root } from '../scripts/check.ts';
+import { buildSite } from './build.ts';
+import { findDeadLinks } from './dead-links.ts';
+
+const USAGE = `usage: npm run docs -- [options]
+
+  --serve         show the site on 127.0.0.1 after the build
+  --port PORT     the port for --serve (default: 4173, or the next free one)
+  --no-build      use the last build
+  --no-libraries  leave out the reference of the libraries, which takes half of the time
+  --pages FOLDER  build the pages of another checkout, into its dist/site
+`;
+
+function readOptions() {
+  try {
+    const options = {
+      serve: { type: 'boolean', default: false },
+      port: { type: 'string', default: '4173' },
+      build: { type: 'boolean', default: true },
+      libraries: { type: 'boolean', default: true },
+      pages: { type: 'string', default: root },
+    } as const;
+    return parseArgs({ options, allowNegative: true }).values;
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
+    process.stderr.write(`${error.message}\n${USAGE}`);
+    return process.exit(2);
+  }
+}
+
+const options = readOptions();
+const checkout = path.resolve(options.pages);
+const out = path.join(checkout, 'dist', 'site');
+if (options.build) {
+  // TypeDoc and its compiler take seconds to load.
+  const libraries = options.libraries ? (await import('./libraries.ts')).generateLibraries : undefined;
+  await buildSite({ checkout, out, libraries });
+} else if (!existsSync(out)) {
+  process.stderr.write(`There is no site in ${out}. Run the command without --no-build.\n`);
+  process.exit(1);
+}
+const dead = findDeadLinks(out);
+for (const line of dead) process.stderr.write(`${line}\n`);
+if (dead.length > 0) {
+  process.stderr.write(`The site in ${out} has dead links: ${dead.length}. Fix them in the Markdown of these pages.\n`);
+  process.exitCode = 1;
+} else process.stdout.write(`The site is in ${out}\n`);
+
+if (options.serve) {
+  // The server of VitePress listens on all interfaces.
+  const { resolvedUrls } = await preview({
+    configFile: false,
+    appType: 'mpa',
+    build: { outDir: out },
+    preview: { host: '127.0.0.1', port: Number(options.port) },
+  });
+  process.stdout.write(`Open ${resolvedUrls?.local[0]} in a browser. Ctrl-C stops the server.\n`);
+} else if (dead.length === 0) process.stdout.write('To read it, run: npm run docs -- --serve --no-build\n');
