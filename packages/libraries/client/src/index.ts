@@ -76,7 +76,7 @@ export type { QueuedJob, QueuedJobPage } from './queue/listed-jobs.ts';
 export { Queue } from './queue/queue.ts';
 export type { JobOptions, QueueJob, QueueWorkerOptions, SentJob } from './queue/queue-options.ts';
 export type { QueueSchedules, Schedules } from './queue/schedules.ts';
-export type { HeadersInit, Message, ProducerRecord, RecordMetadata } from './record.ts';
+export { type HeadersInit, headerText, type Message, type ProducerRecord, type RecordMetadata } from './record.ts';
 export type * from './reports/report-types.ts';
 export type * from './schedules/schedule-types.ts';
 export type {

@@ -1,4 +1,4 @@
-import { type Codec, utf8Encode } from '@moldau/base';
+import { type Codec, utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import { isValidTimestamp, type RecordData, type RecordHeader, TIMESTAMP_END_MS } from '@moldau/records';
 import { checkObject, kindOf } from './checks.ts';
 import { MoldauError } from './errors.ts';
@@ -43,12 +43,24 @@ export interface Message<K = Uint8Array, V = Uint8Array> {
   readonly key: K | null;
   /** null: a tombstone. */
   readonly value: V | null;
+  /** Their values are bytes, whose `toString()` gives numbers such as `116,49`. Read text with {@link headerText}. */
   readonly headers: readonly RecordHeader[];
   /**
    * Set only with `onBadRecord: 'raw'` for a record that a codec or a schema rejected. `key` and `value` of the message are null;
    * those here are its bytes.
    */
   readonly bad?: { readonly error: MoldauError; readonly key: Uint8Array | null; readonly value: Uint8Array | null };
+}
+
+/**
+ * Returns the value of a header as UTF-8 text, or undefined if the header is missing or its value is null. If the name
+ * repeats, the last header counts, as with `lastHeader` of Kafka's Java client. Bytes that are not UTF-8 become U+FFFD.
+ *
+ * @param message a consumed message, or a job
+ */
+export function headerText(message: Pick<Message, 'headers'>, name: string): string | undefined {
+  const value = message.headers.findLast((header) => header.name === name)?.value ?? undefined;
+  return value === undefined ? undefined : utf8DecodeLossy(value);
 }
 
 /** A record that was consumed, and is sent as its bytes through a producer with any codecs. */

@@ -1,7 +1,6 @@
-import { utf8DecodeLossy } from '@moldau/base';
 import { JOB_GROUP, JOB_SCHEDULE, JOB_TICK, type RecordHeader } from '@moldau/records';
 import { partitionOfKey } from '../producer/partitioner.ts';
-import type { ProducerRecord } from '../record.ts';
+import { headerText, type ProducerRecord } from '../record.ts';
 import type { QueueName } from './schedule-log.ts';
 import type { Definition } from './schedule-records.ts';
 import type { JobSchedule } from './schedule-types.ts';
@@ -18,9 +17,8 @@ export function scheduledJob(
 
 /** Returns the schedule that made a job; undefined for other jobs. */
 export function scheduleOf(headers: readonly RecordHeader[]): JobSchedule | undefined {
-  const name = headers.findLast((header) => header.name === JOB_SCHEDULE)?.value;
-  const tick = name && headers.findLast((header) => header.name === JOB_TICK)?.value;
-  if (!name || !tick) return undefined;
-  const tickMs = Number(utf8DecodeLossy(tick));
-  return Number.isSafeInteger(tickMs) ? { name: utf8DecodeLossy(name), tickMs } : undefined;
+  const name = headerText({ headers }, JOB_SCHEDULE);
+  if (name === undefined) return undefined;
+  const tickMs = Number(headerText({ headers }, JOB_TICK));
+  return Number.isSafeInteger(tickMs) ? { name, tickMs } : undefined;
 }
