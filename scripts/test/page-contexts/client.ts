@@ -2,25 +2,26 @@ export const CLIENT = `
   import { type Client, createClient, json, MoldauError, string } from '@moldau/client';
   declare const client: Client;`;
 
+const SHOP = `${CLIENT}
+  interface Order { item: string; count: number }
+  interface Invoice { total: number }
+  interface Mail { to: string }
+  declare const order: Order;
+  declare const reminder: Mail;
+  declare function bill(order: Order): Promise<void>;
+  declare function invoiceFor(order: Order): Promise<Invoice>;
+  declare function sendMail(mail: Mail, attempt: number): Promise<void>;
+  const producer = client.producer({ value: json<Mail>() });
+  const consumer = client.consumer({ group: 'billing', topics: ['shop-orders'], value: json<Order>() });`;
+
 export const CLIENT_CONTEXTS: Readonly<Record<string, string>> = {
-  'guide/client': `${CLIENT}
-    interface Order { item: string; count: number }
-    interface Invoice { total: number }
-    interface Mail { to: string }
-    declare const order: Order;
-    declare const reminder: Mail;
-    declare function bill(order: Order): Promise<void>;
-    declare function invoiceFor(order: Order): Promise<Invoice>;
-    declare function sendMail(mail: Mail, attempt: number): Promise<void>;
-    const producer = client.producer({ value: json<Mail>() });
-    const consumer = client.consumer({ group: 'billing', topics: ['shop-orders'], value: json<Order>() });`,
-  'guide/jobs': `${CLIENT}
-    import { defineQueue, defineTopic } from '@moldau/client';
-    const mails = defineQueue('mails', { value: json<{ to: string }>() });
-    const queue = client.queue(mails);`,
-  'guide/testing': `
+  'reference/client': SHOP,
+  'reference/workers': SHOP,
+  'reference/jobs': `${CLIENT}
+    import { defineQueue, defineTopic } from '@moldau/client';`,
+  'reference/testing': `
     import { expect } from 'vitest';
     declare const cluster: import('@moldau/testing').Cluster;`,
-  'guide/typed-topics': `${CLIENT}
+  'reference/typed-topics': `${CLIENT}
     declare const bootstrap: string[];`,
 };

@@ -2,7 +2,7 @@ import type { GroupProtocolName } from '@moldau/client';
 import { SimRandom } from '@moldau/sim-host';
 
 /**
- * A loop of docs/guide/client.md: `for await` with a transaction for each record, `run` with one of its deliveries, or a
+ * A loop of docs/reference/client.md: `for await` with a transaction for each record, `run` with one of its deliveries, or a
  * worker.
  */
 export type LoopKind = 'transaction' | 'exactly-once' | 'at-least-once' | 'at-most-once' | 'worker';

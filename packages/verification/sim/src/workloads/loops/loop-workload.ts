@@ -1,5 +1,5 @@
 /**
- * Programs that run one loop of docs/guide/client.md with `@moldau/client`, and an owner that no fault hits:
+ * Programs that run one loop of docs/reference/client.md with `@moldau/client`, and an owner that no fault hits:
  *
  *   create the topics -> feed -> the cluster is healed -> feed once more -> all is finished -> end the programs -> audit
  */
