@@ -181,3 +181,59 @@ test('a checkpoint saves no producer state while a truncation rebuilds it', asyn
   expect(hosted(log).writer.capture()?.states).toEqual([]);
   await world.settle(truncation);
 });
+
+describe('the size of a log while its segments are written', () => {
+  const STEP_MS = 0.05;
+
+  /** Calls `look` at short intervals for this long. */
+  async function watch(world: LogWorld, durationMs: number, look: () => void): Promise<void> {
+    for (let passedMs = 0; passedMs < durationMs; passedMs += STEP_MS) {
+      await world.pass(STEP_MS);
+      look();
+    }
+  }
+
+  async function oneBatchAfterAnother(
+    count: number,
+    look: (log: PartitionLog, batchBytes: number) => void,
+  ): Promise<void> {
+    const world = new LogWorld('sizes');
+    const { log } = await filled(world, 0);
+    for (let round = 0; round < count; round++) {
+      const batch = batchOf(['x'.repeat(400)]);
+      appended(log, batch);
+      log.setHighWatermark(log.endOffset);
+      await watch(world, 10, () => look(log, batch.length));
+    }
+  }
+
+  test('counts each batch once', async () => {
+    const excesses = new Set<number>();
+    await oneBatchAfterAnother(30, (log, batchBytes) => {
+      for (const bytes of [log.sizeBytes, log.bytesFrom(0)]) excesses.add(bytes - log.endOffset * batchBytes);
+    });
+    expect([...excesses]).toEqual([0]);
+  });
+
+  test.each([1_500, 4_500])('makes retention keep at least %d bytes', async (retentionBytes) => {
+    const kept: number[] = [];
+    await oneBatchAfterAnother(30, (log, batchBytes) => {
+      const start = log.retainedFrom({ retentionMs: -1, retentionBytes });
+      if (start > 0) kept.push((log.endOffset - start) * batchBytes);
+    });
+    expect(kept.length).toBeGreaterThan(0);
+    expect(Math.min(...kept)).toBeGreaterThanOrEqual(retentionBytes);
+  });
+
+  test('does not make retention count truncated batches', async () => {
+    const world = new LogWorld('truncated');
+    const { log } = await filled(world, 30);
+    const batchBytes = log.sizeBytes / 30;
+    log.setHighWatermark(12);
+    await world.settle(log.truncateTo(12));
+    await watch(world, 10, () => {
+      expect(log.bytesFrom(0)).toBeLessThanOrEqual(12 * batchBytes);
+      expect((12 - log.retainedFrom(log.config)) * batchBytes).toBeGreaterThanOrEqual(1_500);
+    });
+  });
+});

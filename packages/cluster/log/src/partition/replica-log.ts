@@ -191,7 +191,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   get sizeBytes(): number {
-    return this.#segments.sizeBytes + this.unwrittenBytes;
+    return this.#segments.sizeBytes + this.#tail.sizeFrom(this.#sizedEnd).bytes;
   }
 
   get memoryStart(): Offset {
@@ -282,8 +282,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   bytesFrom(offset: Offset): number {
-    const later = this.#segments.segments.filter(({ baseOffset }) => baseOffset >= offset);
-    const unwritten = this.#tail.sizeFrom(Math.max(offset, this.#at.written)).bytes;
+    const segments = this.writer.hasUnappliedTruncation ? [] : this.#segments.segments;
+    const later = segments.filter(({ baseOffset }) => baseOffset >= offset);
+    const unwritten = this.#tail.sizeFrom(Math.max(offset, this.#sizedEnd)).bytes;
     const stored = later.reduce((sum, { sizeBytes }) => sum + sizeBytes, unwritten);
     return Math.max(stored, this.#tail.sizeFrom(offset).bytes);
   }
@@ -486,10 +487,25 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       nowMs: this.#host.ageClock.nowMs(),
       endOffset: Math.min(end, this.#at.highWatermark),
       writtenEnd: this.#at.written,
-      unwrittenBytes: this.unwrittenBytes,
+      unwrittenBytes: this.#tail.sizeFrom(this.#sizedEnd).bytes,
       ageMsMin,
     };
-    return Math.max(expiredBelow(this.#segments.segments, retention, limits) ?? 0, this.#at.start);
+    // The segments still count truncated batches, so retention by size waits for the checkpoint that removes them.
+    const retentionBytes = this.writer.hasUnappliedTruncation ? -1 : retention.retentionBytes;
+    const expired = expiredBelow(
+      this.#segments.segments,
+      { retentionMs: retention.retentionMs, retentionBytes },
+      limits,
+    );
+    return Math.max(expired ?? 0, this.#at.start);
+  }
+
+  /**
+   * The offset below which the sizes of the segments include the batches. A running write adds to these sizes before
+   * it raises `written`.
+   */
+  get #sizedEnd(): Offset {
+    return Math.max(this.#at.written, Math.min(this.#segments.endOffset, this.#at.captured));
   }
 
   // HostedLog: the members for the data directory.

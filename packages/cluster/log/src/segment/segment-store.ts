@@ -103,6 +103,10 @@ export class SegmentStore {
     return this.#segments;
   }
 
+  get endOffset(): Offset {
+    return this.#endOffset;
+  }
+
   get sizeBytes(): number {
     return this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   }
@@ -238,6 +242,7 @@ export class SegmentStore {
 
   /** Removes all segments, for a reset of the log. */
   async removeAll(): Promise<void> {
+    this.#endOffset = 0;
     for (const segment of this.#segments.splice(0)) await this.#remove(segment);
     await this.#disk.syncDirectory(this.#directory);
   }
