@@ -4,7 +4,7 @@ import { TestWorker } from '../packages/services/connect/test/worker/rig.ts';
 import { startIdentityProvider } from './support/identity-provider.ts';
 import { startLockedCluster } from './support/locked-cluster.ts';
 
-/** Those of docs/guide/connect.md, by prefix. */
+/** Those of docs/reference/connect.md, by prefix. */
 const ACLS: readonly (readonly [AclResourceType, string, ...AclOperation[]])[] = [
   ['topic', 'moldau-connect-', 'read', 'write', 'create', 'describe-configs'],
   ['group', 'moldau-connect', 'read'],
