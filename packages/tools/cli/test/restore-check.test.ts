@@ -23,7 +23,7 @@ const failing = () => {
 };
 
 test.each([
-  ['is sound', sound, {}, 0, ['restore', 'verify'], 'the cluster serves'],
+  ['is sound', sound, {}, 0, ['restore', 'verify'], 'the cluster is ready for clients'],
   ['is damaged', damaged, {}, 4, ['restore', 'verify'], 't-0 (offsets 0 to 4)'],
   ['cannot be checked', failing, {}, 4, ['restore', 'verify'], 'were not checked'],
   ['has accepted losses', damaged, { acceptLosses: true }, 0, ['restore'], 'were not checked'],

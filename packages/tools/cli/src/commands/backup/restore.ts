@@ -44,7 +44,8 @@ export async function restore(context: Context, choice: PointChoice, flags: Rest
   const store = stores.find((each) => each.storeId === storeId);
   if (store?.problem) context.note(unreadableText(store));
   const whole = store?.points.findLast((each) => !hasOmissions(each) && each.damaged.length === 0);
-  context.note(`point ${point.id} has cluster ${point.clusterId} as of ${instantText(point.timeMs, Date.now())}`);
+  const made = instantText(point.timeMs, Date.now());
+  context.note(`restore point ${point.id} is a backup of cluster ${point.clusterId}, made at ${made}`);
   noteLeftOut(context, point);
   if (point.damaged.length > 0 && whole !== undefined)
     context.note(`the newest complete point is ${whole.id} of ${instantText(whole.timeMs, Date.now())}`);
@@ -117,7 +118,7 @@ async function follow(
   const { storeId, point, warnings } = state;
   for (const warning of warnings) context.warn(warning);
   context.note(
-    `the cluster serves. It reads its older records from the cluster folder ${storeId}: do not delete that folder`,
+    `the cluster is ready for clients. It reads its older records from the cluster folder ${storeId}: do not delete that folder`,
   );
   context.note(
     'new records get the offsets of the lost ones: restart all clients, and set back offsets that other programs store',

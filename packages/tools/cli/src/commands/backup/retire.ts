@@ -12,7 +12,8 @@ export async function retire(context: Context, storeId: string, { force }: { rea
   if (store === undefined)
     throw usageError(`no other cluster in the bucket has the folder ${storeId}`, 'npx moldau backup list --all');
   const newest = store.points.at(-1);
-  if (newest !== undefined) context.note(`its newest point is of ${instantText(newest.timeMs, Date.now())}`);
+  if (newest !== undefined)
+    context.note(`its newest restore point was made at ${instantText(newest.timeMs, Date.now())}`);
   if (store.problem !== '') context.note(unreadableText(store));
   if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
   else {
