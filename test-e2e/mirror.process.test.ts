@@ -7,7 +7,7 @@ import { type LockedCluster, startLockedCluster } from './support/locked-cluster
 import { TestCluster } from './support/test-cluster.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
-// East has TLS, logins and ACLs. Its user `mirror` has only the rights that docs/guide/mirror.md names.
+// East has TLS, logins and ACLs. Its user `mirror` has only the rights that docs/reference/mirrors.md names.
 
 let east: LockedCluster;
 let west: TestCluster;

@@ -40,7 +40,7 @@ async function prepareKafka(world: MoveWorld): Promise<void> {
     'topic create shop.stock -p 1',
     'topic create logs -p 1',
     'acl create --user shop --write shop.* --read shop.* --read group:* --write txn:shop',
-    // The rights that docs/guide/mirror.md names for copying.
+    // The rights that docs/reference/mirrors.md names for copying.
     'acl create --user mirror --read shop.* --describe-configs shop.* --describe logs --describe group:*',
   ])
     expect(await onKafka(command)).toMatchObject(DONE);

@@ -14,7 +14,7 @@ import { COMMAND_FILE } from '../support/programs.ts';
 import { START_TIMEOUT_MS } from '../support/until.ts';
 
 export const KAFKA_3_VERSION = '3.9.2';
-const GUIDE = new URL('../../docs/guide/move-from-kafka.md', import.meta.url);
+const GUIDE = new URL('../../docs/guide/move-back-to-kafka.md', import.meta.url);
 const PASSWORDS = { admin: 'secret-of-admin', mirror: 'secret-of-mirror', shop: 'secret-of-shop' };
 
 type Operator = 'admin' | 'mirror';
@@ -110,7 +110,7 @@ async function runWithGuide(
   const [functions = ''] = /^# back\.sh\n[^`]+/m.exec(readFileSync(GUIDE, 'utf8')) ?? [];
   const commandOf = (_: string, name: string): string =>
     [process.execPath, COMMAND_FILE, ...(profiles[name] ?? [])].map((word) => `'${word}'`).join(' ');
-  const script = [functions.replaceAll(/moldau --profile (\w+)/g, commandOf), ...lines].join('\n');
+  const script = [functions.replaceAll(/npx moldau --profile (\w+)/g, commandOf), ...lines].join('\n');
   const child = spawn('bash', ['-ec', script], { stdio: ['ignore', 'pipe', 'pipe'] });
   const [out, err, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   process.stdout.write(`$ ${lines.join('; ')}\n${err}${out}`);
