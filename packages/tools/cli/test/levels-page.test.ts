@@ -7,16 +7,16 @@ import { allCommands } from './all-commands.ts';
 
 const pageOf = (name: string): string => readFileSync(new URL(`../../../../${name}`, import.meta.url), 'utf8');
 
-test.each(['docs/guide/operate.md', 'CHANGELOG.md'])('levels: the steps in %s name the highest one', (name) => {
+test.each(['docs/guide/upgrade.md', 'CHANGELOG.md'])('levels: the steps in %s name the highest one', (name) => {
   const page = pageOf(name);
   const named = [...page.matchAll(/(?:raise `metadata\.version` to |metadata\.version=)(\d+)/gi)];
   expect(new Set(named.map(([, level]) => Number(level)))).toEqual(new Set([METADATA_VERSION_DEFAULT]));
   expect(page).toContain(RAISE_LEVEL_COMMAND);
 });
 
-test('levels: the command and the guide describe each one', () => {
+test('levels: the command and the reference describe each one', () => {
   const all = Array.from({ length: METADATA_VERSION_DEFAULT - 1 }, (_, index) => index + 2);
-  const [, section = ''] = pageOf('docs/guide/operate.md').split('\n## Upgrades\n');
+  const [, section = ''] = pageOf('docs/reference/metadata-versions.md').split('\n## The levels\n');
   expect([...LEVELS.keys()]).toEqual(all);
   expect([...section.matchAll(/^\| (\d+) \|/gm)].map(([, level]) => Number(level))).toEqual(all);
 });
