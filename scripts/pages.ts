@@ -8,7 +8,8 @@ const UPGRADE_GUIDE = 'docs/guide/upgrade.md';
 export const INDEX = 'docs/README.md';
 const LISTED = /^docs\/(tutorial|guide|reference|design)\/.+\.md$/;
 /** A number close behind the name, as in "`metadata.version` 16" or "metadata.version of at least 16", or before it. */
-const LEVEL = /metadata[.-]version\W*(?:[a-z]+\W+){0,4}?(?<!\n[#\s]*)\d+\b|\blevel \d+ of\W+metadata\.version/;
+const LEVEL =
+  /metadata[.-]version\W*(?:[a-z]+\W+){0,6}?(?<!\n[#\s]*)\d+\b|\blevel \d+(?:\]\(\S+\))? of\W+metadata\.version/;
 
 /** Files of the checkout, relative to its root, to check the paths in pages. */
 export class Checkout {

@@ -13,7 +13,7 @@ const USAGE = `usage: npm run docs -- [options]
   --serve         show the site on 127.0.0.1 after the build
   --port PORT     the port for --serve (default: 4173, or the next free one)
   --no-build      use the last build
-  --no-libraries  leave out the reference of the libraries, which takes half of the time
+  --no-libraries  leave out the reference of the libraries, for a quicker build
   --pages FOLDER  build the pages of another checkout, into its dist/site
 `;
 

@@ -337,6 +337,8 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     'It needs a `metadata.version` of at\nleast 16.',
     '```sh\nkafka-features.sh upgrade --feature metadata.version=16\n```',
     'It needs level 16 of `metadata.version`.',
+    'It needs [level 16](#levels) of `metadata.version`.',
+    'If `metadata.version` of the old source is below 16, it fails.',
   ].map((text): (typeof UNTIDY)[number] => [
     `a level in a guide: ${JSON.stringify(text)}`,
     { 'docs/guide/x.md': `# X\n\n${text}\n` },
