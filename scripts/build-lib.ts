@@ -11,6 +11,7 @@
  * - main.js: one node, as the supervisor starts it
  * - console/: the pages of the console
  * - node-check.js: the first import of each library; pinned-node.json: what `moldau` fetches on an old Node
+ * - .commit: the commit, for `moldau version`. It is added after the build, so that equal sources give equal code
  * - base, core, ...: shared code
  *
  * Files that a source finds relative to itself (`import.meta.dirname`) are directly in `lib/`.
@@ -21,6 +22,7 @@ import process from 'node:process';
 import { type OutputOptions, type RolldownOptions, type RolldownPlugin, rolldown } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import { buildConsole } from './build-console.ts';
+import { stampCommit } from './builds.mjs';
 import { BUILT_IN_PACKAGES, licenseFile, requireAsImport } from './built-in-packages.ts';
 import { root } from './check.ts';
 import { packageAliases } from './packages.ts';
@@ -382,7 +384,10 @@ if (import.meta.main) {
       );
       process.exitCode = 1;
     }
-  } else writeFiles(LIB, built.files);
+  } else {
+    writeFiles(LIB, built.files);
+    stampCommit(root);
+  }
   if (process.argv.includes('--write-dependencies')) {
     const manifest = { ...readManifest(), dependencies: built.dependencies };
     writeFileSync(MANIFEST, `${JSON.stringify(manifest, undefined, 2)}\n`);

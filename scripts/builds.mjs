@@ -2,6 +2,7 @@
  * The builds of a checkout, and whether they match the sources. Plain JavaScript for any Node >= 20, because it runs
  * before anything is installed. A complete build has the file `.sources`, with the hash of what it was built from.
  */
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -57,4 +58,36 @@ export function isBuilt(root, { folder }, sources) {
 /** Records that the build is complete. */
 export function markBuilt(root, { folder }, sources) {
   fs.writeFileSync(path.join(root, folder, '.sources'), sources);
+}
+
+/** The file in `lib/` that has the commit, for `moldau version`. It is no input of the hash, so a commit causes no build. */
+export const COMMIT_FILE = '.commit';
+const COMMIT_DIGITS = 12;
+
+/** Records the commit in `lib/`. Where it is unknown, as in the build of the image, a `lib/` that was kept keeps its own. */
+export function stampCommit(root) {
+  const commit = commitOf(root);
+  if (commit !== undefined) fs.writeFileSync(path.join(root, BUILDS.lib.folder, COMMIT_FILE), `${commit}\n`);
+}
+
+/** Returns the commit of a clone or an archive, with `-dirty` if a tracked file has changes. Undefined if it is unknown. */
+export function commitOf(root) {
+  const archived = path.join(root, 'scripts', 'archived-commit.txt');
+  const text = fs.existsSync(archived) ? fs.readFileSync(archived, 'utf8') : '';
+  const head = git(root, 'rev-parse', '--verify', 'HEAD');
+  if (head === undefined) return /^[0-9a-f]{40}/.test(text) ? text.slice(0, COMMIT_DIGITS) : undefined;
+  // Untracked files do not count: a package manager leaves its lockfile in the clone from which it installs.
+  const changes = git(root, 'status', '--porcelain', '--untracked-files=no');
+  return head.slice(0, COMMIT_DIGITS) + (changes === '' ? '' : '-dirty');
+}
+
+/**
+ * Returns the output of git; undefined if it fails or is not installed. Only a repository in `root` itself is asked. One
+ * around it, or one that the variables of a hook name, is the user's.
+ */
+function git(root, ...args) {
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_')));
+  const own = ['--no-optional-locks', '--git-dir=.git', '--work-tree=.'];
+  const { status, stdout } = spawnSync('git', [...own, ...args], { cwd: root, env, encoding: 'utf8' });
+  return status === 0 ? stdout : undefined;
 }

@@ -21,7 +21,9 @@ import {
   readManifest,
   writeFiles,
 } from './build-lib.ts';
+import { COMMIT_FILE, commitOf } from './builds.mjs';
 import { root } from './check.ts';
+import { packedReadme } from './packed-readme.ts';
 
 /** Fields of the root's package.json that concern only the checkout. */
 const OF_THE_CHECKOUT = new Set(['private', 'scripts']);
@@ -63,10 +65,16 @@ try {
 function command({ files }: Built): Built['files'] {
   const shared = Object.entries(readManifest()).filter(([name]) => !OF_THE_CHECKOUT.has(name));
   const manifest = Object.fromEntries(shared);
-  const others = [...readManifest().files.filter((file) => file !== 'lib'), 'README.md'];
+  const others = readManifest().files.filter((file) => file !== 'lib');
   const scripts = others.map((file) => [file, read(file)] as const);
   const lib = [...files].map(([file, content]) => [`lib/${file}`, content] as const);
-  return new Map([['package.json', JSON.stringify(manifest, undefined, 2)], ...scripts, ...lib]);
+  return new Map([
+    ['package.json', JSON.stringify(manifest, undefined, 2)],
+    ['README.md', packedReadme('README.md', read('README.md'))],
+    [`lib/${COMMIT_FILE}`, `${commitOf(root) ?? 'unknown'}\n`],
+    ...scripts,
+    ...lib,
+  ]);
 }
 
 /** Returns the files of a package with one entry point. */
@@ -95,7 +103,11 @@ function library(
     ...(optional !== undefined && { optionalDependencies: { [optional]: readManifest().dependencies?.[optional] } }),
     ...(peer !== undefined && { peerDependencies: { [peer]: version } }),
   };
-  return new Map([['package.json', JSON.stringify(manifest, undefined, 2)], ['README.md', read(guide)], ...files]);
+  return new Map([
+    ['package.json', JSON.stringify(manifest, undefined, 2)],
+    ['README.md', packedReadme(guide, read(guide))],
+    ...files,
+  ]);
 }
 
 /** Runs `npm pack`, which prints the name of the new file. */

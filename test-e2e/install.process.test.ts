@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -351,8 +351,11 @@ async function install({ installer, way, node }: Cell, folder: string, more: rea
 /** Checks that the command runs, and that a library works or names the Node that it needs. */
 async function probe({ way, node }: Cell, cwd: string): Promise<void> {
   const options: Options = { cwd, node: nodes[node], env: SHARED_CACHE };
+  // The checkout may have changes, or be a copy without git.
+  const built =
+    way === 'git' ? commit.slice(0, 12) : existsSync(path.join(ROOT, '.git')) ? '[0-9a-f]{12}(-dirty)?' : '\\w+';
   expect(await run(COMMAND, ['version'], options)).toMatch(
-    RegExp(`\\b${node === '20' ? 24 : node}\\.\\d+\\.\\d+\\s*$`),
+    RegExp(`\\b${node === '20' ? 24 : node}\\.\\d+\\.\\d+ +${built} +\\d+\\s*$`),
   );
   const program = `const { startCluster } = await import('${WAYS[way]}testing');
     const cluster = await startCluster({ topics: ['t'] });

@@ -48,7 +48,7 @@ import { unitSize } from './unit/unit-size.ts';
 
 /** Arguments of `moldau server`. */
 export interface ServerOptions extends ConfigSources {
-  /** Version of Moldau, for /version. */
+  /** Version and commit of Moldau, for /version. */
   readonly release?: string;
   /** Receives the message for the user if the node cannot start, or if its cluster rejects it. */
   readonly onRefused: (message: string) => void;

@@ -1,4 +1,5 @@
 import { errorNumber } from '@moldau/base';
+import { METADATA_VERSION_DEFAULT } from '@moldau/metadata';
 import { ApiService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { Collector, jsonOf } from './run-command.ts';
@@ -325,10 +326,15 @@ describe('usage', () => {
   });
 
   test.each(['--version', '-V'])('version: %s', async (flag) => {
-    expect(await withTopics().run([flag])).toEqual({ code: 0, out: '0.1.0\n', err: '' });
+    expect(await withTopics().run([flag])).toEqual({ code: 0, out: '0.2.0\n', err: '' });
   });
 
   test('version: as JSON', async () => {
-    expect(jsonOf((await withTopics().run(['version', '-o', 'json'])).out).items[0]).toMatchObject({ moldau: '0.1.0' });
+    expect(jsonOf((await withTopics().run(['version', '-o', 'json'])).out).items[0]).toEqual({
+      moldau: '0.2.0',
+      node: process.versions.node,
+      commit: expect.stringMatching(/^([0-9a-f]{12}(-dirty)?|unknown)$/),
+      metadataVersionMax: METADATA_VERSION_DEFAULT,
+    });
   });
 });

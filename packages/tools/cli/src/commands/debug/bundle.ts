@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { PLATFORM } from '@moldau/host/platform';
 import { createTar } from 'nanotar';
 import type { Context } from '../../context.ts';
-import { packageVersion } from '../../package-version.ts';
+import { packageCommit, packageVersion } from '../../package-version.ts';
 import { adminParts } from './bundle/admin-parts.ts';
 import { clusterParts } from './bundle/cluster-parts.ts';
 import { logPart, nodeParts } from './bundle/node-parts.ts';
@@ -62,7 +62,7 @@ export async function writeBundle(context: Context, options: BundleOptions): Pro
 function versionPart(time: string): Part {
   const [platform, arch] = PLATFORM.name.split(' ');
   const version = { time, moldau: packageVersion(), node: process.versions.node, platform, arch };
-  return { name: 'version.jsonl', read: () => Promise.resolve(jsonLines([version])) };
+  return { name: 'version.jsonl', read: async () => jsonLines([{ ...version, commit: await packageCommit() }]) };
 }
 
 function archiveOf(files: readonly Pick<CollectedPart, 'name' | 'bytes'>[]): Uint8Array {

@@ -1,7 +1,7 @@
 import { runServer } from '@moldau/server';
 import { CliError, EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { packageVersion } from '../../package-version.ts';
+import { packageCommit, packageVersion } from '../../package-version.ts';
 
 export interface ServerCommandOptions {
   readonly config?: string;
@@ -15,7 +15,7 @@ export async function serve(
 ): Promise<number> {
   let rejection: string | undefined;
   const code = await runServer({
-    release: packageVersion(),
+    release: `${packageVersion()}, commit ${await packageCommit()}`,
     ...(config !== undefined && { configFile: config }),
     sets: shards === undefined ? set : [...set, `broker.shards=${shards}`],
     env: context.io.env,
