@@ -1,10 +1,54 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { ERROR_CODES } from '@moldau/base';
+import { ERROR_CODES as REGISTRY_CODES } from '@moldau/registry-client';
 import { expect, test } from 'vitest';
 import { EXIT } from '../src/cli-error.ts';
 
+const ROOT = path.join(import.meta.dirname, '../../../..');
+const page = readFileSync(path.join(ROOT, 'docs/reference/errors.md'), 'utf8');
+/** The paragraphs of each entry, by its code. */
+const entries = new Map(
+  [...page.matchAll(/^### (\w+)\n\n(.*?)\n\n(?=#)/gms)].map(([, code = '', text = '']) => [code, text.split('\n\n')]),
+);
+const onlyOfKafka = matches(sectionOf("Codes that only Kafka's brokers send"), /`([A-Z_]+)`/g);
+
 test('errors page: it lists the exit codes of the command line', () => {
-  const page = readFileSync(new URL('../../../../docs/reference/errors.md', import.meta.url), 'utf8');
-  const [, section = ''] = /^## Exit codes of `moldau`\n(.*?)^## /ms.exec(page) ?? [];
-  const codes = [...section.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));
+  const codes = matches(sectionOf('Exit codes of `moldau`'), /^\| (\d+) \|/gm).map(Number);
   expect(codes).toEqual(Object.values(EXIT));
 });
+
+test('errors page: it has the codes of brokers, the client, the command line and the registry, and no others', () => {
+  const ofClient = matches(sources('libraries/client/src/errors.ts'), /^ {2}\| '([A-Z_]+)'/gm);
+  const commands = sources('tools/cli/src/**/*.ts') + sources('*/admin-plans/src/**/*.ts');
+  // As the argument of an error, as a field, or in the table of a Connect worker's statuses.
+  const ofCommands = matches(commands, /(?:Error\(\s*|\bcode: |\d{3}: \[)'([A-Z_]+)'/g);
+  const ofRegistry = Object.keys(REGISTRY_CODES).map((name) => name.replaceAll(/[A-Z]/g, '_$&').toUpperCase());
+  const codes = new Set([...Object.keys(ERROR_CODES), ...ofClient, ...ofCommands, ...ofRegistry]);
+  expect([...entries.keys(), ...onlyOfKafka].sort()).toEqual([...codes].sort());
+});
+
+test("errors page: each entry has a meaning, with Kafka's number if there is one, and a remedy", () => {
+  expect([...entries].filter(([, paragraphs]) => paragraphs.length < 2)).toEqual([]);
+  const numbered = Object.entries(ERROR_CODES).filter(([name]) => entries.has(name));
+  const numberOf = (name: string): number => Number(/Kafka's\scode\s(-?\d+)/.exec(entries.get(name)?.[0] ?? '')?.[1]);
+  expect(numbered.filter(([name, { code }]) => numberOf(name) !== code)).toEqual([]);
+});
+
+test('errors page: no node uses a code that has no entry', () => {
+  const nodes = sources('cluster/*/src/**/*.ts');
+  expect(onlyOfKafka.filter((code) => nodes.includes(`'${code}'`))).toEqual([]);
+});
+
+function sectionOf(heading: string): string {
+  return page.split('\n## ').find((section) => section.startsWith(`${heading}\n`)) ?? '';
+}
+
+function sources(pattern: string): string {
+  const files = globSync(`packages/${pattern}`, { cwd: ROOT });
+  return files.map((file) => readFileSync(path.join(ROOT, file), 'utf8')).join('\n');
+}
+
+function matches(text: string, pattern: RegExp): string[] {
+  return [...text.matchAll(pattern)].map(([, found = '']) => found);
+}
