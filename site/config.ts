@@ -2,7 +2,7 @@
 import type { DefaultTheme, MarkdownOptions, UserConfig } from 'vitepress';
 import { anchorOf } from '../scripts/pages.ts';
 import { LIBRARIES_FOLDER } from './pages.ts';
-import { searchedPart, searchTerms } from './search.ts';
+import { searchedPart, searchTerms, searchWeight } from './search.ts';
 import type { SidebarItem } from './sidebar.ts';
 
 export interface Navigation {
@@ -63,8 +63,7 @@ export function configOf({ manual, libraries }: Navigation): UserConfig<DefaultT
               fuzzy: false,
               // A query is not split into the parts of its names, so that it finds the whole name.
               tokenize: (query) => query.match(/\w+(?:[.-]\w+)*/g) ?? [],
-              // A property named `backup` must not hide the guide.
-              boostDocument: (id) => (String(id).includes('/libraries/') && !/\/classes\//.test(id) ? 0.4 : 1),
+              boostDocument: searchWeight,
             },
           },
         },

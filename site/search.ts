@@ -22,3 +22,11 @@ export function searchedPart(page: string, text: string): string {
   const sections = text.split(/^(?=#+ )/m).filter((section) => /^(#|###) /.test(section));
   return sections.join('').replaceAll(/^> .*\n/gm, '');
 }
+
+/** Returns the factor for the score of a section, by its address. This function runs in the browser too. */
+export function searchWeight(address: string): number {
+  // These pages define names in long tables, which would score below each page that mentions the name.
+  if (/\/reference\/(settings|commands|errors|metrics)\.html/.test(address)) return 2;
+  // A property named `backup` must not hide the guide.
+  return /\/design\/|\/libraries\/\w+\/(interfaces|type-aliases)\//.test(address) ? 0.4 : 1;
+}
