@@ -11,6 +11,7 @@
  * State files in the checkout:
  * - node_modules/.moldau-installed {lockfile, node, scope, host}: the install is complete, and the binary `node` has run once.
  * - node_modules/.moldau-installing: an install did not finish. The next one deletes node_modules first.
+ * - site/node_modules/.moldau-installed {lockfile, host}: the tools of the site are installed. Only `docs` needs them.
  * - .install-lock {pid, installer, host}: the running install or build, which touches the file regularly.
  */
 import { spawn, spawnSync } from 'node:child_process';
@@ -21,7 +22,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { BUILDS, hashSources, isBuilt, markBuilt, packageFolders } from './builds.mjs';
+import { BUILDS, hashSources, isBuilt, markBuilt, packageFolders, stampCommit } from './builds.mjs';
 import { NODE_BINARY, NODE_PACKAGE, whyNodeFails, whyNoPinnedNode } from './pinned-node.mjs';
 import { hostHas, onSignals, packageManagerCommand, servingEnvironment, start } from './start.mjs';
 
@@ -70,6 +71,7 @@ const COMMANDS = {
   gen: ['scripts/gen.ts'],
   lib: ['scripts/build-lib.ts', '--write-dependencies'],
   pack: ['scripts/pack.ts'],
+  docs: ['site/main.ts'],
   format: ['node_modules/@biomejs/biome/bin/biome', 'check', '--write', '.'],
   program: [],
 };
@@ -91,6 +93,7 @@ export async function run([command, ...args]) {
   try {
     if (command === 'prepare') {
       await ensureBuilt(BUILDS.lib, () => ensureInstalled(hasTools() ? 'all' : 'build'));
+      stampCommit(root);
       return 0;
     }
     if (!Object.hasOwn(COMMANDS, command ?? '')) {
@@ -99,6 +102,7 @@ export async function run([command, ...args]) {
     }
     const what = command === 'program' ? programOf(args) : ownFile(command, args);
     const node = await ensureInstalled('all');
+    if (command === 'docs') await ensureSiteTools();
     if (mayServePages(command, args)) await ensureBuilt(BUILDS.pages, () => node);
     return await startCommand(node, what, command);
   } catch (error) {
@@ -165,9 +169,7 @@ function typedIn() {
 
 /** Installs packages of the lockfile: `all`, or those that the `build` needs. Returns the Node to use. */
 async function ensureInstalled(scope) {
-  const lockfile = createHash('sha256')
-    .update(fs.readFileSync(path.join(root, 'pnpm-lock.yaml')))
-    .digest('hex');
+  const lockfile = hashLockfile(root);
   const before = installedNode(lockfile, scope);
   if (before) return before;
   rejectHopelessPlatform();
@@ -187,6 +189,30 @@ async function ensureInstalled(scope) {
   } finally {
     await release();
   }
+}
+
+/** Installs the packages of site/, which has a lockfile of its own. */
+async function ensureSiteTools() {
+  const folder = path.join(root, 'site');
+  const stampFile = path.join(folder, 'node_modules', path.basename(installedFile));
+  const stamp = JSON.stringify({ lockfile: hashLockfile(folder), host });
+  const isInstalled = () => JSON.stringify(readJson(stampFile)) === stamp;
+  if (isInstalled()) return;
+  const release = await lockInstall();
+  try {
+    if (isInstalled()) return;
+    await rm(path.dirname(stampFile), { recursive: true, force: true, maxRetries: 3 });
+    await runPnpm('the tools of the site', folder, []);
+    fs.writeFileSync(stampFile, stamp);
+  } finally {
+    await release();
+  }
+}
+
+function hashLockfile(folder) {
+  return createHash('sha256')
+    .update(fs.readFileSync(path.join(folder, 'pnpm-lock.yaml')))
+    .digest('hex');
 }
 
 /**
@@ -300,6 +326,11 @@ async function install(scope) {
   fs.mkdirSync(modules, { recursive: true });
   await rm(installedFile, { force: true });
   fs.writeFileSync(installingFile, '');
+  await runPnpm('dependencies', root, scope === 'build' ? buildFilters() : []);
+}
+
+/** Installs the lockfile of a folder with the host's pnpm, or with ours through npx. */
+async function runPnpm(what, folder, filters) {
   const own = spawnSync(...packageManagerCommand('pnpm', ['--version']), { encoding: 'utf8', cwd: os.tmpdir() });
   const found = own.status === 0 && major(own.stdout) === major(PNPM_VERSION);
   const [tool, ...first] = found ? ['pnpm'] : ['npx', '--yes', `pnpm@${PNPM_VERSION}`];
@@ -307,13 +338,13 @@ async function install(scope) {
     ...first,
     'install',
     '--frozen-lockfile',
-    ...(scope === 'build' ? buildFilters() : []),
+    ...filters,
     '--ignore-scripts',
     '--reporter=append-only',
     '--config.confirmModulesPurge=false',
   ];
-  say(`installing dependencies with pnpm ${found ? own.stdout.trim() : PNPM_VERSION} (once for each lockfile)`);
-  const { error, code, signal, tail } = await runInstaller(tool, args);
+  say(`installing ${what} with pnpm ${found ? own.stdout.trim() : PNPM_VERSION} (once for each lockfile)`);
+  const { error, code, signal, tail } = await runInstaller(tool, args, folder);
   if (error?.code === 'ENOENT') {
     throw new BootstrapError('neither pnpm 10 nor npx is on PATH. Install Node.js with npm and try again.');
   }
@@ -330,10 +361,10 @@ function buildFilters() {
  * Runs the installer as the leader of its own process group, so that a signal to the group stops npx, its shell and
  * pnpm. Its output goes to stderr, because stdout belongs to the command that follows.
  */
-async function runInstaller(tool, args) {
+async function runInstaller(tool, args, cwd) {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !CALLER_OPTIONS.test(name)));
   const child = spawn(...packageManagerCommand(tool, args), {
-    cwd: root,
+    cwd,
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: !windows,

@@ -173,6 +173,25 @@ describe.each(sampled(INSTALLERS, 1))('bootstrap with %s on PATH', (installer) =
     expect(installs(tree)).toHaveLength(2);
   });
 
+  test('only the command docs installs the tools of the site, once for each of their lockfiles', async () => {
+    using tree = checkout(installer);
+    tree.write('site/main.ts', MAIN);
+    tree.write('site/pnpm-lock.yaml', 'one');
+    const siteInstalls = path.join(tree.root, 'site/installs');
+    await runToEnd(tree, 'moldau');
+    await runToEnd(tree, 'prepare');
+    expect(existsSync(siteInstalls)).toBe(false);
+    expect(await runToEnd(tree, 'docs')).toMatchObject({
+      code: 0,
+      output: expect.stringContaining('tools of the site'),
+    });
+    expect((await runToEnd(tree, 'docs')).output).not.toContain('installing');
+    tree.write('site/pnpm-lock.yaml', 'two');
+    await runToEnd(tree, 'docs');
+    expect(readFileSync(siteInstalls, 'utf8').match(/install --frozen-lockfile/g)).toHaveLength(2);
+    expect(installs(tree)).toHaveLength(1);
+  });
+
   test('of two concurrent starts one installs and the other waits', async () => {
     using tree = checkout(installer);
     tree.write('mode', 'hold');
