@@ -93,6 +93,16 @@ export function outboxCases(server: () => DatabaseServer): void {
       expect(jobs).toEqual(['007 first']);
     });
 
+    test('outbox create: while an open transaction delays the slot, it says that nothing has failed', async () => {
+      await transact(async (tx) => {
+        await tx.query('SELECT pg_current_xact_id()');
+        expect(await create('--timeout', '5s')).toEqual([
+          'the connector outbox-postgres has not started to publish within 5 s, but it has not failed',
+        ]);
+      });
+      expect(await create()).toEqual(['none', 'none', expect.stringMatching(/^(none|create)$/), 'none']);
+    });
+
     test('PostgresOutboxSource: resumes with each event once, from before the first slot and after its loss', async () => {
       await migrate();
       const early = Array.from({ length: 12 }, (_, at) => `early ${at}`);

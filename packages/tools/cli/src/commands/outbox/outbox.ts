@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { durationText } from '@moldau/base';
 import { type OutboxTable, outboxTable } from '@moldau/client/parts';
 import { creationSql, OutboxDatabase, publicationOf, slotOf } from '@moldau/connectors/outbox';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
@@ -112,6 +113,13 @@ async function untilWorking(
     const isHeld = status.state === 'PAUSED' || status.state === 'STOPPED';
     if (!isHeld && (state !== 'FAILED' || isChanged) && context.io.nowMs() < endMs) continue;
     const reason = trace.split('\n', 1)[0] || note;
+    if (!isHeld && state !== 'FAILED' && reason === '') {
+      const late = `the connector ${name} has not started to publish within ${durationText(context.call.timeoutMs)}`;
+      throw new CliError('FAILED', `${late}, but it has not failed`, {
+        exitCode: EXIT.someFailed,
+        hint: 'run this command again to wait longer; PostgreSQL creates the slot only after its open transactions have ended',
+      });
+    }
     const advice = isHeld
       ? `run npx moldau connect resume ${name}`
       : `remove the cause, and run npx moldau connect restart ${name}`;
