@@ -1,7 +1,9 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { PageRun } from './manual/page-run.ts';
 import { CommandProcess, moldau } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
 import { freePort } from './support/ports.ts';
@@ -65,18 +67,85 @@ test('README: the program writes a record and reads it back', async () => {
   );
 });
 
-test('client.md: the first program runs', async () => {
-  await type(block('docs/guide/client.md', 'sh', 'topic create').replace(/^npx moldau dev up.*\n/, ''));
-  expect(await run(block('docs/guide/client.md', 'ts', 'interface Order'))).toMatch(
-    /^kept in partition \d at offset 0\nann \{ item: 'tea', count: 2 \}\n$/,
-  );
+/** Opens a guide on this file's node, and saves its programs, whose first lines name their files. */
+function guide(name: string, programs: readonly string[], earlier?: PageRun): PageRun {
+  const env = { MOLDAU_BOOTSTRAP_SERVER: bootstrap };
+  const page = new PageRun(`docs/guide/${name}.md`, { env, ...(earlier && { folder: earlier.folder }) });
+  page.replace('127.0.0.1:19100', bootstrap);
+  for (const file of programs) page.save('ts', `// ${file}\n`, file);
+  return page;
+}
+
+test('client.md: a group reads the orders, and the next two guides invoice them once and set one aside', async () => {
+  await using page = guide('client', ['produce.ts', 'consume.ts']);
+  await page.run('topic create');
+  await page.run('node produce.ts');
+  await (await page.start('node consume.ts')).stop();
+  await page.run('group describe');
+
+  await using once = guide('transactions', ['invoice.ts'], page);
+  await once.run('topic create');
+  await (await once.start('node invoice.ts')).stop();
+  await once.run('consume invoices');
+  once.assertAllRun();
+
+  await using failed = guide('failed-records', ['ship.ts'], page);
+  await (await failed.start('node ship.ts')).stop();
+  for (const command of ['list', 'resend', 'list']) await failed.run(`dead-letter ${command}`);
+  failed.assertAllRun();
+
+  await page.run('group delete');
+  page.assertAllRun();
+});
+
+test('jobs.md: the jobs run or fail as shown, and manage-queues.md changes the queue', async () => {
+  await using page = guide('jobs', ['queues.ts', 'send.ts', 'worker.ts']);
+  await page.run('node send.ts');
+  // The test does not wait for the delay of this job.
+  await page.shell('moldau queue run mails remind-bob');
+  await (await page.start('node worker.ts', { isAnyOrder: true })).stop();
+  await page.retry('queue describe');
+  await page.run('dead-letter list');
+  page.assertAllRun();
+
+  await using manage = guide('manage-queues', ['remind.ts'], page);
+  await manage.run('node remind.ts');
+  for (const command of ['jobs', 'cancel', 'pause', 'list', 'delete']) await manage.run(`queue ${command}`);
+  manage.assertAllRun();
+});
+
+test('schedules.md: the schedule makes jobs, and is listed and removed', async () => {
+  await using page = guide('schedules', ['reports.ts']);
+  await (await page.start('node reports.ts')).stop();
+  await page.run('schedule list');
+  await page.run('schedule remove');
+  page.assertAllRun();
+});
+
+test('testing.md: its tests pass', async () => {
+  await using page = guide('testing', ['orders-test.ts', 'faults-test.ts']);
+  await page.run('orders-test.ts');
+  await page.run('faults-test.ts');
+  page.assertAllRun();
+});
+
+test('from-kafkajs.md: the program reads a header as text', async () => {
+  await using cluster = await startCluster();
+  await using page = new PageRun('docs/guide/from-kafkajs.md');
+  page.replace('127.0.0.1:9092', cluster.kafka.join());
+  page.save('ts', 'headerText', 'moved.ts');
+  await page.run('node moved.ts');
+  page.assertAllRun();
 });
 
 test.each([
   ['run', "delivery: 'exactly-once'"],
   ['loop', 'commitOffsets'],
-])('client.md: the %s with transactions gives each order one invoice', async (name, text) => {
-  const page = block('docs/guide/client.md', 'ts', text).replaceAll(/'(billing|shop-orders|invoices)/g, `'${name}-$1`);
+])('reference/client.md: the %s with transactions gives each order one invoice', async (name, text) => {
+  const page = block('docs/reference/client.md', 'ts', text).replaceAll(
+    /'(billing|shop-orders|invoices)/g,
+    `'${name}-$1`,
+  );
   const program = `
     import { createClient, json, MoldauError } from '@moldau/client';
     await using client = createClient({ bootstrap: ['127.0.0.1:19100'] });
@@ -99,10 +168,12 @@ test('write-a-connector.md: the plugins pass the test of the page', async () => 
 });
 
 test('typed-topics.md: the first program runs', async () => {
-  const program = block('docs/guide/typed-topics.md', 'ts', 'defineTopic').replace("'orders'", "'typed-orders'");
-  expect(await run(program)).toBe("ann { item: 'tea', count: 1 }\n");
+  await using page = guide('typed-topics', ['typed.ts']);
+  await page.run('node typed.ts');
+  await page.run('consume typed-orders');
+  page.assertAllRun();
 });
 
-test('typed-topics.md: the program with streams runs', async () => {
-  expect(await run(block('docs/guide/typed-topics.md', 'ts', 'createOutputTopics'))).toBe('ann { cents: 250 }\n');
+test('reference/typed-topics.md: the program with streams runs', async () => {
+  expect(await run(block('docs/reference/typed-topics.md', 'ts', 'createOutputTopics'))).toBe('ann { cents: 250 }\n');
 });

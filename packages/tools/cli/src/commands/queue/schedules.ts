@@ -51,8 +51,13 @@ export async function removeSchedule(context: Context, named: ScheduleName): Pro
   const { schedules, all } = await readSchedules(context, named.queue);
   const schedule = oneOf(all, named);
   const what = `this removes schedule ${named.name} of queue ${named.queue}. Its jobs in the queue stay, and it returns when a program sets it again`;
-  if ((await context.mayChange(what)) && !(await schedules.remove(named.name)).removed) throw noSchedule(named);
-  return await context.show({ kind: 'RemovedScheduleList', items: [rowOf(schedule)], columns: [NAME] });
+  const isConfirmed = await context.mayChange(what);
+  if (isConfirmed && !(await schedules.remove(named.name)).removed) throw noSchedule(named);
+  return await context.show({
+    kind: 'RemovedScheduleList',
+    items: [rowOf(schedule)],
+    columns: [NAME, { header: 'REMOVED', value: () => (isConfirmed ? 'yes' : 'no') }],
+  });
 }
 
 async function readSchedules(context: Context, queue: string) {
