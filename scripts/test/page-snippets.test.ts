@@ -16,7 +16,10 @@ const IMPORT = /^import .*\n/gm;
  */
 const CONTEXTS = { ...CLIENT_CONTEXTS, ...STREAMS_CONTEXTS };
 
-/** Returns the TypeScript snippets of a page as modules. A first line `// NAME.ts` names one, so that others can import it. */
+/**
+ * Returns the TypeScript snippets of a page as modules. A first line `// NAME.ts` names one, so that others can import it.
+ * A snippet that needs NestJS is marked `typescript` instead of `ts`, and nestjs.process.test.ts compiles it.
+ */
 function modulesOf(page: string): [file: string, source: string][] {
   const text = readFileSync(path.join(ROOT, page), 'utf8');
   const name = page.replaceAll('\\', '/').replaceAll(/^docs\/|\.md$/g, '');
