@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { replaceDirectoryWhileStopped } from '@moldau/server';
 import { ConfigError } from '@moldau/settings';
 import { CliError, EXIT } from '../../cli-error.ts';
@@ -18,7 +19,8 @@ export async function replaceWhileStopped(
       sets: set,
       env: context.io.env,
       brokerId,
-      name: directory,
+      // The broker has stored absolute paths. The id of a directory has no slash.
+      name: /[\\/]/.test(directory) ? path.resolve(directory) : directory,
       approve: async (items) => {
         await context.show({
           kind: 'StoredReplicaList',
