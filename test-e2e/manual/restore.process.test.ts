@@ -3,7 +3,7 @@ import { startOnFreePorts } from './page-clusters.ts';
 import { PageRun } from './page-run.ts';
 
 /** The cluster also makes restore points by itself. */
-const POINT_COUNT = /\d+ points?/;
+const POINT_COUNT = /\d+ restore points?/;
 const TIME_ZONE = /\S+ on this machine/;
 
 test('restore: the guide brings back records and the offsets of a group', async () => {

@@ -131,7 +131,7 @@ function storeText({ storeId, isOwn, isRetired, problem, points, usedBy }: Store
   const content = isRetired
     ? 'retired'
     : problem === '' || points.length > 0
-      ? counted(points.length, 'point')
+      ? counted(points.length, 'restore point')
       : 'unreadable';
   return `folder ${storeId} of ${owner}: ${content}${usedBy.length === 0 ? '' : `; its objects are used by ${usedBy.join(', ')}`}`;
 }

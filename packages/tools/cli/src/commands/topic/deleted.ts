@@ -94,7 +94,7 @@ type Keeping = number | 'not tiered' | undefined;
 function undoText(keptMs: Keeping): string {
   if (keptMs === undefined) return 'may be final: only a tiered topic is kept, for its undelete.retention.ms';
   if (keptMs === 'not tiered') return 'cannot be undone: only tiered topics are kept';
-  const copies = 'Restore points and forks keep their records until they end themselves';
+  const copies = 'Copies in restore points and forks stay until those are deleted';
   if (keptMs === 0) return `cannot be undone: undelete.retention.ms is 0. ${copies}`;
   return `can be undone with moldau topic undelete: the records are kept for ${durationText(keptMs)}. ${copies}`;
 }
