@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { until } from '../support/until.ts';
+import { PageRun } from './page-run.ts';
+
+const confirmed = (commands: string): string => `${commands.trimEnd()} --yes`;
+const LEADER = /leader \d+/;
+
+test('lost disk: the guide brings back a broker and a controller', async () => {
+  await using page = new PageRun('docs/guide/lost-disk.md');
+  const cluster = await page.start('dev up');
+  await cluster.says(/ready in/);
+  // The page shows this topic, which the cluster creates by itself.
+  await until('__tier_state exists', async () => (await page.shell('moldau topic list')).includes('__tier_state'));
+  await page.run('topic create');
+
+  await page.retry('cluster health', { code: 3, parts: [LEADER, /(?<=4 of 4: )\S+/] });
+  await page.run('replace-directory', { edit: confirmed, isAnyOrder: true });
+  await page.run('dev start broker-2');
+
+  await page.run('dev kill controller-12');
+  await page.run('dev start controller-12');
+  await page.retry('cluster quorum', {
+    columns: ['LOG-END', 'CONTACT-MS'],
+    parts: [/term \d+, committed to \d+/, /leader|voter/],
+  });
+  await page.run('quorum replace', { edit: confirmed });
+
+  await page.retry('cluster health', { parts: [LEADER] });
+  expect(await page.shell('npx moldau consume orders --until-end --quiet | wc -l')).toMatch(/^\s*1000$/m);
+  page.assertAllRun();
+});
