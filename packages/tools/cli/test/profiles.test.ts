@@ -39,6 +39,14 @@ test('profiles: the file holds no secret', async () => {
   expect((await moldau('profile list --no-headers')).out).toBe('prod  no  a:1,b:1  yes  scram-sha-256  ann\n');
 });
 
+test('profiles: the table says that the file of --command-config decides on TLS, and the JSON has null', async () => {
+  const config = path.join(home, 'client.properties');
+  writeFileSync(config, 'security.protocol=SSL\n');
+  const create = ['profile', 'create', 'admin', '-y', '-b', 'a:1', '--command-config', config];
+  expect((await moldau([...create, '--no-headers'])).out).toBe(`admin  no  a:1  see file  ${config}  -\n`);
+  expect(JSON.parse((await moldau([...create, '-o', 'jsonl'])).out)).toMatchObject({ tls: null });
+});
+
 test.each([
   ['topic list', {}, 'a:1,b:1', true],
   ['topic list -b b:1', {}, 'b:1', true],

@@ -26,7 +26,7 @@ const PROFILES: ListingSpec<ProfileRow> = {
     { header: 'PROFILE', value: ({ name }) => name },
     { header: 'CURRENT', value: ({ current }) => (current ? 'yes' : 'no') },
     { header: 'ADDRESSES', value: ({ addresses }) => addresses.join(',') },
-    { header: 'TLS', value: ({ tls }) => (tls === null ? '' : tls ? 'yes' : 'no') },
+    { header: 'TLS', value: ({ tls }) => (tls === null ? 'see file' : tls ? 'yes' : 'no') },
     { header: 'LOGIN', value: ({ login, commandConfig }) => login ?? commandConfig ?? '' },
     { header: 'USER', value: ({ user }) => user ?? '' },
   ],
