@@ -140,6 +140,20 @@ test('connect: status shows why a task failed, and restart starts it again', asy
   await items('delete a/b?c -y');
 });
 
+test('connect: status names the cause of a failure, which is not in the first line of the trace', async () => {
+  save('data/plain.txt', 'not-json\n');
+  const source = { ...SOURCE, name: 'plain', file: 'plain.txt', topic: 'plain' };
+  const sink = { name: 'picky', 'connector.class': 'FileStreamSink', file: 'picky.txt', topics: 'plain' };
+  await items(`apply -f ${save('picky.json', [source, { ...sink, 'value.converter': 'JsonConverter' }])}`);
+  await expect
+    .poll(() => moldau('status picky'), PATIENT)
+    .toMatchObject({ code: 3, out: expect.stringContaining('cannot pass offset 0 of plain/0') });
+  expect((await moldau('status picky')).err).toMatch(
+    /^picky, task 0: caused by: .*errors.tolerance is none\npicky, task 0: caused by: .*not valid JSON/,
+  );
+  await items('delete plain picky -y');
+});
+
 test('connect: status says what a running task waits for', async () => {
   const noted = (note: string) =>
     expect.poll(() => items('status late'), PATIENT).toMatchObject([{ state: 'RUNNING', note }]);

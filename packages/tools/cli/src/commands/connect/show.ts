@@ -57,7 +57,10 @@ export async function listConnectors(context: Context, options: RestOptions): Pr
   });
 }
 
-/** Shows a row for each task, and one for a connector that has none. The table has the first line of a trace. */
+/**
+ * Shows a row for each task, and one for a connector that has none. The table has the first line of a trace. That line
+ * often says only where the task has stopped, so the causes follow as notes.
+ */
 export async function showStatus(context: Context, names: readonly string[], options: RestOptions): Promise<number> {
   const rest = await restClient(context, options);
   const { items: statuses, errors } =
@@ -91,6 +94,9 @@ export async function showStatus(context: Context, names: readonly string[], opt
       { header: 'NOTE', value: ({ note }) => note },
     ],
   });
+  for (const { connector, task, trace } of items)
+    for (const [cause] of trace.matchAll(/(?<=^Caused by: ).*/gm))
+      context.note(`${connector}, task ${task}: caused by: ${cause}`);
   for (const status of all) for (const warning of allWarnings(status)) context.note(`${status.name}: ${warning}`);
   return code === EXIT.done && items.some(({ healthy }) => !healthy) ? EXIT.no : code;
 }
