@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { until } from '../support/until.ts';
 import { PageRun } from './page-run.ts';
 
 const confirmed = (commands: string): string => `${commands.trimEnd()} --yes`;
@@ -9,9 +8,9 @@ test('lost disk: the guide brings back a broker and a controller', async () => {
   await using page = new PageRun('docs/guide/lost-disk.md');
   const cluster = await page.start('dev up');
   await cluster.says(/ready in/);
-  // The page shows this topic, which the cluster creates by itself.
-  await until('__tier_state exists', async () => (await page.shell('moldau topic list')).includes('__tier_state'));
-  await page.run('topic create');
+  // The page shows __tier_state, which the cluster creates in the background once it has a topic.
+  const wait = 'until moldau topic list | grep -c __tier_state; do :; done';
+  await page.run('topic create', { edit: (commands) => commands.replace('npx moldau dev kill', `${wait}\n$&`) });
 
   await page.retry('cluster health', { code: 3, parts: [LEADER, /(?<=4 of 4: )\S+/] });
   await page.run('replace-directory', { edit: confirmed, isAnyOrder: true });

@@ -2,6 +2,7 @@ import process from 'node:process';
 import { expect, test } from 'vitest';
 import { commandIn, installOld, LEVEL_16_COMMIT } from '../support/old-version.ts';
 import { freePort } from '../support/ports.ts';
+import { START_TIMEOUT_MS, until } from '../support/until.ts';
 import { PageRun } from './page-run.ts';
 
 /** The pages use each of these ports and the next two. */
@@ -16,7 +17,9 @@ async function startNodes(page: PageRun, text: string, command = 'npx moldau ser
   await (await page.start(text, { edit })).says(new RegExp(DONE));
 }
 
-test('upgrade: the guides start a cluster of the last version, upgrade it and stop it', async (context) => {
+test('upgrade: the guides start a cluster of the last version, upgrade it and stop it', {
+  timeout: 3 * START_TIMEOUT_MS,
+}, async (context) => {
   const old = await installOld(LEVEL_16_COMMIT);
   if (old.missing !== undefined) return context.skip(`commit ${LEVEL_16_COMMIT} cannot be installed: ${old.missing}`);
   await using operate = new PageRun('docs/guide/operate.md');
@@ -28,6 +31,13 @@ test('upgrade: the guides start a cluster of the last version, upgrade it and st
 
   await operate.run('mkdir cluster');
   await startNodes(operate, 'moldau server', `'${process.execPath}' '${commandIn(old.folder)}' server`);
+  // Six nodes that load their sources at once can need longer than a block may be retried.
+  const hasStarted = async (): Promise<boolean> => {
+    const logs = await operate.shell('cat cluster/*.log');
+    if (logs.includes('moldau server:')) throw new Error(`a node has refused to start:\n${logs}`);
+    return logs.includes('"event":"registered"');
+  };
+  await until('a broker has registered', hasStarted, { deadlineMs: START_TIMEOUT_MS });
   await operate.retry('cluster health', { parts: [LEADER] });
   await operate.shell('moldau topic create orders -p 3; seq 100 | moldau produce orders');
 
