@@ -1,5 +1,5 @@
 import { counted } from '@moldau/base';
-import type { Admin, GroupDescription, GroupListing, QueueDescription } from '@moldau/client';
+import type { Admin, GroupDescription, GroupDescriptionOptions, GroupListing, QueueDescription } from '@moldau/client';
 import { explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
@@ -82,13 +82,11 @@ export async function describeGroups(
   names: readonly string[],
   { members: ofMembers = false }: { readonly members?: boolean },
 ): Promise<number> {
-  const { groups, queues, errors } = await describeEach(context, await context.admin(), names);
+  const { groups, queues, errors } = await describeEach(context, await context.admin(), names, { lagRecords: true });
   for (const { groupId, state, protocol, members, partitions, coordinatorId } of groups) {
-    const lag = partitions.reduce((sum, each) => sum + (each.lag ?? 0n), 0n);
-    const isPartial = partitions.some((each) => each.committedOffset !== undefined && each.lag === undefined);
     const shares = protocol === '' ? '' : `, ${protocol}`;
     context.note(
-      `${groupId}: ${state}${shares}, ${counted(members.length, 'member')}, ${isPartial ? 'at least ' : ''}${counted(lag, 'record')} behind, coordinator ${coordinatorId}`,
+      `${groupId}: ${state}${shares}, ${counted(members.length, 'member')}, ${behindText(partitions)}, coordinator ${coordinatorId}`,
     );
   }
   for (const queue of queues) {
@@ -120,6 +118,15 @@ export async function describeGroups(
     columns,
     errors,
   });
+}
+
+/** Says how many records wait for a group. The column LAG counts offsets, as Kafka's tools do, and so may be higher. */
+function behindText(partitions: GroupDescription['partitions']): string {
+  const lag = partitions.reduce((sum, each) => sum + (each.lag ?? 0n), 0n);
+  const records = partitions.reduce((sum, each) => sum + (each.lagRecords?.count ?? each.lag ?? 0n), 0n);
+  const isPartial = partitions.some((each) => each.committedOffset !== undefined && each.lag === undefined);
+  const rest = records < lag ? ` (LAG also counts ${counted(lag - records, 'offset')} with nothing to read)` : '';
+  return `${isPartial ? 'at least ' : ''}${counted(records, 'record')} behind${rest}`;
 }
 
 interface GroupRow {
@@ -185,6 +192,7 @@ async function describeEach(
   context: Context,
   admin: Admin,
   names: readonly string[],
+  options: GroupDescriptionOptions = {},
 ): Promise<{
   readonly groups: readonly GroupDescription[];
   readonly queues: readonly QueueDescription[];
@@ -194,7 +202,7 @@ async function describeEach(
   const errors: JsonError[] = [];
   for (const name of new Set(names)) {
     try {
-      groups.push(await admin.describeGroup(name, context.call));
+      groups.push(await admin.describeGroup(name, { ...context.call, ...options }));
     } catch (error) {
       errors.push(itemError(name, error));
     }
