@@ -28,6 +28,8 @@ export const CONNECT_TIMEOUT_MS = 10_000;
 
 /** How the drivers and PostgreSQL refuse TLS. After another error, such as a wrong password, no login goes out in plain text. */
 const TLS_REFUSED = /does not support (SSL|secure) connection|pg_hba\.conf/;
+/** With `prefer` this is expected, so it does not explain why the second attempt has failed. */
+const HAS_NO_TLS = /does not support (SSL|secure) connection/;
 
 const group = 'Connection';
 
@@ -73,7 +75,8 @@ export async function negotiateTls<T>(server: Server, open: (server: Server) => 
   return open({ ...server, sslMode: isPreferred ? 'require' : 'disable' }).catch((first: Error) => {
     if (first instanceof RetriableError || (isPreferred && !TLS_REFUSED.test(first.message))) throw first;
     return open({ ...server, sslMode: isPreferred ? 'disable' : 'require' }).catch((second: Error) => {
-      if (second instanceof RetriableError || second.message === first.message) throw second;
+      const isOnlyCause = second.message === first.message || HAS_NO_TLS.test(first.message);
+      if (second instanceof RetriableError || isOnlyCause) throw second;
       throw new Error(`${first.message}. ${isPreferred ? 'Without' : 'With'} TLS: ${second.message}`, {
         cause: second,
       });
