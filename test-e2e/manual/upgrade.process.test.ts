@@ -49,7 +49,7 @@ test('upgrade: the guides start a cluster of the last version, upgrade it and st
   await upgrade.run('controller-11/node.json');
   await startNodes(upgrade, 'controller-11.properties');
   await startNodes(upgrade, 'for node in');
-  await upgrade.retry('cluster metadata-version', { isAnyOrder: true });
+  await upgrade.retry('cluster metadata-version');
   await upgrade.run('metadata-version raise', { edit: (commands) => `${commands.trimEnd()} --yes` });
   await upgrade.retry('cluster health', { parts: [LEADER] });
   expect(await upgrade.shell('moldau consume orders --until-end --quiet | wc -l')).toMatch(/^\s*100$/m);

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { groupBy } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { HEALTH, METRICS } from '../src/app/service-definitions.ts';
 import { gatewayApp } from '../src/gateway-app.ts';
@@ -24,7 +25,7 @@ test('routes page: it has every route of the gateway as OpenAPI describes it', a
   const routes = Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ method, path, ...operation })),
   );
-  const sections = [...Map.groupBy(routes, ({ tags }) => tags[0])].map(([tag, group]) => {
+  const sections = [...groupBy(routes, ({ tags }) => tags[0])].map(([tag, group]) => {
     const rows = group.map(({ method, path, summary, parameters = [] }) => {
       const query = parameters.filter((each) => each.in === 'query').map(({ name }) => `\`${name}\``);
       return `| \`${method.toUpperCase()} ${path.replace(CLUSTER, 'CLUSTER')}\` | ${summary} | ${query.join(', ')} |\n`;

@@ -89,6 +89,7 @@ async function describeLevels(context: Context): Promise<Levels> {
     const { minLevel = null, maxLevel = null } = supported.find(({ name }) => name === METADATA_VERSION) ?? {};
     return { nodeId, role: isController ? 'controller' : 'broker', level, minLevel, maxLevel };
   });
+  nodes.sort((left, right) => right.role.localeCompare(left.role) || left.nodeId - right.nodeId);
   const maxima = nodes.flatMap(({ maxLevel }) => maxLevel ?? []);
   return { level, nodes, common: Math.min(...maxima), newest: Math.max(...maxima) };
 }

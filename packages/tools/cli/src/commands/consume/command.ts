@@ -13,7 +13,7 @@ export function addConsume(program: Command, act: Act): void {
     .option('-O, --offset <place>', OFFSET_HELP, 'start')
     .option('-n, --count <count>', 'stop after this number of records', integer(0))
     .option('-p, --partitions <numbers>', 'such as 0,2; default: all', integers)
-    .option('--until-end', 'read up to the current end, then stop')
+    .option('--until-end', 'read up to the current end, then stop; with -g, use -n instead')
     .option('-f, --format <format>', FORMAT_HELP)
     .option('-g, --group <group>', 'join this group: start at its committed offsets, commit printed records')
     .option('--rack <zone>', 'read from an in-sync replica in this zone, if the cluster allows it')

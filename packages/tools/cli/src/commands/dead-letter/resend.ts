@@ -101,7 +101,7 @@ async function showWithReaders(context: Context, piles: readonly Pile[]): Promis
     const letters = `the letters${group && ` of ${group}`} in ${topic}`;
     const others = namesOf(otherReaders);
     return [
-      ...(addressee === group ? [`no other queue gets ${letters}`] : []),
+      ...(addressee === group ? [`among the queues of topic ${topic}, only ${group} runs these jobs again`] : []),
       ...(others === '' ? [] : [`${letters} also go to: ${others}`]),
     ];
   });
