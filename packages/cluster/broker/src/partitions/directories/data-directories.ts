@@ -147,7 +147,7 @@ export class DataDirectories {
     };
   }
 
-  /** Whether the last {@link claims} are still valid: no directory has come back or was replaced since. */
+  /** Whether the last {@link claims} are still valid: no directory has come back, or was replaced or forgotten, since. */
   get isClaimed(): boolean {
     return this.#isClaimed;
   }
@@ -192,6 +192,8 @@ export class DataDirectories {
     if (gone.length > 0) await this.#roster.save(this.#roster.known.filter((known) => !gone.includes(known)));
     if (!this.hasReplaced || this.mayHide(undefined)) return;
     await this.#roster.save(this.#roster.known.filter(({ isReplaced }) => !isReplaced));
+    // The registration still names them as offline, which monitoring reports as a failed disk.
+    this.#isClaimed = false;
   }
 
   /**

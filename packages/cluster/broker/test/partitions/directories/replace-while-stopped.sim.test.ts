@@ -38,6 +38,9 @@ test('only directory: it is made anew only after an operator gave it up, and tha
   await world.until(() => world.replica(1, shared)?.flushedEnd === 2 && world.replica(2, shared)?.isr.length === 2);
   await world.until(() => world.replica(1, alone)?.serves === true);
   expect(world.replica(1, alone)?.endOffset).toBe(0);
+  // `moldau why` reports a failed disk for as long as the registration names one.
+  await world.until(() => world.controller.image.brokers.get(1)?.offlineDirectories.length === 0);
+  await world.until(() => world.replica(1, alone)?.serves === true && world.replica(2, shared)?.isr.length === 2);
 
   world.kill(1);
   await world.moveDirectory(1, '/data/log', '/lost/second');
