@@ -48,7 +48,7 @@ const ACL_HINT =
 
 const HINTS: Readonly<Record<string, string>> = {
   UNREACHABLE:
-    'start a cluster with npx moldau dev up, or give its brokers with -b: HOST:PORT for GRPC listeners, kafka://HOST:PORT for Kafka listeners',
+    'start a cluster with npx moldau dev up, or give its brokers with -b: HOST:PORT for GRPC listeners, kafka://HOST:PORT for Kafka listeners. A listener with TLS also needs --profile or --command-config',
   AUTHENTICATION_FAILED: 'check the certificates and the login of --profile or --command-config',
   TIMED_OUT: 'check the cluster with npx moldau cluster health, or allow more time: --timeout 60s',
   UNKNOWN_TOPIC_OR_PARTITION: 'list the topics with npx moldau topic list',
