@@ -30,6 +30,7 @@ const NIGHTLY = [
   'test-e2e/interop/frameworks/**',
   'test-e2e/interop/failover/**',
   'test-e2e/managed/**',
+  'test-e2e/manual/{streams,upgrade}.process.test.ts',
   'test-e2e/move/**',
   'test-e2e/queues/**',
 ];
