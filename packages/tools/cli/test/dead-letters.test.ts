@@ -117,6 +117,7 @@ test('dead-letter: of three queues on one topic only the one that failed gets th
   expect((await moldau('resend', 'dlq.orders-mail', '-y')).code).toBe(0);
   await expect.poll(sentAgain).toEqual(['mail']);
   expect(dry.err).toContain('the letters of orders-mail in orders also go to: consumer group archive\n');
+  expect(dry.err).toMatch(/do not go to the topic's other queues: orders-ship, orders-stock\n/);
 });
 
 test.each([

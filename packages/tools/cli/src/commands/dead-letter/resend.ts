@@ -100,8 +100,9 @@ async function showWithReaders(context: Context, piles: readonly Pile[]): Promis
   const lines = items.flatMap(({ topic, group, addressee, otherReaders }) => {
     const letters = `the letters${group && ` of ${group}`} in ${topic}`;
     const others = namesOf(otherReaders);
+    const spared = addressee === group ? readersOf([{ topic, group, addressee: null }]).queues : [];
     return [
-      ...(addressee === group ? [`among the queues of topic ${topic}, only ${group} runs these jobs again`] : []),
+      ...(spared.length === 0 ? [] : [`${letters} do not go to the topic's other queues: ${spared.join(', ')}`]),
       ...(others === '' ? [] : [`${letters} also go to: ${others}`]),
     ];
   });

@@ -114,6 +114,7 @@ export async function deleteMirror(context: Context, name: string): Promise<numb
   else {
     await context.confirm(`${what}. This cannot be undone`);
     await deleteLink(target, name, context.call);
+    context.note(`mirror ${name} is deleted`);
   }
   const columns: readonly Column<{ readonly name: string }>[] = [{ header: 'MIRROR', value: (each) => each.name }];
   return await context.show({ kind: 'DeletedMirrorList', items: isDry ? [] : [{ name }], columns });

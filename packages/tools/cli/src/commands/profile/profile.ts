@@ -96,6 +96,7 @@ export async function deleteProfile(context: Context, name: string): Promise<num
   if (!isDryRun(context)) {
     await context.confirm(`this deletes profile ${name}. This cannot be undone`);
     await store.delete(name);
+    context.note(`profile ${name} is deleted; the table has those that remain`);
   }
   return await listProfiles(context);
 }
