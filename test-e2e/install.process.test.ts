@@ -284,7 +284,8 @@ describe('an outdated Node', () => {
   test('two commands that fetch the pinned Node at once both run, and the next needs no registry', async () => {
     const cache = { XDG_CACHE_HOME: path.join(scratch, 'raced') };
     const version = (env: Record<string, string>) => run(COMMAND, ['version'], { cwd, node: nodes['20'], env });
-    for (const said of await Promise.all([version(cache), version(cache)])) expect(said).toMatch(/\b24\.\d+\.\d+\s*$/);
+    for (const said of await Promise.all([version(cache), version(cache)]))
+      expect(said).toMatch(/\b24\.\d+\.\d+ +\S+ +\d+\s*$/);
     expect(await version({ ...offline, ...cache })).not.toContain('fetching');
     expect(readdirSync(cache.XDG_CACHE_HOME, { recursive: true })).toEqual([
       'moldau',
