@@ -31,7 +31,7 @@ export async function writeBundle(context: Context, options: BundleOptions): Pro
     options.file ?? `${FOLDER}-${time.replace(/[-:]|\.\d+/g, '')}.tar.gz`,
   );
   const parts = [
-    versionPart(time),
+    await versionPart(time),
     ...adminParts(context, options.admin ?? []),
     ...clusterParts(context),
     ...(options.node === undefined ? [] : nodeParts(options.node === true ? undefined : options.node, context.io.env)),
@@ -59,10 +59,12 @@ export async function writeBundle(context: Context, options: BundleOptions): Pro
   });
 }
 
-function versionPart(time: string): Part {
+/** Finds the commit at once. In a checkout that waits for git, which would use up the timeouts of the other parts. */
+async function versionPart(time: string): Promise<Part> {
   const [platform, arch] = PLATFORM.name.split(' ');
   const version = { time, moldau: packageVersion(), node: process.versions.node, platform, arch };
-  return { name: 'version.jsonl', read: async () => jsonLines([{ ...version, commit: await packageCommit() }]) };
+  const text = jsonLines([{ ...version, commit: await packageCommit() }]);
+  return { name: 'version.jsonl', read: () => Promise.resolve(text) };
 }
 
 function archiveOf(files: readonly Pick<CollectedPart, 'name' | 'bytes'>[]): Uint8Array {
