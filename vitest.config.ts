@@ -18,6 +18,8 @@ const SMOKE = ['command-line', 'killed-cluster'].map((name) => `test-e2e/${name}
 /** Tests of real processes that check a rate or a short deadline. */
 const TIMED = [
   'packages/foundation/host/test/grpc/rpc',
+  // It expects a cluster without problems, and on a busy machine brokers rightly report that they are overloaded.
+  'packages/services/gateway/test/admin/admin-routes',
   'test-e2e/hostile-bytes',
   'test-e2e/overload/overload',
   'test-e2e/platforms/platforms',
