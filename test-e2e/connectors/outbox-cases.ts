@@ -96,9 +96,13 @@ export function outboxCases(server: () => DatabaseServer): void {
     test('outbox create: while an open transaction delays the slot, it says that nothing has failed', async () => {
       await transact(async (tx) => {
         await tx.query('SELECT pg_current_xact_id()');
-        expect(await create('--timeout', '5s')).toEqual([
-          'the connector outbox-postgres has not started to publish within 5 s, but it has not failed',
-        ]);
+        const late = 'the connector outbox-postgres has not started to publish within 5 s, but it has not failed';
+        const note = 'The task waits for the transactions that are open in the database: see pg_stat_activity.';
+        // The task may or may not have written a note by then.
+        expect(await create('--timeout', '5s')).toEqual([expect.stringContaining(late)]);
+        const status = async () => (await fetch(`${workerUrl}/connectors/outbox-postgres/status`)).text();
+        await until('the task says what it waits for', async () => (await status()).includes(note));
+        expect(await create('--timeout', '5s')).toEqual([`${late}. Its status says: ${note}`]);
       });
       expect(await create()).toEqual(['none', 'none', expect.stringMatching(/^(none|create)$/), 'none']);
     });

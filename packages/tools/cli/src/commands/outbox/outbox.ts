@@ -113,9 +113,10 @@ async function untilWorking(
     const isHeld = status.state === 'PAUSED' || status.state === 'STOPPED';
     if (!isHeld && (state !== 'FAILED' || isChanged) && context.io.nowMs() < endMs) continue;
     const reason = trace.split('\n', 1)[0] || note;
-    if (!isHeld && state !== 'FAILED' && reason === '') {
+    // A note only says what the task is waiting for. An error comes with a trace.
+    if (!isHeld && state !== 'FAILED' && trace === '') {
       const late = `the connector ${name} has not started to publish within ${durationText(context.call.timeoutMs)}`;
-      throw new CliError('FAILED', `${late}, but it has not failed`, {
+      throw new CliError('FAILED', `${late}, but it has not failed${note && `. Its status says: ${note}`}`, {
         exitCode: EXIT.someFailed,
         hint: 'run this command again to wait longer; PostgreSQL creates the slot only after its open transactions have ended',
       });
