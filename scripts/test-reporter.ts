@@ -3,9 +3,13 @@
  * and unhandled errors.
  */
 import { writeFileSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
 import type { FileResult, Report } from './tally.ts';
 import type { FileTime } from './times.ts';
+
+/** Leaves room for the top of the stack in the lines that the tally prints of a failure. */
+const DIFFERING_LINES_MAX = 8;
 
 // biome-ignore lint/style/noDefaultExport: Vitest loads a reporter as the default export
 export default class TestReporter implements Reporter {
@@ -49,6 +53,10 @@ function timeOf(module: TestModule): FileTime {
   };
 }
 
-function textOf({ stack, message }: SerializedError): string {
-  return stack ?? message;
+/** Vitest shortens the values in its message to `[ Array(1) ]`, so the lines that differ follow the first line. */
+function textOf({ stack, message, diff }: SerializedError): string {
+  const [first, ...rest] = (stack ?? message).split('\n');
+  const compared = typeof diff === 'string' ? stripVTControlCharacters(diff).split('\n') : [];
+  const differing = compared.filter((line) => /^[-+] /.test(line)).slice(0, DIFFERING_LINES_MAX);
+  return [first, ...differing, ...rest].join('\n');
 }
