@@ -23,6 +23,8 @@ const ALONE = {
 };
 /** What the image adds to its base. More means that something has slipped in. */
 const ADDED_BYTES_MAX = 40e6;
+/** The build installs packages from the registry and copies thousands of files, beside the other longest test files. */
+const BUILD_MS_MAX = 600_000;
 /** Enough for the download of the emulator, and for programs that it runs many times more slowly. */
 const EMULATED_MS_MAX = 900_000;
 
@@ -35,7 +37,7 @@ export function imageTests(sandbox: Sandbox): void {
     figures.push(`${what}: ${((performance.now() - startMs) / 1000).toFixed(1)} s`);
     return result;
   };
-  beforeAll(() => timed('build of base and image', buildImage));
+  beforeAll(() => timed('build of base and image', buildImage), BUILD_MS_MAX);
   afterAll(() => void process.stdout.write(`\n${figures.join('\n')}\n`));
 
   test('it adds little to its base', async () => {

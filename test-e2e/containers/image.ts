@@ -6,12 +6,13 @@ import { ROOT } from './site.ts';
 
 export const IMAGE = 'moldau-test';
 const BASE = 'moldau-test-base';
+const INSTALL_MS_MAX = 300_000;
 
 /** Builds the image as docs/reference/container-image.md does without a registry. */
 export async function buildImage(): Promise<void> {
   const scripts = path.join(ROOT, 'deploy/image');
   await Promise.all([
-    step(path.join(scripts, 'install-modules.sh'), []),
+    step(path.join(scripts, 'install-modules.sh'), [], {}, INSTALL_MS_MAX),
     step('sh', ['-c', `"$0" "$1" | docker import - ${BASE}`, path.join(scripts, 'make-base.sh'), process.execPath]),
   ]);
   // Debian's engine comes without buildx.
