@@ -12,7 +12,7 @@ import type { Access } from '../access/authorization/access.ts';
 import { askController } from '../controller-link/controller-requests.ts';
 import { checkAccess, listAcls } from '../requests/acls.ts';
 import { describeClientQuotas } from '../requests/client-quotas.ts';
-import { checkCurrent } from '../requests/leadership.ts';
+import { checkCurrent, checkHasMetadata } from '../requests/leadership.ts';
 import { Repeats } from '../requests/repeats.ts';
 import { describeScramCredentials } from '../requests/scram-credentials.ts';
 import type { Services } from '../requests/services.ts';
@@ -36,6 +36,7 @@ export function metadataHandlers(services: Services): RpcHandler[] {
       }
       if (!brokersOnly) checkCurrent(requests.isCurrent);
       const { image } = observer;
+      checkHasMetadata(image);
       return MetadataResponse.create({
         metadataOffset: image.offset,
         clusterId: image.clusterId,

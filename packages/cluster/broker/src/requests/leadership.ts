@@ -1,5 +1,5 @@
 import { type ErrorCode, type PartitionId, RequestError, type TopicId } from '@moldau/base';
-import { partitionOf, topicById } from '@moldau/metadata';
+import { type ClusterImage, partitionOf, topicById } from '@moldau/metadata';
 import { CurrentLeader } from '@moldau/proto';
 import type { Partition } from '../partitions/partition.ts';
 import type { PartitionLeader } from '../partitions/partition-leader.ts';
@@ -30,6 +30,14 @@ const NO_METADATA_MESSAGE =
 /** Checks the metadata before a list of all topics: clients regard a missing topic as deleted. @throws RequestError */
 export function checkCurrent(isCurrent: () => boolean): void {
   if (!isCurrent()) throw new RequestError('REQUEST_TIMED_OUT', NO_METADATA_MESSAGE);
+}
+
+/**
+ * Checks the metadata before a response with the id of the cluster. A broker with a new disk has none at first, and
+ * clients would take it for a broker of another cluster. @throws RequestError
+ */
+export function checkHasMetadata({ clusterId }: ClusterImage): void {
+  checkCurrent(() => clusterId !== '');
 }
 
 /**

@@ -1,16 +1,19 @@
 import { type ErrorCode, errorNumber } from '@moldau/base';
 import {
+  describeCluster,
   describeTopicPartitions,
   fetch,
   listOffsets,
   metadata,
   offsetForLeaderEpoch,
   produce,
+  removeRaftVoter,
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
 import { ApiService, MetadataRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from '../support/broker-world.ts';
+import { CLUSTER_ID } from '../support/test-controller.ts';
 
 const NAME = 'made';
 
@@ -103,4 +106,27 @@ test('stale metadata: a request for all topics closes the connection; one withou
   await expect(world.kafka(2).ask(describeTopicPartitions, 0, { topics: [] })).rejects.toThrow('closed');
   const lines = world.ring.lines().filter((line) => line.includes('has not heard from the controllers'));
   expect(lines).toHaveLength(2);
+});
+
+test('stale metadata: a broker with a new disk does not describe a cluster without an id and without brokers', async () => {
+  const world = new BrokerWorld('no metadata', {}, {});
+  await world.open(1);
+  world.controller.feedRejection = 'not now';
+  await world.startBroker(2);
+  await world.run(1000);
+  const channel = world.client.rpc.connect('broker-2:19100', { purpose: 'client', clientId: 'test' });
+  const overGrpc = () =>
+    world.settle(channel.call(ApiService.metadata, MetadataRequest.create({ brokersOnly: true }), { timeoutMs: 5000 }));
+  const voter = { clusterId: CLUSTER_ID, voterId: 1, voterDirectoryId: ZERO_UUID };
+  await expect(world.kafka(2).ask(metadata, 12, { topics: [{ name: NAME }] })).rejects.toThrow('closed');
+  await expect(world.kafka(2).ask(describeCluster, 0, { includeClusterAuthorizedOperations: false })).rejects.toThrow(
+    'closed',
+  );
+  await expect(world.kafka(2).ask(removeRaftVoter, 0, voter)).rejects.toThrow('closed');
+  await expect(overGrpc()).rejects.toMatchObject({ code: 'REQUEST_TIMED_OUT' });
+
+  world.controller.feedRejection = undefined;
+  await world.run(5000);
+  expect(await world.kafka(2).ask(metadata, 12, { topics: [] })).toMatchObject({ clusterId: CLUSTER_ID });
+  expect(await overGrpc()).toMatchObject({ clusterId: CLUSTER_ID });
 });

@@ -2,7 +2,7 @@ import { type ErrorCode, errorNumber, type TopicId, topicNameProblem } from '@mo
 import { metadata, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { isInternalTopic, type TopicImage, topicById, topicByName } from '@moldau/metadata';
 import type { Access } from '../../access/authorization/access.ts';
-import { checkCurrent, unknownTopic } from '../../requests/leadership.ts';
+import { checkCurrent, checkHasMetadata, unknownTopic } from '../../requests/leadership.ts';
 import type { RequestContext } from '../../requests/request-context.ts';
 import { clusterOperations, OPERATIONS_NOT_REQUESTED, topicOperations } from '../authorized-operations.ts';
 import { createMissing } from '../auto-creation.ts';
@@ -33,6 +33,7 @@ export function metadataHandler(context: KafkaContext): KafkaHandler {
     const { apiVersion, listener } = call;
     const wanted = wantedTopics(request, apiVersion);
     const image = context.requests.image();
+    checkHasMetadata(image);
     const missing =
       wanted.kind === 'some' && request.allowAutoTopicCreation && context.requests.isCurrent()
         ? [...wanted.names].filter(
@@ -97,7 +98,7 @@ function describe(context: KafkaContext, request: MetadataRequest, asking: Askin
   const topics = describeTopics(context.requests, asking, request.includeTopicAuthorizedOperations);
   return {
     brokers: [...brokers, ...departedNodes(context, topics, asking.listener)],
-    clusterId: image.clusterId === '' ? null : image.clusterId,
+    clusterId: image.clusterId,
     // Every broker forwards requests to the controller, so this one can be named if it is in the list.
     controllerId: brokers.some((broker) => broker.nodeId === nodeId) ? nodeId : (brokers[0]?.nodeId ?? -1),
     topics,

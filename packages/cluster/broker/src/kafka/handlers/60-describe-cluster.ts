@@ -1,5 +1,6 @@
 import { errorNumber } from '@moldau/base';
 import { describeCluster } from '@moldau/kafka-protocol';
+import { checkHasMetadata } from '../../requests/leadership.ts';
 import { clusterOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -10,7 +11,9 @@ const CONTROLLERS = 2;
 export function describeClusterHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeCluster, (request, call) => {
     const { listener } = call;
-    const { clusterId, brokers, restoreId } = context.requests.image();
+    const image = context.requests.image();
+    checkHasMetadata(image);
+    const { clusterId, brokers, restoreId } = image;
     const { endpointType } = request;
     if (endpointType !== BROKERS) {
       const code = endpointType === CONTROLLERS ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE';
