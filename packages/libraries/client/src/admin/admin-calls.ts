@@ -35,6 +35,18 @@ const SLOW: ReadonlySet<string> = new Set(
   [BackupApiService.createBackup, BackupApiService.forkTopic, BackupApiService.undeleteTopic].map(({ path }) => path),
 );
 
+/** A broker answers these from its copy of the metadata, and their requests cannot say how new that must be. */
+const READS_OF_METADATA: ReadonlySet<string> = new Set(
+  [
+    ApiService.describeConfigs,
+    ApiService.describeAcls,
+    ApiService.checkAccess,
+    ApiService.describeTeams,
+    ApiService.describeClientQuotas,
+    ApiService.describeScramCredentials,
+  ].map(({ path }) => path),
+);
+
 /** A request without the offset of the metadata, which the admin adds. */
 export type Unversioned<Request> = Omit<Request, 'metadataOffset'>;
 
@@ -46,8 +58,16 @@ export function askAnyBroker<Request, Response>(
   options: AdminOptions,
   firstAttemptMs: number = Infinity,
 ): Promise<Response> {
-  const attempt = (channel: RpcChannel, limits: { timeoutMs: number; signal: AbortSignalLike }): Promise<Response> =>
-    channel.call(method, request, limits);
+  const { clock } = source.ports;
+  const attempt = (channel: RpcChannel, limits: { timeoutMs: number; signal: AbortSignalLike }): Promise<Response> => {
+    const minMetadataOffset = source.metadata.metadataOffset;
+    if (minMetadataOffset <= 0 || !READS_OF_METADATA.has(method.path)) return channel.call(method, request, limits);
+    const deadlineMs = clock.nowMs() + limits.timeoutMs;
+    // The broker answers the first call when it has applied all that this client has changed or seen.
+    return channel
+      .call(ApiService.metadata, { topics: [], brokersOnly: true, minMetadataOffset }, limits)
+      .then(() => channel.call(method, request, { ...limits, timeoutMs: Math.max(deadlineMs - clock.nowMs(), 1) }));
+  };
   return source.calls.any(attempt, {
     ...callOptions(options),
     firstAttemptMs,
