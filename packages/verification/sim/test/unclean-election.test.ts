@@ -1,4 +1,6 @@
+import { TierManifest } from '@moldau/proto';
 import { expect, test } from 'vitest';
+import { prefixFault } from '../src/checkers/backup/prefix.ts';
 import { Ghost } from '../src/ghost/ghost.ts';
 import { PartitionGhost } from '../src/ghost/partition-ghost.ts';
 import { batch, KEY, logged } from './checkers/states.ts';
@@ -59,6 +61,29 @@ test('unclean election: a record can be lost at its acknowledged offset, and rem
   // A late acknowledgement of the old leader does not count either.
   partition.witness('acknowledged', { offset: 1, value: 'b' });
   expect(partition.trueHighWatermark).toBe(0);
+});
+
+test('unclean election: an earlier attempt at the same offset replaces the replicated one, with its epoch', () => {
+  const ghost = new Ghost();
+  const partition = new PartitionGhost({ flushed: true, hasRetention: false });
+  logged(ghost, 1, [
+    [0, 'a'],
+    [1, 'b'],
+  ]);
+  for (const record of ghost.log(1, KEY).records()) partition.replicated(record.offset, record, 7);
+  logged(ghost, 2, [
+    [0, 'a'],
+    [0, 'b'],
+  ]);
+  const faultOfCopy = (brokerId: number): string | undefined => {
+    const [manifest, log] = [TierManifest.create({ start: 0, end: 2 }), ghost.log(brokerId, KEY)];
+    return prefixFault({ tierId: 'tier', manifest, log, extents: [], objects: new Set(), faults: [] }, 2, partition);
+  };
+  expect([1, 2].map(faultOfCopy)).toEqual([undefined, 'offset 1 has b of epoch 0, but b of epoch 1 was replicated']);
+  partition.beginUncleanEpoch(3, ghost.log(2, KEY), ghost.logsOf(KEY));
+  expect([1, 2].map(faultOfCopy)).toEqual(['offset 1 has b of epoch 1, but b of epoch 0 was replicated', undefined]);
+  expect(partition.isLostAt({ offset: 1, value: 'b' })).toBe(false);
+  expect(partition.endAt(8)).toBe(2);
 });
 
 test('unclean election: while its topic is being deleted, only a replica that was outdated may still truncate', () => {

@@ -231,7 +231,12 @@ export class PartitionGhost {
     this.trueHighWatermark = 0;
     for (const offset of known) {
       const value = this.valueAt(offset);
-      const found = this.#elected.at(offset)?.value;
+      const record = this.#elected.at(offset);
+      const found = record?.value;
+      const past = this.past.get(offset);
+      // A producer that retries can write a record to the same offset under two leaders. The elected attempt remains.
+      if (record !== undefined && past !== undefined && record.value === past.value && record.epoch !== past.epoch)
+        this.past.set(offset, { ...record, offset, atMs: past.atMs });
       const isCompacted = this.compaction !== undefined && found === undefined && offset < elected.endOffset;
       if (value !== undefined && (found === value || isCompacted || offset < this.legalStart)) {
         this.witnessed.push(offset);
