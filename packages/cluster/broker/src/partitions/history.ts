@@ -196,6 +196,21 @@ export class History {
     return budgets[this.budgetFor(from)].run(async () => this.read(from, limits));
   }
 
+  /**
+   * Like {@link readWithin}, for a reader whose position is the broker's own, so that no client could reset it. Skips
+   * records that are deleted before or during the read, as it skips a gap of compaction.
+   */
+  async readRemaining(budgets: ReadBudgets, from: Offset, limits: ReadLimits): Promise<ReadResult> {
+    for (;;) {
+      const first = Math.max(from, this.startOffset ?? 0);
+      try {
+        return await this.readWithin(budgets, first, { ...limits, end: Math.max(limits.end, first) });
+      } catch (error) {
+        if (!isOutOfRange(error) || first >= (this.startOffset ?? 0)) throw error;
+      }
+    }
+  }
+
   /** See {@link PartitionLog.offsetForTimestamp}. @throws HistoryUnavailable */
   async offsetForTimestamp(
     { bucketReads, diskReads }: Omit<ReadBudgets, 'cacheReads'>,

@@ -66,7 +66,7 @@ async function readFrom(
 ): Promise<ReadResult | string> {
   try {
     const limits = { maxBytes: BATCH_BYTES_MAX, end, minOneBatch: true };
-    return await partition.history.readWithin(requests, first, limits);
+    return await partition.history.readRemaining(requests, first, limits);
   } catch (error) {
     const { code, message } = readFault(requests, partition, error);
     if (code === 'CORRUPT_MESSAGE') return 'the only copy of the record is damaged';

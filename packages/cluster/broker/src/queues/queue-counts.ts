@@ -118,7 +118,7 @@ export async function readFrom(
   const limits = { maxBytes: READ_BYTES, end, minOneBatch: true, withAborted: isCommittedOnly };
   try {
     return await withBucketDeadline(requests, partition, deadlineMs, () =>
-      partition.history.readWithin(requests, from, limits),
+      partition.history.readRemaining(requests, from, limits),
     );
   } catch (error) {
     const { code, message } = readFault(requests, partition, error);

@@ -60,7 +60,7 @@ export class ShareReader {
     const withAborted = this.#of.isCommittedOnly();
     const limits = { maxBytes: Math.min(bytesMax, READ_BYTES_MAX), end: this.end, minOneBatch: true, withAborted };
     const isInMemory = from >= history.memoryStart && !history.isEvicted(from);
-    const read = isInMemory ? history.read(from, limits) : history.readWithin(this.#context.requests, from, limits);
+    const read = isInMemory ? history.read(from, limits) : history.readRemaining(this.#context.requests, from, limits);
     return read instanceof Promise
       ? read.then((result) => this.#examine(state, { from, until }, result))
       : this.#examine(state, { from, until }, read);
@@ -88,7 +88,9 @@ export class ShareReader {
     { from, until }: Record<'from' | 'until', Offset>,
     read: ReadResult,
   ): ReadBatches | Promise<ReadBatches> {
-    const { groupId, warnings, onRead } = this.#of;
+    const { groupId, partition, warnings, onRead } = this.#of;
+    // The read may have skipped deleted records. They must count as deleted, and not as a gap.
+    state.logStartsAt(partition.history.startOffset ?? 0);
     const batches = read.parts.flatMap((part) => splitBatches(part).map((batch) => ({ ...batch, part })));
     const records = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
     if (records > 0) this.recordBytes = Math.ceil(read.bytes / records);
