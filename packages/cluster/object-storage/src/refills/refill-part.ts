@@ -31,9 +31,10 @@ export async function refillPart(remote: RemoteLog, job: PartJob): Promise<Refil
     extents.push(entry);
     [start, bytes] = [entry.base, bytes + entry.bytes];
   }
+  const times = { wallMs: job.wallMs, knownMs: job.wallMs };
   const pieces = extents
     .toReversed()
-    .map((entry) => ({ writtenMs: writtenMsOf(entry, job.wallMs), read: () => remote.batches(entry) }));
+    .map((entry) => ({ writtenMs: writtenMsOf(entry, times), read: () => remote.batches(entry) }));
   return { start: Math.max(start, from), bytes, epochs: remote.manifest.epochs, pieces };
 }
 

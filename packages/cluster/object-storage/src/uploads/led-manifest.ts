@@ -25,6 +25,8 @@ export class LedManifest {
   readonly key: ManifestKey;
   readonly leaderEpoch: LeaderEpoch;
   readonly kept: KeptRecords;
+  /** When this leadership began, by the monotonic clock. */
+  readonly beganMs: number;
   /** Whether the partition had never had a record when this leadership began. */
   readonly beganEmpty: boolean;
   manifest: PartitionManifest = NEW_MANIFEST;
@@ -86,6 +88,7 @@ export class LedManifest {
     this.key = { tierId: partition.tierId, partition: partition.partition };
     this.leaderEpoch = partition.state.leaderEpoch;
     this.kept = new KeptRecords(partition);
+    this.beganMs = nowMs;
     this.waiting = { end: partition.highWatermark, sinceMs: nowMs };
     this.#leader = partition.leader;
     this.beganEmpty = !this.isRecoveringFromBucket && partition.log.endOffset === 0;

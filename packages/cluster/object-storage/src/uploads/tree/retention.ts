@@ -4,12 +4,12 @@
  */
 import type { Offset } from '@moldau/base';
 import type { LogConfig } from '@moldau/log';
-import type { TreeEntry } from '../../formats/tree-entry.ts';
+import { agesFromMs, type TreeEntry } from '../../formats/tree-entry.ts';
 import type { RemoteLog } from '../../reads/remote-log.ts';
 
 /**
- * A record timestamp that is more than this far ahead of the wall clock is taken to be wrong. A smaller lead is
- * accepted, because the clock may be behind.
+ * A record timestamp that is more than this far ahead of the wall clock is in doubt. A smaller lead is accepted, because
+ * the clock may be behind.
  */
 const AHEAD_MS_MAX = 3_600_000;
 
@@ -22,6 +22,12 @@ interface RetentionJob {
   readonly wallMs: number;
   /** The size of the local records after the manifest's end offset, which are not uploaded yet. */
   readonly laterBytes: number;
+}
+
+interface EntryTimes {
+  readonly wallMs: number;
+  /** Since when this broker has known the extents, or has uploaded them itself. */
+  readonly knownMs: number;
 }
 
 /** Adjacent extents whose records a local log would have in one segment. */
@@ -39,13 +45,13 @@ interface Segment {
 export async function evictedRetainedFrom(
   remote: RemoteLog,
   localStart: Offset,
-  job: RetentionJob & { readonly config: SegmentLimits },
+  job: RetentionJob & EntryTimes & { readonly config: SegmentLimits },
 ): Promise<{ start: Offset; firstMs?: number }> {
   const { manifest } = remote;
   const end = Math.max(manifest.start, Math.min(localStart, manifest.end));
   if (isOld(manifest.newestMs, job)) return { start: end };
   let [start, bytes] = [manifest.start, await remote.bytesFrom(manifest.start)];
-  for await (const segment of segmentsBelow(remote, end, { ...job.config, wallMs: job.wallMs })) {
+  for await (const segment of segmentsBelow(remote, end, { ...job.config, wallMs: job.wallMs, knownMs: job.knownMs })) {
     bytes -= segment.bytes;
     if (!hasExpired({ newestMs: segment.newestMs, laterBytes: bytes }, job))
       return { start, firstMs: segment.newestMs };
@@ -64,10 +70,13 @@ export async function retainedExtents(
 ): Promise<{ start: Offset; keepFrom: Offset }> {
   const { manifest } = remote;
   let bytes = await remote.bytesFrom(manifest.start);
+  // Trust the times of the uploads, since nothing is deleted from the bucket here. Otherwise one timestamp in the future
+  // would make each new leader download all later records.
+  const times = { wallMs: job.wallMs, knownMs: -Infinity };
   const first = await remote.firstExtent(manifest.start, (entry) => {
     // Look inside a page that spans the log start offset, because its size includes deleted extents.
     if (entry.height > 0 && entry.base < manifest.start) return true;
-    if (!hasExpired({ newestMs: writtenMsOf(entry, job.wallMs), laterBytes: bytes - entry.bytes }, job)) return true;
+    if (!hasExpired({ newestMs: writtenMsOf(entry, times), laterBytes: bytes - entry.bytes }, job)) return true;
     bytes -= entry.bytes;
     return false;
   });
@@ -80,11 +89,16 @@ export async function retainedExtents(
  * Returns the time from which the age of a tree entry counts. As on a disk, a timestamp in the future is replaced by
  * the time of the write. But a plausible timestamp is kept even if it is later than the write, because the uploading
  * leader's clock may have been behind.
+ *
+ * A right timestamp also seems to be in the future if this broker's clock is behind too. So such an extent ages from
+ * `knownMs` at the earliest, as its records would on a new replica.
  */
-export function writtenMsOf({ newestMs, maxTimestamp, height }: TreeEntry, wallMs: number): number {
+export function writtenMsOf(entry: TreeEntry, { wallMs, knownMs }: EntryTimes): number {
+  const { newestMs, maxTimestamp, height } = entry;
+  if (maxTimestamp <= wallMs + AHEAD_MS_MAX) return Math.max(newestMs, maxTimestamp);
   // One wrong timestamp in a page may hide plausible ones, so such a page counts as new.
-  if (maxTimestamp > wallMs + AHEAD_MS_MAX) return height === 0 ? newestMs : wallMs;
-  return Math.max(newestMs, maxTimestamp);
+  if (height > 0) return wallMs;
+  return Math.max(newestMs, Math.min(agesFromMs(entry, wallMs), knownMs));
 }
 
 /** Whether `segment.ms` would let the extent `later` be in a segment that begins with the extent `first`. */
@@ -97,7 +111,7 @@ export function isInPeriod(first: TreeEntry, later: TreeEntry, segmentMsMax: num
 async function* segmentsBelow(
   remote: RemoteLog,
   end: Offset,
-  { segmentBytesMax, segmentMsMax, wallMs }: SegmentLimits & { readonly wallMs: number },
+  { segmentBytesMax, segmentMsMax, ...times }: SegmentLimits & EntryTimes,
 ): AsyncGenerator<Segment> {
   let open: Segment | undefined;
   for await (const entry of remote.extents(remote.manifest.start, ({ base }) => base < end)) {
@@ -106,7 +120,7 @@ async function* segmentsBelow(
       open = undefined;
     }
     const { first = entry, bytes = 0, newestMs = 0 } = open ?? {};
-    const writtenMs = writtenMsOf(entry, wallMs);
+    const writtenMs = writtenMsOf(entry, times);
     open = { first, end: entry.end, bytes: bytes + entry.bytes, newestMs: Math.max(newestMs, writtenMs) };
   }
   if (open !== undefined) yield open;

@@ -234,7 +234,7 @@ describe('reads', () => {
 
 describe('retention', () => {
   async function startAt({ remote, manifest }: TreeWorld, retentionMs: number, nowMs: number): Promise<number> {
-    const job = { config: { ...LOG_CONFIG_DEFAULT, retentionMs }, nowMs, wallMs: nowMs, laterBytes: 0 };
+    const job = { config: { ...LOG_CONFIG_DEFAULT, retentionMs }, nowMs, wallMs: nowMs, knownMs: nowMs, laterBytes: 0 };
     return (await evictedRetainedFrom(remote, manifest.end, job)).start;
   }
 

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { numbered, type TieredWorld, tieredWorld } from '../support/tiered-world.ts';
+
+const HOUR_MS = 3_600_000;
+const RETENTION_MS = 20_000;
+const RECORDS = numbered(10);
+
+/** Broker 1 uploads and evicts the records with a clock that is weeks behind. Then broker 2 leads, two hours behind. */
+async function behindTwice(seed: string): Promise<TieredWorld> {
+  const configs = {
+    'retention.ms': String(RETENTION_MS),
+    'local.retention.bytes': '0',
+    'segment.bytes': '1000',
+    'message.timestamp.after.max.ms': String(2 ** 53 - 1),
+  };
+  const world = await tieredWorld(seed, { configs });
+  world.node(1).process.wallOffsetMs = -1000 * HOUR_MS;
+  world.node(2).process.wallOffsetMs = -2 * HOUR_MS;
+  await world.write(RECORDS, Math.floor(world.client.clock.wallMs()));
+  await world.evicted();
+  await world.run(1000);
+  return world;
+}
+
+async function expectKeptForRetention(world: TieredWorld): Promise<void> {
+  await world.moveLeader(2);
+  await world.run(RETENTION_MS / 2);
+  expect(world.led.history.startOffset).toBe(0);
+  expect(await world.read()).toEqual(RECORDS);
+  await world.run(RETENTION_MS);
+  expect(world.led.history.startOffset).toBe(RECORDS.length);
+}
+
+test('retention: two leaders whose clocks are behind delete no evicted record early', async () => {
+  await expectKeptForRetention(await behindTwice('evicted'));
+});
+
+test('retention: two leaders whose clocks are behind delete no refilled record early', async () => {
+  const world = await behindTwice('refilled');
+  await world.configure({ 'local.retention.bytes': '-2' });
+  await world.until(() => world.replica(2, world.topicId)?.startOffset === 0);
+  await expectKeptForRetention(world);
+});
