@@ -96,8 +96,10 @@ export interface OpenManifest {
   readonly evictedTimes?: { readonly end: Offset; readonly maxTimestamp: number } | undefined;
   /** A replica that starts above this offset lacks records that its disk should keep. Undefined while that is unknown. */
   readonly keepFrom: Offset | undefined;
-  /** Whether the leader is known to have all records that its disk should keep. */
+  /** Whether the leader is known to have all records that its disk should keep, to within one extent. */
   readonly isWhole: boolean;
+  /** If the leader is whole: the offset below which no disk needs records. It is at most the local start offset. */
+  readonly expiredEnd: () => Offset;
   /**
    * The offset up to which the bucket's copy is compacted, according to the saved manifest; 0 while unknown. Local
    * compaction keeps the tombstones from there on.

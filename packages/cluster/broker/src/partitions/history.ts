@@ -76,15 +76,17 @@ export class History {
    * and its followers must not follow it there.
    */
   get deletedBelow(): Offset {
-    const { startOffset } = this.#log;
     if (this.#told !== undefined) return this.#told.logStart;
-    return this.#manifest?.isWhole ? startOffset : (this.startOffset ?? 0);
+    return Math.max(this.startOffset ?? 0, this.#manifest?.isWhole ? this.#manifest.expiredEnd() : 0);
   }
 
   /** See {@link OpenManifest.keepFrom}. */
   get keepFrom(): Offset | undefined {
     const keepFrom = (this.#told ?? this.#manifest)?.keepFrom;
-    return keepFrom === undefined ? undefined : Math.max(keepFrom, this.deletedBelow);
+    if (keepFrom === undefined) return undefined;
+    // A whole leader stays whole, and no follower has to download what it lacks.
+    const isWhole = this.#told === undefined && this.#manifest?.isWhole;
+    return Math.max(keepFrom, isWhole ? this.#log.startOffset : this.deletedBelow);
   }
 
   /** Whether this replica is known to lack records that its disk should keep. */

@@ -26,6 +26,11 @@ export class KeptRecords {
   #config: TopicConfig;
   #measured: Kept | undefined;
   #isWhole = false;
+  /**
+   * Set if the log became whole with a start offset inside the first extent that local retention keeps. `expiredEnd` is
+   * the beginning of that extent.
+   */
+  #inexact: { readonly startOffset: Offset; readonly expiredEnd: Offset } | undefined;
 
   constructor(partition: Partition) {
     this.#partition = partition;
@@ -33,11 +38,20 @@ export class KeptRecords {
   }
 
   /**
-   * Whether the leader has all records that local retention keeps. Only then does it evict, and only then do followers
-   * take over its local start offset.
+   * Whether the leader has all records that local retention keeps, to within one extent. Only then does it evict, and
+   * only then do followers give up the records below {@link expiredEnd}.
    */
   get isWhole(): boolean {
     return this.#isWhole && this.#hasLimitsOf(this.#config);
+  }
+
+  /**
+   * The offset below which a whole leader knows that no disk needs records. That is its local start offset, unless the
+   * log may lack a part of an extent that has not expired. The next rise of the start offset ends this doubt.
+   */
+  get expiredEnd(): Offset {
+    const { startOffset } = this.#partition.log;
+    return this.#inexact?.startOffset === startOffset ? this.#inexact.expiredEnd : startOffset;
   }
 
   /** Whether the disks may delete records before the bucket does: by local retention, or because a queue holds the bucket's. */
@@ -61,9 +75,12 @@ export class KeptRecords {
     if (!this.#hasLimitsOf(this.#config)) [this.#measured, this.#isWhole, this.dueMs] = [undefined, false, 0];
     this.#config = config;
     if (this.#isWhole || manifest.end < 0) return;
-    const hasEnough = config.localRetentionBytes >= 0 && log.bytesFrom(log.startOffset) >= config.localRetentionBytes;
-    this.#isWhole =
-      log.startOffset <= (this.of(manifest)?.keepFrom ?? manifest.start) || (this.hasLocalRetention && hasEnough);
+    const { startOffset } = log;
+    const { start = manifest.start, keepFrom = manifest.start } = this.of(manifest) ?? {};
+    const hasEnough = config.localRetentionBytes >= 0 && log.bytesFrom(startOffset) >= config.localRetentionBytes;
+    const hasAll = startOffset <= start || (this.hasLocalRetention && hasEnough);
+    this.#isWhole = hasAll || startOffset <= keepFrom;
+    this.#inexact = this.#isWhole && !hasAll ? { startOffset, expiredEnd: start } : undefined;
   }
 
   /**

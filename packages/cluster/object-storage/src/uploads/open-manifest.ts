@@ -28,6 +28,7 @@ export function openManifest(context: TieringContext, led: LedManifest): OpenMan
     damagedOffsets: () => led.damagedOffsets,
     keepFrom: led.isMismatched ? undefined : led.kept.of(manifest)?.keepFrom,
     isWhole: led.kept.isWhole,
+    expiredEnd: () => led.kept.expiredEnd,
     // If the copy in the bucket disagrees with the log, hide the copy's start offset and leader epochs, so that the
     // broker does not apply them to the log.
     ...(led.isMismatched && { start: Math.min(manifest.start, partition.log.startOffset), epochs: [] }),

@@ -108,6 +108,24 @@ test('replicas: a follower keeps its records behind a leader that lacks them', a
   expect(await withoutBucket(world)).toEqual([RECORDS, RECORDS, RECORDS]);
 });
 
+test('replicas: a follower keeps its records behind a leader that lacks only a part of an extent', async () => {
+  // A record has 200 bytes, and an extent fifteen records.
+  const configs = { ...EVICTING, 'local.retention.bytes': '2000' };
+  const world = await tieredWorld('part', { configs, tuning: { extentBytes: 3000 } });
+  await world.write(numbered(35));
+  await world.until(() => starts(world).join() === '25,25,25');
+  world.node(2).disk.capacityBytes = 280 * 1024 * 1024;
+  await world.configure({ 'local.retention.bytes': '4500' });
+  await world.until(() => starts(world).join() === '0,25,0');
+  await world.moveLeader(2);
+  await world.write(numbered(5, 'm'));
+  await world.run(5000);
+  expect([starts(world), await shortReplicas(world)]).toEqual([[15, 25, 15], []]);
+  await world.write(numbered(20, 'n'));
+  await world.run(5000);
+  expect(starts(world)).toEqual([35, 35, 35]);
+});
+
 test('replicas: one that was away keeps its records until its short leader has caught up', async () => {
   const world = await tieredWorld('away', { configs: { ...KEEPING, 'min.insync.replicas': '2' } });
   await world.write(RECORDS.slice(0, 10));
