@@ -127,7 +127,7 @@ export class FaultBudget {
 
   /** Returns the only eligible replica, if it may hold records alone and its disk cannot be trusted. */
   #harmedAlone({ isr, elr }: PartitionState, leastMinIsr: number): readonly NodeId[] {
-    // One commit may shrink the ISR to a single replica and fence it, so that it is seen only in the ELR.
+    // The last member of an ISR moves to the ELR when it is fenced.
     const [only, ...others] = isr.length > 0 ? isr : elr;
     if (leastMinIsr > 1 || only === undefined || others.length > 0) return [];
     const isHarmed = this.#harmedBroker?.brokerId === only && !this.#isWhole(this.#harmedBroker);

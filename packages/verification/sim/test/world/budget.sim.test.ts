@@ -3,11 +3,14 @@ import { topicByName } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { newestImage } from '../../src/checkers/partition-state.ts';
 import { FaultBudget } from '../../src/faults/budget.ts';
+import { partitionKey } from '../../src/ghost/partition-key.ts';
 import { History } from '../../src/history/history.ts';
 import { drawOptions } from '../../src/options.ts';
 import { AdministratorWorkload } from '../../src/workloads/administrator.ts';
+import { clientMachine } from '../../src/workloads/client-machine.ts';
 import { livenessProblems } from '../../src/world/liveness.ts';
-import { RISKED_TOPIC, Topics } from '../../src/world/topics.ts';
+import { brokerAddress } from '../../src/world/names.ts';
+import { FLUSHED_TOPIC, RISKED_TOPIC, Topics } from '../../src/world/topics.ts';
 import { World } from '../../src/world/world.ts';
 
 const WAIT_MS = 20_000;
@@ -56,4 +59,71 @@ test('fault budget: a partition is exempt if one commit leaves a harmed replica 
   await world.runUntil(() => livenessProblems(world).length === 0, WAIT_MS);
   expect(risked()).toMatchObject({ isr: [], elr: [] });
   expect(livenessProblems(world)).toEqual([]);
+});
+
+/**
+ * Leaves broker 3 alone in the ISR of `flushed`, with broker 2 in the ELR. One commit then sets min.insync.replicas,
+ * fences broker 3, and registers it with an empty disk. Returns the outcome after all brokers have had time to recover.
+ */
+async function loseLastInSync(harmedId: NodeId, minIsr: number) {
+  const { world, budget, until, broker } = await boot();
+  const image = () => present(newestImage(world.watch.observation), 'metadata');
+  const state = () => present(topicByName(image(), FLUSHED_TOPIC)?.partitions[0], 'a partition');
+  expect(budget.takeBroker(harmedId, true)).toBe(true);
+  for (const brokerId of [1, 2]) {
+    broker(brokerId).stop(() => undefined);
+    await until(() => !broker(brokerId).running && !state().isr.includes(brokerId));
+  }
+  const before = state();
+  expect(before).toMatchObject({ isr: [3], elr: [2] });
+
+  for (const { node, process } of world.controllers.values()) if (!node?.inspect().active) process.stall(600);
+  const change = { type: 'topic', name: FLUSHED_TOPIC, setting: 'min.insync.replicas', value: `${minIsr}` } as const;
+  const operator = clientMachine(
+    world,
+    'operator',
+    (client) => {
+      const altered = client.admin().alterConfigs([change]);
+      altered.catch((error: unknown) => world.fail(error));
+    },
+    [brokerAddress(3)],
+  );
+  operator.start();
+  await world.runFor(100);
+  operator.kill();
+  world.crashed(broker(3).host);
+  broker(3).kill();
+  await world.runFor(100);
+  broker(3).replaceDisk();
+  broker(3).start();
+  await until(() => state() !== before);
+  const committed = state();
+
+  for (const brokerId of [1, 2]) broker(brokerId).start();
+  await world.runUntil(() => livenessProblems(world).length === 0, WAIT_MS);
+  return {
+    committed,
+    wasExempt: world.ghost.partition(partitionKey(before.topicId, 0))?.wasExempt,
+    problems: livenessProblems(world).filter((problem) => problem.startsWith(FLUSHED_TOPIC)),
+  };
+}
+
+test('fault budget: a partition is exempt if a harmed replica is its only eligible one just within a commit', async () => {
+  expect(await loseLastInSync(3, 1)).toMatchObject({ committed: { isr: [], elr: [] }, wasExempt: true, problems: [] });
+});
+
+test('fault budget: a partition must recover if that commit leaves another replica eligible', async () => {
+  expect(await loseLastInSync(3, 2)).toMatchObject({
+    committed: { isr: [], elr: [2] },
+    wasExempt: false,
+    problems: [],
+  });
+});
+
+test('fault budget: a partition is reported if that commit excludes a replica that no fault has harmed', async () => {
+  expect(await loseLastInSync(1, 1)).toMatchObject({
+    committed: { isr: [], elr: [] },
+    wasExempt: false,
+    problems: [expect.stringContaining('flushed/0 has no leader')],
+  });
 });

@@ -15,40 +15,45 @@ const RUN_MS_MAX = 1_800_000;
 /**
  * Creates a ghost for each partition when the batch that creates the partition commits, before any client can write to
  * it. Updates the topic's durability and retention as soon as a controller commits a change.
+ *
+ * One event may commit several entries. Each of their images is noted and passed to `onImage`, because a state that the
+ * next entry ends still has effects: a lowered min.insync.replicas, for example, empties the ELR for good.
  */
 export function topicGhosts(ghost: Ghost, onImage: (image: ClusterImage) => void): (observation: Observation) => void {
   const tracker = new ImageTracker();
   return (observation) => {
-    // No client can have written to a topic that was created and deleted within one event.
-    const image = tracker.next(observation).at(-1)?.after;
-    if (image === undefined) return;
-    for (const topic of image.topics.values()) ghost.topicIds.set(topic.name, topic.topicId);
-    for (const { key, topicId, state } of partitionsOf(image)) {
-      const topic = image.topics.get(topicId);
-      if (topic === undefined) continue;
-      const config = topicConfig(image, topic.name);
-      const { durability, retentionBytes, retentionMs, isCompacted, deleteRetentionMs } = config;
-      const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs } : undefined;
-      const flushed = durability === 'flushed';
-      const hasRetention = retentionBytes >= 0 || (retentionMs >= 0 && retentionMs < RUN_MS_MAX);
-      const known = getOrCreate(ghost.everKnown, key, () => {
-        const created = new PartitionGhost({ flushed, hasRetention, compaction });
-        const origin = ghost.backup.origins.get(topic.name);
-        created.lostEnd = origin?.ghost.everKnown.get(partitionKey(origin.topicId, state.partition))?.lostEnd ?? 0;
-        created.bornMs = state.isRecoveringFromBucket ? Infinity : 0;
-        if (state.isRecoveringFromBucket) ghost.backup.unborn.set(key, created);
-        else if (!ghost.condemned.has(topic.name)) ghost.partitions.set(key, created);
-        return created;
-      });
-      known.flushed = flushed;
-      known.hasRetention ||= hasRetention;
-      const local = known.localRetention;
-      // The disks of a tiered queue evict expired jobs, which the bucket keeps.
-      if (config.queueGroups.length > 0 && retentionMs >= 0) local.ms = Math.min(local.ms, retentionMs);
-      if (config.localRetentionMs !== retentionMs) local.ms = Math.min(local.ms, config.localRetentionMs);
-      if (config.localRetentionBytes !== retentionBytes)
-        local.bytes = Math.min(local.bytes, config.localRetentionBytes);
+    for (const { after } of tracker.next(observation)) {
+      noteTopics(ghost, after);
+      onImage(after);
     }
-    onImage(image);
   };
+}
+
+function noteTopics(ghost: Ghost, image: ClusterImage): void {
+  for (const topic of image.topics.values()) ghost.topicIds.set(topic.name, topic.topicId);
+  for (const { key, topicId, state } of partitionsOf(image)) {
+    const topic = image.topics.get(topicId);
+    if (topic === undefined) continue;
+    const config = topicConfig(image, topic.name);
+    const { durability, retentionBytes, retentionMs, isCompacted, deleteRetentionMs } = config;
+    const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs } : undefined;
+    const flushed = durability === 'flushed';
+    const hasRetention = retentionBytes >= 0 || (retentionMs >= 0 && retentionMs < RUN_MS_MAX);
+    const known = getOrCreate(ghost.everKnown, key, () => {
+      const created = new PartitionGhost({ flushed, hasRetention, compaction });
+      const origin = ghost.backup.origins.get(topic.name);
+      created.lostEnd = origin?.ghost.everKnown.get(partitionKey(origin.topicId, state.partition))?.lostEnd ?? 0;
+      created.bornMs = state.isRecoveringFromBucket ? Infinity : 0;
+      if (state.isRecoveringFromBucket) ghost.backup.unborn.set(key, created);
+      else if (!ghost.condemned.has(topic.name)) ghost.partitions.set(key, created);
+      return created;
+    });
+    known.flushed = flushed;
+    known.hasRetention ||= hasRetention;
+    const local = known.localRetention;
+    // The disks of a tiered queue evict expired jobs, which the bucket keeps.
+    if (config.queueGroups.length > 0 && retentionMs >= 0) local.ms = Math.min(local.ms, retentionMs);
+    if (config.localRetentionMs !== retentionMs) local.ms = Math.min(local.ms, config.localRetentionMs);
+    if (config.localRetentionBytes !== retentionBytes) local.bytes = Math.min(local.bytes, config.localRetentionBytes);
+  }
 }

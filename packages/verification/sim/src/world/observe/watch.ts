@@ -47,7 +47,7 @@ export class Watch {
   readonly #withoutQuorum: readonly Check[];
   readonly #controllers: readonly Watched<Controller, SeenQuorumView>[];
   readonly #brokers: readonly Watched<Broker, BrokerView>[];
-  /** Called with each newer committed image. */
+  /** Called with the image of each committed entry, in order, also if one event commits several. */
   readonly imageListeners: ((image: ClusterImage) => void)[] = [];
   #observation: Observation;
   #quorumChanged = false;
