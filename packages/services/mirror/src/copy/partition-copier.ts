@@ -2,7 +2,7 @@ import { type AbortSignalLike, exponentialBackoffMs, MalformedBytesError, type O
 import { MoldauError } from '@moldau/client';
 import { delay, partsOf } from '@moldau/client/parts';
 import type { BatchIdentity } from '@moldau/proto';
-import { batchEndOffset, batchPlaceAt, splitBatches } from '@moldau/records';
+import { batchEndOffset, batchPlaceAt, parseBatchHeader, splitBatches } from '@moldau/records';
 import { type BatchReader, EpochMismatch, type Subscription } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { appendMirrored, type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
@@ -43,7 +43,8 @@ interface Position {
 
 /**
  * Copies one partition. After a failure it asks the target where the copy ends, finds the last batch of the copy in the
- * source, and continues after it. Compaction can remove that batch, so it also has the source confirm the batch's epoch.
+ * source, and continues after it. Compaction can remove that batch, and a producer's retry can write it again after a
+ * loss. In both cases the copier has the source confirm the batch's epoch.
  */
 export class PartitionCopier {
   readonly #context: CopyContext;
@@ -137,10 +138,12 @@ export class PartitionCopier {
     for (;;) {
       const { records, logStartOffset } = await subscription.take(this.#call.signal);
       const fresh = this.#newBatches(records, position.endOffset, unconfirmed);
-      const isLastGone = unconfirmed !== undefined && records.length > 0 && fresh.bytes.length === records.length;
-      if (isLastGone && this.#appended?.endOffset === position.endOffset) {
-        subscription.close();
-        return await this.#followEpoch(position, this.#appended.epoch);
+      if (unconfirmed !== undefined && records.length > 0 && this.#appended?.endOffset === position.endOffset) {
+        const isLastGone = fresh.bytes.length === records.length;
+        if (isLastGone || parseBatchHeader(records).leaderEpoch !== this.#appended.epoch) {
+          subscription.close();
+          return await this.#followEpoch(position, this.#appended.epoch);
+        }
       }
       if (records.length > 0) unconfirmed = undefined;
       const start = Math.min(logStartOffset, fresh.endOffset);

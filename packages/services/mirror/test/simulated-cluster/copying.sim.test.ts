@@ -228,6 +228,38 @@ test.each([
   }),
 );
 
+test('mirror: a running copier stops after a loss, also if the last batch is written again at the same offset', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    const configs = { 'min.insync.replicas': '1' };
+    await east.admin.createTopics([{ name: 't', assignments: [{ partition: 0, brokerIds: [1, 2] }], configs }]);
+    const timestamp = Date.UTC(2026, 0);
+    // Like a retry, this writes the same bytes each time.
+    const sendLast = async (): Promise<void> => {
+      await using producer = east.producer({ idempotent: false });
+      await producer.send('t', { key: 'last', value: 'last', timestamp });
+    };
+    await east.send('t', ['kept']);
+    await world.link({ groups: [] });
+    const copier = world.copier();
+    const [leader, follower] = east.brokers;
+    follower?.kill();
+    await east.send('t', ['lost']);
+    await sendLast();
+    await world.expectEqual('t');
+    copier.process.stall(30_000);
+    leader?.kill();
+    follower?.start();
+    await world.sleep(6_000);
+    await east.admin.electLeaders([{ topic: 't', partition: 0 }], { unclean: true });
+    await east.send('t', ['other']);
+    await sendLast();
+    await east.send('t', ['later']);
+    await world.sleep(40_000);
+    expect(await world.problems()).toContain('other ones than the copy before offset 3');
+    expect(await west.read('t')).toEqual(['0 kept', '1 lost', '2 last']);
+  }));
+
 test('mirror: copies a topic that begins with two underscores if it is named, but none that is reserved', () =>
   MirrorWorld.run({}, async (world) => {
     const { east, west } = world;
