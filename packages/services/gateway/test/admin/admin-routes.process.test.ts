@@ -257,6 +257,8 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     const { ranges } = await api.get(`/queues/${id}/dead-letters`);
     const { json } = await api.ask('POST', `/queues/${id}/dead-letters:resend`, { ranges });
     expect(json).toMatchObject(protocol === 'grpc' ? { sent_count: 1 } : { error_code: 501 });
+    // Jobs that are hours old still wait, and would become a problem of the cluster in a later test.
+    await client.admin().deleteTopics([id]);
   });
 
   test('jobs and schedules are managed, and their queue is paused and deleted, only over gRPC', async () => {
