@@ -233,7 +233,7 @@ test('mirror: a running copier stops after a loss, also if the last batch is wri
     const { east, west } = world;
     const configs = { 'min.insync.replicas': '1' };
     await east.admin.createTopics([{ name: 't', assignments: [{ partition: 0, brokerIds: [1, 2] }], configs }]);
-    const timestamp = Date.UTC(2026, 0);
+    const timestamp = world.ports.clock.wallMs();
     // Like a retry, this writes the same bytes each time.
     const sendLast = async (): Promise<void> => {
       await using producer = east.producer({ idempotent: false });
