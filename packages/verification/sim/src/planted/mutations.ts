@@ -229,9 +229,9 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'duplicate-answered-before-hw': [
     {
       file: 'cluster/broker/src/requests/produce.ts',
-      find: 'if (acks === ACKS_LEADER)',
+      find: "if (outcome.kind === 'appended' || !mayBeForeign)",
       replace:
-        "if (outcome.kind === 'duplicate') return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: 'flushed' }; if (acks === ACKS_LEADER)",
+        "if (outcome.kind === 'duplicate' && ask.acks !== ACKS_NONE) return { kind: 'done', partition, baseOffset: outcome.baseOffset, appendTimeMs, acknowledged: 'flushed' }; if (outcome.kind === 'appended' || !mayBeForeign)",
     },
   ],
   /** Progress that a follower reported on an earlier subscription counts for the next one. */
