@@ -84,6 +84,20 @@ describe('group list and describe', () => {
     });
   });
 
+  test('describe: a backlog that is too large to count is called an upper bound', async () => {
+    const cluster = await withGroups();
+    await cluster.run(['produce', 'orders', '-p', '0', '-q'], { stdin: `${'x'.repeat(500_000)}\n`.repeat(20) });
+    // After an aborted transaction the leader must read the records to count them.
+    const aborted = cluster.client.producer({ transactionalId: 'aborts' }).transaction(async (transaction) => {
+      await transaction.send('orders', { value: Uint8Array.of(1), partition: 0 });
+      throw new Error('abort');
+    });
+    await expect(aborted).rejects.toThrow('abort');
+    await expect
+      .poll(async () => (await cluster.run(['group', 'describe', 'idle'])).err, { timeout: 30_000 })
+      .toBe('idle: Empty, 0 members, at most 24 records behind, coordinator 1\n');
+  });
+
   test('describe: an unknown group is an error, and the others are described', async () => {
     const { code, out, err } = await (await withGroups()).run([
       'group',

@@ -125,8 +125,11 @@ function behindText(partitions: GroupDescription['partitions']): string {
   const lag = partitions.reduce((sum, each) => sum + (each.lag ?? 0n), 0n);
   const records = partitions.reduce((sum, each) => sum + (each.lagRecords?.count ?? each.lag ?? 0n), 0n);
   const isPartial = partitions.some((each) => each.committedOffset !== undefined && each.lag === undefined);
+  const isUpperBound = partitions.some((each) => each.lagRecords?.isExact === false);
   const rest = records < lag ? ` (LAG also counts ${counted(lag - records, 'offset')} with nothing to read)` : '';
-  return `${isPartial ? 'at least ' : ''}${counted(records, 'record')} behind${rest}`;
+  const text = `${counted(records, 'record')} behind${rest}`;
+  if (isUpperBound) return `${isPartial ? 'about' : 'at most'} ${text}`;
+  return isPartial ? `at least ${text}` : text;
 }
 
 interface GroupRow {
