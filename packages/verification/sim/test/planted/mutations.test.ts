@@ -18,9 +18,9 @@ const BIOME = path.join(PACKAGES, '../node_modules/@biomejs/biome/bin/biome');
 const read = (file: string): string => readFileSync(path.join(PACKAGES, file), 'utf8');
 
 function mutatedFiles(mutations: readonly Mutation[]): { file: string; source: string }[] {
-  return [...Map.groupBy(mutations, ({ file }) => file)].map(([file, edits]) => ({
+  return [...new Set(mutations.map((each) => each.file))].map((file) => ({
     file,
-    source: edits.reduce(mutate, read(file)),
+    source: mutations.filter((each) => each.file === file).reduce(mutate, read(file)),
   }));
 }
 
