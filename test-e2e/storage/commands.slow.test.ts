@@ -120,5 +120,7 @@ test('storage: reset elects a follower that has more than its leader, and refuse
   await until('it is in sync', async () => (await described())?.isr.length === 3);
   expect(await run(cluster, 'storage reset -y')).toMatchObject({ code: 0 });
   expect((await described())?.leaderId).toBe(fuller);
+  const { replicas = [] } = (await admin.describeStorage()).topics[0]?.partitions[0] ?? {};
+  expect(replicas.map(({ localStartOffset }) => localStartOffset)).toEqual([0n, 0n, 0n]);
   expect((await read(cluster)).length).toBe(records.length);
 });

@@ -65,6 +65,20 @@ test('replica compare: replicas that agree with each other can differ from the b
     code: 3,
     err: expect.stringContaining('does not change the bucket'),
   });
+
+  expect(out).toContain('if the bucket is wrong, upload the topic again');
+  for (const configs of [
+    'local.retention.ms=-2 local.retention.bytes=-2',
+    'remote.storage.enable=false remote.log.delete.on.disable=true',
+    'remote.storage.enable=true remote.log.delete.on.disable=false',
+  ]) {
+    const line = `-b ${cluster.bootstrap.join()} topic config set whole ${configs} -y`;
+    expect(await runCommand(line.split(' '), {}, createClient)).toMatchObject({ code: 0 });
+  }
+  await expect.poll(async () => (await storedLater('whole'))?.uploadedEndOffset, PATIENT).toBe(1n);
+  expect(jsonOf((await moldau('compare whole -o json')).out).items).toMatchObject([
+    { result: 'same', bucket: { startOffset: 0, endOffset: 1, differing: [] } },
+  ]);
 });
 
 test('replica compare: a healthy cluster with backups agrees with its bucket, with aborts and a thinned queue', async () => {

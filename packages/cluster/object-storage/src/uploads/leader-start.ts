@@ -1,18 +1,20 @@
 import type { LeaderStart } from '@moldau/proto';
 import type { LedManifest } from './led-manifest.ts';
 
-/** Returns what a leader knows of the followers that have older records than its own log. */
+/** Returns what a leader knows of the followers whose logs start before or after its own. */
 export function leaderStartOf({ key, leaderEpoch, partition }: LedManifest): LeaderStart {
   const { log, history, leader, state } = partition;
-  const known = { ...key, leaderEpoch, startOffset: log.startOffset };
-  // Followers delete the records below this offset in any case, a moment after their leader.
-  const { deletedBelow } = history;
-  if (leader === undefined || deletedBelow >= log.startOffset) return { ...known, fuller: undefined, isKnown: true };
-  const reported = leader.reportedStarts();
-  const [fuller] = reported
+  // Followers delete the records below `deletedBelow` in any case, and need not download those below `keepFrom`.
+  const { deletedBelow, keepFrom = 0 } = history;
+  const reported = (leader?.reportedStarts() ?? [])
     .map(({ brokerId, startOffset }) => ({ brokerId, startOffset: Math.max(startOffset, deletedBelow) }))
-    .filter(({ startOffset }) => startOffset < log.startOffset)
     .sort((left, right) => left.startOffset - right.startOffset);
-  const isKnown = state.isr.every((id) => id === state.leader || reported.some(({ brokerId }) => brokerId === id));
-  return { ...known, fuller, isKnown };
+  return {
+    ...key,
+    leaderEpoch,
+    startOffset: log.startOffset,
+    fuller: reported.find(({ startOffset }) => startOffset < log.startOffset),
+    shorter: reported.findLast(({ startOffset }) => startOffset > Math.max(log.startOffset, keepFrom)),
+    isKnown: deletedBelow >= log.endOffset || reported.length === state.replicas.length - 1,
+  };
 }

@@ -150,8 +150,8 @@ function damageRemedy(
 
 function recoveryRemedy({ failure, manifest, partition: { topic } }: LedManifest): string {
   if (failure instanceof DamagedRange && isInternalTopic(topic))
-    return `put the object back; or, once the topic's other partitions are available, set remote.log.delete.on.disable=true and switch remote.storage.enable of ${topic} off and on. Only the groups of the damaged partitions lose offsets`;
+    return `put the object back; or, once the topic's other partitions are available, set remote.log.delete.on.disable=true and switch remote.storage.enable of ${topic} off and on, with --force if that is refused. Only the groups of the damaged partitions lose offsets`;
   if (failure instanceof DamagedRange && manifest.truncation !== undefined)
     return 'put the object back into the bucket; otherwise the partition becomes available after a minute, without the damaged records';
-  return 'fix object storage; or switch tiering off, which gives up the records in the bucket';
+  return 'fix object storage; or switch tiering off, which gives up the records in the bucket and may need --force';
 }

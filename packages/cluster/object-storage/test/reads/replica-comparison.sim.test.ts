@@ -40,6 +40,17 @@ test('replica comparison: records that the leader has evicted are compared betwe
   });
 });
 
+test('replica comparison: the steps that upload a topic again keep its evicted records', async () => {
+  const world = await evictedWorld('again');
+  await world.configure({ 'local.retention.ms': '-2', 'local.retention.bytes': '-2' });
+  await world.run(5000);
+  expect(await compare(world)).toMatchObject({ bucket: { startOffset: 0n, onlyEndOffset: 0n } });
+  await world.configure({ 'remote.storage.enable': 'false', 'remote.log.delete.on.disable': 'true' });
+  await world.configure({ 'local.retention.bytes': '0', 'remote.storage.enable': 'true' });
+  await world.evicted();
+  expect(await world.read()).toEqual(numbered(30));
+});
+
 test('replica comparison: a bucket that cannot be read makes the result unknown', async () => {
   const world = await ForkWorld.tiered('outage');
   await world.write(numbered(30));

@@ -1,7 +1,8 @@
-import { errorNumber } from '@moldau/base';
+import { errorNumber, RpcError } from '@moldau/base';
 import { topicByName } from '@moldau/metadata';
-import { AlterConfigsRequest, ApiService, ConfigChange } from '@moldau/proto';
+import { AlterConfigsRequest, ApiService, ConfigChange, ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
+import { fullerFollowerDenials } from '../../src/coordinator/fuller-followers.ts';
 import { ForkWorld } from '../backups/forks/fork-world.ts';
 import { EVICTING, numbered } from '../support/tiered-world.ts';
 
@@ -34,7 +35,7 @@ const CHANGES = Object.entries<(world: ForkWorld, force?: boolean) => Promise<un
   'the end of tiering': (world, force) => world.settle(world.admin.alterConfigs([OFF], { force })),
 });
 
-test.each(CHANGES)('fuller followers: %s is refused until one of them leads', async (name, change) => {
+test.each(CHANGES)('fuller followers: %s is refused until every replica has their records', async (name, change) => {
   const world = await shortLeaderWorld(name);
   const before = tierId(world);
   await expect(change(world)).rejects.toMatchObject({
@@ -43,10 +44,64 @@ test.each(CHANGES)('fuller followers: %s is refused until one of them leads', as
   });
   expect([tierId(world), starts(world)]).toEqual([before, '0,30,0']);
   await world.moveLeader(3);
+  // Broker 2 could be elected during the change, or after it.
+  await expect(change(world)).rejects.toMatchObject({
+    code: 'POLICY_VIOLATION',
+    message: expect.stringContaining('broker 2 lacks offsets 0 to 29 of t/0'),
+  });
+  world.controller.setMetadataVersion(18);
+  await world.settle(world.admin.repairReplica({ topic: 't', partition: 0, brokerId: 2, sourceId: 3 }));
+  const elect = <T>(_: unknown, handle: () => T): T => {
+    world.controller.moveLeader(world.topicId, 0, 2);
+    return handle();
+  };
+  world.controller.intercept(ControllerService.resetStore, elect);
+  world.controller.intercept(ControllerService.alterConfigs, elect);
   await change(world);
   await world.run(5000);
   expect(tierId(world)).not.toBe(before);
-  expect(await world.read()).toEqual(RECORDS);
+  expect([world.leaderId, starts(world), await world.read()]).toEqual([2, '0,0,0', RECORDS]);
+});
+
+test.each(CHANGES)('fuller followers: %s needs force while they are stopped', async (name, change) => {
+  const world = await shortLeaderWorld(name);
+  await world.moveLeader(1);
+  for (const id of [3, 1]) {
+    world.kill(id);
+    world.controller.fence(id);
+  }
+  await world.served();
+  await expect(change(world)).rejects.toThrow('the leader of t/0 has not heard from all replicas');
+  await change(world, true);
+});
+
+test.each(CHANGES)('fuller followers: %s needs force without a leader', async (name, change) => {
+  const world = await shortLeaderWorld(name);
+  const before = tierId(world);
+  for (const id of [1, 3, 2]) {
+    world.kill(id);
+    world.controller.fence(id);
+  }
+  await world.startBroker(1);
+  await expect(change(world)).rejects.toThrow('t/0 has no leader');
+  expect(tierId(world)).toBe(before);
+  await change(world, true);
+  expect(tierId(world)).not.toBe(before);
+});
+
+test.each(CHANGES)('fuller followers: %s needs force during a recovery from the bucket', async (name, change) => {
+  const world = await shortLeaderWorld(name);
+  world.controller.intercept(ControllerService.finishAdoption, () => new Promise(() => undefined));
+  await world.beginAdoption();
+  await expect(change(world)).rejects.toThrow('t/0 is recovering from the bucket');
+  await change(world, true);
+});
+
+test('fuller followers: a leader of a release that cannot compare the replicas is a reason to refuse', async () => {
+  const world = await evictedWorld('older release');
+  const call = () => Promise.reject(new RpcError({ code: 'unimplemented', message: 'no such method' }));
+  const denials = await fullerFollowerDenials({ to: () => ({ call }) }, [...world.controller.image.topics.values()]);
+  expect(denials.get('t')).toEqual({ code: 'POLICY_VIOLATION', message: expect.stringContaining('older release') });
 });
 
 test.each(CHANGES)('fuller followers: %s with force gives up their records', async (name, change) => {

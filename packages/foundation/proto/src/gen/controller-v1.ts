@@ -1468,7 +1468,7 @@ export interface AlterConfigsRequest {
   readonly validateOnly: boolean;
   /** Resources that get an outcome of their own in the response. */
   readonly resources: readonly AlteredResource[];
-  /** Turns tiering off even if a follower then deletes older records that its leader lacks. The forwarding broker checks that. */
+  /** Turns tiering off even if older records that only some replicas have may be lost. The forwarding broker checks that. */
   readonly force: boolean;
 }
 export const AlterConfigsRequest: MessageCodec<AlterConfigsRequest> = messageCodec<AlterConfigsRequest>({
@@ -2124,7 +2124,7 @@ export const AdoptionResponse: MessageCodec<AdoptionResponse> = messageCodec<Ado
 export interface ResetStoreRequest {
   /** The cluster folder to give up. So a repeated request cannot give up the new folder too. */
   readonly storeId: string;
-  /** Also if a follower then deletes older records that its leader lacks. The forwarding broker checks that. */
+  /** Also if older records that only some replicas have may be lost. The forwarding broker checks that. */
   readonly force: boolean;
 }
 export const ResetStoreRequest: MessageCodec<ResetStoreRequest> = messageCodec<ResetStoreRequest>({

@@ -209,11 +209,13 @@ export interface LeaderStart {
   readonly startOffset: number;
   /** The follower with the oldest records that the disks should keep, if the leader lacks them. */
   readonly fuller: FollowerStart | undefined;
-  /** False while an in-sync follower may have such records, and has not reported. */
+  /** False while a follower that has not reported may be fuller or shorter. */
   readonly isKnown: boolean;
+  /** A follower that lacks older records which the leader has, and which the disks should keep. */
+  readonly shorter: FollowerStart | undefined;
 }
 export const LeaderStart: MessageCodec<LeaderStart> = messageCodec<LeaderStart>({
-  empty: () => ({ tierId: '', partition: 0, leaderEpoch: 0, startOffset: 0, fuller: undefined, isKnown: false }),
+  empty: () => ({ tierId: '', partition: 0, leaderEpoch: 0, startOffset: 0, fuller: undefined, isKnown: false, shorter: undefined }),
   write(w, m) {
     if (m.tierId !== '') w.uint32(10).string(m.tierId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -221,6 +223,7 @@ export const LeaderStart: MessageCodec<LeaderStart> = messageCodec<LeaderStart>(
     if (m.startOffset !== 0) int64Write(w.uint32(32), m.startOffset);
     if (m.fuller !== undefined) writeNested(w, 42, FollowerStart, m.fuller);
     if (m.isKnown !== false) w.uint32(48).bool(m.isKnown);
+    if (m.shorter !== undefined) writeNested(w, 58, FollowerStart, m.shorter);
   },
   read(r, end) {
     let tierId: string = '';
@@ -229,6 +232,7 @@ export const LeaderStart: MessageCodec<LeaderStart> = messageCodec<LeaderStart>(
     let startOffset: number = 0;
     let fuller: FollowerStart | undefined = undefined;
     let isKnown: boolean = false;
+    let shorter: FollowerStart | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -250,11 +254,14 @@ export const LeaderStart: MessageCodec<LeaderStart> = messageCodec<LeaderStart>(
         case 48:
           isKnown = r.bool();
           break;
+        case 58:
+          shorter = readNested(r, FollowerStart);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { tierId, partition, leaderEpoch, startOffset, fuller, isKnown };
+    return { tierId, partition, leaderEpoch, startOffset, fuller, isKnown, shorter };
   },
 });
 
@@ -2975,7 +2982,7 @@ export const TierUploadsService: {
   readonly uploadNow: UnaryMethod<UploadNowRequest, UploadNowResponse>;
   /** Reopens partitions that were closed for a deletion. */
   readonly reopen: UnaryMethod<ReopenRequest, ReopenResponse>;
-  /** Returns where the logs of the partitions that the broker leads start, and which followers have older records. */
+  /** Returns where the logs of the partitions that the broker leads start, and which followers start elsewhere. */
   readonly describeStarts: UnaryMethod<DescribeStartsRequest, DescribeStartsResponse>;
 } = {
   uploadNow: { kind: 'unary', path: '/moldau.tier.v1.TierUploads/UploadNow', request: UploadNowRequest, response: UploadNowResponse },

@@ -20,7 +20,7 @@ export interface ChangeOptions extends AdminOptions {
 
 /** Options of changes that give up a topic's copy in the bucket. */
 export interface ForceOptions extends AdminOptions {
-  /** Also if a follower then deletes older records that its leader lacks. Default false. Not with `kafka://`. */
+  /** Also if older records that only some replicas have may be lost. Default false. Not with `kafka://`. */
   readonly force?: boolean | undefined;
 }
 

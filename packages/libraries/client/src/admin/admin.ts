@@ -225,7 +225,7 @@ export class Admin {
    * Changes configurations. All changes of one target succeed or fail together.
    *
    * @throws MoldauError INVALID_CONFIG, UNKNOWN_TOPIC_OR_PARTITION; POLICY_VIOLATION if tiering is turned off while a
-   *   follower has older records than its leader, unless `force` is set
+   *   replica may lack older records that another has, unless `force` is set
    */
   async alterConfigs(changes: readonly ConfigAlteration[], options: ChangeOptions & ForceOptions = {}): Promise<void> {
     this.#checkChange('alterConfigs', options, { ...CHANGE_OPTIONS, names: { ...CHANGE_OPTIONS.names, force: true } });
@@ -356,7 +356,7 @@ export class Admin {
    * Gives up the cluster folder that {@link describeStorage} names, with all records that are only there. Returns the new id.
    * Each partition keeps what its leader has. `moldau storage reset` first elects the replicas with the oldest records.
    *
-   * @throws MoldauError INVALID_REQUEST for another id; POLICY_VIOLATION if a follower has older records than its leader,
+   * @throws MoldauError INVALID_REQUEST for another id; POLICY_VIOLATION if only some replicas may have older records,
    *   unless `force` is set
    */
   async resetStorage(storeId: string, options: ForceOptions = {}): Promise<string> {

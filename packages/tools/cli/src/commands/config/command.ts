@@ -45,5 +45,5 @@ export function addConfig(noun: Command, act: Act, type: ConfigTarget['type']): 
     );
   if (type !== 'topic') return;
   for (const command of [set, unset])
-    command.option('--force', 'turn tiering off even if a follower has older records than its leader');
+    command.option('--force', 'turn tiering off even if older records that only some replicas have may be lost');
 }

@@ -6,6 +6,9 @@ import { write } from '../../io.ts';
 import type { JsonError } from '../../output/json.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 
+const BUCKET_REMEDY =
+  'if the bucket is wrong, upload the topic again: set local.retention.ms=-2 and local.retention.bytes=-2 now, so that nothing more is evicted. When the replicas of all its partitions agree and no offsets are only in the bucket, set remote.storage.enable=false with remote.log.delete.on.disable=true, and then set all four back';
+
 /** Prints a row for each partition. The examples and reasons follow below the table. */
 export async function showComparisons(
   context: Context,
@@ -56,7 +59,7 @@ function bucketLines({ bucket, bucketUnknown }: ReplicaComparison): string[] {
   const { startOffset, onlyEndOffset, differing } = bucket;
   const only = `offsets ${startOffset} to ${onlyEndOffset - 1n} are only in the bucket: one copy, so nothing to compare`;
   return [
-    ...(differing.length > 0 ? [`the bucket differs from ${brokersText(differing)}`] : []),
+    ...(differing.length > 0 ? [`the bucket differs from ${brokersText(differing)}`, BUCKET_REMEDY] : []),
     ...(startOffset < onlyEndOffset ? [only] : []),
   ];
 }

@@ -86,7 +86,7 @@ function whatIsLeft({ result, groups, unknown }: ReplicaComparison): string {
   if (result === 'different')
     return groups.length > 1
       ? 'the replicas still differ, as after a change of leader during a copy: run this command again'
-      : 'the replicas agree, but a repair does not change the bucket: produce the right values of these keys again';
+      : 'the replicas agree, but a repair does not change the bucket: upload the topic again';
   return unknown.length > 0
     ? 'not all replicas were compared: run this command again when they are in sync'
     : 'the bucket was not compared: run this command again when it can be read';

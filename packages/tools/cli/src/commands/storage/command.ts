@@ -22,7 +22,7 @@ export function addStorage(program: Command, act: Act): void {
   storage
     .command('reset')
     .description('begin anew in the bucket; records that are only there are lost, so it asks first')
-    .option('--force', 'also if a follower with older records than its leader cannot be elected')
+    .option('--force', 'also if older records that only some replicas have may be lost')
     .action((options, command: Command) =>
       act(command, async (context) => (await import('./reset.ts')).reset(context, options)),
     );

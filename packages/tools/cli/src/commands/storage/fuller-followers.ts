@@ -1,6 +1,6 @@
-/** A reset keeps what the leaders have. So the followers that have older records must lead before it. */
+/** A reset keeps what the leaders have. So the followers that have older records must lead before it, and the others copy them. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { PartitionName, TopicStorage } from '@moldau/client';
+import type { PartitionName, ReplicaRepair, TopicStorage } from '@moldau/client';
 import { type Context, itemErrors } from '../../context.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 
@@ -23,6 +23,8 @@ interface Comparison {
   readonly electable: FullerFollower[];
   /** Followers that have even older records, and cannot lead now. */
   readonly stuck: FullerFollower[];
+  /** Followers that lack older records of their leader, which is the source. */
+  readonly shorter: ReplicaRepair[];
   /** The partitions with a replica whose start is unknown. */
   readonly uncompared: string[];
 }
@@ -48,7 +50,7 @@ async function compare(
   const disks = new Map<string, Disks>();
   for (const { name: topic, partitions, diskOnlyPartitions = [] } of topics)
     for (const each of [...partitions, ...diskOnlyPartitions]) disks.set(keyOf({ topic, ...each }), each);
-  const result: Comparison = { electable: [], stuck: [], uncompared: [] };
+  const result: Comparison = { electable: [], stuck: [], shorter: [], uncompared: [] };
   // Naming the topics would fail for one that the operator may not describe.
   const states = new Map(
     (await admin.describeTopics([], context.call)).flatMap(({ name: topic, partitions }) =>
@@ -58,11 +60,14 @@ async function compare(
   for (const { name: topic, partitions, unknownPartitions } of topics) {
     for (let partition = 0; partition < partitions.length + unknownPartitions.length; partition++) {
       const key = keyOf({ topic, partition });
-      const { replicas = [], isr = [], addingReplicas = [], removingReplicas = [] } = states.get(key) ?? {};
+      const { leaderId, replicas = [], isr = [], addingReplicas = [], removingReplicas = [] } = states.get(key) ?? {};
       const known = disks.get(key);
       if (known === undefined || known.replicas.length < replicas.length) result.uncompared.push(key);
       if (known === undefined) continue;
       const { localStartOffset: leaderStart, startOffset = 0n, endOffset } = known;
+      for (const { brokerId, localStartOffset } of known.replicas)
+        if (localStartOffset > leaderStart && typeof leaderId === 'number')
+          result.shorter.push({ topic, partition, brokerId, sourceId: leaderId });
       const fuller = known.replicas
         .map(({ brokerId, localStartOffset }) => {
           const start = BigInt(Math.max(Number(localStartOffset), Number(startOffset)));
@@ -94,6 +99,12 @@ export async function elect(context: Context, followers: readonly FullerFollower
     const errors = itemErrors(error)?.errors;
     if (!errors?.every(({ code }) => code === 'ELECTION_NOT_NEEDED')) throw error;
   });
+}
+
+/** Returns a repair for each follower that lacks older records of its leader. */
+export async function shorterFollowers(context: Context): Promise<ReplicaRepair[]> {
+  await delay(REPORT_MS);
+  return (await compare(context, new Map())).shorter;
 }
 
 /** Waits for the next upload and `--timeout`, and returns the elected followers whose records the bucket does not have by then. */

@@ -3,7 +3,7 @@ import { MoldauError } from '@moldau/client';
 import { CliError, EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
-import { elect, type FullerFollower, fullerFollowers, notUploaded } from './fuller-followers.ts';
+import { elect, type FullerFollower, fullerFollowers, notUploaded, shorterFollowers } from './fuller-followers.ts';
 import { TOPIC_COLUMNS, topicRow } from './status.ts';
 
 const LINES_MAX = 20;
@@ -17,7 +17,7 @@ export async function reset(context: Context, { force = false }: { readonly forc
   const { electable, stuck, uncompared } = await fullerFollowers(context);
   if (uncompared.length > 0)
     context.warn(
-      `a broker is down or does not answer, so not all replicas of ${counted(uncompared.length, 'partition')} were compared, such as ${uncompared[0]}. Older records that only it has are lost too`,
+      `a broker is down or does not answer, so not all replicas of ${counted(uncompared.length, 'partition')} were compared, such as ${uncompared[0]}. With --force, older records that only some replicas have can be lost too`,
     );
   for (const each of electable.slice(0, LINES_MAX))
     context.note(`${surplusText(each)}, so it becomes the preferred leader first`);
@@ -31,8 +31,13 @@ export async function reset(context: Context, { force = false }: { readonly forc
   // Leaders may have changed while the question was open.
   const elected = (await fullerFollowers(context)).electable;
   await elect(context, elected);
-  // The brokers refuse if a follower still has more than its leader.
-  const next = await admin.resetStorage(storeId, { ...context.call, force });
+  const send = (): Promise<string> => admin.resetStorage(storeId, { ...context.call, force });
+  // The brokers refuse while the replicas of a partition start at different offsets.
+  const next = await send().catch(async (error: unknown) => {
+    if (!(error instanceof MoldauError) || error.code !== 'POLICY_VIOLATION') throw error;
+    await copyToShorter(context);
+    return await send();
+  });
   context.note(
     `uploads now go to ${location}/${next}; npx moldau backup retire ${storeId} frees the old folder. Never do that if these disks are a copy: it is the folder of the original cluster`,
   );
@@ -43,6 +48,21 @@ export async function reset(context: Context, { force = false }: { readonly forc
     hint: `keep broker ${each.brokerId} the leader until npx moldau storage status --partitions shows them as uploaded`,
   }));
   return await context.show({ ...shown, errors });
+}
+
+/** Has the followers that lack older records copy their leader's log. The bucket may no longer have those records. */
+async function copyToShorter(context: Context): Promise<void> {
+  const admin = await context.admin();
+  for (const each of await shorterFollowers(context)) {
+    context.note(`broker ${each.brokerId} lacks older records of ${keyOf(each)}, so it copies the leader's log first`);
+    await admin.repairReplica(each, context.call).catch((error: unknown) => {
+      if (!(error instanceof MoldauError)) throw error;
+      throw new CliError(error.code, `nothing was reset: ${error.message}`, {
+        exitCode: EXIT.someFailed,
+        hint: `reassign ${keyOf(each)} without broker ${each.brokerId}; or add --force, which loses those records if that broker is elected before they are uploaded`,
+      });
+    });
+  }
 }
 
 /** @throws CliError if there is a loss, and no `--force` */
