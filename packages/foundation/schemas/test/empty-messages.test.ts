@@ -28,3 +28,15 @@ test('schemas: an empty message of protobufjs is encoded, but no object whose co
   expect(schema.encode(root.lookupType('Order').create())).toEqual(schema.encode({}));
   expect(() => schema.encode(new Order())).toThrow('convert it to a plain object');
 });
+
+test.each([
+  ['PROTOBUF', 'syntax = "proto3"; message Patch { string note = 1; }'],
+  ['AVRO', '{"type":"record","name":"Patch","fields":[{"name":"note","type":["null","string"],"default":null}]}'],
+  ['JSON', '{"type":"object"}'],
+] as const)('schemas: %s encodes an object of a class whose optional fields are unset', (type, text) => {
+  class Patch {
+    note: string | undefined;
+  }
+  const schema = parseSchema({ type, text });
+  expect(schema.encode(new Patch())).toEqual(schema.encode({}));
+});

@@ -78,12 +78,29 @@ test.each([
   'new (class extends class { #id = 1; } {})()',
   'new (class { #id = 1; read = () => this.#id; })()',
   'new (class { #id = 1; note; })()',
-  // Compilers keep private fields in a WeakMap, so such a class looks empty.
-  'new (class {})()',
+  'new (class { [Symbol()] = 1; })()',
+  'new (class { constructor(id) { this.read = () => id; } })(1)',
+  'new (class { constructor() { Object.defineProperty(this, "id", { value: 1 }); } })()',
+  // What tsc and minifying bundlers make of a private field.
+  'const ids = new WeakMap(); new (class { constructor() { ids.set(this, "a"); } })()',
+  'const i = new WeakMap(), a = (o, m, v) => m.set(o, v); new (class{constructor(){a(this,i,1)}})()',
 ])('codecs: JSON rejects %s, which it would write as {}', (source) => {
   const value: unknown = runInNewContext(source);
   for (const codec of [json(), defineTopic('t', { value: z.unknown() }).value]) {
     expect(() => codec.encode(value)).toThrow('give it a toJSON method');
     expect(() => codec.encode({ ids: [value] })).toThrow('$.ids[0]: JSON cannot represent');
   }
+});
+
+test.each([
+  'new (class { note; })()',
+  'new (class {})()',
+  'new (class extends class { note; } { isEmpty() { return !this.note; } })()',
+  'new (class { note; get isEmpty() { return !this.note; } })()',
+  'new (class { constructor(fields) { Object.assign(this, fields); Object.freeze(this); } })({})',
+  'const f = (o, name) => { o[name] = undefined; }; new (class { constructor() { f(this, "note"); } })()',
+])('codecs: JSON writes %s, whose optional fields are unset, as {}', (source) => {
+  const options: unknown = runInNewContext(source);
+  for (const codec of [json(), defineTopic('t', { value: z.unknown() }).value])
+    expect(codec.encode({ id: 1, options })).toEqual(codec.encode({ id: 1, options: {} }));
 });

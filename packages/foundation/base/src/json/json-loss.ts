@@ -1,12 +1,12 @@
 /**
  * `JSON.stringify` writes NaN as null and a Map as `{}`, without an error. This file finds such places. It accepts the
- * conversions that programs rely on: `toJSON`, objects of classes as their fields if they have any, and undefined as absent.
+ * conversions that programs rely on: `toJSON`, objects of classes as their fields, and undefined as absent.
  *
  * The walk comes after `JSON.stringify`, which rejects cycles. A replacer would take V8 off its fast path.
  */
 
 import { classOf, kindOf } from '../kind-of.ts';
-import { hasData, inheritsMembers } from './opaque.ts';
+import { hasData, mayHideContent } from './opaque.ts';
 
 /** A place whose content JSON does not hold. */
 export interface JsonLoss {
@@ -102,7 +102,7 @@ function hiddenContent(object: object): JsonLoss | undefined {
   if (ArrayBuffer.isView(object) || name === 'ArrayBuffer') return lost(object, 'convert it to base64 or to an array');
   if (name === 'Error' && Object.keys(object).includes('message')) return undefined;
   if (Object.hasOwn(ADVICE, name)) return lost(object, `${ADVICE[name]}`);
-  if (hasData(object) || (name === 'Object' && !inheritsMembers(object))) return undefined;
+  if (hasData(object) || (name === 'Object' && !mayHideContent(object))) return undefined;
   return lost(
     object,
     'it has no enumerable properties with a value, so send a plain object or give it a toJSON method',
