@@ -727,7 +727,7 @@ export const MirroredQuota: MessageCodec<MirroredQuota> = messageCodec<MirroredQ
 /**
  * Key epochs/TOPIC_ID.PARTITION/EPOCH/NAME, from level 18: a leader epoch of the source. A copier writes it before it
  * appends the epoch's first batch. Under the key leader/TOPIC_ID.PARTITION/0/NAME, the leader of this epoch has
- * confirmed the copy that ends at this offset.
+ * confirmed the copy up to this offset, and has sent its later batches.
  */
 export interface SourceEpoch {
   readonly epoch: number;

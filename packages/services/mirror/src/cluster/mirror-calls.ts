@@ -2,10 +2,12 @@ import { present, type UnaryMethod } from '@moldau/base';
 import type { Client, PartitionName } from '@moldau/client';
 import { askLeaders, delay, partsOf } from '@moldau/client/parts';
 import {
+  ApiService,
   type AppendMirroredRequest,
   MirrorApiService,
   type MirroredPartition,
   type MirroredResult,
+  type ProducerInfo,
   type TruncateMirroredRequest,
 } from '@moldau/proto';
 import type { MirrorState } from '@moldau/settings';
@@ -79,16 +81,26 @@ export function promoteMirrored(target: Client, at: CopyPartition, call: Call): 
   return askLeader(target, MirrorApiService.promoteMirrored, at, call);
 }
 
-async function askLeader<Request extends MirroredPartition>(
+export async function describeProducers(
   target: Client,
-  method: UnaryMethod<Request, MirroredResult>,
+  at: CopyPartition,
+  call: Call,
+): Promise<readonly ProducerInfo[]> {
+  return (await askLeader(target, ApiService.describeProducers, at, call)).producers;
+}
+
+async function askLeader<Request extends MirroredPartition, Result extends { readonly errorCode: number }>(
+  target: Client,
+  method: UnaryMethod<Request, Result>,
   request: Request & PartitionName,
   call: Call,
-): Promise<MirroredResult> {
+): Promise<Result> {
   const results = await askLeaders(partsOf(target), [request], {
     ...call,
     what: `answer for ${request.topic}/${request.partition}`,
-    call: async (channel) => [await channel.call(method, request, { timeoutMs: ATTEMPT_MS })],
+    call: async (channel) => [
+      { message: '', currentLeader: undefined, ...(await channel.call(method, request, { timeoutMs: ATTEMPT_MS })) },
+    ],
   });
   return present(results.get(request), 'the result');
 }

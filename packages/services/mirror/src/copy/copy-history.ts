@@ -8,7 +8,7 @@ import type { Call } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import { type ConfiguredTopic, configOf, isCleaned } from '../cluster/topics.ts';
 import { isReplaced } from '../history/comparison.ts';
-import { cleanOffsetOf, cleanSet, epochSet, gapSet, leaderSet } from '../history/history-entries.ts';
+import { cleanOffsetOf, cleanSet, confirmedEpochOf, epochSet, gapSet, leaderSet } from '../history/history-entries.ts';
 import type { RepairContext } from '../history/repair.ts';
 import { epochChanges } from '../history/source-epochs.ts';
 
@@ -46,6 +46,8 @@ export class CopyHistory {
   readonly #at: CopyPartition;
   /** The last batch that this copier has read. Below level 18 nothing else has its epoch. */
   #last: BatchHeader | undefined;
+  /** The epoch of the leader that has sent that batch. */
+  #senderEpoch: LeaderEpoch = -1;
   #cleanOffsets: readonly CleanOffset[] = [];
   /** Unix time in ms at which this copier began to fill the empty copy. */
   #begunMs = 0;
@@ -80,21 +82,27 @@ export class CopyHistory {
   }
 
   /**
-   * Stores that a later leader than that of the last batch has the whole copy. No batch would show that in an idle
-   * partition, and the copy would be doubtful once the source's start has passed it.
+   * Stores that a later leader than that of the last batch has the whole copy, and sends the next batches. No batch would
+   * show that in an idle or lagging copy, which would be doubtful once the source's start has passed it.
    *
    * @throws MoldauError
    */
   async confirmedBy(epoch: LeaderEpoch, { endOffset }: MirroredResult, call: Call): Promise<void> {
     const { store, name, storesHistory } = this.#context;
-    const set = leaderSet(name, this.#at);
-    if (!storesHistory() || store.members(set).some((it) => it.epoch >= epoch && it.startOffset === endOffset)) return;
-    await store.changeMembers(set, { added: [{ epoch, startOffset: endOffset }] }, call);
+    if (!storesHistory() || confirmedEpochOf(this.#context, this.#at, endOffset) >= epoch) return;
+    await store.changeMembers(leaderSet(name, this.#at), { added: [{ epoch, startOffset: endOffset }] }, call);
+  }
+
+  /** Returns the epoch of the last leader that had the whole copy; -1 if none is known. */
+  confirmedEpoch({ endOffset }: MirroredResult): LeaderEpoch {
+    if (this.#context.storesHistory()) return confirmedEpochOf(this.#context, this.#at, endOffset);
+    return this.#last !== undefined && batchEndOffset(this.#last) === endOffset ? this.#senderEpoch : -1;
   }
 
   /** The copy ends with this batch of the source. */
-  reached(last: BatchHeader): void {
+  reached(last: BatchHeader, from: Subscription): void {
     this.#last = last;
+    this.#senderEpoch = from.of.leaderEpoch;
     this.#next = 'follows';
   }
 

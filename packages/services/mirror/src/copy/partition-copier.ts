@@ -106,7 +106,7 @@ export class PartitionCopier {
     const { start, end } = sourceRange;
     const epochs = this.#history.resume(found, start);
     const lastEpoch = epochBefore(epochs, found.endOffset);
-    const sides = { ...subject, copy: found, sourceRange, epochs };
+    const sides = { ...subject, copy: found, sourceRange, epochs, confirmedEpoch: this.#history.confirmedEpoch(found) };
     const { loss, isDoubtful } = await checkPassed(this.#context, sides, this.#call);
     this.#endOffset = found.endOffset;
     this.#lastEpoch = lastEpoch;
@@ -122,8 +122,7 @@ export class PartitionCopier {
     if (copy.endOffset === end) this.#failing = undefined;
     try {
       const { leaderEpoch } = resumed.of;
-      const isIdle = start < end && copy.endOffset === end;
-      if (isIdle && lastEpoch >= 0 && leaderEpoch > lastEpoch)
+      if (start < end && leaderEpoch > Math.max(lastEpoch, 0))
         await this.#history.confirmedBy(leaderEpoch, copy, this.#call);
       return await this.#follow(resumed, copy);
     } finally {
@@ -143,7 +142,7 @@ export class PartitionCopier {
         copy = await this.#append(copy, { records: fresh, logStartOffset: start, purgeOffset });
         this.#failing = undefined;
       }
-      if (last !== undefined) this.#history.reached(last);
+      if (last !== undefined) this.#history.reached(last, subscription);
       subscription.done(records.length);
     }
   }

@@ -33,7 +33,14 @@ const CONFIGS = {
   'retention.bytes': '-1',
   durability: 'flushed',
 };
-const INHERITED_CONFIGS = ['min.insync.replicas', 'min.insync.zones'];
+/** A tiered original may be larger than the disks. */
+const INHERITED_CONFIGS = [
+  'min.insync.replicas',
+  'min.insync.zones',
+  'remote.storage.enable',
+  'local.retention.ms',
+  'local.retention.bytes',
+];
 
 export interface SavedRecords {
   readonly topic: string;

@@ -9,7 +9,7 @@ import { type Call, type Clusters, hasCode, mapConcurrently, withDeadline } from
 import { type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
 import { type Range, rangeOf } from '../cluster/offset-range.ts';
 import { type ConfiguredTopic, inSource, isCleaned, partitionsOf } from '../cluster/topics.ts';
-import { cleanOffsetOf, cleanSet, epochSet, type StoredLink, savedSet } from './history-entries.ts';
+import { cleanOffsetOf, cleanSet, confirmedEpochOf, epochSet, type StoredLink, savedSet } from './history-entries.ts';
 import { judgePassed } from './passed-start.ts';
 import { continuesCopy } from './same-batch.ts';
 import { agreedOffset, epochBefore } from './source-epochs.ts';
@@ -43,7 +43,7 @@ export interface Comparison extends Subject {
   /** The source's epoch of the last batch of the copy; -1 if it is unknown. */
   readonly lastEpoch: LeaderEpoch;
   readonly loss: Loss | undefined;
-  /** Whether the source has dropped tombstones or markers that the copy lacks. */
+  /** Whether the source has dropped tombstones or markers that the copy lacks, or may have deleted such a marker. */
   readonly isStale: boolean;
   /** Whether the source's start has passed the copy, and a loss can neither be shown nor excluded. */
   readonly isDoubtful: boolean;
@@ -94,10 +94,13 @@ async function compareCopy(
 ): Promise<Comparison> {
   const sides = { ...subject, ...(await describeSides(of, subject, call)) };
   const { copy, epochs, sourceRange } = sides;
-  const passed = await checkPassed(of, sides, call);
+  const confirmedEpoch = confirmedEpochOf(of, subject.at, copy.endOffset);
+  const passed = await checkPassed(of, { ...sides, confirmedEpoch }, call);
   const lastEpoch = epochBefore(epochs, copy.endOffset);
   const same = { ...sides, lastEpoch, isStale: false, ...passed };
   if (same.loss !== undefined || isReplaced(copy, sourceRange.start)) return same;
+  // The copy ends at the source's start, within a transaction. After a loss, its marker may be below that start.
+  if (same.isDoubtful) return { ...same, isStale: true };
   const found = await resume(of.reader, { ...sides, creditBytes: COMPARISON_CREDIT_BYTES }, call.signal);
   if ('reason' in found) {
     // The source names its start as the end of each epoch that it has forgotten, so the loss may begin earlier.
@@ -120,7 +123,7 @@ async function compareCopy(
 /** Checks a copy that would lose all its records by following the source's start. @throws MoldauError */
 export async function checkPassed(
   of: Clusters & StoredLink & { readonly reader: BatchReader },
-  sides: Omit<Resumption, 'creditBytes'>,
+  sides: Omit<Resumption, 'creditBytes'> & { readonly confirmedEpoch: LeaderEpoch },
   call: Call,
 ): Promise<Pick<Comparison, 'loss' | 'isDoubtful'>> {
   const { copy, sourceRange, epochs } = sides;

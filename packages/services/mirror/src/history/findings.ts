@@ -49,7 +49,7 @@ function errorFinding({ name, store }: StoredLink, topic: ConfiguredTopic, error
 export function comparisonFindings(of: StoredLink, { topic, at, loss, isStale, isDoubtful }: Comparison): Finding[] {
   if (loss !== undefined) return [errorFinding(of, topic, `partition ${at.partition}: ${loss.reason}`)];
   const message = `partition ${at.partition}: the source has dropped tombstones or transaction markers that the copy lacks`;
-  if (isStale) return [{ message, remedy: 'let a copier run, which saves the copy and makes it anew' }];
+  if (isStale && !isDoubtful) return [{ message, remedy: 'let a copier run, which saves the copy and makes it anew' }];
   const doubt = {
     message: `partition ${at.partition}: ${PASSED_TEXT}`,
     remedy: 'let a copier run, which at level 18 of metadata.version saves the copy before it follows',
@@ -90,7 +90,7 @@ export function savedFindings(saved: readonly SavedPartition[]): Finding[] {
       lost.length === 0
         ? `${savedTopic} has an earlier copy of ${partitionsText(entries)}, which may have records that the source lacks`
         : `${savedTopic} has records that the source has lost, within ${someNames(lost)}`;
-    const remedy = `read them with moldau consume ${savedTopic} --until-end, and send those that you need to the source. They are listed here as long as that topic exists`;
+    const remedy = `read them with moldau consume ${savedTopic} --until-end, and send those that you need to the source. Transactions that were still open need --isolation read-uncommitted. The records are listed here as long as that topic exists`;
     return { message, remedy };
   });
 }

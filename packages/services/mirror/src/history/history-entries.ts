@@ -1,5 +1,5 @@
 /** What a link stores about the history of each copy, from level 18 of `metadata.version`. */
-import type { Offset } from '@moldau/base';
+import type { LeaderEpoch, Offset } from '@moldau/base';
 import { CleanOffset, DoubtfulGap, SavedPartition, SourceEpoch } from '@moldau/proto';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import type { EntrySet, LinkStore } from '../link/link-store.ts';
@@ -16,9 +16,14 @@ export function epochSet(name: string, { topicId, partition }: CopyPartition): E
   return { kind: 'epochs', scope: `${topicId}.${partition}`, name, codec: SourceEpoch, idOf: ({ epoch }) => epoch };
 }
 
-/** Has one member: the last leader of the source that has confirmed the idle copy, and the end of the copy at that time. */
+/** Has one member: the last leader of the source that has confirmed the copy, and the end of the copy at that time. */
 export function leaderSet(name: string, { topicId, partition }: CopyPartition): EntrySet<SourceEpoch> {
   return { kind: 'leader', scope: `${topicId}.${partition}`, name, codec: SourceEpoch, idOf: () => 0 };
+}
+
+/** Returns the epoch of the leader that has confirmed the copy, and sent all its later batches; -1 if none is stored. */
+export function confirmedEpochOf({ name, store }: StoredLink, at: CopyPartition, endOffset: Offset): LeaderEpoch {
+  return store.members(leaderSet(name, at)).find(({ startOffset }) => startOffset <= endOffset)?.epoch ?? -1;
 }
 
 export function cleanSet(name: string, { topicId, partition }: CopyPartition): EntrySet<CleanOffset> {

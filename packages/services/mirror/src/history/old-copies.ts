@@ -83,7 +83,9 @@ export async function restoreOldCopies(
   await store.changeMembers(savedSet(name, topic), { added }, call);
   await mapConcurrently(restorable, async ({ old, at, copy }) => {
     const from = { ...at, topic: old.savedTopic, topicId: old.savedTopicId };
-    const { start: startOffset, end: endOffset } = await rangeOf(target, from, call);
+    const { start: startOffset, end } = await rangeOf(target, from, call);
+    // The markers that follow are not the source's.
+    const endOffset = Math.min(end, old.endOffset);
     await truncateMirrored(target, at, { offset: 0, expectedEnd: copy.endOffset }, call);
     const whole = { at: from, offset: 0, startOffset, endOffset, open: new Map() };
     await copyTail(target, whole, at, call, { isStopped: true, purgeOffset: old.purgeOffset });
@@ -106,8 +108,9 @@ async function isStillInSource(
     if ((await divergenceAt({ source, reader }, end, call)) !== undefined) return false;
     const sourceRange = await rangeOf(source, end, call);
     if (sourceRange.start < old.endOffset) return true;
-    const passed = { ...old, topic, at: partitionOf(topic, old), sourceRange };
-    return (await judgePassed({ ...context, reader }, passed, call)) === 'confirmed';
+    // The stored leader has confirmed the new copy, not this one.
+    const passed = { ...old, topic, at: partitionOf(topic, old), sourceRange, confirmedEpoch: -1 };
+    return (await judgePassed({ source, reader }, passed, call)) === 'confirmed';
   } finally {
     reader.close();
   }

@@ -12,7 +12,6 @@ import { type Call, type Clusters, withDeadline } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import type { Range } from '../cluster/offset-range.ts';
 import { type ConfiguredTopic, inSource } from '../cluster/topics.ts';
-import { leaderSet, type StoredLink } from './history-entries.ts';
 import { divergenceAt } from './losses.ts';
 
 /** A copy as it is now, or as it was when it was saved. */
@@ -22,11 +21,13 @@ export interface PassedCopy {
   readonly endOffset: Offset;
   /** The source's epoch of its last batch; -1 if it is unknown. */
   readonly lastEpoch: LeaderEpoch;
+  /** The epoch of a leader that had the whole copy; -1 if none is known. */
+  readonly confirmedEpoch: LeaderEpoch;
   readonly sourceRange: Range;
 }
 
 type Verdict = 'confirmed' | 'lost' | 'doubtful';
-type Context = StoredLink & Pick<Clusters, 'source'> & { readonly reader: BatchReader };
+type Context = Pick<Clusters, 'source'> & { readonly reader: BatchReader };
 
 /** Returns whether the source had the records of the copy when it deleted their offsets. @throws MoldauError */
 export async function judgePassed(of: Context, copy: PassedCopy, call: Call): Promise<Verdict> {
@@ -35,13 +36,15 @@ export async function judgePassed(of: Context, copy: PassedCopy, call: Call): Pr
 }
 
 async function judgeByFirstRecord(
-  { reader, store, name }: Context,
-  { topic, at, endOffset, lastEpoch, sourceRange: { start, end } }: PassedCopy,
+  { reader }: Context,
+  { topic, at, lastEpoch, confirmedEpoch, sourceRange: { start, end } }: PassedCopy,
   signal: AbortSignalLike,
 ): Promise<Verdict> {
-  const witnesses = store.members(leaderSet(name, at)).filter(({ startOffset }) => startOffset === endOffset);
   // Epoch 0 has had no other one before it.
-  const confirming = [Math.max(lastEpoch, 0), ...witnesses.map(({ epoch }) => epoch).filter((it) => it > lastEpoch)];
+  const confirming = [
+    Math.max(lastEpoch, 0),
+    ...(lastEpoch >= 0 && confirmedEpoch > lastEpoch ? [confirmedEpoch] : []),
+  ];
   const subscription = reader.subscribe({ ...at, topicId: inSource(topic).topicId, offset: start, creditBytes: 1 });
   try {
     await subscription.accepted(signal);

@@ -17,6 +17,7 @@ import { createSavedTopic, listSavedTopics, saveTails } from '../failback/saved-
 import { type Tail, tailFrom } from '../failback/tails.ts';
 import type { Comparison } from './comparison.ts';
 import { gapSet, isPartial, oldCopies, type StoredLink, savedSet } from './history-entries.ts';
+import { abortUndecided } from './undecided-transactions.ts';
 
 export interface RepairContext extends StoredLink {
   readonly target: Client;
@@ -130,6 +131,10 @@ export async function savePartitions(
   for (const [id, own] of groupBy(tails, ({ at }) => saved.get(at.partition)?.savedTopicId ?? '')) {
     const into = { unfinished: present(topics.get(id), 'the saved topic'), nextName };
     await saveTails(target, { original: { ...topic, point }, tails: own, saved: into, keepsTopics: true }, call);
+    const filled = own.filter(({ startOffset, endOffset }) => startOffset < endOffset);
+    await mapConcurrently(filled, ({ at }) =>
+      abortUndecided(target, { ...at, topic: into.unfinished.name, topicId: id }, call),
+    );
   }
   return saved;
 }

@@ -1,6 +1,7 @@
 /** The source's log start passes records of the copy while no copier runs. */
 
 import { present } from '@moldau/base';
+import { deferred } from '@moldau/client/parts';
 import { describe, expect, test } from 'vitest';
 import { changeLink } from '../../src/index.ts';
 import {
@@ -8,6 +9,7 @@ import {
   COMPACTED,
   caughtUp,
   check,
+  createLedger,
   losing,
   mirrored,
   pretendLevel17,
@@ -18,7 +20,7 @@ import {
   SAVED,
   savedTopics,
 } from './ledger.ts';
-import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
+import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
 
 import { withBucket } from './site-bucket.ts';
 
@@ -250,3 +252,91 @@ describe('a log start that has passed a copy without a loss', () => {
       await expectQuiet(world, copier);
     }));
 });
+
+describe('a log start that overtakes the first copy of a source whose leader had changed before', () => {
+  test.each([
+    ['a running copier', 17],
+    ['a running copier', 18],
+    ['a restarted copier', 18],
+  ])('%s at level %i reports nothing', (which, level) =>
+    run(async (world) => {
+      if (level === 17) pretendLevel17();
+      await createLedger(world, {});
+      await put(world.east, ...values('k', 30).map((key) => `${key}=${'v'.repeat(40_000)}`));
+      await changeLeader(world);
+      await put(world.east, 'a=2', 'b=2');
+      await world.link({ bytesPerSecondMax: 20_000 });
+      const copier = world.copier();
+      await world.sleep(10_000);
+      if (which === 'a restarted copier') copier.kill();
+      await deleteBefore(world, 31);
+      if (which === 'a restarted copier') copier.start();
+      await world.expectEqual('t');
+      await world.sleep(3_000);
+      expect([await world.problems(), await savedTopics(world.west)]).toEqual(['', []]);
+    }),
+  );
+});
+
+describe('a copy that ends within a transaction, whose marker the source has written at a lost offset', () => {
+  async function divergedInTransaction(world: MirrorWorld, configs: Record<string, string> = {}) {
+    const copier = await mirrored(world, ['ann=1'], configs);
+    const [sent, lost] = [deferred<void>(), deferred<void>()];
+    const committed = world.east.producer({ transactionalId: 'x' }).transaction(async (transaction) => {
+      await transaction.send('t', { key: 'bob', value: 'undecided' });
+      sent.resolve();
+      await lost.promise;
+    });
+    await sent.promise;
+    await losing(world, async () => {
+      await put(world.east, 'x=lost', 'y=lost');
+      await caughtUp(world);
+      copier.kill();
+    });
+    lost.resolve();
+    await committed;
+    await world.until('the marker is written', async () => (await world.east.range('t'))[1] === 3);
+    await put(world.east, 'a=2', 'b=2', 'c=2');
+    return copier;
+  }
+
+  test.each([4, 5])('consumers read the new and the saved records, with the start at %i', (start) =>
+    run(async (world) => {
+      const copier = await divergedInTransaction(world);
+      await deleteBefore(world, start);
+      copier.start();
+      await world.expectEqual('t');
+      expect(await recordsOf(world.west)).toEqual(['b=2', 'c=2'].slice(start - 4));
+      await world.until('the saved topic is listed', async () => (await check(world)).includes('an earlier copy'));
+      expect(await recordsOf(world.west, SAVED)).toEqual(OLD_COPY);
+    }),
+  );
+
+  test('consumers read the saved records of a known loss, also after a repair has saved them again', () =>
+    run(async (world) => {
+      (await divergedInTransaction(world, { 'cleanup.policy': 'compact' })).start();
+      await reported(world, /lost records are saved/);
+      await repair(world);
+      await world.expectEqual('t');
+      expect(await recordsOf(world.west, SAVED)).toEqual(OLD_COPY);
+      expect(await world.west.range(SAVED)).toEqual([0, 5]);
+    }));
+});
+
+test('a log start that has passed a tiered copy: the saved records do not stay on the disks', () =>
+  MirrorWorld.run({ brokers: 2, ...withBucket('west') }, async (world) => {
+    const { admin } = world.west;
+    const isEvicted = async (topic: string): Promise<boolean> => {
+      const replicas = (await admin.describeStorage([topic])).topics[0]?.partitions[0]?.replicas;
+      return replicas?.every(({ localStartOffset }) => localStartOffset === 3n) === true;
+    };
+    const copier = await diverged(world);
+    const configs = Object.entries({ 'remote.storage.enable': 'true', 'local.retention.ms': '1' });
+    await admin.alterConfigs(configs.map(([setting, value]) => ({ type: 'topic', name: 't', setting, value })));
+    await world.until('the copy is evicted', () => isEvicted('t'));
+    await deleteBefore(world, 4);
+    copier.start();
+    await world.expectEqual('t');
+    await world.until('the saved topic is evicted', () => isEvicted(SAVED));
+    expect(await recordsOf(world.west, SAVED)).toEqual(OLD_COPY);
+  }));
