@@ -4,15 +4,17 @@
  *     outside -> member    an assignment arrives
  *     member  -> outside   the group has removed the worker, or has not confirmed it for a session: its tasks stop
  */
-import { setTimeout as sleep } from 'node:timers/promises';
-import { type Logger, present } from '@moldau/base';
+import { type Logger, present, sleep } from '@moldau/base';
 import { type Client, type Consumer, type CustomAssignor, json, MoldauError } from '@moldau/client';
+import { NodeTimers, systemClock } from '@moldau/host';
 import { assignTasks, type Claim, type TaskShare } from './task-assignment.ts';
 
 /** Workers learn of a rebalance from a heartbeat, and a new connector waits for that. */
 const HEARTBEAT_MS = 500;
 const REBALANCE_MS_MAX = 60_000;
 const CHECKS_PER_SESSION = 5;
+
+const timers = new NodeTimers(systemClock);
 
 interface Share extends TaskShare {
   readonly workers: readonly string[];
@@ -92,24 +94,35 @@ export class Membership {
   /**
    * Asks the coordinator whether this worker is a member, until the signal aborts. Heartbeats cannot tell: they pause
    * during a rebalance, which may wait a whole session for a dead worker.
+   *
+   * The requests overlap, and each may take a session. So a slow answer still counts, and a lost one delays neither the
+   * next request nor the stop of the tasks.
    */
   async watch(signal: AbortSignal): Promise<void> {
-    const { client, groupId, sessionTimeoutMs, logger } = this.#parts;
-    const timeoutMs = Math.ceil(sessionTimeoutMs / CHECKS_PER_SESSION);
+    const { sessionTimeoutMs } = this.#parts;
+    const failed = new AbortController();
+    const ended = AbortSignal.any([signal, failed.signal]);
+    const leftMs = (): number => Math.max(0, this.#confirmedAtMs + sessionTimeoutMs - performance.now());
     for (;;) {
-      await sleep(timeoutMs, undefined, { signal });
-      const askedAtMs = performance.now();
-      try {
-        const { members } = await client.admin().describeGroup(groupId, { timeoutMs, signal });
-        if (members.some(({ memberId }) => memberId === this.#memberId)) {
-          this.#confirmedAtMs = askedAtMs;
-          if (!this.isMember) this.#consumer.rejoin();
-        }
-      } catch (error) {
-        if (!(error instanceof MoldauError) || signal.aborted) throw error;
-        logger.warn('connect.group_unanswered', { reason: error.message });
-      }
-      if (performance.now() - this.#confirmedAtMs > sessionTimeoutMs) this.#lose();
+      await sleep(timers, Math.min(sessionTimeoutMs / CHECKS_PER_SESSION, this.isMember ? leftMs() : Infinity), ended);
+      if (signal.aborted) return;
+      failed.signal.throwIfAborted();
+      if (leftMs() === 0) this.#lose();
+      this.#confirm(ended).catch((error: unknown) => failed.abort(error));
+    }
+  }
+
+  async #confirm(signal: AbortSignal): Promise<void> {
+    const { client, groupId, sessionTimeoutMs: timeoutMs, logger } = this.#parts;
+    const askedAtMs = performance.now();
+    try {
+      const { members } = await client.admin().describeGroup(groupId, { timeoutMs, signal });
+      if (askedAtMs < this.#confirmedAtMs || !members.some(({ memberId }) => memberId === this.#memberId)) return;
+      this.#confirmedAtMs = askedAtMs;
+      if (!this.isMember) this.#consumer.rejoin();
+    } catch (error) {
+      if (!(error instanceof MoldauError) || signal.aborted) throw error;
+      logger.warn('connect.group_unanswered', { reason: error.message });
     }
   }
 
