@@ -50,8 +50,6 @@ export function inheritLineage(log: PartitionLog, leader: LeaderLineage | undefi
     return;
   }
   const { purgeOffset, supersedingEnd, supersedingEpoch } = leader;
-  // Only the final value is worth a checkpoint: a log that ends below it after a crash is copied anew.
-  if (purgeOffset > log.endOffset && purgeOffset <= end) log.raisePurgeOffset(purgeOffset);
   log.updateLineage({
     copiedCleanOffset: cleanOffsetAfterRead({ cleanOffset: copiedCleanOffset(log) }, leader),
     ...(purgeOffset > log.endOffset && { purgeOffset: Math.min(purgeOffset, end) }),

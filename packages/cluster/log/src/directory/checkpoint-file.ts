@@ -41,9 +41,6 @@ import type { SegmentFacts } from '../segment/segment.ts';
  *          u32 count of extents; each: u32 position, u32 bytes, u32 their CRC-32C
  *     version 7 only:
  *     u32  count of logs with a lineage; each: u32 number, its {@link Lineage}
- *     version 6 only, if a log has a purge offset:
- *     u32  0
- *     u32  count of such logs; each: u32 number, i64 purge offset
  *
  * Segment times are stored as wall-clock times, for older versions that do not know the age clock. Those versions do
  * not write the last two fields either. Version 4 is written as soon as a log has been compacted: an older program,
@@ -51,8 +48,10 @@ import type { SegmentFacts } from '../segment/segment.ts';
  * has transactions. Version 6 is written from the time that the shared file is allowed, so recovery knows that it may
  * use the file. Version 7 is written as long as a log has a lineage, from the time that lineages are allowed.
  *
- * Until then the purge offsets follow the end of version 6. Older programs stop reading before them, and leave them out
- * of their next checkpoint. Their compactions take effect only with a checkpoint, so the offsets cannot become stale.
+ * Until then the list of compacted logs begins with two entries for each log with a purge offset. The first has the
+ * negated purge offset as its end, and the second is a usual one. Older programs keep the last entry of a log, and leave
+ * the offsets out of their next checkpoint. Their compactions take effect only with a checkpoint, so the offsets cannot
+ * become stale. The end of the file is no place for them: older programs take bytes after version 5 for a shared file.
  */
 export interface Checkpoint extends CheckpointHeader {
   readonly logs: readonly CheckpointedLog[];
@@ -149,10 +148,7 @@ export function encodeCheckpoint(checkpoint: Checkpoint, wallMs: number): Encode
 export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): EncodedLogs {
   return {
     all: encodeList(logs, (writer, log) => writeLog(writer, log, lagMs)),
-    compacted: encodeList(logs.filter(isCompacted), (writer, { compactedEnd, segments }) => {
-      writer.int64(compactedEnd);
-      for (const { generation } of segments) writer.int64(generation);
-    }),
+    compacted: encodeList(logs.filter(isCompacted), writeCompaction),
     transactional: encodeList(
       logs.filter(({ hasTransactions }) => hasTransactions),
       (writer, { segments }) => {
@@ -162,8 +158,8 @@ export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): Enc
     shared: encodeList(logs.filter(isSharing), writeShared),
     lineage: encodeList(logs.filter(hasLineage), (writer, { lineage }) => writeLineage(writer, lineage)),
     purged: encodeList(
-      logs.filter(({ lineage }) => lineage.purgeOffset > 0),
-      (writer, { lineage }) => writer.int64(lineage.purgeOffset),
+      logs.filter(isPurged).flatMap((log) => [{ ...log, compactedEnd: -log.lineage.purgeOffset }, log]),
+      writeCompaction,
     ),
   };
 }
@@ -178,9 +174,10 @@ export function joinCheckpoint(
   lagMs: number,
 ): EncodedCheckpoint {
   const countOf = (list: keyof EncodedLogs): number => logs.reduce((sum, each) => sum + each[list].count, 0);
-  const partsOf = (list: keyof EncodedLogs): Uint8Array[] => {
-    return [new ByteWriter(4).uint32(countOf(list)).finish(), ...logs.map((each) => each[list].bytes)];
-  };
+  const partsOf = (...lists: (keyof EncodedLogs)[]): Uint8Array[] => [
+    new ByteWriter(4).uint32(lists.reduce((sum, list) => sum + countOf(list), 0)).finish(),
+    ...lists.flatMap((list) => logs.map((each) => each[list].bytes)),
+  ];
   const parts = [
     new ByteWriter(12).int64(header.sequence).uint32(header.nextLogNumber).finish(),
     ...partsOf('all'),
@@ -192,9 +189,10 @@ export function joinCheckpoint(
   const kind = lowestKind(header, {
     hasTransactions: countOf('transactional') > 0,
     hasLineage: countOf('lineage') > 0,
-    isCompacted: countOf('compacted') > 0,
+    isCompacted: countOf('compacted') + countOf('purged') > 0,
   });
-  if (kind !== 'checkpoint') parts.push(...partsOf('compacted'));
+  if (kind === 'lineageCheckpoint') parts.push(...partsOf('compacted'));
+  else if (kind !== 'checkpoint') parts.push(...partsOf('purged', 'compacted'));
   if (kind !== 'checkpoint' && kind !== 'compactedCheckpoint') parts.push(...partsOf('transactional'));
   const { sharedFile } = header;
   if (sharedFile !== undefined) {
@@ -202,7 +200,6 @@ export function joinCheckpoint(
     parts.push(...partsOf('shared'));
   }
   if (kind === 'lineageCheckpoint') parts.push(...partsOf('lineage'));
-  if (kind === 'sharingCheckpoint' && countOf('purged') > 0) parts.push(new Uint8Array(4), ...partsOf('purged'));
   return { kind, payload: concatBytes(parts) };
 }
 
@@ -235,6 +232,11 @@ function writeLog(writer: ByteWriter, log: CheckpointedLog, lagMs: number): void
   }
 }
 
+function writeCompaction(writer: ByteWriter, { compactedEnd, segments }: CheckpointedLog): void {
+  writer.int64(compactedEnd);
+  for (const { generation } of segments) writer.int64(generation);
+}
+
 type SharingLog = CheckpointedLog & { readonly shared: SharedRecords };
 
 function isSharing(log: CheckpointedLog): log is SharingLog {
@@ -253,7 +255,7 @@ export function checkpointKind(checkpoint: Checkpoint): CheckpointKind {
   const hasTransactions = logs.some((log) => log.hasTransactions);
   return lowestKind(checkpoint, {
     hasTransactions,
-    isCompacted: logs.some(isCompacted),
+    isCompacted: logs.some(isCompacted) || logs.some(isPurged),
     hasLineage: logs.some(hasLineage),
   });
 }
@@ -269,6 +271,10 @@ function lowestKind(
 
 function isCompacted({ compactedEnd, segments }: CheckpointedLog): boolean {
   return compactedEnd > 0 || segments.some(({ generation }) => generation > 0);
+}
+
+function isPurged({ lineage }: CheckpointedLog): boolean {
+  return lineage.purgeOffset > 0;
 }
 
 export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
@@ -295,15 +301,18 @@ export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
   readList(readTransactions);
   const sharedFile = reader.remaining === 0 ? undefined : { generation: reader.int64(), sizeBytes: reader.uint32() };
   readList(readShared);
-  readList(() => ({ lineage: readLineage(reader) }));
-  const storesLineage = [...byNumber.values()].some(hasLineage);
-  readList(() => ({ lineage: { ...NO_LINEAGE, purgeOffset: reader.int64() } }));
+  let storesLineage = false;
+  readList(() => {
+    storesLineage = true;
+    return { lineage: readLineage(reader) };
+  });
   return { sequence, nextLogNumber, logs: [...byNumber.values()], writtenMs, sharedFile, storesLineage };
 }
 
 function readCompaction(reader: ByteReader, log: CheckpointedLog): Partial<CheckpointedLog> {
   const compactedEnd = reader.int64();
-  return { compactedEnd, segments: log.segments.map((segment) => ({ ...segment, generation: reader.int64() })) };
+  const segments = log.segments.map((segment) => ({ ...segment, generation: reader.int64() }));
+  return compactedEnd < 0 ? { lineage: { ...NO_LINEAGE, purgeOffset: -compactedEnd } } : { compactedEnd, segments };
 }
 
 function readTransactions(reader: ByteReader, log: CheckpointedLog): Partial<CheckpointedLog> {

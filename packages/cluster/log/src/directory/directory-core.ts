@@ -284,10 +284,6 @@ export class DirectoryCore implements LogHost {
     this.#onCheckpointDue();
   }
 
-  checkpointSoon(): void {
-    this.#onCheckpointDue();
-  }
-
   expiryChanged(log: HostedLog): void {
     this.census.schedule(log, Number.NEGATIVE_INFINITY);
   }

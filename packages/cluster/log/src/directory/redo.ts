@@ -1,12 +1,13 @@
 import { assert, type Offset } from '@moldau/base';
 import { splitBatches } from '@moldau/records';
 import type { EpochEntry } from '../epoch-history.ts';
-import type {
-  JournalFrame,
-  LogNumber,
-  PartitionFrame,
-  ReplicaName,
-  WrittenFrame,
+import {
+  changesFiles,
+  type JournalFrame,
+  type LogNumber,
+  type PartitionFrame,
+  type ReplicaName,
+  type WrittenFrame,
 } from '../journal/partition-frames.ts';
 import { type Lineage, NO_LINEAGE, truncatedLineage } from '../lineage.ts';
 import { endOf } from '../partition/append-checks.ts';
@@ -103,7 +104,7 @@ export class Redo {
       });
       return;
     }
-    if (frame.kind !== 'append' && frame.kind !== 'epoch' && frame.kind !== 'lineage') log.areFilesBehind = true;
+    if (changesFiles(frame)) log.areFilesBehind = true;
     switch (frame.kind) {
       case 'append':
         append(log, frame);
@@ -137,6 +138,9 @@ export class Redo {
       case 'lineage':
         log.lineage = frame.lineage;
         this.storesLineage = true;
+        return;
+      case 'purge':
+        log.lineage = { ...log.lineage, purgeOffset: frame.purgeOffset };
         return;
       case 'start':
         log.startOffset = Math.max(log.startOffset, frame.startOffset);

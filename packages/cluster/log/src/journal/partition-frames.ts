@@ -25,6 +25,7 @@ import type { Frame } from './frame.ts';
  *     5 stray     u32 log: its directory moves to stray/
  *     6 reset     u32 log, i64 offset of the empty log, u32 count of epochs (i32 epoch, i64 start offset), producers
  *     7 start     u32 log, i64 new start offset
+ *       purge     u32 log, i64 0, i64 new purge offset; below level 18. Older versions read a `start` without effect
  *     8 epoch     u32 log, i32 epoch, i64 start offset
  *     9 written   u32 log, i64 durable end, i64 end offset, i64 base offset of the segment, u32 position, u32 count of bytes,
  *                 u32 their CRC-32C, i64 highest timestamp, u32 count of epochs (i32 epoch, i64 start offset)
@@ -62,6 +63,7 @@ export type PartitionFrame =
       readonly producers: Uint8Array;
     }
   | { readonly kind: 'lineage'; readonly log: LogNumber; readonly lineage: Lineage }
+  | { readonly kind: 'purge'; readonly log: LogNumber; readonly purgeOffset: Offset }
   | { readonly kind: 'start'; readonly log: LogNumber; readonly startOffset: Offset }
   | { readonly kind: 'epoch'; readonly log: LogNumber; readonly epoch: LeaderEpoch; readonly startOffset: Offset };
 
@@ -96,6 +98,7 @@ const TYPES = {
   stray: 5,
   reset: 6,
   start: 7,
+  purge: 7,
   epoch: 8,
   written: 9,
   lineage: 10,
@@ -105,6 +108,11 @@ const TYPES = {
 export const APPEND_PREFIX_BYTES = 28;
 /** Enough for a `written` frame with a few leader epochs. */
 const USUAL_PAYLOAD_BYTES = 128;
+
+/** Whether the next checkpoint must update the files of the log for this frame, even those of a small log. */
+export function changesFiles({ kind }: JournalFrame): boolean {
+  return kind !== 'append' && kind !== 'epoch' && kind !== 'lineage' && kind !== 'purge';
+}
 
 /** Encodes a frame. The batches are not copied. */
 export function encodeJournalFrame(frame: JournalFrame): { type: number; parts: Uint8Array[] } {
@@ -130,6 +138,9 @@ export function encodeJournalFrame(frame: JournalFrame): { type: number; parts: 
       break;
     case 'lineage':
       writeLineage(writer, frame.lineage);
+      break;
+    case 'purge':
+      writer.int64(0).int64(frame.purgeOffset);
       break;
     case 'start':
       writer.int64(frame.startOffset);
@@ -176,8 +187,11 @@ export function decodeJournalFrame(frame: Pick<Frame, 'type' | 'payload'>): Jour
       };
     case TYPES.lineage:
       return { kind: 'lineage', log, lineage: readLineage(reader) };
-    case TYPES.start:
-      return { kind: 'start', log, startOffset: reader.int64() };
+    case TYPES.start: {
+      const startOffset = reader.int64();
+      if (reader.remaining === 0) return { kind: 'start', log, startOffset };
+      return { kind: 'purge', log, purgeOffset: reader.int64() };
+    }
     case TYPES.epoch:
       return { kind: 'epoch', log, epoch: reader.int32(), startOffset: reader.int64() };
     case TYPES.written:

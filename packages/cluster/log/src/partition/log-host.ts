@@ -26,7 +26,7 @@ export interface LogHost {
    * segments. 0 while `metadata.version` does not allow that file.
    */
   readonly sharedLogBytesMax: number;
-  /** Whether `metadata.version` allows lineages in files, and `.parity` files. Until then checkpoints store the purge offset. */
+  /** Whether `metadata.version` allows lineages in files, and `.parity` files. Until then only the purge offset is stored. */
   readonly storesLineage: boolean;
   /** Whether the disk has too little free space. Appends are rejected until it has more. */
   readonly isFull: boolean;
@@ -69,8 +69,6 @@ export interface LogHost {
    * long.
    */
   sharedTooLong(log: HostedLog): void;
-  /** Requests a checkpoint, for a change that the journal does not record. */
-  checkpointSoon(): void;
   /** Reports that retention may have work for the log earlier than it is scheduled. */
   expiryChanged(log: HostedLog): void;
   /**

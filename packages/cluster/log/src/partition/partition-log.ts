@@ -93,12 +93,12 @@ export interface PartitionLog extends LogStatus {
   /** Makes each compaction ask, when it begins, from which offset on it must keep tombstones and markers. */
   limitPurges(neededFrom: () => Offset): void;
 
-  /** Changes the lineage, before records of another log are added. From level 18 on, it is durable no later than they are. */
+  /** Changes the lineage, before records of another log are added. It is durable no later than they are; below level 18, only its purge offset. */
   updateLineage(change: Partial<Lineage>): void;
 
   /**
-   * Takes over the purge offset of a leader, another cluster or the bucket, as {@link updateLineage} does. Ignores a lower
-   * one. Below level 18 it starts a checkpoint, because only that stores the offset.
+   * Takes over the purge offset of another cluster or the bucket, as {@link updateLineage} does. Ignores a lower
+   * one.
    */
   raisePurgeOffset(offset: Offset): void;
 

@@ -22,7 +22,7 @@ import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, compactionPlan } from '../compaction/plan.ts';
 import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
-import type { LogNumber, PartitionFrame, ReplicaName } from '../journal/partition-frames.ts';
+import { changesFiles, type LogNumber, type PartitionFrame, type ReplicaName } from '../journal/partition-frames.ts';
 import { isSameLineage, type Lineage, NO_LINEAGE, truncatedLineage } from '../lineage.ts';
 import type { LogConfig } from '../log-config.ts';
 import type { Departure, Freeze } from '../move/departure.ts';
@@ -308,17 +308,17 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   updateLineage(change: Partial<Lineage>): void {
     const lineage = { ...this.#lineage, ...change };
     if (isSameLineage(lineage, this.#lineage)) return;
+    const { purgeOffset } = lineage;
+    const isPurgeChanged = purgeOffset !== this.#lineage.purgeOffset;
     this.#lineage = lineage;
     // Such a log rejects the records that the change is about.
     if (this.#isClosed || this.#host.ended() !== undefined) return;
     if (this.#host.storesLineage) this.#journal({ kind: 'lineage', log: this.number, lineage });
-    else this.#host.changed(this);
+    else if (isPurgeChanged) this.#journal({ kind: 'purge', log: this.number, purgeOffset });
   }
 
   raisePurgeOffset(offset: Offset): void {
-    if (offset <= this.purgeOffset) return;
-    this.updateLineage({ purgeOffset: offset });
-    if (!this.#host.storesLineage && !this.#isClosed && this.#host.ended() === undefined) this.#host.checkpointSoon();
+    if (offset > this.purgeOffset) this.updateLineage({ purgeOffset: offset });
   }
 
   bytesFrom(offset: Offset): number {
@@ -942,8 +942,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   #journal(frame: Exclude<PartitionFrame, AppendFrame>): void {
-    if (frame.kind === 'epoch' || frame.kind === 'lineage') this.#host.changed(this);
-    else this.writer.markFilesBehind();
+    if (changesFiles(frame)) this.writer.markFilesBehind();
+    else this.#host.changed(this);
     this.#host.journal(this, frame);
     this.#departure?.freeze?.frames.push(frame);
   }

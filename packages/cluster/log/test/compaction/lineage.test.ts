@@ -51,7 +51,7 @@ test.each([
   }
 });
 
-test('lineage: it stays in memory until its level is in force', async () => {
+test('lineage: its formats wait until their level is in force', async () => {
   const world = new LogWorld('level');
   const [directory, log] = await purged(world, 10);
   const version = () => world.disk.contents(`${PATH}/checkpoint`)?.[5];
@@ -62,26 +62,32 @@ test('lineage: it stays in memory until its level is in force', async () => {
   expect([version(), (await reopen(world))[1].purgeOffset]).toEqual([7, 4]);
 });
 
-test('lineage: at level 17 the purge offset survives crashes, in formats that older versions open', async () => {
-  const world = new LogWorld('level 17');
-  await purged(world, 17);
+test.each([
+  [10, 4],
+  [17, 6],
+])('lineage: at level %i the purge offset survives crashes, in a checkpoint of version %i', async (level, version) => {
+  const world = new LogWorld('early level');
+  await purged(world, level);
   for (let each = 0; each < 2; each++) {
     world.crash();
     const [directory, log] = await reopen(world);
     expect(log.lineage).toEqual({ ...NO_LINEAGE, purgeOffset: 4 });
     log.updateLineage({ copiedCleanOffset: 2 });
     await world.settle(directory.checkpoint());
-    expect(world.disk.contents(`${PATH}/checkpoint`)?.[5]).toBe(6);
+    expect(world.disk.contents(`${PATH}/checkpoint`)?.[5]).toBe(version);
   }
 });
 
-test('lineage: at level 17 a purge offset that is taken over does not wait for the next checkpoint', async () => {
+test.each([10, 17])('lineage: at level %i an inherited purge offset is durable with its records', async (level) => {
   const world = new LogWorld('taken over');
-  const [, log] = await purged(world, 17);
-  log.raisePurgeOffset(5);
-  await world.pass(100);
-  world.crash();
-  expect((await reopen(world))[1].purgeOffset).toBe(5);
+  const [, log] = await purged(world, level);
+  log.updateLineage({ purgeOffset: 8 });
+  put(log, [['z', 'v']]);
+  while (log.flushedEnd < 8) await world.pass(1);
+  for (let each = 0; each < 2; each++) {
+    world.crash();
+    expect((await reopen(world))[1].purgeOffset).toBe(8);
+  }
 });
 
 test.each(['compacted', 'copied'])(
@@ -104,7 +110,7 @@ test.each(['compacted', 'copied'])(
   },
 );
 
-test('samples: the bytes of a lineage frame, checkpoints of versions 7 and 6, and parities', () => {
+test('samples: the bytes of lineage and purge frames, checkpoints of versions 7 and 6, and parities', () => {
   const frame = { kind: 'lineage', log: 9, lineage: LINEAGE } as const;
   const payload = Buffer.from(`00000009${LINEAGE_HEX}`, 'hex');
   expect(decodeJournalFrame({ type: 10, payload })).toEqual(frame);
@@ -117,7 +123,13 @@ test('samples: the bytes of a lineage frame, checkpoints of versions 7 and 6, an
   expect(checkpoint.logs).toMatchObject([{ number: 9, lineage: LINEAGE }]);
   expect(hexOf(encodeCheckpoint(checkpoint, 0).payload)).toBe(sample);
 
-  const early = `${zeros(8)}0000000a00000001${emptyLog}${zeros(44)}00000001000000090000000000000001`;
+  const purge = { kind: 'purge', log: 9, purgeOffset: 1 } as const;
+  const purgeHex = `00000009${zeros(15)}01`;
+  expect(decodeJournalFrame({ type: 7, payload: Buffer.from(purgeHex, 'hex') })).toEqual(purge);
+  expect(encodeJournalFrame(purge).parts.map(hexOf)).toEqual([purgeHex]);
+
+  const entries = `0000000200000009${'ff'.repeat(8)}00000009${zeros(8)}`;
+  const early = `${zeros(8)}0000000a00000001${emptyLog}${zeros(16)}${entries}${zeros(20)}`;
   const unleveled = decodeCheckpoint(Buffer.from(early, 'hex'));
   expect(unleveled.logs).toMatchObject([{ lineage: { ...NO_LINEAGE, purgeOffset: 1 } }]);
   const { kind, payload: encoded } = encodeCheckpoint(unleveled, 0);
