@@ -41,7 +41,8 @@ const CHECKED_FILE_KINDS = {
   /** The producer state of a log. Version 2 has no leader epochs, and adds the highest producer id that has expired. */
   state: { code: 5, version: 2 },
   unreported: { code: 6, version: 1 },
-  parity: { code: 7, version: 1 },
+  /** Version 2 can leave the parity of a batch unknown. */
+  parity: { code: 7, version: 2 },
 } as const;
 export type CheckedFileKind = keyof typeof CHECKED_FILE_KINDS;
 

@@ -71,7 +71,14 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
   await segments.removeUnlisted(names);
   if (redo.reset === undefined && redo.base < redo.segmentsEnd && missing === undefined) {
     const { startOffset, base } = redo;
-    const truncation = { startOffset, truncationPoint: base, chunks: [], aborted: [], endOffset: base };
+    const truncation = {
+      startOffset,
+      truncationPoint: base,
+      chunks: [],
+      aborted: [],
+      endOffset: base,
+      hasParities: false,
+    };
     await segments.apply({ ...truncation, limits: LOG_CONFIG_DEFAULT, nowMs: ports.host.ageClock.nowMs() });
     await segments.trim(truncation);
   }
@@ -260,7 +267,7 @@ async function scanFrom(
       const startBytes = open.index.positionBelow(from);
       const firstOffset = open.index.offsetAt(startBytes) ?? current.baseOffset;
       const endOffset = store.next(current)?.baseOffset ?? logEnd;
-      const range = { startBytes, endBytes: current.sizeBytes, firstOffset, endOffset };
+      const range = { startBytes, endBytes: current.sizeBytes, firstOffset, endOffset, parities: open.index.parities };
       end = firstOffset;
       let wrongAt: number | undefined;
       const { fault, endBytes } = await scanSegment(open.file, range, checksum, (batch, header, position) => {

@@ -90,12 +90,16 @@ export class Scrubber {
       // handles its files and their errors.
       const isHere = (): boolean => log.isIn(this.#core);
       const check = log.openForCheck();
+      const shouldContinue = async (bytes: number): Promise<boolean> => (await this.#paced(bytes)) && isHere();
+      const withoutCheckpoint = (work: () => Promise<void>): Promise<void> =>
+        this.#withoutCheckpoint(() => (isHere() ? work() : Promise.resolve()));
       try {
-        if (isHere()) await check.verify(async (bytes) => (await this.#paced(bytes)) && isHere());
+        if (isHere()) await check.verify(shouldContinue);
+        if (this.#core.storesLineage && !this.#core.isFull) await check.addParities(shouldContinue, withoutCheckpoint);
       } catch (error) {
         if (isHere() || !(error instanceof DiskError)) throw error;
       }
-      await check.repair((work) => this.#withoutCheckpoint(() => (isHere() ? work() : Promise.resolve())));
+      await check.repair(withoutCheckpoint);
     }
     await this.#withoutCheckpoint(this.#repairDirectory);
     if (this.#isOver) return;

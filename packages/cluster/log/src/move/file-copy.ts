@@ -141,7 +141,6 @@ export class FileCopy {
     const copy = segmentAt(this.#directory, segment);
     await this.#copyFile({ from: segment.indexPath, to: copy.indexPath });
     if (segment.abortedCount > 0) await this.#copyFile({ from: segment.abortedPath, to: copy.abortedPath });
-    if (segment.generation === 0) return;
     const parities = await readIfThere(this.#ports.disk, parityPathOf(segment), 'bulk');
     if (parities.length > 0) await this.#writeFile(parityPathOf(copy), parities);
   }

@@ -1,4 +1,5 @@
-import { type Offset, RequestError } from '@moldau/base';
+import { isMissing, type Offset, RequestError } from '@moldau/base';
+import { hasGaps } from '../segment/offset-parities.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 import type { LogOffsets } from './log-offsets.ts';
@@ -29,6 +30,8 @@ export class LogCheck {
   readonly #writer: LogWriter;
   /** The batches below this offset are verified. */
   #verifiedEnd: Offset = 0;
+  /** The verified segments that may have a batch next to a gap. */
+  readonly #gapped = new Set<Segment>();
 
   constructor(log: CheckedLog, at: LogOffsets, writer: LogWriter) {
     this.#log = log;
@@ -63,6 +66,31 @@ export class LogCheck {
     await withoutCheckpoint(() => this.#writer.repairStateFiles());
   }
 
+  /**
+   * Gives parities to the segments in which {@link verify} has found gaps. They lack them if they were written below
+   * level 18, or if their file is damaged. The arguments are those of {@link verify} and {@link repair}.
+   */
+  async addParities(
+    shouldContinue: (bytes: number) => Promise<boolean>,
+    withoutCheckpoint: (work: () => Promise<void>) => Promise<void>,
+  ): Promise<void> {
+    const { segments } = this.#log;
+    const isCurrent = (): boolean => !this.#isClosedOrDamaged && segments === this.#log.segments;
+    try {
+      for (const segment of this.#gapped) {
+        if (!(await shouldContinue(0)) || !isCurrent()) return;
+        const save = await segments.scanParities(
+          segment,
+          async (bytes) => (await shouldContinue(bytes)) && isCurrent(),
+        );
+        if (save !== undefined) await withoutCheckpoint(() => (isCurrent() ? save() : Promise.resolve()));
+      }
+    } catch (error) {
+      // The files of a log that was deleted or moved meanwhile may be gone.
+      if (!isMissing(error) || isCurrent()) throw error;
+    }
+  }
+
   get #isClosedOrDamaged(): boolean {
     return this.#log.isClosed || this.#log.damagedAt !== undefined;
   }
@@ -70,7 +98,8 @@ export class LogCheck {
   async #verifyFrom(from: Offset): Promise<Pick<ReadResult, 'bytes' | 'nextOffset'>> {
     try {
       const limits = { maxBytes: VERIFY_BYTES, end: this.#at.written, minOneBatch: true };
-      const { bytes, nextOffset, release } = await this.#log.readSegments(from, limits);
+      const { parts, bytes, nextOffset, release } = await this.#log.readSegments(from, limits);
+      if (hasGaps(parts, from)) this.#noteGaps({ from, to: nextOffset });
       release();
       return { bytes, nextOffset };
     } catch (error) {
@@ -79,6 +108,17 @@ export class LogCheck {
       if (!(error instanceof RequestError)) throw error;
       return { bytes: 0, nextOffset: from };
     }
+  }
+
+  /** Includes the batch before the range, which a gap at its start follows. */
+  #noteGaps({ from, to }: { readonly from: Offset; readonly to: Offset }): void {
+    const { segments } = this.#log;
+    for (
+      let each = segments.segmentFor(from - 1);
+      each !== undefined && each.baseOffset < to;
+      each = segments.next(each)
+    )
+      this.#gapped.add(each);
   }
 
   async #repairIndexes(segment: Segment): Promise<void> {

@@ -387,7 +387,12 @@ export class LogWriter {
     const { segmentBytesMax, retentionBytes } = log.config;
     if (retentionBytes >= 0 && bytes >= retentionBytes) return 0;
     if (log.segmentCount === 0) return bytes <= segmentBytesMax ? memory : 0;
-    const segment = log.segments.segmentWithRoom(log.unwrittenChunks, { limits: log.config, nowMs });
+    // The checksums of the shared file cover base offsets.
+    const segment = log.segments.segmentWithRoom(log.unwrittenChunks, {
+      limits: log.config,
+      nowMs,
+      hasParities: false,
+    });
     return segment === undefined ? 0 : memory;
   }
 
@@ -512,7 +517,7 @@ export class LogWriter {
   }
 
   #writeJob(): WriteJob {
-    return { limits: this.#log.config, nowMs: this.#log.ageNowMs };
+    return { limits: this.#log.config, nowMs: this.#log.ageNowMs, hasParities: this.#log.host.storesLineage };
   }
 
   #extended(chunks: readonly Chunk[], savedBytes: number): void {

@@ -1,9 +1,9 @@
 import type { Checksum, Disk, DiskFile, DiskLane } from '@moldau/base';
-import { parseCheckedFile, readIfThere } from '../checked-file.ts';
+import { readIfThere } from '../checked-file.ts';
 import { type AbortedTransaction, abortedBy, decodeAborted, NONE_ABORTED } from './aborted-transactions.ts';
-import { OffsetParities } from './offset-parities.ts';
+import { readParities } from './parity-files.ts';
 import { ReadBuffers } from './read-buffers.ts';
-import { parityPathOf, type Segment } from './segment.ts';
+import type { Segment } from './segment.ts';
 import { SegmentIndex } from './segment-index.ts';
 import { scanSegment } from './segment-scan.ts';
 
@@ -140,7 +140,7 @@ export class OpenSegments {
   /** Loads the valid entries of the index file and adds those that a scan of the segment finds. */
   async #loadIndex(segment: Segment, file: DiskFile, lane: DiskLane): Promise<SegmentIndex> {
     const bytes = await readIfThere(this.#disk, segment.indexPath, lane);
-    const parities = segment.generation === 0 ? undefined : await this.#loadParities(segment, lane);
+    const parities = await readParities({ disk: this.#disk, checksum: this.#checksum }, segment, lane);
     for (const source of [bytes, new Uint8Array(0)]) {
       const index = new SegmentIndex();
       index.parities = parities;
@@ -161,12 +161,6 @@ export class OpenSegments {
       if (isIndexValid) return index;
     }
     return new SegmentIndex();
-  }
-
-  /** Returns undefined if the file is missing or damaged. The next compaction then writes the segment again. */
-  async #loadParities(segment: Segment, lane: DiskLane): Promise<OffsetParities | undefined> {
-    const file = parseCheckedFile(await readIfThere(this.#disk, parityPathOf(segment), lane), 'parity', this.#checksum);
-    return file.kind === 'valid' ? new OffsetParities(file.payload) : undefined;
   }
 
   /** Loads the file of aborted transactions. Reads the markers in the segment instead if the file is damaged. */

@@ -11,7 +11,9 @@ import {
   type OffsetRange,
 } from './aborted-transactions.ts';
 import type { Chunk } from './chunk.ts';
+import { hasGaps, OffsetParities } from './offset-parities.ts';
 import type { OpenSegment, OpenSegments } from './open-segments.ts';
+import { ParityFiles } from './parity-files.ts';
 import {
   newestMsOf,
   parityPathOf,
@@ -29,6 +31,8 @@ export interface WriteJob {
   readonly limits: { readonly segmentBytesMax: number; readonly segmentMsMax: number };
   /** The current time of the age clock, which retention uses. */
   readonly nowMs: number;
+  /** Whether `metadata.version` allows `.parity` files. */
+  readonly hasParities: boolean;
 }
 
 /** The work of a checkpoint for one log: the segments must hold the log as it was when the checkpoint began. */
@@ -51,6 +55,8 @@ export interface SegmentJob extends WriteJob {
 const WRITE_BYTES_MAX = 4 * 1024 * 1024;
 /** Maximum number of buffers in one write. Linux accepts no more in one writev. */
 const WRITE_PARTS_MAX = 1024;
+/** A scan for parities pauses after this many bytes, the size of one of its reads. */
+const PACED_BYTES = 1024 * 1024;
 
 /**
  * The segment files of one log. Checkpoints change them, one at a time, and other writes extend the last one between
@@ -74,6 +80,11 @@ export class SegmentStore {
   /** Whether the last segment has grown since its index was saved. */
   #isIndexBehind = false;
   #hasDirectory: boolean;
+  readonly #parities: ParityFiles;
+  /** Whether a truncation may have left a gap between the last batch and `#endOffset`. */
+  #mayEndInGap = false;
+  /** The parities from a scan during which this changes may belong to batches that are gone. */
+  #truncationCount = 0;
 
   constructor(
     ports: { readonly disk: Disk; readonly checksum: Checksum },
@@ -84,6 +95,7 @@ export class SegmentStore {
     this.#disk = ports.disk;
     this.#checksum = ports.checksum;
     this.#open = open;
+    this.#parities = new ParityFiles(ports, directory);
     this.#directory = directory;
     this.#segments = held.facts.map((each) => segmentAt(directory, each));
     this.#endOffset = held.endOffset;
@@ -152,12 +164,16 @@ export class SegmentStore {
     let namesChanged = false;
     if (job.truncationPoint !== undefined) namesChanged = await this.#truncateTo(job.truncationPoint, job.startOffset);
     await this.#catchUpIndex();
+    const needsParities = this.#needsParities(job.chunks, job);
+    if (needsParities) await this.#addLastParities();
     for (let rest = job.chunks; rest.length > 0; ) {
       const count = rest.length;
       const { segment, isNew } = this.#segmentToWrite(rest[0], job);
       if (isNew) await this.#create(segment);
       namesChanged ||= isNew;
-      rest = await this.#open.use(segment, 'checkpoint', (open) => this.#write(open, segment, rest, job));
+      rest = await this.#open.use(segment, 'checkpoint', (open) =>
+        this.#write(open, segment, rest, job, needsParities),
+      );
       assert(rest.length < count, 'a segment takes at least one chunk');
     }
     if (await this.#saveAborted(job.aborted)) namesChanged = true;
@@ -169,12 +185,15 @@ export class SegmentStore {
     if (await this.#removeBelow(startOffset, endOffset)) await this.#disk.syncDirectory(this.#directory);
   }
 
-  /** Returns the last segment if it has room for all of these appends. */
+  /**
+   * Returns the last segment if it has room for all of these appends. Appends with gaps wait for a checkpoint, which
+   * saves their parities. Until then the checksums of the journal cover their offsets.
+   */
   segmentWithRoom(chunks: readonly Chunk[], job: WriteJob): Segment | undefined {
     const last = this.#segments.at(-1);
     if (last === undefined || last.sizeBytes === 0) return undefined;
     const bytes = chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
-    return hasRoom(last, bytes, last.sizeBytes, job) ? last : undefined;
+    return hasRoom(last, bytes, last.sizeBytes, job) && !this.#needsParities(chunks, job) ? last : undefined;
   }
 
   /** Writes the appends to the segment that {@link segmentWithRoom} has returned. Synced when this resolves. */
@@ -205,6 +224,44 @@ export class SegmentStore {
       }
     });
     return isLast && this.#isIndexBehind;
+  }
+
+  /**
+   * Reads the parities that a segment may lack. Returns the step that saves them, which must not run during a
+   * checkpoint; undefined if the segment was not read to its end.
+   *
+   * @param shouldContinue gets the size of each read; the reading ends when it returns false
+   */
+  async scanParities(
+    segment: Segment,
+    shouldContinue: (bytes: number) => Promise<boolean>,
+  ): Promise<(() => Promise<void>) | undefined> {
+    const truncationCount = this.#truncationCount;
+    const isCurrent = (): boolean => truncationCount === this.#truncationCount && this.#segments.includes(segment);
+    if (!isCurrent()) return undefined;
+    const found = new OffsetParities();
+    try {
+      const isWhole = await this.use(segment, async ({ file, index }) => {
+        // A compacted segment does not grow, so it has all parities if it has the first.
+        if (segment.generation > 0 && index.parities?.has(0)) return true;
+        const range = this.rangeFrom(0, index, segment);
+        let pacedBytes = 0;
+        const scan = await scanSegment(file, range, this.#checksum, (_, header, position) => {
+          found.add(header, position);
+          const bytes = position - pacedBytes;
+          if (bytes < PACED_BYTES) return true;
+          pacedBytes = position;
+          return shouldContinue(bytes);
+        });
+        return scan.endBytes === range.endBytes && (await shouldContinue(scan.endBytes - pacedBytes));
+      });
+      if (!isWhole) return undefined;
+    } catch (error) {
+      if (!isMissing(error) || isCurrent()) throw error;
+    }
+    return async () => {
+      if (isCurrent()) await this.use(segment, ({ index }) => this.#parities.addScanned(segment, index, found));
+    };
   }
 
   /** The generation number for the file names of the next compacted segments. No segment of this log has it yet. */
@@ -384,7 +441,7 @@ export class SegmentStore {
     return segment.sizeBytes < range.endBytes || !this.#segments.includes(segment);
   }
 
-  /** Returns the offset of the damage that a search for a batch boundary has found, if any, and forgets it. */
+  /** Returns the offset of the damage that a checkpoint or a search for a batch boundary has found, if any, and forgets it. */
   takeDamage(): Offset | undefined {
     const damagedAt = this.#damagedAt;
     this.#damagedAt = undefined;
@@ -456,6 +513,8 @@ export class SegmentStore {
       open.index.truncateTo(position);
       last.sizeBytes = position;
       last.maxTimestamp = maxTimestamp;
+      this.#truncationCount++;
+      this.#mayEndInGap = open.index.parities !== undefined;
       await open.file.truncate(position);
       await open.file.sync();
       return false;
@@ -505,9 +564,13 @@ export class SegmentStore {
     segment: Segment,
     chunks: readonly Chunk[],
     job: SegmentJob,
+    needsParities: boolean,
   ): Promise<readonly Chunk[]> {
+    const startBytes = segment.sizeBytes;
     const rest = await this.#append(open, segment, chunks, job);
     await open.file.sync();
+    if (needsParities)
+      await this.#parities.addChunks(segment, open.index, chunks.slice(0, chunks.length - rest.length), startBytes);
     await this.#saveIndex(open, segment);
     return rest;
   }
@@ -519,6 +582,10 @@ export class SegmentStore {
     job: WriteJob,
     isDurable = false,
   ): Promise<readonly Chunk[]> {
+    // A truncation or a crash may have left the parities of other batches at these positions.
+    const { parities } = open.index;
+    if (parities?.truncateTo(segment.sizeBytes)) await this.#parities.save(segment, parities);
+    this.#mayEndInGap = false;
     let taken = 0;
     for (let isFull = false; !isFull && taken < chunks.length; ) {
       const parts: Uint8Array[] = [];
@@ -545,6 +612,31 @@ export class SegmentStore {
     }
     assert(!isDurable || taken === chunks.length, 'a segment with room takes all chunks');
     return chunks.slice(taken);
+  }
+
+  #needsParities(chunks: readonly Chunk[], { hasParities }: WriteJob): boolean {
+    const [first] = chunks;
+    if (!hasParities || first === undefined) return false;
+    const parts = chunks.map(({ bytes }) => bytes);
+    return this.#mayEndInGap || hasGaps(parts, this.#segments.length === 0 ? first.baseOffset : this.#endOffset);
+  }
+
+  /** Saves the parities of the last batches before a gap follows them. Until then the log's end confirms their offsets. */
+  async #addLastParities(): Promise<void> {
+    const last = this.#segments.at(-1);
+    if (last === undefined) return;
+    await this.#open.use(last, 'checkpoint', async ({ file, index }) => {
+      const found = new OffsetParities();
+      const range = this.rangeFrom(index.positionBelow(this.#endOffset), index, last);
+      let intactEnd = range.firstOffset;
+      const { fault } = await scanSegment(file, range, this.#checksum, (_, header, position) => {
+        found.add(header, position);
+        intactEnd = batchEndOffset(header);
+        return true;
+      });
+      if (fault === undefined) await this.#parities.addScanned(last, index, found);
+      else this.#damagedAt ??= intactEnd;
+    });
   }
 
   async #catchUpIndex(): Promise<void> {
@@ -635,7 +727,7 @@ export class SegmentStore {
     await this.#open.forget(segment.path);
     await removeIfThere(this.#disk, segment.path);
     await removeIfThere(this.#disk, segment.indexPath);
-    if (segment.generation > 0) await removeIfThere(this.#disk, parityPathOf(segment));
+    await removeIfThere(this.#disk, parityPathOf(segment));
     if (segment.abortedCount > 0) await removeIfThere(this.#disk, segment.abortedPath);
   }
 }

@@ -2,7 +2,7 @@ import type { Offset } from '@moldau/base';
 
 /** The number of digits in a file name. The padding makes names sort in the order of their offsets. */
 const NAME_DIGITS = 20;
-const NAME_PATTERN = /^(\d{20})(?:\.(\d{1,15}))?\.(?:log|index|aborted|parity)$/;
+const NAME_PATTERN = /^(\d{20})(?:\.(\d{1,15}))?\.(?:log|index|aborted|parity|parity\.new)$/;
 
 /** One file of batches, named after its base offset and its generation. */
 export interface Segment {
@@ -62,7 +62,7 @@ export function segmentAt(directory: string, facts: SegmentFacts): Segment {
   return { ...facts, path: `${stem}.log`, indexPath: `${stem}.index`, abortedPath: `${stem}.aborted` };
 }
 
-/** Returns the path of the parities of the base offsets. Only a segment above generation 0 may have this file. */
+/** Returns the path of the parities of the base offsets. A segment without gaps needs no such file. */
 export function parityPathOf({ path }: Segment): string {
   return path.replace(/\.log$/, '.parity');
 }

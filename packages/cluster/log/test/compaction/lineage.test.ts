@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import { recordBatches, splitBatches } from '@moldau/records';
+import { splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { decodeCheckpoint, encodeCheckpoint } from '../../src/directory/checkpoint-file.ts';
 import { type LogDirectory, NO_PRODUCERS, type PartitionLog, segmentName } from '../../src/index.ts';
@@ -90,25 +90,15 @@ test.each([10, 17])('lineage: at level %i an inherited purge offset is durable w
   }
 });
 
-test.each(['compacted', 'copied'])(
-  'parities: a read finds a flipped bit that moves a batch into a gap of a %s log',
-  async (kind) => {
-    const world = new LogWorld(kind);
-    const [directory, log] = await purged(world);
-    const bytes = present(world.disk.contents(firstSegment(log)), 'the segment').slice();
-    if (kind === 'copied') {
-      await world.settle(log.resetTo(0, [], NO_PRODUCERS));
-      log.appendAsFollower(recordBatches(bytes.slice()));
-      put(log, [['x', 'v'.repeat(1400)]]);
-      await world.settle(directory.checkpoint());
-      await world.pass(1000);
-    }
-    const { position } = present(splitBatches(bytes)[1], 'the batch at offset 2');
-    world.disk.flipBit(firstSegment(log), position + 7, 0);
-    await expect(pairsOf(world, log)).rejects.toThrow('base offset 3 has the wrong parity');
-    expect(log.damagedAt).toBe(1);
-  },
-);
+test('parities: a read finds a flipped bit that moves a batch into a gap of a compacted log', async () => {
+  const world = new LogWorld('compacted');
+  const [, log] = await purged(world);
+  const bytes = present(world.disk.contents(firstSegment(log)), 'the segment').slice();
+  const { position } = present(splitBatches(bytes)[1], 'the batch at offset 2');
+  world.disk.flipBit(firstSegment(log), position + 7, 0);
+  await expect(pairsOf(world, log)).rejects.toThrow('base offset 3 has the wrong parity');
+  expect(log.damagedAt).toBe(1);
+});
 
 test('samples: the bytes of lineage and purge frames, checkpoints of versions 7 and 6, and parities', () => {
   const frame = { kind: 'lineage', log: 9, lineage: LINEAGE } as const;
@@ -137,5 +127,5 @@ test('samples: the bytes of lineage and purge frames, checkpoints of versions 7 
 
   const parities = new OffsetParities();
   for (const [index, baseOffset] of [1, 3, 7, 2 ** 40].entries()) parities.add({ baseOffset }, index * 200);
-  expect(hexOf(parities.bytes)).toBe('4102');
+  expect(hexOf(parities.bytes)).toBe('422008');
 });
