@@ -13,20 +13,52 @@ const TEST_BYTES = 512;
 /** Time between the end of a test and the next one. */
 const TEST_PAUSE_MS = 200;
 
-/** The operations of one kind in one directory. */
+/** Operations that began at about the same time. */
+interface Cohort {
+  count: number;
+  readonly ended: () => void;
+}
+
+/**
+ * The operations of one kind in one directory. The end of any of them is progress, because a busy disk has a queue.
+ * That does not hold while one has waited for a whole limit, as the read of a bad sector does.
+ */
 class Operations {
   readonly meter = new StallMeter();
-  count = 0;
-  readonly #ended = (): void => {
-    this.count--;
-    this.meter.progressed();
-  };
+  #newer = this.#cohort();
+  #older = this.#cohort();
+  /** The least age of the older operations. */
+  #olderMs = 0;
+  #isOverdue = false;
+
+  get count(): number {
+    return this.#newer.count + this.#older.count;
+  }
 
   /** Returns the same promise. Its caller handles a failure. */
   watch<T>(operation: Promise<T>): Promise<T> {
-    this.count++;
-    operation.then(this.#ended, this.#ended);
+    this.#newer.count++;
+    operation.then(this.#newer.ended, this.#newer.ended);
     return operation;
+  }
+
+  tick(tick: { readonly elapsedMs: number; readonly limitMs: number }): void {
+    this.#olderMs += tick.elapsedMs;
+    if (this.#older.count === 0) {
+      [this.#older, this.#newer] = [this.#newer, this.#older];
+      this.#olderMs = 0;
+    }
+    this.#isOverdue = this.#olderMs >= tick.limitMs;
+    this.meter.tick(this.count > 0, tick);
+  }
+
+  #cohort(): Cohort {
+    const ended = (): void => {
+      cohort.count--;
+      if (!this.#isOverdue || this.#older.count === 0) this.meter.progressed();
+    };
+    const cohort = { count: 0, ended };
+    return cohort;
   }
 }
 
@@ -71,7 +103,7 @@ export class DiskWatch {
     let worst = { path: '', stalledMs: 0 };
     for (const directory of this.#directories) {
       const { path, flushes, reads, others } = directory;
-      for (const { meter, count } of [flushes, reads, others]) meter.tick(count > 0, tick);
+      for (const operations of [flushes, reads, others]) operations.tick(tick);
       if (!online.includes(path)) continue;
       const stalledMs = Math.max(flushes.meter.stalledMs, reads.meter.stalledMs);
       if (stalledMs > worst.stalledMs) worst = { path, stalledMs };

@@ -1,0 +1,27 @@
+import { type Deferred, deferred, type Logger, type Ports } from '@moldau/base';
+import { expect, test } from 'vitest';
+import { DiskWatch } from '../../src/stalls/disk-watch.ts';
+
+/** Starts a read at each of 50 ticks, and returns the stall at the end. */
+async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
+  const reads: Deferred<number>[] = Array.from({ length: 50 }, () => deferred());
+  const disk = { open: async () => ({ read: (position: number) => reads[position]?.promise }) };
+  const watch = new DiskWatch({ disk } as unknown as Ports, {} as Logger, ['/data']);
+  const file = await watch.disk.open('/data/segment', { lane: 'read', mode: 'existing' });
+  let worst = { stalledMs: 0 };
+  for (const now of reads.keys()) {
+    expect(file.read(now, new Uint8Array())).toBe(reads[now]?.promise);
+    for (const [index, read] of reads.entries()) if (index + ticksOf(index) <= now) read.resolve(0);
+    await Promise.resolve();
+    worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: false });
+  }
+  return worst.stalledMs;
+}
+
+test('disk watch: a queue of reads that moves is no stall', async () => {
+  expect(await stalledMs((read) => Math.min(read, 15))).toBe(0);
+});
+
+test('disk watch: one read that hangs is a stall, although the others end', async () => {
+  expect(await stalledMs((read) => (read === 3 ? Infinity : 1))).toBeGreaterThanOrEqual(2000);
+});
