@@ -24,3 +24,10 @@ test.each<[string, number[], RegExp | undefined]>([
 test('progress beside lasting faults: a missed attempt is no outage', () => {
   expect(outMs(answers([3, 4], [5, 8]), PERIOD)).toBe(3_000);
 });
+
+test('progress beside lasting faults: a part that is only slow excuses outages of its own length, and no stop', () => {
+  const slow = answers([12, 15], [16, 19], [20, 23]);
+  expect(lackOfProgress(slow, PERIOD, 1_500)).toBeUndefined();
+  expect(lackOfProgress(slow, PERIOD, 1_000)).toMatch(/kept stopping/);
+  expect(lackOfProgress(answers([0, 11.5]), PERIOD, 20_000)).toMatch(/stopped for over/);
+});

@@ -1,5 +1,5 @@
 import type { MetadataOffset, NodeId, Ports, RpcHandler } from '@moldau/base';
-import { type ClusterImage, isActive, longWaitMs, StallMeter } from '@moldau/metadata';
+import { type ClusterImage, longWaitMs, StallMeter } from '@moldau/metadata';
 import type { HeartbeatResponse, Stalls } from '@moldau/proto';
 import type { DiskWatch } from './disk-watch.ts';
 import { PeerPings } from './peer-pings.ts';
@@ -62,8 +62,8 @@ export class Witness {
   told(tests: Tests): void {
     if (this.#isClosed) return;
     this.#tests = tests;
-    const brokerCount = this.#context.metadata.image.brokers.size;
-    this.#pings.begin(this.#addresses(), { limitMs: tests.stallLimitMs, brokerCount });
+    if (tests.stallLimitMs === 0) this.#pings.close();
+    else this.#pings.begin(tests);
   }
 
   /** A follower keeps acknowledgements of this leader waiting. */
@@ -73,12 +73,12 @@ export class Witness {
 
   /** @param elapsedMs the planned time since the last tick */
   tick(elapsedMs: number): void {
+    if (this.#isClosed) return;
     for (const [brokerId, leftMs] of this.#awaited) {
       if (leftMs > 0) this.#awaited.set(brokerId, leftMs - elapsedMs);
       else this.#awaited.delete(brokerId);
     }
     const { stallLimitMs } = this.#tests;
-    if (stallLimitMs === 0) this.#pings.close();
     this.#stalls = stallLimitMs === 0 ? undefined : this.#measure({ elapsedMs, limitMs: stallLimitMs });
     const coarse = this.#stalls === undefined ? '' : coarseText(this.#stalls, stallLimitMs * STEP_SHARE);
     if (coarse === this.#announced) return;
@@ -98,7 +98,7 @@ export class Witness {
     this.#appliedOffset = offset;
     this.#metadata.tick(metadata.lag > 0, tick);
     const disk = disks.tick(onlinePaths(), { ...tick, tests: this.#tests.testsDisks });
-    const peers = this.#pings.tick(this.#addresses(), { ...tick, brokerCount: brokers.size });
+    const peers = this.#pings.tick(brokers, this.#tests, tick.elapsedMs);
     const metadataMs = this.#metadata.stalledMs;
     if (disk.stalledMs + metadataMs + peers.length + this.#awaited.size === 0) return undefined;
     return {
@@ -108,19 +108,6 @@ export class Witness {
       peers: peers.slice(0, PEERS_MAX).map((each) => ({ ...each, stalledMs: Math.round(each.stalledMs) })),
       awaitedIds: [...this.#awaited.keys()].slice(0, PEERS_MAX),
     };
-  }
-
-  /** Returns the brokers to ping. */
-  #addresses(): Map<NodeId, string> {
-    const { nodeId, metadata } = this.#context;
-    const { suspectIds } = this.#tests;
-    const { brokers } = metadata.image;
-    const addresses = new Map<NodeId, string>();
-    for (const brokerId of suspectIds.includes(nodeId) ? brokers.keys() : suspectIds) {
-      const broker = brokers.get(brokerId);
-      if (broker !== undefined && brokerId !== nodeId && isActive(broker)) addresses.set(brokerId, broker.grpcAddress);
-    }
-    return addresses;
   }
 }
 

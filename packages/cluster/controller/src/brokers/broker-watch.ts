@@ -101,7 +101,7 @@ export class BrokerWatch {
     this.#liveness = new BrokerLiveness(times.sessionTimeoutMs);
     this.#liveness.follow(cluster.committed, ports.clock.nowMs());
     this.#demotions = new Demotions(times.connectGraceMs);
-    this.#demotions.tick(cluster.committed, { elapsedMs: 0, limitMs: this.#stallLimitMs() });
+    this.#demotions.tick(cluster.committed, { elapsedMs: 0, limitMs: this.#stallLimitMs(), patienceMs: 0 });
     this.#tests = this.#testsText();
     this.#tickAfter(TICK_MS);
     this.#timers.push(ports.timers.after(times.connectGraceMs, () => this.#probeAbsent()));
@@ -234,7 +234,11 @@ export class BrokerWatch {
     const { logger, clock } = this.#ports;
     const cluster = this.#cluster;
     const demotions = this.#demotions;
-    const changes = demotions.tick(cluster.projected, { elapsedMs: TICK_MS, limitMs: this.#stallLimitMs() });
+    const changes = demotions.tick(cluster.projected, {
+      elapsedMs: TICK_MS,
+      limitMs: this.#stallLimitMs(),
+      patienceMs: cluster.patienceMs,
+    });
     for (const { brokerId, demotion, cause } of changes) {
       if (demotion === undefined) logger.info('broker reinstated', { brokerId, cause });
       else logger.warn('broker demoted', { brokerId, ...demotion });
@@ -259,18 +263,22 @@ export class BrokerWatch {
   #stallLimitMs(): number {
     const { committed, stallMsMax } = this.#cluster;
     const limitMs = allowsDemotions(committed.features) ? stallTimeMsMax(committed) : 0;
-    return limitMs === 0 ? 0 : Math.round(limitMs + stallMsMax + this.#patienceMs());
+    return limitMs === 0 ? 0 : Math.round(limitMs + stallMsMax + this.#brokersPatienceMs());
+  }
+
+  #patienceMs(): number {
+    return Math.max(this.#cluster.patienceMs, this.#brokersPatienceMs());
   }
 
   /** A fencing helps only if other brokers can do the work. So sessions grow when most brokers are overloaded, not one. */
-  #patienceMs(): number {
+  #brokersPatienceMs(): number {
     const domainOf = domainsIn(this.#cluster.committed);
     // The shards of one overloaded machine must not be a majority.
     const byDomain = new Map<NodeId, number>();
     for (const [brokerId, { patienceMs }] of this.#connections)
       byDomain.set(domainOf(brokerId), Math.max(patienceMs, byDomain.get(domainOf(brokerId)) ?? 0));
     const reported = [...byDomain.values()].sort((left, right) => right - left);
-    return Math.max(this.#cluster.patienceMs, reported[Math.floor(reported.length / 2)] ?? 0);
+    return reported[Math.floor(reported.length / 2)] ?? 0;
   }
 
   #expire({ byMs, extraMs }: { readonly byMs: number; readonly extraMs: number }): void {

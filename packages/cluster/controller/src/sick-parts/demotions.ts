@@ -60,6 +60,7 @@ export class Demotions {
   readonly #observed = new Map<NodeId, Observed>();
   #nowMs = 0;
   #limitMs = 0;
+  #patienceMs = 0;
   #suspectIds: readonly NodeId[] = [];
   #hasSlowDisk = false;
 
@@ -104,8 +105,13 @@ export class Demotions {
     observed.unansweredSinceMs = unanswered ? (observed.unansweredSinceMs ?? this.#nowMs) : undefined;
   }
 
-  /** Returns the changes that are due. One that is not written is returned again. */
-  tick(image: ClusterImage, tick: { readonly elapsedMs: number; readonly limitMs: number }): DemotionChange[] {
+  /**
+   * Returns the changes that are due. One that is not written is returned again.
+   *
+   * @param tick.patienceMs that of this controller. It excuses late heartbeats and metadata, but no disk and no ping
+   */
+  tick(image: ClusterImage, tick: Readonly<Record<'elapsedMs' | 'limitMs' | 'patienceMs', number>>): DemotionChange[] {
+    this.#patienceMs = tick.patienceMs;
     this.#nowMs += tick.elapsedMs;
     this.#limitMs = tick.limitMs;
     const witnesses = this.#limitMs === 0 ? [] : this.#witnesses(image);
@@ -124,6 +130,7 @@ export class Demotions {
         witnesses.push({
           brokerId: broker.brokerId,
           stalls: this.#isLate(observed) ? undefined : this.#stallsOf(observed),
+          isDemoted: broker.demotion !== undefined,
         });
       else Object.assign(observed, { suspectedUntilMs: 0, unwellMs: this.#nowMs });
     }
@@ -132,23 +139,25 @@ export class Demotions {
 
   /** A broker that hears no controller cannot know of the metadata that it lacks, and its lease ends. */
   #stallsOf({ stalls, unansweredSinceMs }: Observed): Stalls {
-    if (unansweredSinceMs === undefined) return stalls;
-    return { ...stalls, metadataMs: Math.max(stalls.metadataMs, this.#nowMs - unansweredSinceMs) };
+    const waitedMs = Math.max(stalls.metadataMs, this.#nowMs - (unansweredSinceMs ?? this.#nowMs));
+    return { ...stalls, metadataMs: Math.max(0, waitedMs - this.#patienceMs) };
   }
 
   #isLate({ heardMs }: Observed): boolean {
     if (heardMs === undefined) return this.#nowMs >= this.#connectGraceMs;
-    return this.#nowMs - heardMs >= Math.max(LATE_MS_MIN, this.#limitMs / 2);
+    return this.#nowMs - heardMs >= Math.max(LATE_MS_MIN, (this.#limitMs + this.#patienceMs) / 2);
   }
 
   #suspect(image: ClusterImage, witnesses: readonly Witness[]): void {
     const named = new Set<NodeId>();
     this.#hasSlowDisk = false;
-    for (const { brokerId, stalls } of witnesses) {
-      const { diskMs, metadataMs, awaitedIds } = stalls ?? NO_STALLS;
-      const isDemoted = isDemotedIn(image, brokerId);
+    for (const { brokerId, stalls, isDemoted } of witnesses) {
+      const { diskMs, metadataMs, awaitedIds, peers } = stalls ?? NO_STALLS;
       if (stalls === undefined || isDemoted || diskMs + metadataMs + awaitedIds.length > 0) named.add(brokerId);
       for (const id of awaitedIds) named.add(id);
+      // Either end may be at fault, unless one is known to be.
+      for (const { brokerId: peerId } of isDemoted ? [] : peers)
+        if (!isDemotedIn(image, peerId)) named.add(brokerId).add(peerId);
       this.#hasSlowDisk ||= diskMs > 0 && !isDemoted;
     }
     const suspects: NodeId[] = [];
@@ -166,8 +175,12 @@ export class Demotions {
   #decide(image: ClusterImage, witnesses: readonly Witness[]): DemotionChange[] {
     const domainOf = domainsIn(image);
     const { sick, unwell } = weighStalls(witnesses, this.#limitMs, domainOf);
-    const demoted = witnesses.map(({ brokerId }) => brokerId).filter((id) => isDemotedIn(image, id));
-    const newlySick = [...sick].filter(([brokerId]) => !demoted.includes(brokerId));
+    const demoted = witnesses.filter(({ isDemoted }) => isDemoted).map(({ brokerId }) => brokerId);
+    // A bad link may be only the first sign of a sick broker.
+    const newlySick = [...sick].filter(([brokerId, { part }]) => {
+      const known = image.brokers.get(brokerId)?.demotion?.part;
+      return known === undefined || (known === 'link' && part !== 'link');
+    });
     const isCrowded =
       newlySick.length > 0 &&
       countCopies([...demoted, ...sick.keys()], domainOf) > demotedDomainsMax(witnesses, domainOf);

@@ -3,10 +3,15 @@
  *
  * A broker tells the truth about its own disks and metadata. An unanswered ping only shows that one of two brokers, or
  * the way between them, is sick. So the broker with the most such links is blamed, and its links no longer count
- * against anybody. This repeats until no link is left. A broker that only one witness blames is never sick.
+ * against anybody. This repeats until no link is left. No broker is found sick on the word of one other.
+ *
+ * Leaders and coordinators must reach each other, so one end of a single bad link has to give up leading too. That is an
+ * end which itself reports the link.
  *
  * Any stall is enough to count a broker as troubled, but it takes nearly the whole limit to find it sick. Reports of a
  * fault that strikes all brokers arrive at slightly different times, and the first must not be taken for the only one.
+ * If most brokers are troubled, the stalls are weighed once more by how far they exceed the limit. So a disk that hangs
+ * is found among busy ones.
  */
 import type { NodeId } from '@moldau/base';
 import { brokersText, countCopies, type DomainOf, longWaitMs, secondsText } from '@moldau/metadata';
@@ -17,6 +22,7 @@ export interface Witness {
   readonly brokerId: NodeId;
   /** Its last report. Undefined if its heartbeats are late, which makes the active controller a witness against it. */
   readonly stalls: Stalls | undefined;
+  readonly isDemoted: boolean;
 }
 
 export type Sickness = Pick<Demotion, 'part' | 'evidence'>;
@@ -29,14 +35,40 @@ export interface Weighing {
 }
 
 const WITNESSES_MIN = 2;
+/** It takes a third failure domain to tell a bad link from a bad broker. */
+const LINK_DOMAINS_MIN = 3;
 const NAMED_WITNESSES_MAX = 5;
 
 /** For each broker, the longer of the stalls that it and each peer have reported of one another. */
 type Links = ReadonlyMap<NodeId, Map<NodeId, number>>;
 
+interface Scale {
+  /** Stalls up to this length are ignored. */
+  readonly floorMs: number;
+  readonly limitMs: number;
+  /** Pings become frequent when a wait has become long, so they have only the rest of the limit. */
+  readonly nearLimitMs: number;
+}
+
 export function weighStalls(witnesses: readonly Witness[], limitMs: number, domainOf: DomainOf): Weighing {
-  const links = linksOf(witnesses);
-  const late = new Set(witnesses.filter(({ stalls }) => stalls === undefined).map(({ brokerId }) => brokerId));
+  const above = (floorMs: number): Scale => ({
+    floorMs,
+    limitMs: floorMs + limitMs,
+    nearLimitMs: floorMs + limitMs - longWaitMs(limitMs),
+  });
+  const first = weigh(witnesses, above(0), domainOf);
+  if (first.sick.size > 0) return first;
+  const second = weigh(witnesses, above(limitMs), domainOf);
+  return second.sick.size > 0 ? second : first;
+}
+
+/** Returns how many failure domains may have demoted brokers: half of them. */
+export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: DomainOf): number {
+  return Math.floor(countDomains(witnesses, domainOf) / 2);
+}
+
+function weigh(witnesses: readonly Witness[], { floorMs, limitMs, nearLimitMs }: Scale, domainOf: DomainOf): Weighing {
+  const links = linksOf(witnesses, floorMs);
   const sick = new Map<NodeId, Sickness>();
   const unwell = new Set<NodeId>();
   const troubled: NodeId[] = [];
@@ -45,70 +77,69 @@ export function weighStalls(witnesses: readonly Witness[], limitMs: number, doma
     if (sickness !== undefined) sick.set(brokerId, sickness);
     for (const peer of links.get(brokerId)?.keys() ?? []) links.get(peer)?.delete(brokerId);
     links.get(brokerId)?.clear();
-    late.delete(brokerId);
   };
-  const accusers = (brokerId: NodeId, stalledMsMin: number): NodeId[] =>
+  const accusers = ({ brokerId }: Witness, stalledMsMin = 0): NodeId[] =>
     [...(links.get(brokerId) ?? [])].filter(([, ms]) => ms >= stalledMsMin).map(([peer]) => peer);
-  const weightOf = (brokerId: NodeId, stalledMsMin = 0): number =>
-    countCopies(accusers(brokerId, stalledMsMin), domainOf) + Number(late.has(brokerId));
-  // Pings begin when a wait has become long, so they have only the rest of the limit.
-  const nearLimitMs = limitMs - longWaitMs(limitMs);
-  const contactSickness = (brokerId: NodeId): Sickness | undefined =>
-    weightOf(brokerId, nearLimitMs) < WITNESSES_MIN
+  const weightOf = (witness: Witness, stalledMsMin = 0): number =>
+    countCopies(accusers(witness, stalledMsMin), domainOf) + Number(isLate(witness));
+  const lostPeers = ({ brokerId, stalls }: Witness): NodeId[] =>
+    (stalls?.peers ?? [])
+      .filter((peer) => peer.stalledMs >= limitMs && links.get(brokerId)?.has(peer.brokerId))
+      .map((peer) => peer.brokerId);
+  const contactSickness = (witness: Witness): Sickness | undefined =>
+    weightOf(witness, nearLimitMs) < WITNESSES_MIN
       ? undefined
-      : {
-          part: 'contact',
-          evidence: contactEvidence(accusers(brokerId, nearLimitMs), nearLimitMs, late.has(brokerId)),
-        };
+      : { part: 'contact', evidence: contactEvidence(accusers(witness, nearLimitMs), nearLimitMs, isLate(witness)) };
+  const linkSickness = (witness: Witness): Sickness | undefined =>
+    lostPeers(witness).length === 0 || countDomains(witnesses, domainOf) < LINK_DOMAINS_MIN
+      ? undefined
+      : { part: 'link', evidence: linkEvidence(lostPeers(witness), limitMs) };
+  // Of two ends with the same weight, the demoted one keeps the blame. Otherwise the choice should settle most links.
+  const byBlame = (left: Witness, right: Witness): number =>
+    weightOf(left) - weightOf(right) ||
+    Number(left.isDemoted) - Number(right.isDemoted) ||
+    lostPeers(left).length - lostPeers(right).length ||
+    accusers(left).length - accusers(right).length;
 
-  for (const { brokerId, stalls } of witnesses) {
+  for (const witness of witnesses) {
+    const { brokerId, stalls } = witness;
     // A healthy broker has shorter waits for metadata, until it has replaced the stream of a sick controller.
-    if (stalls === undefined || (stalls.diskMs === 0 && stalls.metadataMs < nearLimitMs)) continue;
+    if (stalls === undefined || (stalls.diskMs <= floorMs && stalls.metadataMs < nearLimitMs)) continue;
     unwell.add(brokerId);
-    blame(brokerId, contactSickness(brokerId) ?? ownSickness(stalls, limitMs));
+    blame(brokerId, contactSickness(witness) ?? ownSickness(stalls, limitMs));
   }
   const domainsMax = demotedDomainsMax(witnesses, domainOf);
-  const open = new Set([...links.keys()].filter((brokerId) => weightOf(brokerId) > 0));
+  let open = witnesses.filter((witness) => weightOf(witness) > 0);
   while (countCopies(troubled, domainOf) <= domainsMax) {
-    const worst = heaviest(open, weightOf);
-    if (worst === undefined) return { sick, unwell };
-    if (weightOf(worst) >= WITNESSES_MIN || late.has(worst)) unwell.add(worst);
-    blame(worst, contactSickness(worst));
-    open.delete(worst);
+    if (open.length === 0) return { sick, unwell };
+    const worst = open.reduce((found, witness) => (byBlame(witness, found) > 0 ? witness : found));
+    unwell.add(worst.brokerId);
+    blame(worst.brokerId, contactSickness(worst) ?? linkSickness(worst));
+    open = open.filter((witness) => witness !== worst && weightOf(witness) > 0);
   }
-  for (const brokerId of open) if (weightOf(brokerId) > 0) unwell.add(brokerId);
+  for (const { brokerId } of open) unwell.add(brokerId);
   return { sick: new Map(), unwell };
 }
 
-/** Returns how many failure domains may have demoted brokers: half of them. */
-export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: DomainOf): number {
-  return Math.floor(new Set(witnesses.map(({ brokerId }) => domainOf(brokerId))).size / 2);
+function isLate({ stalls }: Witness): boolean {
+  return stalls === undefined;
 }
 
-function linksOf(witnesses: readonly Witness[]): Links {
+function countDomains(witnesses: readonly Witness[], domainOf: DomainOf): number {
+  return new Set(witnesses.map(({ brokerId }) => domainOf(brokerId))).size;
+}
+
+function linksOf(witnesses: readonly Witness[], floorMs: number): Links {
   const links = new Map(witnesses.map(({ brokerId }) => [brokerId, new Map<NodeId, number>()]));
   for (const { brokerId, stalls } of witnesses) {
     for (const { brokerId: peer, stalledMs } of stalls?.peers ?? []) {
-      if (peer === brokerId || stalledMs === 0 || !links.has(peer)) continue;
+      if (peer === brokerId || stalledMs <= floorMs || !links.has(peer)) continue;
       const longestMs = Math.max(stalledMs, links.get(peer)?.get(brokerId) ?? 0);
       links.get(peer)?.set(brokerId, longestMs);
       links.get(brokerId)?.set(peer, longestMs);
     }
   }
   return links;
-}
-
-/** Returns the first of the brokers with the highest weight; undefined if none has any. */
-function heaviest(brokerIds: Iterable<NodeId>, weightOf: (brokerId: NodeId) => number): NodeId | undefined {
-  let found: NodeId | undefined;
-  let weightMax = 0;
-  for (const brokerId of brokerIds) {
-    const weight = weightOf(brokerId);
-    if (weight <= weightMax) continue;
-    found = brokerId;
-    weightMax = weight;
-  }
-  return found;
 }
 
 function ownSickness({ diskMs, diskPath, metadataMs }: Stalls, limitMs: number): Sickness | undefined {
@@ -120,9 +151,16 @@ function ownSickness({ diskMs, diskPath, metadataMs }: Stalls, limitMs: number):
   return { part: 'metadata', evidence: `it waited ${secondsText(metadataMs)} for changes of the metadata` };
 }
 
-function contactEvidence(accusers: readonly NodeId[], stalledMs: number, isLate: boolean): string {
-  const named = accusers.toSorted((left, right) => left - right).slice(0, NAMED_WITNESSES_MAX);
-  const more = accusers.length > named.length ? ` and ${accusers.length - named.length} more` : '';
-  const heartbeats = isLate ? 'its heartbeats were late too' : 'its heartbeats arrived';
-  return `pings between it and ${brokersText(named)}${more} went unanswered for ${secondsText(stalledMs)}; ${heartbeats}`;
+function contactEvidence(accusers: readonly NodeId[], stalledMs: number, wasLate: boolean): string {
+  const heartbeats = wasLate ? 'its heartbeats were late too' : 'its heartbeats arrived';
+  return `pings between it and ${peersText(accusers)} went unanswered for ${secondsText(stalledMs)}; ${heartbeats}`;
+}
+
+function linkEvidence(peerIds: readonly NodeId[], stalledMs: number): string {
+  return `its pings to ${peersText(peerIds)} went unanswered for ${secondsText(stalledMs)}`;
+}
+
+function peersText(brokerIds: readonly NodeId[]): string {
+  const named = brokerIds.toSorted((left, right) => left - right).slice(0, NAMED_WITNESSES_MAX);
+  return brokersText(named) + (brokerIds.length > named.length ? ` and ${brokerIds.length - named.length} more` : '');
 }

@@ -9,6 +9,7 @@ const HANGS = { diskMs: 2000 };
 /** Three brokers that send a heartbeat at each tick. */
 class Watched {
   image = cluster(3);
+  patienceMs = 0;
   readonly demotions = new Demotions(300);
 
   /** Returns the changes of this time: `-2 4000` is a demotion with its delay, and `+2` a reinstatement. */
@@ -19,7 +20,11 @@ class Watched {
         const own = Stalls.create(stalls[brokerId] ?? {});
         this.demotions.heard(HeartbeatRequest.create({ brokerId, brokerEpoch, stalls: own }));
       }
-      for (const { brokerId, demotion } of this.demotions.tick(this.image, { elapsedMs: 100, limitMs: 2000 })) {
+      for (const { brokerId, demotion } of this.demotions.tick(this.image, {
+        elapsedMs: 100,
+        limitMs: 2000,
+        patienceMs: this.patienceMs,
+      })) {
         changes.push(demotion ? `-${brokerId} ${demotion.delayMs}` : `+${brokerId}`);
         this.image = apply(this.image, setDemotion(this.image, brokerId, demotion && { ...demotion, sinceMs: tick }));
       }
@@ -58,4 +63,26 @@ test('demotions: a second broker of three is demoted only in place of one that i
   watched.run(100, { 2: HANGS });
   expect(watched.run(1000, { 2: HANGS, 3: HANGS })).toEqual([]);
   expect(watched.run(100, { 3: HANGS })).toEqual(['+2', '-3 2000']);
+});
+
+const lost = (...ids: number[]): Partial<Stalls> => ({ peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000 })) });
+
+test('demotions: the same end of a bad link stays demoted, and gets a new reason if more links fail', () => {
+  const watched = new Watched();
+  expect(watched.run(100, { 2: lost(1) })).toEqual(['-2 2000']);
+  expect(watched.run(10_000, { 1: lost(2), 2: lost(1) })).toEqual([]);
+  expect(watched.run(1000, { 1: lost(2), 3: lost(2) })).toEqual(['-2 4000']);
+  expect(watched.image.brokers.get(2)?.demotion?.part).toBe('contact');
+});
+
+test('demotions: the other end of a bad link takes the blame when a second witness loses it', () => {
+  const watched = new Watched();
+  watched.run(100, { 2: lost(1) });
+  expect(watched.run(100, { 2: lost(1), 3: lost(1) })).toEqual(['+2', '-1 2000']);
+});
+
+test('demotions: an overloaded controller excuses a wait for its metadata, but no disk', () => {
+  const watched = new Watched();
+  watched.patienceMs = 10_000;
+  expect(watched.run(1000, { 1: { metadataMs: 5000 }, 2: HANGS })).toEqual(['-2 2000']);
 });

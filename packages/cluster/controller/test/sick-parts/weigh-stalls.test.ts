@@ -10,10 +10,10 @@ type Report = 'late' | { readonly disk?: number; readonly metadata?: number; rea
 /** The brokers are numbered from 1. Returns the sick ones, each with its part. */
 function sickOf(reports: readonly Report[], domainOf = (brokerId: number) => brokerId): string {
   const witnesses = reports.map((report, index) => {
-    if (report === 'late') return { brokerId: index + 1, stalls: undefined };
+    if (report === 'late') return { brokerId: index + 1, stalls: undefined, isDemoted: false };
     const peers = Object.entries(report.pings ?? {}).map(([id, stalledMs]) => ({ brokerId: Number(id), stalledMs }));
     const stalls = Stalls.create({ diskMs: report.disk ?? 0, metadataMs: report.metadata ?? 0, peers });
-    return { brokerId: index + 1, stalls };
+    return { brokerId: index + 1, stalls, isDemoted: false };
   });
   return [...weighStalls(witnesses, LONG, domainOf).sick].map(([id, { part }]) => `${id} ${part}`).join(', ');
 }
@@ -26,7 +26,16 @@ test.each<[string, Report[], string]>([
   ['nobody is sick if most disks are slow', [{ disk: SHORT }, { disk: LONG }, {}], ''],
   ['a broker that two others cannot reach is sick', [{ pings: { 2: LONG } }, {}, { pings: { 2: LONG } }], '2 contact'],
   ['a broker that blames all others is the sick one', [{}, { pings: { 1: LONG, 3: LONG } }, {}], '2 contact'],
-  ['one witness is not enough', [{ pings: { 2: LONG } }, { pings: { 1: LONG } }, {}], ''],
+  ['one end of a single bad link gives way', [{ pings: { 2: LONG } }, { pings: { 1: LONG } }, {}], '1 link'],
+  ['one witness is believed only about itself', [{}, { pings: { 1: LONG } }, {}], '2 link'],
+  ['two brokers alone cannot tell a bad link from a bad peer', [{}, { pings: { 1: LONG } }], ''],
+  [
+    'a link is not blamed if a second witness doubts its other end',
+    [{ pings: { 2: LONG } }, {}, { pings: { 2: SHORT } }],
+    '',
+  ],
+  ['a disk that hangs is found among busy ones', [{ disk: SHORT }, { disk: 2 * LONG }, { disk: LONG }], '2 disk'],
+  ['it is not found among others that exceed the limit', [{}, { disk: 2 * LONG }, { disk: LONG + 100 }], ''],
   ['the active controller is a witness', [{ pings: { 2: LONG } }, 'late', {}], '2 contact'],
   ['it is not enough alone', [{}, 'late', {}], ''],
   ['nobody is sick if most heartbeats are late', [{ pings: { 2: LONG, 3: LONG } }, 'late', 'late'], ''],
@@ -38,7 +47,7 @@ test.each<[string, Report[], string]>([
   [
     'the word of a sick broker counts against nobody',
     [{ pings: { 2: LONG, 3: LONG, 4: LONG, 5: LONG } }, { pings: { 3: LONG } }, {}, {}, {}],
-    '1 contact',
+    '1 contact, 2 link',
   ],
   ['two of five can be sick', [{ disk: LONG }, { pings: { 3: LONG, 4: LONG } }, {}, {}, {}], '1 disk, 2 contact'],
   ['three of five cannot', [{ disk: LONG }, { disk: LONG }, { disk: LONG }, {}, {}], ''],
@@ -51,6 +60,6 @@ test.each<[string, Report[], string]>([
 test('weighing stalls: the shards of a unit are one witness, and one sick part', () => {
   const unitOfThree = (brokerId: number): number => (brokerId <= 3 ? 1 : brokerId);
   const blamesOne = { pings: { 4: LONG } };
-  expect(sickOf([blamesOne, blamesOne, blamesOne, {}, {}], unitOfThree)).toBe('');
+  expect(sickOf([blamesOne, blamesOne, blamesOne, {}, {}], unitOfThree)).toBe('1 link, 2 link, 3 link');
   expect(sickOf([{ disk: LONG }, { disk: LONG }, { disk: LONG }, {}, {}], unitOfThree)).toBe('1 disk, 2 disk, 3 disk');
 });

@@ -13,11 +13,12 @@ const STALL_TIME_MS_MIN = 1000;
  */
 export type DemotionScope = 'none' | 'leading' | 'all';
 
-/** With one sick disk of several, the replicas on the others stay in sync. Those on the sick one leave as slow followers. */
+/** With one sick link, or one sick disk of several, only the replicas that need it leave their ISRs, as slow followers. */
 export function demotionScope({ brokers }: ClusterImage, brokerId: NodeId): DemotionScope {
   const broker = brokers.get(brokerId);
   if (broker?.demotion === undefined) return 'none';
-  return broker.demotion.part === 'disk' && broker.directories.length > 1 ? 'leading' : 'all';
+  const { part } = broker.demotion;
+  return part === 'link' || (part === 'disk' && broker.directories.length > 1) ? 'leading' : 'all';
 }
 
 /** Returns `broker.stall.time.max.ms`; 0 if it is turned off. */

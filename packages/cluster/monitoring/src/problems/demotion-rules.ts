@@ -8,6 +8,10 @@ const PARTS: Readonly<Record<SickPart, { readonly what: string; readonly check: 
     what: 'its network or its process stalls',
     check: 'check its links to the other brokers, also for large packets, and whether its process is paused',
   },
+  link: {
+    what: 'its link to another broker stalls',
+    check: 'check the network between the two, also for large packets. The fault may be at either end',
+  },
   metadata: { what: 'it gets no metadata', check: 'check its links to the controllers, also for large packets' },
   unspecified: { what: 'a part of it stalls', check: 'check its log' },
 };

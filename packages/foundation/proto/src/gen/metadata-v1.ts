@@ -9,8 +9,8 @@ const NO_BYTES = new Uint8Array(0);
 export type DirectoryVerdict = 'unspecified' | 'clean' | 'crashed-intact' | 'damaged' | 'new' | 'drained';
 export const directoryVerdictCodec: EnumCodec<DirectoryVerdict> = enumCodec([[0, 'unspecified'], [1, 'clean'], [2, 'crashed-intact'], [3, 'damaged'], [4, 'new'], [5, 'drained']]);
 
-export type SickPart = 'unspecified' | 'disk' | 'contact' | 'metadata';
-export const sickPartCodec: EnumCodec<SickPart> = enumCodec([[0, 'unspecified'], [1, 'disk'], [2, 'contact'], [3, 'metadata']]);
+export type SickPart = 'unspecified' | 'disk' | 'contact' | 'metadata' | 'link';
+export const sickPartCodec: EnumCodec<SickPart> = enumCodec([[0, 'unspecified'], [1, 'disk'], [2, 'contact'], [3, 'metadata'], [4, 'link']]);
 
 export type ConfigResourceType = 'unspecified' | 'topic' | 'broker' | 'cluster' | 'founding' | 'group';
 export const configResourceTypeCodec: EnumCodec<ConfigResourceType> = enumCodec([[0, 'unspecified'], [1, 'topic'], [2, 'broker'], [3, 'cluster'], [4, 'founding'], [5, 'group']]);

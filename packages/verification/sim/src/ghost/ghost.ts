@@ -30,6 +30,8 @@ export class Ghost {
   readonly units: Map<NodeId, NodeId> = new Map();
   /** While only lasting faults are active: the brokers of the healthy core that the controllers can tell from the rest. */
   readonly blameless: Set<NodeId> = new Set();
+  /** The brokers of the healthy core whose link to one sick part is bad. */
+  readonly linkEnds: Set<NodeId> = new Set();
   /** Maps `term voter-replica` to the candidate, from votes that left a node. */
   readonly votes: Map<string, string> = new Map();
   /** Maps `topicId:partition` to what is known of the partition. */

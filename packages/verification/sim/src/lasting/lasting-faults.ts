@@ -1,5 +1,6 @@
 /** The faults of the parts outside the core. None ends by itself, and none touches a link within the core. */
 import { type NodeId, present, unreachable } from '@moldau/base';
+import { longWaitMs } from '@moldau/metadata';
 import type { SimRandom } from '@moldau/sim-host';
 import { starve } from '../faults/process-faults.ts';
 import type { LastingPlan } from '../lasting-plan.ts';
@@ -35,10 +36,16 @@ const RESET_PROBABILITY: Range = { start: 0.01, end: 0.5 };
 const STALL_MS: Range = { start: 300, end: 4_000 };
 const STUTTER_PAUSE_MS: Range = { start: 10, end: 500 };
 const FLAP_PAUSE_MS: Range = { start: 100, end: 5_000 };
+/** The longest sync of a healthy simulated disk. */
+const SYNC_MS_MAX = 1.2;
+/** A broker is not demoted for waits below this, so that a distant zone or a busy disk may lead. */
+const TOLERATED_MS = longWaitMs(2_000);
 
 export class LastingFaults {
   /** One sentence for each sick part. */
   readonly descriptions: string[] = [];
+  /** The sum of the usual waits of those faults that only make a broker slow, and are no reason to demote it. */
+  toleratedMs = 0;
   readonly #world: World;
   readonly #random: SimRandom;
   readonly #division: Division;
@@ -58,6 +65,11 @@ export class LastingFaults {
   get blamelessIds(): NodeId[] {
     const { healthy } = this.#division;
     return healthy.filter((part) => (this.#accused.get(part) ?? 0) < 2).flatMap(({ brokerIds }) => brokerIds);
+  }
+
+  /** The brokers of the core at the other end of a single bad link. Nobody can tell which end is at fault. */
+  get linkEndIds(): NodeId[] {
+    return [...this.#accused.keys()].flatMap(({ brokerIds }) => brokerIds);
   }
 
   strike({ scene }: LastingPlan): void {
@@ -96,9 +108,10 @@ export class LastingFaults {
         this.#heals.push(hang());
         return `${what} for ${of}`;
       case 'disk stutters':
-        return `${what} for ${of} ${this.#repeat(hang, STUTTER_PAUSE_MS)}`;
+        return `${what} for ${of} ${this.#repeat(part, hang, STUTTER_PAUSE_MS)}`;
       case 'disk crawls': {
         const factor = Math.round(this.#draw(CRAWL_FACTOR));
+        this.#delays(part, (factor * SYNC_MS_MAX) / 2);
         this.#heals.push(...disks.map((disk) => disk.slowDown(path, factor)));
         return `${what} by a factor of ${factor}`;
       }
@@ -111,6 +124,7 @@ export class LastingFaults {
     const machines = this.#machines(part);
     if (fault === 'stutters') {
       const stallMsMax = Math.round(this.#draw(STALL_MS));
+      this.#delays(part, 0.75 * stallMsMax);
       this.#heals.push(starve(this.#world, this.#random, machines, stallMsMax));
       return `${fault} for up to ${stallMsMax} ms`;
     }
@@ -158,7 +172,7 @@ export class LastingFaults {
         this.#heals.push(cut());
         return what;
       case 'links flap':
-        return `${what} ${this.#repeat(cut, FLAP_PAUSE_MS)}`;
+        return `${what} ${this.#repeat(part, cut, FLAP_PAUSE_MS)}`;
       case 'links lose large packets':
         for (const link of links) network.loseLargePackets(...link, oneWay);
         this.#heals.push(mend);
@@ -170,12 +184,18 @@ export class LastingFaults {
       }
       case 'links crawl': {
         const startMs = Math.round(this.#draw(CRAWL_LATENCY_MS));
+        this.#delays(part, (way === 'with' ? 2 : 1) * 1.1 * startMs);
         worsen({ startMs, endMs: 1.2 * startMs });
         return `${what} with ${startMs} ms`;
       }
       default:
         return unreachable(fault);
     }
+  }
+
+  /** Notes that a fault makes others wait for this part, on average for this long each time. */
+  #delays({ brokerIds }: Part, waitMs: number): void {
+    if (brokerIds.length > 0 && waitMs < TOLERATED_MS) this.toleratedMs += waitMs;
   }
 
   #hostsOf(peers: Peers, sick: Part): string[] {
@@ -196,9 +216,10 @@ export class LastingFaults {
   }
 
   /** Begins and ends a stall again and again, and returns a text about its rhythm. */
-  #repeat(begin: () => () => void, pauses: Range): string {
+  #repeat(part: Part, begin: () => () => void, pauses: Range): string {
     const { scheduler } = this.#world;
     const [stallMs, pauseMs] = [Math.round(this.#draw(STALL_MS)), Math.round(this.#draw(pauses))];
+    this.#delays(part, stallMs);
     const about = (ms: number): number => ms * this.#random.between(0.75, 1.25);
     let end: (() => void) | undefined;
     const toggle = (): void => {

@@ -39,6 +39,8 @@ interface RunningProbe {
   readonly probe: Probe;
   readonly promptMs: number[];
   lastProblem: string;
+  /** How much longer than usual an attempt may take beside a part that is only slow. */
+  slackMs: number;
 }
 
 export class LastingPhase {
@@ -63,6 +65,8 @@ export class LastingPhase {
     const faults = new LastingFaults(world, random, division, [...clientHosts, PROBE_HOST]);
     faults.strike(this.#plan);
     for (const brokerId of faults.blamelessIds) world.ghost.blameless.add(brokerId);
+    for (const brokerId of faults.linkEndIds) world.ghost.linkEnds.add(brokerId);
+    for (const each of running) each.slackMs = each.probe.waitsMax * faults.toleratedMs;
     this.outcome = { faults: faults.descriptions, judgedCount: judged.length, outMsMax: 0 };
     const period = { startMs: world.nowMs, endMs: world.nowMs + BOUND_MS + this.#plan.watchMs };
     const isStopped = ({ promptMs }: RunningProbe): boolean =>
@@ -73,8 +77,8 @@ export class LastingPhase {
     const outMsMax = Math.max(0, ...judged.map(({ promptMs }) => outMs(promptMs, period)));
     this.outcome = { ...this.outcome, outMsMax };
     const stopped = judged.filter(isStopped);
-    const problems = (stopped.length > 0 ? stopped : judged).flatMap(({ probe, promptMs, lastProblem }) => {
-      const lack = lackOfProgress(promptMs, period);
+    const problems = (stopped.length > 0 ? stopped : judged).flatMap(({ probe, promptMs, lastProblem, slackMs }) => {
+      const lack = lackOfProgress(promptMs, period, slackMs);
       return lack === undefined ? [] : `${probe.name} ${lack}, last with: ${lastProblem}`;
     });
     if (problems.length > 0)
@@ -90,7 +94,9 @@ export class LastingPhase {
     const { healMsMax } = world.options;
     await runUntilContent(world, healMsMax, () => livenessProblems(world));
     await createProbedTopics(world, this.#plan);
-    const running = probesOf(world).map((probe): RunningProbe => ({ probe, promptMs: [], lastProblem: 'no answer' }));
+    const running = probesOf(world).map(
+      (probe): RunningProbe => ({ probe, promptMs: [], lastProblem: 'no answer', slackMs: 0 }),
+    );
     kafkaMachine(world, PROBE_HOST, async (open) => {
       await Promise.all(running.map((each) => this.#repeat(each, new ProbeClient(world, open()))));
     }).start();
@@ -109,11 +115,12 @@ export class LastingPhase {
     while (!this.#isOver) {
       const nextMs = world.nowMs + ATTEMPT_EVERY_MS;
       client.slowestMs = 0;
+      client.promptMs = PROMPT_MS + running.slackMs;
       const problem = await running.probe.attempt(client).catch((error: unknown) => {
         if (!(error instanceof LinkLost)) throw error;
         return error.message;
       });
-      if (problem === undefined && client.slowestMs <= PROMPT_MS) running.promptMs.push(world.nowMs);
+      if (problem === undefined && client.slowestMs <= client.promptMs) running.promptMs.push(world.nowMs);
       else running.lastProblem = `${problem ?? 'success'} after ${Math.round(client.slowestMs)} ms`;
       await sleep(client.cluster.ports, Math.max(0, nextMs - world.nowMs));
     }

@@ -9,8 +9,6 @@ import type { World } from '../world/world.ts';
 
 /** An answer that takes longer is no progress. */
 export const PROMPT_MS = 500;
-/** A request is given up after this time, with its connection. */
-const TIMEOUT_MS = 2 * PROMPT_MS;
 
 /**
  * The connections of one probe. It asks the leader that the controllers have committed last, and so gets the same
@@ -21,6 +19,8 @@ export class ProbeClient {
   readonly cluster: KafkaCluster;
   /** The longest wait for an answer since the probe has set it to 0. */
   slowestMs = 0;
+  /** A request is given up after twice this time, with its connection. */
+  promptMs: number = PROMPT_MS;
 
   constructor(world: World, cluster: KafkaCluster) {
     this.world = world;
@@ -37,7 +37,7 @@ export class ProbeClient {
   /** @throws LinkLost */
   ask<A extends Api>(at: TopicPartition, api: A, version: number, request: RequestInput<A>): Promise<ResponseOf<A>> {
     const link = this.link(at);
-    const options = { timeoutMs: TIMEOUT_MS, versionMin: version, versionMax: version };
+    const options = { timeoutMs: 2 * this.promptMs, versionMin: version, versionMax: version };
     return this.timed(
       link,
       link.ask(api, () => request, options),
@@ -47,7 +47,7 @@ export class ProbeClient {
   /** @throws LinkLost */
   async timed<T>(link: KafkaLink, answer: Promise<T>): Promise<T> {
     const startMs = this.world.nowMs;
-    const timer = this.cluster.ports.timers.after(TIMEOUT_MS, () => link.close());
+    const timer = this.cluster.ports.timers.after(2 * this.promptMs, () => link.close());
     try {
       return await answer;
     } finally {

@@ -19,12 +19,17 @@ export interface Probe {
   readonly name: string;
   /** The partitions that must have enough in-sync replicas in the core. */
   readonly needs: readonly TopicPartition[];
+  /** How many round trips or operations of a disk an attempt may need, one after the other. */
+  readonly waitsMax: number;
   /** Resolves with what went wrong; undefined if the work was done. @throws LinkLost */
   attempt(client: ProbeClient): Promise<string | undefined>;
 }
 
 /** Makes a record too large for a link that loses large packets. */
 const PADDING_BYTES = 1_400;
+/** The request and the replication, or the flush in progress and its own; one more because waits vary. */
+const WRITE_WAITS = 3;
+const READ_WAITS = 2;
 const TRANSACTION_TIMEOUT_MS = 5_000;
 const SHARE_FETCH = { waitMs: 0.8 * PROMPT_MS, recordsMax: 2, isExact: false };
 /** The last versions that name topics, and the first with the transactions of KIP-890. */
@@ -53,6 +58,7 @@ function writes(at: TopicPartition): Probe {
   let acknowledgedCount = 0;
   return {
     name: `writes to ${nameOf(at)}`,
+    waitsMax: WRITE_WAITS,
     needs: [at],
     async attempt(client) {
       const { ghost, coverage, options } = client.world;
@@ -78,6 +84,7 @@ function reads(at: TopicPartition): Probe {
   const request = { maxWaitMs: PROMPT_MS, minBytes: 1, maxBytes: 1, topics: [{ topic: at.topic, partitions }] };
   return {
     name: `reads of ${nameOf(at)}`,
+    waitsMax: READ_WAITS,
     needs: [at],
     async attempt(client) {
       const { responses } = await client.ask(at, fetch, VERSIONS.fetch, request);
@@ -91,6 +98,7 @@ function commits(coordinator: TopicPartition, groupId: string): Probe {
   let committedOffset = 0;
   return {
     name: `commits in ${nameOf(coordinator)}`,
+    waitsMax: WRITE_WAITS,
     needs: [coordinator],
     async attempt(client) {
       const partitions = [{ partitionIndex: 0, committedOffset: committedOffset++, committedMetadata: '' }];
@@ -113,6 +121,8 @@ function transactions(coordinator: TopicPartition, transactionalId: string): Pro
   let count = 0;
   return {
     name: `transactions in ${nameOf(coordinator)} and ${nameOf(at)}`,
+    // The added partition, the record, the decision, the marker and the completion.
+    waitsMax: 5 * WRITE_WAITS,
     needs: [coordinator, at],
     async attempt(client) {
       const { ghost } = client.world;
@@ -152,6 +162,8 @@ function sharedRecords(at: TopicPartition, coordinator: TopicPartition, states: 
   let open: { readonly link: KafkaLink; readonly session: ShareSession } | undefined;
   return {
     name: `shared records of ${nameOf(at)}`,
+    // The record, and its state after the delivery and after the acknowledgement.
+    waitsMax: 3 * WRITE_WAITS,
     needs: [at, coordinator, ...states],
     async attempt(client) {
       const request = { ...who, memberEpoch, subscribedTopicNames: memberEpoch === 0 ? [at.topic] : null };

@@ -18,15 +18,21 @@ export function outMs(promptMs: readonly number[], period: Period): number {
   return outages(promptMs, period).reduce((sum, { startMs, endMs }) => sum + endMs - startMs, 0);
 }
 
-/** Returns how the probe has made too little progress; undefined if it has made enough. */
-export function lackOfProgress(promptMs: readonly number[], period: Period): string | undefined {
+/**
+ * Returns how the probe has made too little progress; undefined if it has made enough.
+ *
+ * @param slackMs how much longer than usual an attempt may take. The bound stays
+ */
+export function lackOfProgress(promptMs: readonly number[], period: Period, slackMs = 0): string | undefined {
   const all = outages(promptMs, period);
   const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
   const list = all.map(({ startMs, endMs }) => `${seconds(startMs)} to ${seconds(endMs)}`).join(', ');
   if (all.some(({ startMs, endMs }) => endMs - startMs > BOUND_MS))
     return `stopped for over ${seconds(BOUND_MS)} (${list})`;
   const watchedFromMs = period.startMs + BOUND_MS;
-  const lateMs = all.reduce((sum, each) => sum + Math.max(0, each.endMs - Math.max(each.startMs, watchedFromMs)), 0);
+  const lateMs = all
+    .filter(({ startMs, endMs }) => endMs - startMs > GAP_MS_MAX + slackMs)
+    .reduce((sum, each) => sum + Math.max(0, each.endMs - Math.max(each.startMs, watchedFromMs)), 0);
   return lateMs > OUT_SHARE_MAX * (period.endMs - watchedFromMs) ? `kept stopping (${list})` : undefined;
 }
 

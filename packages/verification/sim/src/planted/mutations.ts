@@ -928,6 +928,20 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'const WITNESSES_MIN = 1;',
     },
   ],
+  'bad-link-is-ignored': [
+    {
+      file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',
+      find: ' ?? linkSickness(worst)',
+      replace: '',
+    },
+  ],
+  'no-routine-pings': [
+    {
+      file: 'cluster/broker/src/stalls/peer-pings.ts',
+      find: 'this.#routineMs >= ROUTINE_MS',
+      replace: 'false',
+    },
+  ],
   'most-are-demoted': [
     {
       file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',

@@ -74,11 +74,16 @@ const back = (verdict: 'clean' | 'damaged', brokerEpoch: number) => [
 const DEMOTION = { part: 'contact', evidence: 'it is silent', sinceMs: 0, delayMs: 2_000 } as const;
 
 /** Returns an image of five brokers, of which these are demoted. Broker 1 leads. */
-const withDemoted = (offset: number, demotedIds: readonly number[], state = partition()): State =>
+const withDemoted = (
+  offset: number,
+  demotedIds: readonly number[],
+  state = partition(),
+  part: 'contact' | 'link' = 'contact',
+): State =>
   image(
     offset,
     state,
-    [1, 2, 3, 4, 5].map((id) => brokerState(id, demotedIds.includes(id) ? { demotion: DEMOTION } : {})),
+    [1, 2, 3, 4, 5].map((id) => brokerState(id, demotedIds.includes(id) ? { demotion: { ...DEMOTION, part } } : {})),
   );
 
 function committedWith(prepare: (ghost: Ghost) => void, ...states: readonly State[]): () => readonly Observation[] {
@@ -121,6 +126,23 @@ export const METADATA_STORIES: Readonly<Record<string, readonly Story[]>> = {
         withDemoted(3, [2, 3]),
       ),
     },
+    ...(
+      [
+        [3, 'link'],
+        [2, 'contact'],
+      ] as const
+    ).map(([brokerId, part]) => ({
+      complaint: new RegExp(`broker ${brokerId} is demoted`),
+      steps: committedWith(
+        ({ blameless, linkEnds }) => {
+          blameless.add(2).add(3);
+          linkEnds.add(2);
+        },
+        withDemoted(1, []),
+        withDemoted(2, [2], partition(), 'link'),
+        withDemoted(3, [brokerId], partition(), part),
+      ),
+    })),
   ],
   'metadata/isr-and-elr-sets': [
     {

@@ -319,8 +319,20 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
   {
     bug: 'one-witness-demotes',
     file: 'verification/sim/test/world/sick-parts.sim.test.ts',
-    name: 'nobody is demoted if',
-    failure: /expected true to be false/,
+    name: 'one end gives up leading',
+    failure: /expected \[ 'contact' \]/,
+  },
+  {
+    bug: 'bad-link-is-ignored',
+    file: 'verification/sim/test/world/sick-parts.sim.test.ts',
+    name: 'one end gives up leading',
+    failure: /waiting for an administrative client/,
+  },
+  {
+    bug: 'no-routine-pings',
+    file: 'verification/sim/test/world/sick-parts.sim.test.ts',
+    name: 'an idle one that loses large packets is found',
+    failure: /waiting for the healthy brokers to take over/,
   },
   {
     bug: 'most-are-demoted',

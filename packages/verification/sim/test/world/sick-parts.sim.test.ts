@@ -4,6 +4,7 @@ import { TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { newestImage } from '../../src/checkers/partition-state.ts';
+import { starve } from '../../src/faults/process-faults.ts';
 import { GroupWorld } from '../../src/group-world.ts';
 import type { SimOptions } from '../../src/options.ts';
 import { clientMachine } from '../../src/workloads/client-machine.ts';
@@ -211,6 +212,48 @@ test('sick broker: the markers that wait for it go to its successor', async () =
   });
 });
 
+test('sick broker: an idle one that loses large packets is found', async () => {
+  const cluster = await SickWorld.open();
+  await cluster.stopProducing();
+  for (const id of HEALTHY) cluster.world.network.loseLargePackets(brokerHost(SICK), brokerHost(id));
+  expect(await cluster.msUntilReplaced()).toBeLessThan(3_500);
+});
+
+test('sick broker: an overloaded active controller finds a hanging disk', async () => {
+  const cluster = await SickWorld.open();
+  const { world, activeId = -1 } = cluster;
+  starve(world, world.random, [present(world.controllers.get(activeId), 'the active controller')], 200);
+  await cluster.run(8_000);
+  expect(cluster.activeId).toBe(activeId);
+  cluster.broker(SICK).disk.hang();
+  expect(await cluster.msUntilReplaced()).toBeLessThan(5_000);
+});
+
+test('sick link: one end gives up leading and keeps its other replicas in sync, so transactions go on', async () => {
+  const cluster = await SickWorld.open();
+  const { world } = cluster;
+  await cluster.asAdmin(async (client) => {
+    const producer = client.producer({ transactionalId: 'id', value: string() });
+    const writeAll = () =>
+      producer.transaction((transaction) =>
+        Promise.all([0, 1, 2].map((partition) => transaction.send('t', { value: 'v', partition }))),
+      );
+    await writeAll();
+    const coordinatorId = present(topicByName(cluster.image, TRANSACTIONS_TOPIC)?.partitions[0], 'a partition').leader;
+    world.network.partition(brokerHost(coordinatorId), brokerHost((coordinatorId % 3) + 1));
+    const cutMs = world.nowMs;
+    await writeAll();
+    await writeAll();
+    expect(world.nowMs - cutMs).toBeLessThan(5_000);
+  });
+  const demotions = () => [...cluster.image.brokers.values()].flatMap(({ demotion }) => demotion ?? []);
+  const first = demotions();
+  expect(first.map(({ part }) => part)).toEqual(['link']);
+  await cluster.run(12_000);
+  expect(demotions()).toEqual(first);
+  expect(cluster.partitions.map(({ isr }) => isr.length)).toContain(3);
+});
+
 test('sick broker: a new partition gets a healthy leader', async () => {
   const cluster = await SickWorld.open();
   cluster.cutFromBrokers();
@@ -236,7 +279,13 @@ test('sick broker: the setting 0 ends demotions, and a value that would demote h
 
 test.each<[string, (cluster: SickWorld) => unknown]>([
   ['all disks hang', (cluster) => BROKER_IDS.map((id) => cluster.broker(id).disk.hang())],
-  ['one link between two brokers is cut', ({ world }) => world.network.partition(brokerHost(1), brokerHost(2))],
+  [
+    'one broker is 160 ms away from all other nodes',
+    ({ world }) => {
+      for (const host of [...HEALTHY.map(brokerHost), ...CONTROLLER_IDS.map(controllerHost)])
+        world.network.setQuality(brokerHost(SICK), host, { startMs: 160, endMs: 170 });
+    },
+  ],
   [
     'all links between brokers are slow',
     ({ world }) => {

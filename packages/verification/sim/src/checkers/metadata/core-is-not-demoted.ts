@@ -4,13 +4,17 @@ import { newlyDemoted } from './new-demotions.ts';
 
 export const coreIsNotDemoted: Invariant = {
   name: 'metadata/core-is-not-demoted',
-  sentence: 'While the only faults are outside a healthy core, no broker of the core is demoted.',
+  sentence:
+    'While the only faults are outside a healthy core, no broker of the core is demoted, except as one end of a single bad link.',
   create() {
     const check = violationReporter(coreIsNotDemoted.name);
     const tracker = new ImageTracker();
     return (observation) => {
-      for (const { brokerId, demotion } of tracker.next(observation).flatMap(newlyDemoted))
-        check(!observation.ghost.blameless.has(brokerId), () => `broker ${brokerId} is demoted: ${demotion?.evidence}`);
+      const { blameless, linkEnds } = observation.ghost;
+      for (const { brokerId, demotion } of tracker.next(observation).flatMap(newlyDemoted)) {
+        const isLinkEnd = demotion?.part === 'link' && linkEnds.has(brokerId);
+        check(isLinkEnd || !blameless.has(brokerId), () => `broker ${brokerId} is demoted: ${demotion?.evidence}`);
+      }
     };
   },
 };
