@@ -25,10 +25,14 @@ export class KafkaPeer {
     socket.on('close', () => this.#fail(new DevError('the broker closed a connection')));
   }
 
-  /** Connects to `host:port`, with TLS if the certificate of an authority is given. @throws the system's error */
-  static async open(address: string, ca?: string): Promise<KafkaPeer> {
+  /**
+   * Connects to `host:port`, with TLS if the certificate of an authority is given. The signal ends the connection.
+   *
+   * @throws the system's error
+   */
+  static async open(address: string, ca?: string, signal?: AbortSignal): Promise<KafkaPeer> {
     const [host = '', port] = address.split(':');
-    const target = { host, port: Number(port) };
+    const target = { host, port: Number(port), signal };
     const socket = ca === undefined ? connect(target) : connectTls({ ...target, ca });
     await new Promise<void>((resolve, reject) => {
       socket.once(ca === undefined ? 'connect' : 'secureConnect', resolve);

@@ -18,11 +18,7 @@ export interface Librdkafka extends Disposable {
 export async function startLibrdkafka(bootstrap: readonly string[], targets: readonly Target[]): Promise<Librdkafka> {
   const ended = new AbortController();
   const { signal } = ended;
-  const folder = await ensureInstalled({ name: 'librdkafka', packages: PACKAGES, signal }, async (where, step) => {
-    await step('python3', ['-m', 'venv', where]);
-    await step(pythonIn(where), ['-m', 'pip', 'install', '--quiet', '--only-binary', ':all:', ...PACKAGES]);
-  });
-  const load = await LoadProcess.start(pythonIn(folder), [PROGRAM, bootstrap.join()], signal);
+  const load = await LoadProcess.start(await installLibrdkafka(signal), [PROGRAM, bootstrap.join()], signal);
   const topics = [...groupBy(targets, ({ topic }) => topic)];
   const partitionCounts = Object.fromEntries(topics.map(([name, { length }]) => [name, length]));
   return {
@@ -33,6 +29,15 @@ export async function startLibrdkafka(bootstrap: readonly string[], targets: rea
     },
     [Symbol.dispose]: () => ended.abort(),
   };
+}
+
+/** Returns the path of a Python that has librdkafka. @throws DevError */
+export async function installLibrdkafka(signal: AbortSignal): Promise<string> {
+  const folder = await ensureInstalled({ name: 'librdkafka', packages: PACKAGES, signal }, async (where, step) => {
+    await step('python3', ['-m', 'venv', where]);
+    await step(pythonIn(where), ['-m', 'pip', 'install', '--quiet', '--only-binary', ':all:', ...PACKAGES]);
+  });
+  return pythonIn(folder);
 }
 
 function pythonIn(folder: string): string {

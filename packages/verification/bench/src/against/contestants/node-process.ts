@@ -40,10 +40,19 @@ export class NodeProcess {
 
   /** @throws DevError with the end of its log if it has ended by itself */
   get pid(): number {
+    const pid = this.#child?.pid;
+    if (pid !== undefined && this.isRunning) return pid;
+    throw new DevError(`${this.#command.name} is not running: ${this.lastWords}`);
+  }
+
+  get isRunning(): boolean {
     const { pid, exitCode, signalCode } = this.#child ?? {};
-    if (pid !== undefined && exitCode === null && signalCode === null) return pid;
-    const words = readFileSync(this.#command.logFile, 'utf8').trim().slice(-LAST_WORDS_CHARS).replaceAll(/\s+/g, ' ');
-    throw new DevError(`${this.#command.name} is not running: ${words}`);
+    return pid !== undefined && exitCode === null && signalCode === null;
+  }
+
+  /** The end of its log, in one line. */
+  get lastWords(): string {
+    return readFileSync(this.#command.logFile, 'utf8').trim().slice(-LAST_WORDS_CHARS).replaceAll(/\s+/g, ' ');
   }
 
   /** Kills the process with SIGKILL. Resolves when it has ended. */
