@@ -41,6 +41,11 @@ const OF_THE_MACHINE: readonly AllowedSkip[] = [
     reason: 'a build machine may forbid mounts, or have another processor',
   },
   {
+    file: 'bench-faults.process.test.ts',
+    note: /^the benchmark of faults needs/,
+    reason: 'a build machine may forbid namespaces or loop devices, or lack nftables',
+  },
+  {
     file: 'overload.process.test.ts',
     note: /^CPU limits need/,
     reason: 'a build machine may forbid cgroups, or have only version 2',

@@ -70,10 +70,11 @@ test.for(['all nodes together', 'each node', 'each broker'])(
     const recoveryMs = await msOf(until('the backlog is written, and nothing is wrong', isWell));
     load.stop();
     const outcome = await load.outcome();
-    const figures = { limited, needs, ...progress, ...troubles, stopMs, isClean, recoveryMs, ...outcome };
+    const demotions = logged('broker demoted');
+    const figures = { limited, needs, ...progress, ...troubles, demotions, stopMs, isClean, recoveryMs, ...outcome };
     process.stdout.write(`${JSON.stringify(figures)}\n`);
 
-    expect(figures).toMatchObject({ lost: 0, duplicated: 0, failed: 0, fencings: 0, isClean: true });
+    expect(figures).toMatchObject({ lost: 0, duplicated: 0, failed: 0, fencings: 0, demotions: 0, isClean: true });
     // Half of what the share of processor time would allow.
     expect(progress.perSecond).toBeGreaterThan(1_000 / FACTOR / 2);
     expect(progress.gapMs).toBeLessThan(LIMITED_MS / 3);

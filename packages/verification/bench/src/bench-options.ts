@@ -18,6 +18,7 @@ export const BENCH_USAGE = `Usage: npm run bench -- [options]
        npm run bench -- compaction [options]
        npm run bench -- restore [options]
        npm run bench -- faults [options]
+       npm run bench -- full-load [options]
        npm run bench -- growth [LOAD...]
        npm run bench -- search [options]
        npm run bench -- shards [options]
@@ -30,7 +31,8 @@ Without a command, measures a local cluster of three brokers, and the limits of 
 "connections" measures one broker with thousands of Kafka connections, "clients" compares clients for JavaScript,
 "compaction" measures the cleaner, "growth" the cost of ten times the work, "streams" compares @moldau/streams with
 Kafka Streams, "search" searches ten million records in the console, and "--against" compares Moldau with other systems.
-"faults" measures how long a sick part stops partitions. Add --help to these for their options.
+"faults" measures how long a sick part stops partitions, and "full-load" checks that no busy broker is demoted.
+Add --help to these for their options.
 
   --seconds N      duration of each measurement, default 10
   --data DIR       directory for data, whose disk is measured; default the current directory

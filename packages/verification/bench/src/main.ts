@@ -26,6 +26,7 @@ else if (process.argv[2] === 'clients') await import('./clients/main.ts');
 else if (process.argv[2] === 'compaction') await import('./compaction/main.ts');
 else if (process.argv[2] === 'restore') await import('./restore/main.ts');
 else if (process.argv[2] === 'faults') await import('./faults/main.ts');
+else if (process.argv[2] === 'full-load') await import('./full-load/main.ts');
 else if (process.argv[2] === 'growth') await import('./growth/main.ts');
 else if (process.argv[2] === 'jobs') await import('./jobs/main.ts');
 else if (process.argv[2] === 'paired') await import('./paired/main.ts');

@@ -1,6 +1,6 @@
 import { assert } from '@moldau/base';
 import { type Client, createClient, MoldauError } from '@moldau/client';
-import { ensureTopic, partitionsOf } from '@moldau/harness';
+import { demotionsSince, ensureTopic, partitionsOf } from '@moldau/harness';
 import { pinoLogger } from '@moldau/host';
 import { DevError } from '@moldau/local-cluster';
 import type { FaultContext } from './faults/fault-context.ts';
@@ -30,7 +30,8 @@ export async function runScenario(scenario: Scenario, context: RunContext): Prom
   // Has its own connections, so that observation does not wait behind the load.
   await using observer = connect('chaos-observer');
   const topics = scenario.workloads.map(({ kind }, index) => `${topicPrefix}-${kind}-${index + 1}`);
-  history.write({ kind: 'run', format: FORMAT, scenario, startedAt: Date.now(), topics });
+  const startedAt = Date.now();
+  history.write({ kind: 'run', format: FORMAT, scenario, startedAt, topics });
   // First topic of each workload with records. Other workloads create their topics themselves.
   const loaded = new Map<number, string>();
   const created: string[] = [];
@@ -68,6 +69,7 @@ export async function runScenario(scenario: Scenario, context: RunContext): Prom
   await finish(workloads, history);
   await watch.close();
   for (const workload of workloads) await workload.readBack();
+  history.write({ kind: 'demotions', ...(await demotionsSince(observer, startedAt)) });
   history.write({ kind: 'end', atMs: history.atMs });
 }
 

@@ -43,7 +43,7 @@ export async function onOwnCluster(
     for (const node of nodesToFill(scenario.faults)) {
       disks.push(await mountSmallDisk(logDirectory({ directory: path.join(data, node) })));
     }
-    links = has('cut', 'slow') ? await Links.open(brokers + controllers) : undefined;
+    links = has('cut', 'slow', 'distant-zones') ? await Links.open(brokers + controllers) : undefined;
     cluster = await LocalCluster.start(
       {
         data,
@@ -55,7 +55,7 @@ export async function onOwnCluster(
         settingsOf: (node, plan) =>
           new Map([
             ...(links?.settingsOf(node, plan) ?? []),
-            ...(scenario.faults.some(losesZone) && node.role === 'broker'
+            ...((scenario.faults.some(losesZone) || has('distant-zones')) && node.role === 'broker'
               ? [['broker.rack', zoneOf(node)] as const]
               : []),
             ...(has('missing-directory') && node.role === 'broker' ? [twoDirectories(node)] : []),

@@ -68,6 +68,20 @@ describe('verdict', () => {
     ]);
   });
 
+  test.each([
+    { count: 0, doubt: '', goal: 0, result: 'kept' },
+    { count: 1, doubt: '', goal: 0, result: 'missed' },
+    { count: 0, doubt: 'no answer', goal: 0, result: 'missed' },
+    { count: 1, doubt: '', goal: undefined, result: 'told' },
+  ])('$count demotions with the doubt $doubt and the goal $goal are $result', ({ count, doubt, goal, result }) => {
+    const { checks } = judge([
+      run({ goals: { demotions: goal } }),
+      { kind: 'demotions', count, doubt, examples: [] },
+      end,
+    ]);
+    expect(checks.find(({ name }) => name === 'demotions')?.result).toBe(result);
+  });
+
   test.each<[string, readonly Entry[], string]>([
     [
       'a lost record',

@@ -1,4 +1,4 @@
-import { type Client, MoldauError } from '@moldau/client';
+import { type Client, MoldauError, type NewTopicSpec } from '@moldau/client';
 
 /** One partition in the cluster's metadata. */
 export interface PartitionFacts {
@@ -12,7 +12,7 @@ export interface PartitionFacts {
 /** Creates the topic if it does not exist. */
 export async function ensureTopic(
   client: Client,
-  topic: { name: string; partitions: number; replicationFactor: number; configs?: Record<string, string> },
+  topic: NewTopicSpec,
 ): Promise<void> {
   try {
     await client.admin().createTopics([topic]);

@@ -1,4 +1,5 @@
 export { activeController, ensureTopic, type PartitionFacts, partitionsOf } from './cluster-facts.ts';
+export { type Demotions, demotionsSince, demotionsText } from './demotions.ts';
 export { DOWNLOADS, downloadFolder, fillOnce } from './download-cache.ts';
 export { ensureConda, ensureInstalled, ensureJars, ensureNpm, KAFKA_VERSION } from './installed.ts';
 export { killOnExit } from './kill-on-exit.ts';

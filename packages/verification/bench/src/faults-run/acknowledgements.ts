@@ -27,7 +27,10 @@ export interface Period {
 
 /** Returns the time of the worst partition without prompt acknowledgements. Those of a sender are in the order of time. */
 export function outMs(all: readonly Acknowledgement[], sender: Sender, { startMs, endMs }: Period): number {
-  const prompt = all.filter((each) => each.sender === sender && each.atMs - each.sentMs < PROMPT_MS && each.atMs >= startMs && each.atMs < endMs);
+  const prompt = all.filter(
+    (each) =>
+      each.sender === sender && each.atMs - each.sentMs < PROMPT_MS && each.atMs >= startMs && each.atMs < endMs,
+  );
   const ofPartition = (partition: number): number => {
     const timesMs = [...prompt.filter((each) => each.partition === partition).map(({ atMs }) => atMs), endMs];
     const gapsMs = timesMs.map((atMs, index) => atMs - (timesMs[index - 1] ?? startMs));

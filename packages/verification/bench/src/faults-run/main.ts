@@ -10,7 +10,10 @@ import { Site } from './site.ts';
 import { Trial } from './trial.ts';
 import { ZoneCluster } from './zone-cluster.ts';
 
-assert(process.ppid === 1 && Object.keys(networkInterfaces()).length === 0, 'this program runs in namespaces of its own');
+assert(
+  process.ppid === 1 && Object.keys(networkInterfaces()).length === 0,
+  'this program runs in namespaces of its own',
+);
 const setup: Setup = JSON.parse(present(process.argv[2], 'the setup'));
 const site = new Site(setup.directory);
 const cluster = new ZoneCluster(setup);

@@ -33,7 +33,8 @@ export interface Load {
 
 /** Sends records to each partition until the signal is aborted. @throws DevError */
 export async function send(sender: Sender, load: Load): Promise<void> {
-  if (sender === 'probe') await Promise.all(ZONES.flatMap((broker) => PARTITIONS.map((partition) => probe({ broker, partition }, load))));
+  if (sender === 'probe')
+    await Promise.all(ZONES.flatMap((broker) => PARTITIONS.map((partition) => probe({ broker, partition }, load))));
   else if (sender === 'librdkafka') await sendWithLibrdkafka(load);
   else await sendWithClient(sender, load);
 }
@@ -51,16 +52,20 @@ async function probe({ broker, partition }: { broker: number; partition: number 
     const name = `probe-${broker}-${number}`;
     const builder = new BatchBuilder();
     builder.append({ key: null, value: padded(name), headers: [] }, Date.now());
-    const topicData = [{ name: load.topic, partitionData: [{ index: partition, records: builder.finish(nativeChecksum) }] }];
+    const topicData = [
+      { name: load.topic, partitionData: [{ index: partition, records: builder.finish(nativeChecksum) }] },
+    ];
     const sentMs = nowMs();
     const timer = setTimeout(() => connection.abort(), PROBE_TIMEOUT_MS);
     try {
       peer ??= await KafkaPeer.open(kafkaAddress(broker), undefined, connection.signal);
       const frame = await peer.ask(produce, PRODUCE_VERSION, { acks: -1, timeoutMs: PROBE_TIMEOUT_MS, topicData });
       const outcome = decodeResponse(produce, PRODUCE_VERSION, frame).responses[0]?.partitionResponses[0];
-      if (outcome?.errorCode === 0) load.onAcknowledged({ partition, offset: outcome.baseOffset, name, sentMs, atMs: nowMs() });
+      if (outcome?.errorCode === 0)
+        load.onAcknowledged({ partition, offset: outcome.baseOffset, name, sentMs, atMs: nowMs() });
     } catch (error) {
-      const isOfConnection = connection.signal.aborted || error instanceof DevError || (error instanceof Error && 'syscall' in error);
+      const isOfConnection =
+        connection.signal.aborted || error instanceof DevError || (error instanceof Error && 'syscall' in error);
       if (!isOfConnection) throw error;
       peer?.close();
       peer = undefined;
@@ -73,7 +78,10 @@ async function probe({ broker, partition }: { broker: number; partition: number 
   peer?.close();
 }
 
-async function sendWithClient(protocol: 'grpc' | 'kafka://', { topic, signal, onAcknowledged, onFailed }: Load): Promise<void> {
+async function sendWithClient(
+  protocol: 'grpc' | 'kafka://',
+  { topic, signal, onAcknowledged, onFailed }: Load,
+): Promise<void> {
   const client = connectOver(protocol);
   const producer = client.producer();
   for (let number = 0; !signal.aborted; number++) {
@@ -94,7 +102,14 @@ async function sendWithClient(protocol: 'grpc' | 'kafka://', { topic, signal, on
 }
 
 async function sendWithLibrdkafka({ topic, python, signal, onAcknowledged, onFailed }: Load): Promise<void> {
-  const argv = [LIBRDKAFKA_PROGRAM, ZONES.map(kafkaAddress).join(), topic, PARTITIONS.length, CLIENT_INTERVAL_MS, VALUE_BYTES].map(String);
+  const argv = [
+    LIBRDKAFKA_PROGRAM,
+    ZONES.map(kafkaAddress).join(),
+    topic,
+    PARTITIONS.length,
+    CLIENT_INTERVAL_MS,
+    VALUE_BYTES,
+  ].map(String);
   const onLine = (line: string): boolean => {
     const outcome: Omit<Acknowledgement, 'sender'> | { error: string } = JSON.parse(line);
     if ('error' in outcome) onFailed(outcome.error);

@@ -53,7 +53,10 @@ export class Site {
       [...these, ...those].map((node) => {
         const sources = (these.includes(node) ? those : these).map(hostOf).join();
         this.#filtered.add(node);
-        return nft(node, `table ip fault { chain input { type filter hook input priority 0; ip saddr { ${sources} } ${size} drop; }; }`);
+        return nft(
+          node,
+          `table ip fault { chain input { type filter hook input priority 0; ip saddr { ${sources} } ${size} drop; }; }`,
+        );
       }),
     );
   }

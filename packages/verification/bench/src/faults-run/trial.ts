@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { present, unreachable } from '@moldau/base';
 import { readBack } from '@moldau/chaos';
 import { type Client, MoldauError } from '@moldau/client';
-import { activeController, partitionsOf } from '@moldau/harness';
+import { activeController, ensureTopic, partitionsOf } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { castAround, FAULTS, type Harm, ZONES } from '../faults/faults.ts';
 import { type Measured, SENDERS, type Setup } from '../faults/steps.ts';
@@ -44,8 +44,15 @@ export class Trial {
   async prepare(): Promise<void> {
     await using client = this.#cluster.connect();
     await this.#untilWhole(client);
-    const assignments = PARTITIONS.map((partition) => ({ partition, replicas: [...ZONES.slice(partition), ...ZONES.slice(0, partition)] }));
-    await client.admin().createTopics([{ name: this.#topic, assignments }]);
+    const assignments = PARTITIONS.map((partition) => ({
+      partition,
+      brokerIds: [...ZONES.slice(partition), ...ZONES.slice(0, partition)],
+    }));
+    // After a cut, Kafka's brokers may not know yet that their controller has fenced them.
+    await this.#cluster.until('a new topic', async () => {
+      await ensureTopic(client, { name: this.#topic, assignments });
+      return true;
+    });
     await this.#cluster.until('balanced leaders', () => this.#isBalanced(client));
     const senders = SENDERS[this.#setup.system];
     this.#sending = Promise.all(
@@ -96,7 +103,13 @@ export class Trial {
     );
     const read: StoredRecord[] = [];
     const signal = AbortSignal.timeout(READ_DEADLINE_MS);
-    await readBack(client, this.#topic, ({ partition, offset }, { value }) => read.push({ partition, offset: Number(offset), name: value?.trimEnd() ?? '' }), { signal });
+    await readBack(
+      client,
+      this.#topic,
+      ({ partition, offset }, { value }) =>
+        read.push({ partition, offset: Number(offset), name: value?.trimEnd() ?? '' }),
+      { signal },
+    );
     if (signal.aborted) throw new DevError(`the records were not read back within ${READ_DEADLINE_MS / 1000} s`);
     await client.admin().deleteTopics([this.#topic]);
     const lost = lostOf(this.#acknowledged, read);
@@ -104,7 +117,9 @@ export class Trial {
     const period = present(this.#period, 'the time of the fault');
     return {
       kind: 'measured',
-      outSeconds: Object.fromEntries(SENDERS[this.#setup.system].map((sender) => [sender, outMs(this.#acknowledged, sender, period) / 1000])),
+      outSeconds: Object.fromEntries(
+        SENDERS[this.#setup.system].map((sender) => [sender, outMs(this.#acknowledged, sender, period) / 1000]),
+      ),
       acknowledged: this.#acknowledged.length,
       lost: lost.length,
       notes: [...this.#notes, ...this.#cluster.takeNotes()],
@@ -160,15 +175,15 @@ export class Trial {
     const restarted = new Set<number>();
     await this.#cluster.until('three healthy brokers and controllers', async () => {
       const { brokers } = await client.admin().describeCluster(CALL);
-      for (const { nodeId, demotedFor } of brokers) {
-        if (!demotedFor || restarted.has(nodeId)) continue;
+      for (const { brokerId, demotedFor } of brokers) {
+        if (!demotedFor || restarted.has(brokerId)) continue;
         // A restart ends a demotion, which could otherwise last another minute.
-        restarted.add(nodeId);
-        await this.#cluster.kill(nodeId);
+        restarted.add(brokerId);
+        await this.#cluster.kill(brokerId);
       }
       if (brokers.filter(({ fenced, demotedFor }) => !fenced && !demotedFor).length < ZONES.length) return false;
-      const { highWatermark, voters } = await client.admin().describeQuorum(CALL);
-      return voters.every(({ logEndOffset }) => highWatermark - logEndOffset <= VOTER_LAG_MAX);
+      const { commitOffset, voters } = await client.admin().describeQuorum(CALL);
+      return voters.every(({ logEndOffset }) => commitOffset - logEndOffset <= VOTER_LAG_MAX);
     });
   }
 
@@ -181,10 +196,14 @@ export class Trial {
 
   async #isBalanced(client: Client): Promise<boolean> {
     const partitions = await partitionsOf(client, this.#topic, CALL.timeoutMs);
-    return ZONES.every((broker) => partitions.some(({ leader, isr }) => leader === broker && isr.length === ZONES.length));
+    return ZONES.every((broker) =>
+      partitions.some(({ leader, isr }) => leader === broker && isr.length === ZONES.length),
+    );
   }
 }
 
 function harmText(harm: Harm): string {
-  return 'node' in harm ? `${harm.kind} of node ${harm.node}` : `${harm.kind} between ${harm.these.join()} and ${harm.those.join()}`;
+  return 'node' in harm
+    ? `${harm.kind} of node ${harm.node}`
+    : `${harm.kind} between ${harm.these.join()} and ${harm.those.join()}`;
 }

@@ -97,7 +97,10 @@ export class ZoneCluster {
     if (before?.isRunning) return;
     if (before) this.#notes.set(node, `node ${node} ended by itself: ${before.lastWords}`);
     const { system, classPath } = this.#setup;
-    const command = system === 'kafka' ? [...JAVA, '-cp', classPath, 'kafka.Kafka'] : [process.execPath, MOLDAU, 'server', '--config'];
+    const command =
+      system === 'kafka'
+        ? [...JAVA, '-cp', classPath, 'kafka.Kafka']
+        : [process.execPath, MOLDAU, 'server', '--config'];
     const argv = ['netns', 'exec', namespaceOf(node), ...command, this.#file(node, 'properties')];
     const started = new NodeProcess({ name: `node ${node}`, program: 'ip', argv, logFile: this.#file(node, 'log') });
     started.start();
@@ -109,12 +112,19 @@ export class ZoneCluster {
     const data = path.join(diskOf(this.#setup.directory, node), 'data');
     const shared = [
       `node.id=${node}`,
-      `controller.quorum.voters=${ZONES.map(controllerIn).map((id) => `${id}@${controllerAddress(id)}`).join()}`,
+      `controller.quorum.voters=${ZONES.map(controllerIn)
+        .map((id) => `${id}@${controllerAddress(id)}`)
+        .join()}`,
       'min.insync.replicas=2',
       isKafka ? 'controller.listener.names=CONTROLLER' : 'insecure.listeners=true',
     ];
     if (!ZONES.includes(node)) {
-      return [...shared, 'process.roles=controller', `listeners=CONTROLLER://${controllerAddress(node)}`, `${isKafka ? 'log.dirs' : 'metadata.log.dir'}=${data}`];
+      return [
+        ...shared,
+        'process.roles=controller',
+        `listeners=CONTROLLER://${controllerAddress(node)}`,
+        `${isKafka ? 'log.dirs' : 'metadata.log.dir'}=${data}`,
+      ];
     }
     return [
       ...shared,

@@ -15,7 +15,7 @@ export interface FaultsOptions {
 /** A trial keeps all its acknowledgements in memory. */
 const SECONDS_MAX = 600;
 
-export const FAULTS_USAGE = `Usage: npm run bench -- faults [options]
+export const FAULTS_USAGE: string = `Usage: npm run bench -- faults [options]
 
 Measures for how long a partition takes no records while one part of a cluster in three zones is sick or dead.
 Needs root on Linux, loop devices, iproute2, nftables and Python; for Kafka also Java and Maven.
@@ -52,7 +52,8 @@ function chosen<T extends string>(option: string, known: readonly T[], list: str
   if (list === undefined) return known;
   return [...new Set(list.split(','))].map((name) => {
     const found = known.find((each) => each === name);
-    if (found === undefined) throw new DevUsageError(`${option} takes ${known.join(', ')}, not ${JSON.stringify(name)}`);
+    if (found === undefined)
+      throw new DevUsageError(`${option} takes ${known.join(', ')}, not ${JSON.stringify(name)}`);
     return found;
   });
 }

@@ -27,12 +27,29 @@ export const FAULTS: ReadonlyMap<string, (cast: Cast) => Harm[]> = new Map<strin
   ['broker-frozen', ({ victim }) => [{ kind: 'freeze', node: victim }]],
   ['disk-hangs', ({ victim }) => [{ kind: 'disk-hang', node: victim }]],
   ['disk-stutters', ({ victim }) => [{ kind: 'disk-stutter', node: victim }]],
-  ['broker-cut-from-brokers', ({ active, victim, bystander }) => [{ kind: 'drop', these: [victim], those: [active, bystander] }]],
-  ['large-packets-lost', ({ active, victim, bystander }) => [{ kind: 'drop-large', these: [victim], those: nodesIn(active, bystander) }]],
+  [
+    'broker-cut-from-brokers',
+    ({ active, victim, bystander }) => [{ kind: 'drop', these: [victim], those: [active, bystander] }],
+  ],
+  [
+    'large-packets-lost',
+    ({ active, victim, bystander }) => [{ kind: 'drop-large', these: [victim], those: nodesIn(active, bystander) }],
+  ],
   ['link-of-two-zones-cut', ({ active, victim }) => [{ kind: 'drop', these: nodesIn(active), those: nodesIn(victim) }]],
-  ['zone-of-controller-lost', ({ active, victim, bystander }) => [{ kind: 'drop', these: nodesIn(active), those: [...nodesIn(victim, bystander), CLIENTS] }]],
+  [
+    'zone-of-controller-lost',
+    ({ active, victim, bystander }) => [
+      { kind: 'drop', these: nodesIn(active), those: [...nodesIn(victim, bystander), CLIENTS] },
+    ],
+  ],
   ['controller-cut-from-brokers', ({ active }) => [{ kind: 'drop', these: [controllerIn(active)], those: ZONES }]],
-  ['controller-disk-hangs-broker-killed', ({ active, victim }) => [{ kind: 'disk-hang', node: controllerIn(active) }, { kind: 'kill', node: victim }]],
+  [
+    'controller-disk-hangs-broker-killed',
+    ({ active, victim }) => [
+      { kind: 'disk-hang', node: controllerIn(active) },
+      { kind: 'kill', node: victim },
+    ],
+  ],
 ]);
 
 export function castAround(activeControllerId: number): Cast {

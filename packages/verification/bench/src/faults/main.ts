@@ -20,13 +20,16 @@ async function main(options: FaultsOptions): Promise<number> {
   if (missing) throw missing;
   const stop = new AbortController();
   const { signal } = stop;
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => stop.abort(new DevError(`stopped by ${name}`)));
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+    process.on(name, () => stop.abort(new DevError(`stopped by ${name}`)));
   process.stdout.on('error', (error) => stop.abort(new DevError(`cannot print: ${error.message}`)));
   const python = await installLibrdkafka(signal);
   const classPath = options.systems.includes('kafka') ? await installKafka(KAFKA_VERSION, signal) : '';
   signal.throwIfAborted();
   const data = mkdtempSync(path.join(tmpdir(), 'moldau-faults-'));
-  const processes = options.systems.map((system) => new SystemProcess({ system, directory: path.join(data, system), python, classPath }));
+  const processes = options.systems.map(
+    (system) => new SystemProcess({ system, directory: path.join(data, system), python, classPath }),
+  );
   for (const each of processes) signal.addEventListener('abort', () => each.stop());
   process.stderr.write(`the logs of the nodes are in ${data} until the end\n`);
   try {
@@ -40,7 +43,10 @@ async function main(options: FaultsOptions): Promise<number> {
   }
 }
 
-async function measure(processes: readonly SystemProcess[], { runs, faults, seconds, systems }: FaultsOptions): Promise<number> {
+async function measure(
+  processes: readonly SystemProcess[],
+  { runs, faults, seconds, systems }: FaultsOptions,
+): Promise<number> {
   const results: TrialResult[] = [];
   try {
     for (let run = 1; run <= runs; run++) {
@@ -58,14 +64,19 @@ async function measure(processes: readonly SystemProcess[], { runs, faults, seco
 }
 
 /** The systems take each step together, so that the restarts of one never fall into a measurement of the other. */
-async function trial(processes: readonly SystemProcess[], { fault, seconds, run }: { fault: string; seconds: number; run: number }): Promise<TrialResult[]> {
+async function trial(
+  processes: readonly SystemProcess[],
+  { fault, seconds, run }: { fault: string; seconds: number; run: number },
+): Promise<TrialResult[]> {
   const outcomes = new Map<System, Outcome>();
   const take = (step: Step): Promise<unknown> =>
     Promise.all(
-      processes.filter(({ system }) => !outcomes.has(system)).map(async (each) => {
-        const response = await each.perform(step);
-        if (response.kind !== 'done') outcomes.set(each.system, response);
-      }),
+      processes
+        .filter(({ system }) => !outcomes.has(system))
+        .map(async (each) => {
+          const response = await each.perform(step);
+          if (response.kind !== 'done') outcomes.set(each.system, response);
+        }),
     );
   const startedMs = performance.now();
   await take({ kind: 'prepare' });
@@ -75,8 +86,14 @@ async function trial(processes: readonly SystemProcess[], { fault, seconds, run 
   await take({ kind: 'check' });
   const busyPercent = Math.round((100 * (after.busyMs - before.busyMs)) / Math.max(1, after.allMs - before.allMs));
   const tookSeconds = Math.round((performance.now() - startedMs) / 1000);
-  const results = processes.map(({ system }) => ({ fault, system, outcome: present(outcomes.get(system), 'an outcome') }));
-  process.stdout.write(`${fault}, run ${run}: took ${tookSeconds} s; the processors were ${busyPercent}% busy during the fault\n${results.map(trialText).join('')}`);
+  const results = processes.map(({ system }) => ({
+    fault,
+    system,
+    outcome: present(outcomes.get(system), 'an outcome'),
+  }));
+  process.stdout.write(
+    `${fault}, run ${run}: took ${tookSeconds} s; the processors were ${busyPercent}% busy during the fault\n${results.map(trialText).join('')}`,
+  );
   return results;
 }
 

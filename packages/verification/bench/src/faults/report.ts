@@ -15,7 +15,12 @@ export function tableText(results: readonly TrialResult[]): string {
   const head = ['fault', ...columns.map(({ system, sender }) => `${system}, ${sender}`)];
   const rows = [...groupBy(results, ({ fault }) => fault)].map(([fault, trials]) => [
     fault,
-    ...columns.map(({ system, sender }) => cell(trials.filter((trial) => trial.system === system), sender)),
+    ...columns.map(({ system, sender }) =>
+      cell(
+        trials.filter((trial) => trial.system === system),
+        sender,
+      ),
+    ),
   ]);
   const widths = head.map((name, index) => Math.max(name.length, ...rows.map((row) => row[index]?.length ?? 0)));
   return [head, widths.map((width) => '-'.repeat(width)), ...rows]
@@ -37,7 +42,9 @@ export function isSound({ outcome }: TrialResult): boolean {
 }
 
 function cell(trials: readonly TrialResult[], sender: Sender): string {
-  const values = trials.flatMap(({ outcome }) => (outcome.kind === 'measured' ? (outcome.outSeconds[sender] ?? []) : []));
+  const values = trials.flatMap(({ outcome }) =>
+    outcome.kind === 'measured' ? (outcome.outSeconds[sender] ?? []) : [],
+  );
   const median = summarize(values)?.median.toFixed(1);
   if (median === undefined) return 'failed';
   return values.length === trials.length ? median : `${median} (${values.length} of ${trials.length} runs)`;

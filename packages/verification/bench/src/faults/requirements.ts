@@ -6,12 +6,21 @@ import type { System } from './steps.ts';
 import { NAMESPACES } from './system-process.ts';
 
 /** Programs, and the packages of Debian that have them. */
-const TOOLS = { ip: 'iproute2', nft: 'nftables', unshare: 'util-linux', fsfreeze: 'util-linux', mount: 'mount', 'mkfs.ext4': 'e2fsprogs', python3: 'python3-venv' };
+const TOOLS = {
+  ip: 'iproute2',
+  nft: 'nftables',
+  unshare: 'util-linux',
+  fsfreeze: 'util-linux',
+  mount: 'mount',
+  'mkfs.ext4': 'e2fsprogs',
+  python3: 'python3-venv',
+};
 
 /** Returns what this machine lacks for the benchmark; undefined if it has all. */
 export function missingRequirement(systems: readonly System[]): DevError | undefined {
   const needs = (what: string): DevError => new DevError(`the benchmark of faults needs ${what}`);
-  if (process.platform !== 'linux' || process.getuid?.() !== 0) return needs('root on Linux, for its own networks and disks');
+  if (process.platform !== 'linux' || process.getuid?.() !== 0)
+    return needs('root on Linux, for its own networks and disks');
   const folders = (process.env['PATH'] ?? '').split(path.delimiter);
   const missing = Object.entries({ ...TOOLS, ...(systems.includes('kafka') && { java: 'default-jre-headless' }) })
     .filter(([tool]) => !folders.some((folder) => existsSync(path.join(folder, tool))))

@@ -1,5 +1,6 @@
 import type { FaultSpec } from '../scenarios/scenario.ts';
 import { jumpClock } from './clock-jump.ts';
+import { distantZones } from './distant-zones.ts';
 import type { FaultContext } from './fault-context.ts';
 import { fillDisk } from './fill-disk.ts';
 import { flipBits } from './flip-bits.ts';
@@ -31,6 +32,8 @@ export async function inject(fault: FaultSpec, context: FaultContext): Promise<v
     case 'cut':
     case 'slow':
       return await disturbLinks(fault, context);
+    case 'distant-zones':
+      return await distantZones(fault, context);
     case 'reassign':
       return await reassign(context);
     case 'flip-bits':

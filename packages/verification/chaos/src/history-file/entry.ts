@@ -16,9 +16,12 @@
  *   transactions
  *            number of transactions of a workload, at the end
  *   topic    an administrator learned the outcome of a change; topic-found: a topic that exists at the end
+ *   demotions
+ *            the demotions of brokers during the run, at the end
  *   end      last line: without it the run was interrupted, and cannot be judged
  */
 
+import type { Demotions } from '@moldau/harness';
 import type { TopicChange } from '@moldau/history';
 import { DevUsageError } from '@moldau/local-cluster';
 import { list, readJsonShape, wholeNumber } from '@moldau/shapes';
@@ -163,6 +166,10 @@ interface TopicFoundEntry {
   readonly topic: string;
 }
 
+interface DemotionsEntry extends Demotions {
+  readonly kind: 'demotions';
+}
+
 interface EndEntry extends Happened {
   readonly kind: 'end';
 }
@@ -185,6 +192,7 @@ export type Entry =
   | TransactionsEntry
   | TopicEntry
   | TopicFoundEntry
+  | DemotionsEntry
   | EndEntry;
 
 export const FORMAT = 1;
@@ -240,6 +248,7 @@ const ENTRY: z.ZodType<Entry> = z.discriminatedUnion('kind', [
     outcome: z.enum(['acknowledged', 'unknown', 'refused']),
   }),
   ofKind('topic-found', { load, topic: text }),
+  ofKind('demotions', { count, examples: z.array(text), doubt: text }),
   ofKind('end', { atMs }),
 ]);
 

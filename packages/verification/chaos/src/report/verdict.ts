@@ -1,4 +1,5 @@
 import { unreachable } from '@moldau/base';
+import { type Demotions, demotionsText } from '@moldau/harness';
 import {
   type CompactionVerdict,
   checkCompaction,
@@ -51,10 +52,12 @@ export function judge(history: Iterable<Entry>): Verdict {
   const counter = new FigureCounter();
   let run: RunEntry | undefined;
   let stuck = '';
+  let demotions: Demotions = { count: 0, examples: [], doubt: 'the history does not count them' };
   let isComplete = false;
   for (const entry of history) {
     if (entry.kind === 'run') run = entry;
     if (entry.kind === 'stuck') stuck = entry.message;
+    if (entry.kind === 'demotions') demotions = entry;
     isComplete = entry.kind === 'end';
     counter.add(entry);
   }
@@ -70,6 +73,7 @@ export function judge(history: Iterable<Entry>): Verdict {
       ...workloads.flatMap((workload, load) => checkWorkload(workload, load, history)),
       ...(stuck === '' ? [] : [{ name: 'recovery', result: 'violated' as const, detail: stuck, findings: [] }]),
       checkErrors(figures, goals),
+      ...checkDemotions(demotions, goals),
       ...checkGaps(figures.faults, goals),
     ],
   };
@@ -191,6 +195,13 @@ function checkErrors({ errors, errorCodes }: Figures, goals: Goals): Check {
   const codes = [...errorCodes].map(([code, count]) => `${count} ${code}`).join(', ');
   const detail = errors === 0 ? 'none' : `${errors}: ${codes}`;
   return { name: 'client errors', ...against(detail, errors, goals.errors, ''), findings: [] };
+}
+
+/** Returns a check if there are demotions, or a goal for them. An uncertain count meets no goal. */
+function checkDemotions(demotions: Demotions, goals: Goals): Check[] {
+  if (demotions.count === 0 && goals.demotions === undefined) return [];
+  const countMax = demotions.doubt === '' ? demotions.count : Number.POSITIVE_INFINITY;
+  return [{ name: 'demotions', ...against(demotionsText(demotions), countMax, goals.demotions, ''), findings: [] }];
 }
 
 /** Returns two checks for each kind of fault, over all its occurrences. */

@@ -19,6 +19,7 @@ const SILENCE_MS = 8_000;
 const MEASURED: ReadonlySet<WorkloadSpec['kind']> = new Set(['produce', 'pipeline', 'bank']);
 
 const DURATION_MS = wholeNumber(0, 600_000);
+const GOAL_COUNT = wholeNumber(0, 1_000_000).optional();
 const GOAL_MS = wholeNumber(1, 600_000).optional();
 
 const TOPIC = {
@@ -71,6 +72,7 @@ const FAULT: z.ZodType<FaultSpec> = z.discriminatedUnion('kind', [
   ofKind('freeze', { node: VICTIM, forMs: DURATION_MS.default(SILENCE_MS) }),
   ofKind('cut', LINKS),
   ofKind('slow', { ...LINKS, delayMs: wholeNumber(1, 10_000).default(100) }),
+  ofKind('distant-zones', { forMs: FOR_MS, delayMs: wholeNumber(1, 10_000).default(80) }),
   ofKind('reassign', {}),
   ofKind('flip-bits', { node: BROKER, files: wholeNumber(1, 100).default(3) }),
   ofKind('wipe-disk', { node: BROKER }),
@@ -98,7 +100,7 @@ export const SCENARIO: z.ZodType<Scenario> = z.strictObject({
   quietMs: DURATION_MS.default(500),
   faults: list(FAULT, FAULTS_MAX).default([]),
   goals: z
-    .strictObject({ gapMsP50: GOAL_MS, gapMsP99: GOAL_MS, errors: wholeNumber(0, 1_000_000).optional() })
+    .strictObject({ gapMsP50: GOAL_MS, gapMsP99: GOAL_MS, errors: GOAL_COUNT, demotions: GOAL_COUNT })
     .default({}),
 });
 

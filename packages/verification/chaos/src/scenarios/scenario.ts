@@ -108,6 +108,8 @@ export type FaultSpec =
       readonly forMs: number;
       readonly delayMs: number;
     }
+  /** Delays traffic between all nodes of different zones by `delayMs` in each direction. */
+  | { readonly kind: 'distant-zones'; readonly forMs: number; readonly delayMs: number }
   /** Moves every partition of the workloads by one broker. */
   | { readonly kind: 'reassign' }
   /** Flips one bit in each of `files` closed segments of a running broker. */
@@ -140,6 +142,8 @@ export interface Goals {
   readonly gapMsP99?: number | undefined;
   /** Number of errors that clients reported to their programs. */
   readonly errors?: number | undefined;
+  /** Number of times that a broker was demoted as sick. */
+  readonly demotions?: number | undefined;
 }
 
 /** Balance of each account before the first transfer. */
