@@ -10,10 +10,7 @@ export interface PartitionFacts {
 }
 
 /** Creates the topic if it does not exist. */
-export async function ensureTopic(
-  client: Client,
-  topic: NewTopicSpec,
-): Promise<void> {
+export async function ensureTopic(client: Client, topic: NewTopicSpec): Promise<void> {
   try {
     await client.admin().createTopics([topic]);
   } catch (error) {

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { present, unreachable } from '@moldau/base';
 import { readBack } from '@moldau/chaos';
 import { type Client, MoldauError } from '@moldau/client';
-import { activeController, ensureTopic, partitionsOf } from '@moldau/harness';
+import { activeController, ensureTopic, type PartitionFacts, partitionsOf } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { castAround, FAULTS, type Harm, ZONES } from '../faults/faults.ts';
 import { type Measured, SENDERS, type Setup } from '../faults/steps.ts';
@@ -53,7 +53,7 @@ export class Trial {
       await ensureTopic(client, { name: this.#topic, assignments });
       return true;
     });
-    await this.#cluster.until('balanced leaders', () => this.#isBalanced(client));
+    await this.#untilBalanced(client);
     const senders = SENDERS[this.#setup.system];
     this.#sending = Promise.all(
       senders.map((sender) =>
@@ -99,7 +99,7 @@ export class Trial {
     await using client = this.#cluster.connect();
     await this.#untilWhole(client);
     await this.#cluster.until('all replicas to be in sync after the fault', async () =>
-      (await partitionsOf(client, this.#topic, CALL.timeoutMs)).every(({ isr }) => isr.length === ZONES.length),
+      areInSync(await partitionsOf(client, this.#topic, CALL.timeoutMs)),
     );
     const read: StoredRecord[] = [];
     const signal = AbortSignal.timeout(READ_DEADLINE_MS);
@@ -162,7 +162,10 @@ export class Trial {
   async #diagnose(zone: number): Promise<void> {
     await using client = this.#cluster.connect([zone]);
     try {
-      const problems = await client.admin().describeProblems({}, CALL);
+      // Brokers flap because earlier trials have restarted them.
+      const problems = (await client.admin().describeProblems({}, CALL)).filter(
+        ({ kind }) => kind !== 'broker-flapping',
+      );
       if (problems.length === 0) this.#notes.add('why: no problem');
       for (const { summary, cause } of problems) this.#notes.add(`why: ${summary}${cause && `: ${cause}`}`);
     } catch (error) {
@@ -190,16 +193,27 @@ export class Trial {
   /** Checks the leaders again, because the trial may have waited long for the other system. */
   async #activeControllerWhenBalanced(): Promise<number> {
     await using client = this.#cluster.connect();
-    await this.#cluster.until('balanced leaders', () => this.#isBalanced(client));
+    await this.#untilBalanced(client);
     return await activeController(client);
   }
 
-  async #isBalanced(client: Client): Promise<boolean> {
-    const partitions = await partitionsOf(client, this.#topic, CALL.timeoutMs);
-    return ZONES.every((broker) =>
-      partitions.some(({ leader, isr }) => leader === broker && isr.length === ZONES.length),
-    );
+  #untilBalanced(client: Client): Promise<void> {
+    const topic = this.#topic;
+    return this.#cluster.until('balanced leaders', async () => {
+      const partitions = await partitionsOf(client, topic, CALL.timeoutMs);
+      if (!areInSync(partitions)) return false;
+      const moved = partitions
+        .filter(({ leader, replicas }) => leader !== replicas[0])
+        .map(({ partition }) => ({ topic, partition }));
+      // Kafka would move them back only after five minutes.
+      if (moved.length > 0) await client.admin().electLeaders(moved, CALL);
+      return moved.length === 0;
+    });
   }
+}
+
+function areInSync(partitions: readonly PartitionFacts[]): boolean {
+  return partitions.filter(({ isr }) => isr.length === ZONES.length).length === PARTITIONS.length;
 }
 
 function harmText(harm: Harm): string {

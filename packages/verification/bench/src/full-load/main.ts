@@ -42,8 +42,8 @@ function read(argv: string[]): Options {
 
 async function main(options: Options): Promise<number> {
   const stopped = new Promise<DevError>((resolve) => {
-  for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => resolve(new DevError(`stopped by ${name}`)));
-});
+    for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => resolve(new DevError(`stopped by ${name}`)));
+  });
   mkdirSync(options.data, { recursive: true });
   const data = mkdtempSync(path.join(options.data, '.moldau-bench-'));
   let cluster: LocalCluster | undefined;
