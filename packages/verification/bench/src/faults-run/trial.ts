@@ -17,6 +17,8 @@ const STUTTER = { frozenMs: 1_500, thawedMs: 50 };
 /** Share of the fault after which the cluster is asked what is wrong. */
 const DIAGNOSIS_AT = 0.85;
 const CALL = { timeoutMs: 5_000 };
+/** A replica that is still out of sync after this time waits for the end of a delay. */
+const CATCH_UP_MS = 2_000;
 const READ_DEADLINE_MS = 90_000;
 /** Kafka's controllers write twice a second when idle, so a healthy voter may be a little behind. */
 const VOTER_LAG_MAX = 2;
@@ -30,6 +32,7 @@ export class Trial {
   readonly #acknowledged: Acknowledgement[] = [];
   readonly #notes = new Set<string>();
   readonly #stop = new AbortController();
+  readonly #restarted = new Set<number>();
   #sending: Promise<unknown> | undefined;
   #period: Period | undefined;
   #senderFailure: unknown;
@@ -98,9 +101,7 @@ export class Trial {
     if (this.#senderFailure) throw this.#senderFailure;
     await using client = this.#cluster.connect();
     await this.#untilWhole(client);
-    await this.#cluster.until('all replicas to be in sync after the fault', async () =>
-      areInSync(await partitionsOf(client, this.#topic, CALL.timeoutMs)),
-    );
+    await this.#untilInSync(client);
     const read: StoredRecord[] = [];
     const signal = AbortSignal.timeout(READ_DEADLINE_MS);
     await readBack(
@@ -175,18 +176,33 @@ export class Trial {
   }
 
   async #untilWhole(client: Client): Promise<void> {
-    const restarted = new Set<number>();
     await this.#cluster.until('three healthy brokers and controllers', async () => {
       const { brokers } = await client.admin().describeCluster(CALL);
       for (const { brokerId, demotedFor } of brokers) {
-        if (!demotedFor || restarted.has(brokerId)) continue;
+        if (!demotedFor || this.#restarted.has(brokerId)) continue;
         // A restart ends a demotion, which could otherwise last another minute.
-        restarted.add(brokerId);
+        this.#restarted.add(brokerId);
         await this.#cluster.kill(brokerId);
       }
       if (brokers.filter(({ fenced, demotedFor }) => !fenced && !demotedFor).length < ZONES.length) return false;
       const { commitOffset, voters } = await client.admin().describeQuorum(CALL);
       return voters.every(({ logEndOffset }) => commitOffset - logEndOffset <= VOTER_LAG_MAX);
+    });
+  }
+
+  /** Moldau keeps a follower that was slow in earlier trials out for up to a minute, unless it restarts. */
+  async #untilInSync(client: Client): Promise<void> {
+    let dueMs = nowMs() + CATCH_UP_MS;
+    await this.#cluster.until('all replicas to be in sync after the fault', async () => {
+      const partitions = await partitionsOf(client, this.#topic, CALL.timeoutMs);
+      const late = ZONES.find((broker) => partitions.some(({ isr }) => !isr.includes(broker)));
+      if (this.#setup.system === 'moldau' && late !== undefined && nowMs() > dueMs && !this.#restarted.has(late)) {
+        this.#restarted.add(late);
+        await this.#cluster.kill(late);
+        await this.#untilWhole(client);
+        dueMs = nowMs() + CATCH_UP_MS;
+      }
+      return areInSync(partitions);
     });
   }
 
