@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { checkChaos, runChaos } from '../src/chaos.ts';
 import { fromOutside } from '../src/named-cluster.ts';
 import type { Check } from '../src/report/verdict.ts';
-import { builtInScenarios, findScenario } from '../src/scenarios/find-scenario.ts';
+import { builtInScenarios } from '../src/scenarios/find-scenario.ts';
 import { readScenario } from '../src/scenarios/read-scenario.ts';
 import type { Scenario } from '../src/scenarios/scenario.ts';
 import { pause } from '../src/waiting.ts';
@@ -119,7 +119,7 @@ test('chaos run: each sick broker is demoted, and nothing is lost', { ...NIGHTLY
 });
 
 test('chaos run: no broker is demoted with 160 ms between zones', { ...NIGHTLY, timeout: TIMEOUT_MS }, async () => {
-  const { checks } = await run(findScenario('distant-zones'));
+  const { checks } = await run(scenario({ ...builtInScenarios().find(({ name }) => name === 'distant-zones') }));
   expect(broken(checks)).toEqual([]);
   expect(checks.find(({ name }) => name === 'demotions')?.detail).toBe('none (goal: at most 0)');
   const { latency } = checkChaos(path.join(directory, 'history.jsonl')).verdict.figures;
