@@ -15,7 +15,10 @@ const PROCESS_DESCRIPTORS = 64;
 const OUTGOING_MAX = 2048;
 /** The same bound for the controller's listener in a node that is also a broker. */
 const CONTROLLER_CONNECTIONS_MAX = 4096;
-const RESERVE_MAX = 256;
+/** Connections of a listener that are kept for nodes. */
+const NODES_RESERVE_MAX = 1024;
+/** Connections that the clients of one protocol leave to those of the other. */
+const PROTOCOL_RESERVE_MAX = 256;
 /** Under a limit that leaves fewer, a node could not work at all. Its files then wait for descriptors. */
 const CONNECTIONS_MIN = 32;
 
@@ -45,12 +48,21 @@ export function planDescriptors(
 }
 
 function shares(incoming: number, roles: NodeConfig['roles']): ConnectionShares {
-  if (!roles.has('broker')) return { clients: 0, protocol: 0, replication: 0, controller: incoming };
+  if (!roles.has('broker')) return { clients: 0, protocol: 0, nodes: 0, ...controllerShares(incoming) };
   const eighth = Math.floor(incoming / 8);
   const controller = roles.has('controller') ? Math.min(CONTROLLER_CONNECTIONS_MAX, eighth) : 0;
-  const reserve = Math.min(RESERVE_MAX, eighth);
-  const clients = incoming - controller - reserve;
-  return { clients, protocol: clients - reserve, replication: reserve, controller };
+  const nodes = Math.min(NODES_RESERVE_MAX, eighth);
+  const clients = incoming - controller - nodes;
+  return {
+    clients,
+    protocol: clients - Math.min(PROTOCOL_RESERVE_MAX, eighth),
+    nodes,
+    ...controllerShares(controller),
+  };
+}
+
+function controllerShares(controller: number): Pick<ConnectionShares, 'controller' | 'controllerNodes'> {
+  return { controller, controllerNodes: Math.min(NODES_RESERVE_MAX, Math.floor(controller / 2)) };
 }
 
 /** Warns if the descriptors end before `max.connections`, or before the usual number of open segments. */
@@ -61,7 +73,7 @@ export function reviewDescriptors(
 ): void {
   const isBroker = roles.has('broker');
   const given = settings.integer('max.connections');
-  const inForce = isBroker ? connections.protocol : connections.controller;
+  const inForce = isBroker ? connections.protocol : connections.controller - connections.controllerNodes;
   if (inForce < given) {
     const fields = { setting: 'max.connections', given, inForce, descriptorsMax };
     logger.warn('setting cannot be reached with this limit of file descriptors: raise ulimit -n', fields);

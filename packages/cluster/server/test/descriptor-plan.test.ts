@@ -14,9 +14,10 @@ test.each([
   [65_536, 2],
 ])('descriptor plan: %i descriptors are enough for all connections and %i directories', (limit, directories) => {
   const { connections, openSegmentsMax } = plan(limit, ['broker', 'controller'], directories);
-  const { clients, protocol, replication, controller } = connections;
-  expect(clients + replication + controller + directories * openSegmentsMax * 5).toBeLessThan(limit - 200);
-  expect(Math.min(replication, controller, clients - protocol)).toBeGreaterThan(30);
+  const { clients, protocol, nodes, controller } = connections;
+  expect(clients + nodes + controller + directories * openSegmentsMax * 5).toBeLessThan(limit - 200);
+  expect(Math.min(nodes, controller, clients - protocol)).toBeGreaterThan(30);
+  expect(connections.controllerNodes).toBeGreaterThan(15);
 });
 
 test.each([32_768, Infinity])('descriptor plan: a limit of %d leaves the defaults as they are', (limit) => {

@@ -12,15 +12,23 @@ export interface ConnectionShares {
   readonly clients: number;
   /** Of these, over one protocol. The rest is left to the other. */
   readonly protocol: number;
-  /** Further connections of the gRPC listener, which only followers may keep. */
-  readonly replication: number;
+  /** Further connections of the gRPC listener, which only nodes may keep. */
+  readonly nodes: number;
   readonly controller: number;
+  /** Of these, the connections that only nodes may keep. */
+  readonly controllerNodes: number;
 }
 
 type ListenerKind = 'kafka' | 'grpc' | 'controller';
-type Place = ListenerKind | 'replication';
+type Place = ListenerKind | 'nodes' | 'controllerNodes';
 
-const UNLIMITED: ConnectionShares = { clients: Infinity, protocol: Infinity, replication: 0, controller: Infinity };
+const UNLIMITED: ConnectionShares = {
+  clients: Infinity,
+  protocol: Infinity,
+  nodes: 0,
+  controller: Infinity,
+  controllerNodes: 0,
+};
 
 /**
  * Counts the sockets that the listeners of a process have accepted, also before their TLS handshake, and closes those for
@@ -30,7 +38,7 @@ export class ConnectionGate implements MetricsSource {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #shares: ConnectionShares;
-  readonly #counts: Record<Place, number> = { kafka: 0, grpc: 0, replication: 0, controller: 0 };
+  readonly #counts: Record<Place, number> = { kafka: 0, grpc: 0, nodes: 0, controller: 0, controllerNodes: 0 };
   readonly #inReserve = new Map<string, Socket>();
   readonly #refusals = new Map<string, { count: number; toldMs: number }>();
 
@@ -54,9 +62,9 @@ export class ConnectionGate implements MetricsSource {
     });
   }
 
-  /** Whether the connection has a place of the reserve for replication. */
+  /** Whether the connection has a place of the reserve for nodes. */
   isInReserve(socket: Socket): boolean {
-    return this.#inReserve.size > 0 && this.#inReserve.has(connectionKey(socket));
+    return this.#inReserve.size > 0 && this.#inReserve.has(reserveKey(socket));
   }
 
   /** The client learns of the refusal by the reset, and tries again later. */
@@ -88,13 +96,16 @@ export class ConnectionGate implements MetricsSource {
 
   #placeFor(kind: ListenerKind): Place | undefined {
     const [counts, shares] = [this.#counts, this.#shares];
-    if (kind === 'controller') return counts.controller < shares.controller ? kind : undefined;
+    if (kind === 'controller') {
+      if (counts.controller < shares.controller - shares.controllerNodes) return kind;
+      return counts.controllerNodes < shares.controllerNodes ? 'controllerNodes' : undefined;
+    }
     if (counts[kind] < shares.protocol && counts.kafka + counts.grpc < shares.clients) return kind;
-    return kind === 'grpc' && counts.replication < shares.replication ? 'replication' : undefined;
+    return kind === 'grpc' && counts.nodes < shares.nodes ? 'nodes' : undefined;
   }
 
   #enter(socket: Socket, place: Place): void {
-    const key = place === 'replication' ? connectionKey(socket) : undefined;
+    const key = place === 'nodes' || place === 'controllerNodes' ? reserveKey(socket) : undefined;
     this.#counts[place]++;
     if (key !== undefined) this.#inReserve.set(key, socket);
     socket.once('close', () => {
@@ -106,4 +117,9 @@ export class ConnectionGate implements MetricsSource {
   #refusalsOf(listener: string): { count: number; toldMs: number } {
     return getOrCreate(this.#refusals, listener.toUpperCase(), () => ({ count: 0, toldMs: Number.NEGATIVE_INFINITY }));
   }
+}
+
+/** Identifies a connection among those of all listeners. */
+function reserveKey(socket: Socket): string {
+  return `${socket.localPort} ${connectionKey(socket)}`;
 }

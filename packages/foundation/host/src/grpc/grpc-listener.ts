@@ -60,18 +60,25 @@ export class GrpcListener implements RpcListener {
     const lean = new LeanAcceptor();
     const onConnection = (socket: Socket, toGrpcJs: () => void): void => {
       const node = admission === undefined ? ANONYMOUS_NODE : admission.nodeOf(socket);
-      const hasPlace = places.enter(socket);
-      if (node === undefined || !service.hasLeanStreams) {
-        if (hasPlace) toGrpcJs();
-        else places.refuse(socket);
+      if (!(places.enter(socket) || (node !== undefined && places.enterOnTrial(socket)))) {
+        places.refuse(socket);
         return;
       }
-      const serve: LeanArrival['serve'] = (headers, call) => service.serveLean(headers, call, node);
-      const arrival = hasPlace ? { serve, otherwise: toGrpcJs } : places.onlyLean(socket, serve);
-      if (arrival !== undefined) lean.accept(socket, arrival);
+      if (node === undefined || !service.hasLeanStreams) {
+        toGrpcJs();
+        return;
+      }
+      const serve: LeanArrival['serve'] = (headers, call) => {
+        places.keep(socket);
+        service.serveLean(headers, call, node);
+      };
+      lean.accept(socket, { serve, otherwise: toGrpcJs });
     };
-    const onSession = (session: ServerHttp2Session): void =>
-      admission === undefined ? widen(session) : admission.onSession(session);
+    const onSession = (session: ServerHttp2Session): void => {
+      places.onSession(session);
+      if (admission === undefined) widen(session);
+      else admission.onSession(session);
+    };
     const acceptor = tls && new TlsAcceptor(tls, 'h2');
     const http2Servers = http2ServersOf(server, logger);
     assert(tls === undefined || http2Servers.length > 0, 'grpc-js shows the servers that TLS is added to');

@@ -131,7 +131,7 @@ function prefixed(message: Buffer): Buffer {
 
 test.each([
   ['max.connections', { connectionsMax: 1 }, undefined],
-  ['the descriptors', {}, { clients: 1, protocol: 1, replication: 2, controller: 0 }],
+  ['the descriptors', {}, { clients: 1, protocol: 1, nodes: 2, controller: 0, controllerNodes: 0 }],
 ])('lean connections: a follower gets in when clients have used up %s', async (_limit, limits, shares) => {
   const gate = new ConnectionGate(systemClock, logger, shares);
   const rpc = new GrpcRpc(systemClock, logger, { ...limits, gate });
