@@ -1,12 +1,14 @@
 /**
  * Shares Node's thread pool among the disks. Every operation occupies a thread until the device responds, and with four
  * busy threads an fdatasync was delayed by seconds. So each kind of work has a lane with its own threads. One disk gets
- * at most half of a lane, 28 threads in all: a disk that hangs leaves the others as much as it has taken.
+ * at most half of a lane, 28 threads in all: a disk that hangs leaves the others about as much as it has taken.
+ * Each disk also has one thread of each lane for itself, which several hanging disks cannot take.
  *
  * The launcher sets UV_THREADPOOL_SIZE to 64: 56 for the lanes, and 8 for LevelDB, zlib, crypto and host names.
  */
 import { resolve, sep } from 'node:path';
 import { type DiskLane, getOrCreate, JobQueue } from '@moldau/base';
+import { LaneThreads } from './lane-threads.ts';
 
 /** A queue of jobs for the thread pool. A job uses one thread at a time. */
 export type Lane = Pick<JobQueue, 'run'>;
@@ -49,7 +51,7 @@ interface Device {
 
 export class DiskLanes {
   readonly #readThreads: number;
-  readonly #threads = new Map<LaneName, JobQueue>();
+  readonly #threads = new Map<LaneName, LaneThreads>();
   /** By absolute path with a final separator. The longest comes first, because a disk may be mounted within another. */
   readonly #directories: { readonly prefix: string; readonly device: Device }[] = [];
   readonly #devices = new Map<number, Device>();
@@ -77,10 +79,11 @@ export class DiskLanes {
     return getOrCreate(device.lanes, name, () => this.#newLane(device, name));
   }
 
-  /** Returns a lane without a limit, for work that limits itself. Its jobs only count for {@link hanging}. */
+  /** Returns a lane of one thread, for a store. Its jobs count for {@link hanging}. */
   watched(directory: string): Lane {
     const { running } = getOrCreate(this.#watched, directory, () => newDevice(directory));
-    return { run: (job) => timed(running, job) };
+    const queue = new JobQueue(1);
+    return { run: (job) => queue.run(() => timed(running, job)) };
   }
 
   /** Returns the disks whose oldest job has run for at least this time. */
@@ -96,9 +99,11 @@ export class DiskLanes {
 
   #newLane({ running }: Device, name: LaneName): Lane {
     const threadsMax = name === 'read' ? this.#readThreads : 2 * DISK_JOBS_MAX[name];
-    const threads = getOrCreate(this.#threads, name, () => new JobQueue(threadsMax));
-    const own = new JobQueue(Math.min(DISK_JOBS_MAX[name], Math.floor(threadsMax / 2)));
-    return { run: (job) => own.run(() => threads.run(() => timed(running, job))) };
+    const diskJobsMax = Math.min(DISK_JOBS_MAX[name], Math.floor(threadsMax / 2));
+    // Among many disks, one that is busy alone still gets all its jobs.
+    const borrowedMax = (): number => Math.max(threadsMax - this.#devices.size, diskJobsMax - 1);
+    const own = getOrCreate(this.#threads, name, () => new LaneThreads(diskJobsMax, borrowedMax)).addDisk();
+    return { run: (job) => own.run(() => timed(running, job)) };
   }
 }
 

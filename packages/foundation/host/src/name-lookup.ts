@@ -3,19 +3,45 @@
  * end before it. While a name server is silent, each repeated dial would add one more to the queue of the thread pool.
  */
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
-import type { LookupFunction } from 'node:net';
-import { getOrCreate } from '@moldau/base';
+import { isIP, type LookupFunction } from 'node:net';
+import { getOrCreate, JobQueue } from '@moldau/base';
 
+/** Threads that lookups take at most. Node would give them half of its pool, which the disks need. */
+const LOOKUPS_MAX = 6;
+/** Of these, for names whose last lookup was slow. The rest is left to the names that are answered. */
+const SLOW_LOOKUPS_MAX = 4;
+const SLOW_MS = 1_000;
+/** Slow names that are remembered. The oldest is forgotten first. */
+const SLOW_NAMES_MAX = 1_000;
+
+const threads = new JobQueue(LOOKUPS_MAX);
+const slowThreads = new JobQueue(SLOW_LOOKUPS_MAX);
+const slowNames = new Set<string>();
 const running = new Map<string, Promise<LookupAddress[]>>();
 
 /** Returns all addresses of a host. Rejects with the error of the system. */
 export function lookUp(host: string, { family = 0, hints = 0 }: LookupOptions = {}): Promise<LookupAddress[]> {
   const key = `${family} ${hints} ${host}`;
+  const ask = (): Promise<LookupAddress[]> => threads.run(() => askSystem(host, { family, hints }));
+  // Node answers for an address without a thread.
+  if (isIP(host) !== 0) return askSystem(host, { family, hints });
   return getOrCreate(running, key, () =>
-    new Promise<LookupAddress[]>((resolve, reject) => {
-      dns.lookup(host, { family, hints, all: true }, (error, found) => (error ? reject(error) : resolve(found)));
-    }).finally(() => running.delete(key)),
+    (slowNames.has(host) ? slowThreads.run(ask) : ask()).finally(() => running.delete(key)),
   );
+}
+
+function askSystem(host: string, options: LookupOptions): Promise<LookupAddress[]> {
+  const startMs = performance.now();
+  return new Promise((resolve, reject) => {
+    dns.lookup(host, { ...options, all: true }, (error, found) => {
+      slowNames.delete(host);
+      if (performance.now() - startMs >= SLOW_MS) slowNames.add(host);
+      const [oldest] = slowNames;
+      if (oldest !== undefined && slowNames.size > SLOW_NAMES_MAX) slowNames.delete(oldest);
+      if (error) reject(error);
+      else resolve(found);
+    });
+  });
 }
 
 /** {@link lookUp} as the option `lookup` of sockets and requests. */

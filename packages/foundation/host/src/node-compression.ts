@@ -1,5 +1,12 @@
 import zlib from 'node:zlib';
-import { type Compression, ExpansionError, isError, MalformedBytesError, type NativeCodec } from '@moldau/base';
+import {
+  type Compression,
+  ExpansionError,
+  isError,
+  JobQueue,
+  MalformedBytesError,
+  type NativeCodec,
+} from '@moldau/base';
 import { decodeLz4Block } from './lz4-block.ts';
 
 /** Returns a message if this Node lacks zstd, which was added in 22.15; undefined if it has zstd. */
@@ -23,6 +30,10 @@ const CHUNK_BYTES_MIN = 2 * 1024;
  * of the largest size allowed. The system provides only the memory that is written.
  */
 const JOINED_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Jobs in the thread pool, where a flush would wait behind them. The checks of produced batches take five at most. */
+const JOBS_MAX = 8;
+const jobs = new JobQueue(JOBS_MAX);
 
 /** Codecs of Node's zlib, and blocks of LZ4 in WebAssembly. */
 export const nodeCompression: Compression = {
@@ -51,7 +62,7 @@ export const nodeCompression: Compression = {
   compress(codec, bytes, level) {
     const missing = codec === 'zstd' ? zstdMissing() : undefined;
     if (missing !== undefined) return Promise.reject(new Error(missing));
-    return new Promise((resolve, reject) => {
+    return inTurn((resolve, reject) => {
       const done = (error: Error | null, result: Uint8Array): void => {
         if (error === null) resolve(result);
         else reject(error);
@@ -70,8 +81,14 @@ interface Limits {
   readonly chunkBytesMin: number;
 }
 
+function inTurn(
+  start: (resolve: (bytes: Uint8Array) => void, reject: (error: Error) => void) => void,
+): Promise<Uint8Array> {
+  return jobs.run(() => new Promise(start));
+}
+
 function inThread(codec: NativeCodec, bytes: Uint8Array, limits: Limits): Promise<Uint8Array> {
-  return new Promise((resolve, reject) => {
+  return inTurn((resolve, reject) => {
     const options = optionsFor(codec, bytes, limits);
     const done = (error: Error | null, result: Uint8Array): void => {
       if (error === null) resolve(result);

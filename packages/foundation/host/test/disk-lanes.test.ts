@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
-import type { DiskLane } from '@moldau/base';
+import { type DiskLane, deferred } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { DiskLanes } from '../src/disk-lanes.ts';
+import { DiskLanes, type Lane } from '../src/disk-lanes.ts';
 
 /** Queues 20 jobs in each directory, and returns how many of them run before the first one ends. */
 async function running(
@@ -36,9 +36,9 @@ test('disk lanes: the directories of one disk share its lane', async () => {
 });
 
 test.each([
-  [24, [2, 2, 0]],
-  [40, [8, 8, 0]],
-  [64, [8, 8, 0]],
+  [24, [2, 1, 1]],
+  [40, [8, 7, 1]],
+  [64, [8, 7, 1]],
   [72, [8, 8, 8]],
 ])('disk lanes: reads leave the other lanes their threads in a pool of %i', async (poolThreads, counts) => {
   expect(await running(poolThreads, { '/a': 1, '/b': 2, '/c': 3 })).toEqual(counts);
@@ -51,6 +51,28 @@ test.each([
   ['names', 2],
 ] as const)('disk lanes: a disk that hangs takes half of the lane %s', async (lane, count) => {
   expect(await running(64, { '/node': 1, '/node/mounted': 2 }, lane)).toEqual([count, count]);
+});
+
+test.each([2, 3, 4])('disk lanes: a disk works in all lanes while %i others and a store hang', async (count) => {
+  const lanes = new DiskLanes(64);
+  for (let disk = 0; disk <= count; disk++) lanes.addDirectory(`/${disk}`, disk);
+  const names = ['journal', 'checkpoint', 'read', 'bulk', 'names'] as const;
+  const lanesOf = (disk: number) => names.map((name) => lanes.laneOf(`/${disk}`, name));
+  const fill = (all: Lane[], job: () => Promise<unknown>) =>
+    Promise.all(all.flatMap((lane) => Array.from({ length: 20 }, () => lane.run(job))));
+  const healed = deferred<void>();
+  let [threads, done] = [0, 0];
+  const sick = [lanes.watched('/0/store'), ...Array.from({ length: count }, (_, disk) => lanesOf(disk)).flat()];
+  const hanging = fill(sick, () => {
+    threads++;
+    return healed.promise;
+  });
+  const healthy = fill(lanesOf(count), async () => done++);
+  await setImmediate();
+  expect(done).toBe(100);
+  expect(threads).toBeLessThanOrEqual(56);
+  healed.resolve();
+  await Promise.all([hanging, healthy]);
 });
 
 test('disk lanes: a disk is named while a job of it runs', async () => {

@@ -8,6 +8,7 @@ import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { dialAddress, parseAddress, type RpcCloseReason, type Timer } from '@moldau/base';
 import { borrowReads } from '../../borrowed-reads.ts';
+import { lookup } from '../../name-lookup.ts';
 import { type TlsDialer, tlsRejection } from '../../tls/tls-dialer.ts';
 import type { ClientCall, ClientCallEvents } from '../call.ts';
 import { CANCELLED, connectFailure, reasonOfTrailers, UNANSWERED } from '../close-reason.ts';
@@ -86,7 +87,7 @@ export class LeanClientCall implements ClientCall {
 
   #connect(): Socket {
     const { address, dialer } = this.#dial;
-    const plain = connect({ ...parseAddress(dialAddress(address)), noDelay: true });
+    const plain = connect({ ...parseAddress(dialAddress(address)), noDelay: true, lookup });
     const socket = dialer?.secure(plain, parseAddress(address).host, ['h2']) ?? plain;
     const connected = dialer === undefined ? 'connect' : 'secureConnect';
     return socket.once(connected, () => borrowReads(socket, (bytes) => this.#read(bytes)));

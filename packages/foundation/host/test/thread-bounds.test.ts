@@ -1,0 +1,59 @@
+import dns from 'node:dns';
+import { setImmediate } from 'node:timers/promises';
+import zlib from 'node:zlib';
+import { afterEach, expect, test, vi } from 'vitest';
+import { probeAddress } from '../src/grpc/probe.ts';
+import { lookUp } from '../src/name-lookup.ts';
+import { nodeCompression } from '../src/node-compression.ts';
+
+/** Lookups that the stand-in for the system has not answered. */
+const open: { readonly host: string; readonly done: (error: Error) => void }[] = [];
+
+function silenceNameServer(): void {
+  const silent = (host: string, _options: unknown, done: (error: Error) => void) => void open.push({ host, done });
+  vi.spyOn(dns, 'lookup').mockImplementation(silent as unknown as typeof dns.lookup);
+}
+
+async function failAll(before?: () => void): Promise<void> {
+  while (open.length > 0) {
+    before?.();
+    open.shift()?.done(new Error('no answer'));
+    await setImmediate();
+  }
+}
+
+afterEach(async () => {
+  await failAll();
+  vi.restoreAllMocks();
+});
+
+test('thread bounds: slow names take few threads, and leave some to other names', async () => {
+  silenceNameServer();
+  let nowMs = performance.now();
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  const names = Array.from({ length: 40 }, (_, index) => `slow-${index}.invalid`);
+  const first = Promise.allSettled(names.map((name) => lookUp(name)));
+  expect(open).toHaveLength(6);
+  await failAll(() => {
+    nowMs += 5_000;
+  });
+  await first;
+  const second = Promise.allSettled([...names, 'quick.invalid'].map((name) => lookUp(name)));
+  expect(open.map(({ host }) => host)).toEqual([...names.slice(0, 4), 'quick.invalid']);
+  await failAll();
+  await second;
+});
+
+test('thread bounds: repeated probes of a name share one lookup', async () => {
+  silenceNameServer();
+  for (let count = 0; count < 3; count++) expect(await probeAddress('slow.invalid:1', 1)).toBe('silent');
+  expect(open).toHaveLength(1);
+});
+
+test('thread bounds: a flood of compression waits outside the pool', async () => {
+  const gzip = vi.spyOn(zlib, 'gzip');
+  const all = Promise.all(Array.from({ length: 100 }, () => nodeCompression.compress('gzip', new Uint8Array(10), 1)));
+  expect(gzip).toHaveBeenCalledTimes(8);
+  await all;
+  expect(gzip).toHaveBeenCalledTimes(100);
+});
