@@ -1,5 +1,5 @@
 import type { NodeId, Offset } from '@moldau/base';
-import { type BrokerState, brokerDynamicConfig } from '@moldau/metadata';
+import { type BrokerState, brokerDynamicConfig, isDemotedIn } from '@moldau/metadata';
 import type { Partition } from '../partitions/partition.ts';
 import type { RequestContext } from './request-context.ts';
 
@@ -25,11 +25,14 @@ export class ReadReplicas {
   /**
    * Returns the in-sync follower in the consumer's rack that has the offset and is furthest ahead. Returns `undefined`
    * if the consumer should read here: this broker is in that rack itself, or there is no such follower. Only leaders
-   * redirect consumers.
+   * redirect consumers, and never to a demoted broker, which may stay in the ISR.
    */
   choose({ leader }: Partition, offset: Offset): NodeId | undefined {
     if (!this.#isAsked || leader === undefined || this.#isNear(this.#context.nodeId)) return undefined;
-    const near = leader.readableFollowers(offset).filter(({ brokerId }) => this.#isNear(brokerId));
+    const image = this.#context.image();
+    const near = leader
+      .readableFollowers(offset)
+      .filter(({ brokerId }) => this.#isNear(brokerId) && !isDemotedIn(image, brokerId));
     near.sort((left, right) => right.countedEnd - left.countedEnd || left.brokerId - right.brokerId);
     return near[0]?.brokerId;
   }

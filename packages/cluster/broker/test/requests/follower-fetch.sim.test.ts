@@ -1,4 +1,4 @@
-import { type ErrorCode, errorNumber, utf8Decode } from '@moldau/base';
+import { type ErrorCode, errorNumber, present, utf8Decode } from '@moldau/base';
 import { fetch, produce, type RequestInput, type ResponseOf } from '@moldau/kafka-protocol';
 import { readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
@@ -79,6 +79,15 @@ test('follower fetch: the leader sends a consumer to the replica in its rack', a
   const there = await ask(world, 2, { rackId: 'b' });
   expect(there).toMatchObject({ errorCode: 0, preferredReadReplica: -1, highWatermark: 1, logStartOffset: 0 });
   expect(textsOf(there)).toEqual(['x']);
+});
+
+test('follower fetch: the leader sends no consumer to a demoted broker that stays in the ISR', async () => {
+  const [world] = await racks('demoted');
+  const broker = present(world.controller.image.brokers.get(2), 'broker 2');
+  const demotion = { part: 'link', evidence: 'a test', sinceMs: 1, delayMs: 60_000 } as const;
+  world.controller.commit([{ record: { kind: 'brokerState', value: { ...broker, demotion } } }]);
+  await world.until(() => world.broker(1).inspect().image.brokers.get(2)?.demotion !== undefined);
+  expect(await ask(world, 1, { rackId: 'b' })).toMatchObject({ preferredReadReplica: 3 });
 });
 
 test.each<[string, Asked, number, string]>([

@@ -5,7 +5,6 @@ import { checkList, checkNumber, checkObject, checkPartition } from '../checks.t
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { describedMetadata } from '../cluster/described-metadata.ts';
 import { checkTopicNames } from '../cluster/topic-name.ts';
-import { abortable } from '../waiting.ts';
 import { askMetadata, changeCluster } from './admin-calls.ts';
 import { GROWTH_OPTIONS, NEW_TOPIC_OPTIONS } from './admin-option-names.ts';
 import { type AdminOptions, type ChangeOptions, warnOfUnknown } from './admin-options.ts';
@@ -96,7 +95,7 @@ export async function createPartitions(
     outcomes,
   );
   // The next record may then go to a new partition.
-  if (!request.validateOnly) await abortable(source.metadata.refresh(), options.signal);
+  if (!request.validateOnly) await source.metadata.patiently(() => source.metadata.refresh(), options);
 }
 
 export async function listTopics(source: ClientParts, options: AdminOptions): Promise<readonly string[]> {

@@ -94,6 +94,7 @@ export class BrokerCalls {
   #unreachable: MoldauError | undefined;
   /** Time that the last response to a hedged attempt took. */
   #responseMs = 0;
+  #hasReachedBroker = false;
 
   constructor(
     ports: ClientPorts,
@@ -111,6 +112,11 @@ export class BrokerCalls {
     this.protocol = bootstrap.protocol;
     this.#attemptTimeoutMs = attemptTimeoutMs;
     this.#turn = randomInteger(ports.random, 0, 2 ** 16);
+  }
+
+  /** Whether any call has ever succeeded. */
+  get hasReachedBroker(): boolean {
+    return this.#hasReachedBroker;
   }
 
   /** Forgets all brokers, and uses those of another cluster. */
@@ -201,6 +207,7 @@ export class BrokerCalls {
         const response = await (options.isHedged
           ? this.#hedged(ask, channel, avoided, signal)
           : abortable(ask(channel), signal));
+        this.#hasReachedBroker = true;
         this.#silence = undefined;
         this.#unreachable = undefined;
         if (channel.address !== this.#alive) this.#alive = undefined;

@@ -1,4 +1,5 @@
 import {
+  type AbortSignalLike,
   assert,
   errorCodeFromNumber,
   type LeaderEpoch,
@@ -14,8 +15,9 @@ import {
   type TopicInfo,
 } from '@moldau/proto';
 import { errorFromWire, MoldauError } from '../errors.ts';
+import type { PartitionName } from '../partition-name.ts';
 import type { ClientPorts } from '../ports.ts';
-import { backoffMs, delay, within } from '../waiting.ts';
+import { abortable, backoffMs, delay, within } from '../waiting.ts';
 import type { Avoided, BrokerCalls, CallOptions } from './broker-calls.ts';
 import { Lookout } from './lookout.ts';
 
@@ -43,6 +45,7 @@ export interface TopicOptions extends CallOptions {
 
 interface CachedTopic extends KnownTopic {
   readonly leaders: Leader[];
+  readonly isrs: readonly (readonly NodeId[])[];
 }
 
 /** Topic that does not exist according to the brokers. */
@@ -65,6 +68,8 @@ const REFRESH: CallOptions = {
   followsFailover: true,
   isHedged: true,
 };
+/** Time for which refreshes are repeated for a caller that has no retries of its own. */
+const PATIENT_MS = 30_000;
 /** Maximum number of missing topics that are remembered, such as mistyped names. The oldest is removed first. */
 const MISSING_MAX = 1_000;
 
@@ -95,6 +100,8 @@ export class ClusterMetadata {
   /** Topics that this client uses. Each refresh requests them. */
   readonly #wanted = new Set<string>();
   readonly #listeners = new Set<() => void>();
+  /** Brokers that are neither fenced nor demoted, by address. */
+  #healthy: ReadonlyMap<string, NodeId> = new Map();
   #metadataOffset: MetadataOffset = 0;
   /** Offset of the cached metadata. Other responses may have shown a higher one. */
   #cachedOffset: MetadataOffset = 0;
@@ -136,6 +143,17 @@ export class ClusterMetadata {
   leader(topic: string, partition: number): Leader | undefined {
     const leader = this.#topics.get(topic)?.leaders[partition];
     return leader === undefined || leader.address === '' ? undefined : leader;
+  }
+
+  /** Whether the broker at this address is in the ISR, and neither fenced nor demoted. */
+  isHealthyReplica({ topic, partition }: PartitionName, address: string): boolean {
+    const brokerId = this.#healthy.get(address);
+    return brokerId !== undefined && this.#topics.get(topic)?.isrs[partition]?.includes(brokerId) === true;
+  }
+
+  /** Number of partitions that a refresh describes. */
+  get partitionCount(): number {
+    return [...this.#topics.values()].reduce((sum, topic) => sum + topic.partitionCount, 0);
   }
 
   /** Calls the listener after each change of the metadata. Returns a function that removes it. */
@@ -260,6 +278,31 @@ export class ClusterMetadata {
     if (!names.every((name) => this.#topics.has(name) || this.#missing.has(name))) await this.refresh();
   }
 
+  /**
+   * Repeats work that fetches metadata, for a caller that one failed refresh would end. A client that has never reached
+   * its cluster repeats nothing, because its addresses may be wrong.
+   *
+   * @throws MoldauError
+   */
+  async patiently<T>(
+    work: () => Promise<T>,
+    limits: { readonly timeoutMs?: number | undefined; readonly signal?: AbortSignalLike | undefined },
+  ): Promise<T> {
+    const { clock, timers, random, logger } = this.#ports;
+    const { timeoutMs = PATIENT_MS, signal } = limits;
+    const deadlineMs = clock.nowMs() + timeoutMs;
+    for (let attempts = 1; ; attempts++) {
+      try {
+        return await abortable(work(), signal);
+      } catch (err) {
+        const mayPass = err instanceof MoldauError && err.retriable && this.#calls.hasReachedBroker;
+        if (!mayPass || clock.nowMs() >= deadlineMs) throw err;
+        logger.debug('client.metadata_refresh_failed', { err });
+      }
+      await delay(timers, backoffMs(random, attempts), signal);
+    }
+  }
+
   /** Like {@link refresh}, for callers that retry anyway: a failure is only logged. */
   refreshSoon(): void {
     this.refresh().catch((error: unknown) => {
@@ -338,6 +381,8 @@ export class ClusterMetadata {
     this.saw(response.metadataOffset);
     this.#cachedOffset = response.metadataOffset;
     const addresses = new Map(response.brokers.map((broker) => [broker.brokerId, broker.grpcAddress]));
+    const healthy = response.brokers.filter(({ fenced, demotedFor }) => !fenced && demotedFor === undefined);
+    this.#healthy = new Map(healthy.map((broker) => [broker.grpcAddress, broker.brokerId]));
     this.#calls.brokersAre(response.brokers);
     for (const topic of response.topics) this.#mergeTopic(topic, addresses);
     this.#changed();
@@ -364,7 +409,9 @@ export class ClusterMetadata {
       const told = leaders[partition] ?? UNKNOWN_LEADER;
       leaders[partition] = known !== undefined && known.leaderEpoch > told.leaderEpoch ? known : told;
     }
-    this.#topics.set(name, { name, topicId, partitionCount: leaders.length, leaders });
+    const isrs: (readonly NodeId[])[] = [];
+    for (const { partition, isr } of topic.partitions) isrs[partition] = isr;
+    this.#topics.set(name, { name, topicId, partitionCount: leaders.length, leaders, isrs });
   }
 
   #changed(): void {

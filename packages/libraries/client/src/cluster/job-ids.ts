@@ -44,7 +44,10 @@ export async function findJob(
   const limits = () => ({ timeoutMs: Math.ceil(deadlineMs - ports.clock.nowMs()), signal });
   // The job may be in a partition that was added since the last look.
   const late = () => new MoldauError('TIMED_OUT', `no metadata of topic ${topic} within ${timeoutMs} ms`, { topic });
-  if (metadata.topic(topic) !== undefined) await within(ports.timers, metadata.refresh(), { ...limits(), late });
+  if (metadata.topic(topic) !== undefined) {
+    const refreshed = metadata.patiently(() => metadata.refresh(), limits());
+    await within(ports.timers, refreshed, { ...limits(), late });
+  }
   const { partitionCount, topicId } = await metadata.awaitTopic(topic, limits());
   const queries = Array.from({ length: partitionCount }, (_, partition) => ({ topic, partition }));
   const found = await askLeaders(source, queries, {

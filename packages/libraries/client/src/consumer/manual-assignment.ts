@@ -47,7 +47,9 @@ export async function readersForAssignments(
   const readers = new Map<string, PartitionReader>();
   for (const { topic, partition, from, leaderEpoch } of assignments) {
     const partitionsMin = partition === undefined ? Number.POSITIVE_INFINITY : partition + 1;
-    const known = await metadata.awaitTopic(topic, { timeoutMs, missingMs, signal, partitionsMin });
+    const lookUp = () => metadata.awaitTopic(topic, { timeoutMs, missingMs, signal, partitionsMin });
+    // A limit that the application has set holds for silent brokers too.
+    const known = await (missingMs === undefined ? metadata.patiently(lookUp, { signal }) : lookUp());
     const all = Array.from({ length: known.partitionCount }, (_, index) => index);
     for (const each of partition === undefined ? all : [partition]) {
       if (!all.includes(each)) {

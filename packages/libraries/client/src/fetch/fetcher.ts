@@ -44,6 +44,8 @@ interface FetchState {
   leader: Leader | undefined;
   /** Address of the follower that the leader has named for this subscription. */
   follower: string | undefined;
+  /** Whether the metadata has shown that follower as healthy. Until then it may be older than the leader's choice. */
+  wasFollowerHealthy: boolean;
   /** After a follower has failed, the rack is not named until this time, so that the leader serves the records. */
   leaderOnlyUntilMs: number | undefined;
   /** The end that the leader named while the follower was silent. */
@@ -70,6 +72,8 @@ const SILENCE_MS = 5_000;
 const LOOKUP_TIMEOUT_MS = 10_000;
 /** Time for a silent follower to send records that the leader has. It learns of them within a few ms. */
 const FOLLOWER_GRACE_MS = 1_000;
+/** Time between two questions for the leaders' ends, while a follower sends no records of any partition. */
+const FOLLOWER_CHECK_MS = 1_000;
 /** Time at the leader after a follower has failed. Each new attempt may delay records by a silence. */
 const LEADER_ONLY_MS = 30_000;
 
@@ -87,12 +91,15 @@ export class Fetcher {
   #working = false;
   #wakeTimer: Timer | undefined;
   #wakeAtMs = Infinity;
+  #followerCheckAtMs = 0;
   #ended = false;
   /** A reader that has undelivered records waits for its application, not for a broker. */
   readonly #suspects: Suspects = (nowMs) => {
     const awaited = new Set<FetchStream>();
     for (const { stream, reader } of this.#states.values()) if (stream && !reader.hasWaiting) awaited.add(stream);
-    return this.#states.size === 0 ? undefined : [...awaited].flatMap(({ silence }) => silence.suspect(nowMs) ?? []);
+    return this.#states.size === 0
+      ? undefined
+      : [...awaited].flatMap(({ silence }) => silence.suspect(nowMs, this.#source.metadata) ?? []);
   };
 
   constructor(source: LeaderSource, options: FetcherOptions, events: FetcherEvents) {
@@ -118,6 +125,7 @@ export class Fetcher {
         creditBytes: 0,
         leader: undefined,
         follower: undefined,
+        wasFollowerHealthy: false,
         leaderOnlyUntilMs: undefined,
         expectedEnd: -1,
         generation: 0,
@@ -199,9 +207,13 @@ export class Fetcher {
   #work(): void {
     const nowMs = this.#source.ports.clock.nowMs();
     const lookups: FetchState[] = [];
-    const silent: FetchState[] = [];
+    const silent = new Set<FetchState>();
+    const isCheckDue = nowMs >= this.#followerCheckAtMs;
+    if (isCheckDue) this.#followerCheckAtMs = nowMs + FOLLOWER_CHECK_MS;
     for (const state of this.#states.values()) {
       if (state.phase === 'subscribed') this.#checkSubscription(state, nowMs, silent);
+      if (state.phase === 'subscribed') this.#checkFollower(state);
+      if (isCheckDue && awaitsQuietFollower(state, nowMs)) silent.add(state);
       if (state.phase !== 'idle' || state.reader.failure !== undefined || state.reader.hasReceivedAll) continue;
       if (nowMs < state.retryAtMs && this.#leaderEpoch(state) <= state.retryEpoch) this.#wake(state.retryAtMs);
       else if (this.#source.metadata.topic(state.reader.topic) === undefined) this.#awaitTopic(state, nowMs);
@@ -213,7 +225,7 @@ export class Fetcher {
       } else lookups.push(state);
     }
     if (lookups.length > 0) this.#lookUp(lookups);
-    if (silent.length > 0) this.#askForEnds(silent);
+    if (silent.size > 0) this.#askForEnds([...silent]);
   }
 
   #leaderEpoch({ reader }: FetchState): number {
@@ -231,7 +243,7 @@ export class Fetcher {
   }
 
   /** Adds the state to `silent` if its follower has sent nothing for long. */
-  #checkSubscription(state: FetchState, nowMs: number, silent: FetchState[]): void {
+  #checkSubscription(state: FetchState, nowMs: number, silent: Set<FetchState>): void {
     const { metadata } = this.#source;
     const leader = metadata.leader(state.reader.topic, state.reader.partition);
     if (leader !== undefined && state.leader !== undefined && leader.leaderEpoch > state.leader.leaderEpoch) {
@@ -257,9 +269,18 @@ export class Fetcher {
       }
       state.heardMs = nowMs;
       metadata.refreshSoon();
-      if (state.follower !== undefined && !state.reader.hasWaiting) silent.push(state);
+      if (state.follower !== undefined && !state.reader.hasWaiting) silent.add(state);
     }
     this.#wake(state.heardMs + SILENCE_MS);
+  }
+
+  /** Leaves a follower that the cluster has given up. It may be unable to say so itself. */
+  #checkFollower(state: FetchState): void {
+    if (state.follower === undefined) return;
+    const isHealthy = this.#source.metadata.isHealthyReplica(state.reader, state.follower);
+    if (state.wasFollowerHealthy && !isHealthy) this.#avoidFollower(state, 'it is out of sync, fenced or demoted');
+    else this.#wake(this.#followerCheckAtMs);
+    state.wasFollowerHealthy = isHealthy;
   }
 
   /**
@@ -326,7 +347,7 @@ export class Fetcher {
       onClose: (reason) => state.generation === generation && this.#onStreamLost(state, reason),
     });
     metadata.lookout.watch(this.#suspects);
-    this.#wake(nowMs + SILENCE_MS);
+    this.#wake(nowMs + (state.follower === undefined ? SILENCE_MS : FOLLOWER_CHECK_MS));
   }
 
   #onPush(state: FetchState, push: FetchPush, topicId: string): void {
@@ -369,6 +390,7 @@ export class Fetcher {
     this.#source.ports.logger.debug('consumer.reads_from_follower', { topic, partition, brokerId });
     this.#leave(state);
     state.follower = grpcAddress;
+    state.wasFollowerHealthy = this.#source.metadata.isHealthyReplica(state.reader, grpcAddress);
   }
 
   #onFollowerRejected(state: FetchState, { currentLeader, errorCode }: FetchPush): void {
@@ -596,6 +618,14 @@ export class Fetcher {
       this.#workSoon();
     });
   }
+}
+
+/** Whether a reader has all known records, and its follower sends none. A read of old records may take longer. */
+function awaitsQuietFollower({ follower, stream, reader, expectedEnd }: FetchState, nowMs: number): boolean {
+  if (follower === undefined || expectedEnd >= 0 || reader.hasWaiting || reader.awaitsCheck) return false;
+  return (
+    reader.highWatermark >= 0 && reader.receiveOffset >= reader.highWatermark && stream?.silence.isQuiet(nowMs) === true
+  );
 }
 
 /** Brokers that have no transactions yet do not send the last stable offset. */

@@ -112,7 +112,7 @@ export class GroupMembership {
    * @throws what {@link throwFailure} throws, and MoldauError
    */
   async start(): Promise<void> {
-    await this.#topics.look(this.#aborter);
+    await this.#source.metadata.patiently(() => this.#topics.look(this.#aborter), { signal: this.#aborter });
     this.#run(this.#member.start(this.#nowMs()));
     await abortable(this.#started.promise, this.#aborter);
     this.throwFailure();

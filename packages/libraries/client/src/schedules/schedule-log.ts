@@ -69,7 +69,8 @@ export async function findScheduleTopic(
   const topicId = found?.[0]?.topicId;
   const { metadata } = partsOf(client);
   // The client may still know a deleted topic of this name.
-  if (topicId !== undefined && metadata.topic(name)?.topicId !== topicId) await metadata.ask([name]);
+  if (topicId !== undefined && metadata.topic(name)?.topicId !== topicId)
+    await metadata.patiently(() => metadata.ask([name]), { signal });
   return topicId;
 }
 

@@ -79,7 +79,7 @@ export class SharedPartitions {
   #quietTimer: Timer | undefined;
   #isEnded = false;
   readonly #suspects: Suspects = (nowMs) =>
-    this.#active.flatMap((stream) => (stream.isAwaited && stream.silence.suspect(nowMs)) || []);
+    this.#active.flatMap((stream) => (stream.isAwaited && stream.silence.suspect(nowMs, this.#source.metadata)) || []);
 
   constructor(
     source: LeaderSource,
@@ -211,7 +211,7 @@ export class SharedPartitions {
     const stillLeads = [...this.#lanes.keys()].some(
       (partition) => this.#streams.get(metadata.leader(this.#of.topic, partition)?.address ?? '') === stream,
     );
-    if (!stillLeads && stream.silence.suspect(nowMs)) stream.abandon();
+    if (!stillLeads && stream.silence.isQuiet(nowMs)) stream.abandon();
   }
 
   #updateLanes(topic: KnownTopic | undefined): void {

@@ -248,6 +248,54 @@ describe.each(['gRPC', 'Kafka'] as const)('silent brokers over %s', (protocol) =
     expect(Math.max(...firstMs.values()) - movedMs).toBeLessThan(FOLLOW_MS_MAX);
   });
 
+  test.each([12_000, 14_500])('a consumer that was idle for %i ms leaves a leader that is cut off', async (idleMs) => {
+    const world = new GroupWorld(54);
+    await world.open(1);
+    const leader = present(leaderAt(world, 1), 'the leader');
+    const witness = (leader % 3) + 1;
+    let readMs = Infinity;
+    clientMachine(world.world, HOST, (_, ports) => {
+      new Client(ports, { bootstrap: BOOTSTRAP[protocol] })
+        .consumer({ assignments: [{ topic: 't', from: 'earliest' }] })
+        .run(() => {
+          readMs = world.world.nowMs;
+        })
+        .catch((error) => world.world.fail(error));
+    }).start();
+    await world.run(idleMs);
+    FAULTS['reaches only its clients'](world, leader);
+    await world.until(() => leaderAt(world, witness) !== leader, 'a new leader');
+    const movedMs = world.world.nowMs;
+    const bootstrap = BOOTSTRAP[protocol].slice(witness - 1, witness);
+    await world.asAdmin((_, ports) => new Client(ports, { bootstrap }).producer({ value }).send('t', { value: 'x' }));
+    await world.until(() => readMs < Infinity, 'the record');
+    expect(readMs - movedMs).toBeLessThan(FOLLOW_MS_MAX);
+  });
+
+  test('consumers and a worker start although a refresh fails', async () => {
+    const world = new GroupWorld(54);
+    await world.open(1);
+    const served = new Set<string>();
+    clientMachine(world.world, HOST, (_, ports) => {
+      const client = new Client(ports, { bootstrap: BOOTSTRAP[protocol] });
+      const run = async (): Promise<void> => {
+        await client.producer({ value }).send('t', { value: 'x' });
+        for (const id of BROKER_IDS) world.world.network.partition(HOST, brokerHost(id));
+        await Promise.all([
+          client
+            .consumer({ group: 'g', topics: ['t'], autoOffsetReset: 'earliest' })
+            .run(() => void served.add('member')),
+          client.worker('t', { group: 'workers', from: 'earliest' }, () => void served.add('worker')).ready,
+          client.consumer({ assignments: [{ topic: 't', from: 'earliest' }] }).run(() => void served.add('assigned')),
+          sleep(ports, 6_000).then(() => world.world.network.healAll()),
+        ]);
+      };
+      run().catch((error) => world.world.fail(error));
+    }).start();
+    await world.until(() => served.size === 3, 'all programs');
+    expect(served).toEqual(new Set(['member', 'assigned', 'worker']));
+  });
+
   test('a join that waits for its group is not repeated because one broker names a former coordinator', async () => {
     const world = new GroupWorld(54);
     await world.open(1);
@@ -376,7 +424,7 @@ describe.each(['gRPC', 'Kafka'] as const)('silent brokers over %s', (protocol) =
     const [writer, reader] = counted.map(({ counts }) => counts);
     expect(sentCount).toBeGreaterThan(10);
     expect(writer).toEqual({ lookups: 0, produces: sentCount });
-    // Over gRPC, small requests at 750 ms, and whole refreshes at 5 s.
-    expect(reader?.lookups).toBeLessThanOrEqual(protocol === 'Kafka' ? 3 : 18);
+    // Looks at 750 ms, and over gRPC whole refreshes at 5 s.
+    expect(reader?.lookups).toBeLessThanOrEqual(18);
   });
 });

@@ -62,7 +62,7 @@ describe.each(['grpc', 'kafka'] as const)('reads from the own zone, %s', (protoc
       world.network.partition(consumer.host, brokerHost(FOLLOWER));
       const cutMs = world.nowMs;
       await readsFrom(LEADER);
-      expect(world.nowMs - cutMs).toBeLessThan(8_000);
+      expect(world.nowMs - cutMs).toBeLessThan(3_500);
       world.network.healAll();
       await world.runFor(1_000);
       expect(await sources()).toEqual([LEADER]);
@@ -70,6 +70,22 @@ describe.each(['grpc', 'kafka'] as const)('reads from the own zone, %s', (protoc
       await readsAllOnce();
     },
   );
+
+  test.each([
+    ['is frozen', (zones: ZoneWorld) => zones.world.brokers.get(FOLLOWER)?.process.pause()],
+    ['has a hanging disk', (zones: ZoneWorld) => void zones.world.brokers.get(FOLLOWER)?.disk.hang()],
+  ])('a follower that %s is left within a second of its removal from the ISR', async (_, fault) => {
+    const { zones, sources, readsFrom, readsAllOnce } = await reading(protocol, RACK_AWARE);
+    expect(await sources()).toEqual([FOLLOWER]);
+    fault(zones);
+    const topics = () => [...(zones.world.brokers.get(LEADER)?.node?.inspect().image.topics.values() ?? [])];
+    const isr = () => topics().find(({ name }) => name === TOPIC)?.partitions[0]?.isr;
+    await zones.until(() => isr()?.includes(FOLLOWER) === false, 'the removal');
+    const removedMs = zones.world.nowMs;
+    await readsFrom(LEADER);
+    expect(zones.world.nowMs - removedMs).toBeLessThan(1_000);
+    await readsAllOnce();
+  });
 
   test.each([
     ['is killed', (zones: ZoneWorld) => zones.world.brokers.get(FOLLOWER)?.kill()],
