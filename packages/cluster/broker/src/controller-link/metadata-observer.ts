@@ -43,8 +43,10 @@ const ENTRY_BYTES = 64;
  */
 const SILENCE_MS_MAX = 3000;
 const SILENCE_CHECK_MS = 1000;
-/** Time behind the active controller without progress after which the stream moves to another node. */
-const BEHIND_MS_MAX = 1000;
+/** Time behind the active controller after which the stream moves to it. A longer wait would count against this broker. */
+const BEHIND_MS_MAX = 400;
+/** A stream that is behind moves at once if it has missed two of its messages. */
+const BEHIND_SILENCE_MS_MAX = 1000;
 const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 500;
 /** Maximum number of deltas that wait for the next write of the store. Beyond it, the whole image is written. */
@@ -83,7 +85,7 @@ export class MetadataObserver {
   #snapshot: SnapshotLoader | undefined;
   #usedBytes = 0;
   #heardMs = 0;
-  /** Set while the active controller is ahead: the time since when, and the offset that was applied then. */
+  /** Set while the active controller is ahead: the time since when, and the offset that it had committed then. */
   #behind: { readonly sinceMs: number; readonly offset: MetadataOffset } | undefined;
   #committedOffset: MetadataOffset = 0;
   /**
@@ -161,7 +163,7 @@ export class MetadataObserver {
   /**
    * Compares the applied offset with the committed offset of the active controller. If the stream stays behind, it is
    * replaced by one from the active controller. Otherwise this broker would keep its lease through heartbeats but act
-   * on outdated metadata, because the node that sends the metadata is cut off from the quorum.
+   * on outdated metadata, because the node that sends the metadata is cut off from the quorum, or has a slow disk.
    */
   compare(offset: MetadataOffset): void {
     this.#committedOffset = Math.max(this.#committedOffset, offset);
@@ -170,11 +172,11 @@ export class MetadataObserver {
     // The active controller itself sends as fast as it can: one large batch may take long on a slow link.
     const isBest = this.#feedAddress === this.#link.active?.address;
     if (applied >= offset || this.#snapshot !== undefined || isBest) this.#behind = undefined;
-    else if (this.#behind?.offset !== applied) this.#behind = { sinceMs: nowMs, offset: applied };
+    else if (applied >= (this.#behind?.offset ?? 0)) this.#behind = { sinceMs: nowMs, offset };
     if (this.#behind === undefined) return;
     // A stream that was silent already, as that of a lost controller, gets no more time.
-    const isSilent = this.#stream !== undefined && nowMs - this.#heardMs >= BEHIND_MS_MAX + this.#patienceMs();
-    if (!isSilent && nowMs - this.#behind.sinceMs < BEHIND_MS_MAX) return;
+    const isSilent = this.#stream !== undefined && nowMs - this.#heardMs >= BEHIND_SILENCE_MS_MAX + this.#patienceMs();
+    if (!isSilent && nowMs - this.#behind.sinceMs < BEHIND_MS_MAX + this.#patienceMs()) return;
     this.#behind = undefined;
     this.#silentAddress = undefined;
     this.#logger.warn('metadata stream is behind the active controller', { appliedOffset: applied, offset });

@@ -45,10 +45,11 @@ export class FollowerPaces {
     this.#slowMsMax = slowMsMax;
   }
 
-  /** Returns how long acknowledgements may wait for this follower alone. */
-  limitMs(brokerId: NodeId): number {
+  /** Returns how long acknowledgements may wait for this follower alone. What is usual for a demoted one is no excuse. */
+  limitMs(brokerId: NodeId, isDemoted = false): number {
     const slowMsMax = this.#slowMsMax();
     if (slowMsMax === 0) return Number.POSITIVE_INFINITY;
+    if (isDemoted) return slowMsMax;
     const { typicalMs = 0, peakMs } = this.#pace(brokerId);
     return Math.max(slowMsMax, TOLERANCE * Math.max(typicalMs, peakMs, this.#stallPeakMs));
   }

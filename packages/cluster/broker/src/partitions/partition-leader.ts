@@ -416,7 +416,8 @@ export class PartitionLeader {
     const { brokerId } = this.#straggler;
     const follower = brokerId === undefined ? undefined : this.#followers.get(brokerId);
     if (brokerId === undefined || follower === undefined || this.#proposal !== undefined) return undefined;
-    const limitMs = this.#paces.limitMs(brokerId);
+    const isDemoted = this.#demotionOf(brokerId) !== 'none';
+    const limitMs = this.#paces.limitMs(brokerId, isDemoted);
     if (this.#straggler.waitedMs(nowMs) < limitMs || nowMs < this.#restUntilMs) return undefined;
     if (follower.brokerEpoch === undefined && nowMs - this.#startedMs < SUBSCRIBE_MS_MAX) return undefined;
     // Another running replica that is outside may have left for the same reason, also under an earlier leader.
@@ -426,14 +427,15 @@ export class PartitionLeader {
       brokers(id)?.fenced === false &&
       this.#demotionOf(id) === 'none';
     const staying = this.#isr.filter((id) => id !== brokerId);
-    const isKnownSick = this.#demotionOf(brokerId) !== 'none' && this.#isEnough(staying);
+    const isKnownSick = isDemoted && this.#isEnough(staying);
     if (!isKnownSick && (this.#replicas.some(isOutside) || !this.#isSafe(staying))) return undefined;
     if (this.#propose({ staying, joining: [] }, brokers) === undefined) return undefined;
     follower.wasSlow = true;
     const isNew = this.#paces.left(brokerId, nowMs);
-    const cause =
-      `acknowledgements waited ${secondsText(limitMs)} for it alone (replica.slow.time.max.ms); ` +
-      `it may return ${secondsText(this.#paces.returnDelayMs(brokerId))} after its next report`;
+    const when = isDemoted
+      ? 'when its broker is reinstated'
+      : `${secondsText(this.#paces.returnDelayMs(brokerId))} after its next report`;
+    const cause = `acknowledgements waited ${secondsText(limitMs)} for it alone (replica.slow.time.max.ms); it may return ${when}`;
     this.#proposedChanges = [{ brokerId, hasJoined: false, cause, isSlow: true }];
     return { brokerId, cause, isNew };
   }
@@ -555,7 +557,8 @@ export class PartitionLeader {
   }
 
   #isKeptOut(brokerId: NodeId): boolean {
-    return brokerId !== this.#nodeId && this.#demotionOf(brokerId) === 'all';
+    const scope = brokerId === this.#nodeId ? 'none' : this.#demotionOf(brokerId);
+    return scope === 'all' || (scope === 'leading' && this.#followers.get(brokerId)?.wasSlow === true);
   }
 
   /** Whether these members can do without a slow follower. */

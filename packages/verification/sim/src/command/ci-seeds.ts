@@ -24,8 +24,9 @@ const ONCE_FAILED: readonly Seed[] = [
   // They have found a false deletion by stale metadata, a lost answer about a duplicate, and a late acknowledgement.
   ...[154, 389, 480].map((seed) => ({ seed, hasJobs: true })),
   // A hanging controller disk beside a killed unit, lost large packets, lost responses to the heartbeats of all brokers
-  // and of one, and markers that waited for a demoted leader.
-  ...[3, 7, 13, 22, 33].map((seed) => ({ seed, isLasting: true })),
+  // and of one, and markers that waited for a demoted leader. Then a single cut link, metadata from a controller with a slow
+  // disk, and a demoted follower whose slowness had become usual.
+  ...[3, 7, 13, 22, 33, 70, 159, 163].map((seed) => ({ seed, isLasting: true })),
 ];
 
 /** The fixed seeds that follow the ordinary ones. */
