@@ -80,11 +80,11 @@ function logOffsets({ log }: Partition): Offsets {
   return { logStart, lastStableOffset, highWatermark, compactableEnd };
 }
 
-/** Without a manifest the copy counts as empty, if the log has all records. @throws HistoryUnavailable */
+/** @throws HistoryUnavailable */
 function bucketOffsets(replica: Partition): Offsets {
-  const { manifest, startOffset } = replica.history;
-  if (startOffset === undefined) throw new HistoryUnavailable('the leader has not read its state yet');
-  const { start = startOffset, stableEnd = startOffset, compactedEnd = 0 } = manifest ?? {};
+  const { manifest } = replica.history;
+  if (manifest === undefined) throw new HistoryUnavailable('the leader has not read its state yet');
+  const { start, stableEnd, compactedEnd } = manifest;
   const local = logOffsets(replica);
   const end = Math.min(stableEnd, local.lastStableOffset);
   const compactableEnd = Math.max(compactedEnd, local.compactableEnd);

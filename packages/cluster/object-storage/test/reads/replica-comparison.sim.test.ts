@@ -1,3 +1,5 @@
+import { TIER_STATE_TOPIC } from '@moldau/metadata';
+import { ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { ForkWorld } from '../backups/forks/fork-world.ts';
 import { EVICTING, numbered } from '../support/tiered-world.ts';
@@ -84,3 +86,36 @@ test.each(['-2', '3000'])(
     expect(world.led.history.manifest?.cleanableEnd).toBeGreaterThan(0);
   },
 );
+
+test('replica comparison: a new leader that cannot learn what the bucket has makes the result unknown', async () => {
+  const world = await ForkWorld.tiered('no manifest');
+  await world.write(numbered(30));
+  await world.uploaded();
+  world.controller.intercept(ControllerService.confirmKeeper, () => new Promise(() => undefined));
+  world.moveCoordinators(TIER_STATE_TOPIC);
+  await world.moveLeader(2);
+  expect(await compare(world)).toMatchObject({ result: 'unknown', unknown: [], bucketUnknown: expect.any(String) });
+  world.controller.intercept(ControllerService.confirmKeeper, undefined);
+  await world.uploaded();
+  expect(await compare(world)).toMatchObject({ result: 'same', bucket: { endOffset: 30n } });
+});
+
+test('replica comparison: the steps that upload a queue again keep its old waiting jobs', async () => {
+  const world = await ForkWorld.newest('queue again');
+  const usual = { 'queue.groups': 'q', 'retention.ms': '1000', 'remote.storage.enable': 'true' };
+  await world.configure({ ...usual, 'queue.id.window.ms': '1000' });
+  await world.write(numbered(30));
+  await world.evicted();
+  await world.configure({ 'retention.ms': '-1', 'retention.bytes': '-1' });
+  await world.run(5000);
+  expect(await compare(world)).toMatchObject({ bucket: { startOffset: 0n, onlyEndOffset: 0n } });
+  await world.configure({
+    'queue.groups': '',
+    'remote.storage.enable': 'false',
+    'remote.log.delete.on.disable': 'true',
+  });
+  await world.run(5000);
+  await world.configure(usual);
+  await world.evicted();
+  expect(await world.read()).toEqual(numbered(30));
+});

@@ -7,7 +7,7 @@ import type { JsonError } from '../../output/json.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 
 const BUCKET_REMEDY =
-  'if the bucket is wrong, upload the topic again: set local.retention.ms=-2 and local.retention.bytes=-2 now, so that nothing more is evicted. When the replicas of all its partitions agree and no offsets are only in the bucket, set remote.storage.enable=false with remote.log.delete.on.disable=true, and then set all four back';
+  'if the bucket is wrong, upload the topic again: set local.retention.ms=-2 and local.retention.bytes=-2 now, so that nothing more is evicted. When the replicas of all its partitions agree and no offsets are only in the bucket, set remote.storage.enable=false with remote.log.delete.on.disable=true, and then set all four back. A topic with queues also needs retention.ms=-1 and retention.bytes=-1 from now on, and an empty queue.groups while tiering is off';
 
 /** Prints a row for each partition. The examples and reasons follow below the table. */
 export async function showComparisons(
