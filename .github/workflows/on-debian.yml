@@ -39,7 +39,7 @@ jobs:
         run: |
           apt-get -q update
           apt-get -q -y --no-install-recommends install \
-            docker.io iproute2 maven openjdk-17-jdk-headless procps python3-venv systemd tini zstd
+            docker.io iproute2 maven nftables openjdk-17-jdk-headless procps python3-venv systemd tini zstd
 
       - uses: actions/checkout@v5
         with:
