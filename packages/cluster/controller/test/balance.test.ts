@@ -8,7 +8,7 @@ import { alterConfigs } from '../src/managers/configs.ts';
 import { alterPartitionReassignments } from '../src/managers/reassignments.ts';
 import { countPartitions } from '../src/managers/replication.ts';
 import { createTopics } from '../src/managers/topics.ts';
-import { apply, cluster, context, rejected } from './images.ts';
+import { apply, cluster, context, demote, rejected } from './images.ts';
 
 function alter(image: ClusterImage, name: string, value: string, brokerId?: number) {
   const of =
@@ -66,6 +66,10 @@ describe('balance step', () => {
     const down = fence(automatic(), 2);
     const back = apply(down, unfenceBroker(down, 2));
     expect(balanceStep(back, context())).toEqual({ state: 'paused', reason: 'partitions are under-replicated' });
+  });
+
+  test('it pauses while a broker is demoted', () => {
+    expect(balanceStep(demote(automatic(), 4), context())).toEqual({ state: 'paused', reason: 'broker 4 is demoted' });
   });
 
   test('it moves nothing onto a cordoned broker', () => {

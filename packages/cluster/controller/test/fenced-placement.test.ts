@@ -3,7 +3,7 @@ import { type MetadataRecord, NewTopic } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { fenceBroker, unfenceBroker } from '../src/managers/brokers.ts';
 import { createPartitions, createTopics } from '../src/managers/topics.ts';
-import { apply, cluster, context, registration, state } from './images.ts';
+import { apply, cluster, context, demote, registration, state } from './images.ts';
 
 /** Returns a cluster with one broker for each rack, from broker 1 on. */
 function clusterOf(racks: readonly string[], fenced: readonly number[]): ClusterImage {
@@ -69,4 +69,13 @@ test.each([
   [[2], { 'min.insync.zones': '2' }, /^$/],
 ])('placement: with %j fenced, the active brokers must meet %j', (fenced, configs, message) => {
   expect(create(clusterOf(['a', 'a', 'b'], fenced), configs).message).toMatch(message);
+});
+
+test.each([
+  ['no replica while the others are enough', ['a', 'b', 'c', 'a'], 0],
+  ['replicas if the others are too few', ['', '', ''], 4],
+  ['replicas if its zone would be missing', ['a', 'b', 'c', 'c'], 4],
+])('placement: a demoted broker gets %s', (_, racks, count) => {
+  const partitions = partitionsOf(create(demote(clusterOf(racks, []), 1)).image);
+  expect(partitions.filter(({ replicas }) => replicas.includes(1))).toHaveLength(count);
 });

@@ -2,6 +2,7 @@ import { RequestError } from '@moldau/base';
 import { applyBatch, type ClusterImage, EMPTY_IMAGE } from '@moldau/metadata';
 import type { MetadataRecord, RegisterBrokerRecord } from '@moldau/proto';
 import { SimRandom } from '@moldau/sim-host';
+import { setDemotion } from '../src/managers/brokers.ts';
 import type { DecisionContext } from '../src/managers/decision.ts';
 
 const random = new SimRandom('managers');
@@ -38,6 +39,10 @@ export function state(image: ClusterImage, brokerId: number, fenced: boolean): M
   return {
     record: { kind: 'brokerState', value: { brokerId, brokerEpoch, fenced, shuttingDown: false, demotion: undefined } },
   };
+}
+
+export function demote(image: ClusterImage, brokerId: number): ClusterImage {
+  return apply(image, setDemotion(image, brokerId, { part: 'link', evidence: '', sinceMs: 1, delayMs: 2_000 }));
 }
 
 /** An image with the unfenced brokers 1 to `count`. */

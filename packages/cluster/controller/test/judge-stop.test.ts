@@ -3,7 +3,7 @@ import { type MetadataRecord, PartitionRecord } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import type { VoterState } from '../src/quorum-node.ts';
 import { judgeStop, type StopVerdict } from '../src/stops/judge-stop.ts';
-import { apply, cluster, registration } from './images.ts';
+import { apply, cluster, demote, registration, state } from './images.ts';
 
 interface Shape {
   readonly replicas: readonly number[];
@@ -30,7 +30,7 @@ function imageOf({
     record: { kind: 'config', value: { resourceType: 'topic', resourceName: 't', name, value: String(value) } },
   });
   const placed = replicas.map((brokerId) => ({ brokerId, directoryId: '', incarnationId: '' }));
-  const state = { topicId: 'id', replicas: placed, isr, leader: isr[0] ?? -1, ...moves };
+  const fields = { topicId: 'id', replicas: placed, isr, leader: isr[0] ?? -1, ...moves };
   return apply(cluster(0), [
     ...RACKS.map(
       (rack, index): MetadataRecord => ({
@@ -41,7 +41,7 @@ function imageOf({
     ...Array.from(
       { length: partitions },
       (_, partition): MetadataRecord => ({
-        record: { kind: 'partition', value: PartitionRecord.create({ ...state, partition }) },
+        record: { kind: 'partition', value: PartitionRecord.create({ ...fields, partition }) },
       }),
     ),
     config('min.insync.replicas', minIsr),
@@ -178,4 +178,15 @@ describe('may stop', () => {
     expect(reasons).toHaveLength(21);
     expect(reasons.at(-1)).toBe('and 480 more partitions');
   });
+});
+
+test.each([
+  [[2], no(`${UNDER}: broker 2 is demoted`)],
+  [[1], YES],
+  [[1, 2], YES],
+])('may stop: a healthy broker does not rely on the demoted members %j of an ISR', (demoted, verdict) => {
+  const replicas = [3, 1, 2];
+  const running = replicas.reduce((image, id) => apply(image, [state(image, id, false)]), imageOf({ replicas }));
+  const image = demoted.reduce(demote, running);
+  expect(judgeStop({ nodeId: 1, image, voters: [], reserved: new Set() })).toEqual(verdict);
 });

@@ -31,6 +31,8 @@ export function balanceStep(image: ClusterImage, context: DecisionContext): Bala
   // Moves would compete with the recovery, and a plan without the missing broker would be undone at its return.
   const down = [...image.brokers.values()].find((broker) => !isActive(broker));
   if (down !== undefined) return { state: 'paused', reason: `broker ${down.brokerId} is not running` };
+  const demoted = [...image.brokers.values()].find(({ demotion }) => demotion !== undefined);
+  if (demoted !== undefined) return { state: 'paused', reason: `broker ${demoted.brokerId} is demoted` };
   const { underReplicated, reassigning } = countPartitions(image);
   if (underReplicated > 0) return { state: 'paused', reason: 'partitions are under-replicated' };
   if (reassigning > 0) return { state: 'waiting' };

@@ -329,7 +329,16 @@ function placementBrokers(
   }
   // Placement takes the brokers without a rack for one more rack, but they add no zone.
   const inZones = brokers.filter(({ rack }) => rack !== '');
-  return { brokers: minimum.minInsyncZones > 1 && countDomains(inZones) >= replicationFactor ? inZones : brokers };
+  const candidates = minimum.minInsyncZones > 1 && countDomains(inZones) >= replicationFactor ? inZones : brokers;
+  return { brokers: withoutDemoted(candidates, replicationFactor) };
+}
+
+/** A placement outlasts a demotion, so demoted brokers are left out only if that costs no replica and no rack. */
+function withoutDemoted(brokers: readonly BrokerState[], replicationFactor: number): readonly BrokerState[] {
+  const healthy = brokers.filter(({ demotion }) => demotion === undefined);
+  const rackCount = (some: readonly BrokerState[]): number =>
+    Math.min(replicationFactor, new Set(some.map(({ rack }) => rack)).size);
+  return countDomains(healthy) >= replicationFactor && rackCount(healthy) === rackCount(brokers) ? healthy : brokers;
 }
 
 /** @throws RequestError when a partition with only these brokers in its ISR would accept no records */

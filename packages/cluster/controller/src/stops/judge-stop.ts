@@ -7,6 +7,7 @@
  * ever. The node then waits only for all other members, which is the best that the group can reach, and is warned.
  *
  * Doubt means no. A silent node may only be slow, so it does not count for others, and is judged as if it ran.
+ * Nor does a demoted broker count, which may stay in an ISR until a record waits for it.
  */
 import type { NodeId } from '@moldau/base';
 import {
@@ -16,6 +17,7 @@ import {
   effectiveMinIsr,
   type InSyncMinimum,
   inSyncMinimum,
+  isDemotedIn,
   isReassigning,
   meetsMinimum,
   originReplicas,
@@ -59,14 +61,17 @@ export function judgeStop(question: StopQuestion): StopVerdict {
   const unit = stopping.length > 1 ? `unit ${domainsIn(image)(nodeId)}` : undefined;
   const reasons: string[] = [];
   const warnings: string[] = [];
+  // Two demoted brokers that need a restart must not wait for each other.
+  const isHealthy = !stopping.some((id) => isDemotedIn(image, id));
   for (const group of groupsOf(question, stopping)) {
-    const left = group.inSync.filter((id) => !stopping.includes(id) && !reserved.has(id));
+    const isDemoted = (id: NodeId): boolean => isHealthy && group.role === 'broker' && isDemotedIn(image, id);
+    const left = group.inSync.filter((id) => !stopping.includes(id) && !reserved.has(id) && !isDemoted(id));
     const harm = group.harm(left);
     if (harm === undefined) continue;
     const awaited = group.members.filter((id) => !stopping.includes(id) && !left.includes(id));
-    const causes = awaited.map(
-      (id) => `${group.role} ${id} ${reserved.has(id) ? 'has reserved a stop' : 'is not in sync'}`,
-    );
+    const stateOf = (id: NodeId): string =>
+      reserved.has(id) ? 'has reserved a stop' : group.inSync.includes(id) ? 'is demoted' : 'is not in sync';
+    const causes = awaited.map((id) => `${group.role} ${id} ${stateOf(id)}`);
     if (causes.length > 0) reasons.push(`${group.name} would ${harm}: ${causes.join(', ')}`);
     else warnings.push(`${group.name} will ${harm} while ${unit ?? `${group.role} ${nodeId}`} is down`);
   }
