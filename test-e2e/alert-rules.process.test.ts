@@ -106,6 +106,8 @@ const CASES: Readonly<Record<string, Case>> = {
     minutes: 1,
   }),
   MoldauBrokerDemoted: found('broker-demoted'),
+  MoldauDiskStalled: found('disk-stalled'),
+  MoldauControllerSick: found('voter-stalled'),
   MoldauBrokerFlapping: found('broker-flapping'),
   MoldauDiskFillingUp: found('disk-filling'),
   MoldauDiskFull: threshold('moldau_log_free_bytes', { good: 1, bad: 0, minutes: 1 }),

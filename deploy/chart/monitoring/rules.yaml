@@ -116,6 +116,22 @@ groups:
         annotations:
           summary: "Broker {{ $labels.name }} is demoted, because its disk, network or process stalls."
           description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
+      - alert: MoldauDiskStalled
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="disk-stalled"}[3m]))
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A disk of broker {{ $labels.name }} stalls, and other brokers cannot take over."
+          description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
+      - alert: MoldauControllerSick
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind=~"voter-stalled|voter-silent|voter-unreachable"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Controller {{ $labels.name }} does not answer, or its disk stalls."
+          description: "`moldau why` tells why, and what to do."
       - alert: MoldauBrokerFlapping
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="broker-flapping"}[3m]))
         for: 5m

@@ -453,7 +453,15 @@ function wireRequests(
 function wireMonitoring(
   { ports, logger, config, directories }: Basics,
   parts: Parts<
-    'timeline' | 'workReports' | 'coordinators' | 'storageCoordination' | 'tiering' | 'replicas' | 'requests' | 'share'
+    | 'timeline'
+    | 'workReports'
+    | 'coordinators'
+    | 'storageCoordination'
+    | 'tiering'
+    | 'replicas'
+    | 'requests'
+    | 'share'
+    | 'witness'
   >,
 ): Parts<'lag' | 'series' | 'problems'> {
   const { timeline, workReports, coordinators, storageCoordination, tiering, replicas, requests, share } = parts;
@@ -473,7 +481,14 @@ function wireMonitoring(
   });
   const reportRates = new ReportRates();
   series.addSource(() => reportRates.step(workReports.running));
-  const broker = { ...view, groups, transactions, storageCoordinator: storageCoordination.coordinator, tiering };
+  const broker = {
+    ...view,
+    groups,
+    transactions,
+    storageCoordinator: storageCoordination.coordinator,
+    tiering,
+    witness: parts.witness,
+  };
   return { lag, series, problems: new BrokerProblems({ ports, broker, series, timeline, workReports }) };
 }
 

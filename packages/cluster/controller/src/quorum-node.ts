@@ -7,7 +7,7 @@ import type {
   NodeId,
   RpcHandler,
 } from '@moldau/base';
-import type { FeatureRange } from '@moldau/proto';
+import type { ClusterProblem, FeatureRange } from '@moldau/proto';
 import type { Entry, FollowerStatus, Raft, Replica, ReplicaKey, RoleName } from '@moldau/raft';
 
 /** One node's view of the quorum. */
@@ -47,6 +47,8 @@ export interface QuorumNode {
   readonly directoryId: DirectoryId;
   /** Problems of the other nodes: they belong to another cluster, or use another protocol version. */
   readonly complaint: string | undefined;
+  /** What is wrong with the disk of this node. */
+  readonly problems: readonly ClusterProblem[];
   /** The Raft state machine, read-only. Undefined until it runs. */
   readonly machine: Pick<Raft, 'status' | 'entryAt' | 'termAt' | 'followers' | 'isOverdue'> | undefined;
   /** Whether this node has everything that its leader has committed. */

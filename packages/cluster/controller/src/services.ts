@@ -110,7 +110,7 @@ export function controllerHandlers(
     decided(service.setDelegationTokenExpiry, (image, request) =>
       setDelegationTokenExpiry(image, request, ports.clock.wallMs()),
     ),
-    ...controller.timeline.handlers(() => requireLeading(controller)),
+    ...controller.timeline.handlers(quorum, () => requireLeading(controller)),
     streamHandler(service.heartbeat, (stream) => controller.heartbeats(stream)),
     streamHandler(service.followMetadata, (stream) => controller.follow(stream)),
     unaryHandler(service.describeQuorum, async (_, { clientId }) => {

@@ -21,6 +21,8 @@ export interface BrokerView {
   readonly link: ControllerLink;
   readonly replicas: Replicas;
   readonly directories: { readonly online: readonly DataDirectory[] };
+  /** Tells the recent stall of a data directory, if it is too long. */
+  readonly witness: { diskStallMs(path: string): number | undefined };
   readonly groups: Groups;
   readonly transactions: { readonly shards: Iterable<TransactionShard> };
   /** Counts the jobs of the queues whose state this broker coordinates. */

@@ -1,6 +1,6 @@
 import { errorNumber } from '@moldau/base';
 import { METADATA_VERSION_DEFAULT } from '@moldau/metadata';
-import { ApiService } from '@moldau/proto';
+import { ApiService, ClusterProblem } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { Collector, jsonOf } from './run-command.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
@@ -89,6 +89,16 @@ describe('cluster', () => {
     const detail = '3 active; broker 2 is demoted: its disk hangs';
     expect(jsonOf(health.out).items).toContainEqual({ check: 'brokers', ok: false, detail });
     expect((await cluster.run(['broker', 'list'])).out).toMatch(/^ *2 .*demoted/m);
+  });
+
+  test('sick disk: health fails and names it, also without a demotion', async () => {
+    const cluster = withTopics();
+    cluster.problems = ['disk-stalled', 'group-behind'].map((kind) =>
+      ClusterProblem.create({ kind, summary: kind, cause: 'why' }),
+    );
+    const health = await cluster.run(['cluster', 'health', '-o', 'json']);
+    expect(health.code).toBe(3);
+    expect(jsonOf(health.out).items).toContainEqual({ check: 'sick-parts', ok: false, detail: 'disk-stalled: why' });
   });
 
   test('offline data directory: health fails; replace-directory asks first and names the lost records', async () => {

@@ -3,6 +3,8 @@ import { Client, type NodeClientOptions } from '@moldau/client';
 import { NodeRandom, NodeTimers, nodeCompression, nodeCrypto, pinoLogger, systemClock } from '@moldau/host';
 import {
   ApiService,
+  type ClusterProblem,
+  DescribeProblemsResponse,
   type FetchRequest,
   type ListOffsetsRequest,
   type MetadataRequest,
@@ -43,6 +45,7 @@ export class ScriptedCluster {
   fencedBroker = false;
   /** The evidence for which broker 2 is demoted. */
   demotedFor: string | undefined;
+  problems: readonly ClusterProblem[] = [];
   readonly cordoned = new Set<number>();
   /** The configs that are described; undefined: `onChange` answers. */
   configs: readonly { readonly name: string; readonly value: string }[] | undefined;
@@ -133,6 +136,8 @@ export class ScriptedCluster {
         );
         return { logDirs, replicas };
       }
+      case ApiService.describeProblems.path:
+        return DescribeProblemsResponse.create({ problems: this.problems });
       case ApiService.countRecords.path:
         throw new RpcError({ code: 'unimplemented', message: 'as an older broker' });
       case ApiService.describeTraffic.path:

@@ -94,27 +94,33 @@ export class DiskWatch {
    * Called periodically. Returns the directory that has stalled most.
    *
    * @param online the paths that count. The replicas of the others are offline already
-   * @param tick.tests whether all directories are tested, also without a stall
+   * @param tick.tests the directories that are tested: all, those whose other work stalls, or none
    */
   tick(
     online: readonly string[],
-    tick: { readonly elapsedMs: number; readonly limitMs: number; readonly tests: boolean },
+    tick: { readonly elapsedMs: number; readonly limitMs: number; readonly tests: 'all' | 'stalled' | 'none' },
   ): { readonly path: string; readonly stalledMs: number } {
     let worst = { path: '', stalledMs: 0 };
     for (const directory of this.#directories) {
       const { path, flushes, reads, others } = directory;
       for (const operations of [flushes, reads, others]) operations.tick(tick);
       if (!online.includes(path)) continue;
-      const stalledMs = Math.max(flushes.meter.stalledMs, reads.meter.stalledMs);
+      const stalledMs = this.stalledMs(path);
       if (stalledMs > worst.stalledMs) worst = { path, stalledMs };
-      if (directory.test !== undefined) continue;
+      if (directory.test !== undefined || tick.tests === 'none') continue;
       directory.pausedMs += tick.elapsedMs;
-      const isWanted = tick.tests || others.meter.waitedMs >= longWaitMs(tick.limitMs);
+      const isWanted = tick.tests === 'all' || others.meter.waitedMs >= longWaitMs(tick.limitMs);
       // A test that ends would count as progress of a flush that still waits.
       if (isWanted && flushes.count === 0 && directory.pausedMs >= TEST_PAUSE_MS)
         directory.test = this.#test(directory).catch(this.#stopProcess);
     }
     return worst;
+  }
+
+  /** Returns for how long flushes or reads of this data directory have stalled lately. */
+  stalledMs(path: string): number {
+    const directory = this.#directories.find((each) => each.path === path);
+    return directory === undefined ? 0 : Math.max(directory.flushes.meter.stalledMs, directory.reads.meter.stalledMs);
   }
 
   /** Resolves when the tests in progress have ended. */

@@ -1,5 +1,5 @@
 import type { MetadataOffset, NodeId, Ports, RpcHandler } from '@moldau/base';
-import { type ClusterImage, longWaitMs, StallMeter } from '@moldau/metadata';
+import { type ClusterImage, longWaitMs, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
 import type { HeartbeatResponse, Stalls } from '@moldau/proto';
 import type { DiskWatch } from './disk-watch.ts';
 import { PeerPings } from './peer-pings.ts';
@@ -54,6 +54,12 @@ export class Witness {
     return stallLimitMs === 0 ? Number.POSITIVE_INFINITY : longWaitMs(stallLimitMs);
   }
 
+  /** Returns the recent stall of a data directory if it has reached the limit. */
+  diskStallMs(path: string): number | undefined {
+    const stalledMs = this.#context.disks.stalledMs(path);
+    return stalledMs >= (this.#tests.stallLimitMs || REPORTED_STALL_MS) ? stalledMs : undefined;
+  }
+
   handler(): RpcHandler {
     return this.#pings.handler();
   }
@@ -79,6 +85,8 @@ export class Witness {
       else this.#awaited.delete(brokerId);
     }
     const { stallLimitMs } = this.#tests;
+    // Without demotions, a disk that stalls is still reported as a problem.
+    if (stallLimitMs === 0) this.#context.disks.tick([], { elapsedMs, limitMs: REPORTED_STALL_MS, tests: 'none' });
     this.#stalls = stallLimitMs === 0 ? undefined : this.#measure({ elapsedMs, limitMs: stallLimitMs });
     const coarse = this.#stalls === undefined ? '' : coarseText(this.#stalls, stallLimitMs * STEP_SHARE);
     if (coarse === this.#announced) return;
@@ -97,7 +105,7 @@ export class Witness {
     if (offset > this.#appliedOffset) this.#metadata.progressed();
     this.#appliedOffset = offset;
     this.#metadata.tick(metadata.lag > 0, tick);
-    const disk = disks.tick(onlinePaths(), { ...tick, tests: this.#tests.testsDisks });
+    const disk = disks.tick(onlinePaths(), { ...tick, tests: this.#tests.testsDisks ? 'all' : 'stalled' });
     const peers = this.#pings.tick(brokers, this.#tests, tick.elapsedMs);
     const metadataMs = this.#metadata.stalledMs;
     if (disk.stalledMs + metadataMs + peers.length + this.#awaited.size === 0) return undefined;

@@ -13,7 +13,7 @@ async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
     expect(file.read(now, new Uint8Array())).toBe(reads[now]?.promise);
     for (const [index, read] of reads.entries()) if (index + ticksOf(index) <= now) read.resolve(0);
     await Promise.resolve();
-    worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: false });
+    worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
   }
   return worst.stalledMs;
 }

@@ -6,6 +6,7 @@ const TERM = 1;
 
 /** A quorum of one voter without Raft and without a disk. It commits at the end of the turn, or when it is told to. */
 export class InstantQuorum implements QuorumNode {
+  readonly problems: QuorumNode['problems'] = [];
   readonly clusterId: ClusterId;
   readonly directoryId = 'QQQQQQQQQQQQQQQQQQQQQA';
   readonly complaint = undefined;

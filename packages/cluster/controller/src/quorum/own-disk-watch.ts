@@ -1,4 +1,6 @@
-import { StallMeter } from '@moldau/metadata';
+import { durationText, type NodeId } from '@moldau/base';
+import { problemOf, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
+import type { ClusterProblem } from '@moldau/proto';
 import type { RaftLimits } from '@moldau/raft';
 
 /**
@@ -27,4 +29,20 @@ export class OwnDiskWatch {
     this.#meter = new StallMeter();
     return true;
   }
+}
+
+/** Returns the problem of a voter whose write takes too long. To the leader, such a voter seems to be down. */
+export function ownDiskProblems(
+  { nodeId, directory }: { readonly nodeId: NodeId; readonly directory: string },
+  { waitedMs, patienceMs, wallMs }: Readonly<Record<'waitedMs' | 'patienceMs' | 'wallMs', number>>,
+): ClusterProblem[] {
+  if (waitedMs < REPORTED_STALL_MS + patienceMs) return [];
+  return [
+    problemOf('voter-stalled', {
+      summary: `the disk of controller ${nodeId} stalls`,
+      cause: `its directory ${directory} has kept a write waiting for ${durationText(waitedMs)}`,
+      sinceMs: Math.round(wallMs - waitedMs),
+      nodeIds: [nodeId],
+    }),
+  ];
 }

@@ -35,7 +35,7 @@ import { describeVoters, type Introduction, type VoterAddress } from './formatio
 import { FormationRunner } from './formation-runner.ts';
 import { fetchIntroduction, SLOW_ASK_TIMEOUT_MS } from './introduce.ts';
 import { fromWire } from './message-codec.ts';
-import { OwnDiskWatch } from './own-disk-watch.ts';
+import { OwnDiskWatch, ownDiskProblems } from './own-disk-watch.ts';
 import { PeerLinks } from './peer-links.ts';
 import { Predecessor } from './predecessor.ts';
 import { Proposals } from './proposals.ts';
@@ -195,6 +195,12 @@ export class RaftQuorumNode implements QuorumNode {
     this.#recovered = { ...this.#recovered, entries: [] };
     this.#clusterCheck.start(clusterId, voters);
     this.#step({ kind: 'flush' });
+  }
+
+  get problems(): QuorumNode['problems'] {
+    const { waitedMs } = this.#storageQueue;
+    const { patienceMs } = this.#listener;
+    return ownDiskProblems(this.#config, { waitedMs, patienceMs, wallMs: this.#ports.clock.wallMs() });
   }
 
   get state(): QuorumState {

@@ -16,23 +16,30 @@ export type OnInstalled = (snapshot: { readonly state: Uint8Array; readonly inde
  */
 export class StorageQueue {
   readonly #storage: QuorumStorage;
-  readonly #ports: Pick<Ports, 'timers' | 'stopProcess'>;
+  readonly #ports: Pick<Ports, 'clock' | 'timers' | 'stopProcess'>;
   readonly #answer: (input: Input) => void;
   readonly #onInstalled: OnInstalled;
   #queue: StorageOutput[] = [];
   #running: Promise<void> | undefined;
+  /** When the write in progress began. */
+  #beganMs = 0;
   #scheduled = false;
   #closed = false;
 
   constructor(
     storage: QuorumStorage,
-    ports: Pick<Ports, 'timers' | 'stopProcess'>,
+    ports: Pick<Ports, 'clock' | 'timers' | 'stopProcess'>,
     events: { readonly answer: (input: Input) => void; readonly onInstalled: OnInstalled },
   ) {
     this.#storage = storage;
     this.#ports = ports;
     this.#answer = events.answer;
     this.#onInstalled = events.onInstalled;
+  }
+
+  /** How long the write in progress has taken; 0 if there is none. */
+  get waitedMs(): number {
+    return this.#running === undefined ? 0 : this.#ports.clock.nowMs() - this.#beganMs;
   }
 
   add(work: StorageOutput): void {
@@ -66,6 +73,7 @@ export class StorageQueue {
 
   async #work(): Promise<void> {
     while (this.#queue.length > 0 && !this.#closed) {
+      this.#beganMs = this.#ports.clock.nowMs();
       const first = this.#queue[0];
       if (first?.kind === 'persist') await this.#persist();
       else {

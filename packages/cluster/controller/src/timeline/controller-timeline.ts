@@ -1,7 +1,7 @@
 import { type ControllerEpoch, type NodeId, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
 import { type ClusterDelta, type ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
 import { Findings, TimelineService } from '@moldau/proto';
-import type { ElectionCause } from '../quorum-node.ts';
+import type { ElectionCause, QuorumNode } from '../quorum-node.ts';
 import { type BatchCause, batchEvents } from './batch-events.ts';
 import { ProblemStarts } from './problem-starts.ts';
 
@@ -62,7 +62,7 @@ export class ControllerTimeline {
   }
 
   /** @param requireLeading throws the rejection of a controller that is not active */
-  handlers(requireLeading: () => void): RpcHandler[] {
+  handlers(quorum: Pick<QuorumNode, 'problems'>, requireLeading: () => void): RpcHandler[] {
     const timeline = this.#timeline;
     return [
       unaryHandler(TimelineService.readEvents, async ({ after, waitMs }) => {
@@ -77,7 +77,9 @@ export class ControllerTimeline {
         if (copies !== undefined) timeline.merge(copies, 'broker');
         return { run: timeline.run };
       }),
-      unaryHandler(TimelineService.readFindings, async () => Findings.create({ problems: this.load.problems })),
+      unaryHandler(TimelineService.readFindings, async () =>
+        Findings.create({ problems: [...this.load.problems, ...quorum.problems] }),
+      ),
       unaryHandler(TimelineService.listProblemStarts, async () => {
         requireLeading();
         return { starts: this.#starts.list() };

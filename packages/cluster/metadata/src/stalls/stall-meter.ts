@@ -5,6 +5,8 @@
  * Its time passes only in ticks. A stall of the measuring process is one tick, and so counts against nobody else.
  */
 
+/** Where no limit for demotions applies, a disk is reported as a problem after a stall of this length. */
+export const REPORTED_STALL_MS = 2_000;
 /** A wait counts, with its whole length, once it has lasted this share of the limit. */
 const LONG_WAIT_SHARE = 1 / 4;
 /** Waits are remembered for this many times the limit. */

@@ -5,7 +5,7 @@
  */
 import { counted, gauge, type MetricSample, quoted, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
-import { CLUSTER_RESOURCE, problemOf, topicByName, voterProblems } from '@moldau/metadata';
+import { CLUSTER_RESOURCE, problemOf, topicByName } from '@moldau/metadata';
 import {
   ApiService,
   type BlockedPartition,
@@ -19,12 +19,14 @@ import {
 import type { Authorizer } from '../broker-view.ts';
 import type { Silence } from '../timeline/node-queries.ts';
 import { Subject } from '../timeline/subject.ts';
+import { demotedProblems } from './demotion-rules.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';
 import { withoutEffects } from './one-cause.ts';
 import { OwnFindings, type WatchedParts } from './own-findings.ts';
 import { maySee, selectProblems } from './select-problems.ts';
 import { type QueueFindings, queueFindings, WORK_KINDS, workFacts, workFindings } from './series-findings.ts';
 import { transactionProblems } from './transaction-rules.ts';
+import { voterFindings } from './voter-rules.ts';
 import { pausesCommits, stoppedWorkProblems } from './work-rules.ts';
 
 /** Maximum number of problems in one response. */
@@ -35,6 +37,8 @@ const EVERYTHING = { includesTopic: () => true, includesPartition: () => true };
 
 interface Collected {
   readonly problems: ClusterProblem[];
+  /** The demotions that the other brokers know, with repetitions. */
+  readonly demotions: readonly ClusterProblem[];
   readonly notes: readonly ClusterProblem[];
   readonly unchecked: UncheckedPart[];
   readonly reports: readonly MergedReport[];
@@ -72,7 +76,10 @@ export class BrokerProblems {
         this.#parts.broker.checkCurrent();
         return await this.#describe(subject, request.about);
       }),
-      unaryHandler(TimelineService.readFindings, async ({ groupId }) => this.#own.read(groupId)),
+      unaryHandler(TimelineService.readFindings, async ({ groupId }) => {
+        const own = this.#own.read(groupId);
+        return { ...own, problems: [...own.problems, ...demotedProblems(this.#parts.broker.image())] };
+      }),
       unaryHandler(TimelineService.findTransactions, async ({ producerIds }) => this.#own.transactionsOf(producerIds)),
     ];
   }
@@ -83,13 +90,16 @@ export class BrokerProblems {
    */
   async samples(): Promise<MetricSample[]> {
     const { broker, timeline } = this.#parts;
-    const { problems, unchecked, reports } = await this.#collect('');
-    // Nodes and partitions have metrics of their own. Offline partitions are used here only to drop the problems that
-    // they cause.
+    const [{ problems, unchecked, reports }, controllers] = await Promise.all([this.#collect(''), this.#askVoters()]);
+    // Fenced brokers and partitions have metrics of their own. Offline partitions are used here only to drop the
+    // problems that they cause.
     const causes = metadataProblems({ image: broker.image(), timeline: timeline.copy, starts: [] }, EVERYTHING);
     const samples = new Map<string, MetricSample>();
-    const offline = causes.filter(({ kind }) => kind === 'offline');
-    for (const { kind, subject, topics } of withoutEffects([...problems, ...offline], reports)) {
+    const ofMetadata = causes.filter(({ kind }) => kind === 'offline' || kind === 'broker-demoted');
+    const ofVoters = controllers.problems
+      .filter(({ kind }) => kind.startsWith('voter-'))
+      .map((each) => ({ ...each, subject: { kind: 'controller', name: each.nodeIds.join() } }));
+    for (const { kind, subject, topics } of withoutEffects([...problems, ...ofMetadata, ...ofVoters], reports)) {
       if (subject === undefined) continue;
       const topic = subject.kind === 'broker' ? '' : (topics[0]?.topic ?? '');
       const labels = { kind, subject: subject.kind, name: subject.name, topic };
@@ -104,23 +114,24 @@ export class BrokerProblems {
   }
 
   async #describe(subject: Subject, about: ProblemSubject | undefined): Promise<DescribeProblemsResponse> {
-    const { broker, ports, timeline } = this.#parts;
+    const { broker, timeline } = this.#parts;
     const { queries } = timeline;
     const { access, filter } = subject;
-    const [{ starts, silence }, reported, controllers, { problems, notes, unchecked, reports, groupCount }] =
+    const [{ starts, silence }, reported, controllers, { problems, demotions, notes, unchecked, reports, groupCount }] =
       await Promise.all([
         queries.problemStarts(),
         timeline.reportedProblems(),
-        queries.askStandbys(),
+        this.#askVoters(),
         this.#collect(filter.groupId ?? (about?.kind === 'group' ? about.name : '')),
       ]);
     const all = [
       ...metadataProblems({ image: broker.image(), timeline: timeline.copy, starts }, subject),
-      ...(controllers.quorum === undefined ? [] : voterProblems(controllers.quorum, ports.clock.wallMs())),
-      ...controllers.problems,
       ...reported,
       ...problems,
     ];
+    // A broker that hears no controller learns only from the others that it is the sick one.
+    for (const told of [...controllers.problems, ...(silence === undefined ? [] : demotions)])
+      if (!all.some(({ summary }) => summary === told.summary)) all.push(told);
     const selected = selectProblems({ problems: all, reports }, subject, about);
     if (silence !== undefined && !silence.isOld) {
       // Show this problem to every caller, whatever the ACLs say, because without a controller all other results may be
@@ -157,6 +168,11 @@ export class BrokerProblems {
     return { problems: selected.slice(0, PROBLEMS_MAX), notes: ownNotes, unchecked, checked };
   }
 
+  async #askVoters(): Promise<ReturnType<typeof voterFindings>> {
+    const { broker, ports, timeline } = this.#parts;
+    return voterFindings(await timeline.queries.askVoters(), { brokerId: broker.nodeId, wallMs: ports.clock.wallMs() });
+  }
+
   async #collect(groupId: string): Promise<Collected> {
     const { broker, ports, timeline, workReports } = this.#parts;
     const { responses, silences } = await timeline.queries.askBrokers(TimelineService.readFindings, { groupId });
@@ -165,9 +181,11 @@ export class BrokerProblems {
     const [image, wallMs, reports] = [broker.image(), ports.clock.wallMs(), workReports.all()];
     const paused = new Set(reports.filter(pausesCommits).map((each) => each.work?.groupId));
     const { queues, work } = this.#seriesFindings();
+    const found = findings.flatMap((each) => each.problems);
+    const demotions = found.filter(({ kind }) => kind === 'broker-demoted');
     const problems = [
-      ...findings
-        .flatMap((each) => each.problems)
+      ...found
+        .filter(({ kind }) => kind !== 'broker-demoted')
         .filter(({ subject }) => subject?.kind !== 'group' || !paused.has(subject.name)),
       ...hanging,
       ...queues.problems,
@@ -189,7 +207,7 @@ export class BrokerProblems {
       });
     const notes = findings.flatMap((each) => each.notes);
     const groupCount = findings.reduce((sum, each) => sum + each.groupCount, 0);
-    return { problems, notes, unchecked, reports, groupCount };
+    return { problems, demotions, notes, unchecked, reports, groupCount };
   }
 
   #seriesFindings(): { readonly queues: QueueFindings; readonly work: readonly ClusterProblem[] } {

@@ -1,5 +1,5 @@
 import { durationText, type NodeId } from '@moldau/base';
-import { aboutBroker, problemOf } from '@moldau/metadata';
+import { aboutBroker, type ClusterImage, problemOf } from '@moldau/metadata';
 import type { ClusterProblem, Demotion, SickPart } from '@moldau/proto';
 
 const PARTS: Readonly<Record<SickPart, { readonly what: string; readonly check: string }>> = {
@@ -16,7 +16,14 @@ const PARTS: Readonly<Record<SickPart, { readonly what: string; readonly check: 
   unspecified: { what: 'a part of it stalls', check: 'check its log' },
 };
 
-export function demotedProblem(brokerId: NodeId, { part, evidence, sinceMs, delayMs }: Demotion): ClusterProblem {
+/** A fenced broker is reported as down instead. */
+export function demotedProblems({ brokers }: ClusterImage): ClusterProblem[] {
+  return [...brokers.values()].flatMap(({ brokerId, fenced, demotion }) =>
+    fenced || demotion === undefined ? [] : demotedProblem(brokerId, demotion),
+  );
+}
+
+function demotedProblem(brokerId: NodeId, { part, evidence, sinceMs, delayMs }: Demotion): ClusterProblem {
   const { what, check } = PARTS[part];
   return problemOf('broker-demoted', {
     ...aboutBroker(brokerId),

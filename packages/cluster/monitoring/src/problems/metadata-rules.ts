@@ -25,7 +25,7 @@ import {
 import type { ClusterEvent, ClusterProblem, ProblemStart } from '@moldau/proto';
 import type { Subject } from '../timeline/subject.ts';
 import { unsafeConfigProblems } from './config-rules.ts';
-import { demotedProblem } from './demotion-rules.ts';
+import { demotedProblems } from './demotion-rules.ts';
 import { sharedHostProblems, splitUnitProblems } from './machine-rules.ts';
 
 /**
@@ -72,6 +72,7 @@ export function metadataProblems(sources: ProblemSources, subject: Selection): C
     ...splitUnitProblems(sources.image),
     ...unsafeConfigProblems(sources.image, subject),
     ...ofBrokers(sources),
+    ...demotedProblems(sources.image),
   ];
 }
 
@@ -124,7 +125,6 @@ function ofBrokers({ image, timeline, starts }: ProblemSources): ClusterProblem[
     const { brokerId } = broker;
     const problems: ClusterProblem[] = [];
     if (broker.fenced) problems.push(fencedProblem(broker, fencedMs.get(brokerId), fencings.get(brokerId)));
-    else if (broker.demotion !== undefined) problems.push(demotedProblem(brokerId, broker.demotion));
     if (broker.offlineDirectories.length > 0 || withOffline.has(brokerId)) {
       const event = disks.get(brokerId);
       const summary = event?.summary ?? `a data directory of broker ${brokerId} is offline`;

@@ -9,6 +9,7 @@ import type { SeriesView } from '../series/series-view.ts';
 import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
 import { DiskRules, type TopicOnDisk } from './disk-rules.ts';
 import { GroupWatch } from './group-watch.ts';
+import { stalledDiskProblems } from './stalled-disks.ts';
 
 /** Maximum number of problems, notes or blocked partitions of one kind that a broker returns. */
 const FINDINGS_MAX = 1_000;
@@ -28,6 +29,7 @@ export interface WatchedParts {
     | 'checkCurrent'
     | 'replicas'
     | 'directories'
+    | 'witness'
     | 'groups'
     | 'transactions'
     | 'storageCoordinator'
@@ -122,6 +124,7 @@ export class OwnFindings {
     return {
       problems: [
         ...[...this.#disks.values()].flatMap(({ problem }) => problem ?? []),
+        ...stalledDiskProblems(broker),
         ...broker.storageCoordinator.problems(),
         ...broker.tiering.problems().toSorted(bySeverity).slice(0, FINDINGS_MAX),
         ...problems.slice(0, FINDINGS_MAX),

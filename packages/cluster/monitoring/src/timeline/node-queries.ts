@@ -1,6 +1,6 @@
 import { type NodeId, type Ports, RequestError, type RpcChannel, RpcError, type UnaryMethod } from '@moldau/base';
 import { BrokerChannels } from '@moldau/coordinators';
-import { type ClusterImage, type LoadMeter, silentVoters, type Timeline } from '@moldau/metadata';
+import type { ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
 import {
   type ClusterProblem,
   ControllerService,
@@ -28,6 +28,15 @@ type QueryPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
 export interface Silence extends SilentNode {
   /** Whether the node runs, but in a version without a timeline. */
   readonly isOld: boolean;
+  /** Whether the call has waited for its whole timeout. */
+  readonly hasTimedOut?: boolean;
+}
+
+export interface VoterAnswers {
+  /** Undefined if no active controller has answered. */
+  readonly quorum: DescribeQuorumResponse | undefined;
+  readonly problems: readonly ClusterProblem[];
+  readonly silences: readonly Silence[];
 }
 
 /**
@@ -117,17 +126,11 @@ export class NodeQueries {
     };
   }
 
-  /**
-   * Returns the state of the controller quorum, and the problems that the standby controllers report about themselves.
-   */
-  async askStandbys(): Promise<{
-    readonly quorum: DescribeQuorumResponse | undefined;
-    readonly problems: ClusterProblem[];
-    readonly silences: readonly Silence[];
-  }> {
+  /** Returns the state of the controller quorum, and the problems that its voters report about themselves. */
+  async askVoters(): Promise<VoterAnswers> {
     const limits = { timeoutMs: this.#timeoutMs() };
     const problems: ClusterProblem[] = [];
-    let silences: readonly (Silence | undefined)[] = [];
+    let silences: readonly Silence[] = [];
     let quorum: DescribeQuorumResponse | undefined;
     const ask = async (address: string): Promise<void> => {
       const channel = this.#link.channel(address, 'timeline');
@@ -135,13 +138,14 @@ export class NodeQueries {
     };
     await this.#askController(async (channel) => {
       quorum = await channel.call(ControllerService.describeQuorum, {}, limits);
-      const skipped = [quorum.leaderId, ...silentVoters(quorum).map(({ nodeId }) => nodeId)];
-      const standbys = this.#isClosed ? [] : quorum.voters.filter(({ nodeId }) => !skipped.includes(nodeId));
-      silences = await Promise.all(
-        standbys.map(({ nodeId, address }) => silenceOf({ nodeId, isController: true }, ask(address))),
-      );
+      const voters = this.#isClosed ? [] : quorum.voters;
+      const asked = voters.map(({ nodeId, address }) => silenceOf({ nodeId, isController: true }, ask(address)));
+      silences = (await Promise.all(asked)).filter((each) => each !== undefined);
+      // The newer contacts tell a voter that has just stopped from one that only this broker cannot reach.
+      if (silences.length > 0 && !this.#isClosed)
+        quorum = await channel.call(ControllerService.describeQuorum, {}, limits);
     });
-    return { quorum, problems, silences: silences.filter((each) => each !== undefined) };
+    return { quorum, problems, silences };
   }
 
   close(): void {
@@ -198,6 +202,11 @@ async function silenceOf(node: Omit<SilentNode, 'reason'>, asking: Promise<void>
   } catch (error) {
     if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
     const isOld = error.code === 'unimplemented';
-    return { ...node, isOld, reason: isOld ? 'its version records no events' : `it does not answer (${error.code})` };
+    return {
+      ...node,
+      isOld,
+      hasTimedOut: error.code === 'deadline',
+      reason: isOld ? 'its version records no events' : `it does not answer (${error.code})`,
+    };
   }
 }

@@ -4,10 +4,13 @@ import type { AffectedTopic, SubjectFilter } from './timeline-types.ts';
 export type ClusterProblemKind =
   | 'no-active-controller'
   | 'voter-silent'
+  | 'voter-stalled'
+  | 'voter-unreachable'
   | 'broker-fenced'
   | 'broker-demoted'
   | 'broker-flapping'
   | 'disk-offline'
+  | 'disk-stalled'
   | 'disk-filling'
   | 'overloaded'
   | 'coordinator-out-of-service'

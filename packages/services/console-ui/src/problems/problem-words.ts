@@ -8,6 +8,8 @@ import { formatWord, pluralize } from '../text/format.ts';
 const LABELS: Readonly<Record<string, string>> = {
   'no-active-controller': 'No controller',
   'voter-silent': 'Controller down',
+  'voter-stalled': 'Controller sick',
+  'voter-unreachable': 'Controller cut off',
   'broker-fenced': 'Broker down',
   'broker-demoted': 'Broker sick',
   'coordinator-out-of-service': 'Out of service',

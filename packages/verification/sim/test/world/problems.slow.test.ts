@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { GroupWorld } from '../../src/group-world.ts';
 import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
 import { livenessProblems } from '../../src/world/liveness.ts';
+import { BROKER_IDS, brokerAddress, brokerHost, CONTROLLER_IDS, controllerHost } from '../../src/world/names.ts';
 import { bootstrapBrokers, bootstrapKafka } from '../../src/world/nodes.ts';
 
 const CALM = {
@@ -61,6 +62,18 @@ class ProblemWorld extends GroupWorld {
     return problems.map(({ kind, subject, affected }) =>
       [kind, subject?.name, ...affected.map(({ name }) => name)].join(' '),
     );
+  }
+
+  /** Returns the problems in the metrics of broker 3, on which the alerts rest. */
+  async scraped(): Promise<string[]> {
+    const samples = await this.asAdmin(async () => (await this.broker(3).node?.metrics.details?.()) ?? []);
+    return [...samples].flatMap(({ name, labels }) =>
+      name === 'moldau_problem' ? `${labels['kind']} ${labels['name']}` : [],
+    );
+  }
+
+  set(setting: string, value: string): Promise<unknown> {
+    return this.asAdmin((client) => client.admin().alterConfigs([{ type: 'cluster', name: '', setting, value }]));
   }
 
   /** Sends each value in a transaction of its own. Those that begin with `aborted` are aborted. */
@@ -283,7 +296,58 @@ test('problems: a demoted broker is named with its sick part, and no healthy one
   expect(new Set(problems.flatMap(({ nodeIds }) => nodeIds))).toEqual(new Set([2]));
   const { brokers } = await world.asAdmin((client) => client.admin().describeCluster());
   expect(brokers.map(({ demotedFor }) => demotedFor)).toEqual([undefined, problems[0]?.cause, undefined]);
+  expect(await world.scraped()).toEqual(['broker-demoted 2']);
   heal();
   await world.until(() => livenessProblems(world.world).length === 0, 'a whole cluster');
   expect(await world.told()).toEqual([]);
+});
+
+test.each<[string, number[], Record<string, string>]>([
+  ['most disks hang', [1, 2], {}],
+  ['demotions are off', [2], { 'broker.stall.time.max.ms': '0' }],
+  ['the partitions need the demoted broker', [2], { 'min.insync.replicas': '3' }],
+])('problems: a sick disk is named with the partitions that wait for it if %s', async (_, ids, configs) => {
+  const world = await ProblemWorld.open(10);
+  for (const [setting, value] of Object.entries({ ...configs, 'replica.lag.time.max.ms': '30000' }))
+    await world.set(setting, value);
+  world.produce(100);
+  await world.run(1_000);
+  const heals = ids.map((id) => world.broker(id).disk.hang());
+  await world.run(4_000);
+  const stalled = (await world.diagnose()).problems.filter(({ kind }) => kind === 'disk-stalled');
+  expect(stalled.flatMap(({ nodeIds }) => nodeIds).sort()).toEqual(ids);
+  expect(stalled[0]).toMatchObject({ cause: expect.stringContaining('/broker/log-1'), topics: [{ topic: 't' }] });
+  expect(await world.scraped()).toContain('disk-stalled 2');
+  for (const heal of heals) heal();
+  await world.run(9_000);
+  expect(await world.told()).toEqual([]);
+});
+
+test.each(['voter-stalled', 'voter-unreachable'])('problems: a sick controller is named as %s', async (kind) => {
+  const world = await ProblemWorld.open(10);
+  const { controllers, network } = world.world;
+  const [id, { disk }] = present(
+    [...controllers].find(([, { node }]) => node?.inspect().active),
+    'an active one',
+  );
+  if (kind === 'voter-stalled') disk.hang();
+  await world.set('replica.lag.time.max.ms', '30000');
+  if (kind === 'voter-unreachable')
+    for (const each of BROKER_IDS) network.partition(controllerHost(id), brokerHost(each));
+  await world.run(8_000);
+  expect((await world.diagnose()).problems).toMatchObject([{ kind, nodeIds: [id] }]);
+  await world.run(40_000);
+  expect(await world.scraped()).toEqual([`${kind} ${id}`]);
+});
+
+test('problems: a sick broker that hears no controller tells of its own demotion', async () => {
+  const world = await ProblemWorld.open(10);
+  for (const id of CONTROLLER_IDS) world.world.network.partition(controllerHost(id), brokerHost(2), { oneWay: true });
+  await world.run(6_000);
+  const { problems } = await world.asAdmin((_, { rpc }) =>
+    rpc
+      .connect(brokerAddress(2), { purpose: 'control', clientId: 'test' })
+      .call(ApiService.describeProblems, { subject: undefined, about: undefined }, { timeoutMs: 5_000 }),
+  );
+  expect(problems).toMatchObject([{ kind: 'no-active-controller' }, { kind: 'broker-demoted', nodeIds: [2] }]);
 });

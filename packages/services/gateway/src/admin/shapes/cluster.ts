@@ -42,7 +42,7 @@ export type Traffic = z.infer<typeof Traffic>;
 export const BrokerSummary = z
   .object({
     broker_id: z.int(),
-    state: z.enum(['ACTIVE', 'CORDONED', 'STOPPING', 'FENCED']),
+    state: z.enum(['ACTIVE', 'CORDONED', 'DEMOTED', 'STOPPING', 'FENCED']),
     grpc_address: z.string().nullable(),
     kafka_address: z.string().nullable(),
     rack: z.string().nullable(),

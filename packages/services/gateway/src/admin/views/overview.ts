@@ -77,9 +77,10 @@ function countsOf(brokerIds: readonly number[]): ReadonlyMap<number, number> {
   return counts;
 }
 
-function stateOf({ fenced, shuttingDown, cordoned }: BrokerDescription): BrokerSummary['state'] {
+function stateOf({ fenced, shuttingDown, cordoned, demotedFor }: BrokerDescription): BrokerSummary['state'] {
   if (fenced) return 'FENCED';
   if (shuttingDown) return 'STOPPING';
+  if (demotedFor !== undefined) return 'DEMOTED';
   return cordoned ? 'CORDONED' : 'ACTIVE';
 }
 

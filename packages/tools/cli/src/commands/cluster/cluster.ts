@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { partitionFindings, silentVoters, type ZoneFindings, zoneFindings } from '@moldau/admin-plans';
+import { partitionFindings, silentVoters, unlessRejected, type ZoneFindings, zoneFindings } from '@moldau/admin-plans';
 import type {
   BrokerDescription,
   LogDirDescription,
@@ -117,14 +117,29 @@ export async function healthChecks(context: Context): Promise<readonly Check[]> 
       if (explain(error)?.code !== 'UNSUPPORTED_VERSION') throw error;
     }),
   ]);
-  const directories = await directoryCheck(context, brokers);
+  const [directories, stalls] = await Promise.all([directoryCheck(context, brokers), stallChecks(context)]);
   return [
     quorum ? quorumCheck(quorum) : unchecked('controllers'),
     brokerCheck(brokers),
     directories,
+    ...stalls,
     ...partitionChecks(topics),
     ...zoneChecks(zoneFindings(brokers, topics)),
   ];
+}
+
+const STALL_KINDS: readonly string[] = ['disk-stalled', 'voter-stalled', 'voter-unreachable'];
+
+/** Returns a failed check if parts are sick that the metadata does not show. */
+async function stallChecks(context: Context): Promise<readonly Check[]> {
+  const check = 'sick-parts';
+  const problems = await unlessRejected(context.call, (await context.admin()).describeProblems({}, context.call));
+  if (problems instanceof Error)
+    return problems.code === 'UNSUPPORTED_VERSION' ? [] : [{ ...unchecked(check), detail: problems.message }];
+  const details = problems.flatMap(({ kind, summary, cause }) =>
+    STALL_KINDS.includes(kind) ? `${summary}: ${cause}` : [],
+  );
+  return details.length === 0 ? [] : [{ check, ok: false, detail: details.join('; ') }];
 }
 
 function quorumCheck(quorum: QuorumDescription): Check {
