@@ -42,7 +42,10 @@ export function state(image: ClusterImage, brokerId: number, fenced: boolean): M
 }
 
 export function demote(image: ClusterImage, brokerId: number): ClusterImage {
-  return apply(image, setDemotion(image, brokerId, { part: 'link', evidence: '', sinceMs: 1, delayMs: 2_000 }));
+  return apply(
+    image,
+    setDemotion(image, brokerId, { part: 'link', evidence: '', peerIds: [], sinceMs: 1, delayMs: 2_000 }),
+  );
 }
 
 /** An image with the unfenced brokers 1 to `count`. */

@@ -227,6 +227,7 @@ function changed(
   const change = changePartition(before, request, {
     ...minimumOf(min),
     isActive: (id) => active.includes(id),
+    lostPeersOf: () => [],
     isDemoted: () => false,
   });
   if (change === undefined) return before;

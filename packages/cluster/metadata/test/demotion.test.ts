@@ -16,7 +16,7 @@ import { apply, minimumOf, partitionState, record } from './fixtures.ts';
 
 /** A batch of level 18 that demotes broker 1. */
 const STORED = '0801121e2a1c080110012a160801120869742068616e67731880f89a89aa3420d00f1880f89a89aa34';
-const DEMOTION = { part: 'disk', evidence: 'it hangs', sinceMs: 1_798_000_000_000, delayMs: 2000 };
+const DEMOTION = { part: 'disk', evidence: 'it hangs', peerIds: [], sinceMs: 1_798_000_000_000, delayMs: 2000 };
 
 describe('demotion', () => {
   const before = apply(EMPTY_IMAGE, record.register(1));
@@ -50,7 +50,12 @@ describe('demotion', () => {
     ['the preferred replica is passed over', { leader: 2, isr: [1, 2, 3] }, 'preferred', 2],
   ])('with broker 1 demoted, %s', (_, fields, election, leader) => {
     const state = partitionState('T', 0, [1, 2, 3], fields);
-    const context = { ...minimumOf(2), isActive: () => true, isDemoted: (id: number) => id === 1 };
+    const context = {
+      ...minimumOf(2),
+      isActive: () => true,
+      lostPeersOf: () => [],
+      isDemoted: (id: number) => id === 1,
+    };
     expect(changePartition(state, { election }, context)?.leader ?? state.leader).toBe(leader);
   });
 });

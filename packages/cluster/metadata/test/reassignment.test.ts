@@ -29,6 +29,7 @@ function changed(before: PartitionState, request: PartitionChangeRequest, active
   const change = changePartition(before, request, {
     ...minimumOf(min),
     isActive: (id) => active.includes(id),
+    lostPeersOf: () => [],
     isDemoted: () => false,
   });
   if (change === undefined) return before;
@@ -247,7 +248,7 @@ describe('reassignment', () => {
     const change = changePartition(
       moving,
       { election: 'when-needed', isr: [1, 2, 3] },
-      { ...minimumOf(2), isActive: () => true, isDemoted: () => false },
+      { ...minimumOf(2), isActive: () => true, lostPeersOf: () => [], isDemoted: () => false },
     );
     expect(change).toMatchObject({ addingReplicas: { brokerIds: [] }, removingReplicas: { brokerIds: [] } });
     if (change === undefined) return;

@@ -375,11 +375,14 @@ export class PartitionLeader {
     this.#awaitsReturn = false;
     if (this.#proposal !== undefined || !this.#mayChange(nowMs, lagMsMax)) return undefined;
     const keepingUp = this.#isr.filter((id) => id === this.#nodeId || !this.#mustLeave(id, nowMs, lagMsMax));
-    const healthy = keepingUp.filter((id) => !this.#isKeptOut(id));
-    const staying = healthy.length < keepingUp.length && this.#isEnough(healthy) ? healthy : keepingUp;
+    // If a demoted follower is needed, all may take part, because any of them may be the one that works.
+    const needsDemoted = !this.#isEnough(
+      keepingUp.filter((id) => id === this.#nodeId || this.#demotionOf(id) === 'none'),
+    );
+    const staying = needsDemoted ? keepingUp : keepingUp.filter((id) => !this.#isKeptOut(id));
     // A slow or demoted follower returns at once if it is needed.
     const isDelayed = (id: NodeId): boolean =>
-      (this.#isKeptOut(id) && this.#isEnough(staying)) ||
+      (this.#isKeptOut(id) && !needsDemoted) ||
       (this.#followers.get(id)?.wasSlow === true && this.#paces.isDelayed(id, nowMs) && this.#isSafe(staying));
     const candidates =
       nowMs < this.#restUntilMs

@@ -84,7 +84,7 @@ test('follower fetch: the leader sends a consumer to the replica in its rack', a
 test('follower fetch: the leader sends no consumer to a demoted broker that stays in the ISR', async () => {
   const [world] = await racks('demoted');
   const broker = present(world.controller.image.brokers.get(2), 'broker 2');
-  const demotion = { part: 'link', evidence: 'a test', sinceMs: 1, delayMs: 60_000 } as const;
+  const demotion = { part: 'link', evidence: 'a test', peerIds: [], sinceMs: 1, delayMs: 60_000 } as const;
   world.controller.commit([{ record: { kind: 'brokerState', value: { ...broker, demotion } } }]);
   await world.until(() => world.broker(1).inspect().image.brokers.get(2)?.demotion !== undefined);
   expect(await ask(world, 1, { rackId: 'b' })).toMatchObject({ preferredReadReplica: 3 });

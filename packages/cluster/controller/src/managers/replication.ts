@@ -155,10 +155,10 @@ function electPreferred(image: ClusterImage, name: PartitionName): PartitionChan
     partitionContext(image, name.topic, electable(image)),
   );
   if (change?.leader === preferred && change !== undefined) return change;
-  if (preferred !== undefined && isDemotedIn(image, preferred))
+  if (preferred !== undefined && (isDemotedIn(image, preferred) || partition.isr.includes(preferred)))
     return rejection(
       'PREFERRED_LEADER_NOT_AVAILABLE',
-      `Broker ${preferred} is demoted. See the cause with moldau why.`,
+      `Broker ${preferred} is demoted, or its link to a demoted broker stalls. See the cause with moldau why.`,
     );
   return rejection(
     'PREFERRED_LEADER_NOT_AVAILABLE',

@@ -205,7 +205,7 @@ export class Demotions {
     const observed = present(this.#observed.get(brokerId), 'a witness');
     const demotionCount = this.#nowMs - observed.demotedMs < FORGIVEN_AFTER_MS ? observed.demotionCount + 1 : 1;
     Object.assign(observed, { demotionCount, demotedMs: this.#nowMs, unwellMs: this.#nowMs });
-    const demotion = { ...sickness, delayMs: exponentialBackoffMs(DELAY, demotionCount) };
+    const demotion = { peerIds: [], ...sickness, delayMs: exponentialBackoffMs(DELAY, demotionCount) };
     return { brokerId, demotion, cause: sickness.evidence };
   }
 

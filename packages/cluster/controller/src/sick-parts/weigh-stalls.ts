@@ -25,7 +25,7 @@ export interface Witness {
   readonly isDemoted: boolean;
 }
 
-export type Sickness = Pick<Demotion, 'part' | 'evidence'>;
+export type Sickness = Pick<Demotion, 'part' | 'evidence'> & Partial<Pick<Demotion, 'peerIds'>>;
 
 export interface Weighing {
   /** The brokers to demote. Empty if more than half are troubled: then no healthy broker could take their work. */
@@ -93,7 +93,7 @@ function weigh(witnesses: readonly Witness[], { floorMs, limitMs, nearLimitMs }:
   const linkSickness = (witness: Witness): Sickness | undefined =>
     lostPeers(witness).length === 0 || countDomains(witnesses, domainOf) < LINK_DOMAINS_MIN
       ? undefined
-      : { part: 'link', evidence: linkEvidence(lostPeers(witness), limitMs) };
+      : { part: 'link', evidence: linkEvidence(lostPeers(witness), limitMs), peerIds: lostPeers(witness) };
   // Of two ends with the same weight, the demoted one keeps the blame. Otherwise the choice should settle most links.
   const byBlame = (left: Witness, right: Witness): number =>
     weightOf(left) - weightOf(right) ||

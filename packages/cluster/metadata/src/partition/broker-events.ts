@@ -57,10 +57,12 @@ export function partitionsWithBroker(
   );
 }
 
-/** A broker is demoted or reinstated in this image. Demoted leaders are replaced where another replica can lead. */
+/** A broker is demoted or reinstated in this image. Leaders that are demoted, or cut off from a replica that they need, are replaced if possible. */
 export function partitionsWithoutDemotedLeaders(image: ClusterImage, isActive: IsActive): PartitionChangeRecord[] {
-  return changePartitions(image, isActive, ({ leader }) =>
-    isDemotedIn(image, leader) ? { election: 'when-needed' } : undefined,
+  return changePartitions(image, isActive, ({ leader, replicas }) =>
+    leader >= 0 && replicas.some(({ brokerId }) => isDemotedIn(image, brokerId))
+      ? { election: 'when-needed' }
+      : undefined,
   );
 }
 
@@ -175,7 +177,12 @@ export function partitionsToPreferredLeaders(
 
 /** Returns the state that {@link changePartition} needs for a partition of this topic. */
 export function partitionContext(image: ClusterImage, topic: string, isActive: IsActive): PartitionContext {
-  return { ...inSyncMinimum(image, topic), isActive, isDemoted: (id) => isDemotedIn(image, id) };
+  return {
+    ...inSyncMinimum(image, topic),
+    isActive,
+    isDemoted: (id) => isDemotedIn(image, id),
+    lostPeersOf: (id) => image.brokers.get(id)?.demotion?.peerIds ?? [],
+  };
 }
 
 function changePartitions(

@@ -6,7 +6,8 @@
  * A replica whose directory is offline is skipped, and stays in the ELR meanwhile. No other replica is elected unless
  * an unclean election names the partition. The last known leader is not elected automatically, because it may lack
  * acknowledged records. In the ISR, a shard in the unit of a stopped leader comes last: it is likely to stop too.
- * A demoted broker leads only if no other member of ISR or ELR can.
+ * A demoted broker leads only if no other member of ISR or ELR can. If the minimum needs a replica with a sick link, the
+ * broker at the other end of that link leads only if no other healthy member of the ISR can.
  *
  * A reassignment also ends here, with the change that brings all remaining replicas into the ISR.
  *
@@ -26,6 +27,8 @@ export interface PartitionContext extends InSyncMinimum {
   /** Whether the broker is registered, unfenced and not shutting down after the change. */
   readonly isActive: (brokerId: NodeId) => boolean;
   readonly isDemoted: (brokerId: NodeId) => boolean;
+  /** Returns the brokers at the other end of the link for which this one is demoted. */
+  readonly lostPeersOf: (brokerId: NodeId) => readonly NodeId[];
 }
 
 /**
@@ -88,6 +91,15 @@ function decide(
   const isActive = (id: NodeId): boolean => context.isActive(id) && !isOffline(id);
   const isInStoppedUnit = (id: NodeId): boolean =>
     context.domainOf(id) === context.domainOf(partition.leader) && !context.isActive(partition.leader);
+  const reachesTooFew = (id: NodeId): boolean => {
+    const isLost = (other: NodeId): boolean => isActive(other) && context.lostPeersOf(other).includes(id);
+    if (!order.some(isLost)) return false;
+    return !meetsMinimum(
+      order.filter((other) => isActive(other) && !isLost(other)),
+      wanted.assignment,
+      context,
+    );
+  };
   const candidates = {
     order,
     isr: target,
@@ -95,6 +107,7 @@ function decide(
     addingReplicas,
     isActive,
     isDemoted: context.isDemoted,
+    reachesTooFew,
     isInStoppedUnit,
   };
   const elected = elect(partition, request, candidates);
@@ -133,6 +146,8 @@ interface Candidates {
   readonly addingReplicas: readonly NodeId[];
   readonly isActive: (brokerId: NodeId) => boolean;
   readonly isDemoted: (brokerId: NodeId) => boolean;
+  /** Whether a sick link would keep the broker, as the leader, below the minimum. */
+  readonly reachesTooFew: (brokerId: NodeId) => boolean;
   /** Whether the broker shares a unit with the current leader, and that one is fenced or shutting down. */
   readonly isInStoppedUnit: (brokerId: NodeId) => boolean;
 }
@@ -140,10 +155,11 @@ interface Candidates {
 function elect(
   partition: PartitionState,
   { election, preferred: chosen }: PartitionChangeRequest,
-  { order, isr, known, addingReplicas, isActive, isDemoted, isInStoppedUnit }: Candidates,
+  { order, isr, known, addingReplicas, isActive, isDemoted, reachesTooFew, isInStoppedUnit }: Candidates,
 ): { readonly leader: NodeId; readonly unclean: boolean } {
   const isHealthy = (id: NodeId): boolean => isActive(id) && !isDemoted(id);
   let inSync = order.filter((id) => isr.includes(id) && isHealthy(id));
+  if (!inSync.every(reachesTooFew)) inSync = inSync.filter((id) => !reachesTooFew(id));
   if (inSync.length === 0) {
     const eligible = known.find((id) => partition.elr.includes(id) && isHealthy(id));
     inSync = order.filter((id) => isr.includes(id) && isActive(id));

@@ -693,20 +693,28 @@ export interface Demotion {
   readonly sinceMs: number;
   /** The broker is reinstated after it has been healthy for this long. */
   readonly delayMs: number;
+  /** For SICK_PART_LINK, the brokers at the other end. */
+  readonly peerIds: readonly number[];
 }
 export const Demotion: MessageCodec<Demotion> = messageCodec<Demotion>({
-  empty: () => ({ part: sickPartCodec.empty, evidence: '', sinceMs: 0, delayMs: 0 }),
+  empty: () => ({ part: sickPartCodec.empty, evidence: '', sinceMs: 0, delayMs: 0, peerIds: [] }),
   write(w, m) {
     if (m.part !== sickPartCodec.empty) w.uint32(8).int32(sickPartCodec.number(m.part));
     if (m.evidence !== '') w.uint32(18).string(m.evidence);
     if (m.sinceMs !== 0) int64Write(w.uint32(24), m.sinceMs);
     if (m.delayMs !== 0) w.uint32(32).uint32(m.delayMs);
+    if (m.peerIds.length > 0) {
+      w.uint32(42).fork();
+      for (const item of m.peerIds) w.int32(item);
+      w.ldelim();
+    }
   },
   read(r, end) {
     let part: SickPart = sickPartCodec.empty;
     let evidence: string = '';
     let sinceMs: number = 0;
     let delayMs: number = 0;
+    const peerIds: number[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -722,11 +730,17 @@ export const Demotion: MessageCodec<Demotion> = messageCodec<Demotion>({
         case 32:
           delayMs = r.uint32();
           break;
+        case 40:
+          peerIds.push(r.int32());
+          break;
+        case 42:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) peerIds.push(r.int32());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { part, evidence, sinceMs, delayMs };
+    return { part, evidence, sinceMs, delayMs, peerIds };
   },
 });
 

@@ -71,7 +71,7 @@ const back = (verdict: 'clean' | 'damaged', brokerEpoch: number) => [
   brokerState(3, { brokerEpoch, directories: [{ directoryId: 'd3', verdict }] }),
 ];
 
-const DEMOTION = { part: 'contact', evidence: 'it is silent', sinceMs: 0, delayMs: 2_000 } as const;
+const DEMOTION = { part: 'contact', evidence: 'it is silent', peerIds: [], sinceMs: 0, delayMs: 2_000 } as const;
 
 /** Returns an image of five brokers, of which these are demoted. Broker 1 leads. */
 const withDemoted = (

@@ -78,6 +78,13 @@ class SickWorld extends GroupWorld {
     expect(await this.world.runUntil(isHit, ms)).toBe(false);
   }
 
+  /** Returns how long it takes until each partition has acknowledged a record. */
+  async msUntilWritten(): Promise<number> {
+    const startMs = this.world.nowMs;
+    for (const { partition } of this.partitions) await this.write('t', `probe ${startMs} ${partition}`, partition);
+    return this.world.nowMs - startMs;
+  }
+
   /** Starts and ends a fault in turns, for ever. */
   stutter(begin: () => () => void): void {
     const end = begin();
@@ -252,6 +259,32 @@ test('sick link: one end gives up leading and keeps its other replicas in sync, 
   await cluster.run(12_000);
   expect(demotions()).toEqual(first);
   expect(cluster.partitions.map(({ isr }) => isr.length)).toContain(3);
+});
+
+test('sick link: where one end is the only replica of its zone, the broker that reaches both ends leads', async () => {
+  const racks = new Map(BROKER_IDS.map((id) => [id, id === 1 ? 'a' : 'b']));
+  const cluster = await SickWorld.open({}, { racks });
+  const zones = { type: 'topic', name: 't', setting: 'min.insync.zones', value: '2' } as const;
+  await cluster.asAdmin((client) => client.admin().alterConfigs([zones]));
+  cluster.world.network.partition(brokerHost(1), brokerHost(2));
+  expect(await cluster.msUntilWritten()).toBeLessThan(4_000);
+  await cluster.run(6_000);
+  expect(cluster.partitions.map(({ leader }) => leader)).toEqual([3, 3, 3]);
+});
+
+test('sick broker: a demoted follower that works takes the place of one that hangs', async () => {
+  // Worlds with reassignments have five brokers.
+  const cluster = await SickWorld.open({}, { reassignEveryMs: 1 });
+  const { brokers, network } = cluster.world;
+  const [first = -1, second = -1, third] = present(cluster.partitions[0], 'a partition').isr;
+  for (const id of brokers.keys())
+    if (![first, second, third].includes(id)) network.partition(brokerHost(first), brokerHost(id));
+  await cluster.until(() => cluster.partitions[0]?.isr.length === 2, 'the first demotion');
+  cluster.broker(second).disk.hang();
+  expect(await cluster.msUntilWritten()).toBeLessThan(4_500);
+  const settled = cluster.partitions[0];
+  await cluster.run(3_000);
+  expect(cluster.partitions[0]).toEqual(settled);
 });
 
 test('sick broker: a new partition gets a healthy leader', async () => {
