@@ -917,7 +917,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'demoted-keeps-leading': [
     {
       file: 'cluster/metadata/src/partition/broker-events.ts',
-      find: "isDemotedIn(image, leader) ? { election: 'when-needed' } : undefined",
+      find: "leader >= 0 && replicas.some(({ brokerId }) => isDemotedIn(image, brokerId)) ? { election: 'when-needed' } : undefined",
       replace: 'undefined',
     },
   ],

@@ -137,7 +137,7 @@ test('timeline: a killed broker leaves each ISR in one event, and a clean stop r
 });
 
 test('timeline: a follower that is cut off from its leader was behind, and a higher minimum has its own start', async () => {
-  const world = await TimelineWorld.open();
+  const world = await TimelineWorld.open('classic', { stallTimeMs: 0 });
   const [topic] = await world.admin((admin) => admin.describeTopics(['t']));
   const partition = topic?.partitions.findIndex(({ leaderId }) => leaderId === 1) ?? -1;
   world.world.network.partition(brokerHost(1), brokerHost(3));
