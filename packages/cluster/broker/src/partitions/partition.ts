@@ -624,7 +624,10 @@ export class Partition implements TurnTask {
 
   #endDeletions(leader: PartitionLeader): void {
     if (this.deletions.size === 0) return;
-    const lives = (brokerId: NodeId): boolean => this.#context.broker(brokerId)?.fenced === false;
+    // A demoted replica may never report. Like a fenced one it is passed over, unless it could be elected.
+    const lives = (id: NodeId): boolean =>
+      this.#context.broker(id)?.fenced === false &&
+      (this.#context.demotionOf(id) === 'none' || [...leader.maximalIsr(), ...this.#state.elr].includes(id));
     const lowWatermark = leader.lowWatermark(this.log.flushedStart, lives);
     if (lowWatermark === undefined) return;
     this.deletions.reached(lowWatermark, (wait) => {

@@ -1,4 +1,4 @@
-import { type NodeId, present } from '@moldau/base';
+import { type NodeId, present, topicPartitionKey } from '@moldau/base';
 import { string } from '@moldau/client';
 import { TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
@@ -379,4 +379,16 @@ test.each<[string, (cluster: SickWorld, activeId: NodeId) => void]>([
   const cluster = await SickWorld.open();
   strike(cluster, present(cluster.activeId, 'an active controller'));
   expect(await cluster.msUntilReplaced()).toBeLessThan(5_000);
+});
+
+test('sick broker: a deletion of records does not wait for its replica', async () => {
+  const cluster = await SickWorld.open();
+  await cluster.write('t', 'old');
+  cluster.cutFromBrokers();
+  await cluster.msUntilReplaced();
+  const startMs = cluster.world.nowMs;
+  const key = topicPartitionKey(cluster.partitions[0]?.topicId ?? '', 0);
+  cluster.world.ghost.everKnown.get(key)?.deletionAsked(1, startMs);
+  await cluster.asAdmin((client) => client.admin().deleteRecords([{ topic: 't', partition: 0, before: 1n }]));
+  expect(cluster.world.nowMs - startMs).toBeLessThan(1_000);
 });

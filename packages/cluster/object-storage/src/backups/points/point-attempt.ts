@@ -1,6 +1,6 @@
 import { type NodeId, RequestError, RpcError, randomUuid } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
-import { BACKUP_PASSES } from '@moldau/metadata';
+import { allPartitions, BACKUP_PASSES, type ClusterImage } from '@moldau/metadata';
 import { PointBrokerService, PointStepRequest, type PointStepResponse } from '@moldau/proto';
 import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import {
@@ -66,7 +66,7 @@ export class PointAttempt {
     const check = isLenient ? checkRestored : checkLeaders;
     const first = await this.#coordinator.confirmedImage();
     check(first);
-    this.#brokers = [...first.brokers.values()].flatMap(({ brokerId, fenced }) => (fenced ? [] : brokerId));
+    this.#brokers = participantsOf(first);
     try {
       await this.#all({ step: 'prepare', metadataOffset: first.offset });
       // Read the metadata again, since leaders may have changed during a long preparation.
@@ -168,4 +168,12 @@ export class PointAttempt {
       throw abandoned(`broker ${brokerId} cannot take part: ${error.message}`);
     }
   }
+}
+
+/** A demoted broker may not answer. Like a fenced one, it has nothing to add if it leads nothing. */
+function participantsOf(image: ClusterImage): NodeId[] {
+  const leads = (brokerId: NodeId): boolean => [...allPartitions(image)].some(({ leader }) => leader === brokerId);
+  return [...image.brokers.values()].flatMap(({ brokerId, fenced, demotion }) =>
+    fenced || (demotion !== undefined && !leads(brokerId)) ? [] : brokerId,
+  );
 }

@@ -71,6 +71,20 @@ async function latePoint(world: PointWorld): Promise<PointEntry> {
 const namesOf = ({ leftOut }: PointEntry): string[] => leftOut.map(({ topic }) => topic).sort();
 
 describe('restore points beside something unhealthy', () => {
+  test('a demoted broker that leads nothing delays no point', async () => {
+    const { world, coordinator, other, bad } = await cluster('demoted');
+    world.controller.setMetadataVersion(18);
+    for (const id of [coordinator, other]) world.network.partition(`broker-${bad}`, `broker-${id}`);
+    await world.until(() => world.controller.image.brokers.get(bad)?.demotion !== undefined);
+    await world.write(['k=1']);
+    const fromMs = world.client.clock.wallMs();
+    await world.settle(world.admin.createBackup());
+    expect(world.client.clock.wallMs() - fromMs).toBeLessThan(15_000);
+    const point = await world.nextPoint(fromMs - 1);
+    expect(point.leftOut).toEqual([]);
+    expect(await (await world.content(point)).values('t')).toEqual(['1']);
+  });
+
   test('a new leader below its minimum is left out after a minute, then at once, until it is mended', async () => {
     const { world, other, bad } = await cluster('minimum');
     await world.settle(world.admin.createTopics([on('clicks', [bad, other], PAIR)]));
