@@ -77,6 +77,8 @@ export class BrokerCalls {
   #bootstrap: readonly string[];
   readonly #attemptTimeoutMs: number;
   #brokers: readonly string[] = [];
+  /** They answer, but may have old metadata, or be unable to pass a request on. */
+  #demoted: readonly string[] = [];
   /** By address, the rack of each broker, or else its unit. */
   #places: ReadonlyMap<string, string | number | undefined> = new Map();
   readonly #aborter = new LinkedAbortController();
@@ -129,9 +131,10 @@ export class BrokerCalls {
   }
 
   /** Sets the brokers of the latest metadata. The bootstrap addresses remain as a fallback. */
-  brokersAre(brokers: readonly Pick<BrokerInfo, 'grpcAddress' | 'rack' | 'unit' | 'fenced'>[]): void {
+  brokersAre(brokers: readonly Pick<BrokerInfo, 'grpcAddress' | 'rack' | 'unit' | 'fenced' | 'demotedFor'>[]): void {
     const known = brokers.filter(({ grpcAddress }) => grpcAddress !== '');
     this.#brokers = known.filter(({ fenced }) => !fenced).map(({ grpcAddress }) => grpcAddress);
+    this.#demoted = known.filter(({ demotedFor }) => demotedFor !== undefined).map(({ grpcAddress }) => grpcAddress);
     this.#places = new Map(known.map(({ grpcAddress, rack, unit }) => [grpcAddress, rack || unit]));
   }
 
@@ -330,7 +333,12 @@ export class BrokerCalls {
     const silentPlace = silent === undefined ? undefined : this.#places.get(silent);
     const nearby = silentPlace === undefined ? [] : all.filter((each) => this.#places.get(each) === silentPlace);
     const [suspects = [], ...rest] = avoided;
-    const preferred = [suspects, silent === undefined ? [] : [silent], ...rest, nearby].reduce(withoutUnlessAll, all);
+    // A demoted broker may be the only one that this client reaches.
+    const demoted = unreached.size === 0 ? this.#demoted : [];
+    const preferred = [suspects, silent === undefined ? [] : [silent], demoted, ...rest, nearby].reduce(
+      withoutUnlessAll,
+      all,
+    );
     // A suspect may be merely idle or slow, and a hedged call loses little time if it is not.
     const asked = isHedged && preferred.every((each) => unreached.has(each)) ? all : preferred;
     if (asked.every((each) => unreached.has(each))) unreached.clear();

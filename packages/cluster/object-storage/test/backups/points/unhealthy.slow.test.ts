@@ -75,8 +75,9 @@ describe('restore points beside something unhealthy', () => {
     const { world, coordinator, other, bad } = await cluster('demoted');
     world.controller.setMetadataVersion(18);
     for (const id of [coordinator, other]) world.network.partition(`broker-${bad}`, `broker-${id}`);
-    await world.until(() => world.controller.image.brokers.get(bad)?.demotion !== undefined);
-    await world.write(['k=1']);
+    await world.until(() => world.broker(bad).inspect().image.brokers.get(bad)?.demotion !== undefined);
+    // The client learns of the demotion, and must not ask that broker to pass its request on.
+    await world.settle(world.user.producer().send('t', text(1)));
     const fromMs = world.client.clock.wallMs();
     await world.settle(world.admin.createBackup());
     expect(world.client.clock.wallMs() - fromMs).toBeLessThan(15_000);
