@@ -1,8 +1,16 @@
 /** Plans another replication factor. Replicas are only added or only removed, so the leaders stay. */
 import { present } from '@moldau/base';
 import { type BrokerDescription, type PartitionDescription, partitionKey, type TopicDescription } from '@moldau/client';
-import { countDomains, moveReplicas, shardsRemark } from '@moldau/metadata';
-import { eligibleBrokerIds, isMoving, PlanError, type PlannedMove, planPlacements, targetOf } from './move-plans.ts';
+import { countDomains, moveReplicas } from '@moldau/metadata';
+import {
+  eligibleBrokerIds,
+  isMoving,
+  PlanError,
+  type PlannedMove,
+  planPlacements,
+  shortageRemark,
+  targetOf,
+} from './move-plans.ts';
 
 /**
  * Returns no move for a partition that has the factor, or is moving to it.
@@ -30,7 +38,7 @@ export function planFactor(
   const tooFew = (): PlanError =>
     new PlanError(
       'TOO_FEW_BROKERS',
-      `topic ${topic.name} needs ${factor} brokers that run and are not cordoned${shardsRemark(brokers)}`,
+      `topic ${topic.name} needs ${factor} brokers that run and are not cordoned${shortageRemark(brokers)}`,
     );
   if (factor > countDomains(brokers)) throw tooFew();
   const byId = new Map(brokers.map((broker) => [broker.brokerId, broker]));

@@ -213,6 +213,11 @@ export function rejectWhileDown({ brokers, topics }: Cluster): void {
   // Kafka's protocol lists no fenced brokers, so they show only as replicas.
   const holders = topics.flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas));
   const down = [...brokers.map(({ brokerId }) => brokerId), ...holders].find((id) => !running.has(id));
+  const demoted = brokers.find(({ brokerId, demotedFor }) => running.has(brokerId) && demotedFor !== undefined);
+  if (demoted !== undefined) {
+    const message = `broker ${demoted.brokerId} is demoted, so the cluster cannot be balanced`;
+    throw new PlanError('BROKER_NOT_AVAILABLE', message, 'see the cause with npx moldau why');
+  }
   if (down === undefined) return;
   const hint = `start it; if it is gone for good: npx moldau broker remove ${down}, or reassign apply for its topics`;
   throw new PlanError('BROKER_NOT_AVAILABLE', `broker ${down} is not running, so the cluster cannot be balanced`, hint);
@@ -266,7 +271,7 @@ function changes(
     const [from, to] = [targetOf(each), placed[index]];
     const name = partitionKey({ topic: topic.name, partition: each.partition });
     if (to === undefined) {
-      const message = `${name} needs more brokers: too few of the allowed ones are running and not cordoned${shardsRemark(brokers)}`;
+      const message = `${name} needs more brokers: too few of the allowed ones are running and not cordoned${shortageRemark(brokers)}`;
       throw new PlanError('TOO_FEW_BROKERS', message);
     }
     if (from.length === to.length && from.every((id, at) => to[at] === id)) return [];
@@ -298,7 +303,13 @@ export function runningBrokerIds(brokers: readonly BrokerDescription[]): Readonl
 }
 
 export function eligibleBrokerIds(brokers: readonly BrokerDescription[]): ReadonlySet<number> {
-  return runningBrokerIds(brokers.filter(({ cordoned }) => !cordoned));
+  return runningBrokerIds(brokers.filter(({ cordoned, demotedFor }) => !cordoned && demotedFor === undefined));
+}
+
+/** Returns the less obvious reasons why brokers take no replica, for the end of a message. */
+export function shortageRemark(brokers: readonly BrokerDescription[]): string {
+  const demoted = brokers.filter(({ demotedFor }) => demotedFor !== undefined);
+  return shardsRemark(brokers) + demoted.map(({ brokerId }) => `; broker ${brokerId} is demoted`).join('');
 }
 
 function checkBrokers(brokers: readonly BrokerDescription[], ids: readonly number[]): void {

@@ -29,6 +29,14 @@ test('move plans: a drain moves only the replicas of its broker, and none to a c
   expect(planDrain({ brokers: BROKERS, topics }, 1)).toMatchObject([{ ...FIRST, adding: [3], removing: [1] }]);
 });
 
+test('move plans: a demoted broker can be drained, but gets no replica', () => {
+  const brokers = [broker(1), broker(2, { demotedFor: 'it hangs' }), broker(3)];
+  const on = (...replicas: number[]) => ({ brokers, topics: [topic({ replicas })] });
+  expect(planDrain(on(2, 3), 2)).toMatchObject([{ adding: [1] }]);
+  expect(() => planDrain(on(1, 3), 1)).toThrow('broker 2 is demoted');
+  expect(() => planBalance(on(1), { partitions: new Map(), spaces: new Map(), gaps: [] })).toThrow('2 is demoted');
+});
+
 test('move plans: a balance gives each broker its share, and is rejected while a broker with replicas is down', () => {
   const topics = [topic({ replicas: [1] }, { replicas: [1] }, { replicas: [1] })];
   const partitions = new Map([0, 1, 2].map((at) => [`t/${at}`, { bytes: 1000, bytesIn: 0, bytesOut: 0 }]));
