@@ -285,6 +285,7 @@ function wirePartitionContext(
       return scope === 'leading' && dynamicConfig().replicaSlowTimeMsMax === 0 ? 'all' : scope;
     },
     missesDemotion: () => observer.image.offset < lease.demotedOffset,
+    isDiskStuck: (folder) => witness.isDiskStuck(folder),
     lagMsMax: () => dynamicConfig().replicaLagTimeMsMax,
     paces: new FollowerPaces(() => {
       const { replicaSlowTimeMsMax } = dynamicConfig();

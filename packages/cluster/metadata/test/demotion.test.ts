@@ -16,6 +16,8 @@ import { apply, minimumOf, partitionState, record } from './fixtures.ts';
 
 /** A batch of level 18 that demotes broker 1. */
 const STORED = '0801121e2a1c080110012a160801120869742068616e67731880f89a89aa3420d00f1880f89a89aa34';
+/** The same for its link to broker 2. */
+const STORED_LINK = '080112212a1f080110012a190804120869742068616e67731880f89a89aa3420d00f2a01021880f89a89aa34';
 const DEMOTION = { part: 'disk', evidence: 'it hangs', peerIds: [], sinceMs: 1_798_000_000_000, delayMs: 2000 };
 
 describe('demotion', () => {
@@ -26,6 +28,13 @@ describe('demotion', () => {
   test('it is read from the log, and outlasts a snapshot', () => {
     expect(image.brokers.get(1)?.demotion).toEqual(DEMOTION);
     expect(decodeSnapshot(encodeSnapshot(image)).brokers.get(1)?.demotion).toEqual(DEMOTION);
+  });
+
+  test('one for a link is read with its other end', () => {
+    const ofLink = decodeBatch(Buffer.from(STORED_LINK, 'hex'));
+    const after = applyBatch(before, ofLink, { offset: before.offset + 1, epoch: before.epoch }).image;
+    const { brokers } = decodeSnapshot(encodeSnapshot(after));
+    expect(brokers.get(1)?.demotion).toEqual({ ...DEMOTION, part: 'link', peerIds: [2] });
   });
 
   test('a node that continues from a snapshot notices its end', () => {

@@ -25,6 +25,8 @@ export interface PartitionContext {
   readonly demotionOf: (brokerId: NodeId) => DemotionScope;
   /** Whether a heartbeat has told this broker that it is demoted, and its metadata does not show the new leaders yet. */
   readonly missesDemotion: () => boolean;
+  /** Whether the disk of this folder has stalled for so long that a demotion would have come by now. */
+  readonly isDiskStuck: (folder: string) => boolean;
   readonly lagMsMax: () => number;
   readonly paces: FollowerPaces;
   /** The only partitions that periodic tasks visit. A partition adds itself, and is removed when it is at rest. */

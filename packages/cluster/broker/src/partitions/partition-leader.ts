@@ -205,6 +205,11 @@ export class PartitionLeader {
     return !this.#awaitsReturn;
   }
 
+  /** Whether each other member of the ISR has records that this replica has not flushed yet. */
+  get isBehindFollowers(): boolean {
+    return this.#isr.every((id) => id === this.#nodeId || (this.countedEndOf(id) ?? -1) > this.#countedEnd);
+  }
+
   /** The members of the committed and the proposed ISR. */
   maximalIsr(): readonly NodeId[] {
     const proposed = this.#proposal?.isr;

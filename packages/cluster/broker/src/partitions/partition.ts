@@ -552,7 +552,7 @@ export class Partition implements TurnTask {
     const slow = leader.removeSlow(this.#context.broker, this.#state.addingReplicas, nowMs);
     if (slow !== undefined) this.#context.propose(this);
     if (slow?.isNew) this.#context.foundSlow(slow);
-    if (leader.awaitsReturn) this.progressed();
+    if (leader.awaitsReturn || this.#waitsForOwnDisk(leader)) this.progressed();
     if (!this.#consumersWait || !this.servesAsLeader()) return;
     this.#consumersWait = false;
     tellMoved(this.#consumers);
@@ -585,9 +585,14 @@ export class Partition implements TurnTask {
     const { broker, clock, lagMsMax } = this.#context;
     const nowMs = clock.nowMs();
     const { awaitsReturn } = leader;
-    const resignation = this.log.isFull ? leader.resign(broker, nowMs) : undefined;
+    const resignation = this.log.isFull || this.#waitsForOwnDisk(leader) ? leader.resign(broker, nowMs) : undefined;
     if ((resignation ?? leader.decide(broker, nowMs, lagMsMax())) !== undefined) this.#context.propose(this);
     if (awaitsReturn && !leader.awaitsReturn) this.progressed();
+  }
+
+  /** If disks hang on most brokers, they cannot all be demoted. But this partition's followers have shown that theirs work. */
+  #waitsForOwnDisk(leader: PartitionLeader): boolean {
+    return this.#context.isDiskStuck(this.log.directory) && leader.isBehindFollowers;
   }
 
   async #change(work: () => Promise<void>): Promise<void> {

@@ -117,9 +117,9 @@ export class DiskWatch {
     return worst;
   }
 
-  /** Returns for how long flushes or reads of this data directory have stalled lately. */
+  /** Returns for how long flushes or reads of the data directory with this path have stalled lately. */
   stalledMs(path: string): number {
-    const directory = this.#directories.find((each) => each.path === path);
+    const directory = this.#directoryOf(path);
     return directory === undefined ? 0 : Math.max(directory.flushes.meter.stalledMs, directory.reads.meter.stalledMs);
   }
 
@@ -149,9 +149,12 @@ export class DiskWatch {
     directory.pausedMs = 0;
   }
 
+  #directoryOf(path: string): Directory | undefined {
+    return this.#directories.find((each) => path === each.path || path.startsWith(`${each.path}/`));
+  }
+
   #operationsOf(path: string, lane: DiskLane | undefined): Operations | undefined {
-    const directory = this.#directories.find((each) => path === each.path || path.startsWith(`${each.path}/`));
-    return directory?.[lane === 'journal' ? 'flushes' : lane === 'read' ? 'reads' : 'others'];
+    return this.#directoryOf(path)?.[lane === 'journal' ? 'flushes' : lane === 'read' ? 'reads' : 'others'];
   }
 }
 

@@ -12,9 +12,9 @@ import { type PeerStall, type PingMessage, ReplicationService } from '@moldau/pr
 
 /** Larger than a jumbo frame, and small enough for the first window of a TCP connection. */
 const PADDING = new Uint8Array(10_000);
-const PAUSE_MS_MIN = 200;
-/** The pause grows with the cluster, so that a suspect gets at most 50 pings a second. */
-const PAUSE_MS_PER_BROKER = 20;
+const INTERVAL_MS_MIN = 200;
+/** The interval grows with the cluster, so that a suspect gets at most 50 pings a second. */
+const INTERVAL_MS_PER_BROKER = 20;
 /** Time between two routine pings, which go to one broker after the other. */
 const ROUTINE_MS = 1_000;
 
@@ -25,8 +25,8 @@ interface Peer {
   isOpen: boolean;
   /** Whether a ping was sent since the last answer. */
   isAwaited: boolean;
-  /** Time since the last ping ended. */
-  pausedMs: number;
+  /** Time since the last ping was sent. A pause after a late answer would hide a part of the next stall. */
+  sinceSentMs: number;
 }
 
 /** What the active controller asks for. */
@@ -63,7 +63,7 @@ export class PeerPings {
     const stalls: PeerStall[] = [];
     for (const [brokerId, peer] of this.#peers) {
       peer.meter.tick(peer.isAwaited, { elapsedMs, limitMs: tests.stallLimitMs });
-      peer.pausedMs += elapsedMs;
+      peer.sinceSentMs += elapsedMs;
       const { stalledMs } = peer.meter;
       if (stalledMs > 0) stalls.push({ brokerId, stalledMs });
     }
@@ -74,11 +74,11 @@ export class PeerPings {
 
   /** Sends the pings that are due. */
   begin({ stallLimitMs, suspectIds }: Tests): void {
-    const pauseMs = Math.max(PAUSE_MS_MIN, PAUSE_MS_PER_BROKER * this.#peers.size);
+    const intervalMs = Math.max(INTERVAL_MS_MIN, INTERVAL_MS_PER_BROKER * this.#peers.size);
     const isSuspect = suspectIds.includes(this.#message.brokerId);
     const routineId = this.#routineMs >= ROUTINE_MS ? this.#nextRoutineId() : undefined;
     for (const [brokerId, peer] of this.#peers) {
-      if (peer.isOpen || peer.pausedMs < pauseMs) continue;
+      if (peer.isOpen || peer.sinceSentMs < intervalMs) continue;
       // A ping that has failed at once becomes a long wait too, so connections that keep breaking add up.
       const isDue = peer.isAwaited
         ? peer.meter.waitedMs >= longWaitMs(stallLimitMs)
@@ -102,7 +102,7 @@ export class PeerPings {
     }
     for (const [brokerId, broker] of brokers) {
       if (brokerId === this.#message.brokerId || !isActive(broker) || this.#peers.has(brokerId)) continue;
-      const idle = { isOpen: false, isAwaited: false, pausedMs: Number.POSITIVE_INFINITY };
+      const idle = { isOpen: false, isAwaited: false, sinceSentMs: Number.POSITIVE_INFINITY };
       this.#peers.set(brokerId, { meter: new StallMeter(), channel: this.#connect(broker.grpcAddress), ...idle });
     }
   }
@@ -119,7 +119,7 @@ export class PeerPings {
   }
 
   async #ping(brokerId: NodeId, peer: Peer, timeoutMs: number): Promise<void> {
-    Object.assign(peer, { isOpen: true, isAwaited: true });
+    Object.assign(peer, { isOpen: true, isAwaited: true, sinceSentMs: 0 });
     let answeredBy: NodeId | undefined;
     try {
       answeredBy = (await peer.channel.call(ReplicationService.ping, this.#message, { timeoutMs })).brokerId;
@@ -128,7 +128,7 @@ export class PeerPings {
       if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
     }
     if (this.#peers.get(brokerId) !== peer) return;
-    Object.assign(peer, { isOpen: false, isAwaited: answeredBy !== brokerId, pausedMs: 0 });
+    Object.assign(peer, { isOpen: false, isAwaited: answeredBy !== brokerId });
     if (answeredBy === brokerId) {
       peer.meter.progressed();
       return;

@@ -11,6 +11,8 @@ const PATH_LENGTH_MAX = 300;
 const STEP_SHARE = 1 / 8;
 /** A follower that was awaited stays in the report for this long, so that one heartbeat may be lost. */
 const AWAITED_MS = 1_000;
+/** After this many limits, the controller has demoted a broker even among busy ones, if it can. */
+const STUCK_FACTOR = 2.25;
 
 /** What the active controller asks of this broker. */
 type Tests = Pick<HeartbeatResponse, 'stallLimitMs' | 'suspectIds' | 'testsDisks'>;
@@ -58,6 +60,13 @@ export class Witness {
   diskStallMs(path: string): number | undefined {
     const stalledMs = this.#context.disks.stalledMs(path);
     return stalledMs >= (this.#tests.stallLimitMs || REPORTED_STALL_MS) ? stalledMs : undefined;
+  }
+
+  /** Whether the disk of this folder has stalled for so long that a demotion would have come by now. */
+  isDiskStuck(folder: string): boolean {
+    const stuckMs = STUCK_FACTOR * this.#tests.stallLimitMs;
+    // The first comparison spares a healthy broker the search for the directory.
+    return (this.#stalls?.diskMs ?? 0) > stuckMs && this.#context.disks.stalledMs(folder) > stuckMs;
   }
 
   handler(): RpcHandler {

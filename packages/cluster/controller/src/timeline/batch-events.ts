@@ -126,7 +126,7 @@ function partitionCause(
   if (cause?.isProposal !== true) return cause?.text ?? '';
   // A proposal changes more than the ISR in these three cases only.
   if (hasEnded) return 'the new replicas of the reassignment are in sync';
-  const why = isDemotedIn(image, cause.brokerId ?? NO_LEADER) ? 'it is demoted' : 'its disk is nearly full';
+  const why = isDemotedIn(image, cause.brokerId ?? NO_LEADER) ? 'it is demoted' : 'its disk is nearly full, or hangs';
   return `broker ${cause.brokerId} gave up leading: ${why}`;
 }
 

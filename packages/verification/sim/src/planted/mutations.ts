@@ -935,6 +935,13 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: '',
     },
   ],
+  'leader-stays-on-stuck-disk': [
+    {
+      file: 'cluster/broker/src/stalls/witness.ts',
+      find: 'const STUCK_FACTOR = 2.25;',
+      replace: 'const STUCK_FACTOR = Infinity;',
+    },
+  ],
   'no-routine-pings': [
     {
       file: 'cluster/broker/src/stalls/peer-pings.ts',

@@ -329,6 +329,12 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     failure: /waiting for an administrative client/,
   },
   {
+    bug: 'leader-stays-on-stuck-disk',
+    file: 'verification/sim/test/world/sick-parts.sim.test.ts',
+    name: 'with a hanging disk on two of three',
+    failure: /waiting for an administrative client/,
+  },
+  {
     bug: 'no-routine-pings',
     file: 'verification/sim/test/world/sick-parts.sim.test.ts',
     name: 'an idle one that loses large packets is found',

@@ -197,6 +197,26 @@ test('sick broker: with one hanging disk of two, it leaves all ISRs if slow foll
   expect(await cluster.msUntilReplaced()).toBeLessThan(3_000);
 });
 
+test('sick broker: with a hanging disk on two of three, each partition with two healthy replicas goes on', async () => {
+  const cluster = await SickWorld.open({}, { logDirectories: 2 });
+  const paths = logDirectories(cluster.world.options);
+  const { topicId, partition, leader } = present(cluster.partitions[0], 'a partition');
+  const isOn = (brokerId: NodeId, path: string): boolean =>
+    cluster.broker(brokerId).node?.replica(topicId, partition)?.log.directory.startsWith(`${path}/`) === true;
+  const follower = (leader % 3) + 1;
+  await cluster.asAdmin((client) =>
+    client.admin().alterConfigs([{ type: 'topic', name: 't', setting: 'durability', value: 'flushed' }]),
+  );
+  cluster.broker(follower).disk.hang({ path: paths.find((path) => !isOn(follower, path)) ?? '' });
+  await cluster.until(() => cluster.demotedIds.length > 0, 'a demotion');
+  cluster.broker(leader).disk.hang({ path: paths.find((path) => isOn(leader, path)) ?? '' });
+  const startMs = cluster.world.nowMs;
+  await cluster.asAdmin((client) => client.producer({ value: string() }).send('t', { value: 'v', partition }));
+  expect(cluster.world.nowMs - startMs).toBeLessThan(6_000);
+  expect(cluster.demotedIds).toEqual([follower]);
+  expect(cluster.partitions[0]?.isr).not.toContain(leader);
+});
+
 test('sick broker: the markers that wait for it go to its successor', async () => {
   const cluster = await SickWorld.open();
   const { world } = cluster;
