@@ -47,6 +47,8 @@ interface Observed {
   /** Since when its heartbeats have said that they get no response. */
   unansweredSinceMs?: number | undefined;
   suspectedUntilMs: number;
+  /** When it was last no suspect. */
+  trustedMs: number;
   /** When it first and last asked to remove all followers of a partition. */
   alone: { readonly firstMs: number; readonly lastMs: number } | undefined;
   unwellMs: number;
@@ -132,7 +134,7 @@ export class Demotions {
           stalls: this.#isLate(observed) ? undefined : this.#stallsOf(observed),
           isDemoted: broker.demotion !== undefined,
         });
-      else Object.assign(observed, { suspectedUntilMs: 0, unwellMs: this.#nowMs });
+      else Object.assign(observed, { suspectedUntilMs: 0, trustedMs: this.#nowMs, unwellMs: this.#nowMs });
     }
     return witnesses;
   }
@@ -166,6 +168,7 @@ export class Demotions {
       if (observed === undefined) continue;
       if (named.has(brokerId)) observed.suspectedUntilMs = this.#nowMs + stallWindowMs(this.#limitMs);
       if (observed.suspectedUntilMs > this.#nowMs) suspects.push(brokerId);
+      else observed.trustedMs = this.#nowMs;
     }
     const rank = (id: NodeId): number => Number(!isDemotedIn(image, id)) + Number(!named.has(id));
     suspects.sort((left, right) => rank(left) - rank(right));
@@ -177,7 +180,8 @@ export class Demotions {
     const { sick, unwell } = weighStalls(witnesses, this.#limitMs, domainOf);
     const demoted = witnesses.filter(({ isDemoted }) => isDemoted).map(({ brokerId }) => brokerId);
     // A bad link may be only the first sign of a sick broker.
-    const newlySick = [...sick].filter(([brokerId, { part }]) => {
+    const newlySick = [...sick].filter(([brokerId, { part, peerIds = [] }]) => {
+      if (!peerIds.every((id) => this.#isExamined(id))) return false;
       const known = image.brokers.get(brokerId)?.demotion?.part;
       return known === undefined || (known === 'link' && part !== 'link');
     });
@@ -201,6 +205,11 @@ export class Demotions {
     return [...changes, ...newlySick.map(([brokerId, sickness]) => this.#demote(brokerId, sickness))];
   }
 
+  /** Whether all brokers have had the time to ping this suspect, and to report on it. */
+  #isExamined(brokerId: NodeId): boolean {
+    return this.#nowMs - present(this.#observed.get(brokerId), 'a witness').trustedMs >= this.#limitMs / 2;
+  }
+
   #demote(brokerId: NodeId, sickness: Sickness): DemotionChange {
     const observed = present(this.#observed.get(brokerId), 'a witness');
     const demotionCount = this.#nowMs - observed.demotedMs < FORGIVEN_AFTER_MS ? observed.demotionCount + 1 : 1;
@@ -217,6 +226,7 @@ export class Demotions {
       brokerEpoch,
       stalls: NO_STALLS,
       suspectedUntilMs: 0,
+      trustedMs: this.#nowMs,
       alone: undefined,
       demotionCount: 0,
       ...times,

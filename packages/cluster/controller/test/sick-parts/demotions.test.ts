@@ -69,6 +69,8 @@ const lost = (...ids: number[]): Partial<Stalls> => ({ peers: ids.map((brokerId)
 
 test('demotions: the same end of a bad link stays demoted, and gets a new reason if more links fail', () => {
   const watched = new Watched();
+  // A second witness may still lose broker 1.
+  expect(watched.run(900, { 2: lost(1) })).toEqual([]);
   expect(watched.run(100, { 2: lost(1) })).toEqual(['-2 2000']);
   expect(watched.run(10_000, { 1: lost(2), 2: lost(1) })).toEqual([]);
   expect(watched.run(1000, { 1: lost(2), 3: lost(2) })).toEqual(['-2 4000']);
@@ -77,7 +79,7 @@ test('demotions: the same end of a bad link stays demoted, and gets a new reason
 
 test('demotions: the other end of a bad link takes the blame when a second witness loses it', () => {
   const watched = new Watched();
-  watched.run(100, { 2: lost(1) });
+  watched.run(1000, { 2: lost(1) });
   expect(watched.run(100, { 2: lost(1), 3: lost(1) })).toEqual(['+2', '-1 2000']);
 });
 

@@ -11,6 +11,8 @@ export const REPORTED_STALL_MS = 2_000;
 const LONG_WAIT_SHARE = 1 / 4;
 /** Waits are remembered for this many times the limit. */
 const WINDOW_FACTOR = 2.5;
+/** Waits that are too sparse for that window reach the limit too, if they fill this share of a longer one. */
+const CHRONIC = { windowFactor: 10, share: 1 / 5 } as const;
 
 /** Returns the length from which a wait counts as a stall. */
 export function longWaitMs(limitMs: number): number {
@@ -26,10 +28,10 @@ export class StallMeter {
   #nowMs = 0;
   #waitedMs = 0;
   #stalledMs = 0;
-  /** The long waits within the window, oldest first. */
+  /** The long waits within the longer window, oldest first. */
   #stalls: { readonly startMs: number; readonly endMs: number }[] = [];
 
-  /** The sum of the long waits within the window. */
+  /** The sum of the long waits within the window. At least the limit during a wait that keeps coming back. */
   get stalledMs(): number {
     return this.#stalledMs;
   }
@@ -49,10 +51,19 @@ export class StallMeter {
     this.#waitedMs = isWaiting ? this.#waitedMs + elapsedMs : 0;
     const isLong = isWaiting && this.#waitedMs >= longWaitMs(limitMs);
     if (!isLong && this.#stalls.length === 0) return;
-    const fromMs = this.#nowMs - stallWindowMs(limitMs);
+    const keptMs = limitMs * CHRONIC.windowFactor;
     const startMs = this.#nowMs - this.#waitedMs;
-    this.#stalls = this.#stalls.filter(({ endMs }) => endMs > fromMs && !(isLong && endMs > startMs));
+    this.#stalls = this.#stalls.filter(({ endMs }) => endMs > this.#nowMs - keptMs && !(isLong && endMs > startMs));
     if (isLong) this.#stalls.push({ startMs, endMs: this.#nowMs });
-    this.#stalledMs = this.#stalls.reduce((sum, each) => sum + each.endMs - Math.max(each.startMs, fromMs), 0);
+    const recentMs = this.#sumMs({ windowMs: stallWindowMs(limitMs), eachMsMax: Number.POSITIVE_INFINITY });
+    // The wait before this one must be recent, so that the meters of other parts still show a fault that all share.
+    const isRepeated = isLong && recentMs - this.#waitedMs >= longWaitMs(limitMs);
+    const isChronic = isRepeated && this.#sumMs({ windowMs: keptMs, eachMsMax: limitMs }) >= keptMs * CHRONIC.share;
+    this.#stalledMs = isChronic ? Math.max(recentMs, limitMs) : recentMs;
+  }
+
+  #sumMs({ windowMs, eachMsMax }: Readonly<Record<'windowMs' | 'eachMsMax', number>>): number {
+    const lengthsMs = this.#stalls.map(({ startMs, endMs }) => endMs - Math.max(startMs, this.#nowMs - windowMs));
+    return lengthsMs.reduce((sum, ms) => sum + Math.min(Math.max(0, ms), eachMsMax), 0);
   }
 }
