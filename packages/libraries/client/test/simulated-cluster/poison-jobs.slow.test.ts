@@ -81,20 +81,21 @@ test.each([
         running.delete(job);
         if (isPoison) {
           kills++;
-          running.clear();
           state.isDead = true;
           machine.kill();
         } else done.add(job.value ?? '');
       });
-      return { machine, state };
+      return { machine, state, running };
     });
     // With the Kafka protocol, a dead member keeps its partitions for 45 s.
     for (let quietSteps = 0; quietSteps < 120; quietSteps++) {
       const before = kills + done.size;
       await world.run(500);
       if (kills + done.size > before) quietSteps = 0;
-      for (const { machine, state } of machines.filter((each) => each.state.isDead)) {
+      for (const { machine, state, running } of machines.filter((each) => each.state.isDead)) {
         state.isDead = false;
+        // Not at the kill: a simulated process ends its turn, in which it may start another job.
+        running.clear();
         machine.start();
       }
       if (done.size === 27 && quietSteps > 4) break;
