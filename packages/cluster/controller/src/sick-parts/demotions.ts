@@ -62,6 +62,8 @@ export class Demotions {
   readonly #observed = new Map<NodeId, Observed>();
   #nowMs = 0;
   #limitMs = 0;
+  /** The limits of the last window that no later one has reached, highest first. */
+  #pastLimits: { readonly limitMs: number; readonly atMs: number }[] = [];
   #patienceMs = 0;
   #suspectIds: readonly NodeId[] = [];
   #hasSlowDisk = false;
@@ -116,6 +118,9 @@ export class Demotions {
     this.#patienceMs = tick.patienceMs;
     this.#nowMs += tick.elapsedMs;
     this.#limitMs = tick.limitMs;
+    const fromMs = this.#nowMs - stallWindowMs(tick.limitMs);
+    this.#pastLimits = this.#pastLimits.filter(({ limitMs, atMs }) => limitMs > tick.limitMs && atMs > fromMs);
+    this.#pastLimits.push({ limitMs: tick.limitMs, atMs: this.#nowMs });
     const witnesses = this.#limitMs === 0 ? [] : this.#witnesses(image);
     this.#suspect(image, witnesses);
     if (this.#limitMs > 0) return this.#suspectIds.length > 0 ? this.#decide(image, witnesses) : [];
@@ -177,7 +182,9 @@ export class Demotions {
 
   #decide(image: ClusterImage, witnesses: readonly Witness[]): DemotionChange[] {
     const domainOf = domainsIn(image);
-    const { sick, unwell } = weighStalls(witnesses, this.#limitMs, domainOf);
+    // After an overload, the meters still have waits that its higher limit has excused.
+    const { limitMs } = present(this.#pastLimits[0], 'the limit of this tick');
+    const { sick, unwell } = weighStalls(witnesses, limitMs, domainOf);
     const demoted = witnesses.filter(({ isDemoted }) => isDemoted).map(({ brokerId }) => brokerId);
     // A bad link may be only the first sign of a sick broker.
     const newlySick = [...sick].filter(([brokerId, { part, peerIds = [] }]) => {

@@ -9,6 +9,7 @@ const HANGS = { diskMs: 2000 };
 /** Three brokers that send a heartbeat at each tick. */
 class Watched {
   image = cluster(3);
+  limitMs = 2000;
   patienceMs = 0;
   readonly demotions = new Demotions(300);
 
@@ -22,7 +23,7 @@ class Watched {
       }
       for (const { brokerId, demotion } of this.demotions.tick(this.image, {
         elapsedMs: 100,
-        limitMs: 2000,
+        limitMs: this.limitMs,
         patienceMs: this.patienceMs,
       })) {
         changes.push(demotion ? `-${brokerId} ${demotion.delayMs}` : `+${brokerId}`);
@@ -87,4 +88,13 @@ test('demotions: an overloaded controller excuses a wait for its metadata, but n
   const watched = new Watched();
   watched.patienceMs = 10_000;
   expect(watched.run(1000, { 1: { metadataMs: 5000 }, 2: HANGS })).toEqual(['-2 2000']);
+});
+
+test('demotions: a wait that an overload has excused does not count when the limit falls', () => {
+  const watched = new Watched();
+  watched.limitMs = 22_000;
+  watched.run(100, { 2: HANGS });
+  watched.limitMs = 2000;
+  expect(watched.run(4900, { 2: HANGS })).toEqual([]);
+  expect(watched.run(100, { 2: HANGS })).toEqual(['-2 2000']);
 });

@@ -55,7 +55,7 @@ class OverloadWorld extends GroupWorld {
     return (await this.asAdmin((client) => client.admin().describeProblems())).map(({ summary }) => summary);
   }
 
-  async causes(kind: 'broker-fenced' | 'controller-elected'): Promise<string[]> {
+  async causes(kind: 'broker-fenced' | 'broker-demoted' | 'controller-elected'): Promise<string[]> {
     const { events } = await this.asAdmin((client) => client.admin().describeEvents({ kinds: [kind] }));
     return events.map(({ cause }) => cause);
   }
@@ -77,6 +77,7 @@ test.each([
     lift();
     await world.run(10_000);
     expect(await world.causes('broker-fenced')).toEqual([]);
+    expect(await world.causes('broker-demoted')).toEqual([]);
     expect(await world.causes('controller-elected')).toEqual(elections);
     expect(await world.problems()).toEqual([]);
     expect(await world.freeze(2)).toBeLessThan(4_500);
