@@ -5,12 +5,12 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { createClient } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { readNodeInfo } from '@moldau/server';
 import { parseProperties } from '@moldau/settings';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { type Envelope, envelopeOf, moldau } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 
 const nodes = new LoneNodes();

@@ -3,10 +3,10 @@ import { readdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { afterAll, expect, test } from 'vitest';
 import { envelopeOf, moldau } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { sized } from './support/tier.ts';
 import { until } from './support/until.ts';
 

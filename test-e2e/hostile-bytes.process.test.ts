@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
+import { freePort } from '@moldau/harness';
 import { nativeChecksum } from '@moldau/host';
 import { apiVersions, fetch as fetchRecords, metadata, produce } from '@moldau/kafka-protocol';
 import { BatchBuilder } from '@moldau/records';
@@ -8,7 +9,6 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import type { CommandProcess } from './support/command.ts';
 import { KafkaWire } from './support/kafka-wire.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 /*

@@ -1,11 +1,11 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { freePort } from '@moldau/harness';
 import { readNodeInfo } from '@moldau/server';
 import { isSystem } from '@moldau/sim-host/test-platform';
 import { afterAll, expect, test } from 'vitest';
 import { CommandProcess, moldau } from './support/command.ts';
-import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 
 /*

@@ -1,8 +1,8 @@
 import path from 'node:path';
+import { freePort } from '@moldau/harness';
 import { afterAll, expect, test } from 'vitest';
 import { type CommandProcess, envelopeOf, moldau } from './support/command.ts';
 import { LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 
 const IDS = [1, 2, 3];

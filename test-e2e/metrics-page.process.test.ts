@@ -3,10 +3,10 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { initAuthority } from '@moldau/cli/authority';
 import { createClient } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { moldau } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { installPromtool, MONITORING, promtool, testQueries } from './support/promtool.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 

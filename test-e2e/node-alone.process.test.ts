@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { type Client, createClient } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { readNodeInfo } from '@moldau/server';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CommandProcess } from './support/command.ts';
 import { moldau } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS } from './support/until.ts';
 
 /*

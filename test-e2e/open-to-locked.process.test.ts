@@ -2,11 +2,11 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type Client, createClient, string } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { afterAll, expect, test } from 'vitest';
 import { type CommandProcess, moldau } from './support/command.ts';
 import { clientTls } from './support/locked-cluster.ts';
 import { LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 
 /*

@@ -1,12 +1,12 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freePort } from '@moldau/harness';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PageRun } from './manual/page-run.ts';
 import { CommandProcess, moldau } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS } from './support/until.ts';
 
 /* Runs what README.md and the guides tell a new user to type, as it stands there. */

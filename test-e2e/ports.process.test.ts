@@ -1,5 +1,5 @@
+import { freePort } from '@moldau/harness';
 import { expect, test } from 'vitest';
-import { freePort } from './support/ports.ts';
 
 test('ports of tests: none is given out twice, although nothing listens on it', async () => {
   // Among 300 ports that are only drawn at random, some would be the same.

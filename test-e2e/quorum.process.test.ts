@@ -1,7 +1,7 @@
+import { freePort } from '@moldau/harness';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CommandProcess } from './support/command.ts';
 import { LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { TestCluster, valuesOf } from './support/test-cluster.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import path from 'node:path';
+import { freePort } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { CommandProcess } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS } from './support/until.ts';
 
 /*

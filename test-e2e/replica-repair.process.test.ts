@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createClient, string } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { outputDifference } from './manual/page-output.ts';
 import { moldau } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
 import { installOld, LEVEL_17_COMMIT } from './support/old-version.ts';
-import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 const GUIDE = readFileSync(path.join(import.meta.dirname, '../docs/guide/repair-replicas.md'), 'utf8');

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { createClient, string } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { startRegistry } from '@moldau/registry';
 import { RegistryClient } from '@moldau/registry-client';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -20,7 +21,6 @@ import {
   OLD_VERSION,
   RELEASED_COMMITS,
 } from './support/old-version.ts';
-import { freePort } from './support/ports.ts';
 import { NIGHTLY } from './support/tier.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 

@@ -8,6 +8,7 @@ import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { initAuthority, lockedNodeSettings } from '@moldau/cli/authority';
+import { freePort } from '@moldau/harness';
 import { TlsDialer } from '@moldau/host';
 import { httpRequest } from '@moldau/host/http';
 import { HOST } from '@moldau/local-cluster';
@@ -18,7 +19,6 @@ import { installKcat, kcatIn } from './interop/install.ts';
 import { type CommandProcess, envelopeOf, moldau, type Said } from './support/command.ts';
 import { required } from './support/installed.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 const installed = await installKcat();

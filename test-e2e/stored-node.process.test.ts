@@ -2,12 +2,12 @@ import { cpSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { CopyHistory, createClient } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { startRegistry } from '@moldau/registry';
 import { frame, RegistryClient } from '@moldau/registry-client';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { moldau } from './support/command.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
-import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 let nodes: LoneNodes;

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { type Codec, createClient } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { int64, string, topic, windowed } from '@moldau/streams';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { required, withPrograms } from './support/installed.ts';
 import { combined, LoneNodes } from './support/lone-nodes.ts';
 import { installOld, LEVEL_9_COMMIT, LEVEL_17_COMMIT } from './support/old-version.ts';
-import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 import { Running } from './support/user-program.ts';
 

@@ -3,9 +3,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, json } from '@moldau/client';
 import { RetriableError } from '@moldau/connect';
+import { freePort } from '@moldau/harness';
 import type { Database } from '../../packages/services/connectors/src/sql/database.ts';
 import { connectTo, type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
-import { freePort } from '../support/ports.ts';
 import { TestCluster } from '../support/test-cluster.ts';
 import { until } from '../support/until.ts';
 import { WorkerProcess } from './worker-process.ts';

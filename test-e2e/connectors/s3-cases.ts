@@ -17,8 +17,8 @@ import {
   SinkDriver,
 } from '@moldau/connect';
 import { confluentS3Sink, s3Sink } from '@moldau/connectors';
+import { freePort } from '@moldau/harness';
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { freePort } from '../support/ports.ts';
 import { startRelay } from '../support/relay.ts';
 import { until } from '../support/until.ts';
 import { failureOf, python, range, seaweed } from './services.ts';

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type Client, createClient } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { fetch, metadata } from '@moldau/kafka-protocol';
 import { type BatchHeader, splitBatches } from '@moldau/records';
 import { CommandProcess, moldau } from '../support/command.ts';
 import { KafkaWire } from '../support/kafka-wire.ts';
-import { freePort } from '../support/ports.ts';
 import { until } from '../support/until.ts';
 
 /** gRPC and admin ports of six nodes, and Kafka ports of three. */

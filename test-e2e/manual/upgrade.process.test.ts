@@ -1,7 +1,7 @@
 import process from 'node:process';
+import { freePort } from '@moldau/harness';
 import { expect, test } from 'vitest';
 import { commandIn, installOld, LEVEL_17_COMMIT } from '../support/old-version.ts';
-import { freePort } from '../support/ports.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
 import { PageRun } from './page-run.ts';
 

@@ -18,14 +18,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { configOf, RetriableError } from '@moldau/connect';
-import { killOnExit } from '@moldau/harness';
+import { freePort, killOnExit } from '@moldau/harness';
 import { CONNECTION_FIELDS, openDatabase } from '../../packages/services/connectors/src/sql/connection.ts';
 import type { Cell, Database } from '../../packages/services/connectors/src/sql/database.ts';
 import { SET_TEXT_FORMS } from '../../packages/services/connectors/src/sql/drivers/postgres.ts';
 import { installConda } from './conda.ts';
 import { installDebian } from './debian.ts';
 import type { Installed } from './installed.ts';
-import { freePort } from './ports.ts';
 import { until } from './until.ts';
 
 export const USER = 'moldau';

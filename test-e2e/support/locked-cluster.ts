@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { initAuthority, lockedNodeSettings } from '@moldau/cli/authority';
+import { freePort } from '@moldau/harness';
 import { HOST, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
-import { freePort } from './ports.ts';
 import { NODE_FILE } from './programs.ts';
 
 /** Real processes with the settings of `moldau security init`. The super user is the certificate of `admin`. */

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
-import { freePort } from './ports.ts';
+import { freePort } from '@moldau/harness';
 
 /** Stands between a client and its server. While it is cut, the server is lost. */
 export interface Relay extends AsyncDisposable {

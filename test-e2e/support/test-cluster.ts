@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type Client, createClient, type PartitionDescription, string } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { HOST, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
 import { type Envelope, envelopeOf, moldau, type Said } from './command.ts';
-import { freePort } from './ports.ts';
 import { NODE_FILE } from './programs.ts';
 import { until } from './until.ts';
 

@@ -1,10 +1,10 @@
 /** The story of the mirror's failover-seeds.slow.test.ts, once with real processes and librdkafka. */
 import path from 'node:path';
+import { freePort } from '@moldau/harness';
 import { expect, onTestFinished, test } from 'vitest';
 import { moldau } from '../../support/command.ts';
 import { required } from '../../support/installed.ts';
 import { LoneNodes } from '../../support/lone-nodes.ts';
-import { freePort } from '../../support/ports.ts';
 import { until } from '../../support/until.ts';
 import { ClientProcess } from '../client-process.ts';
 import { installPythonClients, pythonIn } from '../install.ts';

@@ -1,7 +1,7 @@
+import { freePort } from '@moldau/harness';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { CommandProcess } from '../../support/command.ts';
 import { LoneNodes } from '../../support/lone-nodes.ts';
-import { freePort } from '../../support/ports.ts';
 import { startRelay } from '../../support/relay.ts';
 import { NIGHTLY } from '../../support/tier.ts';
 import { until } from '../../support/until.ts';

@@ -1,13 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { ensureJars, KAFKA_VERSION } from '@moldau/harness';
+import { ensureJars, freePort, KAFKA_VERSION } from '@moldau/harness';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { DatabaseServer, installPostgres, PASSWORD, USER } from '../../support/databases.ts';
 import { required } from '../../support/installed.ts';
-import { freePort } from '../../support/ports.ts';
 import { javaIn } from '../install.ts';
 import { readValues } from '../read-values.ts';
 import { JavaService } from './java-service.ts';

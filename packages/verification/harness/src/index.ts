@@ -5,5 +5,6 @@ export { ensureConda, ensureInstalled, ensureJars, ensureNpm, KAFKA_VERSION } fr
 export { killOnExit } from './kill-on-exit.ts';
 export { withLock } from './lock.ts';
 export { html, Markup } from './markup.ts';
+export { freePort } from './ports.ts';
 export { runScript, type Script, wholeNumber } from './script.ts';
 export { runTool } from './tool.ts';

@@ -2,9 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
-import { ensureInstalled } from '@moldau/harness';
+import { ensureInstalled, freePort } from '@moldau/harness';
 import { onTestFinished } from 'vitest';
-import { freePort } from '../../../support/ports.ts';
 import { START_TIMEOUT_MS, until } from '../../../support/until.ts';
 
 const VERSION = '26.7.3';

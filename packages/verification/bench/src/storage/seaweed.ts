@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { DevError, findFreePorts } from '@moldau/local-cluster';
+import { freePort } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 import { NodeProcess } from '../against/contestants/node-process.ts';
 
 /** The packages of conda-forge. */
@@ -24,7 +25,7 @@ export async function startSeaweed(
   { parent = tmpdir(), volumeMegabytes = 8 }: { readonly parent?: string; readonly volumeMegabytes?: number } = {},
 ): Promise<{ port: number; pid: number; stop: () => Promise<void> }> {
   const dir = mkdtempSync(path.join(parent, 'moldau-seaweed-'));
-  const ports = await findFreePorts(PORTS.length);
+  const port = await freePort(PORTS.length);
   writeFileSync(path.join(dir, 's3.json'), JSON.stringify({ identities: IDENTITIES }));
   const flags = Object.entries({
     dir,
@@ -41,9 +42,8 @@ export async function startSeaweed(
     's3.config': path.join(dir, 's3.json'),
     's3.localSocket': path.join(dir, 's3.sock'),
     's3.port.iceberg': 0,
-    ...Object.fromEntries(PORTS.map((name, index) => [name, ports[index]])),
+    ...Object.fromEntries(PORTS.map((name, index) => [name, port + index])),
   }).map(([name, value]) => `-${name}=${value}`);
-  const port = Number(ports[0]);
   const command = { program: path.join(installed, 'bin/weed'), argv: ['-logtostderr', 'server', ...flags] };
   const server = new NodeProcess({
     ...command,

@@ -2,8 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
-import { KAFKA_VERSION } from '@moldau/harness';
-import { findFreePorts } from '@moldau/local-cluster';
+import { freePort, KAFKA_VERSION } from '@moldau/harness';
 import { installKafka } from '../rivals.ts';
 import { format, JAVA_OPTIONS, SHORT_RUN_OPTIONS } from './kafka.ts';
 import { NodeProcess } from './node-process.ts';
@@ -59,7 +58,8 @@ export class LoneKafka {
     { version = KAFKA_VERSION, passwords, settings, classFolders = [] }: LoneKafkaOptions = {},
   ): Promise<LoneKafka> {
     const classPath = [await installKafka(version, signal), ...classFolders].join(path.delimiter);
-    const [port = 0, controllerPort = 0] = await findFreePorts(2);
+    const port = await freePort(2);
+    const controllerPort = port + 1;
     mkdirSync(directory, { recursive: true });
     const file = path.join(directory, 'server.properties');
     const listeners = `${passwords ? 'SASL_PLAINTEXT' : 'PLAINTEXT'}://127.0.0.1:${port},CONTROLLER://127.0.0.1:${controllerPort}`;
