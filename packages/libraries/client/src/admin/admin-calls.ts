@@ -107,17 +107,24 @@ export async function askMetadata(
 }
 
 /** Sends a request for the storage coordinator through any broker. */
-export function askStorageCoordinator<Request, Response>(
+export async function askStorageCoordinator<Request, Response>(
   source: ClientParts,
   method: UnaryMethod<Request, Response>,
   request: NoInfer<Unversioned<Request>>,
   options: AdminOptions,
 ): Promise<Response> {
+  const { clock } = source.ports;
+  const { timeoutMs, signal } = callOptions(options);
+  const startMs = clock.nowMs();
+  const isSlow = SLOW.has(method.path);
+  // Its one long attempt must not go to a demoted broker, which may be unable to pass it on.
+  if (isSlow) source.calls.brokersAre((await askMetadata(source, { topics: [], brokersOnly: true }, options)).brokers);
   const sent = { ...request, metadataOffset: source.metadata.metadataOffset } as Request;
-  return source.calls.any((channel, limits) => channel.call(method, sent, limits).catch(throwFinal), {
-    ...callOptions(options),
+  return await source.calls.any((channel, limits) => channel.call(method, sent, limits).catch(throwFinal), {
+    timeoutMs: Math.max(1, timeoutMs - Math.floor(clock.nowMs() - startMs)),
+    signal,
     isMadeOnce: NOT_REPEATABLE.has(method.path),
-    isSlow: SLOW.has(method.path),
+    isSlow,
   });
 }
 

@@ -76,7 +76,10 @@ describe('restore points beside something unhealthy', () => {
     world.controller.setMetadataVersion(18);
     for (const id of [coordinator, other]) world.network.partition(`broker-${bad}`, `broker-${id}`);
     await world.until(() => world.broker(bad).inspect().image.brokers.get(bad)?.demotion !== undefined);
-    // The client learns of the demotion, and must not ask that broker to pass its request on.
+    // The client has not heard of the demotion, and must not ask that broker to pass its request on.
+    const startMs = world.client.clock.nowMs();
+    await world.settle(world.admin.createBackup());
+    expect(world.client.clock.nowMs() - startMs).toBeLessThan(15_000);
     await world.settle(world.user.producer().send('t', text(1)));
     const fromMs = world.client.clock.wallMs();
     await world.settle(world.admin.createBackup());
