@@ -43,6 +43,8 @@ export interface BrokerView {
 export interface ControllerLink {
   /** The active controller; undefined while it is unknown. */
   readonly active: { readonly nodeId: NodeId; readonly address: string } | undefined;
+  /** Of all known quorum nodes. */
+  readonly addresses: readonly string[];
   /** Resolves when the active controller is known. */
   find(): Promise<{ readonly address: string }>;
   channel(address: string, purpose: string): RpcChannel;

@@ -11,7 +11,7 @@ export function voterFindings(
   { quorum, problems, silences }: VoterAnswers,
   { brokerId, wallMs }: { readonly brokerId: NodeId; readonly wallMs: number },
 ): { readonly problems: ClusterProblem[]; readonly silences: readonly Silence[] } {
-  if (quorum === undefined) return { problems: [], silences };
+  if (quorum === undefined) return { problems: [...problems], silences };
   const stalledIds = problems.flatMap(({ kind, nodeIds }) => (kind === 'voter-stalled' ? nodeIds : []));
   const voters = quorum.voters.filter(({ nodeId }) => nodeId !== quorum.leaderId && !stalledIds.includes(nodeId));
   const unreachable = voters.filter(

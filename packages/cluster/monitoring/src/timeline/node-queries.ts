@@ -136,6 +136,11 @@ export class NodeQueries {
       const channel = this.#link.channel(address, 'timeline');
       problems.push(...(await channel.call(TimelineService.readFindings, { groupId: '' }, limits)).problems);
     };
+    // The voters may know why none of them is active. That is reported already, so their silence adds nothing.
+    if (this.#link.active === undefined && !this.#isClosed) {
+      await Promise.all(this.#link.addresses.map((each) => silenceOf({ nodeId: -1, isController: true }, ask(each))));
+      return { quorum, problems, silences };
+    }
     await this.#askController(async (channel) => {
       quorum = await channel.call(ControllerService.describeQuorum, {}, limits);
       const voters = this.#isClosed ? [] : quorum.voters;

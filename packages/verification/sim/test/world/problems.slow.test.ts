@@ -351,3 +351,19 @@ test('problems: a sick broker that hears no controller tells of its own demotion
   );
   expect(problems).toMatchObject([{ kind: 'no-active-controller' }, { kind: 'broker-demoted', nodeIds: [2] }]);
 });
+
+test('problems: the hanging disks of the controllers are named if none can be elected', async () => {
+  const world = await ProblemWorld.open(10);
+  const standbyIds: number[] = [];
+  for (const [id, machine] of world.world.controllers) {
+    machine.disk.hang();
+    if (machine.node?.inspect().active) machine.process.pause();
+    else standbyIds.push(id);
+  }
+  await world.run(15_000);
+  const { problems } = await world.diagnose();
+  expect(problems[0]?.kind).toBe('no-active-controller');
+  const stalledIds = problems.flatMap(({ kind, nodeIds }) => (kind === 'voter-stalled' ? nodeIds : []));
+  expect(stalledIds).not.toEqual([]);
+  expect(standbyIds).toEqual(expect.arrayContaining(stalledIds));
+});
