@@ -236,7 +236,10 @@ export class MetadataWriter implements QuorumListener {
     const before = this.#leading;
     this.#leading = undefined;
     if (before !== undefined) {
-      for (const { settle } of before.inFlight) settle.lost(outcomeUnknown());
+      for (const { offset, settle } of before.inFlight) {
+        if (!change.leader && offset <= change.commitIndex) settle.done();
+        else settle.lost(outcomeUnknown());
+      }
       this.#reactions.onFollowing();
     }
     if (!change.leader) return;

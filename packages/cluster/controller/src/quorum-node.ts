@@ -96,7 +96,8 @@ export interface ElectionCause {
 
 export type LeadershipChange =
   | { readonly leader: true; readonly term: ControllerEpoch; readonly cause: ElectionCause }
-  | { readonly leader: false; readonly term: ControllerEpoch };
+  /** `commitIndex` is the last that it knew as the leader. With a slow disk it has not applied all those entries. */
+  | { readonly leader: false; readonly term: ControllerEpoch; readonly commitIndex: MetadataOffset };
 
 /** The state machine above the log. All calls are synchronous. An exception stops the process. */
 export interface QuorumListener {

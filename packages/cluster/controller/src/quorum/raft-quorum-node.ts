@@ -106,6 +106,7 @@ export class RaftQuorumNode implements QuorumNode {
   #recovered: RecoveredState;
   #raft: Raft | undefined;
   #leading = false;
+  #ledCommitIndex: MetadataOffset = 0;
   #flushScheduled = false;
   #askScheduled = false;
   #appliedIndex: MetadataOffset;
@@ -407,6 +408,8 @@ export class RaftQuorumNode implements QuorumNode {
       raft.setPatience(stallMsMax);
       // A leader that stays prevents no election, but one that resigns forces it.
       raft.setOverload(this.#leading && patienceMs > 0 ? PATIENCE_MS_MAX : patienceMs);
+      // Taken before the step, in which a new leader may replace entries and commit its own.
+      if (this.#leading) this.#ledCommitIndex = raft.status.commitIndex;
       const outputs = raft.step(input, this.#ports.clock.nowMs());
       // Do this first: no caller may continue as leader while the other outputs of the new term are performed.
       if (this.#leading && raft.status.role !== 'leader') this.#lead(false);
@@ -495,7 +498,7 @@ export class RaftQuorumNode implements QuorumNode {
     const term = this.#raft?.status.term ?? 0;
     if (leader)
       this.#listener.onLeadership({ leader, term, cause: this.#predecessor.succeed(this.#ports.clock.nowMs()) });
-    else this.#listener.onLeadership({ leader, term });
+    else this.#listener.onLeadership({ leader, term, commitIndex: this.#ledCommitIndex });
   }
 
   /** Resolves when this node no longer leads, or after the time in which a successor should have taken over. */

@@ -55,6 +55,8 @@ interface Observed {
   /** Demotions since it was last forgiven. */
   demotionCount: number;
   demotedMs: number;
+  /** Whether another broker has gone down during this demotion. Its partitions may then have a single copy. */
+  isNeeded?: boolean;
 }
 
 export class Demotions {
@@ -67,6 +69,7 @@ export class Demotions {
   #patienceMs = 0;
   #suspectIds: readonly NodeId[] = [];
   #hasSlowDisk = false;
+  #witnessCount = 0;
 
   /** @param connectGraceMs the time in which brokers usually find a new active controller */
   constructor(connectGraceMs: number) {
@@ -122,6 +125,8 @@ export class Demotions {
     this.#pastLimits = this.#pastLimits.filter(({ limitMs, atMs }) => limitMs > tick.limitMs && atMs > fromMs);
     this.#pastLimits.push({ limitMs: tick.limitMs, atMs: this.#nowMs });
     const witnesses = this.#limitMs === 0 ? [] : this.#witnesses(image);
+    if (witnesses.length < this.#witnessCount) for (const observed of this.#observed.values()) observed.isNeeded = true;
+    this.#witnessCount = witnesses.length;
     this.#suspect(image, witnesses);
     if (this.#limitMs > 0) return this.#suspectIds.length > 0 ? this.#decide(image, witnesses) : [];
     const demoted = [...image.brokers.keys()].filter((brokerId) => isDemotedIn(image, brokerId));
@@ -203,10 +208,10 @@ export class Demotions {
       if (unwell.has(brokerId)) observed.unwellMs = this.#nowMs;
       const healthyMs = this.#nowMs - observed.unwellMs;
       const isDue = healthyMs >= (image.brokers.get(brokerId)?.demotion?.delayMs ?? 0);
-      if (unwell.has(brokerId) || !(isDue || isCrowded)) continue;
+      if (unwell.has(brokerId) || !(isDue || isCrowded || observed.isNeeded)) continue;
       const cause = isDue
         ? `it has been healthy for ${secondsText(healthyMs)}`
-        : 'it is healthy, and another broker is sick';
+        : 'it is healthy, and another broker is sick or down';
       changes.push({ brokerId, demotion: undefined, cause });
     }
     return [...changes, ...newlySick.map(([brokerId, sickness]) => this.#demote(brokerId, sickness))];
@@ -220,7 +225,7 @@ export class Demotions {
   #demote(brokerId: NodeId, sickness: Sickness): DemotionChange {
     const observed = present(this.#observed.get(brokerId), 'a witness');
     const demotionCount = this.#nowMs - observed.demotedMs < FORGIVEN_AFTER_MS ? observed.demotionCount + 1 : 1;
-    Object.assign(observed, { demotionCount, demotedMs: this.#nowMs, unwellMs: this.#nowMs });
+    Object.assign(observed, { demotionCount, demotedMs: this.#nowMs, unwellMs: this.#nowMs, isNeeded: false });
     const demotion = { peerIds: [], ...sickness, delayMs: exponentialBackoffMs(DELAY, demotionCount) };
     return { brokerId, demotion, cause: sickness.evidence };
   }

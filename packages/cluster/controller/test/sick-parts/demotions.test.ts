@@ -1,6 +1,6 @@
 import { HeartbeatRequest, Stalls } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { setDemotion } from '../../src/managers/brokers.ts';
+import { fenceBroker, setDemotion } from '../../src/managers/brokers.ts';
 import { Demotions } from '../../src/sick-parts/demotions.ts';
 import { apply, cluster } from '../images.ts';
 
@@ -97,4 +97,13 @@ test('demotions: a wait that an overload has excused does not count when the lim
   watched.limitMs = 2000;
   expect(watched.run(4900, { 2: HANGS })).toEqual([]);
   expect(watched.run(100, { 2: HANGS })).toEqual(['-2 2000']);
+});
+
+test('demotions: when another broker goes down, a demoted one returns as soon as it is healthy, once', () => {
+  const watched = new Watched();
+  watched.run(100, { 2: HANGS });
+  watched.image = apply(watched.image, fenceBroker(watched.image, 3));
+  expect(watched.run(1000, { 2: HANGS })).toEqual([]);
+  expect(watched.run(100)).toEqual(['+2']);
+  expect([...watched.run(100, { 2: HANGS }), ...watched.run(3900)]).toEqual(['-2 4000']);
 });

@@ -412,3 +412,13 @@ test('sick broker: a deletion of records does not wait for its replica', async (
   await cluster.asAdmin((client) => client.admin().deleteRecords([{ topic: 't', partition: 0, before: 1n }]));
   expect(cluster.world.nowMs - startMs).toBeLessThan(1_000);
 });
+
+test('sick controller: a change that the other voters have committed succeeds, although its own disk hangs', async () => {
+  const cluster = await SickWorld.open();
+  const first = present(cluster.activeId, 'an active controller');
+  cluster.world.controllers.get(first)?.disk.hang();
+  await cluster.asAdmin((client) => client.admin().createTopics([{ name: 'new' }]));
+  await cluster.run(500);
+  expect(cluster.activeId).not.toBe(first);
+  expect(topicByName(cluster.image, 'new')).toBeDefined();
+});
