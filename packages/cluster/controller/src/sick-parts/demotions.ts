@@ -125,7 +125,8 @@ export class Demotions {
     this.#pastLimits = this.#pastLimits.filter(({ limitMs, atMs }) => limitMs > tick.limitMs && atMs > fromMs);
     this.#pastLimits.push({ limitMs: tick.limitMs, atMs: this.#nowMs });
     const witnesses = this.#limitMs === 0 ? [] : this.#witnesses(image);
-    if (witnesses.length < this.#witnessCount) for (const observed of this.#observed.values()) observed.isNeeded = true;
+    if (witnesses.length < this.#witnessCount)
+      for (const { brokerId } of witnesses) present(this.#observed.get(brokerId), 'a witness').isNeeded = true;
     this.#witnessCount = witnesses.length;
     this.#suspect(image, witnesses);
     if (this.#limitMs > 0) return this.#suspectIds.length > 0 ? this.#decide(image, witnesses) : [];

@@ -107,3 +107,14 @@ test('demotions: when another broker goes down, a demoted one returns as soon as
   expect(watched.run(100)).toEqual(['+2']);
   expect([...watched.run(100, { 2: HANGS }), ...watched.run(3900)]).toEqual(['-2 4000']);
 });
+
+test('demotions: a demoted broker that was itself down waits for its delay', () => {
+  const watched = new Watched();
+  watched.run(100, { 2: HANGS });
+  const whileActive = watched.image;
+  watched.image = apply(watched.image, fenceBroker(watched.image, 2));
+  watched.run(1000);
+  watched.image = whileActive;
+  expect(watched.run(1900)).toEqual([]);
+  expect(watched.run(100)).toEqual(['+2']);
+});
