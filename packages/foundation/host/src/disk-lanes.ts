@@ -10,21 +10,21 @@ import { resolve, sep } from 'node:path';
 import { type DiskLane, getOrCreate, JobQueue } from '@moldau/base';
 import { LaneThreads } from './lane-threads.ts';
 
-/** A queue of jobs for the thread pool. A job uses one thread at a time. */
+/** A queue of tasks for the thread pool. A task uses one thread at a time. */
 export type Lane = Pick<JobQueue, 'run'>;
 
 type LaneName = DiskLane | 'names';
 
-/** Jobs of one disk in progress. */
-const DISK_JOBS_MAX: Readonly<Record<LaneName, number>> = {
+/** Tasks of one disk in progress. */
+const DISK_TASKS_MAX: Readonly<Record<LaneName, number>> = {
   // A write and a sync of each journal, and direct writes to segments.
   journal: 8,
-  // A file system makes several files durable in one transaction. With 1,000 files of 64 KiB, two jobs at a time reached
-  // 400 files a second, eight jobs 600 to 800.
+  // A file system makes several files durable in one transaction. With 1,000 files of 64 KiB, two tasks at a time reached
+  // 400 files a second, eight tasks 600 to 800.
   checkpoint: 8,
   // Eight reads of 1 MiB fill the queue of a solid-state disk.
   read: 8,
-  // Bulk work and changes of names are never urgent, and two jobs keep a device busy.
+  // Bulk work and changes of names are never urgent, and two tasks keep a device busy.
   bulk: 2,
   names: 2,
 };
@@ -35,7 +35,7 @@ const OTHER_THREADS_MIN = 24;
 /** Threads for reads in a pool that has none to spare. */
 const READ_THREADS_MIN = 4;
 
-/** A directory whose disk has a job that does not end. */
+/** A directory whose disk has a task that does not end. */
 export interface HangingDisk {
   readonly path: string;
   readonly waitedMs: number;
@@ -45,7 +45,7 @@ interface Device {
   /** The first directory that was found on it; empty for files outside all known directories. */
   readonly path: string;
   readonly lanes: Map<LaneName, Lane>;
-  /** Jobs in the pool, oldest first. */
+  /** Tasks in the pool, oldest first. */
   readonly running: Set<{ readonly startedMs: number }>;
 }
 
@@ -60,7 +60,7 @@ export class DiskLanes {
 
   /** @param poolThreads size of Node's thread pool */
   constructor(poolThreads: number) {
-    const ofSmallPool = Math.min(2 * DISK_JOBS_MAX.read, poolThreads - OTHER_THREADS_MIN);
+    const ofSmallPool = Math.min(2 * DISK_TASKS_MAX.read, poolThreads - OTHER_THREADS_MIN);
     this.#readThreads = Math.max(READ_THREADS_MIN, ofSmallPool, poolThreads - OTHER_THREADS);
   }
 
@@ -79,14 +79,14 @@ export class DiskLanes {
     return getOrCreate(device.lanes, name, () => this.#newLane(device, name));
   }
 
-  /** Returns a lane of one thread, for a store. Its jobs count for {@link hanging}. */
+  /** Returns a lane of one thread, for a store. Its tasks count for {@link hanging}. */
   watched(directory: string): Lane {
     const { running } = getOrCreate(this.#watched, directory, () => newDevice(directory));
     const queue = new JobQueue(1);
-    return { run: (job) => queue.run(() => timed(running, job)) };
+    return { run: (task) => queue.run(() => timed(running, task)) };
   }
 
-  /** Returns the disks whose oldest job has run for at least this time. */
+  /** Returns the disks whose oldest task has run for at least this time. */
   hanging(msMin: number): HangingDisk[] {
     const nowMs = performance.now();
     return [...this.#devices.values(), ...this.#watched.values(), this.#elsewhere].flatMap(
@@ -98,18 +98,18 @@ export class DiskLanes {
   }
 
   #newLane({ running }: Device, name: LaneName): Lane {
-    const threadsMax = name === 'read' ? this.#readThreads : 2 * DISK_JOBS_MAX[name];
-    const diskJobsMax = Math.min(DISK_JOBS_MAX[name], Math.floor(threadsMax / 2));
-    // Among many disks, one that is busy alone still gets all its jobs.
-    const borrowedMax = (): number => Math.max(threadsMax - this.#devices.size, diskJobsMax - 1);
-    const own = getOrCreate(this.#threads, name, () => new LaneThreads(diskJobsMax, borrowedMax)).addDisk();
-    return { run: (job) => own.run(() => timed(running, job)) };
+    const threadsMax = name === 'read' ? this.#readThreads : 2 * DISK_TASKS_MAX[name];
+    const diskTasksMax = Math.min(DISK_TASKS_MAX[name], Math.floor(threadsMax / 2));
+    // Among many disks, one that is busy alone still gets all its tasks.
+    const borrowedMax = (): number => Math.max(threadsMax - this.#devices.size, diskTasksMax - 1);
+    const own = getOrCreate(this.#threads, name, () => new LaneThreads(diskTasksMax, borrowedMax)).addDisk();
+    return { run: (task) => own.run(() => timed(running, task)) };
   }
 }
 
-function timed<T>(running: Device['running'], job: () => Promise<T>): Promise<T> {
+function timed<T>(running: Device['running'], task: () => Promise<T>): Promise<T> {
   const entry = { startedMs: performance.now() };
-  const result = job();
+  const result = task();
   running.add(entry);
   return result.finally(() => running.delete(entry));
 }

@@ -1,49 +1,49 @@
 import type { JobQueue } from '@moldau/base';
 
-/** The jobs of one disk in a lane. */
-interface DiskJobs {
+/** The tasks of one disk in a lane. */
+interface DiskTasks {
   running: number;
   readonly waiting: (() => void)[];
 }
 
 /**
- * The threads of one lane. Each disk has one of its own, so it goes on however many others hang. Its further jobs borrow
- * from the rest, up to `diskJobsMax` in all. The jobs of a disk start in the order of the calls.
+ * The threads of one lane. Each disk has one of its own, so it goes on however many others hang. Its further tasks borrow
+ * from the rest, up to `diskTasksMax` in all. The tasks of a disk start in the order of the calls.
  */
 export class LaneThreads {
-  readonly #diskJobsMax: number;
+  readonly #diskTasksMax: number;
   readonly #borrowedMax: () => number;
-  /** Disks with waiting jobs, in the order of their turns. */
-  readonly #turns = new Set<DiskJobs>();
+  /** Disks with waiting tasks, in the order of their turns. */
+  readonly #turns = new Set<DiskTasks>();
   #borrowed = 0;
 
-  constructor(diskJobsMax: number, borrowedMax: () => number) {
-    this.#diskJobsMax = diskJobsMax;
+  constructor(diskTasksMax: number, borrowedMax: () => number) {
+    this.#diskTasksMax = diskTasksMax;
     this.#borrowedMax = borrowedMax;
   }
 
-  /** Returns the queue of one more disk. Callers limit the number of waiting jobs. */
+  /** Returns the queue of one more disk. Callers limit the number of waiting tasks. */
   addDisk(): Pick<JobQueue, 'run'> {
-    const disk: DiskJobs = { running: 0, waiting: [] };
-    return { run: (job) => this.#run(disk, job) };
+    const disk: DiskTasks = { running: 0, waiting: [] };
+    return { run: (task) => this.#run(disk, task) };
   }
 
-  async #run<T>(disk: DiskJobs, job: () => Promise<T>): Promise<T> {
+  async #run<T>(disk: DiskTasks, task: () => Promise<T>): Promise<T> {
     if (disk.waiting.length > 0 || !this.#take(disk)) {
       this.#turns.add(disk);
       await new Promise<void>((resolve) => disk.waiting.push(resolve));
     }
     try {
-      return await job();
+      return await task();
     } finally {
       if (--disk.running > 0) this.#borrowed--;
       this.#startWaiting();
     }
   }
 
-  #take(disk: DiskJobs): boolean {
+  #take(disk: DiskTasks): boolean {
     if (disk.running > 0) {
-      if (disk.running >= this.#diskJobsMax || this.#borrowed >= this.#borrowedMax()) return false;
+      if (disk.running >= this.#diskTasksMax || this.#borrowed >= this.#borrowedMax()) return false;
       this.#borrowed++;
     }
     disk.running++;

@@ -18,7 +18,7 @@ const FIRST_MANIFEST = 'MANIFEST-000001';
 export async function openLevelStore(
   directory: string,
   platform: Platform = PLATFORM,
-  lane: Lane = { run: (job) => job() },
+  lane: Lane = { run: (task) => task() },
 ): Promise<KeyValueStore> {
   const Level = await loadLevel(directory);
   try {
@@ -125,9 +125,9 @@ class LevelStore implements KeyValueStore {
     await this.#run('close', () => this.#level.close());
   }
 
-  async #run<T>(what: string, job: () => Promise<T>): Promise<T> {
+  async #run<T>(what: string, task: () => Promise<T>): Promise<T> {
     try {
-      return await this.#lane.run(job);
+      return await this.#lane.run(task);
     } catch (error) {
       throw diskError(error, this.#directory, what);
     }

@@ -16,12 +16,12 @@ export function zstdMissing(): string | undefined {
 }
 
 /**
- * zlib fills one chunk at a time, each in a job of its own, and copies them into one if there are several. A chunk of
+ * zlib fills one chunk at a time, each in a task of its own, and copies them into one if there are several. A chunk of
  * this many times the compressed size holds most batches whole, which halves the processor time.
  */
 const CHUNK_RATIO = 4;
-/** Smallest chunk for a job in a thread: Node's default. */
-const JOB_CHUNK_BYTES_MIN = 16 * 1024;
+/** Smallest chunk for a task in a thread: Node's default. */
+const TASK_CHUNK_BYTES_MIN = 16 * 1024;
 /** Smallest chunk on the event loop. Node takes it from a pool. */
 const CHUNK_BYTES_MIN = 2 * 1024;
 
@@ -31,16 +31,16 @@ const CHUNK_BYTES_MIN = 2 * 1024;
  */
 const JOINED_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Jobs in the thread pool, where a flush would wait behind them. The checks of produced batches take five at most. */
-const JOBS_MAX = 8;
-const jobs = new JobQueue(JOBS_MAX);
+/** Tasks in the thread pool, where a flush would wait behind them. The checks of produced batches take five at most. */
+const TASKS_MAX = 8;
+const tasks = new JobQueue(TASKS_MAX);
 
 /** Codecs of Node's zlib, and blocks of LZ4 in WebAssembly. */
 export const nodeCompression: Compression = {
   decodeLz4Block,
 
   async decompress(codec, bytes, bytesMax) {
-    const limits = { bytesMax: Math.min(bytesMax, JOINED_BYTES_MAX), chunkBytesMin: JOB_CHUNK_BYTES_MIN };
+    const limits = { bytesMax: Math.min(bytesMax, JOINED_BYTES_MAX), chunkBytesMin: TASK_CHUNK_BYTES_MIN };
     try {
       return await inThread(codec, bytes, limits);
     } catch (error) {
@@ -84,7 +84,7 @@ interface Limits {
 function inTurn(
   start: (resolve: (bytes: Uint8Array) => void, reject: (error: Error) => void) => void,
 ): Promise<Uint8Array> {
-  return jobs.run(() => new Promise(start));
+  return tasks.run(() => new Promise(start));
 }
 
 function inThread(codec: NativeCodec, bytes: Uint8Array, limits: Limits): Promise<Uint8Array> {

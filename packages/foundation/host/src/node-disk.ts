@@ -152,19 +152,19 @@ export class NodeDisk implements Disk {
     return this.#lanes.hanging(msMin);
   }
 
-  /** Returns a lane that also repeats a job while its file is busy. Other jobs run in between. */
+  /** Returns a lane that also repeats a task while its file is busy. Other tasks run in between. */
   #retrying(lane: Lane): Lane {
-    return opening({ run: (job) => retryWhileBusy(() => lane.run(job), this.#platform) });
+    return opening({ run: (task) => retryWhileBusy(() => lane.run(task), this.#platform) });
   }
 
-  #names<T>(path: string, what: string, job: () => Promise<T>): Promise<T> {
-    return run(opening(this.#lanes.laneOf(path, 'names')), path, what, job);
+  #names<T>(path: string, what: string, task: () => Promise<T>): Promise<T> {
+    return run(opening(this.#lanes.laneOf(path, 'names')), path, what, task);
   }
 }
 
-/** Returns a lane whose jobs wait for a descriptor. Other jobs run in between, and may close files. */
+/** Returns a lane whose tasks wait for a descriptor. Other tasks run in between, and may close files. */
 function opening(lane: Lane): Lane {
-  return { run: (job) => retryWithoutDescriptors(() => lane.run(job)) };
+  return { run: (task) => retryWithoutDescriptors(() => lane.run(task)) };
 }
 
 /** Removes one file at a time. Node's recursive `rm` gives each file of a directory a thread. */
@@ -195,7 +195,7 @@ class NodeFile implements DiskFile {
   readonly #lane: Lane;
   readonly #platform: Platform;
   /**
-   * A second handle of the file whose writes are durable when they return: one job on the thread pool instead of two.
+   * A second handle of the file whose writes are durable when they return: one task on the thread pool instead of two.
    */
   #durable: Promise<FileHandle> | undefined;
   #durableHandle: FileHandle | undefined;
@@ -334,9 +334,9 @@ async function openHandle(path: string, mode: DiskOpenMode): Promise<FileHandle>
   }
 }
 
-async function run<T>(queue: Lane, path: string, what: string, job: () => Promise<T>): Promise<T> {
+async function run<T>(queue: Lane, path: string, what: string, task: () => Promise<T>): Promise<T> {
   try {
-    return await queue.run(job);
+    return await queue.run(task);
   } catch (error) {
     throw diskError(error, path, what);
   }

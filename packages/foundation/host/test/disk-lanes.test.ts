@@ -3,7 +3,7 @@ import { type DiskLane, deferred } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { DiskLanes, type Lane } from '../src/disk-lanes.ts';
 
-/** Queues 20 jobs in each directory, and returns how many of them run before the first one ends. */
+/** Queues 20 tasks in each directory, and returns how many of them run before the first one ends. */
 async function running(
   poolThreads: number,
   devices: Readonly<Record<string, number>>,
@@ -58,8 +58,8 @@ test.each([2, 3, 4])('disk lanes: a disk works in all lanes while %i others and 
   for (let disk = 0; disk <= count; disk++) lanes.addDirectory(`/${disk}`, disk);
   const names = ['journal', 'checkpoint', 'read', 'bulk', 'names'] as const;
   const lanesOf = (disk: number) => names.map((name) => lanes.laneOf(`/${disk}`, name));
-  const fill = (all: Lane[], job: () => Promise<unknown>) =>
-    Promise.all(all.flatMap((lane) => Array.from({ length: 20 }, () => lane.run(job))));
+  const fill = (all: Lane[], task: () => Promise<unknown>) =>
+    Promise.all(all.flatMap((lane) => Array.from({ length: 20 }, () => lane.run(task))));
   const healed = deferred<void>();
   let [threads, done] = [0, 0];
   const sick = [lanes.watched('/0/store'), ...Array.from({ length: count }, (_, disk) => lanesOf(disk)).flat()];
@@ -75,7 +75,7 @@ test.each([2, 3, 4])('disk lanes: a disk works in all lanes while %i others and 
   await Promise.all([hanging, healthy]);
 });
 
-test('disk lanes: a disk is named while a job of it runs', async () => {
+test('disk lanes: a disk is named while a task of it runs', async () => {
   const lanes = new DiskLanes(64);
   lanes.addDirectory('/a', 1);
   lanes.addDirectory('/b', 2);

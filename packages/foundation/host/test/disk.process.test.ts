@@ -207,9 +207,9 @@ test('disk lanes: bulk work does not delay the journal', async () => {
   const writev = spyOnWrites();
   const block = new Uint8Array(64 * 1024);
   const frame = new Uint8Array(64 * 1024);
-  const jobs = Array.from({ length: 200 }, (_, index) => bulk.write(index * 65_536, [block]));
-  jobs.push(journal.write(0, [frame]));
-  await Promise.all(jobs);
+  const tasks = Array.from({ length: 200 }, (_, index) => bulk.write(index * 65_536, [block]));
+  tasks.push(journal.write(0, [frame]));
+  await Promise.all(tasks);
   const started = writev.mock.calls.map(([, parts]) => (parts[0] === frame ? 'journal' : 'bulk'));
   expect(started.slice(0, 100)).toContain('journal');
   await bulk.close();

@@ -33,7 +33,7 @@ export interface CompletedCompaction {
 }
 
 /** A log with the plan for its next compaction. */
-interface Job {
+interface Task {
   readonly log: HostedLog;
   readonly plan: CompactionPlan;
 }
@@ -135,17 +135,17 @@ export class Cleaner {
     // same reason.
     const cancelled = new Set<HostedLog>();
     while (!this.#isOver) {
-      const [job] = this.#plans()
+      const [task] = this.#plans()
         .filter(({ log, plan }) => plan.isDue && !cancelled.has(log) && !this.#held.has(log))
         .sort((left, right) => compareUrgency(left.plan, right.plan));
-      if (job === undefined || this.#core.isFull) {
+      if (task === undefined || this.#core.isFull) {
         cancelled.clear();
         await this.#sleep(limits().backoffMs);
-      } else if (!(await this.#compact(job, limits()))) cancelled.add(job.log);
+      } else if (!(await this.#compact(task, limits()))) cancelled.add(task.log);
     }
   }
 
-  #plans(): Job[] {
+  #plans(): Task[] {
     return [...this.#core.census.compactable].flatMap((log) => {
       const plan = log.planCompaction();
       return plan === undefined ? [] : [{ log, plan }];
@@ -153,7 +153,7 @@ export class Cleaner {
   }
 
   /** Compacts one log. Returns false when the compaction was cancelled. */
-  async #compact({ log, plan }: Job, limits: CleanerLimits): Promise<boolean> {
+  async #compact({ log, plan }: Task, limits: CleanerLimits): Promise<boolean> {
     const target = this.#withStickyCancel(log.openForCompaction());
     const host: CompactionHost = {
       nowMs: () => this.#core.ageClock.nowMs(),

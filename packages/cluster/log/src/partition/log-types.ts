@@ -3,7 +3,7 @@ import type { EpochEntry } from '../epoch-history.ts';
 import type { LogNumber, ReplicaName } from '../journal/partition-frames.ts';
 import type { Lineage } from '../lineage.ts';
 import type { AbortedTransaction } from '../segment/aborted-transactions.ts';
-import type { SegmentJob, SegmentStore } from '../segment/segment-store.ts';
+import type { SegmentStore, SegmentTask } from '../segment/segment-store.ts';
 import type { Rejection } from './log-host.ts';
 import type { SharedPart } from './sharing.ts';
 import type { ReplicaState, StateFiles } from './state-files.ts';
@@ -80,7 +80,7 @@ export interface LogParts {
 /** A snapshot of a log that a checkpoint takes in one step and writes later. */
 export interface LogCapture {
   readonly isReset: boolean;
-  readonly job: SegmentJob;
+  readonly task: SegmentTask;
   readonly states: readonly ReplicaState[];
   /** The producer state that the log got when it was last reset (emptied), if that happened before this snapshot. */
   readonly resetState: ReplicaState | undefined;

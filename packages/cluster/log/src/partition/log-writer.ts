@@ -2,7 +2,7 @@ import { assert, type Offset } from '@moldau/base';
 import type { EpochEntry } from '../epoch-history.ts';
 import type { Departure } from '../move/departure.ts';
 import type { Chunk } from '../segment/chunk.ts';
-import type { SegmentStore, WriteJob } from '../segment/segment-store.ts';
+import type { SegmentStore, WriteTask } from '../segment/segment-store.ts';
 import { type Extension, extended } from './extension.ts';
 import type { HostedLog } from './hosted-log.ts';
 import type { LogHost } from './log-host.ts';
@@ -154,15 +154,15 @@ export class LogWriter {
       states.push({ offset: this.#at.end, producers: this.#producers.encode() });
       this.#takenAtState = log.takenBytes;
     }
-    const job = {
+    const task = {
       startOffset: this.#at.start,
       endOffset: this.#at.end,
       truncationPoint: this.#truncationPoint,
       chunks: this.#tail.from(this.#at.captured),
       aborted: this.#aborts.unsaved(),
-      ...this.#writeJob(),
+      ...this.#writeTask(),
     };
-    const capture = { isReset: this.#isReset, job, states, resetState: this.#resetState, wasSharing: log.isSharing };
+    const capture = { isReset: this.#isReset, task, states, resetState: this.#resetState, wasSharing: log.isSharing };
     this.#setShared(undefined);
     this.#areFilesBehind = false;
     this.#isTruncatingFiles = this.#isTruncationPending;
@@ -181,7 +181,7 @@ export class LogWriter {
    */
   async write(capture: LogCapture): Promise<void> {
     const log = this.#log;
-    if (capture.job.chunks.length > 0 || capture.states.length > 0) await log.segments.makeDirectory();
+    if (capture.task.chunks.length > 0 || capture.states.length > 0) await log.segments.makeDirectory();
     if (log.hasFiles) await this.#writeFiles(capture);
     this.#isTruncatingFiles = false;
     this.#at.written = this.#at.captured;
@@ -193,8 +193,8 @@ export class LogWriter {
   async #writeFiles(capture: LogCapture): Promise<void> {
     const log = this.#log;
     if (capture.isReset) await log.segments.removeAll();
-    await log.segments.apply(capture.job);
-    if (capture.job.truncationPoint !== undefined) log.departure?.truncated(capture.job.truncationPoint);
+    await log.segments.apply(capture.task);
+    if (capture.task.truncationPoint !== undefined) log.departure?.truncated(capture.task.truncationPoint);
     log.reportDamage(log.segments.takeDamage());
     for (const state of capture.states) await this.#stateFiles.save(state);
     for (let state = this.#startState; state !== undefined; state = this.#startState) {
@@ -205,7 +205,7 @@ export class LogWriter {
     this.#stateFiles.truncateTo(capture.resetState === this.#resetState ? this.#at.captured : -1);
     await this.#stateFiles.tidy();
     // Remove segments last, because only now is the producer state of their batches saved in a file.
-    await log.segments.trim(capture.job);
+    await log.segments.trim(capture.task);
   }
 
   /** Makes the next checkpoint update the log's files even if it has no batches to write. */
@@ -449,8 +449,8 @@ export class LogWriter {
     const log = this.#log;
     const { captured, end: endOffset, flushed: durableEnd } = this.#at;
     const chunks = this.#tail.from(captured);
-    const job = this.#writeJob();
-    const segment = log.segments.segmentWithRoom(chunks, job);
+    const task = this.#writeTask();
+    const segment = log.segments.segmentWithRoom(chunks, task);
     if (segment === undefined) return false;
     const { positionBytes, sizeBytes, crc, maxTimestamp } = extended(
       segment,
@@ -475,7 +475,7 @@ export class LogWriter {
         epochs: log.epochEntries,
       },
       {
-        write: () => log.segments.extend(segment, 'journal', chunks, job),
+        write: () => log.segments.extend(segment, 'journal', chunks, task),
         durable: () => this.#extended(chunks, savedBytes),
       },
     );
@@ -494,15 +494,15 @@ export class LogWriter {
     if (!this.#mayExtend) return undefined;
     const log = this.#log;
     const chunks = this.#tail.within({ from: this.#at.captured, to: this.#at.flushed }, bytesMax);
-    const job = this.#writeJob();
-    const segment = log.segments.segmentWithRoom(chunks, job);
+    const task = this.#writeTask();
+    const segment = log.segments.segmentWithRoom(chunks, task);
     const last = chunks.at(-1);
     if (segment === undefined || last === undefined) return undefined;
     this.#unrecorded = extended(segment, this.#unrecorded, chunks, log.host.checksum);
     this.#at.captured = last.endOffset;
     const backlogBytes = this.#tail.from(last.endOffset).reduce((sum, chunk) => sum + chunk.bytes.length, 0);
     this.#takenAtBacklog = log.takenBytes - backlogBytes;
-    return log.segments.extend(segment, 'checkpoint', chunks, job).then(() => this.#extended(chunks, 0));
+    return log.segments.extend(segment, 'checkpoint', chunks, task).then(() => this.#extended(chunks, 0));
   }
 
   /**
@@ -516,7 +516,7 @@ export class LogWriter {
     return isSettled && !log.isSharing && log.damagedAt === undefined && !log.isClosed;
   }
 
-  #writeJob(): WriteJob {
+  #writeTask(): WriteTask {
     return { limits: this.#log.config, nowMs: this.#log.ageNowMs, hasParities: this.#log.host.storesLineage };
   }
 

@@ -27,7 +27,7 @@ import type { SegmentIndex } from './segment-index.ts';
 import { type ScanRange, scanSegment } from './segment-scan.ts';
 
 /** The limits of size and age that decide whether a segment takes more appends. */
-export interface WriteJob {
+export interface WriteTask {
   readonly limits: { readonly segmentBytesMax: number; readonly segmentMsMax: number };
   /** The current time of the age clock, which retention uses. */
   readonly nowMs: number;
@@ -36,7 +36,7 @@ export interface WriteJob {
 }
 
 /** The work of a checkpoint for one log: the segments must hold the log as it was when the checkpoint began. */
-export interface SegmentJob extends WriteJob {
+export interface SegmentTask extends WriteTask {
   /** Segments that end at or below this offset are removed. */
   readonly startOffset: Offset;
   /**
@@ -160,28 +160,29 @@ export class SegmentStore {
   /**
    * Truncates and extends the segments for a checkpoint. Synced when resolved. {@link trim} removes expired segments.
    */
-  async apply(job: SegmentJob): Promise<void> {
+  async apply(task: SegmentTask): Promise<void> {
     let namesChanged = false;
-    if (job.truncationPoint !== undefined) namesChanged = await this.#truncateTo(job.truncationPoint, job.startOffset);
+    if (task.truncationPoint !== undefined)
+      namesChanged = await this.#truncateTo(task.truncationPoint, task.startOffset);
     await this.#catchUpIndex();
-    const needsParities = this.#needsParities(job.chunks, job);
+    const needsParities = this.#needsParities(task.chunks, task);
     if (needsParities) await this.#addLastParities();
-    for (let rest = job.chunks; rest.length > 0; ) {
+    for (let rest = task.chunks; rest.length > 0; ) {
       const count = rest.length;
-      const { segment, isNew } = this.#segmentToWrite(rest[0], job);
+      const { segment, isNew } = this.#segmentToWrite(rest[0], task);
       if (isNew) await this.#create(segment);
       namesChanged ||= isNew;
       rest = await this.#open.use(segment, 'checkpoint', (open) =>
-        this.#write(open, segment, rest, job, needsParities),
+        this.#write(open, segment, rest, task, needsParities),
       );
       assert(rest.length < count, 'a segment takes at least one chunk');
     }
-    if (await this.#saveAborted(job.aborted)) namesChanged = true;
+    if (await this.#saveAborted(task.aborted)) namesChanged = true;
     if (namesChanged) await this.#disk.syncDirectory(this.#directory);
   }
 
   /** Removes the segments that end at or below `startOffset`. Synced when this resolves. */
-  async trim({ startOffset, endOffset }: Pick<SegmentJob, 'startOffset' | 'endOffset'>): Promise<void> {
+  async trim({ startOffset, endOffset }: Pick<SegmentTask, 'startOffset' | 'endOffset'>): Promise<void> {
     if (await this.#removeBelow(startOffset, endOffset)) await this.#disk.syncDirectory(this.#directory);
   }
 
@@ -189,17 +190,17 @@ export class SegmentStore {
    * Returns the last segment if it has room for all of these appends. Appends with gaps wait for a checkpoint, which
    * saves their parities. Until then the checksums of the journal cover their offsets.
    */
-  segmentWithRoom(chunks: readonly Chunk[], job: WriteJob): Segment | undefined {
+  segmentWithRoom(chunks: readonly Chunk[], task: WriteTask): Segment | undefined {
     const last = this.#segments.at(-1);
     if (last === undefined || last.sizeBytes === 0) return undefined;
     const bytes = chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
-    return hasRoom(last, bytes, last.sizeBytes, job) && !this.#needsParities(chunks, job) ? last : undefined;
+    return hasRoom(last, bytes, last.sizeBytes, task) && !this.#needsParities(chunks, task) ? last : undefined;
   }
 
   /** Writes the appends to the segment that {@link segmentWithRoom} has returned. Synced when this resolves. */
-  extend(segment: Segment, lane: DiskLane, chunks: readonly Chunk[], job: WriteJob): Promise<unknown> {
+  extend(segment: Segment, lane: DiskLane, chunks: readonly Chunk[], task: WriteTask): Promise<unknown> {
     this.#isIndexBehind = true;
-    return this.#open.use(segment, lane, (open) => this.#append(open, segment, chunks, job, true));
+    return this.#open.use(segment, lane, (open) => this.#append(open, segment, chunks, task, true));
   }
 
   /**
@@ -527,13 +528,13 @@ export class SegmentStore {
     return true;
   }
 
-  #segmentToWrite(chunk: Chunk | undefined, job: SegmentJob): { readonly segment: Segment; readonly isNew: boolean } {
+  #segmentToWrite(chunk: Chunk | undefined, task: SegmentTask): { readonly segment: Segment; readonly isNew: boolean } {
     assert(chunk !== undefined, 'a chunk is left to write');
     const active = this.#segments.at(-1);
-    if (active !== undefined && hasRoom(active, chunk.bytes.length, active.sizeBytes, job))
+    if (active !== undefined && hasRoom(active, chunk.bytes.length, active.sizeBytes, task))
       return { segment: active, isNew: false };
     const { baseOffset } = chunk;
-    const { nowMs } = job;
+    const { nowMs } = task;
     const facts = {
       baseOffset,
       generation: 0,
@@ -563,11 +564,11 @@ export class SegmentStore {
     open: OpenSegment,
     segment: Segment,
     chunks: readonly Chunk[],
-    job: SegmentJob,
+    task: SegmentTask,
     needsParities: boolean,
   ): Promise<readonly Chunk[]> {
     const startBytes = segment.sizeBytes;
-    const rest = await this.#append(open, segment, chunks, job);
+    const rest = await this.#append(open, segment, chunks, task);
     await open.file.sync();
     if (needsParities)
       await this.#parities.addChunks(segment, open.index, chunks.slice(0, chunks.length - rest.length), startBytes);
@@ -579,7 +580,7 @@ export class SegmentStore {
     open: OpenSegment,
     segment: Segment,
     chunks: readonly Chunk[],
-    job: WriteJob,
+    task: WriteTask,
     isDurable = false,
   ): Promise<readonly Chunk[]> {
     // A truncation or a crash may have left the parities of other batches at these positions.
@@ -593,14 +594,14 @@ export class SegmentStore {
       let { maxTimestamp, newestMs } = segment;
       let endOffset = this.#endOffset;
       for (let chunk = chunks[taken]; chunk !== undefined; chunk = chunks[taken]) {
-        isFull = !hasRoom(segment, chunk.bytes.length, end, job);
+        isFull = !hasRoom(segment, chunk.bytes.length, end, task);
         if (isFull || parts.length >= WRITE_PARTS_MAX || end - segment.sizeBytes >= WRITE_BYTES_MAX) break;
         open.index.observe(chunk.baseOffset, end, maxTimestamp);
         parts.push(chunk.bytes);
         end += chunk.bytes.length;
         endOffset = chunk.endOffset;
         maxTimestamp = Math.max(maxTimestamp, chunk.maxTimestamp);
-        newestMs = Math.max(newestMs, newestMsOf(chunk.maxTimestamp, job.nowMs));
+        newestMs = Math.max(newestMs, newestMsOf(chunk.maxTimestamp, task.nowMs));
         taken++;
       }
       if (isDurable) await open.file.writeDurably(segment.sizeBytes, parts);
@@ -614,7 +615,7 @@ export class SegmentStore {
     return chunks.slice(taken);
   }
 
-  #needsParities(chunks: readonly Chunk[], { hasParities }: WriteJob): boolean {
+  #needsParities(chunks: readonly Chunk[], { hasParities }: WriteTask): boolean {
     const [first] = chunks;
     if (!hasParities || first === undefined) return false;
     const parts = chunks.map(({ bytes }) => bytes);
@@ -749,7 +750,7 @@ interface Location {
  * Whether the segment can take this many more bytes. An empty segment takes an append of any size, since a single batch
  * may exceed `segmentBytesMax`.
  */
-function hasRoom(segment: Segment, bytes: number, sizeBytes: number, { limits, nowMs }: WriteJob): boolean {
+function hasRoom(segment: Segment, bytes: number, sizeBytes: number, { limits, nowMs }: WriteTask): boolean {
   if (sizeBytes === 0) return true;
   // Never append to a compacted segment, which may be the last one after a truncation. It must hold only batches that
   // this replica has compacted.

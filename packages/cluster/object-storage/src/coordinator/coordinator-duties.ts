@@ -183,7 +183,7 @@ export class CoordinatorDuties implements ActiveCoordinator {
    */
   async save(): Promise<void> {
     this.#waitingSave ??= this.#turns.run(async () => {
-      // Yield once. An idle queue starts this job at once, and the job would then clear `#waitingSave` before it is
+      // Yield once. An idle queue starts this task at once, and the task would then clear `#waitingSave` before it is
       // assigned.
       await Promise.resolve();
       this.#waitingSave = undefined;

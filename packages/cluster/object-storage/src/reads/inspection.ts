@@ -25,7 +25,7 @@ export interface Inspected {
   readonly suspect?: OffsetRange | undefined;
 }
 
-interface InspectionJob {
+interface InspectionTask {
   readonly range: OffsetRange;
   /**
    * Whether to report a page of the tree that has no second copy, because it was written below level 17 of
@@ -40,20 +40,20 @@ interface InspectionJob {
 
 /**
  * Checks that a partition's blobs can be read from the bucket: first the root of its tree, and then the pages and
- * extents in `job.range`, in order. Yields a result for each.
+ * extents in `task.range`, in order. Yields a result for each.
  *
  * @throws ObjectStoreError
  */
 export async function* inspect(
   probe: Probe,
   manifest: PartitionManifest,
-  job: InspectionJob,
+  task: InspectionTask,
 ): AsyncGenerator<Inspected, undefined> {
   const { root, start } = manifest;
-  const { except, wantsCopies = false, ahead = 0 } = job;
+  const { except, wantsCopies = false, ahead = 0 } = task;
   const range = {
-    base: Math.max(job.range.base, start),
-    end: Math.min(job.range.end, manifest.truncation?.end ?? manifest.end),
+    base: Math.max(task.range.base, start),
+    end: Math.min(task.range.end, manifest.truncation?.end ?? manifest.end),
   };
   if (root === undefined || range.base >= range.end) return;
   if (except?.root !== undefined && nameOf(except.root) === nameOf(root) && except.start <= start) return;

@@ -4,7 +4,7 @@ import { type TreeEntry, untimedAgeMs } from '../formats/tree-entry.ts';
 import { DamagedRange, type RemoteLog } from '../reads/remote-log.ts';
 import { isInPeriod, writtenMsOf } from '../uploads/tree/retention.ts';
 
-interface PartJob {
+interface PartTask {
   /** The first offset that the log should have. */
   readonly from: Offset;
   /** The log starts at `start`, and the refill must supply the batches up to `end`. */
@@ -19,21 +19,21 @@ interface PartJob {
  * missing extents, up to a size limit or the time span of one segment. A log cannot have holes, so a refill works
  * backwards, and ends at lost records. This function downloads no extent.
  */
-export async function refillPart(remote: RemoteLog, job: PartJob): Promise<RefillPart> {
-  const { from, log } = job;
+export async function refillPart(remote: RemoteLog, task: PartTask): Promise<RefillPart> {
+  const { from, log } = task;
   const extents: TreeEntry[] = [];
   let [start, bytes] = [log.end, 0];
   for await (const entry of extentsBackwards(remote, from, log.end)) {
     const [last] = extents;
-    const isFull = last !== undefined && (bytes >= job.bytesMax || !isInPeriod(entry, last, job.segmentMsMax));
+    const isFull = last !== undefined && (bytes >= task.bytesMax || !isInPeriod(entry, last, task.segmentMsMax));
     if (start < log.start && (isFull || entry.at === undefined)) break;
     if (entry.at === undefined) throw new DamagedRange(entry);
     extents.push(entry);
     [start, bytes] = [entry.base, bytes + entry.bytes];
   }
-  const times = { wallMs: job.wallMs, knownMs: job.wallMs };
+  const times = { wallMs: task.wallMs, knownMs: task.wallMs };
   const pieces = extents.toReversed().map((entry) => ({
-    writtenMs: Math.max(writtenMsOf(entry, times), job.wallMs - untimedAgeMs(entry, remote.manifest)),
+    writtenMs: Math.max(writtenMsOf(entry, times), task.wallMs - untimedAgeMs(entry, remote.manifest)),
     read: () => remote.batches(entry),
   }));
   const { epochs, purgeOffset } = remote.manifest;

@@ -14,7 +14,7 @@ import type { ScrubReads } from './scrub-reads.ts';
 
 type Manifests = ReadonlyMap<string, Pick<ManifestItem, 'tierId' | 'partition' | 'manifest'>>;
 
-interface StepJob {
+interface StepTask {
   /** Whether a page of a partition's tree without a second copy counts as needing repair. */
   readonly wantsCopies: boolean;
   readonly goesOn: () => boolean;
@@ -32,7 +32,7 @@ export async function scrubStep(
   coordinator: ActiveCoordinator,
   reads: ScrubReads,
   from: ScrubCursor,
-  job: StepJob,
+  task: StepTask,
 ): Promise<ScrubCursor | undefined> {
   const probe = reads.newProbe();
   const points = [...coordinator.state.entriesOf(POINT_ENTRIES).values()].sort(
@@ -44,7 +44,7 @@ export async function scrubStep(
       return new Map((await readPoint(reads.bucket, point)).manifests.map((each) => [manifestName(each), each]));
     } catch (error) {
       if (!isUnreadable(error)) throw error;
-      job.onUnreadablePoint();
+      task.onUnreadablePoint();
       return new Map();
     }
   };
@@ -54,7 +54,7 @@ export async function scrubStep(
     const sequence = point?.sequence;
     if ((sequence ?? Infinity) > (from.sequence ?? Infinity)) continue;
     const first = sequence === from.sequence ? from : ScrubCursor.create({ sequence });
-    if (first !== from && !job.goesOn()) return first;
+    if (first !== from && !task.goesOn()) return first;
     if (point !== undefined) newer ??= await manifestsOf(sources[index - 1]);
     const manifests = await manifestsOf(point);
     for (const key of [...manifests.values()].filter((each) => byKey(each, first) >= 0).sort(byKey)) {
@@ -64,13 +64,13 @@ export async function scrubStep(
       const manifest: PartitionManifest | undefined = manifests.get(manifestName(key))?.manifest;
       const range = { base: byKey(key, first) === 0 ? first.offset : 0, end: Infinity };
       const rules =
-        point === undefined ? { wantsCopies: job.wantsCopies } : { except: newer?.get(manifestName(key))?.manifest };
+        point === undefined ? { wantsCopies: task.wantsCopies } : { except: newer?.get(manifestName(key))?.manifest };
       for await (const { next, suspect } of manifest === undefined
         ? []
         : inspect(probe, manifest, { range, ...rules })) {
-        if (suspect !== undefined) job.onSuspect({ tierId, partition, ...suspect });
+        if (suspect !== undefined) task.onSuspect({ tierId, partition, ...suspect });
         await reads.pace();
-        if (next > Math.max(range.base, manifest?.start ?? 0) && !job.goesOn())
+        if (next > Math.max(range.base, manifest?.start ?? 0) && !task.goesOn())
           return { sequence, tierId, partition, offset: next };
       }
     }

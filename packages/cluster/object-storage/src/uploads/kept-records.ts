@@ -99,8 +99,8 @@ export class KeptRecords {
     if (!this.hasLocalRetention) return;
     // The id window of a queue does not keep records on the disks.
     const local = { ...log.config, queues: undefined };
-    const job = { config: local, nowMs: log.ageNowMs, wallMs, laterBytes: log.bytesFrom(remote.manifest.end) };
-    const measured = await retainedExtents(remote, job);
+    const task = { config: local, nowMs: log.ageNowMs, wallMs, laterBytes: log.bytesFrom(remote.manifest.end) };
+    const measured = await retainedExtents(remote, task);
     if (this.#hasLimitsOf(config)) this.#measured = measured;
   }
 

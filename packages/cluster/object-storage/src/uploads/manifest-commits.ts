@@ -43,7 +43,7 @@ export class ManifestCommits {
    */
   sync(): Promise<void> {
     this.#nextSync ??= this.#queue.run(async () => {
-      // Yield once. An idle queue starts this job at once, and the job would then clear `#nextSync` before it is
+      // Yield once. An idle queue starts this task at once, and the task would then clear `#nextSync` before it is
       // assigned.
       await Promise.resolve();
       this.#nextSync = undefined;

@@ -67,8 +67,8 @@ export class Repairs {
       this.#attemptsOf(led).restsUntilMs = nowMs + limits.roundMs;
       const mayUpload = !partition.config.isCopyDisabled && partition.log.damagedAt === undefined;
       const log = mayUpload ? logOf(led) : { ...logOf(led), startOffset: Infinity };
-      const job = { ...shared, log, suspects, isCompacted: partition.config.isCompacted };
-      const repaired = await repair(new RemoteLog(cache, manifest), job);
+      const task = { ...shared, log, suspects, isCompacted: partition.config.isCompacted };
+      const repaired = await repair(new RemoteLog(cache, manifest), task);
       results.set(led, { ...repaired, noted, isChanged: repaired.manifest !== manifest });
       return repaired.manifest;
     };

@@ -36,14 +36,14 @@ export async function retained({ cache, ports }: TieringContext, led: LedManifes
   const nowMs = log.ageNowMs;
   const knownMs = nowMs - (ports.clock.nowMs() - led.beganMs);
   const ledMs = led.ledMs(ports.clock.nowMs());
-  const job = { config, nowMs, knownMs, ledMs, wallMs: ports.clock.wallMs(), laterBytes: log.bytesFrom(base.end) };
-  const isSmall = config.retentionBytes < 0 || base.bytes + job.laterBytes < config.retentionBytes;
-  const isYoung = config.retentionMs < 0 || (measured?.firstMs ?? 0) >= job.nowMs - config.retentionMs;
+  const task = { config, nowMs, knownMs, ledMs, wallMs: ports.clock.wallMs(), laterBytes: log.bytesFrom(base.end) };
+  const isSmall = config.retentionBytes < 0 || base.bytes + task.laterBytes < config.retentionBytes;
+  const isYoung = config.retentionMs < 0 || (measured?.firstMs ?? 0) >= task.nowMs - config.retentionMs;
   const isSettled = log.startOffset <= base.start || (isSmall && isYoung && base.evictedTimes?.end === log.startOffset);
   if (base.root === undefined || (measured?.start === base.start && isSettled)) return base;
   // One record beyond the finished ones shows whether a declared queue holds records that have expired.
   const end = Math.min(log.startOffset, Math.max(base.start, log.finishedEnd) + 1);
-  const { start: expiredEnd, firstMs } = await evictedRetainedFrom(new RemoteLog(cache, base), end, job);
+  const { start: expiredEnd, firstMs } = await evictedRetainedFrom(new RemoteLog(cache, base), end, task);
   const start = Math.max(base.start, Math.min(expiredEnd, log.finishedEnd));
   const isHeld = start < expiredEnd;
   const manifest = retainedOnDisk(led, startingAt(base, start));

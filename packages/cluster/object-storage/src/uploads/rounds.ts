@@ -73,10 +73,10 @@ export async function uploadRound(
       const repacks = mustRepack(led);
       if (repacks) repackBytes -= Math.min(led.manifest.bytes, limits.extentBytes);
       const end = Math.min(led.uploadEnd, led.partition.log.damagedAt ?? Infinity);
-      const job = { out, log: logOf(led), config: led.config, end, bytesMax, wallMs, sealsOnly, repacks };
+      const task = { out, log: logOf(led), config: led.config, end, bytesMax, wallMs, sealsOnly, repacks };
       const { queueGroups, isCompacted } = led.partition.config;
       return upload(new RemoteLog(cache, led.manifest), {
-        ...job,
+        ...task,
         state: context.keepsLogState() ? { log: led.partition.log, ledMs: led.ledMs(ports.clock.nowMs()) } : undefined,
         dropsDuplicates: queueGroups.length > 0 && !isCompacted,
         onDamage: (damage) => noteDamage(context, led, damage),
@@ -98,7 +98,7 @@ export async function truncationRound(context: TieringContext, leds: readonly Le
   const left = leds.filter((led) => led.needsTruncation).reverse();
   while (left.length > 0) {
     const out = await newWriter(context);
-    const job = { out, checksum: ports.checksum, wallMs: Math.floor(ports.clock.wallMs()) };
+    const task = { out, checksum: ports.checksum, wallMs: Math.floor(ports.clock.wallMs()) };
     const goesOn = (): boolean => out.bytes < COMMIT_ROUNDS * limits.roundBytes && !out.hasFailed;
     const { changes, outage } = await gather(context, left, goesOn, (led) => {
       const { removedFrom } = led;
@@ -110,7 +110,7 @@ export async function truncationRound(context: TieringContext, leds: readonly Le
         ? (lost: DamagedRange) => noteDamage(context, led, lost)
         : undefined;
       // Drop `evictedTimes`, because other records will get the offsets after the truncation point.
-      return performTruncation(new RemoteLog(cache, { ...led.manifest, evictedTimes: undefined }), { ...job, onLoss });
+      return performTruncation(new RemoteLog(cache, { ...led.manifest, evictedTimes: undefined }), { ...task, onLoss });
     });
     await out.finish();
     await commits.commit(changes, out.generation);

@@ -145,7 +145,7 @@ export class TreeWorld {
   upload({ bytesMax = Infinity, sealsOnly = false } = {}): Promise<void> {
     const { log, config, nowMs: wallMs } = this;
     const repacks = isRepackDue(this.manifest, this.cache.limits, wallMs);
-    const job = {
+    const task = {
       log,
       config,
       wallMs,
@@ -155,7 +155,7 @@ export class TreeWorld {
       end: log.highWatermark,
       state: { log, ledMs: wallMs },
     };
-    return this.#commit((out) => upload(this.remote, { ...job, out, onDamage: (each) => this.damages.push(each) }));
+    return this.#commit((out) => upload(this.remote, { ...task, out, onDamage: (each) => this.damages.push(each) }));
   }
 
   /** Runs one step. Returns false if no compaction is due. */
@@ -185,10 +185,10 @@ export class TreeWorld {
 
   async repair(suspects: readonly OffsetRange[]): Promise<Repaired | undefined> {
     const probe = new Probe(this.ports, this.bucket, this.cache.limits);
-    const job = { log: this.log, probe, suspects, isCompacted: this.config.compaction !== undefined };
+    const task = { log: this.log, probe, suspects, isCompacted: this.config.compaction !== undefined };
     let repaired: Repaired | undefined;
     await this.#commit(async (out) => {
-      repaired = await repair(this.remote, { ...job, out, budget: { bytes: Infinity } });
+      repaired = await repair(this.remote, { ...task, out, budget: { bytes: Infinity } });
       return repaired.manifest;
     });
     return repaired;

@@ -1,9 +1,9 @@
 /** Entry of the thread that reads one store. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { KeyStoreError, readKeyStore, readTrustStore } from '@moldau/host';
-import type { StoreJob } from '../tls/store-reader.ts';
+import type { StoreTask } from '../tls/store-reader.ts';
 
-const { kind, bytes, source }: StoreJob = workerData;
+const { kind, bytes, source }: StoreTask = workerData;
 try {
   const content = await (kind === 'keys' ? readKeyStore(bytes, source) : readTrustStore(bytes, source.storePassword));
   parentPort?.postMessage({ content });

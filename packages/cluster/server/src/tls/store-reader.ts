@@ -9,7 +9,7 @@ import { type KeyPair, KeyStoreError, readKeyStore, readTrustStore } from '@mold
 import { SERVER_ENTRY_FILE } from '../entry-file.ts';
 import type { StoreSource } from './tls-config.ts';
 
-export interface StoreJob {
+export interface StoreTask {
   readonly kind: 'keys' | 'trust';
   readonly bytes: Uint8Array;
   readonly source: StoreSource;
@@ -25,7 +25,7 @@ export function readTrust(bytes: Uint8Array, source: StoreSource): Promise<strin
   return source.storePassword ? inThread({ kind: 'trust', bytes, source }) : readTrustStore(bytes);
 }
 
-async function inThread<Content>(workerData: StoreJob): Promise<Content> {
+async function inThread<Content>(workerData: StoreTask): Promise<Content> {
   const { dir, base } = path.parse(SERVER_ENTRY_FILE);
   const thread = new Worker(path.join(dir, 'store-thread', base), { workerData });
   const [response] = await once(thread, 'message').catch((cause: unknown) => {

@@ -1,5 +1,5 @@
 /**
- * The lane of a file's work. Lanes have separate queues with a limited number of jobs each, so that the journal's flush
+ * The lane of a file's work. Lanes have separate queues with a limited number of tasks each, so that the journal's flush
  * never waits behind other work. `read` is for readers of records, and each disk has its own. `bulk` is for work that no
  * client waits for, such as compaction.
  */

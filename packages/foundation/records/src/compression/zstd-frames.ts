@@ -18,7 +18,7 @@ const REPEATED_BYTE = 1;
 /** Sizes by the two bits. With "one segment", the first content size is one byte instead of none. */
 const CONTENT_SIZE_BYTES = [0, 2, 4, 8] as const;
 const DICTIONARY_ID_BYTES = [0, 1, 2, 4] as const;
-/** Frames of one batch, each a job for a thread. Producers that compress in pieces use megabytes for each. */
+/** Frames of one batch, each a task for a thread. Producers that compress in pieces use megabytes for each. */
 const FRAMES_MAX = 1_000;
 
 /** Returns the frames with content, in order. @throws MalformedBytesError, also for more than 1,000 frames */

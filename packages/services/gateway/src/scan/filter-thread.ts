@@ -13,7 +13,7 @@ const CHECK_MS = 250;
 /** Filters make much garbage that dies at once, and a small young generation keeps the process small. */
 const YOUNG_HEAP_MB_MAX = 16;
 
-interface Job {
+interface Task {
   readonly chunk: Chunk;
   readonly done: Deferred<JudgedChunk>;
 }
@@ -27,7 +27,7 @@ export class FilterThread {
   readonly #worker: Worker;
   readonly #recordMsMax: number;
   #schemas: SchemaFinder | undefined;
-  #job: Job | undefined;
+  #task: Task | undefined;
   #failure: { readonly reason: unknown } | undefined;
 
   constructor(recordMsMax: number) {
@@ -45,7 +45,7 @@ export class FilterThread {
 
   /** Whether it can serve another scan. */
   get isIdle(): boolean {
-    return this.#job === undefined && this.#failure === undefined;
+    return this.#task === undefined && this.#failure === undefined;
   }
 
   begin(settings: FilterSettings, schemas: SchemaFinder): void {
@@ -56,9 +56,9 @@ export class FilterThread {
   /** Filters a chunk in the thread. Its pack is empty afterwards. @throws HttpError if the filter costs too much */
   async judge(chunk: Chunk): Promise<JudgedChunk> {
     if (this.#failure !== undefined) throw this.#failure.reason;
-    assert(this.#job === undefined, 'a thread judges one chunk at a time');
-    const job = { chunk, done: deferred<JudgedChunk>() };
-    this.#job = job;
+    assert(this.#task === undefined, 'a thread judges one chunk at a time');
+    const task = { chunk, done: deferred<JudgedChunk>() };
+    this.#task = task;
     this.#send({ kind: 'judge', pack: chunk.pack, partition: chunk.partition }, buffersOf(chunk.pack));
     let seen = { index: NO_RECORD, checks: 0 };
     const watch = setInterval(() => {
@@ -66,7 +66,7 @@ export class FilterThread {
       seen = { index, checks: index === seen.index && index !== NO_RECORD ? seen.checks + 1 : 0 };
       if (seen.checks * CHECK_MS >= this.#recordMsMax) this.#end(this.#tooCostly(`${this.#recordMsMax / 1000} s`));
     }, CHECK_MS);
-    return await job.done.promise.finally(() => clearInterval(watch));
+    return await task.done.promise.finally(() => clearInterval(watch));
   }
 
   async close(): Promise<void> {
@@ -83,22 +83,22 @@ export class FilterThread {
       return;
     }
     const { pack, verdicts, errors } = message;
-    this.#job?.done.resolve({ ...this.#job.chunk, pack, verdicts, errors });
-    this.#job = undefined;
+    this.#task?.done.resolve({ ...this.#task.chunk, pack, verdicts, errors });
+    this.#task = undefined;
   }
 
   #send(message: ToThread, moved: ArrayBuffer[] = []): void {
     this.#worker.postMessage(message, moved);
   }
 
-  /** Fails the current job. The scan then ends, and closes the thread. */
+  /** Fails the current task. The scan then ends, and closes the thread. */
   #end(reason: unknown): void {
     this.#failure ??= { reason };
-    this.#job?.done.reject(reason);
+    this.#task?.done.reject(reason);
   }
 
   #tooCostly(what: string): HttpError {
-    const chunk = this.#job?.chunk;
+    const chunk = this.#task?.chunk;
     const where = chunk ? ` of partition ${chunk.partition}, offsets ${chunk.start} to ${chunk.end - 1}` : '';
     return new HttpError(
       422,

@@ -10,7 +10,7 @@ import {
   SchemaError,
   type SchemaSource,
 } from '@moldau/schemas';
-import type { Job, Outcome } from '../checker/messages.ts';
+import type { Outcome, Task } from '../checker/messages.ts';
 
 /** A new schema is compared with one version after the other, and in both directions. */
 const KEPT_MAX = 3;
@@ -18,44 +18,44 @@ const KEPT_MAX = 3;
 const port = present(parentPort, 'the port of the thread');
 let kept: { readonly source: SchemaSource; readonly schema: Schema }[] = [];
 
-port.on('message', (job: Job) => port.postMessage(outcomeOf(job)));
+port.on('message', (task: Task) => port.postMessage(outcomeOf(task)));
 port.postMessage({ texts: [] } satisfies Outcome);
 
-function outcomeOf(job: Job): Outcome {
+function outcomeOf(task: Task): Outcome {
   try {
-    return { texts: run(job) };
+    return { texts: run(task) };
   } catch (error) {
     if (error instanceof SchemaError) return { invalid: error.message };
     throw error;
   }
 }
 
-function run(job: Job): readonly string[] {
-  switch (job.kind) {
+function run(task: Task): readonly string[] {
+  switch (task.kind) {
     case 'forms': {
-      const { text, former, key } = parseCached(job.source).forms(job.normalize);
+      const { text, former, key } = parseCached(task.source).forms(task.normalize);
       return [text, former, key];
     }
     case 'serialized':
     case 'resolved':
-      return [parseCached(job.source)[job.kind]()];
+      return [parseCached(task.source)[task.kind]()];
     case 'gaps':
-      return parseCached(job.source).gaps;
+      return parseCached(task.source).gaps;
     case 'fields': {
-      const schema = parseCached(job.source);
+      const schema = parseCached(task.source);
       checkFields(schema);
-      return job.reserved.filter((name) => schema.hasTopLevelField(name));
+      return task.reserved.filter((name) => schema.hasTopLevelField(name));
     }
     case 'tags':
-      return droppedTags({ previous: parseCached(job.previous), next: parseCached(job.next) });
+      return droppedTags({ previous: parseCached(task.previous), next: parseCached(task.next) });
     case 'compare':
       return incompatibilities({
-        reader: parseCached(job.reader),
-        writer: parseCached(job.writer),
-        policy: job.policy,
+        reader: parseCached(task.reader),
+        writer: parseCached(task.writer),
+        policy: task.policy,
       });
     default:
-      return unreachable(job);
+      return unreachable(task);
   }
 }
 

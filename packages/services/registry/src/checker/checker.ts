@@ -4,15 +4,15 @@ import { boundedDelayMs, counter, JobQueue, type MetricSample, present } from '@
 import type { SchemaForms, SchemaSource } from '@moldau/schemas';
 import { CHECKER_ENTRY_FILE } from '../checker-entry-file.ts';
 import { Rejection } from '../core/rejection.ts';
-import type { Job, Outcome } from './messages.ts';
+import type { Outcome, Task } from './messages.ts';
 
 /** For parsing one schema, or comparing two. Usual ones take a few ms. */
 const CHECK_MS_MAX = 10_000;
 const CHECK_MEMORY_MIB_MAX = 1_024;
 
 /**
- * Parses and compares schemas in a thread, one job at a time, so that a costly schema holds up no read. A job that exceeds
- * its time or memory ends the thread, and the next job starts a new one. A job whose signal has aborted is not begun.
+ * Parses and compares schemas in a thread, one task at a time, so that a costly schema holds up no read. A task that exceeds
+ * its time or memory ends the thread, and the next task starts a new one. A task whose signal has aborted is not begun.
  */
 export class Checker {
   readonly #queue = new JobQueue(1);
@@ -46,11 +46,11 @@ export class Checker {
   }
 
   /** @throws Rejection */
-  run(job: Job, signal: AbortSignal): Promise<readonly string[]> {
+  run(task: Task, signal: AbortSignal): Promise<readonly string[]> {
     return this.#queue.run(async () => {
       signal.throwIfAborted();
       if (this.#isClosed) throw new Rejection('busy', 'The registry is stopping. Use another instance.');
-      const outcome = await this.#ask(job, signal).catch(async (error: unknown) => {
+      const outcome = await this.#ask(task, signal).catch(async (error: unknown) => {
         await this.#stop();
         throw error;
       });
@@ -59,16 +59,16 @@ export class Checker {
     });
   }
 
-  async #ask(job: Job, signal: AbortSignal): Promise<Outcome> {
+  async #ask(task: Task, signal: AbortSignal): Promise<Outcome> {
     if (this.#thread === undefined) {
       const resourceLimits = { maxOldGenerationSizeMb: CHECK_MEMORY_MIB_MAX };
       this.#thread = new Worker(CHECKER_ENTRY_FILE, { resourceLimits, execArgv: [] });
-      // An error during a job rejects `once`. One between a timeout and the end of the thread has no meaning.
+      // An error during a task rejects `once`. One between a timeout and the end of the thread has no meaning.
       this.#thread.on('error', () => undefined);
       await once(this.#thread, 'message', { signal });
     }
     const late = AbortSignal.timeout(boundedDelayMs(this.#checkMsMax));
-    this.#thread.postMessage(job);
+    this.#thread.postMessage(task);
     try {
       return (await once(this.#thread, 'message', { signal: late }))[0];
     } catch (error) {

@@ -1,7 +1,7 @@
 import type { SchemaSource } from '@moldau/schemas';
 
 /** What the thread is asked to compute. */
-export type Job =
+export type Task =
   /** Gives `text`, `former` and `key` of `SchemaForms`. */
   | { readonly kind: 'forms'; readonly source: SchemaSource; readonly normalize: boolean }
   /** Gives the text for that `format`. */
@@ -20,5 +20,5 @@ export type Job =
       readonly policy: 'STRICT' | 'LENIENT';
     };
 
-/** The thread sends one without texts when it is ready, and then one for each job. */
+/** The thread sends one without texts when it is ready, and then one for each task. */
 export type Outcome = { readonly texts: readonly string[] } | { readonly invalid: string };

@@ -10,7 +10,7 @@ import {
   type Timers,
 } from '@moldau/base';
 
-/** Longest time that a job takes in Node's thread pool. A later job may finish first. */
+/** Longest time that a task takes in Node's thread pool. A later task may finish first. */
 const WORK_MS_MAX = 3;
 
 /** Decompresses gzip outside of virtual time, for observers of a world. */
@@ -18,7 +18,7 @@ export function gunzipAtOnce(bytes: Uint8Array): Uint8Array {
   return gunzipSync(bytes);
 }
 
-/** The real codecs. A job completes after a time that depends on the seed. */
+/** The real codecs. A task completes after a time that depends on the seed. */
 export class SimCompression implements Compression {
   readonly #timers: Timers;
   readonly #random: Random;

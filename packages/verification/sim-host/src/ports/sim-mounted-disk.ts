@@ -14,7 +14,7 @@ import type { DiskOperation, SimDisk } from './sim-disk.ts';
 import type { Life } from './sim-process.ts';
 import type { FileNode } from './sim-tree.ts';
 
-interface DiskJob<T> {
+interface DiskTask<T> {
   readonly operation: DiskOperation;
   readonly path: string;
   /** Performs the whole operation when it completes. */
@@ -81,24 +81,24 @@ export class MountedDisk implements Disk {
     return this.submit({ operation: 'space', path, perform: () => this.#disk.space() });
   }
 
-  /** Runs the job after the disk's latency. The promise never settles if the process is dead. */
-  submit<T>(job: DiskJob<T>): Promise<T> {
+  /** Runs the task after the disk's latency. The promise never settles if the process is dead. */
+  submit<T>(task: DiskTask<T>): Promise<T> {
     const life = this.#life;
     if (!life.alive) return new Promise(() => undefined);
-    const isSync = job.operation === 'sync' ? 1 : 0;
+    const isSync = task.operation === 'sync' ? 1 : 0;
     this.#disk.syncsUnderWay += isSync;
     return new Promise<T>((resolve, reject) => {
       const forget = life.onEnd(() => {
         this.#disk.syncsUnderWay -= isSync;
-        if (job.die !== undefined) job.die();
-        else this.#performByChance(job);
+        if (task.die !== undefined) task.die();
+        else this.#performByChance(task);
       });
-      const begin = (): void => void life.scheduler.after(this.#disk.delayMs(job.operation, job.path), complete);
+      const begin = (): void => void life.scheduler.after(this.#disk.delayMs(task.operation, task.path), complete);
       const complete = (): void => {
-        if (!life.alive || this.#disk.holds(READS.has(job.operation) ? 'reads' : 'writes', job.path, begin)) return;
+        if (!life.alive || this.#disk.holds(READS.has(task.operation) ? 'reads' : 'writes', task.path, begin)) return;
         forget();
         this.#disk.syncsUnderWay -= isSync;
-        const settle = this.#outcome(job, resolve, reject);
+        const settle = this.#outcome(task, resolve, reject);
         // The kernel also completes the operation while the process is paused. The process learns of it later.
         if (life.process.paused) life.after(0, 'io', settle);
         else life.process.enter(settle);
@@ -107,24 +107,24 @@ export class MountedDisk implements Disk {
     });
   }
 
-  #outcome<T>(job: DiskJob<T>, resolve: (value: T) => void, reject: (error: unknown) => void): () => void {
-    const fault = this.#disk.takeFault(job.operation, job.path);
+  #outcome<T>(task: DiskTask<T>, resolve: (value: T) => void, reject: (error: unknown) => void): () => void {
+    const fault = this.#disk.takeFault(task.operation, task.path);
     if (fault !== undefined) {
-      job.fail?.();
+      task.fail?.();
       return () => reject(fault);
     }
     try {
-      const value = job.perform();
+      const value = task.perform();
       return () => resolve(value);
     } catch (error) {
       return () => reject(error);
     }
   }
 
-  #performByChance<T>(job: DiskJob<T>): void {
+  #performByChance<T>(task: DiskTask<T>): void {
     if (!this.#disk.random.chance(0.5)) return;
     try {
-      job.perform();
+      task.perform();
     } catch (error) {
       // The operation failed, and the dead process cannot be told.
       if (!(error instanceof DiskError)) throw error;
@@ -226,8 +226,8 @@ class MountedFile implements DiskFile {
     image.write(position, bytes);
   }
 
-  #submit<T>(job: DiskJob<T>): Promise<T> {
+  #submit<T>(task: DiskTask<T>): Promise<T> {
     assert(this.#open, 'a closed file must not be used', { path: this.path });
-    return this.#mounted.submit(job);
+    return this.#mounted.submit(task);
   }
 }

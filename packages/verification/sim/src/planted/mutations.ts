@@ -437,7 +437,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** Bytes written straight to a segment count as flushed although the segment was not synced. */
   'segment-not-synced': [
-    { file: 'cluster/log/src/segment/segment-store.ts', find: 'chunks, job, true)', replace: 'chunks, job, false)' },
+    { file: 'cluster/log/src/segment/segment-store.ts', find: 'chunks, task, true)', replace: 'chunks, task, false)' },
   ],
   /** A checkpoint names batches in the shared file that were not synced. */
   'shared-file-not-synced': [

@@ -58,7 +58,7 @@ export async function survey(
   const { roundBytes } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
   const isSmall = manifests.reduce((sum, { bytes }) => sum + bytes, 0) <= roundBytes;
   const [blobs, queue] = [emptyCache(context), new JobQueue(SURVEYS_MAX)];
-  const job = {
+  const task = {
     config: retention,
     wallMs: context.clock.wallMs(),
     nowMs: context.clock.wallMs() + RETURN_GRACE_MS,
@@ -80,7 +80,7 @@ export async function survey(
         dropsEarlier,
         isEmpty,
         isDamaged: isChecked ? await truncationMeetsDamage(remote, { isWhole: isCompacted && isSmall }) : undefined,
-        expires: !isEmpty && (await retainedExtents(remote, job)).start > manifest.start,
+        expires: !isEmpty && (await retainedExtents(remote, task)).start > manifest.start,
       },
     ];
   };

@@ -17,7 +17,7 @@ import { type LocalLog, localBatches } from './local-batches.ts';
 import { writeExtent, writePage, writeRoot } from './tree-writing.ts';
 import { UploadScan } from './upload-scan.ts';
 
-interface RepairJob {
+interface RepairTask {
   readonly out: BlobWriter;
   readonly log: LocalLog;
   readonly probe: Probe;
@@ -46,23 +46,23 @@ export interface Repaired {
 }
 
 /** @throws ObjectStoreError, and a RequestError if the log cannot be read */
-export function repair(remote: RemoteLog, job: RepairJob): Promise<Repaired> {
-  return new Repair(remote, job).run();
+export function repair(remote: RemoteLog, task: RepairTask): Promise<Repaired> {
+  return new Repair(remote, task).run();
 }
 
 class Repair {
   readonly #remote: RemoteLog;
-  readonly #job: RepairJob;
+  readonly #task: RepairTask;
   /** The disk has the manifest's records from this offset on. */
   readonly #diskStart: Offset;
   readonly #replaced: DamagedRange[] = [];
   readonly #remaining: DamagedRange[] = [];
   #uncheckedFrom = Infinity;
 
-  constructor(remote: RemoteLog, job: RepairJob) {
+  constructor(remote: RemoteLog, task: RepairTask) {
     this.#remote = remote;
-    this.#job = job;
-    this.#diskStart = Math.max(job.log.startOffset, remote.manifest.start);
+    this.#task = task;
+    this.#diskStart = Math.max(task.log.startOffset, remote.manifest.start);
   }
 
   async run(): Promise<Repaired> {
@@ -72,7 +72,7 @@ class Repair {
 
   async #manifest(): Promise<PartitionManifest> {
     const { manifest, blobs } = this.#remote;
-    const { out, log, isCompacted } = this.#job;
+    const { out, log, isCompacted } = this.#task;
     if (manifest.root === undefined) return manifest;
     const old = await entriesOf(this.#remote);
     if (old instanceof DamagedRange) {
@@ -109,7 +109,7 @@ class Repair {
    * have made disk and bucket differ, it leaves the uploads to {@link #renewed}.
    */
   async #mended(entry: TreeEntry, mayDiffer: boolean): Promise<readonly TreeEntry[]> {
-    const { suspects, budget, probe } = this.#job;
+    const { suspects, budget, probe } = this.#task;
     if (entry.base >= this.#uncheckedFrom || !suspects.some((each) => overlaps(each, entry))) return [entry];
     if (entry.height === 0 && budget.bytes <= 0) {
       this.#uncheckedFrom = entry.base;
@@ -152,12 +152,12 @@ class Repair {
     if (first >= this.#diskStart) return first;
     // Replace only the end of an extent if `metadata.version` is at least 17. The old blob then has batches beyond its
     // shortened tree entry, and older brokers do not ignore those.
-    return height === 0 && this.#job.out.hasCopies ? Math.min(this.#diskStart, end) : end;
+    return height === 0 && this.#task.out.hasCopies ? Math.min(this.#diskStart, end) : end;
   }
 
   async #fromDisk(entry: TreeEntry): Promise<readonly TreeEntry[]> {
     const { manifest, blobs } = this.#remote;
-    const { out, log } = this.#job;
+    const { out, log } = this.#task;
     const { end, uploadedMs, untimedLedMs } = entry;
     const from = this.#replaceableFrom(entry);
     if (from === end) return [entry];
@@ -190,7 +190,7 @@ class Repair {
   }
 
   async #page({ height }: TreeEntry, children: readonly TreeEntry[]): Promise<TreeEntry> {
-    return { ...joined(children), height, at: await writePage(this.#job.out, this.#remote.blobs, children) };
+    return { ...joined(children), height, at: await writePage(this.#task.out, this.#remote.blobs, children) };
   }
 
   /**
@@ -208,7 +208,7 @@ class Repair {
   }
 
   async #isWeak(at: Pointer, kind: 'root' | 'page'): Promise<boolean> {
-    const { out, probe } = this.#job;
+    const { out, probe } = this.#task;
     return (out.hasCopies && !hasSecondWay(at)) || (await probe.faultOf(at, kind)) !== undefined;
   }
 }

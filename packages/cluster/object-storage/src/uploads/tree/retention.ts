@@ -15,7 +15,7 @@ const AHEAD_MS_MAX = 3_600_000;
 
 type SegmentLimits = Pick<LogConfig, 'segmentBytesMax' | 'segmentMsMax'>;
 
-interface RetentionJob {
+interface RetentionTask {
   readonly config: Pick<LogConfig, 'retentionMs' | 'retentionBytes' | 'queues'>;
   /** The current time by the log's retention clock, which follows the wall clock but never jumps ahead. */
   readonly nowMs: number;
@@ -30,8 +30,8 @@ interface EntryTimes {
   readonly knownMs: number;
 }
 
-interface EvictedJob extends RetentionJob, EntryTimes {
-  readonly config: RetentionJob['config'] & SegmentLimits;
+interface EvictedTask extends RetentionTask, EntryTimes {
+  readonly config: RetentionTask['config'] & SegmentLimits;
   /** For how long the partition has had leaders. */
   readonly ledMs: number;
 }
@@ -51,15 +51,15 @@ interface Segment {
 export async function evictedRetainedFrom(
   remote: RemoteLog,
   localStart: Offset,
-  job: EvictedJob,
+  task: EvictedTask,
 ): Promise<{ start: Offset; firstMs?: number }> {
   const { manifest } = remote;
   const end = Math.max(manifest.start, Math.min(localStart, manifest.end));
-  if (isOld(manifest.newestMs, job) && !(await hasYoungUntimed(remote, job))) return { start: end };
+  if (isOld(manifest.newestMs, task) && !(await hasYoungUntimed(remote, task))) return { start: end };
   let [start, bytes] = [manifest.start, await remote.bytesFrom(manifest.start)];
-  for await (const segment of segmentsBelow(remote, end, job)) {
+  for await (const segment of segmentsBelow(remote, end, task)) {
     bytes -= segment.bytes;
-    if (!hasExpired({ newestMs: segment.newestMs, laterBytes: bytes }, job))
+    if (!hasExpired({ newestMs: segment.newestMs, laterBytes: bytes }, task))
       return { start, firstMs: segment.newestMs };
     start = Math.min(segment.end, end);
   }
@@ -72,23 +72,23 @@ export async function evictedRetainedFrom(
  */
 export async function retainedExtents(
   remote: RemoteLog,
-  job: RetentionJob,
+  task: RetentionTask,
 ): Promise<{ start: Offset; keepFrom: Offset }> {
   const { manifest } = remote;
   let bytes = await remote.bytesFrom(manifest.start);
   // Trust the times of the uploads, since nothing is deleted from the bucket here. Otherwise one timestamp in the future
   // would make each new leader download all later records.
-  const times = { wallMs: job.wallMs, knownMs: -Infinity };
+  const times = { wallMs: task.wallMs, knownMs: -Infinity };
   const first = await remote.firstExtent(manifest.start, (entry) => {
     // Look inside a page that spans the log start offset, because its size includes deleted extents.
     if (entry.height > 0 && entry.base < manifest.start) return true;
-    if (!hasExpired({ newestMs: writtenMsOf(entry, times), laterBytes: bytes - entry.bytes }, job)) return true;
+    if (!hasExpired({ newestMs: writtenMsOf(entry, times), laterBytes: bytes - entry.bytes }, task)) return true;
     bytes -= entry.bytes;
     return false;
   });
   if (first === undefined) return { start: manifest.end, keepFrom: manifest.end };
   const start = Math.max(first.base, manifest.start);
-  return { start, keepFrom: isEnough(bytes, job) || isOld(first.oldestMs, job) ? first.end - 1 : start };
+  return { start, keepFrom: isEnough(bytes, task) || isOld(first.oldestMs, task) ? first.end - 1 : start };
 }
 
 /**
@@ -115,19 +115,19 @@ export function isInPeriod(first: TreeEntry, later: TreeEntry, segmentMsMax: num
 }
 
 /** Whether records without a timestamp have not expired. A lost root keeps none, since nobody can read its records. */
-async function hasYoungUntimed(remote: RemoteLog, job: EvictedJob): Promise<boolean> {
-  const progress = { ...remote.manifest, ledMs: job.ledMs };
+async function hasYoungUntimed(remote: RemoteLog, task: EvictedTask): Promise<boolean> {
+  const progress = { ...remote.manifest, ledMs: task.ledMs };
   try {
-    return (await remote.root()).entries.some((entry) => !isOld(job.nowMs - untimedAgeMs(entry, progress), job));
+    return (await remote.root()).entries.some((entry) => !isOld(task.nowMs - untimedAgeMs(entry, progress), task));
   } catch (error) {
     if (error instanceof DamagedRange) return false;
     throw error;
   }
 }
 
-async function* segmentsBelow(remote: RemoteLog, end: Offset, job: EvictedJob): AsyncGenerator<Segment> {
-  const { segmentBytesMax, segmentMsMax } = job.config;
-  const progress = { ...remote.manifest, ledMs: job.ledMs };
+async function* segmentsBelow(remote: RemoteLog, end: Offset, task: EvictedTask): AsyncGenerator<Segment> {
+  const { segmentBytesMax, segmentMsMax } = task.config;
+  const progress = { ...remote.manifest, ledMs: task.ledMs };
   let open: Segment | undefined;
   for await (const entry of remote.extents(remote.manifest.start, ({ base }) => base < end)) {
     if (open && (open.bytes + entry.bytes > segmentBytesMax || !isInPeriod(open.first, entry, segmentMsMax))) {
@@ -135,7 +135,7 @@ async function* segmentsBelow(remote: RemoteLog, end: Offset, job: EvictedJob): 
       open = undefined;
     }
     const { first = entry, bytes = 0, newestMs = 0 } = open ?? {};
-    const writtenMs = Math.max(writtenMsOf(entry, job), job.nowMs - untimedAgeMs(entry, progress));
+    const writtenMs = Math.max(writtenMsOf(entry, task), task.nowMs - untimedAgeMs(entry, progress));
     open = { first, end: entry.end, bytes: bytes + entry.bytes, newestMs: Math.max(newestMs, writtenMs) };
   }
   if (open !== undefined) yield open;
@@ -144,18 +144,18 @@ async function* segmentsBelow(remote: RemoteLog, end: Offset, job: EvictedJob): 
 /** Whether records have expired by time, or by the size of the extents after them. */
 function hasExpired(
   { newestMs, laterBytes }: { readonly newestMs: number; readonly laterBytes: number },
-  job: RetentionJob,
+  task: RetentionTask,
 ): boolean {
-  const { queues } = job.config;
-  if (queues !== undefined && newestMs >= job.nowMs - queues.ageMsMin) return false;
-  return isEnough(laterBytes, job) || isOld(newestMs, job);
+  const { queues } = task.config;
+  if (queues !== undefined && newestMs >= task.nowMs - queues.ageMsMin) return false;
+  return isEnough(laterBytes, task) || isOld(newestMs, task);
 }
 
-function isOld(timeMs: number, { config: { retentionMs, queues }, nowMs }: RetentionJob): boolean {
+function isOld(timeMs: number, { config: { retentionMs, queues }, nowMs }: RetentionTask): boolean {
   return retentionMs >= 0 && timeMs < nowMs - Math.max(retentionMs, queues?.ageMsMin ?? 0);
 }
 
 /** Whether extents of this size, together with the records that are not uploaded yet, reach `retention.bytes`. */
-function isEnough(bytes: number, { config: { retentionBytes }, laterBytes }: RetentionJob): boolean {
+function isEnough(bytes: number, { config: { retentionBytes }, laterBytes }: RetentionTask): boolean {
   return retentionBytes >= 0 && bytes + laterBytes >= retentionBytes;
 }

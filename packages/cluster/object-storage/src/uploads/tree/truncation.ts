@@ -23,7 +23,7 @@ const USUAL_DISORDER_MS = 60_000;
 /** How many extents of one partition a search for damage downloads at once. */
 const CHECK_LANES = 8;
 
-interface TruncationJob {
+interface TruncationTask {
   readonly out: BlobWriter;
   readonly checksum: Checksum;
   readonly wallMs: number;
@@ -62,7 +62,7 @@ export function withTruncation(manifest: PartitionManifest, truncation: Partial<
  */
 export async function performTruncation(
   remote: RemoteLog,
-  { out, checksum, wallMs, onLoss }: TruncationJob,
+  { out, checksum, wallMs, onLoss }: TruncationTask,
 ): Promise<PartitionManifest> {
   const { end, open, entries, trimmed, lostAtTruncation } = await edgeOf(remote).catch(async (error: unknown) => {
     if (!(error instanceof DamagedRange) || onLoss === undefined) throw error;

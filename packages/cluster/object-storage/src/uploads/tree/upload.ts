@@ -10,7 +10,7 @@ import { grouped, type Piece, writeExtent, writeRoot } from './tree-writing.ts';
 import { UploadScan } from './upload-scan.ts';
 import { producersToUpload } from './uploaded-producers.ts';
 
-interface UploadJob {
+interface UploadTask {
   readonly out: BlobWriter;
   readonly log: LocalLog;
   readonly config: RemoteConfig;
@@ -48,40 +48,40 @@ export function isRepackDue({ root, packedMs }: PartitionManifest, { repackMs }:
  * Uploads the log's batches after the manifest's end offset. Returns the manifest to commit, or the unchanged manifest
  * if there is nothing to do.
  */
-export async function upload(remote: RemoteLog, job: UploadJob): Promise<PartitionManifest> {
+export async function upload(remote: RemoteLog, task: UploadTask): Promise<PartitionManifest> {
   const { manifest, blobs } = remote;
-  const { log, wallMs, state } = job;
+  const { log, wallMs, state } = task;
   const root = await remote.root();
   const scan = new UploadScan(manifest, root, wallMs);
   const entries = root.entries.filter(({ end }) => end > manifest.start);
   if (log.startOffset > manifest.end) {
     const lost = scan.lose(log);
     entries.push(lost);
-    job.onDamage(new DamagedRange(lost));
+    task.onDamage(new DamagedRange(lost));
   }
   const loose: (TreeEntry | Piece)[] = entries.splice(looseIndex(entries));
   let newBytes = 0;
-  while (scan.end < job.end && newBytes < job.bytesMax) {
+  while (scan.end < task.end && newBytes < task.bytesMax) {
     const bytes = blobs.limits.extentBytes - bytesOf(loose);
-    const batches = await localBatches(log, { base: scan.end, end: job.end, bytes });
+    const batches = await localBatches(log, { base: scan.end, end: task.end, bytes });
     const seals = batches.length >= bytes;
-    if (batches.length === 0 || (job.sealsOnly && !seals)) break;
+    if (batches.length === 0 || (task.sealsOnly && !seals)) break;
     newBytes += batches.length;
     loose.push(scan.add(batches, state?.ledMs));
-    if (seals) entries.push(...(await merged(remote, loose.splice(0), job, 'alone')));
+    if (seals) entries.push(...(await merged(remote, loose.splice(0), task, 'alone')));
   }
-  if (scan.end === manifest.end && !job.repacks) return manifest;
+  if (scan.end === manifest.end && !task.repacks) return manifest;
   scan.agreeWith(log);
   const producers = state && producersToUpload(state.log, scan.facts);
-  entries.push(...(await merged(remote, loose, job, 'packed')));
+  entries.push(...(await merged(remote, loose, task, 'packed')));
   // When the extents in packs are rewritten, do not describe the new root by its difference from the earlier root. That
   // would keep the earlier root's pack from being deleted.
-  const earlier = manifest.root === undefined || job.repacks ? undefined : { at: manifest.root, root };
-  const hasGaps = scan.hasGaps || (scan.hasAppendTimeGaps && !job.dropsDuplicates);
+  const earlier = manifest.root === undefined || task.repacks ? undefined : { at: manifest.root, root };
+  const hasGaps = scan.hasGaps || (scan.hasAppendTimeGaps && !task.dropsDuplicates);
   return {
     ...manifest,
     ...scan.facts,
-    root: await writeRoot(job.out, blobs, { entries, open: scan.open, producers }, earlier),
+    root: await writeRoot(task.out, blobs, { entries, open: scan.open, producers }, earlier),
     bytes: manifest.bytes + newBytes,
     // If the uploaded batches have gaps, assume that compaction has reached the log end. It is unknown how far an
     // unfinished compaction got, or that of another replica. Otherwise use the log's compacted end, because manifests
@@ -89,7 +89,7 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Partiti
     wholeFrom: Math.max(manifest.wholeFrom, hasGaps ? log.endOffset : log.compactedEnd),
     purgeOffset: purgeOffsetWith(manifest, log, { base: manifest.end, end: scan.end }),
     ledMs: state?.ledMs ?? manifest.ledMs,
-    packedMs: job.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
+    packedMs: task.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
   };
 }
 
@@ -100,27 +100,27 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Partiti
 async function merged(
   remote: RemoteLog,
   loose: readonly (TreeEntry | Piece)[],
-  job: UploadJob,
+  task: UploadTask,
   place: 'packed' | 'alone',
 ): Promise<TreeEntry[]> {
   const { looseMax, mergeMs } = remote.blobs.limits;
-  const movesAll = place === 'alone' || job.repacks;
+  const movesAll = place === 'alone' || task.repacks;
   const period = (timeMs: number): number => Math.floor(timeMs / mergeMs);
   const joins = (earlier: TreeEntry, later: TreeEntry): boolean => {
     const own = period(later.uploadedMs);
-    const isDue = own === period(earlier.uploadedMs) && own < period(job.wallMs);
-    return (isDue || movesAll || loose.length >= looseMax) && mayJoin({ earlier, later }, job.config, job.wallMs);
+    const isDue = own === period(earlier.uploadedMs) && own < period(task.wallMs);
+    return (isDue || movesAll || loose.length >= looseMax) && mayJoin({ earlier, later }, task.config, task.wallMs);
   };
   const entries: TreeEntry[] = [];
   for (const group of grouped(loose, joins)) {
     const pieces: Piece[] = [];
     for (const entry of group) {
-      const piece = 'batches' in entry ? entry : (movesAll || group.length > 1) && (await loaded(remote, entry, job));
+      const piece = 'batches' in entry ? entry : (movesAll || group.length > 1) && (await loaded(remote, entry, task));
       if (piece === false)
-        entries.push(...(await writeExtent(job.out, pieces.splice(0), place, job.log.startOffset)), entry);
+        entries.push(...(await writeExtent(task.out, pieces.splice(0), place, task.log.startOffset)), entry);
       else pieces.push(piece);
     }
-    entries.push(...(await writeExtent(job.out, pieces, place, job.log.startOffset)));
+    entries.push(...(await writeExtent(task.out, pieces, place, task.log.startOffset)));
   }
   return entries;
 }
@@ -129,7 +129,7 @@ async function merged(
  * Loads the batches of an extent. Returns false if it is damaged; its tree entry then stays, so that readers see the
  * damage and uploads go on.
  */
-async function loaded(remote: RemoteLog, entry: TreeEntry, { log, onDamage }: UploadJob): Promise<Piece | false> {
+async function loaded(remote: RemoteLog, entry: TreeEntry, { log, onDamage }: UploadTask): Promise<Piece | false> {
   try {
     return { ...entry, batches: await batchesOf(entry, remote, log) };
   } catch (error) {

@@ -235,7 +235,7 @@ describe('reads', () => {
 
 describe('retention', () => {
   async function startAt({ remote, manifest }: TreeWorld, retentionMs: number, nowMs: number): Promise<number> {
-    const job = {
+    const task = {
       config: { ...LOG_CONFIG_DEFAULT, retentionMs },
       nowMs,
       wallMs: nowMs,
@@ -243,7 +243,7 @@ describe('retention', () => {
       ledMs: nowMs,
       laterBytes: 0,
     };
-    return (await evictedRetainedFrom(remote, manifest.end, job)).start;
+    return (await evictedRetainedFrom(remote, manifest.end, task)).start;
   }
 
   test('a record that was uploaded with a clock that is behind expires by its timestamp', () =>
