@@ -1,4 +1,4 @@
-import { parseIsoTime } from '@moldau/base';
+import { parseDurationMs, parseIsoTime } from '@moldau/base';
 
 // The headers that delay a record for share groups. The client refuses what the broker cannot read. Brokers read stored records
 // with these functions again and again, so a value must keep its meaning.
@@ -8,9 +8,8 @@ export const DELIVER_AT = 'deliver-at';
 /** A duration such as `15m` or `1h30m`, counted from the timestamp of the record. */
 export const DELIVER_AFTER = 'deliver-after';
 
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-const DURATION = /^(?:\d{1,12}(?:ms|[smhd]))+$/;
-const DURATION_PARTS = /(\d+)(ms|[smhd])/g;
+/** A header has no fractions: stored records with `1.5h` have never been delayed. */
+const WHOLE_DURATION = /^(?:\d{1,12}(?:ms|[smhd]))+$/;
 const UNIX_MS = /^\d{1,15}$/;
 
 /** Returns the Unix time in ms; undefined when the text has neither format. */
@@ -23,8 +22,6 @@ export function parseDeliverAt(text: string): number | undefined {
 
 /** Returns the duration in ms; undefined when the text is none. */
 export function parseDeliverAfter(text: string): number | undefined {
-  if (!DURATION.test(text)) return undefined;
-  let ms = 0;
-  for (const [, count, unit = ''] of text.matchAll(DURATION_PARTS)) ms += Number(count) * (UNIT_MS[unit] ?? 0);
+  const ms = WHOLE_DURATION.test(text) ? parseDurationMs(text) : undefined;
   return Number.isSafeInteger(ms) ? ms : undefined;
 }

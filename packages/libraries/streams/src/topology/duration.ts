@@ -1,11 +1,12 @@
 import { parseDurationMs } from '@moldau/base';
+import type { DelayText } from '@moldau/client';
 import { TopologyError } from '../topology-error.ts';
 
 /** About 9,000 years. A timestamp plus a few such durations is still a safe integer. */
 const DURATION_MS_MAX = 2 ** 48;
 
-/** Whole ms, or text such as `500ms`, `30s`, `5m`, `2h` or `7d`. */
-export type Duration = number | `${number}${'ms' | 's' | 'm' | 'h' | 'd'}`;
+/** Whole ms, or text such as `500ms`, `30s`, `5m`, `1h30m` or `7d`. */
+export type Duration = number | DelayText;
 
 /** Converts a duration to ms. @throws TopologyError */
 export function durationMs(what: string, duration: Duration, msMin = 0): number {
