@@ -11,7 +11,7 @@ test.for([
   ['deploy/chart/Chart.yaml', /^version: (.+)$/m],
   ['deploy/chart/Chart.yaml', /^appVersion: "(.+)"$/m],
   ['deploy/Dockerfile', /image\.version="(.+)"/],
-  ['CHANGELOG.md', /^## Upgrading to (\S+)$/m],
+  ['CHANGELOG.md', /^## (\d\S+)$/m],
 ] as const)('release: %s has the version of package.json at %s', ([file, pattern]) => {
   expect(pattern.exec(read(file))?.[1]).toBe(readManifest().version);
 });
