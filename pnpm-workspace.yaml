@@ -56,7 +56,7 @@ overrides:
 # A package version must be a week old before it is taken: most malicious releases are gone by then.
 minimumReleaseAge: 10080
 
-# Tests import packages of higher layers, such as the simulator. Sources have no cycles: scripts/layers.ts.
+# Tests import packages of higher layers, such as the simulator. Sources have no cycles: scripts/check/layers.ts.
 ignoreWorkspaceCycles: true
 
 # No install script runs, neither of a dependency nor of this workspace. So in an install from git pnpm does not run

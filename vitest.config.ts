@@ -2,7 +2,7 @@ import path from 'node:path';
 import { env } from 'node:process';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { NIGHTLY_FILES } from './scripts/tiers.ts';
+import { NIGHTLY_FILES } from './scripts/run-tests/tiers.ts';
 
 /** Returns the patterns of the test files with this suffix. With braces, Vitest would search all of node_modules. */
 const testFiles = (suffix: string): string[] =>
@@ -11,7 +11,7 @@ const testFiles = (suffix: string): string[] =>
 /** An `exclude` replaces Vitest's own. Without this pattern it would follow the links in test-e2e/node_modules. */
 const MODULES = '**/node_modules/**';
 
-const setupFiles = ['scripts/fixed-seed.ts'];
+const setupFiles = ['scripts/run-tests/fixed-seed.ts'];
 
 /** Tests of real processes that are short, and install nothing. */
 const SMOKE = ['command-line', 'killed-cluster'].map((name) => `test-e2e/${name}.process.test.ts`);
@@ -28,7 +28,7 @@ const TIMED = [
 
 const LEFT_OUT = env['TEST_TIER'] === 'nightly' ? [] : NIGHTLY_FILES;
 
-/** The files that the second tier runs once more, as scripts/choice.ts has chosen. */
+/** The files that the second tier runs once more, as scripts/run-tests/choice.ts has chosen. */
 const REPEATED: { files: string[]; propertySeed: number } = JSON.parse(
   env['TEST_REPEATED'] || '{ "files": [], "propertySeed": 1 }',
 );
@@ -58,7 +58,7 @@ class LongFilesFirst extends BaseSequencer {
 
 const REAL_PROCESSES = {
   setupFiles,
-  globalSetup: 'scripts/test-setup.mjs',
+  globalSetup: 'scripts/run-tests/test-setup.mjs',
   // Node loads the product itself, with its compile cache, in half of Vite's time.
   // Only the console's pages need Vite, for their JSX.
   server: { deps: { external: [/\/packages\/[^/]+\/(?!console-ui\/)[^/]+\/src\//] } },
@@ -83,7 +83,7 @@ const IN_PROCESS = {
   hookTimeout: 300_000,
 };
 
-/** scripts/tiers.ts says which command runs which projects. */
+/** scripts/run-tests/tiers.ts says which command runs which projects. */
 export default defineConfig({
   test: {
     // By default Vitest leaves one core idle, which is half of a small build machine.
@@ -136,7 +136,7 @@ export default defineConfig({
           name: 'process',
           // A new worker for each file would spend two seconds on loading and compiling the product.
           isolate: false,
-          setupFiles: ['scripts/fresh-file.ts', ...setupFiles],
+          setupFiles: ['scripts/run-tests/fresh-file.ts', ...setupFiles],
           include: testFiles('.process'),
           exclude: [MODULES, ...SMOKE, ...TIMED, ...LEFT_OUT],
         },

@@ -22,9 +22,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { BUILDS, hashSources, isBuilt, markBuilt, packageFolders, stampCommit } from './builds.mjs';
-import { NODE_BINARY, NODE_PACKAGE, whyNodeFails, whyNoPinnedNode } from './pinned-node.mjs';
-import { hostHas, onSignals, packageManagerCommand, servingEnvironment, start } from './start.mjs';
+import { BUILDS, hashSources, isBuilt, markBuilt, packageFolders, stampCommit } from './start/builds.mjs';
+import { NODE_BINARY, NODE_PACKAGE, whyNodeFails, whyNoPinnedNode } from './start/pinned-node.mjs';
+import { hostHas, onSignals, packageManagerCommand, servingEnvironment, start } from './start/start.mjs';
 
 const PNPM_VERSION = '10.34.9';
 /**
@@ -59,18 +59,18 @@ const COMMANDS = {
   moldau: ['packages/tools/cli/src/main.ts'],
   sim: ['packages/verification/sim/src/main.ts'],
   failover: ['packages/verification/chaos/src/failover/main.ts'],
-  interop: ['scripts/interop.ts'],
+  interop: ['scripts/run-tests/interop.ts'],
   bench: ['packages/verification/bench/src/main.ts'],
-  test: ['scripts/test.ts', 'quick'],
-  'test:e2e': ['scripts/test.ts', 'e2e'],
-  'test:nightly': ['scripts/test.ts', 'nightly'],
-  'test:kubernetes': ['scripts/test.ts', 'kubernetes'],
+  test: ['scripts/run-tests/test.ts', 'quick'],
+  'test:e2e': ['scripts/run-tests/test.ts', 'e2e'],
+  'test:nightly': ['scripts/run-tests/test.ts', 'nightly'],
+  'test:kubernetes': ['scripts/run-tests/test.ts', 'kubernetes'],
   kubernetes: ['test-e2e/kubernetes/main.ts'],
-  check: ['scripts/check.ts'],
-  tidy: ['scripts/tidy.ts'],
-  gen: ['scripts/gen.ts'],
-  lib: ['scripts/build-lib.ts', '--write-dependencies'],
-  pack: ['scripts/pack.ts'],
+  check: ['scripts/check/check.ts'],
+  tidy: ['scripts/check/tidy.ts'],
+  gen: ['scripts/build/gen.ts'],
+  lib: ['scripts/build/build-lib.ts', '--write-dependencies'],
+  pack: ['scripts/build/pack.ts'],
   docs: ['site/main.ts'],
   format: ['node_modules/@biomejs/biome/bin/biome', 'check', '--write', '.'],
   program: [],

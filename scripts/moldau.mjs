@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import module from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { hostHas, servingEnvironment, start } from './start.mjs';
+import { hostHas, servingEnvironment, start } from './start/start.mjs';
 
 /** The first Node in which CommonJS can require an ES module. */
 const NODE_MIN = '22.12';
@@ -47,7 +47,7 @@ async function pickNode() {
   const needed =
     NODE_MIN_BY_COMMAND.find(({ words }) => words.every((word) => args.includes(word)))?.version ?? NODE_MIN;
   if (hostHas(needed)) return process.execPath;
-  const { cachedNode } = await import('./pinned-node.mjs');
+  const { cachedNode } = await import('./start/pinned-node.mjs');
   const pins = JSON.parse(readFileSync(new URL('../lib/pinned-node.json', import.meta.url), 'utf8'));
   try {
     return await cachedNode(pins, say);

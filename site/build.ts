@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'vitepress';
-import { INDEX } from '../scripts/pages.ts';
+import { INDEX } from '../scripts/check/pages.ts';
 import type { Navigation } from './config.ts';
 import type { LibraryPages } from './libraries.ts';
 import { collectPages } from './pages.ts';

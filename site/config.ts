@@ -1,6 +1,6 @@
 /** The settings of VitePress. They make it read Markdown as GitHub does. */
 import type { DefaultTheme, MarkdownOptions, UserConfig } from 'vitepress';
-import { anchorOf } from '../scripts/pages.ts';
+import { anchorOf } from '../scripts/check/pages.ts';
 import { LIBRARIES_FOLDER } from './pages.ts';
 import { searchedPart, searchTerms, searchWeight } from './search.ts';
 import type { SidebarItem } from './sidebar.ts';

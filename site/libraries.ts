@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { Application, PageEvent, Reflection, ReflectionKind, TSConfigReader } from 'typedoc';
 import type { PluginOptions } from 'typedoc-plugin-markdown';
-import { root } from '../scripts/check.ts';
-import { packageFolder } from '../scripts/packages.ts';
+import { packageFolder } from '../scripts/build/packages.ts';
+import { root } from '../scripts/check/check.ts';
 import { LIBRARIES_FOLDER, type Replacements } from './pages.ts';
 import type { SidebarItem } from './sidebar.ts';
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { preview } from 'vite';
-import { root } from '../scripts/check.ts';
+import { root } from '../scripts/check/check.ts';
 import { buildSite } from './build.ts';
 import { findDeadLinks } from './dead-links.ts';
 

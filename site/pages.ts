@@ -4,7 +4,7 @@
  */
 import { globSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { INDEX } from '../scripts/pages.ts';
+import { INDEX } from '../scripts/check/pages.ts';
 
 /** Contents by path on the site, with forward slashes. */
 export type SiteFiles = Map<string, string | Uint8Array>;

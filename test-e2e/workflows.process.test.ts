@@ -5,8 +5,8 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { HOSTED_PART_NAMES, PART_MINUTES_MAX } from '../scripts/nightly-parts.ts';
-import { verdict } from '../scripts/tally.ts';
+import { HOSTED_PART_NAMES, PART_MINUTES_MAX } from '../scripts/run-tests/nightly-parts.ts';
+import { verdict } from '../scripts/run-tests/tally.ts';
 import { installConda } from './support/conda.ts';
 
 interface Job {

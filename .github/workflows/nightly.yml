@@ -1,4 +1,4 @@
-# The nightly tier. Each part of scripts/nightly-parts.ts is a job.
+# The nightly tier. Each part of scripts/run-tests/nightly-parts.ts is a job.
 name: Nightly
 
 on:
@@ -24,7 +24,7 @@ jobs:
         with:
           node-version: 24
       - id: list
-        run: node -p '"names=" + JSON.stringify(require("./scripts/nightly-parts.ts").HOSTED_PART_NAMES)' >>"$GITHUB_OUTPUT"
+        run: node -p '"names=" + JSON.stringify(require("./scripts/run-tests/nightly-parts.ts").HOSTED_PART_NAMES)' >>"$GITHUB_OUTPUT"
 
   tests:
     needs: parts

@@ -6,10 +6,10 @@ import process from 'node:process';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { needsSystem } from '../../packages/verification/sim-host/src/test-platform.ts';
 import { sampled } from '../../test-e2e/support/tier.ts';
-import { root } from '../check.ts';
+import { root } from '../check/check.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
-const { NODE_PACKAGE } = await import(new URL('../pinned-node.mjs', import.meta.url).href);
+const { NODE_PACKAGE } = await import(new URL('../start/pinned-node.mjs', import.meta.url).href);
 
 beforeEach((context) => needsSystem(context, 'POSIX', 'the tests send signals, and their installer starts with #!'));
 
@@ -78,12 +78,12 @@ function checkout(...installers: readonly Installer[]): MadeUpTree {
     'bin/package.json': '{ "type": "commonjs" }',
     'old-host.cjs': OLD_HOST,
     'scripts/bootstrap.mjs': scripts('bootstrap.mjs'),
-    'scripts/builds.mjs': scripts('builds.mjs'),
-    'scripts/build-console.ts': buildInto('dist/console'),
-    'scripts/build-lib.ts': buildInto('lib'),
+    'scripts/start/builds.mjs': scripts('start/builds.mjs'),
+    'scripts/build/build-console.ts': buildInto('dist/console'),
+    'scripts/build/build-lib.ts': buildInto('lib'),
     'scripts/moldau.mjs': scripts('moldau.mjs'),
-    'scripts/pinned-node.mjs': scripts('pinned-node.mjs'),
-    'scripts/start.mjs': scripts('start.mjs'),
+    'scripts/start/pinned-node.mjs': scripts('start/pinned-node.mjs'),
+    'scripts/start/start.mjs': scripts('start/start.mjs'),
     'packages/tools/cli/src/main.ts': MAIN,
   });
   for (const installer of installers) {
@@ -381,7 +381,7 @@ test('bootstrap: the install of another platform is replaced', async () => {
 test('start: on Windows a signal is not passed on, because that would kill the command', () => {
   const program = `
     Object.defineProperty(process, 'platform', { value: 'win32' });
-    const { start } = await import(${JSON.stringify(new URL('../start.mjs', import.meta.url))});
+    const { start } = await import(${JSON.stringify(new URL('../start/start.mjs', import.meta.url))});
     const ended = start(process.execPath, ['--eval', 'process.exit(7)']);
     const isHandled = ['SIGINT', 'SIGBREAK'].every((signal) => process.emit(signal, signal));
     console.log(JSON.stringify([isHandled, await ended]));`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildLib, conditionsOf, read, wrongDependencies } from '../build-lib.ts';
+import { buildLib, conditionsOf, read, wrongDependencies } from '../build/build-lib.ts';
 
 const built = await buildLib({ withMaps: false });
 

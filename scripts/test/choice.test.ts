@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { root } from '../check.ts';
-import { choiceOfCheckout, choose, findCandidates, misjudgedFiles } from '../choice.ts';
-import { findTestFiles } from '../test-files.ts';
+import { root } from '../check/check.ts';
+import { choiceOfCheckout, choose, findCandidates, misjudgedFiles } from '../run-tests/choice.ts';
+import { findTestFiles } from '../run-tests/test-files.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 const candidates = findCandidates(root, findTestFiles(root));
@@ -40,7 +40,7 @@ test('choice: without git, it is the commit of the archive, or else follows from
     using tree = new MadeUpTree(files);
     return choiceOfCheckout(tree.root);
   };
-  expect(choiceOf({ 'scripts/archived-commit.txt': 'ab'.repeat(20) })).toBe('abababababab');
+  expect(choiceOf({ 'scripts/build/archived-commit.txt': 'ab'.repeat(20) })).toBe('abababababab');
   const [first, same, other] = ['1', '1', '2'].map((text) => choiceOf({ 'packages/a/b/src/c.ts': text }));
   expect(same).toBe(first);
   expect(other).not.toBe(first);

@@ -4,7 +4,7 @@ import { chmodSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { root } from '../check.ts';
+import { root } from '../check/check.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 const FAILURE = '0 passed, 1 failed, 0 skipped';
@@ -86,7 +86,7 @@ test('ci run: a stopped run stops its processes and is one failure', async () =>
 
 test('ci run: a failed install is one failure', async () => {
   const scripts = Object.fromEntries(
-    ['bootstrap', 'builds', 'pinned-node', 'start'].map((name) => [
+    ['bootstrap', 'start/builds', 'start/pinned-node', 'start/start'].map((name) => [
       `scripts/${name}.mjs`,
       readFileSync(path.join(root, `scripts/${name}.mjs`), 'utf8'),
     ]),

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { root } from '../check.ts';
+import { root } from '../check/check.ts';
 
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
 

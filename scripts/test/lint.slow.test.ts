@@ -3,14 +3,14 @@ import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { root } from '../check.ts';
-import { LAYERS, NON_DETERMINISTIC } from '../layers.ts';
-import { packageFolder } from '../packages.ts';
+import { packageFolder } from '../build/packages.ts';
+import { root } from '../check/check.ts';
+import { LAYERS, NON_DETERMINISTIC } from '../check/layers.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 /** Creates a tree with the lint rules of this checkout and other sources. */
 function treeWith(files: Readonly<Record<string, string>>): MadeUpTree {
-  const rules = readdirSync(path.join(root, 'scripts/lint')).map((file) => `scripts/lint/${file}`);
+  const rules = readdirSync(path.join(root, 'scripts/check/lint')).map((file) => `scripts/check/lint/${file}`);
   const config = ['biome.json', '.gitignore', '.oxlintrc.json', ...rules];
   const tree = new MadeUpTree({
     ...Object.fromEntries(config.map((file) => [file, readFileSync(path.join(root, file), 'utf8')])),

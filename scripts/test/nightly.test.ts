@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { root } from '../check.ts';
-import { parseNightly, runNightly } from '../nightly.ts';
-import { filesOfPart, HOSTED_PART_NAMES, NIGHTLY_PARTS } from '../nightly-parts.ts';
-import { RunRecord } from '../run-record.ts';
-import { verdict } from '../tally.ts';
-import { findTestFiles } from '../test-files.ts';
-import { isNightlyFile, NIGHTLY_FILES } from '../tiers.ts';
+import { root } from '../check/check.ts';
+import { parseNightly, runNightly } from '../run-tests/nightly.ts';
+import { filesOfPart, HOSTED_PART_NAMES, NIGHTLY_PARTS } from '../run-tests/nightly-parts.ts';
+import { RunRecord } from '../run-tests/run-record.ts';
+import { verdict } from '../run-tests/tally.ts';
+import { findTestFiles } from '../run-tests/test-files.ts';
+import { isNightlyFile, NIGHTLY_FILES } from '../run-tests/tiers.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 const FILES = findTestFiles(root);

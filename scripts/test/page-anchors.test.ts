@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { anchorOf } from '../pages.ts';
+import { anchorOf } from '../check/pages.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 

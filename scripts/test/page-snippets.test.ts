@@ -3,7 +3,7 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import path from 'node:path';
 import process from 'node:process';
 import { expect, onTestFinished, test } from 'vitest';
-import { packageFolder } from '../packages.ts';
+import { packageFolder } from '../build/packages.ts';
 import { CLIENT, CLIENT_CONTEXTS } from './page-contexts/client.ts';
 import { STREAMS_CONTEXTS } from './page-contexts/streams.ts';
 

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { root } from '../check.ts';
+import { root } from '../check/check.ts';
 
-const { nodePackageOf, whyNoPinnedNode } = await import(new URL('../pinned-node.mjs', import.meta.url).href);
-const { packageManagerCommand } = await import(new URL('../start.mjs', import.meta.url).href);
+const { nodePackageOf, whyNoPinnedNode } = await import(new URL('../start/pinned-node.mjs', import.meta.url).href);
+const { packageManagerCommand } = await import(new URL('../start/start.mjs', import.meta.url).href);
 
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
 const PINS: Record<string, string> = JSON.parse(read('node/package.json')).optionalDependencies;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkPaths } from '../portable-paths.ts';
+import { checkPaths } from '../check/portable-paths.ts';
 
 const findings = (...files: string[]): string[] =>
   checkPaths(files.map((file) => ({ file, isLink: false }))).map(({ file, message }) => `${file}: ${message}`);

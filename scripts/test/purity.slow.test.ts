@@ -4,9 +4,9 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
 import { sampled } from '../../test-e2e/support/tier.ts';
-import { root } from '../check.ts';
-import { LAYERS } from '../layers.ts';
-import { packageFolder } from '../packages.ts';
+import { packageFolder } from '../build/packages.ts';
+import { root } from '../check/check.ts';
+import { LAYERS } from '../check/layers.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 /** One line for each API of the machine that a pure package must not be able to use. */

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { read, readManifest } from '../build-lib.ts';
-import { COMMIT_FILE, commitOf, stampCommit } from '../builds.mjs';
-import { packedReadme } from '../packed-readme.ts';
+import { read, readManifest } from '../build/build-lib.ts';
+import { packedReadme } from '../build/packed-readme.ts';
+import { COMMIT_FILE, commitOf, stampCommit } from '../start/builds.mjs';
 
 test.for([
   ['deploy/chart/Chart.yaml', /^version: (.+)$/m],
@@ -65,9 +65,9 @@ describe('commit of a build', () => {
 /** Returns a repository with the files of this one that record the commit of an archive. */
 function repository(): { readonly root: string; readonly commit: string } {
   const root = temporaryFolder();
-  mkdirSync(path.join(root, 'scripts'));
+  mkdirSync(path.join(root, 'scripts/build'), { recursive: true });
   writeFileSync(path.join(root, '.gitattributes'), read('.gitattributes'));
-  writeFileSync(path.join(root, 'scripts/archived-commit.txt'), '$Format:%H$\n');
+  writeFileSync(path.join(root, 'scripts/build/archived-commit.txt'), '$Format:%H$\n');
   git(root, 'init', '--quiet');
   return { root, commit: commitAll(root) };
 }

@@ -3,7 +3,7 @@ import { findDeadLinks } from '../../site/dead-links.ts';
 import { collectPages } from '../../site/pages.ts';
 import { searchedPart, searchTerms } from '../../site/search.ts';
 import { sidebarOf } from '../../site/sidebar.ts';
-import { anchorOf } from '../pages.ts';
+import { anchorOf } from '../check/pages.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 test('site: the sidebar has the sections, groups and lists of the index', () => {

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { root } from '../check.ts';
+import { root } from '../check/check.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 const BUILD_MS_MAX = 900_000;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { allowedSkips } from '../allowed-skips.ts';
-import { countClosingLine, countPart, countTests, verdict } from '../tally.ts';
+import { allowedSkips } from '../run-tests/allowed-skips.ts';
+import { countClosingLine, countPart, countTests, verdict } from '../run-tests/tally.ts';
 
 const file = (status: string, ...statuses: string[]): object => ({
   name: 'a.test.ts',

@@ -3,15 +3,19 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { root } from '../check.ts';
-import { chosenLines, leftOutLine } from '../left-out.ts';
-import { countTests } from '../tally.ts';
+import { root } from '../check/check.ts';
+import { chosenLines, leftOutLine } from '../run-tests/left-out.ts';
+import { countTests } from '../run-tests/tally.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 function tallyOf(files: Record<string, string>, variables: Record<string, string> = {}) {
   using tree = new MadeUpTree(files);
   const report = path.join(tree.root, 'report.json');
-  const options = ['--globals', `--reporter=${path.join(root, 'scripts/test-reporter.ts')}`, `--outputFile=${report}`];
+  const options = [
+    '--globals',
+    `--reporter=${path.join(root, 'scripts/run-tests/test-reporter.ts')}`,
+    `--outputFile=${report}`,
+  ];
   const vitest = path.join(root, 'node_modules/vitest/vitest.mjs');
   const { status } = spawnSync(process.execPath, [vitest, 'run', ...options], {
     cwd: tree.root,

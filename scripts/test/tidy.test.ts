@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { EXPORTS, LAYERS } from '../layers.ts';
-import { tidy } from '../tidy.ts';
+import { EXPORTS, LAYERS } from '../check/layers.ts';
+import { tidy } from '../check/tidy.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 interface Manifest {

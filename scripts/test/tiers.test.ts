@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { selectsWholeFiles } from '../tiers.ts';
+import { selectsWholeFiles } from '../run-tests/tiers.ts';
 
 test.each([
   [[], true],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startTiming, timeLines } from '../times.ts';
+import { startTiming, timeLines } from '../run-tests/times.ts';
 
 test('times: lists the parts in their order, and the projects and files with the slowest first', () => {
   const parts = [

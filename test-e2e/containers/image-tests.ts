@@ -65,7 +65,7 @@ export function imageTests(sandbox: Sandbox): void {
     expect(await shell(node, `cat /proc/${pid}/status`)).toMatch(
       /^PPid:\t1$[\s\S]*^Uid:\t10001\t[\s\S]*^Gid:\t10001\t/m,
     );
-    const { servingEnvironment } = await import(path.join(ROOT, 'scripts/start.mjs'));
+    const { servingEnvironment } = await import(path.join(ROOT, 'scripts/start/start.mjs'));
     const serving = Object.entries(servingEnvironment({})).map((entry) => entry.join('='));
     expect((await shell(node, `cat /proc/${pid}/environ`)).split('\0')).toEqual(expect.arrayContaining(serving));
 

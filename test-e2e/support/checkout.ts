@@ -9,7 +9,7 @@ const ROOT = path.join(import.meta.dirname, '../..');
 /** Writes the files of `npm run pack` into a new folder. Returns their paths. */
 export async function packCheckout(folder: string): Promise<string[]> {
   mkdirSync(folder);
-  await run(process.execPath, [path.join(ROOT, 'scripts/pack.ts'), folder]);
+  await run(process.execPath, [path.join(ROOT, 'scripts/build/pack.ts'), folder]);
   return readdirSync(folder).map((file) => path.join(folder, file));
 }
 

@@ -19,7 +19,7 @@ export async function packageCommit(): Promise<string> {
   }
   const { folder } = findPackage();
   const builds: { commitOf(root: string): string | undefined } = await import(
-    pathToFileURL(path.join(folder, 'scripts', 'builds.mjs')).href
+    pathToFileURL(path.join(folder, 'scripts/start/builds.mjs')).href
   );
   return builds.commitOf(folder) ?? 'unknown';
 }

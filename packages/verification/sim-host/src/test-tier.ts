@@ -2,7 +2,7 @@
  * Declares what is too long for CI: a test, the rest of a matrix, or a larger size. Tests do not ask for the tier
  * themselves, because nothing would count what they leave out.
  */
-// biome-ignore lint/style/noRestrictedImports: scripts/test.ts passes the tier in the environment
+// biome-ignore lint/style/noRestrictedImports: scripts/run-tests/test.ts passes the tier in the environment
 import { env } from 'node:process';
 import { present } from '@moldau/base';
 import { type TestOptions, TestRunner } from 'vitest';
@@ -73,7 +73,7 @@ export function propertySeed(fixed: number): number {
   return Number(env['TEST_PROPERTY_SEED'] || fixed);
 }
 
-/** Returns how many further cases each matrix of a file gets. scripts/choice.ts decides that. */
+/** Returns how many further cases each matrix of a file gets. scripts/run-tests/choice.ts decides that. */
 function furtherCount(file: string): number {
   const counts: Record<string, number> = JSON.parse(env['TEST_FURTHER_CASES'] || '{}');
   return counts[file] ?? 0;

@@ -1,5 +1,5 @@
 /** The seeds of the second tier: the fixed ones with their minimum coverage, and further ones that a commit chooses. */
-// biome-ignore lint/style/noRestrictedImports: scripts/test.ts passes the tier in the environment
+// biome-ignore lint/style/noRestrictedImports: scripts/run-tests/test.ts passes the tier in the environment
 import { env } from 'node:process';
 import { chosenSeed } from '@moldau/sim-host/test-choice';
 import { type Coverage, namesOf, SEEDS_JUDGED, SUMS_MIN } from '../coverage.ts';

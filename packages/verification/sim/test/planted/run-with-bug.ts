@@ -11,7 +11,7 @@ const vitest = await startVitest([], {
   root: path.join(import.meta.dirname, '../../../../..'),
   include: [`packages/${file}`],
   testNamePattern: name,
-  setupFiles: ['scripts/fixed-seed.ts', 'scripts/no-shrinking.ts'],
+  setupFiles: ['scripts/run-tests/fixed-seed.ts', 'scripts/run-tests/no-shrinking.ts'],
   // The test runs with its fixed seeds and cases in every tier.
   env: { TEST_TIER: '', TEST_PROPERTY_SEED: '', TEST_FURTHER_CASES: '' },
   execArgv: [plantOption(bug)],

@@ -9,16 +9,16 @@ import path from 'node:path';
 
 /** The folder of each build, and the script that replaces this folder. */
 export const BUILDS = {
-  lib: { folder: 'lib', script: 'scripts/build-lib.ts' },
-  pages: { folder: 'dist/console', script: 'scripts/build-console.ts' },
+  lib: { folder: 'lib', script: 'scripts/build/build-lib.ts' },
+  pages: { folder: 'dist/console', script: 'scripts/build/build-console.ts' },
 };
 
 /** What a build can read: in the root, and in the folder of each package. */
 const ROOT_INPUTS = [
   ...Object.values(BUILDS).map(({ script }) => script),
-  'scripts/built-in-packages.ts',
-  'scripts/node-check.mjs',
-  'scripts/packages.ts',
+  'scripts/build/built-in-packages.ts',
+  'scripts/build/node-check.mjs',
+  'scripts/build/packages.ts',
   'pnpm-lock.yaml',
   'pnpm-workspace.yaml',
   'tsconfig.base.json',
@@ -72,7 +72,7 @@ export function stampCommit(root) {
 
 /** Returns the commit of a clone or an archive, with `-dirty` if a tracked file has changes. Undefined if it is unknown. */
 export function commitOf(root) {
-  const archived = path.join(root, 'scripts', 'archived-commit.txt');
+  const archived = path.join(root, 'scripts/build/archived-commit.txt');
   const text = fs.existsSync(archived) ? fs.readFileSync(archived, 'utf8') : '';
   const head = git(root, 'rev-parse', '--verify', 'HEAD');
   if (head === undefined) return /^[0-9a-f]{40}/.test(text) ? text.slice(0, COMMIT_DIGITS) : undefined;

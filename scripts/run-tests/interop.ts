@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
-import { root } from './check.ts';
+import { root } from '../check/check.ts';
 
 const PAGE = path.join(root, 'docs/reference/kafka-clients.md');
 const args = process.argv.slice(2).filter((arg) => arg !== '--table');

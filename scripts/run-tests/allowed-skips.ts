@@ -1,4 +1,4 @@
-import { isSystem } from '../packages/verification/sim-host/src/test-platform.ts';
+import { isSystem } from '../../packages/verification/sim-host/src/test-platform.ts';
 
 /** A skip that does not fail a run in CI. */
 export interface AllowedSkip {

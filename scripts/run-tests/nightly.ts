@@ -78,6 +78,6 @@ function overtime(name: string, durationMs: number): Tally {
   return {
     passed: 0,
     failed: 1,
-    failures: [`${took}, and may take ${PART_MINUTES_MAX}: split it in scripts/nightly-parts.ts`],
+    failures: [`${took}, and may take ${PART_MINUTES_MAX}: split it in scripts/run-tests/nightly-parts.ts`],
   };
 }

@@ -1,7 +1,7 @@
 /** Finds the test files of a checkout. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { packageFolders } from './builds.mjs';
+import { packageFolders } from '../start/builds.mjs';
 
 /** Returns the sorted paths of all test files, relative to the checkout and with `/`. */
 export function findTestFiles(root: string): string[] {

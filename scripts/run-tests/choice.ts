@@ -4,8 +4,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { chosen, chosenSeed } from '../packages/verification/sim-host/src/test-choice.ts';
-import { commitOf, hashSources } from './builds.mjs';
+import { chosen, chosenSeed } from '../../packages/verification/sim-host/src/test-choice.ts';
+import { commitOf, hashSources } from '../start/builds.mjs';
 import type { FileResult } from './tally.ts';
 import { isQuick } from './test-files.ts';
 import { isNightlyFile } from './tiers.ts';

@@ -1,15 +1,15 @@
 /**
- * Runs one tier of tests: `node scripts/test.ts TIER [ARGUMENTS]`. Arguments go to Vitest and select among the tests of
+ * Runs one tier of tests: `node scripts/run-tests/test.ts TIER [ARGUMENTS]`. Arguments go to Vitest and select among the tests of
  * all tiers (`npm test -- --project unit packages/cluster/raft`), except those that nightly.ts reads. The last line is
  * `N passed, N failed, N skipped`: the tests by Vitest's results, plus one for each check and each seed. The lines
  * before it list the times, the choice, what was left out, the skips and the failures.
  */
 import { availableParallelism } from 'node:os';
 import process from 'node:process';
-import { chosenSeed } from '../packages/verification/sim-host/src/test-choice.ts';
+import { chosenSeed } from '../../packages/verification/sim-host/src/test-choice.ts';
+import { root } from '../check/check.ts';
+import { commitOf } from '../start/builds.mjs';
 import { allowedSkips } from './allowed-skips.ts';
-import { commitOf } from './builds.mjs';
-import { root } from './check.ts';
 import { choiceLines, choiceOfCheckout, choiceVariables, choose, findCandidates, misjudgedFiles } from './choice.ts';
 import { chosenLines, leftOutLine } from './left-out.ts';
 import { type NightlyCommand, parseNightly, runNightly } from './nightly.ts';

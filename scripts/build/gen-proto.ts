@@ -6,7 +6,7 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import protobuf from 'protobufjs';
 
-const ROOT = join(import.meta.dirname, '..');
+const ROOT = join(import.meta.dirname, '../..');
 const PROTO = join(ROOT, 'proto');
 const OUT = join(ROOT, 'packages/foundation/proto/src/gen');
 const SHAPES = join(ROOT, 'packages/verification/sim/src/requests/gen/grpc-shapes.ts');

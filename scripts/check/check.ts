@@ -19,7 +19,7 @@ interface Step {
   readonly args: readonly string[];
 }
 
-export const root: string = path.dirname(import.meta.dirname);
+export const root: string = path.join(import.meta.dirname, '../..');
 
 /** Slowest first: with few cores the order determines when the last one ends. */
 const STEPS: readonly Step[] = [
@@ -27,9 +27,9 @@ const STEPS: readonly Step[] = [
   { name: 'types', args: ['node_modules/typescript/bin/tsc', '-b', '--checkers', '1'] },
   { name: 'promises', args: ['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings'] },
   { name: 'format and lint', args: ['node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'] },
-  { name: 'built package', args: ['scripts/build-lib.ts', '--check'] },
+  { name: 'built package', args: ['scripts/build/build-lib.ts', '--check'] },
   { name: 'dead code', args: ['node_modules/knip/bin/knip.js', '--no-progress', '--no-config-hints'] },
-  { name: 'imports and tidy', args: ['scripts/tidy.ts'] },
+  { name: 'imports and tidy', args: ['scripts/check/tidy.ts'] },
 ];
 
 /**

@@ -1,10 +1,11 @@
 /**
  * Rules that no other tool checks: allowed imports between packages, and patterns that are not allowed in files. Rules
- * are data where possible. For each, a test on a generated tree shows that it fires (test/tidy.test.ts).
+ * are data where possible. For each, a test on a generated tree shows that it fires (scripts/test/tidy.test.ts).
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
+import { packageFolders } from '../build/packages.ts';
 import { BANS, LINES_MAX } from './bans.ts';
 import { findCircle } from './circles.ts';
 import {
@@ -18,7 +19,6 @@ import {
   TEST_LAYER,
 } from './layers.ts';
 import { checkFolderList, checkPackageTable } from './listings.ts';
-import { packageFolders } from './packages.ts';
 import { Checkout, checkIndex, checkPage, INDEX } from './pages.ts';
 import { checkPaths, type Entry } from './portable-paths.ts';
 
@@ -109,7 +109,10 @@ function checkImports(file: string, text: string): Finding[] {
     }
     const other = listedFolderOf(target, rules);
     if (allowed !== undefined && other !== undefined && other !== folder && !allowed.includes(other)) {
-      findings.push({ file, message: `imports ${specifier}: ${folder}/ may not import ${other}/ (scripts/layers.ts)` });
+      findings.push({
+        file,
+        message: `imports ${specifier}: ${folder}/ may not import ${other}/ (scripts/check/layers.ts)`,
+      });
     }
     if (only?.imports.includes(specifier) && inside.startsWith('src/') && inside !== only.file) {
       findings.push({ file, message: `imports ${specifier}: only ${only.file} of this package may import it` });
@@ -201,14 +204,14 @@ function checkCircles(root: string, folder: string, sources: readonly string[]):
 
 function checkLayer(file: string, name: string, manifest: PackageJson): Finding[] {
   const layer = LAYERS[name];
-  if (layer === undefined) return [{ file, message: 'the package has no layer: add it to scripts/layers.ts' }];
+  if (layer === undefined) return [{ file, message: 'the package has no layer: add it to scripts/check/layers.ts' }];
   const inSources = [...layer.workspace.map((other) => SCOPE + other), ...layer.npm];
   const forTests = [...TEST_LAYER.workspace, ...(layer.tests ?? [])];
   const inTests = [...inSources, ...forTests.map((other) => SCOPE + other), ...TEST_LAYER.npm];
   const reject = (dependencies: object | undefined, allowed: readonly string[], what: string): Finding[] =>
     Object.keys(dependencies ?? {})
       .filter((dependency) => !allowed.includes(dependency))
-      .map((dependency) => ({ file, message: `${name} may not ${what} ${dependency} (scripts/layers.ts)` }));
+      .map((dependency) => ({ file, message: `${name} may not ${what} ${dependency} (scripts/check/layers.ts)` }));
   return [
     ...reject(manifest.dependencies, inSources, 'import'),
     ...reject(manifest.devDependencies, inTests, 'import in its tests'),
@@ -223,7 +226,8 @@ function checkGroupOrder(
 ): string[] {
   const groupOf = (other = ''): string => other.split('/')[1] ?? '';
   const group = groupOf(folder);
-  if (!GROUPS.includes(group)) return [`${group} is not a group: use one of ${GROUPS.join(', ')} (scripts/layers.ts)`];
+  if (!GROUPS.includes(group))
+    return [`${group} is not a group: use one of ${GROUPS.join(', ')} (scripts/check/layers.ts)`];
   const name = path.posix.basename(folder);
   const exceptions = Object.keys(GROUP_EXCEPTIONS[name] ?? {});
   const later = dependencies
@@ -235,11 +239,11 @@ function checkGroupOrder(
       .map(
         (other) =>
           `${group}/${name} imports ${other} of the later group ${groupOf(packages.get(other))}: ` +
-          'move one of them, or give the reason in GROUP_EXCEPTIONS (scripts/layers.ts)',
+          'move one of them, or give the reason in GROUP_EXCEPTIONS (scripts/check/layers.ts)',
       ),
     ...exceptions
       .filter((other) => !later.includes(other))
-      .map((other) => `${name} no longer needs its exception for ${other}: remove it (scripts/layers.ts)`),
+      .map((other) => `${name} no longer needs its exception for ${other}: remove it (scripts/check/layers.ts)`),
   ];
 }
 
@@ -254,7 +258,7 @@ function checkCompiler(root: string, folder: string): Finding[] {
     include: ['src'],
   };
   if (JSON.stringify(given) === JSON.stringify(wanted)) return [];
-  return [{ file, message: `without references it must be ${JSON.stringify(wanted)} (scripts/layers.ts)` }];
+  return [{ file, message: `without references it must be ${JSON.stringify(wanted)} (scripts/check/layers.ts)` }];
 }
 
 function checkRootReferences(root: string, folders: readonly string[]): Finding[] {
@@ -301,7 +305,7 @@ function checkLintExemptions(root: string, folders: readonly string[]): Finding[
   return [...plugins, ...overrides].flatMap(({ includes = [] }) => {
     const given = includes.flatMap((pattern) => /^!(packages\/[^/]+\/[^/]+)\/\*\*$/.exec(pattern)?.[1] ?? []);
     const difference = given.length === 0 ? undefined : differenceOf(given, wanted);
-    const rule = `the packages that are exempt from ${includes[0]} must equal NON_DETERMINISTIC (scripts/layers.ts)`;
+    const rule = `the packages that are exempt from ${includes[0]} must equal NON_DETERMINISTIC (scripts/check/layers.ts)`;
     return difference === undefined ? [] : [{ file, message: `${rule}: ${difference}` }];
   });
 }
@@ -326,7 +330,7 @@ function readJson<T>(root: string, file: string): T {
 }
 
 if (import.meta.main) {
-  const findings = tidy(path.dirname(import.meta.dirname));
+  const findings = tidy(path.join(import.meta.dirname, '../..'));
   for (const { file, message } of findings) process.stdout.write(`${file}: ${message}\n`);
   process.exitCode = findings.length === 0 ? 0 : 1;
 }

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { type CheckResult, root, runChecks } from './check.ts';
+import { type CheckResult, root, runChecks } from '../check/check.ts';
 import { countClosingLine, countPart, countTests, type Tally } from './tally.ts';
 import { startTiming } from './times.ts';
 
@@ -90,7 +90,7 @@ async function runTests(args: readonly string[]): Promise<Tally> {
   const folder = mkdtempSync(path.join(tmpdir(), 'moldau-test-'));
   const report = path.join(folder, 'report.json');
   try {
-    const reporter = path.join(root, 'scripts/test-reporter.ts');
+    const reporter = path.join(root, 'scripts/run-tests/test-reporter.ts');
     const exitCode = await runVitest([
       '--reporter=default',
       `--reporter=${reporter}`,

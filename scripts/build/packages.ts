@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
-const ROOT = path.dirname(import.meta.dirname);
+const ROOT = path.join(import.meta.dirname, '../..');
 
 /** Returns the folder of each package by its name. Folders are relative to the root, with forward slashes. */
 export function packageFolders(root: string = ROOT): ReadonlyMap<string, string> {

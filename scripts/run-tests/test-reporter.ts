@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
-import type { TierNotes } from '../packages/verification/sim-host/src/test-tier.ts';
+import type { TierNotes } from '../../packages/verification/sim-host/src/test-tier.ts';
 import type { FileResult, Report } from './tally.ts';
 import type { FileTime } from './times.ts';
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import wabt from 'wabt';
 
-const HOST = join(import.meta.dirname, '../packages/foundation/host/src');
+const HOST = join(import.meta.dirname, '../../packages/foundation/host/src');
 
 const assembler = await wabt();
 for (const source of readdirSync(HOST).filter((file) => file.endsWith('.wat'))) {

@@ -8,6 +8,8 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
+import { root } from '../check/check.ts';
+import { COMMIT_FILE, commitOf } from '../start/builds.mjs';
 import {
   type Built,
   buildClient,
@@ -21,8 +23,6 @@ import {
   readManifest,
   writeFiles,
 } from './build-lib.ts';
-import { COMMIT_FILE, commitOf } from './builds.mjs';
-import { root } from './check.ts';
 import { packedReadme } from './packed-readme.ts';
 
 /** Fields of the root's package.json that concern only the checkout. */

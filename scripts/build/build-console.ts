@@ -5,7 +5,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { rolldown } from 'rolldown';
-import { root } from './check.ts';
+import { root } from '../check/check.ts';
 import { packageAliases } from './packages.ts';
 
 const PACKAGE = path.join(root, 'packages/services/console-ui');

@@ -21,10 +21,10 @@ import path from 'node:path';
 import process from 'node:process';
 import { type OutputOptions, type RolldownOptions, type RolldownPlugin, rolldown } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
+import { root } from '../check/check.ts';
+import { stampCommit } from '../start/builds.mjs';
 import { buildConsole } from './build-console.ts';
-import { stampCommit } from './builds.mjs';
 import { BUILT_IN_PACKAGES, licenseFile, requireAsImport } from './built-in-packages.ts';
-import { root } from './check.ts';
 import { packageAliases } from './packages.ts';
 
 /** The oldest Node that runs the built code. package.json has the oldest one for the command, which fetches a newer. */
@@ -231,7 +231,7 @@ export async function buildLib(maps: Maps): Promise<Built> {
     if (typeof content !== 'string' || !file.endsWith('.js')) continue;
     for (const [, wanted = ''] of content.matchAll(/new URL\("([^"]+)", import\.meta\.url\)/g)) {
       if (built.files.has(wanted)) continue;
-      throw new Error(`lib/${file} needs the data file ${wanted}: add it to DATA of scripts/build-lib.ts`);
+      throw new Error(`lib/${file} needs the data file ${wanted}: add it to DATA of scripts/build/build-lib.ts`);
     }
   }
   return built;
@@ -279,7 +279,7 @@ async function bundle(input: RolldownOptions, output: OutputOptions, builtIn: re
     const isEntry = chunk.isDynamicEntry && chunk.moduleIds.length === 0;
     files.set(chunk.fileName, isEntry ? chunk.code.replaceAll(/^import "[^"]+";\n/gm, '') : chunk.code);
     const check = nodeCheckOf(chunk.fileName);
-    if (check !== undefined) files.set(check.file, read('scripts/node-check.mjs'));
+    if (check !== undefined) files.set(check.file, read('scripts/build/node-check.mjs'));
     // The bundler does not see how this module loads its package. For the client alone, the package is optional.
     if (builtIn.length === 0 && chunk.moduleIds.map(moduleOf).includes('host/src/native-checksum.ts'))
       names.add('@node-rs/crc32');

@@ -1,4 +1,4 @@
-import type { TierNotes } from '../packages/verification/sim-host/src/test-tier.ts';
+import type { TierNotes } from '../../packages/verification/sim-host/src/test-tier.ts';
 import type { AllowedSkip } from './allowed-skips.ts';
 import type { FileTime, PartTime } from './times.ts';
 
@@ -107,7 +107,9 @@ export function verdict(
   const failed = parts.reduce((sum, part) => sum + part.failed, forbidden.length);
   const lines = [
     ...skipped.map((skip) => `SKIPPED ${describe(skip)}`),
-    ...forbidden.map((skip) => `FAILED ${describe(skip)}: skipped without a reason in scripts/allowed-skips.ts`),
+    ...forbidden.map(
+      (skip) => `FAILED ${describe(skip)}: skipped without a reason in scripts/run-tests/allowed-skips.ts`,
+    ),
     ...parts.flatMap((part) => part.failures).map((failure) => `FAILED ${failure}`),
     `${passed} passed, ${failed} failed, ${skipped.length} skipped`,
   ];
