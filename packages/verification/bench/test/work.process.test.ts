@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { KafkaPeer } from '../src/connections/kafka-peer.ts';
 import { WORK_COUNTER, type WorkCounts, workCountsOf } from '../src/work/work-counts.ts';
 
-// Cost of a batch, in counts that do not depend on the machine. docs/reference/performance.md explains each of them.
+// Cost of a batch, in counts that do not depend on the machine.
 
 interface Bound {
   readonly what: string;
