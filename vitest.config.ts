@@ -14,15 +14,15 @@ const MODULES = '**/node_modules/**';
 const setupFiles = ['scripts/run-tests/fixed-seed.ts'];
 
 /** Tests of real processes that are short, and install nothing. */
-const SMOKE = ['command-line', 'killed-cluster'].map((name) => `test-e2e/${name}.process.test.ts`);
+const SMOKE = ['command-line/command-line', 'cluster/killed-cluster'].map((name) => `test-e2e/${name}.process.test.ts`);
 
 /** Tests of real processes that check a rate or a short deadline. */
 const TIMED = [
   'packages/foundation/host/test/grpc/rpc',
   // It expects a cluster without problems, and on a busy machine brokers rightly report that they are overloaded.
   'packages/services/gateway/test/admin/admin-routes',
-  'test-e2e/hostile-bytes',
-  'test-e2e/overload/overload',
+  'test-e2e/security/hostile-bytes',
+  'test-e2e/cluster/overload/overload',
   'test-e2e/platforms/platforms',
 ].map((name) => `${name}.process.test.ts`);
 

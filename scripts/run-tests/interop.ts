@@ -8,11 +8,12 @@ import process from 'node:process';
 import { root } from '../check/check.ts';
 
 const PAGE = path.join(root, 'docs/reference/kafka-clients.md');
+const TESTS = ['test-e2e/interop', 'test-e2e/streams/kafka-streams'];
 const args = process.argv.slice(2).filter((arg) => arg !== '--table');
 const wantsTable = args.length < process.argv.length - 2;
 const { status } = spawnSync(
   process.execPath,
-  [path.join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--no-file-parallelism', 'test-e2e/interop', ...args],
+  [path.join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--no-file-parallelism', ...TESTS, ...args],
   {
     cwd: root,
     stdio: 'inherit',

@@ -59,7 +59,7 @@ function countChecks(results: readonly CheckResult[]): Tally {
 
 /** Starts the downloads in a process group of their own. Returns a function that ends those that still run. */
 function startDownloads(): () => void {
-  const program = path.join(root, 'test-e2e/downloads.ts');
+  const program = path.join(root, 'test-e2e/support/downloads.ts');
   const child = spawn(process.execPath, [program], {
     cwd: root,
     stdio: ['ignore', 'inherit', 'inherit'],

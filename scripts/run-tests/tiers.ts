@@ -29,8 +29,8 @@ export const NIGHTLY_FILES: readonly string[] = [
   'test-e2e/interop/failover/story',
   'test-e2e/managed/{bed,client,logins}',
   'test-e2e/manual/{streams,upgrade}',
-  'test-e2e/move/odd-batches',
-  'test-e2e/overload/*',
+  'test-e2e/mirrors/move/odd-batches',
+  'test-e2e/cluster/overload/*',
   'test-e2e/platforms/*',
   'test-e2e/queues/copies',
 ].map((name) => `${name}.process.test.ts`);

@@ -43,7 +43,7 @@ test('nightly files: each pattern names a file, and nearly every folder keeps a 
   const kept = FILES.filter((file) => file.includes('.process.') && !leftOut.includes(file)).map(path.posix.dirname);
   const without = new Set(leftOut.map(path.posix.dirname).filter((folder) => !kept.includes(folder)));
   // These need the whole machine for minutes, and root or emulators.
-  expect([...without]).toEqual(['test-e2e/kubernetes', 'test-e2e/overload', 'test-e2e/platforms']);
+  expect([...without]).toEqual(['test-e2e/cluster/overload', 'test-e2e/kubernetes', 'test-e2e/platforms']);
 });
 
 test('nightly arguments: they select parts, or are left to Vitest', () => {

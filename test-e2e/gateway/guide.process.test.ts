@@ -8,8 +8,8 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { onPath } from '../chart/tools.ts';
 import { browserOfFile } from '../console/browser.ts';
+import { onPath } from '../deploy/chart/tools.ts';
 import { CommandProcess } from '../support/command.ts';
 import { until } from '../support/until.ts';
 

@@ -110,7 +110,7 @@ export function installJava(): Promise<Installed> {
 }
 
 export function installKafkaStreams(): Promise<Installed> {
-  const programs = fileURLToPath(new URL('streams', import.meta.url));
+  const programs = fileURLToPath(new URL('../streams/kafka-streams', import.meta.url));
   return installJars({ name: 'kafka-streams', packages: MAVEN_STREAMS }, programs);
 }
 

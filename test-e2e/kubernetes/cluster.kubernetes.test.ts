@@ -5,7 +5,7 @@ import { hostname } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { Dialogue } from '../containers/dialogue.ts';
+import { Dialogue } from '../deploy/containers/dialogue.ts';
 import { whyNoCluster } from './cluster/cluster.ts';
 import { Hub } from './cluster/hub.ts';
 import { PAUSE_IMAGE } from './cluster/images.ts';

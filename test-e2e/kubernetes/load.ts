@@ -1,13 +1,13 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createWriteStream } from 'node:fs';
 import path from 'node:path';
-import { Dialogue } from '../containers/dialogue.ts';
-import type { Round, SteadyOptions } from '../containers/steady-client.ts';
+import { Dialogue } from '../deploy/containers/dialogue.ts';
+import type { Round, SteadyOptions } from '../deploy/containers/steady-client.ts';
 import { installPythonClients, pythonIn } from '../interop/install.ts';
 import { required } from '../support/installed.ts';
 import { PASSWORDS, type Release } from './release.ts';
 
-const PROGRAM = path.join(import.meta.dirname, '../containers/steady-client.ts');
+const PROGRAM = path.join(import.meta.dirname, '../deploy/containers/steady-client.ts');
 
 export interface Rounds {
   readonly ours: Round;

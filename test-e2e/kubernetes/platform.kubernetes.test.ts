@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { ROOT } from '../containers/site.ts';
+import { ROOT } from '../deploy/containers/site.ts';
 import { eventually } from './cluster/eventually.ts';
 import { SERVICE_ANNOTATIONS, startProxy, THROUGH_PROXY } from './platform-proxy.ts';
 import { PASSWORDS, Release, TIMEOUT } from './release.ts';

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { initAuthority } from '@moldau/cli/authority';
-import { tlsSecret } from '../chart/secrets.ts';
-import { ROOT } from '../containers/site.ts';
+import { tlsSecret } from '../deploy/chart/secrets.ts';
+import { ROOT } from '../deploy/containers/site.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { eventually, WAIT_SECONDS } from './cluster/eventually.ts';
 import type { Version } from './cluster/images.ts';

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { ROOT } from '../../containers/site.ts';
+import { ROOT } from '../../deploy/containers/site.ts';
 import { ownCgroups } from './cgroups.ts';
 import { startControlPlane } from './control-plane.ts';
 import { eventually } from './eventually.ts';

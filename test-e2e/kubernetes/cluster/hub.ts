@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import { outputOf } from '../../containers/sandbox.ts';
+import { outputOf } from '../../deploy/containers/sandbox.ts';
 import { StepError } from '../../support/installed.ts';
 import type { Cgroup } from './cgroups.ts';
 import type { Kept } from './keeper.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { globSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { ROOT } from '../../containers/site.ts';
+import { ROOT } from '../../deploy/containers/site.ts';
 import { cached, required, step } from '../../support/installed.ts';
 import { extractCommit } from '../../support/old-version.ts';
 import { bootGuest, killGuest } from './guest.ts';

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { Sandbox } from '../../containers/sandbox.ts';
+import { Sandbox } from '../../deploy/containers/sandbox.ts';
 import { until } from '../../support/until.ts';
 import { below, type Cgroup, createCgroups, ownCgroups, removeCgroups } from './cgroups.ts';
 

@@ -1,0 +1,47 @@
+import { execFile } from 'node:child_process';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { parseAllDocuments } from 'yaml';
+import { Resources } from './resources.ts';
+import { findHelm, type Program } from './tools.ts';
+
+export const CHART: string = fileURLToPath(new URL('../../../deploy/chart', import.meta.url));
+export const HELM: Program = await findHelm();
+export const EXAMPLES = ['small', 'three-zones', 'locked-down', 'platform'] as const;
+
+/** The least values of `console.oidc`. */
+export const OIDC = {
+  issuer: 'https://login.example',
+  clientId: 'web',
+  secret: 'oidc',
+  jwksUrl: 'https://login.example/keys',
+};
+
+export interface Release {
+  /** The folder of a changed copy of the chart. */
+  readonly chart?: string;
+  readonly example?: (typeof EXAMPLES)[number];
+  /** They override the example. */
+  readonly values?: object;
+  readonly name?: string;
+  readonly kubeVersion?: string;
+}
+
+/** Returns the manifests of a release in the namespace `streams`. @throws an error with the message of helm */
+async function manifests({ chart = CHART, example, values = {}, name = 'moldau', kubeVersion = '1.35.0' }: Release) {
+  const files = [...(example === undefined ? [] : [path.join(CHART, 'examples', `${example}.yaml`)]), '-'];
+  const argv = ['template', name, chart, '--namespace', 'streams', '--kube-version', kubeVersion];
+  const running = promisify(execFile)(HELM.path ?? 'helm', [...argv, ...files.flatMap((file) => ['--values', file])]);
+  running.child.stdin?.end(JSON.stringify(values));
+  return (await running).stdout;
+}
+
+/** Reads manifests as Kubernetes does: as YAML 1.1, in which `n` is false. */
+function parseManifests(text: string): Resources {
+  return new Resources(parseAllDocuments(text, { version: '1.1' }).map((document) => document.toJS()));
+}
+
+export async function render(release: Release): Promise<Resources> {
+  return parseManifests(await manifests(release));
+}

@@ -1,0 +1,387 @@
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import process from 'node:process';
+import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
+import { startCluster } from '@moldau/testing';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { commitCheckout, packCheckout } from '../support/checkout.ts';
+import { installPostgres } from '../support/databases.ts';
+import { required } from '../support/installed.ts';
+import { NIGHTLY, sampled, sized } from '../support/tier.ts';
+import { type Options, Running, run } from '../support/user-program.ts';
+import {
+  INSTALLERS,
+  type Installer,
+  installInstaller,
+  installUserTools,
+  nodes,
+  runTool,
+} from '../support/user-tools.ts';
+import { checkShop } from './shop.ts';
+
+/*
+ * Moldau as its users install it: into an empty folder, from packed files or from git, with npm and with pnpm. Its
+ * dependencies, the package managers, the runtimes and the tools of users come from the registry.
+ */
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const PROGRAMS = fileURLToPath(new URL('programs', import.meta.url));
+/** Programs for bundlers, Jest, Bun and Deno. */
+const RUNTIME_PROGRAMS = fileURLToPath(new URL('runtimes', import.meta.url));
+const TSC = path.join(ROOT, 'node_modules/typescript/bin/tsc');
+const INSTALL_TIMEOUT_MS = 300_000;
+const RUN_TIMEOUT_MS = 120_000;
+
+/** Prefix of the libraries in programs. */
+const WAYS = { packed: '@moldau/', git: 'moldau/' } as const;
+type Way = keyof typeof WAYS;
+const TYPES = `@types/node@${/"@types\/node": (.+)/.exec(readFileSync(path.join(ROOT, 'pnpm-workspace.yaml'), 'utf8'))?.[1]}`;
+
+/** One way to install: a cell of the table. */
+interface Cell {
+  readonly installer: Installer;
+  readonly way: Way;
+  readonly node: '20' | '22' | '24';
+}
+
+/** The installations in which programs run, by their folders. */
+const INSTALLATIONS = {
+  'npm-packed': { installer: 'npm 12', way: 'packed', node: '22' },
+  'npm-git': { installer: 'npm 10', way: 'git', node: '20' },
+  'pnpm-packed': { installer: 'pnpm', way: 'packed', node: '20' },
+  'pnpm-git': { installer: 'pnpm', way: 'git', node: '24' },
+} as const satisfies Record<string, Cell>;
+type Installation = keyof typeof INSTALLATIONS;
+/** Those that every run makes: each package manager and each way once. */
+const SAMPLE: readonly Installation[] = ['npm-packed', 'pnpm-git'];
+const MADE = sized({ usual: SAMPLE, nightly: Object.keys(INSTALLATIONS) as Installation[] });
+
+/** The other cells. npm 12 does not run on Node 20. */
+const OTHER_CELLS = (Object.keys(INSTALLERS) as Installer[])
+  .flatMap((installer) => (Object.keys(WAYS) as Way[]).map((way) => ({ installer, way })))
+  .flatMap((pair) => (['20', '22', '24'] as const).map((node): Cell => ({ ...pair, node })))
+  .filter(({ installer, node }) => installer !== 'npm 12' || node !== '20')
+  .filter((cell) => !Object.values(INSTALLATIONS).some((each) => isDeepStrictEqual(each, cell)));
+
+const OLDEST_NODES = { cluster: '22.16', client: '22.12' } as const;
+const PINNED_NODES = { cluster: '24', client: '24' } as const;
+
+/** A slow program, so only one installation has it. npm puts the zod of Moldau where the program finds it. */
+const WITH_SCHEMAS = { program: 'schemas.mts', installed: 'npm-packed' };
+const TOO_OLD = 'Warning: the libraries of Moldau need Node 22.12 or newer, and this is 20.20.2';
+const COMMAND = path.join('node_modules', '.bin', 'moldau');
+
+// Not in a hook, whose timeout would depend on the network.
+for (const tool of await installUserTools()) required(tool);
+const postgres = await installPostgres();
+
+const scratch = mkdtempSync(path.join(tmpdir(), 'moldau-install-'));
+/** The `moldau` commands of all installations share the pinned Node that the first one fetches. */
+const SHARED_CACHE = { XDG_CACHE_HOME: path.join(scratch, 'cache') };
+/** Sources of each way to install. */
+const sources: Record<Way, readonly string[]> = { packed: [], git: [] };
+let commit = '';
+
+beforeAll(async () => {
+  sources.packed = await packCheckout(path.join(scratch, 'packages'));
+  const repository = path.join(scratch, 'moldau.git');
+  commit = await commitCheckout(repository);
+  sources.git = [`git+file://${repository}`];
+}, INSTALL_TIMEOUT_MS);
+
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+describe.each(MADE)('installation %s', (installed) => {
+  const cell = INSTALLATIONS[installed];
+  const { way } = cell;
+  const folder = path.join(scratch, installed);
+  const hasSchemas = installed === WITH_SCHEMAS.installed;
+  const files = readdirSync(PROGRAMS).filter((name) => hasSchemas || name !== WITH_SCHEMAS.program);
+
+  test(`table: ${cell.installer}, ${way}, Node ${cell.node}`, { timeout: INSTALL_TIMEOUT_MS }, async () => {
+    await install(cell, folder, [TYPES]);
+    await probe(cell, folder);
+  });
+
+  test('programs compile with its types', { timeout: RUN_TIMEOUT_MS }, async () => {
+    copyPrograms(PROGRAMS, files, folder, way);
+    const strict = ['--strict', '--allowJs', '--checkJs', '--target', 'es2023', '--types', 'node', '--outDir', 'out'];
+    for (const [module, resolution] of [
+      ['esnext', 'bundler'],
+      ['nodenext', 'nodenext'],
+    ] as const) {
+      const kind = ['--module', module, '--moduleResolution', resolution];
+      await run(process.execPath, [TSC, ...strict, ...kind, ...files], { cwd: folder });
+    }
+  });
+
+  // The sample has one cluster, on which all programs run.
+  const sample = hasSchemas ? [OLDEST_NODES] : [];
+  const pairs = sized({ usual: sample, nightly: [OLDEST_NODES, PINNED_NODES] });
+  // Each step is a test, because on a busy machine all of them together need more than the time of one run.
+  describe.each(pairs)('a cluster on Node $cluster with programs on Node $client', (used) => {
+    const data = ['--data', `data-${used.cluster}`];
+    const options = { cwd: folder, node: nodes[used.cluster] };
+    const client = { cwd: folder, node: nodes[used.client] };
+    const step = { timeout: RUN_TIMEOUT_MS };
+    let up: Running;
+    const server = async (): Promise<string> => (await up.says(/^ready in .* grpc ([\d.:]+)/m))[1] ?? '';
+    const services = async (): Promise<string[]> => (await up.says(/^console (\S+) registry (\S+) /m)).slice(1);
+
+    beforeAll(() => {
+      const size = sized({ usual: ['--brokers', '1', '--controllers', '1'], nightly: [] });
+      up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...size, ...data], options);
+      return () => up.stop();
+    });
+    beforeEach(({ onTestFailed }) =>
+      onTestFailed(() => void process.stderr.write(`the cluster has printed:\n${up.output}`)),
+    );
+
+    test('it starts with its example and its console', step, async () => {
+      await up.says(/^prices [1-9]\d*\/s acknowledged/m);
+      const [site = ''] = await services();
+      expect(await (await fetch(site)).text()).toContain('main.js');
+    });
+
+    test('the command creates topics, and each kind of module produces and consumes', step, async () => {
+      await run(COMMAND, ['-b', await server(), 'topic', 'create', 'typed', 'module', 'common'], client);
+      for (const program of ['out/typed.mjs', 'module.mjs', 'common.cjs']) {
+        const said = await run('node', [program, await server(), path.parse(program).name], client);
+        expect(said).toMatch(/^partition \d: FORTY-TWO$/m);
+      }
+    });
+
+    if (hasSchemas && used.cluster === '22.16') {
+      test('the parts that load files of their own work', step, async () => {
+        await run('node', ['out/schemas.mjs', await server(), ...(await services())], options);
+      });
+    }
+
+    test('the command stops it', step, async () => {
+      await run(COMMAND, ['dev', 'down', ...data], client);
+      expect(await up.ended).toBe(0);
+    });
+  });
+});
+
+describe.each(SAMPLE)('tests of users with %s', (installed) => {
+  const cwd = path.join(scratch, installed);
+
+  const sample = installed === 'npm-packed' ? '22.15' : '24';
+  test.each(sized<(typeof sample)[]>({ usual: [sample], nightly: ['22.15', '24'] }))(
+    'node:test on Node %s can start a cluster',
+    { timeout: RUN_TIMEOUT_MS },
+    async (node) => {
+      const said = await run('node', ['--test', 'cluster.test.mjs', 'cluster.test.cjs'], { cwd, node: nodes[node] });
+      expect(said).toMatch(/^. pass 2$/m);
+    },
+  );
+});
+
+describe.each(sized({ usual: ['pnpm-git'], nightly: ['npm-git', 'pnpm-packed'] }))(
+  'streams and connectors of users with %s',
+  (installed) => {
+    test('a connector in a worker feeds a topology with state on disk', { timeout: RUN_TIMEOUT_MS }, async () => {
+      const said = await run('node', ['out/pipeline.mjs'], {
+        cwd: path.join(scratch, installed),
+        node: nodes['22.16'],
+      });
+      expect(said).toMatch(/^tea 2$/m);
+    });
+  },
+);
+
+describe.each(sized<Installation[]>({ usual: ['npm-packed'], nightly: ['npm-packed', 'pnpm-git'] }))(
+  'other tools with %s',
+  (installed) => {
+    const cwd = path.join(scratch, installed);
+    const { way } = INSTALLATIONS[installed];
+    const trips = (checksum: string): string =>
+      `gRPC with the ${checksum} checksum\nKafka with the ${checksum} checksum\n`;
+    /** Bun and Deno keep their caches out of the user's home, and ask no server for news. */
+    const env = { ...SHARED_CACHE, DENO_DIR: path.join(scratch, 'deno'), DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' };
+    let addresses: readonly string[] = [];
+
+    beforeAll(async () => {
+      copyPrograms(RUNTIME_PROGRAMS, readdirSync(RUNTIME_PROGRAMS), cwd, way);
+      const cluster = await startCluster();
+      addresses = [...cluster.bootstrap, `kafka://${cluster.kafka[0]}`];
+      return () => cluster.close();
+    });
+
+    function expectClient(said: string, checksum: string): void {
+      const warning = /^\{"level":"warn".*"option":"clientID","advice":"use clientId".*\n/m;
+      expect(said).toMatch(warning);
+      expect(said.replace(warning, '')).toBe(trips(checksum));
+    }
+
+    const bundles = [
+      ['esbuild', 'cjs'],
+      ['vite', 'esm'],
+      ['esbuild', 'esm'],
+      ['vite', 'cjs'],
+    ] as const;
+    test.each(sampled(bundles, 2))(
+      'a bundle of %s as %s produces and consumes without node_modules',
+      async (tool, format) => {
+        const outDir = path.join(scratch, `${installed}-${tool}-${format}`);
+        const file = format === 'esm' ? 'app.mjs' : 'app.cjs';
+        const build = {
+          ssr: 'client.mjs',
+          outDir,
+          emptyOutDir: false,
+          rolldownOptions: { output: { format, entryFileNames: file } },
+        };
+        writeFileSync(
+          path.join(cwd, 'vite.config.mjs'),
+          `export default ${JSON.stringify({ ssr: { noExternal: true }, build })};`,
+        );
+        const args = {
+          esbuild: [
+            'client.mjs',
+            '--bundle',
+            '--platform=node',
+            `--format=${format}`,
+            `--outfile=${outDir}/${file}`,
+            '--log-level=warning',
+          ],
+          vite: ['build', '--logLevel', 'warn'],
+        };
+        expect(await runTool(tool, args[tool], { cwd })).toBe('');
+        expectClient(await run(process.execPath, [file, ...addresses], { cwd: outDir }), 'JavaScript');
+      },
+    );
+
+    test('require and import have the same classes on Node', async () => {
+      const client = `'${WAYS[way]}client'`;
+      const program = `import(${client}).then(({ Client }) => console.log(Client === require(${client}).Client))`;
+      expect(await run('node', ['--eval', program], { cwd, node: nodes['22'] })).toBe('true\n');
+    });
+
+    test('Jest loads the client, streams and the test cluster without a flag', async () => {
+      const config = { testMatch: ['<rootDir>/jest.spec.cjs'], cacheDirectory: path.join(scratch, 'jest') };
+      const said = await runTool('jest', ['--no-colors', '--config', JSON.stringify(config)], { cwd });
+      expect(said).toMatch(/^Tests: +4 passed, 4 total$/m);
+      expect(said).not.toContain('did not exit');
+    });
+
+    describe.each([
+      ['bun', ['--no-install']],
+      ['deno', ['run', '--allow-all']],
+    ] as const)('%s', (runtime, args) => {
+      test('the client produces and consumes', async () => {
+        expectClient(await runTool(runtime, [...args, 'client.mjs', ...addresses], { cwd, env }), 'native');
+      });
+
+      test('a test cluster serves both protocols', async () => {
+        expect(await runTool(runtime, [...args, 'cluster.mjs'], { cwd, env })).toBe(trips('native'));
+      });
+    });
+  },
+);
+
+// npm puts the pg and the zod of Moldau where the shop finds them.
+test('the shop runs from packed files', { timeout: RUN_TIMEOUT_MS }, async () => {
+  await checkShop(required(postgres), { cwd: path.join(scratch, 'npm-packed'), node: nodes['24'] });
+});
+
+describe('an outdated Node', () => {
+  const cwd = path.join(scratch, sized({ usual: 'npm-packed', nightly: 'pnpm-packed' }));
+  /** With an empty cache, npm fails at once. */
+  const offline = {
+    XDG_CACHE_HOME: path.join(scratch, 'empty'),
+    npm_config_cache: path.join(scratch, 'empty'),
+    npm_config_offline: 'true',
+  };
+
+  test('two commands that fetch the pinned Node at once both run, and the next needs no registry', async () => {
+    const cache = { XDG_CACHE_HOME: path.join(scratch, 'raced') };
+    const version = (env: Record<string, string>) => run(COMMAND, ['version'], { cwd, node: nodes['20'], env });
+    for (const said of await Promise.all([version(cache), version(cache)]))
+      expect(said).toMatch(/\b24\.\d+\.\d+ +\S+ +\d+\s*$/);
+    expect(await version({ ...offline, ...cache })).not.toContain('fetching');
+    expect(readdirSync(cache.XDG_CACHE_HOME, { recursive: true })).toEqual([
+      'moldau',
+      expect.stringMatching(/^moldau.node-/),
+      expect.stringMatching(/node$/),
+    ]);
+  });
+
+  test('without the pinned Node, the error of the command says why, and which version it needs', async () => {
+    const running = new Running(COMMAND, ['--version'], { cwd, node: nodes['20'], env: offline });
+    expect(await running.ended).toBe(1);
+    expect(running.output).toMatch(/^moldau: cannot fetch the pinned Node: npm failed: .*ENOTCACHED/m);
+    expect(running.output).toMatch(/^moldau: this is Node 20.20.2: install Node 22.12 or newer\n$/m);
+  });
+
+  test('without the pinned Node, the error of a broker says which version it needs', async () => {
+    const running = new Running(COMMAND, ['server'], { cwd, node: nodes['22.12'], env: offline });
+    expect(await running.ended).toBe(1);
+    expect(running.output).toMatch(/^error: zstd needs Node 22.15 or newer, and this is 22.12.0\n$/m);
+  });
+
+  test.each(['@moldau/client', '@moldau/testing', '@moldau/streams', '@moldau/connect', 'moldau/connectors'])(
+    'the import of %s says which version it needs',
+    async (library) => {
+      const imported = run('node', ['--eval', `import('${library}')`], { cwd, node: nodes['20'] });
+      expect(await imported).toContain(TOO_OLD);
+    },
+  );
+});
+
+test.for(
+  sampled(OTHER_CELLS, 0, { isCostly: true }).map((cell) => [cell.installer, cell.way, cell.node, cell] as const),
+)('table: %s, %s, Node %s', { timeout: INSTALL_TIMEOUT_MS }, async ([, , , cell]) => {
+  const folder = path.join(scratch, Object.values(cell).join('-').replace(' ', ''));
+  await install(cell, folder, []);
+  await probe(cell, folder);
+  rmSync(folder, { recursive: true });
+});
+
+test('from git without scripts, the command says what to do', { ...NIGHTLY, timeout: INSTALL_TIMEOUT_MS }, async () => {
+  const cwd = path.join(scratch, 'no-scripts');
+  await install({ installer: 'npm 11', way: 'git', node: '24' }, cwd, ['--ignore-scripts']);
+  await expect(run(COMMAND, ['version'], { cwd })).rejects.toThrow(/:\nmoldau: this copy was not built: .*\n$/);
+});
+
+/** Installs Moldau into a new project. */
+async function install({ installer, way, node }: Cell, folder: string, more: readonly string[]): Promise<void> {
+  mkdirSync(folder);
+  writeFileSync(path.join(folder, 'package.json'), '{}');
+  const { spec, command, git } = INSTALLERS[installer];
+  const [program, ...args] = command;
+  const options = { cwd: folder, node: nodes[node], installer: required(await installInstaller(installer)) };
+  expect(await run(program, ['--version'], options)).toBe(`${spec.split('@')[1]}\n`);
+  const flags = git.map((flag) => flag.replace('ADDRESS#COMMIT', `${sources.git}#${commit}`));
+  await run(program, [...args, ...(way === 'git' ? flags : []), ...sources[way], ...more], options);
+  const secondNodes = readdirSync(path.join(folder, 'node_modules')).filter((name) => /^node-(linux|win)/.test(name));
+  expect(secondNodes).toEqual([]);
+}
+
+/** Checks that the command runs, and that a library works or names the Node that it needs. */
+async function probe({ way, node }: Cell, cwd: string): Promise<void> {
+  const options: Options = { cwd, node: nodes[node], env: SHARED_CACHE };
+  // The checkout may have changes, or be a copy without git.
+  const built =
+    way === 'git' ? commit.slice(0, 12) : existsSync(path.join(ROOT, '.git')) ? '[0-9a-f]{12}(-dirty)?' : '\\w+';
+  expect(await run(COMMAND, ['version'], options)).toMatch(
+    RegExp(`\\b${node === '20' ? 24 : node}\\.\\d+\\.\\d+ +${built} +\\d+\\s*$`),
+  );
+  const program = `const { startCluster } = await import('${WAYS[way]}testing');
+    const cluster = await startCluster({ topics: ['t'] });
+    console.log('offset', (await cluster.client().producer().send('t', { value: new Uint8Array(1) })).offset);
+    await cluster.close();`;
+  const said = run('node', ['--input-type=module', '--eval', program], options);
+  if (node === '20') await expect(said).rejects.toThrow('needs Node 22.15 or newer, and this is 20.20.2');
+  else expect(await said).toMatch(/^offset 0n$/m);
+}
+
+/** Copies programs into an installation, with the imports of its way. */
+function copyPrograms(from: string, names: readonly string[], folder: string, way: Way): void {
+  for (const name of names) {
+    const text = readFileSync(path.join(from, name), 'utf8');
+    writeFileSync(path.join(folder, name), text.replaceAll('@moldau/', WAYS[way]));
+  }
+}
