@@ -5,7 +5,7 @@
 export interface Layer {
   /** Packages of the workspace that the sources may import. */
   readonly workspace: readonly string[];
-  /** Packages from npm. Each has its reason in docs/decisions. */
+  /** Packages from npm. Each has its reason in docs/decisions/libraries.md. */
   readonly npm: readonly string[];
   /** Packages of the workspace that only the tests may import, besides those of {@link TEST_LAYER}. */
   readonly tests?: readonly string[];

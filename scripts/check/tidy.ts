@@ -8,6 +8,7 @@ import process from 'node:process';
 import { packageFolders } from '../build/packages.ts';
 import { BANS, LINES_MAX } from './bans.ts';
 import { findCircle } from './circles.ts';
+import { DECISIONS_INDEX, Decisions, LIBRARIES_TABLE } from './decisions.ts';
 import {
   EXPORTS,
   FOLDERS,
@@ -58,12 +59,14 @@ export function tidy(root: string): Finding[] {
   const packages = packageFolders(root);
   const folders = [...packages.values()];
   const checkout = new Checkout(all);
+  const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
+  const decisions = new Decisions({ index: read(DECISIONS_INDEX), table: read(LIBRARIES_TABLE) });
   return [
     ...checkPaths(entries),
-    ...files.flatMap((file) => checkText(file, readFileSync(path.join(root, file), 'utf8'), checkout)),
+    ...files.flatMap((file) => checkText(file, read(file), checkout, decisions)),
     ...folders.flatMap((folder) => checkPackage(root, folder, packages, files)),
     ...checkRootReferences(root, folders),
-    ...checkDecisions(root, folders, files),
+    ...checkLibraries(root, folders, decisions),
     ...checkListings(root, folders, all),
     ...(files.includes('biome.json') ? checkLintExemptions(root, folders) : []),
   ];
@@ -78,7 +81,7 @@ function listEntries(root: string, folder: string): Entry[] {
   });
 }
 
-function checkText(file: string, text: string, checkout: Checkout): Finding[] {
+function checkText(file: string, text: string, checkout: Checkout, decisions: Decisions): Finding[] {
   const lines = text.trimEnd().split('\n');
   const findings = BANS.filter(({ files }) => files.test(file)).flatMap(({ pattern, message }) =>
     lines.flatMap((line, index) => (pattern.test(line) ? [{ file, message: `line ${index + 1}: ${message}` }] : [])),
@@ -91,6 +94,7 @@ function checkText(file: string, text: string, checkout: Checkout): Finding[] {
   if (file.endsWith('.md')) {
     findings.push(...checkPage(file, text, checkout).map((message) => ({ file, message })));
   }
+  findings.push(...decisions.check(file, text).map((message) => ({ file, message })));
   return [...findings, ...checkImports(file, text)];
 }
 
@@ -266,18 +270,14 @@ function checkRootReferences(root: string, folders: readonly string[]): Finding[
   return checkReferences(root, 'tsconfig.json', wanted, 'the packages and the tests');
 }
 
-/** Checks that docs/decisions has the reason for each package from npm. */
-function checkDecisions(root: string, folders: readonly string[], files: readonly string[]): Finding[] {
-  const decisions = files
-    .filter((file) => file.startsWith('docs/decisions/'))
-    .map((file) => readFileSync(path.join(root, file), 'utf8'))
-    .join();
+/** Checks that the table of libraries has each package from npm. */
+function checkLibraries(root: string, folders: readonly string[], decisions: Decisions): Finding[] {
   return folders.flatMap((folder) => {
     const file = `${folder}/package.json`;
     const { dependencies = {}, devDependencies = {} } = readJson<PackageJson>(root, file);
     return Object.keys({ ...dependencies, ...devDependencies })
-      .filter((dependency) => !dependency.startsWith(SCOPE) && !decisions.toLowerCase().includes(dependency))
-      .map((dependency) => ({ file, message: `${dependency} has no reason in docs/decisions: add a decision` }));
+      .filter((dependency) => !dependency.startsWith(SCOPE) && !decisions.hasLibrary(dependency))
+      .map((dependency) => ({ file, message: `${dependency} has no reason in ${LIBRARIES_TABLE}: add a row` }));
   });
 }
 

@@ -24,6 +24,10 @@ interface Rewrite {
  * Other writes continue in the meantime. The log is correct at every moment: each key that existed at the beginning has
  * a later record, because it was rewritten, changed or deleted since. The log start offset moves only after all of
  * these records are replicated.
+ *
+ * Only clusters below level 6 need this, because older versions may still open their log. From that level on the topic
+ * is compacted: a rewritten offset would replace that of an open transaction, which is before it in the log. A snapshot
+ * beside the log would be a second kind of state to replicate.
  */
 export class GroupTrim {
   readonly #shard: GroupShard;

@@ -2,6 +2,10 @@
  * Which rows the topics have. The stream says nothing when a table is replaced, published, renamed or attached, so the
  * connector remembers how each part of a table reached the stream. A part that now reaches it in another way may have
  * changed unseen, and its rows are read.
+ *
+ * This costs a query of the catalog each 10 s, and up to 3 kB in each offset. Event triggers would need a superuser,
+ * and run in the application's transactions. Failing at each change would cost a snapshot of all tables. Debezium's
+ * signals need a table to write to, and a person who notices the gap.
  */
 
 import { hash } from 'node:crypto';

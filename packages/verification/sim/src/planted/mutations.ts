@@ -1,6 +1,10 @@
 /**
  * The planted bugs, which prove that the checks detect such faults. The product contains none of them: each is a list
  * of edits that `command/plant.ts` applies to the source text when a module loads.
+ *
+ * Switches in the product would put false rules beside the true ones, and patch files break when a neighbouring line
+ * changes. Stryker would generate thousands of mutations, each of which needs a run of the simulator. The compiler does
+ * not check a replacement: whoever rewrites a mutated line must rewrite its mutation.
  */
 
 /** One edit of a source file. */

@@ -4,6 +4,10 @@
  * A row gets its id and its time before it commits, so a lower position may appear after a higher one. The source therefore
  * notes the highest position that it sees. Each lower one belongs to a transaction that is open at that moment, or has ended.
  * PostgreSQL lists the open transactions, and MariaDB shows their rows. SQLite has one writer at a time.
+ *
+ * This needs no privilege and locks no row, but a long transaction holds back the newer rows of its table. A fixed
+ * delay helps only with timestamps, and only while no transaction is longer. To read a trailing window again, the
+ * offset would need each key of that window. audit.ts and sweep.ts find what no database shows.
  */
 
 import { isTrue, type ServerState } from '../catalog.ts';
