@@ -8,11 +8,9 @@ const SHOP = `${CLIENT}
   interface Mail { to: string }
   declare const order: Order;
   declare const reminder: Mail;
-  declare function bill(order: Order): Promise<void>;
   declare function invoiceFor(order: Order): Promise<Invoice>;
   declare function sendMail(mail: Mail, attempt: number): Promise<void>;
-  const producer = client.producer({ value: json<Mail>() });
-  const consumer = client.consumer({ group: 'billing', topics: ['shop-orders'], value: json<Order>() });`;
+  const producer = client.producer({ value: json<Mail>() });`;
 
 export const CLIENT_CONTEXTS: Readonly<Record<string, string>> = {
   'reference/client': SHOP,
@@ -20,7 +18,6 @@ export const CLIENT_CONTEXTS: Readonly<Record<string, string>> = {
   'reference/jobs': `${CLIENT}
     import { defineQueue, defineTopic } from '@moldau/client';`,
   'reference/testing': `
-    import { expect } from 'vitest';
     declare const cluster: import('@moldau/testing').Cluster;`,
   'reference/typed-topics': `${CLIENT}
     declare const bootstrap: string[];`,

@@ -174,6 +174,7 @@ export const EVENT_HUBS: Restrictions = {
   describedConfigs: ['cleanup.policy', 'retention.ms', 'message.timestamp.type'],
   brokerConfigsError: UNKNOWN_TOPIC_OR_PARTITION,
   // https://learn.microsoft.com/azure/azure-resource-manager/management/resource-name-rules
+  // Assumed: that rule applies to Kafka clients too.
   topicNames: '[A-Za-z0-9](.*[A-Za-z0-9])?',
   settings: {
     // https://learn.microsoft.com/azure/event-hubs/apache-kafka-configurations
