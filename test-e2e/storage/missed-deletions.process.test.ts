@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { MIRRORS_TOPIC } from '../../packages/cluster/metadata/src/index.ts';
 import { type Logger, utf8Decode } from '../../packages/foundation/base/src/index.ts';
 import { type Client, createClient, string } from '../../packages/libraries/client/src/index.ts';
+import { ScheduleLog } from '../../packages/libraries/client/src/jobs/schedules/schedule-log.ts';
 import { TopicStore } from '../../packages/libraries/client/src/parts.ts';
-import { ScheduleLog } from '../../packages/libraries/client/src/schedules/schedule-log.ts';
 import {
   type Application,
   applicationProgress,

@@ -7,53 +7,29 @@ import {
   warnOfUnknownOptions,
 } from '@moldau/base';
 import { Admin } from './admin/admin.ts';
-import type { AdminOptions } from './admin/admin-options.ts';
-import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/ensure-topic.ts';
-import { warnOfDifferences } from './admin/topic-differences.ts';
-import { CLOSE_OPTIONS } from './call-options.ts';
-import { checkObject, checkText } from './checks.ts';
-import { parseBootstrap } from './cluster/bootstrap.ts';
-import { BrokerCalls } from './cluster/broker-calls.ts';
-import type { ClientParts } from './cluster/client-parts.ts';
-import { ClusterMetadata } from './cluster/cluster-metadata.ts';
-import { Connections } from './cluster/connections.ts';
-import { Standby } from './cluster/standby.ts';
-import { type Failover, type StandbyOptions, standbyAddresses } from './cluster/standby-options.ts';
-import { checkTopicName } from './cluster/topic-name.ts';
-import { Consumer } from './consumer/consumer.ts';
-import type { ConsumerOptions } from './consumer/consumer-options.ts';
-import { typedFields } from './consumer/typed-fields.ts';
-import { MoldauError } from './errors.ts';
-import { kafkaPorts } from './kafka/kafka-ports.ts';
-import { KafkaRpc } from './kafka/kafka-rpc.ts';
-import { Outbox, type OutboxOptions } from './outbox/outbox.ts';
-import { outboxTable } from './outbox/outbox-table.ts';
-import { registerParts } from './parts-of.ts';
-import type { ClientPorts, LibraryPorts } from './ports.ts';
-import { Producer } from './producer/producer.ts';
-import type { ProducerOptions } from './producer/producer-options.ts';
-import { StartingWorkers } from './producer/starting-workers.ts';
-import { checkOptionNames, type DeclaredQueue, isDeclaredQueue } from './queue/declared-queue.ts';
-import { Queue } from './queue/queue.ts';
-import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './queue/queue-options.ts';
-import { ensureQueue, type QueueParts, QueueSetup, withoutQueues } from './queue/queue-setup.ts';
-import { Schedules, type SchedulesContext } from './queue/schedules.ts';
-import { ReportSender } from './reports/report-sender.ts';
-import type { Reporter, ReportSource } from './reports/report-types.ts';
-import { ScheduleStore } from './schedules/schedule-store.ts';
-import { SchedulerElection } from './schedules/scheduler-election.ts';
-import { Credentials } from './security/credentials.ts';
-import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
-import { registeredCodecs } from './typed/registered-codecs.ts';
-import { Registrations } from './typed/registrations.ts';
-import {
-  type ByTopic,
-  type DeclaredTopic,
-  isDeclaredTopic,
-  type KeyOf,
-  type ValueOf,
-  warnOfDefinition,
-} from './typed/typed-topic.ts';
+import type { AdminOptions } from './admin/calls/admin-options.ts';
+import { ReportSender } from './admin/reports/report-sender.ts';
+import type { Reporter, ReportSource } from './admin/reports/report-types.ts';
+import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/setup/ensure-topic.ts';
+import { warnOfDifferences } from './admin/setup/topic-differences.ts';
+import { CLOSE_OPTIONS } from './core/base/call-options.ts';
+import { checkObject, checkText } from './core/base/checks.ts';
+import { MoldauError } from './core/base/errors.ts';
+import { checkTopicName } from './core/base/topic-name.ts';
+import { abortable, throwIfAborted } from './core/base/waiting.ts';
+import { parseBootstrap } from './core/cluster/bootstrap.ts';
+import { BrokerCalls } from './core/cluster/broker-calls.ts';
+import type { ClientParts } from './core/cluster/client-parts.ts';
+import { ClusterMetadata } from './core/cluster/cluster-metadata.ts';
+import { Connections } from './core/cluster/connections.ts';
+import { registerParts } from './core/cluster/parts-of.ts';
+import { Credentials } from './core/cluster/security/credentials.ts';
+import { type ClientSecurity, checkSecurity } from './core/cluster/security/security-options.ts';
+import { Standby } from './core/cluster/standby.ts';
+import { type Failover, type StandbyOptions, standbyAddresses } from './core/cluster/standby-options.ts';
+import { Consumer } from './core/consumer/consumer.ts';
+import type { ConsumerOptions } from './core/consumer/consumer-options.ts';
+import { typedFields } from './core/consumer/typed-fields.ts';
 import {
   checkNoCodecs,
   hasTypedTopics,
@@ -63,10 +39,34 @@ import {
   type TypedOptions,
   type TypedWorkerOptions,
   withNames,
-} from './typed-options.ts';
-import { abortable, throwIfAborted } from './waiting.ts';
-import { Worker } from './worker/worker.ts';
-import type { Job, RunningJob, WorkerOptions } from './worker/worker-options.ts';
+} from './core/consumer/typed-options.ts';
+import { kafkaPorts } from './core/kafka/connection/kafka-ports.ts';
+import { KafkaRpc } from './core/kafka/kafka-rpc.ts';
+import type { ClientPorts, LibraryPorts } from './core/ports/ports.ts';
+import { Producer } from './core/producer/producer.ts';
+import type { ProducerOptions } from './core/producer/producer-options.ts';
+import { StartingWorkers } from './core/producer/starting-workers.ts';
+import { registeredCodecs } from './core/typed/registered-codecs.ts';
+import { Registrations } from './core/typed/registrations.ts';
+import {
+  type ByTopic,
+  type DeclaredTopic,
+  isDeclaredTopic,
+  type KeyOf,
+  type ValueOf,
+  warnOfDefinition,
+} from './core/typed/typed-topic.ts';
+import { Outbox, type OutboxOptions } from './jobs/outbox/outbox.ts';
+import { outboxTable } from './jobs/outbox/outbox-table.ts';
+import { checkOptionNames, type DeclaredQueue, isDeclaredQueue } from './jobs/queue/declared-queue.ts';
+import { Queue } from './jobs/queue/queue.ts';
+import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './jobs/queue/queue-options.ts';
+import { ensureQueue, type QueueParts, QueueSetup, withoutQueues } from './jobs/queue/queue-setup.ts';
+import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
+import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
+import { SchedulerElection } from './jobs/schedules/scheduler-election.ts';
+import { Worker } from './jobs/worker/worker.ts';
+import type { Job, RunningJob, WorkerOptions } from './jobs/worker/worker-options.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
   /**

@@ -22,15 +22,15 @@ import {
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { ERROR_CODES, RegistryClient, type RegistryClientOptions, RegistryError } from '@moldau/registry-client';
-import { checkObject } from './checks.ts';
 import { CLIENT_ID_DEFAULT, CLIENT_OPTIONS, Client, type ClientOptions } from './client.ts';
-import { parseBootstrap } from './cluster/bootstrap.ts';
-import { type ClientErrorCode, MoldauError } from './errors.ts';
-import type { JobTime, SchemaRegistry } from './ports.ts';
-import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
-import { checkOpenTelemetry, withOpenTelemetry } from './tracing/open-telemetry.ts';
-import type { OpenTelemetryApi } from './tracing/open-telemetry-api.ts';
-import type { Tracing } from './tracing/tracing.ts';
+import { checkObject } from './core/base/checks.ts';
+import { type ClientErrorCode, MoldauError } from './core/base/errors.ts';
+import { parseBootstrap } from './core/cluster/bootstrap.ts';
+import { type ClientSecurity, checkSecurity } from './core/cluster/security/security-options.ts';
+import { checkOpenTelemetry, withOpenTelemetry } from './core/ports/open-telemetry.ts';
+import type { OpenTelemetryApi } from './core/ports/open-telemetry-api.ts';
+import type { JobTime, SchemaRegistry } from './core/ports/ports.ts';
+import type { Tracing } from './core/ports/tracing.ts';
 
 export interface NodeClientOptions extends ClientOptions, ClientSecurity {
   /** Default: warnings and errors on standard error, as text in a terminal and as JSON lines elsewhere. */

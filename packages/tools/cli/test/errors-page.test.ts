@@ -19,7 +19,7 @@ test('errors page: it lists the exit codes of the command line', () => {
 });
 
 test('errors page: it has the codes of brokers, the client, the command line and the registry, and no others', () => {
-  const ofClient = matches(sources('libraries/client/src/errors.ts'), /^ {2}\| '([A-Z_]+)'/gm);
+  const ofClient = matches(sources('libraries/client/src/core/base/errors.ts'), /^ {2}\| '([A-Z_]+)'/gm);
   const commands = sources('tools/cli/src/**/*.ts') + sources('*/admin-plans/src/**/*.ts');
   // As the argument of an error, as a field, or in the table of a Connect worker's statuses.
   const ofCommands = matches(commands, /(?:Error\(\s*|\bcode: |\d{3}: \[)'([A-Z_]+)'/g);

@@ -2,22 +2,51 @@
 // the requests and responses, one subject each.
 
 import { type KnownOptions, type OptionName, present, type SeriesFilter, type SeriesSet } from '@moldau/base';
-import { CALL_OPTIONS } from '../call-options.ts';
-import { checkList, checkNumber, checkObject, checkPartition, checkPartitions, checkText } from '../checks.ts';
-import type { ClientParts } from '../cluster/client-parts.ts';
-import { describedMetadata } from '../cluster/described-metadata.ts';
-import type { Isolation } from '../cluster/isolation.ts';
-import { checkTopicNames } from '../cluster/topic-name.ts';
-import type { CommittedOffset } from '../coordinator/committed-offset.ts';
-import { Coordinator } from '../coordinator/coordinator.ts';
-import { fetchCommitted } from '../coordinator/group-offsets.ts';
-import { MoldauError } from '../errors.ts';
-import type { PartitionName } from '../partition-name.ts';
-import type { ReportList } from '../reports/report-types.ts';
-import { checkAccess, createAcls, deleteAcls, describeAcls } from './acl-admin.ts';
-import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
-import { askMetadata } from './admin-calls.ts';
-import { JOB_FILTER_OPTIONS, PROBLEM_OPTIONS, SERIES_OPTIONS } from './admin-option-names.ts';
+import { CALL_OPTIONS } from '../core/base/call-options.ts';
+import {
+  checkList,
+  checkNumber,
+  checkObject,
+  checkPartition,
+  checkPartitions,
+  checkText,
+} from '../core/base/checks.ts';
+import { MoldauError } from '../core/base/errors.ts';
+import type { PartitionName } from '../core/base/partition-name.ts';
+import { checkTopicNames } from '../core/base/topic-name.ts';
+import type { ClientParts } from '../core/cluster/client-parts.ts';
+import type { CommittedOffset } from '../core/cluster/coordinator/committed-offset.ts';
+import { Coordinator } from '../core/cluster/coordinator/coordinator.ts';
+import { fetchCommitted } from '../core/cluster/coordinator/group-offsets.ts';
+import { describedMetadata } from '../core/cluster/described-metadata.ts';
+import type { Isolation } from '../core/cluster/isolation.ts';
+import {
+  createBackup,
+  describeRestore,
+  forkTopic,
+  listBackups,
+  listDeletedTopics,
+  purgeDeletedTopic,
+  restoreBackup,
+  retireStore,
+  undeleteTopic,
+  verifyBackup,
+} from './backups/backup-admin.ts';
+import type {
+  BackupVerification,
+  DeletedTopic,
+  ForkSpec,
+  MadeTopic,
+  PointChoice,
+  RestoreDescription,
+  RestorePoint,
+  RestoreSpec,
+  StoreDescription,
+  UndeleteSpec,
+} from './backups/backup-types.ts';
+import { adoptPartitions, resetStorage } from './backups/storage-admin.ts';
+import { askMetadata } from './calls/admin-calls.ts';
+import { JOB_FILTER_OPTIONS, PROBLEM_OPTIONS, SERIES_OPTIONS } from './calls/admin-option-names.ts';
 import {
   type AdminOptions,
   CHANGE_OPTIONS,
@@ -29,7 +58,7 @@ import {
   LIST_OPTIONS,
   type ListOptions,
   warnOfUnknown,
-} from './admin-options.ts';
+} from './calls/admin-options.ts';
 import type {
   ClusterDescription,
   ConfigAlteration,
@@ -52,31 +81,8 @@ import type {
   StopAnswer,
   TopicDescription,
   VoterIdentity,
-} from './admin-types.ts';
-import {
-  createBackup,
-  describeRestore,
-  forkTopic,
-  listBackups,
-  listDeletedTopics,
-  purgeDeletedTopic,
-  restoreBackup,
-  retireStore,
-  undeleteTopic,
-  verifyBackup,
-} from './backup-admin.ts';
-import type {
-  BackupVerification,
-  DeletedTopic,
-  ForkSpec,
-  MadeTopic,
-  PointChoice,
-  RestoreDescription,
-  RestorePoint,
-  RestoreSpec,
-  StoreDescription,
-  UndeleteSpec,
-} from './backup-types.ts';
+} from './calls/admin-types.ts';
+import type { ListingOptions } from './calls/list-everywhere.ts';
 import {
   addVoter,
   describeCluster,
@@ -86,48 +92,55 @@ import {
   removeVoter,
   unregisterBroker,
   updateFeatures,
-} from './cluster-admin.ts';
-import { alterConfigs, describeConfigs } from './config-admin.ts';
-import { alterGroupOffsets, deleteGroup, deleteGroupOffsets, findGroup, listGroups } from './group-admin.ts';
-import { type LagOptions, withLags } from './group-lags.ts';
-import type { GroupDescription, GroupDescriptions, GroupListing, GroupOffset } from './group-types.ts';
-import { alterJob, listJobs } from './job-admin.ts';
-import type { JobChange, JobFilter, JobName, JobPage } from './job-types.ts';
-import type { ListingOptions } from './list-everywhere.ts';
+} from './cluster/cluster-admin.ts';
+import { alterConfigs, describeConfigs } from './cluster/config-admin.ts';
 import {
   alterReplicaLogDirs,
   describeLogDirs,
   describeReplicaLogDirs,
   describeReplicaSizes,
   replaceLogDir,
-} from './log-dir-admin.ts';
-import { describeGroups } from './many-groups.ts';
-import { deleteRecordsBefore, listPartitionOffsets } from './offset-admin.ts';
-import { abortOrphanedTransaction, describeOpenTransactions } from './open-transactions.ts';
-import { diagnose } from './problem-admin.ts';
-import type { ClusterProblem, Diagnosis, ProblemFilter } from './problem-types.ts';
-import { describeQueues } from './queue-admin.ts';
-import { setPaused } from './queue-pause.ts';
-import type { QueueDescription } from './queue-types.ts';
-import { alterQuotas, describeQuotas } from './quota-admin.ts';
-import type { QuotaAlteration, QuotaDescription, QuotaEntity } from './quota-types.ts';
-import { alterPartitionReassignments, electLeaders, listPartitionReassignments } from './replica-admin.ts';
+} from './cluster/log-dir-admin.ts';
+import { alterGroupOffsets, deleteGroup, deleteGroupOffsets, findGroup, listGroups } from './groups/group-admin.ts';
+import { type LagOptions, withLags } from './groups/group-lags.ts';
+import type { GroupDescription, GroupDescriptions, GroupListing, GroupOffset } from './groups/group-types.ts';
+import { describeGroups } from './groups/many-groups.ts';
+import { diagnose } from './monitoring/problem-admin.ts';
+import type { ClusterProblem, Diagnosis, ProblemFilter } from './monitoring/problem-types.ts';
+import { describeSeries } from './monitoring/series-admin.ts';
+import { describeEvents } from './monitoring/timeline-admin.ts';
+import type { EventFilter, EventPage } from './monitoring/timeline-types.ts';
+import { describeStorage, describeTopicUsage, describeTraffic } from './monitoring/usage-admin.ts';
+import type { ClusterTraffic, StorageDescription, TopicUsage } from './monitoring/usage-types.ts';
+import { alterJob, listJobs } from './queues/job-admin.ts';
+import type { JobChange, JobFilter, JobName, JobPage } from './queues/job-types.ts';
+import { describeQueues } from './queues/queue-admin.ts';
+import { setPaused } from './queues/queue-pause.ts';
+import type { QueueDescription } from './queues/queue-types.ts';
 import { type CompareOptions, compareReplicas } from './replicas/compare-replicas.ts';
 import type { ReplicaComparison } from './replicas/comparison-types.ts';
 import { type RepairOptions, type ReplicaRepair, repairReplica } from './replicas/repair-replica.ts';
-import { describeReports } from './report-admin.ts';
-import { describeSeries } from './series-admin.ts';
-import { adoptPartitions, resetStorage } from './storage-admin.ts';
-import { alterTeams, describeTeams, type TeamMembership, type TeamsDescription } from './team-admin.ts';
-import { describeEvents } from './timeline-admin.ts';
-import type { EventFilter, EventPage } from './timeline-types.ts';
-import { createPartitions, createTopics, deleteTopics, describeTopics, listTopics } from './topic-admin.ts';
-import { abortTransaction, describeTransaction, listTransactions } from './transaction-admin.ts';
-import type { OpenTransaction, TransactionDescription, TransactionListing } from './transaction-types.ts';
-import { describeStorage, describeTopicUsage, describeTraffic } from './usage-admin.ts';
-import type { ClusterTraffic, StorageDescription, TopicUsage } from './usage-types.ts';
-import { deleteUsers, describeUsers, type NewPassword, setPassword, type UserDescription } from './user-admin.ts';
-import { describeWritability, type Writability } from './writability.ts';
+import { alterPartitionReassignments, electLeaders, listPartitionReassignments } from './replicas/replica-admin.ts';
+import { describeReports } from './reports/report-admin.ts';
+import type { ReportList } from './reports/report-types.ts';
+import { checkAccess, createAcls, deleteAcls, describeAcls } from './security/acl-admin.ts';
+import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './security/acl-types.ts';
+import { alterQuotas, describeQuotas } from './security/quota-admin.ts';
+import type { QuotaAlteration, QuotaDescription, QuotaEntity } from './security/quota-types.ts';
+import { alterTeams, describeTeams, type TeamMembership, type TeamsDescription } from './security/team-admin.ts';
+import {
+  deleteUsers,
+  describeUsers,
+  type NewPassword,
+  setPassword,
+  type UserDescription,
+} from './security/user-admin.ts';
+import { deleteRecordsBefore, listPartitionOffsets } from './topics/offset-admin.ts';
+import { createPartitions, createTopics, deleteTopics, describeTopics, listTopics } from './topics/topic-admin.ts';
+import { describeWritability, type Writability } from './topics/writability.ts';
+import { abortOrphanedTransaction, describeOpenTransactions } from './transactions/open-transactions.ts';
+import { abortTransaction, describeTransaction, listTransactions } from './transactions/transaction-admin.ts';
+import type { OpenTransaction, TransactionDescription, TransactionListing } from './transactions/transaction-types.ts';
 
 /**
  * Describes and changes the cluster. A change resolves when it is committed and visible to later calls of this client.

@@ -869,7 +869,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'progress-outside-its-transaction': [
     {
-      file: 'libraries/client/src/schedules/scheduler.ts',
+      file: 'libraries/client/src/jobs/schedules/scheduler.ts',
       find: 'transaction.send(scheduleTopic, record)',
       replace: '(this.plain ??= this.#client.producer()).send(scheduleTopic, record)',
     },
@@ -897,7 +897,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'timed-out-job-is-accepted': [
     {
-      file: 'libraries/client/src/worker/attempt.ts',
+      file: 'libraries/client/src/jobs/worker/attempt.ts',
       find: 'if (late !== undefined) throw late;',
       replace: '',
     },

@@ -1,10 +1,10 @@
 import { ReplicaApiService, type ReplicaSummary, SummarizeReplicaRequest } from '@moldau/proto';
-import type { ClientParts } from '../../cluster/client-parts.ts';
-import { MoldauError } from '../../errors.ts';
-import type { PartitionName } from '../../partition-name.ts';
-import { throwIfAborted } from '../../waiting.ts';
-import type { AdminOptions } from '../admin-options.ts';
-import type { TopicDescription } from '../admin-types.ts';
+import { MoldauError } from '../../core/base/errors.ts';
+import type { PartitionName } from '../../core/base/partition-name.ts';
+import { throwIfAborted } from '../../core/base/waiting.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import type { AdminOptions } from '../calls/admin-options.ts';
+import type { TopicDescription } from '../calls/admin-types.ts';
 import { type ComparedReplica, compareBucket } from './compare-bucket.ts';
 import type { ReplicaComparison } from './comparison-types.ts';
 import { type LocatedPartition, locatePartition } from './replica-calls.ts';

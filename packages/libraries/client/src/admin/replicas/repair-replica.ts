@@ -1,9 +1,9 @@
 import { ReplicaApiService } from '@moldau/proto';
-import { checkPartition } from '../../checks.ts';
-import type { ClientParts } from '../../cluster/client-parts.ts';
-import { MoldauError } from '../../errors.ts';
-import { delay } from '../../waiting.ts';
-import { type ChangeOptions, callOptions } from '../admin-options.ts';
+import { checkPartition } from '../../core/base/checks.ts';
+import { MoldauError } from '../../core/base/errors.ts';
+import { delay } from '../../core/base/waiting.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import { type ChangeOptions, callOptions } from '../calls/admin-options.ts';
 import { locatePartition } from './replica-calls.ts';
 
 /** A replica that is to be replaced with a copy of another one. */

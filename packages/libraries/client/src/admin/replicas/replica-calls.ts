@@ -1,15 +1,15 @@
 /** Calls to the brokers of one partition's replicas. */
 import type { UnaryMethod } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
-import { checkPartitions } from '../../checks.ts';
-import type { ClientParts } from '../../cluster/client-parts.ts';
-import { errorFromCall, MoldauError } from '../../errors.ts';
-import type { PartitionName } from '../../partition-name.ts';
-import { backoffMs, delay, throwIfAborted } from '../../waiting.ts';
-import { type AdminOptions, callOptions } from '../admin-options.ts';
-import type { PartitionDescription, TopicDescription } from '../admin-types.ts';
-import { describeCluster } from '../cluster-admin.ts';
-import { describeTopics } from '../topic-admin.ts';
+import { checkPartitions } from '../../core/base/checks.ts';
+import { errorFromCall, MoldauError } from '../../core/base/errors.ts';
+import type { PartitionName } from '../../core/base/partition-name.ts';
+import { backoffMs, delay, throwIfAborted } from '../../core/base/waiting.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import { type AdminOptions, callOptions } from '../calls/admin-options.ts';
+import type { PartitionDescription, TopicDescription } from '../calls/admin-types.ts';
+import { describeCluster } from '../cluster/cluster-admin.ts';
+import { describeTopics } from '../topics/topic-admin.ts';
 
 /** A partition as the metadata has it at one moment. */
 export interface LocatedPartition extends PartitionDescription {

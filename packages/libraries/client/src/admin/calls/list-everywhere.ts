@@ -1,0 +1,123 @@
+/**
+ * Groups, queues and transactions are spread over the partitions of an internal topic, and each broker lists those that it
+ * coordinates. Answers of all running brokers do not make a whole list: while a partition has no leader, or its new leader
+ * has not heard of it, nobody lists it. So a list is whole only if the answers cover every partition.
+ */
+import { errorCodeFromNumber, NO_ERROR, type RpcChannel } from '@moldau/base';
+import type { BrokerInfo, Coverage, MetadataResponse } from '@moldau/proto';
+import { errorFromCall, MoldauError } from '../../core/base/errors.ts';
+import { backoffMs, delay, throwIfAborted } from '../../core/base/waiting.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import type { CoordinatorOptions } from '../../core/cluster/coordinator/coordinator.ts';
+
+export const LIST_ATTEMPT_TIMEOUT_MS = 5_000;
+
+type ListName = 'groups' | 'transactions' | 'queues';
+
+const LISTS = {
+  groups: { topic: '__consumer_offsets', attemptMs: LIST_ATTEMPT_TIMEOUT_MS },
+  transactions: { topic: '__transaction_state', attemptMs: LIST_ATTEMPT_TIMEOUT_MS },
+  // A broker answers within about 5 s, with the counts that it has by then.
+  queues: { topic: '__share_group_state', attemptMs: 8_000 },
+} as const;
+
+export interface ListingOptions extends CoordinatorOptions {
+  /** Returns the brokers, and these topics. */
+  readonly metadataOf: (topics: readonly string[] | 'all') => Promise<MetadataResponse>;
+  /** Gets the reason why a part is missing. It may throw it. */
+  readonly onPartial: (error: MoldauError) => void;
+}
+
+interface Listed {
+  readonly errorCode: number;
+  readonly coverage: Coverage | undefined;
+}
+
+export interface Answer<Response> {
+  readonly broker: BrokerInfo;
+  readonly response: Response;
+}
+
+/**
+ * Returns the answers of the brokers. It asks all again until the list is whole or the time is over. Two brokers may name the
+ * same item while it moves between them.
+ *
+ * @throws MoldauError
+ */
+export async function listEverywhere<Response extends Listed>(
+  { ports: { clock, timers, random }, connections }: ClientParts,
+  what: ListName,
+  ask: (channel: RpcChannel, limits: Parameters<RpcChannel['call']>[2]) => Promise<Response>,
+  options: ListingOptions,
+): Promise<{ readonly answers: readonly Answer<Response>[]; readonly isWhole: boolean }> {
+  const { signal, timeoutMs } = options;
+  const deadlineMs = clock.nowMs() + timeoutMs;
+  const limits = { timeoutMs: Math.min(timeoutMs, LISTS[what].attemptMs), ...(signal && { signal }) };
+  for (let attempts = 1; ; attempts++) {
+    const failures: MoldauError[] = [];
+    const answerOf = async (broker: BrokerInfo): Promise<Answer<Response>[]> => {
+      try {
+        const response = await ask(connections.channel(broker.grpcAddress), limits);
+        if (response.errorCode !== NO_ERROR) {
+          const code = errorCodeFromNumber(response.errorCode);
+          failures.push(
+            new MoldauError(code, `broker ${broker.brokerId} has not loaded all its ${what} yet (${code})`),
+          );
+        }
+        return [{ broker, response }];
+      } catch (error) {
+        throwIfAborted(signal);
+        const cause = errorFromCall(error);
+        if (!(cause instanceof MoldauError && cause.retriable)) throw cause;
+        failures.push(
+          new MoldauError(cause.code, `broker ${broker.brokerId} does not list its ${what}: ${cause.message}`, {
+            cause,
+          }),
+        );
+        return [];
+      }
+    };
+    const { brokers } = await options.metadataOf([]);
+    const answers = (await Promise.all(brokers.filter(({ fenced }) => !fenced).map(answerOf))).flat();
+    const failure = failures[0] ?? (await uncovered(what, answers, options));
+    if (failure === undefined) return { answers, isWhole: true };
+    const waitMs = backoffMs(random, attempts);
+    if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) {
+      options.onPartial(failure);
+      return { answers, isWhole: false };
+    }
+    await delay(timers, waitMs, signal);
+  }
+}
+
+/** Kafka and older brokers do not tell what they cover. They are taken to cover what they lead, if the caller may see that. */
+async function uncovered(
+  what: ListName,
+  answers: readonly Answer<Listed>[],
+  { metadataOf }: ListingOptions,
+): Promise<MoldauError | undefined> {
+  if (answers.length === 0)
+    return new MoldauError('COORDINATOR_NOT_AVAILABLE', `no broker is in service to list the ${what}`);
+  const { topic } = LISTS[what];
+  const isTold = answers.every(({ response }) => response.coverage !== undefined);
+  const all = isTold ? [] : ((await metadataOf([topic])).topics[0]?.partitions ?? []);
+  if (!isTold && all.length === 0) return undefined;
+  const covered = new Set(
+    answers.flatMap(
+      ({ broker, response }) =>
+        response.coverage?.partitions ??
+        all.flatMap(({ leaderId, partition }) => (leaderId === broker.brokerId ? partition : [])),
+    ),
+  );
+  const count = Math.max(all.length, ...answers.map(({ response }) => response.coverage?.partitionCount ?? 0));
+  if (covered.size >= count) return undefined;
+  const message = `no broker answers for ${count - covered.size} of the ${count} partitions that store the ${what} (${topic})`;
+  return new MoldauError('COORDINATOR_NOT_AVAILABLE', message);
+}
+
+/** Returns one item for each name, sorted. */
+export function onceEach<Item>(items: readonly Item[], nameOf: (item: Item) => string): Item[] {
+  return [...new Map(items.map((item) => [nameOf(item), item])).values()].sort((left, right) =>
+    nameOf(left) < nameOf(right) ? -1 : 1,
+  );
+}

@@ -1,0 +1,119 @@
+/** The admin's calls for the cluster as a whole: its brokers, its controllers and its feature levels. */
+
+import type { UnaryMethod } from '@moldau/base';
+import { ApiService, type QuorumReplica } from '@moldau/proto';
+import { checkPartition } from '../../core/base/checks.ts';
+import { errorFromCall, MoldauError } from '../../core/base/errors.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import { clusterMetadata } from '../../core/cluster/described-metadata.ts';
+import { askAnyBroker, askMetadata, changeCluster } from '../calls/admin-calls.ts';
+import { type AdminOptions, type ChangeOptions, callOptions } from '../calls/admin-options.ts';
+import type {
+  ClusterDescription,
+  FeaturesDescription,
+  QuorumDescription,
+  QuorumMember,
+  StopAnswer,
+  VoterIdentity,
+} from '../calls/admin-types.ts';
+import { askUpgradedBroker } from '../calls/upgraded-broker.ts';
+import { askMayStop, waitUntilMayStop } from './may-stop.ts';
+
+export async function describeCluster(source: ClientParts, options: AdminOptions): Promise<ClusterDescription> {
+  const { clusterId, controllerId, brokers, restoreId, lacksTransactions } = await askMetadata(
+    source,
+    { topics: [], brokersOnly: true },
+    options,
+    clusterMetadata,
+  );
+  return {
+    clusterId,
+    controllerId,
+    ...(restoreId !== '' && { restoreId }),
+    ...(lacksTransactions && { lacksTransactions }),
+    brokers: [...brokers].sort((left, right) => left.brokerId - right.brokerId),
+  };
+}
+
+/** Sends a request to this broker, once. */
+export async function askBroker<Request, Response>(
+  source: ClientParts,
+  brokerId: number,
+  method: UnaryMethod<Request, Response>,
+  request: Request,
+  options: AdminOptions,
+): Promise<Response> {
+  const { brokers } = await describeCluster(source, callOptions(options));
+  const broker = brokers.find((each) => each.brokerId === brokerId);
+  if (broker === undefined) throw new MoldauError('INVALID_ARGUMENT', `there is no broker ${brokerId}`);
+  const { timeoutMs, signal } = callOptions(options);
+  try {
+    const limits = { timeoutMs, ...(signal && { signal }) };
+    return await source.connections.channel(broker.grpcAddress).call(method, request, limits);
+  } catch (error) {
+    throw errorFromCall(error);
+  }
+}
+
+export async function unregisterBroker(source: ClientParts, brokerId: number, options: AdminOptions): Promise<void> {
+  checkPartition('brokerId', brokerId);
+  await changeCluster(source, ApiService.unregisterBroker, { brokerId, onlyIfEmpty: true }, options);
+}
+
+export async function mayStop(
+  source: ClientParts,
+  nodeId: number,
+  options: ChangeOptions & { readonly wait?: boolean | undefined },
+): Promise<StopAnswer> {
+  checkPartition('nodeId', nodeId);
+  const ask = options.wait === true ? waitUntilMayStop : askMayStop;
+  return await ask(source, { nodeId, validateOnly: options.validateOnly ?? false }, callOptions(options));
+}
+
+export async function describeQuorum(source: ClientParts, options: AdminOptions): Promise<QuorumDescription> {
+  const found = await askAnyBroker(source, ApiService.describeQuorum, {}, options);
+  const { clusterId, leaderId, epoch } = found;
+  return {
+    clusterId,
+    leaderId,
+    epoch,
+    commitOffset: BigInt(found.commitOffset),
+    voters: found.voters.map(memberOf),
+    observers: found.observers.map(memberOf),
+  };
+}
+
+export async function addVoter(
+  source: ClientParts,
+  voter: VoterIdentity & { readonly address: string },
+  options: AdminOptions,
+): Promise<void> {
+  await askAnyBroker(source, ApiService.addVoter, voter, options);
+}
+
+export async function removeVoter(source: ClientParts, voter: VoterIdentity, options: AdminOptions): Promise<void> {
+  await askAnyBroker(source, ApiService.removeVoter, voter, options);
+}
+
+export async function describeFeatures(source: ClientParts, options: AdminOptions): Promise<FeaturesDescription> {
+  const question = { method: ApiService.describeFeatures, request: {}, what: 'which levels the nodes support' };
+  return await askUpgradedBroker(source, question, callOptions(options));
+}
+
+export async function updateFeatures(
+  source: ClientParts,
+  name: string,
+  level: number,
+  options: ChangeOptions,
+): Promise<void> {
+  await changeCluster(
+    source,
+    ApiService.updateFeatures,
+    { name, level, validateOnly: options.validateOnly ?? false },
+    options,
+  );
+}
+
+function memberOf({ nodeId, directoryId, address, logEndOffset, lastContactMs }: QuorumReplica): QuorumMember {
+  return { nodeId, directoryId, address, logEndOffset: BigInt(logEndOffset), lastContactMs };
+}

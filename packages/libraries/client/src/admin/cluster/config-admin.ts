@@ -1,0 +1,61 @@
+/** The admin's calls for configs. */
+
+import { ApiService } from '@moldau/proto';
+import { checkList } from '../../core/base/checks.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import { askAnyBroker, changeCluster, QUICK_ATTEMPT_MS } from '../calls/admin-calls.ts';
+import type { AdminOptions, ChangeOptions, ForceOptions } from '../calls/admin-options.ts';
+import type { ConfigAlteration, ConfigDescription, ConfigTarget } from '../calls/admin-types.ts';
+import { throwRejected } from '../calls/item-outcomes.ts';
+import { askBroker } from './cluster-admin.ts';
+
+export async function describeConfigs(
+  source: ClientParts,
+  targets: readonly ConfigTarget[],
+  options: AdminOptions & { readonly brokerId?: number | undefined },
+): Promise<readonly ConfigDescription[]> {
+  checkList('targets', targets);
+  const request = { resources: targets.map(({ type, name }) => ({ resourceType: type, resourceName: name })) };
+  const { resources } = await (options.brokerId === undefined
+    ? askAnyBroker(source, ApiService.describeConfigs, request, options, QUICK_ATTEMPT_MS)
+    : askBroker(source, options.brokerId, ApiService.describeConfigs, request, options));
+  throwRejected(
+    targets.map((target) => ({ name: nameOf(target), topic: topicOf(target) })),
+    resources.map((resource) => resource.outcome),
+  );
+  return targets.map((target, index) => ({ ...target, entries: resources[index]?.entries ?? [] }));
+}
+
+export async function alterConfigs(
+  source: ClientParts,
+  changes: readonly ConfigAlteration[],
+  options: ChangeOptions & ForceOptions,
+  listChange: 'unspecified' | 'append' = 'unspecified',
+): Promise<void> {
+  checkList('changes', changes);
+  const request = {
+    changes: changes.map(({ type, name, setting, value }) => ({
+      resourceType: type,
+      resourceName: name,
+      name: setting,
+      value,
+      listChange,
+    })),
+    resources: [],
+    validateOnly: options.validateOnly ?? false,
+    force: options.force === true,
+  };
+  const { outcomes } = await changeCluster(source, ApiService.alterConfigs, request, options);
+  throwRejected(
+    changes.map((change) => ({ name: `${nameOf(change)}: ${change.setting}`, topic: topicOf(change) })),
+    outcomes,
+  );
+}
+
+function nameOf({ type, name }: ConfigTarget): string {
+  return name === '' ? type : `${type} ${name}`;
+}
+
+function topicOf({ type, name }: ConfigTarget): string | undefined {
+  return type === 'topic' ? name : undefined;
+}

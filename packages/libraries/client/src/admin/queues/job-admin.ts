@@ -1,0 +1,134 @@
+/** The admin's calls for single jobs. The leaders of their partitions answer. */
+
+import { present, RpcError, randomUuid, requiredLevel, type UnaryMethod } from '@moldau/base';
+import {
+  type AlterJobResponse,
+  type ListJobsResponse,
+  ShareApiService,
+  type ListedJob as WireJob,
+} from '@moldau/proto';
+import { checkNumber, checkText } from '../../core/base/checks.ts';
+import { MoldauError } from '../../core/base/errors.ts';
+import type { CallOptions } from '../../core/cluster/broker-calls.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import { findJob, jobIdOf } from '../../core/cluster/job-ids.ts';
+import { askLeaders } from '../../core/cluster/leader-calls.ts';
+import { recordBytesMax } from '../../core/records/record.ts';
+import type { JobChange, JobFilter, JobName, JobPage, ListedJob } from './job-types.ts';
+
+const PAGE_JOBS = 100;
+/** A page ends at one of these limits. The last response may add half a second, and 1 MiB and a job. */
+const PAGE_JOBS_MAX = 1000;
+const PAGE_BYTES_MAX = 4 * 1024 * 1024;
+const PAGE_MS_MAX = 2000;
+
+/** If several jobs have the id, the first of these outcomes is that of the call. */
+const OUTCOMES = ['running', 'held', 'changed', 'finished'] as const;
+
+export async function listJobs(source: ClientParts, filter: JobFilter, options: CallOptions): Promise<JobPage> {
+  checkFilter(filter);
+  const { group: groupId, topic, state = 'unspecified', limit = PAGE_JOBS, after = '0:0' } = filter;
+  const { clock } = source.ports;
+  const endMs = clock.nowMs() + Math.min(PAGE_MS_MAX, options.timeoutMs / 2);
+  const remaining = countDown(source, options);
+  const { topicId, partitionCount } = await source.metadata.awaitTopic(topic, options);
+  let [partition = 0, fromOffset = 0] = after.split(':').map(Number);
+  const jobs: ListedJob[] = [];
+  let bytes = 0;
+  do {
+    const request = { groupId, topicId, partition, fromOffset, state, limit: limit - jobs.length } as const;
+    const response = await askLeader(source, topic, ShareApiService.listJobs, request, remaining());
+    for (const job of response.jobs.map((each) => jobOf(each, request.partition))) {
+      jobs.push(job);
+      bytes += recordBytesMax(job);
+    }
+    fromOffset = response.nextOffset ?? 0;
+    if (response.nextOffset === undefined && ++partition >= partitionCount) return { jobs, next: undefined };
+  } while (jobs.length < limit && bytes < PAGE_BYTES_MAX && clock.nowMs() < endMs);
+  return { jobs, next: `${partition}:${fromOffset}` };
+}
+
+/** Changes all jobs that have the id. */
+export async function alterJob(
+  source: ClientParts,
+  { group, topic, id }: JobName,
+  change: 'cancel' | 'run',
+  options: CallOptions,
+): Promise<JobChange> {
+  for (const [name, given] of Object.entries({ group, topic, id })) checkText(name, given);
+  const remaining = countDown(source, options);
+  const { topicId } = await source.metadata.awaitTopic(topic, options);
+  const requestId = randomUuid(source.ports.random);
+  const responses: AlterJobResponse[] = [];
+  for (const { partition, offset } of await findJob(source, { topic, group, id }, remaining())) {
+    const request = { groupId: group, topicId, partition, offset: Number(offset), change, requestId };
+    responses.push(await askLeader(source, topic, ShareApiService.alterJob, request, remaining()));
+  }
+  const outcome = OUTCOMES.find((each) => responses.some((response) => response.outcome === each)) ?? 'unknown';
+  return { outcome, mayHaveStarted: responses.some((each) => each.outcome === outcome && each.mayHaveStarted) };
+}
+
+/** Returns a function that gives the options with the time that is left. */
+function countDown({ ports: { clock } }: ClientParts, { timeoutMs, signal }: CallOptions): () => CallOptions {
+  const deadlineMs = clock.nowMs() + timeoutMs;
+  return () => ({ timeoutMs: Math.max(1, Math.ceil(deadlineMs - clock.nowMs())), signal });
+}
+
+async function askLeader<
+  Request extends { readonly partition: number },
+  Response extends ListJobsResponse | AlterJobResponse,
+>(
+  source: ClientParts,
+  topic: string,
+  method: UnaryMethod<Request, Response>,
+  request: NoInfer<Request>,
+  options: CallOptions,
+): Promise<Response> {
+  const query = { topic, partition: request.partition };
+  const responses = await askLeaders<typeof query, Response>(source, [query], {
+    ...options,
+    what: 'answers about jobs',
+    call: async (channel, _, timeoutMs) => [await channel.call(method, request, { timeoutMs }).catch(explainOldBroker)],
+  });
+  return present(responses.get(query), 'a response to each query');
+}
+
+function explainOldBroker(cause: unknown): never {
+  if (!(cause instanceof RpcError && cause.code === 'unimplemented')) throw cause;
+  const message = `the broker runs an older version; listing and changing jobs needs ${requiredLevel(17)}`;
+  throw new MoldauError('UNSUPPORTED_VERSION', message, { cause });
+}
+
+function jobOf(job: WireJob, partition: number): ListedJob {
+  const {
+    state,
+    timestampMs: timestamp,
+    deliveryCount: attempts,
+    dueMs,
+    isHeld,
+    valueBytes,
+    key = null,
+    value = null,
+  } = job;
+  if (state === 'unspecified')
+    throw new MoldauError(
+      'UNSUPPORTED_VERSION',
+      'a job has a state that this client does not know: upgrade the client',
+    );
+  const headers = job.headers.map((header) => ({ name: header.name, value: header.value ?? null }));
+  const record = { partition, offset: BigInt(job.offset), timestamp, key, value, headers };
+  return { id: jobIdOf(record), state, dueMs, attempts, isHeld, ...record, valueBytes };
+}
+
+function checkFilter({ group, topic, state, limit, after }: JobFilter): void {
+  const invalid = (message: string): MoldauError => new MoldauError('INVALID_ARGUMENT', message);
+  checkText('group', group);
+  checkText('topic', topic);
+  checkNumber('limit', limit);
+  if (limit !== undefined && (limit < 1 || limit > PAGE_JOBS_MAX))
+    throw invalid(`limit must be from 1 to ${PAGE_JOBS_MAX}, not ${limit}`);
+  if (state !== undefined && !['waiting', 'delayed', 'running'].includes(state))
+    throw invalid(`state must be waiting, delayed or running, not ${String(state)}`);
+  if (after !== undefined && !/^\d{1,9}:\d{1,15}$/.test(after))
+    throw invalid('after must be the field next of an earlier page');
+}

@@ -1,0 +1,134 @@
+/** The admin's calls for topics. */
+
+import { ApiService } from '@moldau/proto';
+import { checkList, checkNumber, checkObject, checkPartition } from '../../core/base/checks.ts';
+import { checkTopicNames } from '../../core/base/topic-name.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import type { describedMetadata } from '../../core/cluster/described-metadata.ts';
+import { askMetadata, changeCluster } from '../calls/admin-calls.ts';
+import { GROWTH_OPTIONS, NEW_TOPIC_OPTIONS } from '../calls/admin-option-names.ts';
+import { type AdminOptions, type ChangeOptions, warnOfUnknown } from '../calls/admin-options.ts';
+import type { CreatedTopicInfo, NewTopicSpec, PartitionGrowth, TopicDescription } from '../calls/admin-types.ts';
+import { isUnknownTopic, throwRejected } from '../calls/item-outcomes.ts';
+import { withinMutationQuota } from './mutation-quota.ts';
+
+export async function createTopics(
+  source: ClientParts,
+  topics: readonly NewTopicSpec[],
+  options: ChangeOptions,
+): Promise<readonly CreatedTopicInfo[]> {
+  checkList('topics', topics);
+  for (const topic of topics) warnOfUnknown(source, 'createTopics', topic, NEW_TOPIC_OPTIONS);
+  checkTopicNames(topics.map(({ name }) => name));
+  for (const [index, { partitions, replicationFactor, assignments, configs }] of topics.entries()) {
+    checkNumber(`topics[${index}].partitions`, partitions);
+    checkNumber(`topics[${index}].replicationFactor`, replicationFactor);
+    if (assignments !== undefined) checkList(`topics[${index}].assignments`, assignments);
+    if (configs !== undefined) checkObject(`topics[${index}].configs`, configs);
+  }
+  const request = {
+    topics: topics.map((topic) => ({
+      name: topic.name,
+      partitions: topic.assignments ? 0 : (topic.partitions ?? -1),
+      replicationFactor: topic.assignments ? 0 : (topic.replicationFactor ?? -1),
+      assignments: topic.assignments ?? [],
+      configs: new Map(Object.entries(topic.configs ?? {})),
+    })),
+    validateOnly: options.validateOnly ?? false,
+  };
+  const created = await withinMutationQuota(source, request.topics, options, {
+    change: async (rest, call) =>
+      (await changeCluster(source, ApiService.createTopics, { ...request, topics: rest }, call)).topics,
+    outcomeOf: ({ outcome }) => outcome,
+  });
+  throwRejected(
+    topics.map(({ name }) => ({ name, topic: name })),
+    created.map((topic) => topic.outcome),
+  );
+  return created.map(({ topicId, partitions, replicationFactor }, index) => ({
+    name: topics[index]?.name ?? '',
+    topicId,
+    partitions,
+    replicationFactor,
+  }));
+}
+
+export async function deleteTopics(
+  source: ClientParts,
+  names: readonly string[],
+  options: AdminOptions,
+): Promise<void> {
+  checkList('names', names);
+  checkTopicNames(names);
+  const outcomes = await withinMutationQuota(source, names, options, {
+    change: async (rest, call) =>
+      (await changeCluster(source, ApiService.deleteTopics, { names: rest, topicIds: [] }, call)).outcomes,
+    outcomeOf: (outcome) => outcome,
+  });
+  throwRejected(
+    names.map((name) => ({ name, topic: name })),
+    outcomes,
+  );
+  source.metadata.refreshSoon();
+}
+
+export async function createPartitions(
+  source: ClientParts,
+  topics: readonly PartitionGrowth[],
+  options: ChangeOptions,
+): Promise<void> {
+  checkList('topics', topics);
+  for (const topic of topics) warnOfUnknown(source, 'createPartitions', topic, GROWTH_OPTIONS);
+  checkTopicNames(topics.map(({ name }) => name));
+  for (const [index, { partitions }] of topics.entries()) checkPartition(`topics[${index}].partitions`, partitions);
+  const request = {
+    topics: topics.map((topic) => ({ ...topic, assignments: topic.assignments ?? [] })),
+    validateOnly: options.validateOnly ?? false,
+  };
+  const outcomes = await withinMutationQuota(source, request.topics, options, {
+    change: async (rest, call) =>
+      (await changeCluster(source, ApiService.createPartitions, { ...request, topics: rest }, call)).outcomes,
+    outcomeOf: (outcome) => outcome,
+  });
+  throwRejected(
+    topics.map(({ name }) => ({ name, topic: name })),
+    outcomes,
+  );
+  // The next record may then go to a new partition.
+  if (!request.validateOnly) await source.metadata.patiently(() => source.metadata.refresh(), options);
+}
+
+export async function listTopics(source: ClientParts, options: AdminOptions): Promise<readonly string[]> {
+  const { topics } = await askMetadata(source, { topics: [], brokersOnly: false }, options);
+  return topics.map((topic) => topic.name).sort();
+}
+
+export async function describeTopics(
+  source: ClientParts,
+  names: readonly string[],
+  options: AdminOptions,
+  method: typeof describedMetadata = ApiService.metadata,
+): Promise<readonly TopicDescription[]> {
+  checkList('names', names);
+  checkTopicNames(names);
+  const { topics, reassignmentsUnknown } = await askMetadata(
+    source,
+    { topics: names, brokersOnly: false },
+    options,
+    method,
+  );
+  throwRejected(
+    topics.map(({ name }) => ({ name, topic: name })),
+    topics.map(({ name, errorCode, message }) => ({
+      errorCode,
+      message: isUnknownTopic(errorCode) ? `topic ${name} does not exist: check its name` : message,
+    })),
+  );
+  return topics.map(({ name, topicId, partitions, minInsyncZones }) => ({
+    name,
+    topicId,
+    ...(minInsyncZones > 1 && { minInsyncZones }),
+    ...(reassignmentsUnknown && { reassignmentsUnknown }),
+    partitions: [...partitions].sort((left, right) => left.partition - right.partition),
+  }));
+}

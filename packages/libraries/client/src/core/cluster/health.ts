@@ -1,0 +1,43 @@
+import type { ClusterMetadata } from './cluster-metadata.ts';
+
+/**
+ * - `starting`: it does not read yet.
+ * - `running`: it reads, or waits for records.
+ * - `disconnected`: the cluster or a partition cannot be reached. It keeps trying.
+ * - `stalled`: a consumer has left its group, because the application took longer than `maxPollIntervalMs`.
+ * - `failed`: it has stopped with an error.
+ */
+export type HealthState = 'starting' | 'running' | 'disconnected' | 'stalled' | 'failed' | 'closed';
+
+/** The state of a consumer or a worker. It can be written as JSON. */
+export interface Health {
+  readonly state: HealthState;
+  /** For a readiness probe: whether it is `running`. */
+  readonly isReady: boolean;
+  /** For a liveness probe: false if waiting does not help, so when it is `stalled`, `failed` or `closed`. */
+  readonly isLive: boolean;
+  /** Why it is not running; empty if it is. */
+  readonly reason: string;
+}
+
+/** A subscription counts as working when it has lasted this long after a failed one. A rejection arrives earlier. */
+const PROBATION_MS = 1_000;
+
+export function health(state: HealthState, reason = ''): Health {
+  const isReady = state === 'running';
+  return { state, isReady, isLive: isReady || state === 'starting' || state === 'disconnected', reason };
+}
+
+/** Returns the health of a reader that has started. `unread` is a partition that it cannot read now. */
+export function connectionHealth(metadata: ClusterMetadata, unread: string | undefined): Health {
+  const reason = metadata.probe()?.message ?? (unread && `${unread} cannot be read at the moment`);
+  return reason === undefined ? health('running') : health('disconnected', reason);
+}
+
+/** Whether the subscriptions to a partition are failing. */
+export function isRetrying(
+  of: { readonly failedAttempts: number; readonly retryAtMs: number },
+  nowMs: number,
+): boolean {
+  return of.failedAttempts > 0 && nowMs < of.retryAtMs + PROBATION_MS;
+}

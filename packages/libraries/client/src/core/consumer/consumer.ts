@@ -1,0 +1,744 @@
+import { type AbortSignalLike, assert, present, warnOfUnknownOptions } from '@moldau/base';
+import type { BatchRecord, RecordData } from '@moldau/records';
+import { CALL_OPTIONS, CLOSE_OPTIONS, SIGNAL_OPTIONS } from '../base/call-options.ts';
+import { errorText, MoldauError } from '../base/errors.ts';
+import { type PartitionName, partitionKey } from '../base/partition-name.ts';
+import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { CommittedOffset, OffsetAndMetadata } from '../cluster/coordinator/committed-offset.ts';
+import { connectionHealth, type Health, health } from '../cluster/health.ts';
+import { checkIsolation, ISOLATION } from '../cluster/isolation.ts';
+import { tracedHandler } from '../ports/tracing.ts';
+import { codecOrBytes } from '../records/codec.ts';
+import { frameWarning } from '../records/frames.ts';
+import type { Message } from '../records/record.ts';
+import type { OffsetCommitter, OffsetTransaction, Transaction } from '../transactions/transaction.ts';
+import { AwaitedFields } from './awaited-fields.ts';
+import { warnOfConsumerOptions } from './consumer-option-names.ts';
+import { type ConsumerOptions, checkRack, type EndOffset, isOfGroup, PREFETCH_BYTES } from './consumer-options.ts';
+import { DeadLetters, type LetterClient } from './dead-letters.ts';
+import { runInTransactions } from './exactly-once.ts';
+import { Fetcher } from './fetch/fetcher.ts';
+import type { OnUnreadable, PartitionReader } from './fetch/partition-reader.ts';
+import { type HandledRecord, ReaderSet } from './fetch/reader-set.ts';
+import { checkStart, checkStartEpoch, type StartFrom } from './fetch/start-position.ts';
+import { GroupMembership } from './group/group-membership.ts';
+import { groupSettings } from './group/group-settings.ts';
+import { AUTO_OFFSET_RESET } from './group/membership-options.ts';
+import { checkAssignments, readersForAssignments } from './manual-assignment.ts';
+import { decodeMessage, type FieldsReader, type MessageDecoder } from './message-decoder.ts';
+import { ProgressTracker } from './progress-tracker.ts';
+import { checkUntil, currentEnds, setEnds } from './read-ends.ts';
+import { type KeyedMessage, RecordRun } from './record-run.ts';
+import {
+  type ExactlyOnceOptions,
+  isExactlyOnce,
+  type RunOptions,
+  runSettings,
+  warnOfRunOptions,
+} from './run-options.ts';
+
+/** Records of one partition, in order. */
+export interface MessageBatch<K, V> extends PartitionName {
+  readonly messages: readonly Message<K, V>[];
+  /** Offset after the last record that consumers can read. */
+  readonly highWatermark: bigint;
+  /** The epoch of the leader that wrote the last record read; -1 if it is unknown. See `leaderEpoch` of an assignment. */
+  readonly leaderEpoch?: number;
+}
+
+/** How far a partition is read, with the records since its previous report. There may be none. */
+export interface ReadProgress<K, V> extends MessageBatch<K, V> {
+  /** All records below this offset are delivered. Reading can continue here. */
+  readonly nextOffset: bigint;
+  /** Offset after the last record that consumers can read; -1 until the broker has named it. */
+  readonly highWatermark: bigint;
+}
+
+const TOPIC_TIMEOUT_MS = 5_000;
+
+/**
+ * Reads fixed partitions, or those that its group assigns to it. Created by `client.consumer(...)`. Iterate over it,
+ * and close it with `close()` or `await using`. Leaving the loop keeps the position, so the next loop continues there.
+ * Only one loop at a time can read.
+ */
+export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter {
+  readonly #source: ClientParts;
+  readonly #options: ConsumerOptions<K, V>;
+  readonly #decoder: MessageDecoder<K, V>;
+  /** Validates the keys and values of typed topics; undefined with codecs. */
+  readonly #fields: AwaitedFields<K, V> | undefined;
+  readonly #onClosed: () => void;
+  readonly #client: LetterClient;
+  readonly #fetcher: Fetcher;
+  /** Ends all waiting operations when the caller's signal aborts or the consumer is closed. */
+  readonly #aborter: LinkedAbortController;
+  readonly #readers: ReaderSet;
+  readonly #membership: GroupMembership | undefined;
+  readonly #stopListening: (() => void) | undefined;
+  #starting: Promise<void> | undefined;
+  #isStarted = false;
+  /** Whether a loop waits for the next item. */
+  #isLoopWaiting = false;
+  #arrival: Deferred<void> = deferred();
+  #iterating = false;
+  /** Whether a position that moves without records wakes the loop. Only `until` and {@link progress} need that. */
+  #watchesPositions = false;
+  /** The message that was taken last, in bytes. */
+  #lastBytes: RecordData | undefined;
+  /** Why the start or the last loop has failed, until the next one begins. */
+  #failure: string | undefined;
+  #closing: Promise<void> | undefined;
+
+  /**
+   * @internal Programs call `client.consumer()`.
+   * @throws MoldauError INVALID_ARGUMENT
+   */
+  constructor(
+    source: ClientParts,
+    options: ConsumerOptions<K, V>,
+    onClosed: () => void,
+    readFields: FieldsReader<K, V> | undefined,
+    client: LetterClient,
+  ) {
+    warnOfConsumerOptions(source.ports.logger, options);
+    checkUntil(options);
+    const membership = isOfGroup(options) ? groupSettings(options) : undefined;
+    if (!isOfGroup(options)) checkAssignments(options.assignments);
+    const { key, value, onBadRecord = 'fail', prefetchBytes = PREFETCH_BYTES, isolation = ISOLATION } = options;
+    checkIsolation(isolation);
+    const { rack = '' } = options;
+    checkRack(rack);
+    const arrived = (): void => this.#arrival.resolve();
+    // The group takes the partitions of deleted topics away, so its members wait for them without a limit.
+    const reading = isOfGroup(options)
+      ? { topicTimeoutMs: Number.POSITIVE_INFINITY, reset: options.autoOffsetReset ?? AUTO_OFFSET_RESET }
+      : { topicTimeoutMs: options.topicTimeoutMs ?? TOPIC_TIMEOUT_MS, reset: options.onOffsetOutOfRange ?? 'fail' };
+    this.#source = source;
+    this.#options = options;
+    const warnOfFrame = frameWarning(source.ports.logger);
+    this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord, warnOfFrame };
+    this.#fields = readFields && new AwaitedFields(readFields, arrived);
+    this.#onClosed = onClosed;
+    this.#client = client;
+    this.#aborter = new LinkedAbortController(options.signal);
+    this.#aborter.addEventListener('abort', arrived);
+    this.#fetcher = new Fetcher(
+      source,
+      {
+        prefetchBytes,
+        onCorrupt: onBadRecord === 'fail' ? 'fail' : 'skip',
+        topicTimeoutMs: reading.topicTimeoutMs,
+        isolation,
+        rack,
+        history: options.history,
+        onOffsetOutOfRange: reading.reset === 'fail' ? 'none' : reading.reset,
+      },
+      { onArrival: arrived, onMoved: () => this.#watchesPositions && arrived() },
+    );
+    this.#readers = new ReaderSet(this.#fetcher, (reader) => reader.prepare(source.ports, arrived));
+    const hooks = { readers: this.#readers, onUnreadable: this.#onUnreadable, changed: arrived };
+    this.#membership = membership && new GroupMembership(source, membership, hooks);
+    this.#stopListening = source.standby?.listen({
+      onMoved: ({ fromClusterId, toClusterId }, pointOf) => {
+        for (const reader of this.#readers.all) options.history?.(reader)?.failedOver();
+        if (this.#membership !== undefined) this.#membership.failedOver();
+        // Within one cluster, the leader epochs show what a log has lost.
+        else if (fromClusterId !== toClusterId) this.#readers.failedOver(pointOf);
+        arrived();
+      },
+    });
+  }
+
+  /**
+   * Finds the topics and starts to prefetch, or joins the group and waits for its assignment. The first read does this
+   * too.
+   *
+   * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_ARGUMENT, UNREACHABLE, CLOSED, and what keeps one out of a
+   *   group
+   */
+  start(): Promise<void> {
+    this.#starting ??= this.#start().catch((error: unknown) => {
+      // The caller may correct the reason, so the next start tries again.
+      this.#starting = undefined;
+      this.#failure = errorText(error);
+      throw error;
+    });
+    return this.#starting;
+  }
+
+  /** Returns the assigned partitions; none before {@link start} has finished. */
+  assignments(): readonly PartitionName[] {
+    return this.#readers.all.map(({ topic, partition }) => ({ topic, partition }));
+  }
+
+  /** Returns the messages one at a time, up to `until` or without end. @throws MoldauError */
+  [Symbol.asyncIterator](): AsyncIterableIterator<Message<K, V>> {
+    return this.#iterator(
+      () => this.#takeMessage(),
+      (message) => [message],
+    );
+  }
+
+  /** Returns the messages in arrays, one record batch of one partition at a time. @throws MoldauError */
+  batches(): AsyncIterableIterator<MessageBatch<K, V>> {
+    return this.#iterator(
+      () => this.#takeBatch(),
+      ({ messages }) => messages,
+    );
+  }
+
+  /**
+   * Like {@link batches}, and also reports when the position or the high watermark of a partition moves without a
+   * message: at its start, and over markers of transactions, aborted records and gaps. Not for group members.
+   *
+   * @throws MoldauError
+   */
+  progress(): AsyncIterableIterator<ReadProgress<K, V>> {
+    if (this.#membership !== undefined)
+      throw new MoldauError('INVALID_ARGUMENT', 'progress() needs assignments: a group member reads with batches()');
+    this.#watchesPositions = true;
+    const tracker = new ProgressTracker();
+    return this.#iterator(
+      () => this.#takeProgress(tracker),
+      ({ messages }) => messages,
+    );
+  }
+
+  /**
+   * Passes each message to the handler, several at a time if `concurrency` allows it, until the signal aborts, the
+   * consumer is closed, or all messages before `until` are handled. If the handler throws (after `retries`), the run
+   * ends with that error when the other handlers have finished, unless it has a `deadLetterTopic`.
+   * The group commits only offsets below which all records
+   * are handled. The next run or loop continues at the first record that was not. With `delivery: 'exactly-once'`
+   * the handler also gets a transaction.
+   *
+   * @throws the error of the handler; MoldauError, like the loops
+   */
+  run(handler: (message: Message<K, V>) => unknown, options?: RunOptions): Promise<void>;
+  run<ProducedK, ProducedV>(
+    handler: (message: Message<K, V>, transaction: Transaction<ProducedK, ProducedV>) => unknown,
+    options: ExactlyOnceOptions<ProducedK, ProducedV>,
+  ): Promise<void>;
+  async run<ProducedK, ProducedV>(
+    handler: (message: Message<K, V>, transaction: Transaction<ProducedK, ProducedV>) => unknown,
+    options: RunOptions | ExactlyOnceOptions<ProducedK, ProducedV> = {},
+  ): Promise<void> {
+    const settings = runSettings(handler, options);
+    warnOfRunOptions(this.#source.ports.logger, options);
+    if (settings.delivery !== 'at-least-once') this.#member();
+    const letters = this.#deadLetters(settings.deadLetterTopic);
+    // A record that would end the run becomes a letter.
+    const buriesBad = letters !== undefined && this.#decoder.onBadRecord === 'fail';
+    this.#beginReading();
+    try {
+      this.#isLoopWaiting = true;
+      this.#readers.takeBack();
+      this.#membership?.polled();
+      const isReady = await this.#untilAborted(settings.signal, async (signal) => {
+        // Aborts the open transaction of an earlier process with the same id, which blocks the readers of its results. A
+        // group that still waits for that process admits no member before its session timeout.
+        if (isExactlyOnce(options)) await options.producer.transaction(() => undefined, { signal });
+        if (letters !== undefined) await letters.prepare(signal);
+        await abortable(this.start(), signal);
+        await this.#recover(signal);
+        // What an earlier loop has got counts as processed, unless its transaction has failed.
+        this.#readers.uncommitted.clear();
+      });
+      const decoder: MessageDecoder<K, V> = buriesBad ? { ...this.#decoder, onBadRecord: 'raw' } : this.#decoder;
+      const parts = {
+        ports: this.#source.ports,
+        standby: this.#source.standby,
+        readers: this.#readers,
+        membership: this.#membership,
+        letters,
+        aborter: this.#aborter,
+        take: (isWanted: (reader: PartitionReader) => boolean) => this.#takeWanted(isWanted, decoder),
+        nextEvent: () => {
+          this.#arrival = deferred();
+          return this.#arrival.promise;
+        },
+        wake: () => this.#arrival.resolve(),
+        recover: () => this.#untilAborted(settings.signal, (signal) => this.#recover(signal)),
+      };
+      const traced = tracedHandler(this.#source.ports.tracing, this.#group, handler);
+      if (isReady && isExactlyOnce(options)) {
+        await runInTransactions(parts, settings, { consumer: this, producer: options.producer, handler: traced });
+      } else if (isReady) {
+        // Without exactly-once, the type of the handler has no second parameter.
+        const handle = traced as (message: Message<K, V>) => unknown;
+        await new RecordRun<K, V>(parts, settings, ({ message, badError }) =>
+          badError === undefined ? handle(message) : Promise.reject(badError),
+        ).run();
+      }
+      throwIfAborted(this.#aborter);
+      this.#endReading();
+    } catch (error) {
+      await this.#endOfLoop(error);
+    } finally {
+      await letters?.close();
+    }
+  }
+
+  /** Returns the state for a probe, at once. A consumer whose loop or run has thrown is `failed` until it reads again. */
+  health(): Health {
+    if (this.#aborter.aborted) return health('closed', 'the consumer is closed');
+    const failure = this.#failure ?? this.#membership?.failureText;
+    if (failure !== undefined) return health('failed', failure);
+    if (!this.#isStarted) {
+      const reason = this.#starting === undefined ? 'nothing reads it yet' : this.#source.metadata.probe()?.message;
+      return health('starting', reason ?? this.#membership?.waitReason ?? 'it has no assignment yet');
+    }
+    if (this.#membership?.isStalled)
+      return health('stalled', 'no record was finished or requested within maxPollIntervalMs');
+    const unread = this.#fetcher.unread;
+    return connectionHealth(this.#source.metadata, unread && partitionKey(unread));
+  }
+
+  /** Returns the offset of the next message; undefined while it is unknown. @throws MoldauError INVALID_ARGUMENT */
+  position(topic: string, partition: number): bigint | undefined {
+    const reader = this.#reader(topic, partition);
+    return reader.hasPosition ? BigInt(reader.position) : undefined;
+  }
+
+  /**
+   * Continues at another position. Prefetched records of the partition are dropped. With the `leaderEpoch` that was
+   * stored with an offset, reading throws a `LogTruncatedError` if the log has lost the records before it.
+   *
+   * @throws MoldauError INVALID_ARGUMENT
+   */
+  seek(
+    topic: string,
+    partition: number,
+    to: StartFrom,
+    options: { readonly leaderEpoch?: number | undefined } = {},
+  ): void {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.seek', options, { names: { leaderEpoch: true } });
+    const { leaderEpoch } = options;
+    checkStart(to);
+    if (leaderEpoch !== undefined) checkStartEpoch('leaderEpoch', leaderEpoch, to);
+    const reader = this.#reader(topic, partition);
+    reader.seek(to, leaderEpoch);
+    this.#readers.restart(reader);
+  }
+
+  /** Stops the delivery of these partitions (default: all) until {@link resume}. */
+  pause(partitions: readonly PartitionName[] = this.#readers.all): void {
+    for (const { topic, partition } of partitions) this.#reader(topic, partition).paused = true;
+  }
+
+  /** Delivers these partitions (default: all) again after {@link pause}. */
+  resume(partitions: readonly PartitionName[] = this.#readers.all): void {
+    for (const { topic, partition } of partitions) this.#reader(topic, partition).paused = false;
+    this.#arrival.resolve();
+  }
+
+  /**
+   * Commits offsets for the group and resolves when they are replicated. Without `offsets` it commits all delivered
+   * records, so the caller must have processed them. With `offsets` it commits those (the next offset to read), only
+   * for partitions of this member. While the group rebalances or its coordinator changes, it tries again until
+   * `timeoutMs` (default 30,000).
+   *
+   * @throws MoldauError UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: the member has lost the partition of the current
+   * records, so they are read again; FENCED_INSTANCE_ID, OFFSET_METADATA_TOO_LARGE, INVALID_ARGUMENT, TIMED_OUT, UNREACHABLE
+   */
+  async commit(
+    offsets?: readonly OffsetAndMetadata[],
+    options: { readonly signal?: AbortSignalLike; readonly timeoutMs?: number } = {},
+  ): Promise<void> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.commit', options, CALL_OPTIONS);
+    await this.#member().commit(offsets, options);
+  }
+
+  /**
+   * Starts a rebalance of the group, for example because the user data of an assignor has changed. During a rebalance,
+   * another one follows it. Only for the classic protocol.
+   *
+   * @throws MoldauError INVALID_ARGUMENT
+   */
+  rejoin(): void {
+    this.#member().rejoin();
+  }
+
+  /** Called by `Transaction.commitOffsets`. */
+  async commitInTransaction(
+    transaction: OffsetTransaction,
+    offsets: readonly OffsetAndMetadata[] | undefined,
+    { signal }: { readonly signal: AbortSignalLike },
+  ): Promise<void> {
+    await this.#member().commit(offsets, { signal, transaction });
+  }
+
+  /** Returns the group's committed offsets for these partitions (default: the assigned ones). @throws MoldauError */
+  async committed(
+    partitions: readonly PartitionName[] = this.assignments(),
+    options: { readonly signal?: AbortSignalLike; readonly timeoutMs?: number } = {},
+  ): Promise<readonly CommittedOffset[]> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.committed', options, CALL_OPTIONS);
+    return await this.#member().committed(partitions, options);
+  }
+
+  /**
+   * Requests the current end offsets of the partitions from their leaders.
+   *
+   * @throws MoldauError also ABORTED, by either signal, and CLOSED
+   */
+  async endOffsets(options: { readonly signal?: AbortSignalLike } = {}): Promise<readonly EndOffset[]> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.endOffsets', options, SIGNAL_OPTIONS);
+    const signal = new LinkedAbortController(this.#aborter, options.signal);
+    try {
+      await abortable(this.start(), signal);
+      const { isolation = ISOLATION } = this.#options;
+      return await currentEnds(this.#source, this.assignments(), { isolation, signal });
+    } finally {
+      signal.unlink();
+    }
+  }
+
+  /** Returns the number of records that were not delivered yet; undefined while it is unknown. */
+  lag(): readonly (PartitionName & { readonly lag: bigint | undefined })[] {
+    return this.#readers.all.map(({ topic, partition, start, highWatermark, position }) => {
+      const known = start === undefined && highWatermark >= 0;
+      return { topic, partition, lag: known ? BigInt(Math.max(highWatermark - position, 0)) : undefined };
+    });
+  }
+
+  /**
+   * Closes the consumer and ends a loop that waits. A group member commits its processed records (with `autoCommit`)
+   * and leaves the group, within 5 s; with `drain: false` it does neither. Can be called repeatedly, also inside the
+   * loop.
+   */
+  close(options: { readonly drain?: boolean } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.close', options, CLOSE_OPTIONS);
+    const { drain = true } = options;
+    this.#closing ??= this.#close(drain);
+    return this.#closing;
+  }
+
+  /** Calls {@link close} at the end of the block of `await using`. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+
+  async #close(drain: boolean): Promise<void> {
+    this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
+    await this.#membership?.close({ drain });
+    this.#stopListening?.();
+    this.#readers.end();
+    this.#onClosed();
+  }
+
+  async #start(): Promise<void> {
+    this.#failure = undefined;
+    if (isOfGroup(this.#options)) {
+      await abortable(this.#member().start(), this.#aborter);
+      // A call outside of a loop starts the time within which the application must request records.
+      if (!this.#isLoopWaiting) this.#membership?.handedOut();
+    } else {
+      const { assignments, until, isolation = ISOLATION, topicTimeoutMs: timeoutMs = TOPIC_TIMEOUT_MS } = this.#options;
+      const { metadata } = this.#source;
+      const limits = { timeoutMs, missingMs: this.#options.topicTimeoutMs, signal: this.#aborter };
+      const readers = await readersForAssignments(metadata, assignments, {
+        ...limits,
+        onUnreadable: this.#onUnreadable,
+      });
+      if (until !== undefined) {
+        await setEnds(this.#source, readers, { until, isolation, signal: this.#aborter });
+        this.#watchesPositions = true;
+      }
+      throwIfAborted(this.#aborter);
+      this.#readers.add(readers);
+    }
+    this.#isStarted = true;
+  }
+
+  /** @throws MoldauError INVALID_ARGUMENT */
+  #deadLetters(topic: string | undefined): DeadLetters | undefined {
+    if (topic === undefined) return undefined;
+    const options = this.#options;
+    const read = isOfGroup(options) ? options.topics : options.assignments.map((each) => each.topic);
+    const isRead =
+      typeof read === 'function'
+        ? read(topic)
+        : read instanceof RegExp
+          ? topic.search(read) >= 0
+          : read.includes(topic);
+    if (isRead)
+      throw new MoldauError('INVALID_ARGUMENT', `deadLetterTopic must be another topic than ${topic}, which is read`);
+    return new DeadLetters(this.#client, { topic, group: this.#group });
+  }
+
+  /** Handler of batches whose records cannot be read; undefined if their error is thrown. */
+  get #onUnreadable(): OnUnreadable | undefined {
+    if (this.#decoder.onBadRecord === 'fail') return undefined;
+    const { logger } = this.#source.ports;
+    return ({ topic, partition, message }, endOffset) =>
+      logger.warn('consumer.unreadable_batch_skipped', { topic, partition, endOffset, reason: message });
+  }
+
+  /** @throws MoldauError INVALID_ARGUMENT */
+  #member(): GroupMembership {
+    if (this.#membership !== undefined) return this.#membership;
+    const message = 'this consumer has no group, so it cannot commit: create it with group and topics';
+    throw new MoldauError('INVALID_ARGUMENT', message);
+  }
+
+  #reader(topic: string, partition: number): PartitionReader {
+    const reader = this.#readers.find({ topic, partition });
+    if (reader !== undefined) return reader;
+    const message = `partition ${partition} of topic ${topic} is not assigned to this consumer: if it is not started yet, await start() first`;
+    throw new MoldauError('INVALID_ARGUMENT', message, { topic, partition });
+  }
+
+  /** @throws MoldauError INVALID_ARGUMENT */
+  #beginReading(): void {
+    if (this.#iterating) throw new MoldauError('INVALID_ARGUMENT', 'another loop reads this consumer: end it first');
+    this.#iterating = true;
+    this.#failure = undefined;
+  }
+
+  #endReading(): void {
+    this.#iterating = false;
+    this.#isLoopWaiting = false;
+    // A member that stalled before its first assignment would never finish its start.
+    if (this.#isStarted) this.#membership?.handedOut();
+  }
+
+  get #group(): string | undefined {
+    return isOfGroup(this.#options) ? this.#options.group : undefined;
+  }
+
+  #iterator<T>(take: () => T | undefined, messagesOf: (item: T) => readonly Message<K, V>[]): AsyncIterableIterator<T> {
+    this.#beginReading();
+    const channel = this.#source.ports.tracing?.receive;
+    const received = async (next: Promise<IteratorResult<T>>): Promise<IteratorResult<T>> => {
+      const result = await next;
+      if (result.done || messagesOf(result.value).length === 0) return result;
+      await channel?.tracePromise(() => Promise.resolve(), { group: this.#group, messages: messagesOf(result.value) });
+      return result;
+    };
+    const end = (): Promise<IteratorResult<T>> => {
+      this.#iterating = false;
+      return Promise.resolve({ done: true, value: undefined });
+    };
+    const iterator: AsyncIterableIterator<T> = {
+      [Symbol.asyncIterator]: () => iterator,
+      next: () => (channel?.hasSubscribers ? received(this.#next(take)) : this.#next(take)),
+      return: end,
+      throw: end,
+    };
+    return iterator;
+  }
+
+  /**
+   * Returns the next item. Most items belong to a batch that was already read. An async function for each would take
+   * more time than decoding it.
+   */
+  #next<T>(take: () => T | undefined): Promise<IteratorResult<T>> {
+    try {
+      this.#isLoopWaiting = true;
+      this.#readers.takeBack();
+      this.#membership?.polled();
+      const mustRecover = this.#membership?.commits.askedForMore() === true;
+      const value = this.#isStarted && !mustRecover ? this.#deliver(take) : undefined;
+      return value === undefined ? this.#nextLater(take, mustRecover) : Promise.resolve({ done: false, value });
+    } catch (error) {
+      return this.#endOfLoop(error);
+    }
+  }
+
+  async #nextLater<T>(take: () => T | undefined, mustRecover: boolean): Promise<IteratorResult<T>> {
+    try {
+      if (!this.#isStarted) await this.start();
+      if (mustRecover) await this.#recover(this.#aborter);
+      while (!this.#readers.isAtEnd) {
+        const isIdle = !this.#readers.selectReady();
+        if (isIdle) await this.#nextArrival();
+        // A loop over prefetched records runs in microtasks alone. The sockets need the event loop between batches.
+        // Records that the loop has waited for are delivered at once.
+        if (!(isIdle && this.#readers.selectReady())) await this.#endOfTurn();
+        const value = this.#deliver(take);
+        if (value !== undefined) return { done: false, value };
+      }
+      this.#endReading();
+      return { done: true, value: undefined };
+    } catch (error) {
+      return await this.#endOfLoop(error);
+    }
+  }
+
+  /** Takes the next item, if there is one, and remembers that the application processes it. @throws MoldauError */
+  #deliver<T>(take: () => T | undefined): T | undefined {
+    throwIfAborted(this.#aborter);
+    this.#membership?.throwFailure();
+    const { current } = this.#readers;
+    if (current === undefined) return undefined;
+    const { position, positionEpoch } = current;
+    const value = take();
+    if (value === undefined) return undefined;
+    this.#isLoopWaiting = false;
+    // Only group members commit, so only they need the position of processed records.
+    if (this.#membership !== undefined) {
+      this.#readers.handOut(current, position, positionEpoch, isOneRecord(value) ? value : undefined);
+      this.#membership.handedOut();
+    }
+    return value;
+  }
+
+  /** Returns to the first record that a failed transaction has not committed. @throws MoldauError */
+  async #recover(signal: AbortSignalLike): Promise<void> {
+    await this.#membership?.commits.recover(signal);
+  }
+
+  /** The signal of a run ends the work without an error. Returns false if it has aborted. */
+  async #untilAborted(
+    signal: AbortSignalLike | undefined,
+    work: (signal: AbortSignalLike) => Promise<void>,
+  ): Promise<boolean> {
+    const aborter = new LinkedAbortController(this.#aborter, signal);
+    try {
+      await work(aborter);
+    } catch (error) {
+      if (!(signal?.aborted && error === aborter.reason)) throw error;
+    } finally {
+      aborter.unlink();
+    }
+    return signal?.aborted !== true;
+  }
+
+  /** A loop ends without an error if this consumer was closed. Any other CLOSED is that of a handler or a producer. */
+  #endOfLoop(error: unknown): Promise<IteratorResult<never>> {
+    this.#endReading();
+    const { reason } = this.#aborter;
+    if (reason?.code === 'CLOSED') return Promise.resolve({ done: true, value: undefined });
+    this.#failure = errorText(error);
+    return Promise.reject(reason ?? error);
+  }
+
+  async #nextArrival(): Promise<void> {
+    this.#arrival = deferred();
+    // Records may have arrived since the last check.
+    const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.failure !== undefined);
+    if (this.#readers.selectReady() || hasFailed || this.#aborter.aborted) return;
+    await this.#arrival.promise;
+  }
+
+  #endOfTurn(): Promise<void> {
+    const { promise, resolve } = deferred<void>();
+    this.#source.ports.timers.endOfTurn(() => resolve());
+    return promise;
+  }
+
+  /** Takes the next message for a run, from a wanted partition. @throws MoldauError */
+  #takeWanted(
+    isWanted: (reader: PartitionReader) => boolean,
+    decoder: MessageDecoder<K, V>,
+  ): KeyedMessage<K, V> | undefined {
+    throwIfAborted(this.#aborter);
+    this.#membership?.throwFailure();
+    do {
+      const { current } = this.#readers;
+      if (current === undefined || !isWanted(current)) continue;
+      const before = { offset: current.position, leaderEpoch: current.positionEpoch };
+      const message = this.#takeMessage(decoder);
+      if (message === undefined) continue;
+      const record = this.#readers.take(current, before);
+      const badError = decoder === this.#decoder ? undefined : message.bad?.error;
+      return { message, bytes: present(this.#lastBytes, 'the bytes of a message'), badError, record };
+    } while (this.#readers.selectReady(isWanted));
+    this.#throwFailure();
+    return undefined;
+  }
+
+  /** Returns the next message of the current partition; undefined at the end of a batch. */
+  #takeMessage(decoder = this.#decoder): Message<K, V> | undefined {
+    const reader = this.#readers.current;
+    while (reader !== undefined && !reader.isHeld) {
+      const waitingBytes = reader.waitingBytes;
+      const record = reader.peek();
+      if (record === undefined) {
+        this.#readers.grant(reader, waitingBytes - reader.waitingBytes);
+        break;
+      }
+      const message = this.#decode(reader, record, decoder);
+      if (message === 'stop') break;
+      reader.pass(record);
+      this.#lastBytes = record;
+      if (message !== undefined) return message;
+    }
+    this.#throwFailure();
+    return undefined;
+  }
+
+  #takeBatch(): MessageBatch<K, V> | undefined {
+    const first = this.#takeMessage();
+    const reader = this.#readers.current;
+    if (first === undefined || reader === undefined) return undefined;
+    const messages = [first];
+    while (reader.inBatch) {
+      const record = reader.peek();
+      assert(record !== undefined, 'a batch that has more shows it');
+      const message = this.#decodeAfter(messages, reader, record);
+      if (message === 'stop') break;
+      reader.pass(record);
+      if (message !== undefined) messages.push(message);
+    }
+    const { topic, partition, positionEpoch: leaderEpoch } = reader;
+    return { topic, partition, messages, leaderEpoch, highWatermark: BigInt(reader.highWatermark) };
+  }
+
+  #takeProgress(tracker: ProgressTracker): ReadProgress<K, V> | undefined {
+    const found = tracker.nextFound();
+    const batch = found === undefined ? this.#takeBatch() : undefined;
+    const reader = found ?? (batch === undefined ? tracker.scan(this.#readers.all) : this.#readers.current);
+    if (reader === undefined) return undefined;
+    tracker.markReported(reader);
+    const { topic, partition, position, positionEpoch: leaderEpoch, highWatermark } = reader;
+    const messages = batch?.messages ?? [];
+    return {
+      topic,
+      partition,
+      messages,
+      leaderEpoch,
+      nextOffset: BigInt(position),
+      highWatermark: BigInt(highWatermark),
+    };
+  }
+
+  /**
+   * A rejected record ends the array before it. It is the first record of the next array, and its error is thrown
+   * there.
+   */
+  #decodeAfter(
+    messages: readonly Message<K, V>[],
+    reader: PartitionReader,
+    record: BatchRecord,
+  ): Message<K, V> | undefined | 'stop' {
+    assert(messages.length > 0, 'something stands before it');
+    try {
+      return this.#decode(reader, record);
+    } catch (error) {
+      if (error instanceof MoldauError && error.code === 'BAD_RECORD') return 'stop';
+      throw error;
+    }
+  }
+
+  /** Returns `stop` if the record waits for an asynchronous validator. @throws MoldauError BAD_RECORD */
+  #decode(reader: PartitionReader, record: BatchRecord, decoder = this.#decoder): Message<K, V> | undefined | 'stop' {
+    if (this.#fields === undefined) return decodeMessage(decoder, reader, record);
+    const fields = this.#fields.take(reader, record);
+    return fields === undefined ? 'stop' : decodeMessage(decoder, reader, record, fields);
+  }
+
+  /** Throws the failure of a partition when all its records before it are delivered. */
+  #throwFailure(): void {
+    for (const reader of this.#readers.all) {
+      if (reader.failure !== undefined && !reader.hasWaiting && !reader.isHeld) throw reader.failure;
+    }
+  }
+}
+
+/** A loop gets messages or batches. */
+function isOneRecord(value: unknown): value is HandledRecord {
+  return typeof value === 'object' && value !== null && 'offset' in value;
+}

@@ -1,0 +1,45 @@
+import { MoldauError } from '../../base/errors.ts';
+import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
+import type { ClientParts } from '../../cluster/client-parts.ts';
+import type { Coordinator, CoordinatorOptions } from '../../cluster/coordinator/coordinator.ts';
+import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
+import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
+import { type OffsetReset, startAfterReset } from '../fetch/start-position.ts';
+
+/** Reader of an assigned partition, and the group's committed offset. */
+export interface AssignedReader {
+  readonly reader: PartitionReader;
+  readonly committed: number | undefined;
+}
+
+/** Creates readers for assigned partitions. Each starts at the group's committed offset. @throws MoldauError */
+export async function assignedReaders(
+  source: ClientParts,
+  coordinator: Coordinator,
+  partitions: readonly PartitionName[],
+  options: CoordinatorOptions & {
+    readonly autoOffsetReset: OffsetReset;
+    readonly onUnreadable: OnUnreadable | undefined;
+  },
+): Promise<readonly AssignedReader[]> {
+  const { metadata, ports } = source;
+  await metadata.ask([...new Set(partitions.map(({ topic }) => topic))]);
+  const found = await fetchCommitted(coordinator, partitions, options);
+  const committed = new Map(found.map((each) => [partitionKey(each), each]));
+  return partitions.map((name) => {
+    const { topic, partition } = name;
+    const { offset, leaderEpoch = -1 } = committed.get(partitionKey(name)) ?? {};
+    const { autoOffsetReset: reset, onUnreadable } = options;
+    const start = reset === 'none' ? 'earliest' : startAfterReset(reset, ports.clock.wallMs());
+    const reader = new PartitionReader(topic, partition, { start, onUnreadable });
+    reader.topicId = metadata.topic(topic)?.topicId ?? '';
+    if (offset !== undefined) reader.startAt(Number(offset), leaderEpoch);
+    else if (reset === 'none') reader.failure = nothingCommitted(coordinator.groupId, name);
+    return { reader, committed: offset === undefined ? undefined : Number(offset) };
+  });
+}
+
+function nothingCommitted(groupId: string, { topic, partition }: PartitionName): MoldauError {
+  const message = `group ${groupId} has no committed offset for ${topic}/${partition}: seek, or set autoOffsetReset`;
+  return new MoldauError('NO_COMMITTED_OFFSET', message, { topic, partition });
+}

@@ -1,0 +1,415 @@
+import type { AbortSignalLike, Timer } from '@moldau/base';
+import { errorText, MoldauError } from '../../base/errors.ts';
+import type { PartitionName } from '../../base/partition-name.ts';
+import { abortable, deferred, LinkedAbortController, within } from '../../base/waiting.ts';
+import type { ClientParts } from '../../cluster/client-parts.ts';
+import type { CommittedOffset, OffsetAndMetadata } from '../../cluster/coordinator/committed-offset.ts';
+import { Coordinator } from '../../cluster/coordinator/coordinator.ts';
+import { groupError } from '../../cluster/coordinator/group-errors.ts';
+import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
+import type { OffsetTransaction } from '../../transactions/transaction.ts';
+import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
+import type { ReaderSet } from '../fetch/reader-set.ts';
+import { ApplicationCommits } from './application-commits.ts';
+import { ClassicProtocol } from './classic-protocol.ts';
+import { Committer } from './committer.ts';
+import { ConsumerProtocol } from './consumer-protocol.ts';
+import type { MemberChange, MemberEffect } from './group-member.ts';
+import type { ClientGroupSettings } from './group-settings.ts';
+import type { Member, MemberProtocol, MemberRequest } from './member-protocol.ts';
+import { PartitionChanges } from './partition-changes.ts';
+import { watchStuckRecord } from './stuck-record.ts';
+import { SubscribedTopics } from './subscribed-topics.ts';
+
+/** Interface of a membership to its consumer. */
+export interface MembershipHooks {
+  readonly readers: ReaderSet;
+  readonly onUnreadable: OnUnreadable | undefined;
+  /** Wakes a waiting loop, which then checks its state again. */
+  readonly changed: () => void;
+}
+
+const COMMIT_TIMEOUT_MS = 30_000;
+const CLOSE_TIMEOUT_MS = 5_000;
+/** A wait for the group is logged after this time. Members that are alive hand over within two heartbeats. */
+const WAIT_LOG_MS = 10_000;
+const KILLED = 'a member that was killed stays in the group until its session ends, by default after 45 s';
+
+/**
+ * Carries out the decisions of {@link GroupMember}: calls the coordinator, adds and removes partitions, calls the
+ * listener, and commits. It never interrupts the application, but waits until that has processed its current records.
+ */
+export class GroupMembership {
+  readonly commits: ApplicationCommits;
+  readonly #source: ClientParts;
+  readonly #settings: ClientGroupSettings;
+  readonly #hooks: MembershipHooks;
+  readonly #protocol: MemberProtocol;
+  readonly #coordinator: Coordinator;
+  readonly #committer: Committer;
+  readonly #partitions: PartitionChanges;
+  readonly #topics: SubscribedTopics;
+  readonly #aborter = new LinkedAbortController();
+  readonly #unsubscribe: () => void;
+  readonly #started = deferred<void>();
+  readonly #left = deferred<void>();
+  /** Resolves when the coordinator was informed that this member leaves. */
+  #leaving: Promise<void> = Promise.resolve();
+  #failure: { readonly error: unknown } | undefined;
+  /** Time at which the application got its current records; Infinity while it waits for more. */
+  #busySinceMs = Infinity;
+  #isClosing = false;
+  #commitAtMs: number;
+  #lookAtMs: number;
+  /** Time at which the current wait is logged; Infinity after that, and undefined without a wait. */
+  #logWaitAtMs: number | undefined;
+  #timer: Timer | undefined;
+
+  constructor(source: ClientParts, settings: ClientGroupSettings, hooks: MembershipHooks) {
+    this.#source = source;
+    this.#settings = settings;
+    this.#hooks = hooks;
+    this.#coordinator = new Coordinator(source, settings.groupId);
+    this.#topics = new SubscribedTopics(source, settings.topics);
+    const stuckAt = watchStuckRecord(source.ports.clock, hooks.readers);
+    const parts = {
+      source,
+      settings,
+      coordinator: this.#coordinator,
+      topics: this.#topics,
+      stuckAt,
+      signal: this.#aborter,
+    };
+    this.#protocol = settings.groupProtocol === 'consumer' ? new ConsumerProtocol(parts) : new ClassicProtocol(parts);
+    this.#committer = new Committer(source, this.#coordinator, {
+      readers: hooks.readers,
+      member: () => this.#committingMember(),
+      refused: (code, generation) => this.#run(this.#member.heard(code, generation, this.#nowMs())),
+    });
+    this.commits = new ApplicationCommits(source, {
+      coordinator: this.#coordinator,
+      committer: this.#committer,
+      readers: hooks.readers,
+    });
+    this.#partitions = new PartitionChanges(source, settings, {
+      coordinator: this.#coordinator,
+      committer: this.#committer,
+      readers: hooks.readers,
+      onUnreadable: hooks.onUnreadable,
+      listener: settings.listener,
+      isMember: () => this.#member.generation >= 0,
+      aborter: this.#aborter,
+    });
+    const nowMs = this.#nowMs();
+    this.#commitAtMs = settings.autoCommit ? nowMs + settings.autoCommitIntervalMs : Infinity;
+    this.#lookAtMs = nowMs + settings.metadataMaxAgeMs;
+    this.#unsubscribe = source.metadata.onChange(() => this.#checkTopics());
+  }
+
+  /**
+   * Joins the group and resolves when the first assignment is known.
+   *
+   * @throws what {@link throwFailure} throws, and MoldauError
+   */
+  async start(): Promise<void> {
+    await this.#source.metadata.patiently(() => this.#topics.look(this.#aborter), { signal: this.#aborter });
+    this.#run(this.#member.start(this.#nowMs()));
+    await abortable(this.#started.promise, this.#aborter);
+    this.throwFailure();
+  }
+
+  get hasFailed(): boolean {
+    return this.#failure !== undefined;
+  }
+
+  get failureText(): string | undefined {
+    return this.#failure && errorText(this.#failure.error);
+  }
+
+  /** Whether the application has had its current records for longer than the group allows. */
+  get isStalled(): boolean {
+    return this.#nowMs() >= this.#busySinceMs + this.#settings.maxPollIntervalMs;
+  }
+
+  /** What this member waits for; undefined if it does not wait for its group. */
+  get waitReason(): string | undefined {
+    const { state, owned } = this.#member;
+    if (state === 'joining' || state === 'syncing' || state === 'waiting')
+      return `it waits for the coordinator and the other members of its group: ${KILLED}`;
+    // This protocol does not tell a member that waits for partitions from one that is not needed.
+    const isUnassigned = this.#settings.groupProtocol === 'consumer' && state === 'stable' && owned.length === 0;
+    return isUnassigned ? `its group has no free partition: ${KILLED}` : undefined;
+  }
+
+  throwFailure(): void {
+    if (this.#failure !== undefined) throw this.#failure.error;
+  }
+
+  /**
+   * The application has processed records. `busySinceMs` is the time since which it processes the oldest of the others;
+   * Infinity if there are none.
+   */
+  polled(busySinceMs: number = Infinity): void {
+    this.#busySinceMs = busySinceMs;
+    this.#partitions.handedBack();
+    this.#joinIfOut();
+  }
+
+  #joinIfOut(): void {
+    const isOut = this.#member.state === 'out' && this.#protocol.hasJoined && !this.hasFailed && !this.#isClosing;
+    const nowMs = this.#nowMs();
+    // With a handler that is still stuck, the member would have to leave again at once.
+    if (isOut && nowMs < this.#busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
+  }
+
+  /** @throws MoldauError INVALID_ARGUMENT */
+  rejoin(): void {
+    if (!(this.#protocol instanceof ClassicProtocol))
+      throw new MoldauError('INVALID_ARGUMENT', "with groupProtocol 'consumer' only the coordinator starts rebalances");
+    this.#protocol.wantRejoin();
+    this.#checkTopics();
+  }
+
+  /** Loses all partitions, and joins the group in the cluster that has taken over. That has no member to remove. */
+  failedOver(): void {
+    if (this.#protocol.hasJoined) this.#run(this.#member.stall(this.#nowMs()).filter(({ kind }) => kind !== 'leave'));
+  }
+
+  handedOut(): void {
+    this.#busySinceMs = this.#nowMs();
+  }
+
+  /** @throws MoldauError */
+  async commit(
+    offsets: readonly OffsetAndMetadata[] | undefined,
+    options: {
+      readonly signal?: AbortSignalLike;
+      readonly timeoutMs?: number;
+      readonly transaction?: OffsetTransaction;
+    },
+  ): Promise<void> {
+    this.throwFailure();
+    const { transaction, timeoutMs = COMMIT_TIMEOUT_MS } = options;
+    if (transaction !== undefined && this.#settings.autoCommit) {
+      // An automatic commit that arrives late would set the group back.
+      const message = 'offsets are committed in transactions only by consumers with autoCommit: false';
+      throw new MoldauError('INVALID_ARGUMENT', message);
+    }
+    const signal = new LinkedAbortController(this.#aborter, options.signal);
+    try {
+      if (transaction === undefined) await this.commits.commit(offsets, { timeoutMs, signal });
+      else await this.commits.commitIn(transaction, offsets, { timeoutMs, signal });
+    } finally {
+      signal.unlink();
+    }
+  }
+
+  /** Commits all processed records that are not committed yet. @throws MoldauError */
+  async commitProcessed(signal: AbortSignalLike): Promise<void> {
+    const commits = this.#committer.processed(this.#hooks.readers.all);
+    if (commits.length > 0) await this.#committer.commit(commits, { timeoutMs: COMMIT_TIMEOUT_MS, signal });
+  }
+
+  /** Commits the same, if the consumer commits automatically. A failure is only logged. */
+  async autoCommit(): Promise<void> {
+    if (!this.#settings.autoCommit || this.#member.generation < 0) return;
+    await this.#partitions.autoCommit(this.#hooks.readers.all, this.#settings.autoCommitIntervalMs);
+  }
+
+  /** @throws MoldauError */
+  async committed(
+    partitions: readonly PartitionName[],
+    options: { readonly signal?: AbortSignalLike; readonly timeoutMs?: number },
+  ): Promise<readonly CommittedOffset[]> {
+    const signal = new LinkedAbortController(this.#aborter, options.signal);
+    try {
+      const limits = { timeoutMs: options.timeoutMs ?? COMMIT_TIMEOUT_MS, signal };
+      return await fetchCommitted(this.#coordinator, partitions, limits);
+    } finally {
+      signal.unlink();
+    }
+  }
+
+  async close({ drain }: { readonly drain: boolean }): Promise<void> {
+    this.#isClosing = true;
+    this.#partitions.waitNoMore();
+    if (drain && this.#protocol.hasJoined && !this.hasFailed) {
+      this.#run(this.#member.close(this.#nowMs()));
+      const { timers, logger } = this.#source.ports;
+      const late = (): MoldauError => new MoldauError('TIMED_OUT', `not left within ${CLOSE_TIMEOUT_MS} ms`);
+      await within(timers, this.#left.promise, { timeoutMs: CLOSE_TIMEOUT_MS, signal: undefined, late }).catch(
+        (error: unknown) => logger.warn('consumer.leave_failed', { group: this.#settings.groupId, err: error }),
+      );
+    }
+    // A member that failed or stalled may still be sending its leave request. Without it, the group would wait for the
+    // end of the session.
+    if (drain) await Promise.allSettled([this.#leaving]);
+    this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
+    this.#unsubscribe();
+    this.#timer?.cancel();
+  }
+
+  get #member(): Member {
+    return this.#protocol.member;
+  }
+
+  #nowMs(): number {
+    return this.#source.ports.clock.nowMs();
+  }
+
+  #run(effects: readonly MemberEffect[]): void {
+    for (const effect of effects) {
+      switch (effect.kind) {
+        case 'leave':
+          this.#leaving = this.#send(effect);
+          this.#runInBackground(this.#leaving);
+          break;
+        case 'change':
+          this.#runInBackground(this.#change(effect));
+          break;
+        case 'fail':
+          this.#fail(groupError(effect.code, this.#settings.groupId));
+          break;
+        default:
+          this.#runInBackground(this.#send(effect));
+      }
+    }
+    if (this.#member.state === 'left' && !effects.some(({ kind }) => kind === 'leave')) this.#left.resolve();
+    if (this.#member.state === 'stable') {
+      this.#started.resolve();
+      this.#checkTopics();
+    }
+    this.#arm();
+  }
+
+  /** Runs work whose errors end the membership, unless that has ended already. */
+  #runInBackground(work: Promise<void>): void {
+    work.catch((error: unknown) => {
+      if (!this.#aborter.aborted) this.#fail(error);
+    });
+  }
+
+  #fail(error: unknown): void {
+    if (this.#failure !== undefined) return;
+    this.#failure = { error };
+    this.#source.ports.logger.error('consumer.group_failed', { group: this.#settings.groupId, err: error });
+    this.#run(this.#member.stall(this.#nowMs()));
+    this.#runInBackground(this.#partitions.loseAll());
+    this.#started.resolve();
+    this.#hooks.changed();
+    this.#left.resolve();
+  }
+
+  async #send(request: MemberRequest): Promise<void> {
+    this.#run(await this.#protocol.send(request));
+  }
+
+  async #change(change: MemberChange): Promise<void> {
+    if (!(await this.#partitions.carryOut(change))) return;
+    this.#hooks.changed();
+    this.#run(this.#member.changed(this.#nowMs()));
+    // The application may have asked for records while `onLost` ran.
+    this.#joinIfOut();
+  }
+
+  #committingMember() {
+    const { memberId, generation, isSettled } = this.#member;
+    return { memberId, generation, isSettled, instanceId: this.#settings.instanceId };
+  }
+
+  #checkTopics(): void {
+    if (this.#member.state !== 'stable') return;
+    if (this.#hooks.readers.all.some((reader) => this.#mayBeUndeleted(reader))) {
+      // Only the coordinator knows whether the group's offsets have returned. A new assignment asks it, and the loss of
+      // the partitions aborts a transaction with records that are read again.
+      this.#source.ports.logger.info('consumer.topic_returned', { group: this.#settings.groupId });
+      this.#run(this.#member.stall(this.#nowMs()));
+      return;
+    }
+    this.#restartRecreated();
+    const effects = this.#protocol.topicsChanged();
+    if (effects.length > 0) this.#run(effects);
+  }
+
+  /** An undeleted topic has another id, and leader epochs above those of its records. A new topic begins with epoch 0. */
+  #mayBeUndeleted({ topic, partition, topicId, positionEpoch }: PartitionReader): boolean {
+    const { metadata } = this.#source;
+    // A partition that was assigned while its topic was missing has no id, and has not asked for an offset since.
+    if (topicId === (metadata.topic(topic)?.topicId ?? topicId)) return false;
+    return (metadata.leader(topic, partition)?.leaderEpoch ?? Infinity) > Math.max(positionEpoch, 0);
+  }
+
+  /**
+   * Reads a topic that was created again under the same name from its start, because the group has read none of its
+   * records.
+   */
+  #restartRecreated(): void {
+    const { readers } = this.#hooks;
+    for (const reader of readers.all) {
+      const topicId = this.#source.metadata.topic(reader.topic)?.topicId;
+      if (topicId === undefined || topicId === reader.topicId) continue;
+      const isAnother = reader.topicId !== '';
+      reader.topicId = topicId;
+      if (!isAnother) continue;
+      reader.seek('earliest');
+      // A commit must not store a position in the deleted topic.
+      reader.position = 0;
+      readers.restart(reader);
+    }
+  }
+
+  async #refreshTopics(): Promise<void> {
+    try {
+      await this.#topics.look(this.#aborter);
+    } catch (error) {
+      if (!(error instanceof MoldauError && error.retriable)) throw error;
+      this.#source.ports.logger.debug('consumer.topics_unanswered', { code: error.code, message: error.message });
+    }
+    this.#checkTopics();
+  }
+
+  #arm(): void {
+    this.#timer?.cancel();
+    if (this.#aborter.aborted || this.hasFailed) return;
+    if (this.waitReason === undefined) this.#logWaitAtMs = undefined;
+    else this.#logWaitAtMs ??= this.#nowMs() + WAIT_LOG_MS;
+    const dueMs = Math.min(
+      this.#member.dueMs,
+      this.#logWaitAtMs ?? Infinity,
+      this.#stallsAtMs,
+      this.#commitAtMs,
+      this.#lookAtMs,
+    );
+    this.#timer = this.#source.ports.timers.after(Math.max(dueMs - this.#nowMs(), 0), () => this.#tick());
+  }
+
+  get #stallsAtMs(): number {
+    const { state } = this.#member;
+    const isIn = state !== 'out' && state !== 'left' && state !== 'failed';
+    return isIn && !this.#isClosing ? this.#busySinceMs + this.#settings.maxPollIntervalMs : Infinity;
+  }
+
+  #tick(): void {
+    const nowMs = this.#nowMs();
+    const { autoCommitIntervalMs, metadataMaxAgeMs, groupId, maxPollIntervalMs } = this.#settings;
+    if (nowMs >= (this.#logWaitAtMs ?? Infinity)) {
+      this.#logWaitAtMs = Infinity;
+      this.#source.ports.logger.warn('consumer.waits_for_group', { group: groupId, reason: this.waitReason });
+    }
+    if (nowMs >= this.#stallsAtMs) {
+      this.#source.ports.logger.warn('consumer.stalled', { group: groupId, maxPollIntervalMs });
+      this.#run(this.#member.stall(nowMs));
+    }
+    if (nowMs >= this.#commitAtMs) {
+      this.#commitAtMs = nowMs + autoCommitIntervalMs;
+      if (this.#member.generation >= 0) {
+        this.#runInBackground(this.#partitions.autoCommit(this.#hooks.readers.all, autoCommitIntervalMs));
+      }
+    }
+    if (nowMs >= this.#lookAtMs) {
+      this.#lookAtMs = nowMs + metadataMaxAgeMs;
+      this.#runInBackground(this.#refreshTopics());
+    }
+    this.#run(this.#member.tick(nowMs));
+  }
+}

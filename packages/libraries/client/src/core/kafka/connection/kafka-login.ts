@@ -1,0 +1,39 @@
+import { errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
+import { type Api, type RequestInput, type ResponseOf, saslAuthenticate, saslHandshake } from '@moldau/kafka-protocol';
+import type { Credentials } from '../../cluster/security/credentials.ts';
+
+/** Sends a request ahead of those that wait for the login. */
+type Ask = <A extends Api>(api: A, request: RequestInput<A>) => Promise<ResponseOf<A>>;
+
+/**
+ * Share of a session after which the client logs in again. Requests that were sent just before must arrive within the
+ * rest.
+ */
+const SESSION_SHARE = 0.8;
+/** Shortest time between logins. Kafka rejects more than one login a second on a connection. */
+const SESSION_MS_MIN = 1_000;
+/** Longest time between logins. Node's timers cannot wait for 25 days, and an early login does no harm. */
+const SESSION_MS_MAX = 24 * 3_600_000;
+
+/**
+ * Logs in on a connection, for the first time or again (KIP-368). Returns the time in ms after which a request needs a
+ * new login; undefined: never.
+ *
+ * @throws RequestError, MalformedBytesError: the login has failed; RpcError
+ */
+export async function logIn(credentials: Credentials, ask: Ask): Promise<number | undefined> {
+  const { errorCode, mechanisms } = await ask(saslHandshake, { mechanism: credentials.mechanism });
+  if (errorCode !== NO_ERROR) {
+    const why = mechanisms.length > 0 ? `offers only ${mechanisms.join(', ')}` : 'has no SASL';
+    throw new RequestError(errorCodeFromNumber(errorCode), `the listener ${why}`);
+  }
+  let sessionMs = 0;
+  await credentials.exchange(async (authBytes) => {
+    const response = await ask(saslAuthenticate, { authBytes });
+    const code = errorCodeFromNumber(response.errorCode);
+    if (response.errorCode !== NO_ERROR) throw new RequestError(code, response.errorMessage ?? code);
+    sessionMs = response.sessionLifetimeMs;
+    return response.authBytes;
+  });
+  return sessionMs > 0 ? Math.min(Math.max(sessionMs * SESSION_SHARE, SESSION_MS_MIN), SESSION_MS_MAX) : undefined;
+}

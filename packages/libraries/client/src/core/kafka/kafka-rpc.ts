@@ -1,0 +1,21 @@
+import type { Rpc, RpcChannel } from '@moldau/base';
+import { ClusterFacts } from './calls/cluster-facts.ts';
+import type { KafkaPorts } from './connection/kafka-ports.ts';
+import { KafkaChannel } from './kafka-channel.ts';
+
+/**
+ * Carries out the client's calls by the Kafka protocol. It replaces gRPC, so the rest of the client is the same for
+ * both, and returns what `proto` defines as far as the Kafka protocol contains it.
+ */
+export class KafkaRpc implements Pick<Rpc, 'connect'> {
+  readonly #ports: KafkaPorts;
+  readonly #facts = new ClusterFacts();
+
+  constructor(ports: KafkaPorts) {
+    this.#ports = ports;
+  }
+
+  connect(address: string, { clientId }: { readonly clientId: string }): RpcChannel {
+    return new KafkaChannel(address, { ports: this.#ports, clientId, facts: this.#facts });
+  }
+}

@@ -1,0 +1,703 @@
+import {
+  type AbortSignalLike,
+  assert,
+  type Codec,
+  LogThrottle,
+  type Timer,
+  unixMsProblem,
+  warnOfUnknownOptions,
+} from '@moldau/base';
+import type { RecordHeader } from '@moldau/records';
+import { SIGNAL_OPTIONS } from '../base/call-options.ts';
+import { errorFromCall, MoldauError } from '../base/errors.ts';
+import { checkTopicName } from '../base/topic-name.ts';
+import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
+import type { BrokerCalls } from '../cluster/broker-calls.ts';
+import type { ClusterMetadata, KnownTopic } from '../cluster/cluster-metadata.ts';
+import type { Connections } from '../cluster/connections.ts';
+import type { Standby } from '../cluster/standby.ts';
+import type { ClientPorts } from '../ports/ports.ts';
+import { codecOrBytes } from '../records/codec.ts';
+import { checkDelayHeaders, type DelayOptions, delayHeader, delayOf, isDelayHeader } from '../records/delays.ts';
+import {
+  CopiedRecord,
+  type EncodedRecord,
+  encodeRecord,
+  type ProducerRecord,
+  type RecordMetadata,
+  recordBytesMax,
+  withHeaders,
+  withOwnBytes,
+} from '../records/record.ts';
+import type { Transaction } from '../transactions/transaction.ts';
+import { Transactions } from '../transactions/transactions.ts';
+import type { Registrations } from '../typed/registrations.ts';
+import { encodeTypedRecord } from '../typed/typed-record.ts';
+import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
+import { BufferPool } from './buffer-pool.ts';
+import { DelayRetention } from './delay-retention.ts';
+import { DeliveryClock } from './delivery-clock.ts';
+import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
+import { PartitionQueue } from './partition-queue.ts';
+import { partitionOfKey, StickyPartition } from './partitioner.ts';
+import { PendingRecords, type Unplaced } from './pending-records.ts';
+import { isUnawaited, ProducerBatch, type RecordSettlement } from './producer-batch.ts';
+import {
+  DELAY_OPTIONS,
+  PRODUCER_OPTIONS,
+  type ProducerOptions,
+  producerLimits,
+  type ResolvedLimits,
+  SEND_OPTIONS,
+  type SendOptions,
+  transactionOptions,
+} from './producer-options.ts';
+import { Sender } from './sender.ts';
+import type { StartingWorkers } from './starting-workers.ts';
+import { acceptTraced } from './traced-record.ts';
+
+/** Objects that a producer shares with its client. */
+export interface ProducerContext {
+  readonly ports: ClientPorts;
+  readonly connections: Connections;
+  readonly calls: BrokerCalls;
+  readonly metadata: ClusterMetadata;
+  readonly standby?: Standby | undefined;
+  /** Undefined without a registry. */
+  readonly registrations: Registrations | undefined;
+  readonly startingWorkers: StartingWorkers;
+  readonly isKafka: boolean;
+  /** Only for the producer of a declared queue: returns the record as it is sent. */
+  readonly asJob?: (record: EncodedRecord) => EncodedRecord;
+  readonly onClosed: () => void;
+}
+
+/** Records that wait for the metadata of their topic or for its workers, in order. */
+interface UnknownTopic {
+  readonly records: Unplaced[];
+  readonly placed: Promise<void>;
+}
+
+/** A record that waits for free space in the buffer. It enters as soon as there is space, before any later record. */
+interface WaitingForRoom {
+  readonly bytes: number;
+  readonly deadlineMs: number;
+  readonly enter: () => void;
+  readonly room: Deferred<void>;
+}
+
+/** Queues of one topic. */
+interface TopicQueues {
+  readonly queues: PartitionQueue[];
+  readonly sticky: StickyPartition;
+}
+
+/** Default time that `close` waits for the delivery of records, in ms. */
+const CLOSE_TIMEOUT_MS = 30_000;
+
+/**
+ * Sends records. Created by `client.producer(...)`. Close it with `close()` or `await using`.
+ *
+ * Its memory is limited by `bufferBytesMax`. When the buffer is full, `send` waits for free space, in order, and
+ * `enqueue` rejects records.
+ */
+export class Producer<K = Uint8Array, V = Uint8Array> {
+  readonly #context: ProducerContext;
+  readonly #limits: ResolvedLimits;
+  readonly #missingMs: number | undefined;
+  readonly #codecs: { readonly key: Codec<K>; readonly value: Codec<V> };
+  readonly #onDelivery: ProducerOptions<K, V>['onDelivery'];
+  readonly #checksDelays: boolean;
+  /** Warnings that were logged. */
+  readonly #warned = new Set<string>();
+  /** Topics whose definitions were checked. */
+  readonly #declared = new WeakSet<DeclaredTopic>();
+  readonly #pool: BufferPool;
+  readonly #deliveryClock: DeliveryClock;
+  readonly #delayRetention: DelayRetention;
+  readonly #sender: Sender;
+  readonly #transactions: Transactions<K, V> | undefined;
+  readonly #topics = new Map<string, TopicQueues>();
+  readonly #unknown = new Map<string, UnknownTopic>();
+  readonly #pending: PendingRecords;
+  readonly #waiting: WaitingForRoom[] = [];
+  readonly #settledListeners = new Set<() => void>();
+  readonly #failureLog: LogThrottle;
+  /** Ends all waiting operations. */
+  readonly #aborter = new LinkedAbortController();
+  #waitTimer: Timer | undefined;
+  #bufferedBytes = 0;
+  #rejectedBytes = 0;
+  #enqueueFailure: MoldauError | undefined;
+  #closing: Promise<void> | undefined;
+  #closed = false;
+
+  /** @internal Programs call `client.producer()`. */
+  constructor(context: ProducerContext, options: ProducerOptions<K, V>) {
+    warnOfUnknownOptions(context.ports.logger, 'producer', options, PRODUCER_OPTIONS);
+    this.#context = context;
+    this.#limits = producerLimits(options, {
+      protocol: context.calls.protocol,
+      clientId: context.connections.clientId,
+    });
+    const { batchBytesMax, requestBytesMax } = this.#limits;
+    if (batchBytesMax < (options.batchBytesMax ?? 0)) {
+      const reason = 'a batch must fit into a request: raise requestBytesMax for larger ones';
+      context.ports.logger.warn('producer.batch_size_lowered', { batchBytesMax, requestBytesMax, reason });
+    }
+    this.#pool = new BufferPool(this.#limits);
+    this.#deliveryClock = new DeliveryClock(context.ports.clock);
+    this.#delayRetention = new DelayRetention(context, this.#aborter);
+    this.#missingMs = options.topicTimeoutMs;
+    this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
+    this.#onDelivery = options.onDelivery;
+    this.#checksDelays = options.onBadDelay !== 'send';
+    this.#failureLog = new LogThrottle(context.ports.timers);
+    this.#pending = new PendingRecords(context.ports, this.#limits.deliveryTimeoutMs, {
+      onReady: (topic, unplaced) => this.#route(topic, unplaced),
+      onFailed: (topic, unplaced, error) => this.#failUnplaced(topic, [unplaced], error),
+    });
+    const transactional = transactionOptions(options, this.#limits);
+    if (transactional !== undefined) {
+      // Clients of the Kafka protocol have to add partitions to transactions.
+      const addsPartitions = context.isKafka;
+      const settings = { ...transactional, addsPartitions, timeoutMs: this.#limits.deliveryTimeoutMs };
+      this.#transactions = new Transactions(context, settings, {
+        send: (topic, record, delay) => {
+          warnOfUnknownOptions(context.ports.logger, 'transaction.send', delay, DELAY_OPTIONS);
+          return this.#send(topic, record, delay, undefined);
+        },
+        enqueue: (topic, record, delay) => this.#enqueue(topic, record, delay),
+        ready: (signal) => this.ready({ signal }),
+        flush: () => this.#flushed(),
+        drop: (error) => {
+          this.#dropUnbatched(error);
+          this.#sender.drop(error);
+        },
+        onReady: () => this.#sender.drainSoon(),
+      });
+    }
+    this.#sender = new Sender({
+      ...context,
+      limits: this.#limits,
+      deliveryClock: this.#deliveryClock,
+      transactions: this.#transactions,
+      onClosed: (queue) => this.#topics.get(queue.topic)?.sticky.batchClosed(queue.partition),
+    });
+  }
+
+  /** Size of all records that are neither acknowledged nor failed. */
+  get bufferedBytes(): number {
+    return this.#bufferedBytes;
+  }
+
+  /**
+   * Sends a record and resolves when it is acknowledged according to `acks`. When the signal aborts, only the waiting
+   * ends: the record may still be written. A typed topic validates and encodes the record in place of the codecs. With
+   * `delay` or `at`, workers get the record later.
+   *
+   * @throws MoldauError by rejection: BAD_RECORD, INVALID_ARGUMENT, UNKNOWN_TOPIC_OR_PARTITION, MESSAGE_TOO_LARGE,
+   * TIMED_OUT (not written), OUTCOME_UNKNOWN (possibly written), INCOMPATIBLE_SCHEMA, ABORTED, CLOSED, and the broker's
+   * rejections
+   */
+  send(topic: string, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata>;
+  send<Key, Value>(
+    topic: DeclaredTopic<Key, unknown, Value, unknown>,
+    record: NoInfer<ProducerRecord<Key, Value>>,
+    options?: SendOptions,
+  ): Promise<RecordMetadata>;
+  send<Key, Value>(
+    topic: ByTopic<Value, string, DeclaredTopic<Key, unknown, Value, unknown>>,
+    record: NoInfer<ByTopic<Value, ProducerRecord<K, V>, ProducerRecord<Key, Value>>>,
+    options?: SendOptions,
+  ): Promise<RecordMetadata>;
+  send(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.send', options, SEND_OPTIONS);
+    return this.#transactions === undefined
+      ? this.#send(topic, record, options, options?.signal)
+      : Promise.reject(this.#onlyInTransactions());
+  }
+
+  #send(
+    to: string | DeclaredTopic,
+    record: ProducerRecord<K, V>,
+    delay: DelayOptions | undefined,
+    signal: AbortSignalLike | undefined,
+  ): Promise<RecordMetadata> {
+    const { promise, resolve, reject } = deferred<RecordMetadata>();
+    try {
+      throwIfAborted(signal);
+      const encoded = this.#encode(to, record, delay);
+      const topic = typeof to === 'string' ? to : to.name;
+      const channel = this.#context.ports.tracing?.send;
+      if (channel?.hasSubscribers) {
+        acceptTraced(channel, { topic, record: encoded, settlement: { resolve, reject } }, (traced, settlement) =>
+          this.#acceptInOrder(topic, this.#checkSize(topic, traced), settlement),
+        );
+      } else this.#acceptInOrder(topic, encoded, { resolve, reject });
+    } catch (error) {
+      reject(error);
+    }
+    return abortable(promise, signal);
+  }
+
+  #acceptInOrder(topic: string, record: EncodedRecord, settlement: RecordSettlement): void {
+    if (this.#hasRoom(record.bytesMax)) this.#accept(topic, record, settlement);
+    else this.#acceptLater(topic, withOwnBytes(record), settlement);
+  }
+
+  /**
+   * Runs the function and commits what it sent: consumers get either all records of a transaction or none. The producer
+   * needs a `transactionalId`, and has one transaction at a time. If the function throws, or a part of the transaction
+   * fails, it is aborted, and the error is thrown. To repeat it, call this again.
+   *
+   * @throws the error of the function; MoldauError PRODUCER_FENCED: another producer with the same id was started, or
+   * the transaction timed out; OUTCOME_UNKNOWN: no response to the commit; INVALID_ARGUMENT, TIMED_OUT, ABORTED, CLOSED
+   */
+  async transaction<T>(
+    work: (transaction: Transaction<K, V>) => T | Promise<T>,
+    options: { readonly signal?: AbortSignalLike } = {},
+  ): Promise<T> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.transaction', options, SIGNAL_OPTIONS);
+    this.#throwIfClosed();
+    if (this.#transactions !== undefined) return await this.#transactions.run(work, options);
+    throw new MoldauError('INVALID_ARGUMENT', 'a producer needs a transactionalId for transactions');
+  }
+
+  /**
+   * Accepts a record without a promise. Returns false if the buffer is full: then the record was not accepted, and
+   * {@link ready} tells when to try again. `onDelivery` reports the outcome, and the next {@link flush} throws the
+   * first failure.
+   *
+   * @throws MoldauError BAD_RECORD, INVALID_ARGUMENT, MESSAGE_TOO_LARGE, CLOSED
+   */
+  enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
+  enqueue<Key, Value>(
+    topic: DeclaredTopic<Key, unknown, Value, unknown>,
+    record: NoInfer<ProducerRecord<Key, Value>>,
+    options?: DelayOptions,
+  ): boolean;
+  enqueue<Key, Value>(
+    topic: ByTopic<Value, string, DeclaredTopic<Key, unknown, Value, unknown>>,
+    record: NoInfer<ByTopic<Value, ProducerRecord<K, V>, ProducerRecord<Key, Value>>>,
+    options?: DelayOptions,
+  ): boolean;
+  enqueue(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
+    if (this.#transactions !== undefined) throw this.#onlyInTransactions();
+    return this.#enqueue(topic, record, options);
+  }
+
+  #enqueue(to: string | DeclaredTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): boolean {
+    warnOfUnknownOptions(this.#context.ports.logger, 'enqueue', delay, DELAY_OPTIONS);
+    const encoded = this.#encode(to, record, delay);
+    const topic = typeof to === 'string' ? to : to.name;
+    if (!this.#hasRoom(encoded.bytesMax)) {
+      this.#rejectedBytes = encoded.bytesMax;
+      return false;
+    }
+    const channel = this.#context.ports.tracing?.send;
+    if (channel?.hasSubscribers) {
+      // The buffer may exceed its limit by the added headers of this one record.
+      acceptTraced(channel, { topic, record: encoded, settlement: undefined }, (traced, settlement) =>
+        this.#accept(topic, traced, settlement),
+      );
+    } else this.#accept(topic, encoded, undefined);
+    return true;
+  }
+
+  /**
+   * Resolves when there is space for the record that {@link enqueue} rejected last.
+   *
+   * @throws MoldauError ABORTED, CLOSED
+   */
+  async ready(options: { readonly signal?: AbortSignalLike } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.ready', options, SIGNAL_OPTIONS);
+    throwIfAborted(options.signal);
+    this.#throwIfClosed();
+    if (this.#hasRoom(this.#rejectedBytes)) return;
+    const room = this.#roomFor(this.#rejectedBytes, Infinity, () => undefined);
+    await abortable(room, options.signal);
+  }
+
+  /**
+   * Sends all waiting records at once. Resolves when all records that were accepted before this call are acknowledged
+   * or failed.
+   *
+   * @throws MoldauError the first failure since the last flush of a record from `enqueue`; ABORTED
+   */
+  async flush(options: { readonly signal?: AbortSignalLike } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.flush', options, SIGNAL_OPTIONS);
+    throwIfAborted(options.signal);
+    await abortable(this.#flushed(), options.signal);
+    const failure = this.#enqueueFailure;
+    this.#enqueueFailure = undefined;
+    if (failure !== undefined) throw failure;
+  }
+
+  /**
+   * Accepts no more records, delivers the remaining ones and closes the connections. Can be called repeatedly.
+   *
+   * @param options `timeoutMs`: maximum time for the delivery, default 30,000. Records that remain then fail with
+   * CLOSED or OUTCOME_UNKNOWN. `drain: false` is the same as 0.
+   */
+  close(options: { readonly timeoutMs?: number; readonly drain?: boolean } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.close', options, {
+      names: { timeoutMs: true, drain: true },
+    });
+    this.#closing ??= this.#close(options.drain === false ? 0 : (options.timeoutMs ?? CLOSE_TIMEOUT_MS));
+    return this.#closing;
+  }
+
+  /** Calls {@link close} at the end of the block of `await using`. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+
+  async #close(timeoutMs: number): Promise<void> {
+    this.#closed = true;
+    if (timeoutMs > 0 && this.#bufferedBytes > 0) await this.#flushedWithin(timeoutMs);
+    this.#waitTimer?.cancel();
+    const error = new MoldauError('CLOSED', 'the producer is closed');
+    if (timeoutMs > 0) await this.#transactions?.close(error);
+    this.#dropUnbatched(error);
+    this.#aborter.abort(error);
+    this.#sender.end();
+    this.#failureLog.close();
+    this.#context.onClosed();
+  }
+
+  /** Fails the records that are in no batch. Those that wait for room go first, or they would enter the freed space. */
+  #dropUnbatched(error: MoldauError): void {
+    for (const { room } of this.#waiting.splice(0)) room.reject(error);
+    this.#pending.drop(error);
+    for (const [topic, { records }] of this.#unknown) this.#failUnplaced(topic, records.splice(0), error);
+  }
+
+  async #flushedWithin(timeoutMs: number): Promise<void> {
+    const late = deferred<void>();
+    const timer = this.#context.ports.timers.after(timeoutMs, () => late.resolve());
+    await Promise.race([this.#flushed(), late.promise]);
+    // A remaining timer would keep the process alive.
+    timer.cancel();
+  }
+
+  async #flushed(): Promise<void> {
+    await Promise.allSettled(this.#waiting.map(({ room }) => room.promise));
+    if (!this.#pending.isEmpty) await this.#pending.flushed();
+    await Promise.all([...this.#unknown.values()].map(({ placed }) => placed));
+    const left = new Set(this.#sender.unsettled());
+    for (const batch of left) batch.urgent = true;
+    this.#sender.drainSoon();
+    const isDone = (): boolean => {
+      for (const batch of left) if (batch.isSettled) left.delete(batch);
+      return left.size === 0;
+    };
+    if (isDone()) return;
+    const done = deferred<void>();
+    const listener = (): void => {
+      if (isDone()) done.resolve();
+    };
+    this.#settledListeners.add(listener);
+    await done.promise;
+    this.#settledListeners.delete(listener);
+  }
+
+  #encode(to: string | DeclaredTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): EncodedRecord {
+    this.#throwIfClosed();
+    const { ports, registrations } = this.#context;
+    const nowMs = ports.clock.wallMs();
+    const isTyped = isDeclaredTopic(to);
+    const topic = isTyped ? to.name : to;
+    if (!isTyped) checkTopicName(topic);
+    else if (!this.#declared.has(to)) {
+      this.#declared.add(to);
+      warnOfDefinition(ports.logger, to);
+    }
+    if (record instanceof CopiedRecord) {
+      const { data } = record;
+      return this.#checkSize(topic, { data, timestamp: nowMs, partition: undefined, bytesMax: recordBytesMax(data) });
+    }
+    const encoded = isTyped
+      ? encodeTypedRecord(to, record, { registrations, nowMs })
+      : encodeRecord(topic, record, this.#codecs, nowMs);
+    const problem = record.timestamp === undefined ? undefined : unixMsProblem(record.timestamp);
+    if (problem !== undefined) this.#warnOnce('producer.timestamp_not_ms', topic, problem);
+    if (record.timestamp !== undefined && hasCheckedId(encoded.data))
+      this.#warnOnce(
+        'producer.timestamp_of_job',
+        topic,
+        "in a declared queue, a job with an id gets the broker's time instead",
+      );
+    // Programs spread their own objects into records, so these fields may be plain data.
+    if ('delay' in record || 'at' in record) {
+      const reason = 'delay or at within a record is ignored: to delay a job, call send(topic, record, { delay })';
+      this.#warnOnce('producer.delay_misplaced', topic, reason);
+    }
+    const added = delay && delayHeader(topic, delay, record.timestamp === undefined ? undefined : nowMs);
+    const isDelayed = added !== undefined || encoded.data.headers.some(isDelayHeader);
+    const checked = this.#checkSize(topic, isDelayed ? this.#delayed(topic, encoded, added) : encoded);
+    if (this.#context.asJob !== undefined) return this.#context.asJob(checked);
+    if (isDelayed)
+      this.#delayRetention.note(
+        topic,
+        delayOf(checked.data.headers, checked.timestamp < 0 ? nowMs : checked.timestamp),
+      );
+    return checked;
+  }
+
+  /** @throws MoldauError BAD_RECORD */
+  #delayed(topic: string, record: EncodedRecord, added: RecordHeader | undefined): EncodedRecord {
+    const { headers } = record.data;
+    if (added === undefined && this.#checksDelays) checkDelayHeaders(topic, headers);
+    if (this.#context.isKafka) {
+      this.#warnOnce('producer.delay_needs_moldau', topic, 'only Moldau delays jobs: on Apache Kafka they run at once');
+    }
+    // The option replaces the delay that a job had, whose headers are sent again.
+    return added === undefined
+      ? record
+      : withHeaders(topic, record, [...headers.filter((each) => !isDelayHeader(each)), added]);
+  }
+
+  #warnOnce(event: string, topic: string, reason: string): void {
+    if (!this.#warned.has(event)) this.#context.ports.logger.warn(event, { topic, reason });
+    this.#warned.add(event);
+  }
+
+  #checkSize(topic: string, encoded: EncodedRecord): EncodedRecord {
+    if (encoded.bytesMax > this.#limits.recordBytesMax) {
+      const message = `a record of ${encoded.bytesMax} bytes does not fit into a request of ${this.#limits.requestBytesMax}: raise requestBytesMax or send it in parts`;
+      throw new MoldauError('MESSAGE_TOO_LARGE', message, { topic });
+    }
+    if (encoded.bytesMax <= this.#limits.bufferBytesMax) return encoded;
+    throw new MoldauError(
+      'MESSAGE_TOO_LARGE',
+      `a record of ${encoded.bytesMax} bytes is larger than the whole buffer of ${this.#limits.bufferBytesMax}: raise bufferBytesMax or send it in parts`,
+      { topic },
+    );
+  }
+
+  #onlyInTransactions(): MoldauError {
+    const message = 'a producer with a transactionalId sends records only in transaction(...)';
+    return new MoldauError('INVALID_ARGUMENT', message);
+  }
+
+  #throwIfClosed(): void {
+    if (this.#closed) throw new MoldauError('CLOSED', 'the producer is closed');
+  }
+
+  /**
+   * Whether the buffer has room for a new record. Waiting records come first, so records of one sender keep their
+   * order.
+   */
+  #hasRoom(bytesMax: number): boolean {
+    return this.#waiting.length === 0 && this.#bufferedBytes + bytesMax <= this.#limits.bufferBytesMax;
+  }
+
+  #acceptLater(topic: string, record: EncodedRecord, settlement: RecordSettlement): void {
+    const deadlineMs = this.#deliveryClock.nowMs() + this.#limits.deliveryTimeoutMs;
+    const room = this.#roomFor(record.bytesMax, deadlineMs, () => this.#accept(topic, record, settlement));
+    room.catch((error: unknown) => settlement?.reject(error));
+  }
+
+  #roomFor(bytesMax: number, deadlineMs: number, enter: () => void): Promise<void> {
+    const room = deferred<void>();
+    this.#waiting.push({ bytes: bytesMax, deadlineMs, enter, room });
+    if (deadlineMs < Infinity) this.#watchWaiting();
+    return room.promise;
+  }
+
+  /** One timer is enough: the record that waits longest expires first. */
+  #watchWaiting(): void {
+    const first = this.#waiting.find((each) => each.deadlineMs < Infinity);
+    if (this.#waitTimer !== undefined || first === undefined) return;
+    const { clock, timers } = this.#context.ports;
+    this.#waitTimer = timers.after(Math.max(this.#deliveryClock.realMs(first.deadlineMs) - clock.nowMs(), 0), () => {
+      this.#waitTimer = undefined;
+      const nowMs = this.#deliveryClock.nowMs();
+      const late = this.#waiting.filter((each) => each.deadlineMs <= nowMs);
+      for (const each of late) this.#waiting.splice(this.#waiting.indexOf(each), 1);
+      const message = `the buffer had no free space within ${this.#limits.deliveryTimeoutMs} ms, because its records cannot be delivered`;
+      for (const { room } of late) room.reject(new MoldauError('TIMED_OUT', message));
+      this.#watchWaiting();
+    });
+  }
+
+  #accept(topic: string, record: EncodedRecord, settlement: RecordSettlement): void {
+    this.#bufferedBytes += record.bytesMax;
+    if (record.pending !== undefined || this.#pending.holds(topic))
+      this.#pending.add(topic, { record: withOwnBytes(record), settlement });
+    else this.#route(topic, { record, settlement });
+  }
+
+  #route(topic: string, unplaced: Unplaced): void {
+    const known = this.#context.metadata.topic(topic);
+    const unknown = this.#unknown.get(topic);
+    if (unknown !== undefined) unknown.records.push({ ...unplaced, record: withOwnBytes(unplaced.record) });
+    else if (
+      known === undefined ||
+      (unplaced.record.partition ?? 0) >= known.partitionCount ||
+      this.#context.startingWorkers.has(topic)
+    ) {
+      this.#learnTopic(topic, unplaced);
+    } else this.#place(known, unplaced);
+  }
+
+  /** Also used for a topic that may have grown, because the record is for a partition that it did not have, or whose workers are starting. */
+  #learnTopic(topic: string, first: Unplaced): void {
+    const records = [{ ...first, record: withOwnBytes(first.record) }];
+    const asked = this.#context.metadata.awaitTopic(topic, {
+      timeoutMs: this.#limits.topicTimeoutMs,
+      missingMs: this.#missingMs,
+      signal: this.#aborter,
+      partitionsMin: (first.record.partition ?? 0) + 1,
+    });
+    const fail = (error: unknown): void => {
+      this.#unknown.delete(topic);
+      this.#failUnplaced(topic, records, failureOf(error, topic));
+    };
+    const place = (known: KnownTopic): Promise<void> | undefined => {
+      const { startingWorkers, metadata } = this.#context;
+      if (startingWorkers.has(topic)) {
+        const limits = { timeoutMs: this.#limits.deliveryTimeoutMs, signal: this.#aborter };
+        return startingWorkers.wait(topic, limits).then(() => place(metadata.topic(topic) ?? known), fail);
+      }
+      this.#unknown.delete(topic);
+      for (const each of records) this.#place(known, each);
+      return undefined;
+    };
+    const placed = asked.then(place, fail);
+    this.#unknown.set(topic, { records, placed });
+  }
+
+  /** If a record cannot be put into a batch, only this record fails. */
+  #place(topic: KnownTopic, unplaced: Unplaced): void {
+    try {
+      this.#put(topic, unplaced);
+    } catch (error) {
+      const failure = errorFromCall(error);
+      const message = `the record could not be put into a batch: ${String(error)}`;
+      const isKnown = failure instanceof MoldauError;
+      const told = isKnown ? failure : new MoldauError('BAD_RECORD', message, { topic: topic.name, cause: error });
+      this.#failUnplaced(topic.name, [unplaced], told);
+    }
+  }
+
+  #put(topic: KnownTopic, { record, settlement }: Unplaced): void {
+    const queue = this.#queueFor(topic, record);
+    const batch = queue.gathering ?? this.#newBatch(queue);
+    batch.append(record, settlement);
+    queue.gathering = batch;
+    this.#sender.queued(queue);
+  }
+
+  /**
+   * Returns a queue whose gathering batch has space for the record, or that has none. Full batches are closed. A record
+   * without a key then goes to the next partition with its successors: in the old one it would be a batch by itself.
+   */
+  #queueFor(topic: KnownTopic, record: EncodedRecord): PartitionQueue {
+    const queues = this.#queuesOf(topic);
+    for (;;) {
+      const partition = this.#partitionOf(topic, queues, record);
+      const queue = partition < topic.partitionCount ? queues.queues[partition] : undefined;
+      if (queue === undefined) {
+        const range = `topic ${topic.name} has partitions 0 to ${topic.partitionCount - 1}, not ${partition}`;
+        throw new MoldauError('INVALID_ARGUMENT', range, { topic: topic.name, partition });
+      }
+      if (queue.gathering === undefined || queue.gathering.fits(record, queue.batchBytesMax)) return queue;
+      queue.close();
+      queues.sticky.batchClosed(partition);
+    }
+  }
+
+  #queuesOf(topic: KnownTopic): TopicQueues {
+    const found = this.#topics.get(topic.name) ?? {
+      queues: [],
+      sticky: new StickyPartition(this.#context.ports.random),
+    };
+    this.#topics.set(topic.name, found);
+    for (let partition = found.queues.length; partition < topic.partitionCount; partition++) {
+      found.queues.push(new PartitionQueue(topic.name, partition, this.#limits));
+    }
+    return found;
+  }
+
+  #partitionOf(topic: KnownTopic, { queues, sticky }: TopicQueues, record: EncodedRecord): number {
+    if (record.partition !== undefined) return record.partition;
+    const key = record.partitionKey ?? record.data.key;
+    if (key !== null) return partitionOfKey(key, topic.partitionCount);
+    return sticky.choose(topic.partitionCount, () =>
+      queues
+        .map(({ partition }) => partition)
+        .filter((p) => this.#context.metadata.leader(topic.name, p) !== undefined),
+    );
+  }
+
+  #newBatch(queue: PartitionQueue): ProducerBatch {
+    const createdMs = this.#context.ports.clock.nowMs();
+    const deadlineMs = this.#deliveryClock.nowMs() + this.#limits.deliveryTimeoutMs;
+    const times = { createdMs, deadlineMs, isTransactional: this.#transactions !== undefined };
+    return new ProducerBatch(queue.partition, times, this.#pool, (batch, baseOffset, error) => {
+      const { topic, partition } = queue;
+      const { recordCount } = batch;
+      if (error !== undefined && batch.unawaitedCount > 0) this.#enqueuedFailed(error, batch.unawaitedCount);
+      if (error === undefined && batch.hasUnconfirmedIds) {
+        const reason = unconfirmedIdReason({ isKafka: this.#context.isKafka, acks: this.#limits.acks });
+        this.#warnOnce('producer.job_id_unconfirmed', topic, reason);
+      }
+      this.#release(batch.reservedBytes);
+      if (this.#onDelivery !== undefined) {
+        const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;
+        const dropped = batch.jobIds && { duplicateCount: batch.jobIds.duplicates.length };
+        this.#onDelivery({ topic, partition, recordCount, baseOffset, leaderEpoch, error, ...dropped });
+      }
+      for (const listener of this.#settledListeners) listener();
+    });
+  }
+
+  /** Fails records that are in no batch. `onDelivery` reports them together. */
+  #failUnplaced(topic: string, unplaced: readonly Unplaced[], error: MoldauError): void {
+    if (unplaced.length === 0) return;
+    let bytes = 0;
+    let unawaitedCount = 0;
+    for (const { record, settlement } of unplaced) {
+      bytes += record.bytesMax;
+      if (isUnawaited(settlement)) unawaitedCount++;
+      settlement?.reject(error);
+    }
+    if (unawaitedCount > 0) this.#enqueuedFailed(error, unawaitedCount);
+    this.#release(bytes);
+    const partition = error.partition ?? -1;
+    this.#onDelivery?.({ topic, partition, recordCount: unplaced.length, baseOffset: -1n, leaderEpoch: -1, error });
+  }
+
+  #enqueuedFailed(error: MoldauError, recordCount: number): void {
+    if (this.#transactions === undefined) this.#enqueueFailure ??= error;
+    else this.#transactions.enqueuedFailed(error);
+    const { code, message: reason, topic, partition } = error;
+    const { logger } = this.#context.ports;
+    const log = (count: number): void =>
+      logger.error('producer.enqueued_records_failed', { code, reason, topic, partition, recordCount: count });
+    this.#failureLog.note('enqueued', log, recordCount);
+  }
+
+  #release(reservedBytes: number): void {
+    this.#bufferedBytes -= reservedBytes;
+    assert(this.#bufferedBytes >= 0, 'the buffer releases only reserved bytes', { bufferedBytes: this.#bufferedBytes });
+    for (;;) {
+      const first = this.#waiting[0];
+      if (first === undefined || this.#bufferedBytes + first.bytes > this.#limits.bufferBytesMax) return;
+      this.#waiting.shift();
+      first.enter();
+      first.room.resolve();
+    }
+  }
+}
+
+function failureOf(error: unknown, topic: string): MoldauError {
+  const failure = errorFromCall(error, { topic });
+  if (failure instanceof MoldauError) return failure;
+  return new MoldauError('UNKNOWN_SERVER_ERROR', `the metadata of topic ${topic} could not be read: ${String(error)}`, {
+    topic,
+    cause: error,
+  });
+}

@@ -1,0 +1,158 @@
+import { type Codec, findUnknownOption, type KnownOptions } from '@moldau/base';
+import { checkObject } from '../../core/base/checks.ts';
+import { MoldauError } from '../../core/base/errors.ts';
+import { checkTopicName } from '../../core/base/topic-name.ts';
+import { type DelayText, durationMs } from '../../core/records/delays.ts';
+import {
+  type DeclaredTopic,
+  defineTopic,
+  type Form,
+  type InputOf,
+  isDeclaredTopic,
+  type OutputOf,
+  type TopicDefinition,
+} from '../../core/typed/typed-topic.ts';
+import { BULLMQ_ADVICE } from '../worker/bullmq-advice.ts';
+import { BACKOFF_OPTIONS, jobRules, type WorkerOptions } from '../worker/worker-options.ts';
+
+/** How the jobs of a queue run. */
+export interface QueueRules extends Pick<WorkerOptions, 'orderBy' | 'retries' | 'backoff' | 'timeout'> {
+  /** How many attempts may start within a time of 100 ms to one day, over all workers. Default: no limit. */
+  readonly rateLimit?: { readonly jobs: number; readonly per: number | DelayText };
+  /** For how long a second job with the same id is dropped, in ms or as text; default 1 hour, from 1 second to 30 days. */
+  readonly idWindow?: number | DelayText;
+  /** Size of the unfinished jobs of a partition from which `send` is refused; default 1 GiB. */
+  readonly maxBytes?: number;
+  /** Topic for the jobs that are given up, with their errors. Default `dlq.NAME`. */
+  readonly deadLetterTopic?: string;
+}
+
+/** Options of {@link defineQueue} for a queue with a topic of its own. */
+export interface QueueDefinition<Key, Value> extends QueueRules, TopicDefinition<Key, Value> {
+  /** Default 1. Any number of workers share one partition. */
+  readonly partitions?: number | undefined;
+}
+
+/** A queue with the types and rules of its jobs, for senders, workers and tests. */
+export interface DeclaredQueue<KeyInput = unknown, Key = KeyInput, ValueInput = unknown, Value = ValueInput> {
+  /** Also the name of its share group. */
+  readonly name: string;
+  readonly topic: DeclaredTopic<KeyInput, Key, ValueInput, Value>;
+  /** The options that all its workers have. */
+  readonly rules: Pick<QueueRules, 'orderBy' | 'retries' | 'backoff' | 'timeout'> & {
+    readonly deadLetterTopic: string;
+  };
+  /** `rateLimit`, `idWindow` and `maxBytes` as configs; undefined for those that the declaration leaves out. */
+  readonly limits: Readonly<Record<'group' | 'topic', Readonly<Record<string, number | undefined>>>>;
+}
+
+type AnyDefinition = Partial<QueueDefinition<Form, Form>> & { readonly topic?: DeclaredTopic };
+
+const DAY_MS = 86_400_000;
+/** The highest value of `share.rate.limit`. */
+const RATE_JOBS_MAX = 100_000_000;
+
+const DEFINITION_OPTIONS: KnownOptions<keyof AnyDefinition> = {
+  names: {
+    value: true,
+    key: true,
+    jsonSchema: true,
+    partitions: true,
+    replicationFactor: true,
+    configs: true,
+    topic: true,
+    orderBy: true,
+    retries: true,
+    backoff: true,
+    timeout: true,
+    rateLimit: true,
+    idWindow: true,
+    maxBytes: true,
+    deadLetterTopic: true,
+  },
+  renamed: { schema: 'value' },
+  advice: { ...BULLMQ_ADVICE, concurrency: 'it is an option of client.worker' },
+};
+
+const RATE_OPTIONS: KnownOptions<'jobs' | 'per'> = {
+  names: { jobs: true, per: true },
+  renamed: { max: 'jobs', duration: 'per' },
+};
+
+/**
+ * Declares a queue of jobs, with a topic of its name or on a declared `topic`. Pass the result to `client.queue` and
+ * `client.worker`. It contacts no cluster: the first sender or worker sets the queue up.
+ *
+ * @throws MoldauError INVALID_ARGUMENT
+ */
+export function defineQueue<KeyInput, Key, ValueInput, Value>(
+  name: string,
+  definition: QueueRules & { readonly topic: DeclaredTopic<KeyInput, Key, ValueInput, Value> },
+): DeclaredQueue<KeyInput, Key, ValueInput, Value>;
+export function defineQueue<Value extends Form, Key extends Form = Codec<string>>(
+  name: string,
+  definition: QueueDefinition<Key, Value>,
+): DeclaredQueue<InputOf<Key>, OutputOf<Key>, InputOf<Value>, OutputOf<Value>>;
+export function defineQueue(name: string, definition: AnyDefinition): DeclaredQueue {
+  checkTopicName(name);
+  checkOptionNames('defineQueue', definition, DEFINITION_OPTIONS);
+  const { value, key, jsonSchema, partitions, replicationFactor, configs, topic: shared, ...ofJobs } = definition;
+  const { rateLimit, idWindow, maxBytes, deadLetterTopic = `dlq.${name}`, ...ofWorkers } = ofJobs;
+  const topic = topicOf(name, shared, { value, key, jsonSchema, partitions, replicationFactor, configs });
+  if (topic.configs?.['queue.groups'] !== undefined)
+    throw invalid(`queue ${name} adds itself to queue.groups: leave that out of the configs of its topic`);
+  const rules = { ...ofWorkers, deadLetterTopic };
+  if (rules.backoff !== undefined) checkOptionNames('backoff', rules.backoff, BACKOFF_OPTIONS);
+  jobRules(topic.name, rules);
+  if (rateLimit !== undefined) checkOptionNames('rateLimit', rateLimit, RATE_OPTIONS);
+  const limits = {
+    group: {
+      'share.rate.limit': rateLimit && wholeNumber('rateLimit.jobs', rateLimit.jobs, RATE_JOBS_MAX),
+      'share.rate.window.ms': rateLimit && durationMs('rateLimit.per', rateLimit.per, { min: 100, max: DAY_MS }),
+    },
+    topic: {
+      'queue.id.window.ms':
+        idWindow === undefined ? undefined : durationMs('idWindow', idWindow, { min: 1_000, max: 30 * DAY_MS }),
+      'queue.max.bytes':
+        maxBytes === undefined ? undefined : wholeNumber('maxBytes', maxBytes, Number.MAX_SAFE_INTEGER),
+    },
+  };
+  return { name, topic, rules, limits };
+}
+
+/** Whether the argument is the result of {@link defineQueue}. */
+export function isDeclaredQueue(given: unknown): given is DeclaredQueue {
+  return typeof given === 'object' && given !== null && 'rules' in given && 'topic' in given;
+}
+
+/** Refuses unknown options, because a job that ignored one would run in another way than was meant. */
+export function checkOptionNames(of: string, given: object, known: KnownOptions<string>): void {
+  checkObject(`the options of ${of}`, given);
+  const unknown = findUnknownOption(given as Record<string, unknown>, known);
+  if (unknown !== undefined) throw invalid(`${of} has no option ${unknown.option}: ${unknown.advice}`);
+}
+
+function topicOf(
+  name: string,
+  shared: DeclaredTopic | undefined,
+  own: TopicDefinition<Form | undefined, Form | undefined>,
+): DeclaredTopic {
+  if (shared === undefined) {
+    const { key, value, partitions = 1, ...others } = own;
+    if (value === undefined) throw invalid(`queue ${name} needs value, which is a schema or a codec, or topic`);
+    return defineTopic(name, { ...others, ...(key !== undefined && { key }), value, partitions });
+  }
+  if (!isDeclaredTopic(shared)) throw invalid(`topic of queue ${name} must be the result of defineTopic`);
+  const [option] = Object.entries(own).find(([, given]) => given !== undefined) ?? [];
+  if (option === undefined) return shared;
+  throw invalid(`queue ${name} has both topic and ${option}: give ${option} to defineTopic`);
+}
+
+function wholeNumber(name: string, given: number, max: number): number {
+  if (Number.isInteger(given) && given >= 1 && given <= max) return given;
+  throw invalid(`${name} must be a whole number from 1 to ${max}, not ${String(given)}`);
+}
+
+function invalid(message: string): MoldauError {
+  return new MoldauError('INVALID_ARGUMENT', message);
+}

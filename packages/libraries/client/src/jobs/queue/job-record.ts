@@ -1,0 +1,39 @@
+/** How a job becomes a record, for `queue.send` and for the outbox. */
+
+import { utf8Encode } from '@moldau/base';
+import { JOB_GROUP, JOB_ID, JOB_SCHEDULE, JOB_TICK } from '@moldau/records';
+import { MoldauError } from '../../core/base/errors.ts';
+import { checkJobId } from '../../core/cluster/job-ids.ts';
+import { type EncodedRecord, headersOf, type ProducerRecord } from '../../core/records/record.ts';
+import type { DeclaredQueue } from './declared-queue.ts';
+import type { JobOptions } from './queue-options.ts';
+
+const JOB_HEADERS: readonly string[] = [JOB_ID, JOB_GROUP, JOB_SCHEDULE, JOB_TICK];
+
+/** @throws MoldauError BAD_RECORD, INVALID_ARGUMENT */
+export function jobRecord(
+  { name, topic }: DeclaredQueue,
+  value: unknown,
+  { key, id, headers: given = [] }: JobOptions<unknown>,
+): ProducerRecord<unknown, unknown> {
+  if (value === null || value === undefined)
+    throw new MoldauError('BAD_RECORD', `a job of queue ${name} needs a value, not ${value}`, { topic: topic.name });
+  // A handler may pass on the headers of its job. With their id or group the new job would never run.
+  const headers = headersOf(topic.name, given).filter((header) => !JOB_HEADERS.includes(header.name));
+  // This header keeps the job from the other queues of a shared topic.
+  if (name !== topic.name) headers.push({ name: JOB_GROUP, value: utf8Encode(name) });
+  if (id !== undefined) {
+    checkJobId(id);
+    headers.push({ name: JOB_ID, value: utf8Encode(id) });
+  }
+  return { key, value, headers };
+}
+
+/** Each partition drops its own duplicates, so the id chooses the partition unless the order needs the key. */
+export function jobPartitionKey(
+  { rules }: DeclaredQueue,
+  { data, partitionKey }: Pick<EncodedRecord, 'data' | 'partitionKey'>,
+): Uint8Array | undefined {
+  const needsKey = data.key !== null && rules.orderBy === 'key';
+  return (needsKey ? undefined : data.headers.find(({ name }) => name === JOB_ID)?.value) ?? partitionKey;
+}

@@ -1,0 +1,61 @@
+import type { KnownOptions } from '@moldau/base';
+import type { SendOptions } from '../../core/producer/producer-options.ts';
+import type { HeadersInit } from '../../core/records/record.ts';
+import { BULLMQ_ADVICE } from '../worker/bullmq-advice.ts';
+import type { RunningJob, WorkerOptions } from '../worker/worker-options.ts';
+
+/** Options of `queue.send`. */
+export interface JobOptions<Key = string> extends SendOptions {
+  /** With `orderBy: 'key'`, jobs with the same key run one after the other. */
+  readonly key?: Key | null | undefined;
+  /**
+   * A second job with this id within `idWindow` is dropped. With `orderBy: 'key'`, it must also have the same key.
+   * Default: `@PARTITION:OFFSET`.
+   */
+  readonly id?: string | undefined;
+  readonly headers?: HeadersInit | undefined;
+}
+
+/** A job that the cluster has stored. */
+export interface SentJob {
+  readonly id: string;
+  readonly partition: number;
+  readonly offset: bigint;
+  /**
+   * Whether the job was dropped because of its id. `offset` is then that of the first job. Undefined if the broker could
+   * not tell: after a very late retry, or when the queue has just been deleted.
+   */
+  readonly duplicate: boolean | undefined;
+}
+
+/** A job of a declared queue. It always has a value. */
+export interface QueueJob<K = string, V = unknown> extends RunningJob<K, V> {
+  readonly value: V;
+}
+
+/** Options of a worker for a declared queue. All others are in the declaration. */
+export type QueueWorkerOptions = Pick<WorkerOptions, 'concurrency' | 'signal'>;
+
+const ADVICE = {
+  ...BULLMQ_ADVICE,
+  ...Object.fromEntries(
+    ['retries', 'backoff', 'timeout', 'orderBy', 'rateLimit', 'deadLetterTopic'].map((name) => [
+      name,
+      'it is an option of defineQueue',
+    ]),
+  ),
+};
+
+export const JOB_OPTIONS: KnownOptions<keyof JobOptions> = {
+  names: { key: true, id: true, headers: true, delay: true, at: true, signal: true },
+  advice: ADVICE,
+};
+
+export const QUEUE_WORKER_OPTIONS: KnownOptions<keyof QueueWorkerOptions> = {
+  names: { concurrency: true, signal: true },
+  advice: {
+    ...ADVICE,
+    group: 'the group has the name of the queue; for a second group, declare a second queue on the same topic',
+    from: 'a queue gets all jobs of its topic',
+  },
+};

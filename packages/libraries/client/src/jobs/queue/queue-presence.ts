@@ -1,0 +1,90 @@
+import type { AbortSignalLike, Clock } from '@moldau/base';
+import { MoldauError } from '../../core/base/errors.ts';
+import { LinkedAbortController } from '../../core/base/waiting.ts';
+import { jobTimeOf } from '../../core/ports/ports.ts';
+import type { DeclaredQueue } from './declared-queue.ts';
+import { ensureQueue, hasQueue, type QueueParts } from './queue-setup.ts';
+
+/** Age of the last check from which a send starts another one beside it. */
+const CHECK_AGE_MS = 2_000;
+/** Age from which a send waits for the check. A busy sender never reaches it. */
+const TRUSTED_MS = 5_000;
+/** Timeout of a check. Without an answer the last result stands. */
+const CHECK_TIMEOUT_MS = 2_000;
+
+/**
+ * Tells a sender whether its queue exists. Brokers accept records for a topic whose queue was deleted, and nobody would run
+ * them. A deleted queue is not set up again, because its new group would repeat all jobs that the topic still has.
+ *
+ *     not set up -> present <-> deleted        a failover to the standby: not set up
+ */
+export class QueuePresence {
+  readonly #parts: QueueParts;
+  readonly #queue: DeclaredQueue;
+  readonly #clock: Clock;
+  readonly #aborter = new LinkedAbortController();
+  /** With a standby, `stay` is the client's stay in the cluster where the queue was set up. */
+  #setUp: { readonly stay: AbortSignalLike | undefined } | undefined;
+  #checkedMs = 0;
+  #deleted: MoldauError | undefined;
+  #checking: Promise<MoldauError | undefined> | undefined;
+
+  constructor(parts: QueueParts, queue: DeclaredQueue) {
+    this.#parts = parts;
+    this.#queue = queue;
+    this.#clock = jobTimeOf(parts.source.ports).clock;
+  }
+
+  /** Returns undefined if the queue can be used at once. Otherwise the promise resolves when it can, or with the error. */
+  check(): Promise<MoldauError | undefined> | undefined {
+    const ageMs = this.#isSetUp && this.#deleted === undefined ? this.#clock.nowMs() - this.#checkedMs : Infinity;
+    if (ageMs < CHECK_AGE_MS) return undefined;
+    this.#checking ??= this.#check().finally(() => {
+      this.#checking = undefined;
+    });
+    return ageMs < TRUSTED_MS ? undefined : this.#checking;
+  }
+
+  close(): void {
+    this.#aborter.abort(new MoldauError('CLOSED', `queue ${this.#queue.name} is closed`));
+  }
+
+  get #isSetUp(): boolean {
+    return this.#setUp !== undefined && this.#setUp.stay?.aborted !== true;
+  }
+
+  async #check(): Promise<MoldauError | undefined> {
+    try {
+      if (this.#isSetUp) await this.#lookForQueue();
+      while (!this.#isSetUp) {
+        const stay = this.#parts.source.standby?.stay;
+        await ensureQueue(this.#parts, this.#queue, { signal: this.#aborter });
+        this.#setUp = { stay };
+        this.#deleted = undefined;
+      }
+      this.#checkedMs = this.#clock.nowMs();
+      return this.#deleted;
+    } catch (cause) {
+      if (cause instanceof MoldauError) return cause;
+      const message = `queue ${this.#queue.name} cannot be set up: ${String(cause)}`;
+      return new MoldauError('UNKNOWN_SERVER_ERROR', message, { cause });
+    }
+  }
+
+  async #lookForQueue(): Promise<void> {
+    const { source, admin } = this.#parts;
+    const [queue, topic] = [this.#queue.name, this.#queue.topic.name];
+    try {
+      if (await hasQueue(admin, { queue, topic }, { timeoutMs: CHECK_TIMEOUT_MS, signal: this.#aborter })) {
+        this.#deleted = undefined;
+      } else if (this.#deleted === undefined) {
+        const reason = `queue ${queue} was deleted, and its jobs do not run: start a worker or call client.ensureQueue to create it again`;
+        this.#deleted = new MoldauError('GROUP_ID_NOT_FOUND', reason, { topic });
+        source.ports.logger.error('queue.deleted', { queue, topic, reason });
+      }
+    } catch (err) {
+      if (!(err instanceof MoldauError && err.retriable)) throw err;
+      source.ports.logger.debug('queue.check_failed', { queue, err });
+    }
+  }
+}

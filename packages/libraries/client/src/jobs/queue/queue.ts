@@ -1,0 +1,158 @@
+import type { Clock } from '@moldau/base';
+import type { Admin } from '../../admin/admin.ts';
+import { type AdminOptions, callOptions } from '../../admin/calls/admin-options.ts';
+import type { JobChange, JobFilter } from '../../admin/queues/job-types.ts';
+import type { QueueCounts } from '../../admin/queues/queue-types.ts';
+import { MoldauError } from '../../core/base/errors.ts';
+import { within } from '../../core/base/waiting.ts';
+import { jobTimeOf } from '../../core/ports/ports.ts';
+import { Producer } from '../../core/producer/producer.ts';
+import type { StartingWorkers } from '../../core/producer/starting-workers.ts';
+import { type EncodedRecord, withOwnBytes } from '../../core/records/record.ts';
+import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
+import { jobPartitionKey, jobRecord } from './job-record.ts';
+import { type QueuedJobPage, queuedJob } from './listed-jobs.ts';
+import { JOB_OPTIONS, type JobOptions, type SentJob } from './queue-options.ts';
+import { QueuePresence } from './queue-presence.ts';
+import type { QueueParts } from './queue-setup.ts';
+import { QueueSchedules, type SchedulesContext } from './schedules.ts';
+
+/** Objects that a queue shares with its client. */
+export interface QueueContext extends QueueParts {
+  readonly startingWorkers: StartingWorkers;
+  readonly schedules: SchedulesContext;
+  readonly onClosed: () => void;
+}
+
+/**
+ * Sends and manages the jobs of a declared queue. Created by `client.queue(...)`, and closed with its client. `send` takes
+ * `Key` and `Value`; the other two types are what the schemas make of them.
+ */
+export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Value> {
+  /** Jobs that the queue gets at set times. */
+  readonly schedules: QueueSchedules<Key, Value>;
+  readonly #context: QueueContext;
+  readonly #declared: DeclaredQueue<unknown, ReadKey, unknown, ReadValue>;
+  readonly #presence: QueuePresence;
+  readonly #producer: Producer;
+  readonly #clock: Clock;
+
+  /** @internal Programs call `client.queue()`. */
+  constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
+    const { source, registrations, startingWorkers } = context;
+    this.#context = context;
+    this.#declared = declared;
+    this.#presence = new QueuePresence(context, declared);
+    const setUp = () => this.#presence.check();
+    this.schedules = new QueueSchedules({ ...context.schedules, declared, registrations, setUp });
+    this.#clock = jobTimeOf(source.ports).clock;
+    const asJob = (record: EncodedRecord): EncodedRecord => this.#asJob(record);
+    const onClosed = (): void => this.#presence.close();
+    this.#producer = new Producer({ ...source, registrations, startingWorkers, isKafka: false, asJob, onClosed }, {});
+  }
+
+  /**
+   * Sends a job, and resolves when all in-sync replicas have it. The first call sets the queue up. The jobs of a partition
+   * are stored in the order of the calls.
+   *
+   * @throws MoldauError by rejection: QUEUE_FULL, GROUP_ID_NOT_FOUND if the queue was deleted, and like `client.ensureQueue` and
+   * `producer.send`
+   */
+  async send(value: Value, options: JobOptions<Key> = {}): Promise<SentJob> {
+    const { topic } = this.#declared;
+    checkOptionNames('queue.send', options, JOB_OPTIONS);
+    const { id, delay, at, signal } = options;
+    const record = jobRecord(this.#declared, value, options);
+    const sent = await this.#producer.send(topic, record, signal ? { delay, at, signal } : { delay, at });
+    const { partition, offset } = sent;
+    return {
+      id: id ?? `@${partition}:${offset}`,
+      partition,
+      offset,
+      duplicate: id === undefined ? false : sent.duplicate,
+    };
+  }
+
+  /** Cancels a job that no worker has. @throws MoldauError like `admin.cancelJob` */
+  async cancel(id: string, options: AdminOptions = {}): Promise<JobChange> {
+    return await (await this.#admin(options)).cancelJob({ ...this.#names, id }, options);
+  }
+
+  /** Ends the delay or the backoff of a job. @throws MoldauError like `admin.runJob` */
+  async runNow(id: string, options: AdminOptions = {}): Promise<JobChange> {
+    return await (await this.#admin(options)).runJob({ ...this.#names, id }, options);
+  }
+
+  /** Lets no further job start, on any worker, until {@link resume}. The queue still accepts jobs. */
+  async pause(options: AdminOptions = {}): Promise<void> {
+    await (await this.#admin(options)).pauseQueue(this.#declared.name, options);
+  }
+
+  /** Lets jobs start again after {@link pause}. */
+  async resume(options: AdminOptions = {}): Promise<void> {
+    await (await this.#admin(options)).resumeQueue(this.#declared.name, options);
+  }
+
+  /** Counts the jobs by their state. @throws MoldauError LEADER_NOT_AVAILABLE, and like `admin.describeQueues` */
+  async counts(options: AdminOptions = {}): Promise<QueueCounts> {
+    const { group, topic } = this.#names;
+    const [found] = await (await this.#admin(options)).describeQueues([group], options);
+    if (found?.counts !== undefined) return found.counts;
+    const reason =
+      found === undefined
+        ? 'no broker shows it: check that this client may describe its group'
+        : 'the leader of a partition has not answered: try again';
+    throw new MoldauError('LEADER_NOT_AVAILABLE', `queue ${group} cannot be counted, because ${reason}`, { topic });
+  }
+
+  /** Returns a page of the unfinished jobs. @throws MoldauError like `admin.listJobs` */
+  async jobs(
+    filter: Omit<JobFilter, 'group' | 'topic'> = {},
+    options: AdminOptions = {},
+  ): Promise<QueuedJobPage<ReadKey, ReadValue>> {
+    checkOptionNames('queue.jobs', filter, { names: { state: true, limit: true, after: true } });
+    const { jobs, next } = await (await this.#admin(options)).listJobs({ ...filter, ...this.#names }, options);
+    return { jobs: await Promise.all(jobs.map((job) => queuedJob(this.#declared.topic, job))), next };
+  }
+
+  /** Accepts no more jobs, and delivers those that were sent, unless `drain` is false. The queue stays in the cluster. */
+  async close(options: { readonly drain?: boolean } = {}): Promise<void> {
+    await this.#producer.close(options);
+    this.#context.onClosed();
+  }
+
+  /** Calls {@link close} at the end of the block of `await using`. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+
+  get #names(): Pick<JobFilter, 'group' | 'topic'> {
+    return { group: this.#declared.name, topic: this.#declared.topic.name };
+  }
+
+  /** Returns the admin when the queue is set up. */
+  async #admin(options: AdminOptions): Promise<Admin> {
+    const { admin, source } = this.#context;
+    const { timeoutMs, signal } = callOptions(options);
+    const late = (): MoldauError =>
+      new MoldauError('TIMED_OUT', `queue ${this.#declared.name} was not set up within ${timeoutMs} ms`);
+    const checked = this.#presence.check();
+    const error = checked && (await within(source.ports.timers, checked, { timeoutMs, signal, late }));
+    if (error !== undefined) throw error;
+    return admin;
+  }
+
+  /** During the setup a job is `pending` in the producer's buffer, which bounds the memory and keeps the order. */
+  #asJob(record: EncodedRecord): EncodedRecord {
+    const setUp = this.#presence.check();
+    const { data, partition, partitionKey, bytesMax, pending } = setUp === undefined ? record : withOwnBytes(record);
+    return {
+      data,
+      timestamp: this.#clock.wallMs(),
+      partition,
+      partitionKey: jobPartitionKey(this.#declared, { data, partitionKey }),
+      bytesMax,
+      pending: setUp?.then((error) => error ?? pending ?? data) ?? pending,
+    };
+  }
+}

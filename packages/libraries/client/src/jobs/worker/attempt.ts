@@ -1,0 +1,129 @@
+import type { Timer } from '@moldau/base';
+import type { RecordHeader } from '@moldau/records';
+import { MoldauError } from '../../core/base/errors.ts';
+import { jobIdOf } from '../../core/cluster/job-ids.ts';
+import { type ClientPorts, type JobAborter, type JobSignal, jobTimeOf, newJobAborter } from '../../core/ports/ports.ts';
+import type { Message } from '../../core/records/record.ts';
+import type { JobSchedule } from '../schedules/schedule-types.ts';
+import { scheduleOf } from '../schedules/scheduled-job.ts';
+import type { RunningJob } from './worker-options.ts';
+
+/** Time that a handler gets to end after its timeout. Waiting without a limit would let one job stop its worker. */
+const GRACE_MS = 3_000;
+
+/** One delivery of a job to this worker, with its abort signal. It can time out, and it can be lost. */
+export class Attempt {
+  readonly #ports: ClientPorts;
+  #controller: JobAborter | undefined;
+  #reason: MoldauError | undefined;
+  #isLost = false;
+  #timer: Timer | undefined;
+
+  constructor(ports: ClientPorts) {
+    this.#ports = ports;
+  }
+
+  /** Created when it is first read, because most handlers never read it. */
+  get signal(): JobSignal {
+    this.#controller ??= newJobAborter(this.#ports);
+    if (this.#reason !== undefined) this.#controller.abort(this.#reason);
+    return this.#controller.signal;
+  }
+
+  /** Whether the handler has read the signal, and so may have ended because of it. */
+  get isWatched(): boolean {
+    return this.#controller !== undefined;
+  }
+
+  /** Whether another worker may have the job. */
+  get isLost(): boolean {
+    return this.#isLost;
+  }
+
+  lose(reason: MoldauError): void {
+    this.#isLost = true;
+    this.#abort(reason);
+  }
+
+  /** Loses the job, and leaves no timer that would keep the process alive. */
+  close(): void {
+    this.#timer?.cancel();
+    this.lose(new MoldauError('CLOSED', 'the worker was closed without waiting for its jobs'));
+  }
+
+  /**
+   * Runs the handler. After the timeout the attempt fails, however the handler ends.
+   *
+   * @param limit `onAbandoned` is called if the attempt fails while the handler still runs
+   * @throws the error of the handler; MoldauError TIMED_OUT
+   */
+  async within(
+    limit: { readonly timeoutMs: number; readonly onAbandoned: (reason: string) => void },
+    handle: () => unknown,
+  ): Promise<void> {
+    const { timers } = jobTimeOf(this.#ports);
+    let late: MoldauError | undefined;
+    const abandoned = new Promise<void>((resolve) => {
+      this.#timer = timers.after(limit.timeoutMs, () => {
+        late = new MoldauError('TIMED_OUT', `the job has run longer than its timeout of ${limit.timeoutMs} ms`);
+        this.#timer = timers.after(GRACE_MS, () => {
+          limit.onAbandoned(
+            `the handler still runs ${GRACE_MS} ms after its timeout, and later jobs may run beside it: make it end when job.signal aborts`,
+          );
+          resolve();
+        });
+        this.#abort(late);
+      });
+    });
+    try {
+      await Promise.race([handle(), abandoned]);
+    } catch (error) {
+      throw late ?? error;
+    } finally {
+      this.#timer?.cancel();
+    }
+    if (late !== undefined) throw late;
+  }
+
+  #abort(reason: MoldauError): void {
+    this.#reason ??= reason;
+    this.#controller?.abort(this.#reason);
+  }
+}
+
+/** The argument of a handler. `id` and `signal` are getters, so they cost nothing until they are read. */
+export class AttemptedJob<K, V> implements RunningJob<K, V> {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: bigint;
+  readonly timestamp: number;
+  readonly key: K | null;
+  readonly value: V | null;
+  readonly headers: readonly RecordHeader[];
+  readonly attempt: number;
+  readonly #of: Attempt;
+
+  constructor(message: Message<K, V>, deliveryCount: number, of: Attempt) {
+    this.topic = message.topic;
+    this.partition = message.partition;
+    this.offset = message.offset;
+    this.timestamp = message.timestamp;
+    this.key = message.key;
+    this.value = message.value;
+    this.headers = message.headers;
+    this.attempt = deliveryCount;
+    this.#of = of;
+  }
+
+  get schedule(): JobSchedule | undefined {
+    return scheduleOf(this.headers);
+  }
+
+  get id(): string {
+    return jobIdOf(this);
+  }
+
+  get signal(): JobSignal {
+    return this.#of.signal;
+  }
+}

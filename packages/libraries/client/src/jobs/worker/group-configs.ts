@@ -1,0 +1,241 @@
+import { type AbortSignalLike, requiredLevel } from '@moldau/base';
+import { Admin } from '../../admin/admin.ts';
+import type { ConfigTarget } from '../../admin/calls/admin-types.ts';
+import { createTopicIfMissing } from '../../admin/setup/internal-topics.ts';
+import { MoldauError, unlessError } from '../../core/base/errors.ts';
+import { abortable, delay } from '../../core/base/waiting.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import type { WorkerSettings } from './worker-options.ts';
+
+export type Configs = Readonly<Record<string, string>>;
+
+export const ORDER = 'share.order';
+const DELIVERY_LIMIT = 'share.delivery.count.limit';
+const ISOLATION_LEVEL = 'share.isolation.level';
+const OFFSET_RESET = 'share.auto.offset.reset';
+const LETTERS_PREFIX = 'errors.deadletterqueue.topic.name.prefix';
+const TAKES_LETTERS: Configs = { 'errors.deadletterqueue.group.enable': 'true' };
+/** The default of the delivery limit, in Moldau and in Kafka. */
+const DELIVERIES_DEFAULT = 5;
+/** The highest delivery limit of a group. */
+const DELIVERIES_MAX = 1_000;
+/** Time for all brokers to learn of a changed config. One that takes longer does not lead partitions for long. */
+const SPREAD_MS_MAX = 3_000;
+const SPREAD_POLL_MS = 20;
+/** Jobs wait while the delivery limit is read. */
+const LIMIT_READ_MS_MAX = 2_000;
+
+/**
+ * Gives a share group the configs that the options of a worker need. A config that has its value already is not written, so
+ * a worker of a prepared group needs no right to change it. All calls throw MoldauError, and can be repeated.
+ */
+export class GroupConfigs {
+  readonly #source: ClientParts;
+  readonly #admin: Admin;
+  readonly #group: ConfigTarget;
+  readonly #signal: AbortSignalLike;
+
+  constructor(source: ClientParts, group: string, signal: AbortSignalLike) {
+    this.#source = source;
+    this.#admin = new Admin(source);
+    this.#group = { type: 'group', name: group };
+    this.#signal = signal;
+  }
+
+  async apply({ deadLetterTopic, isolation, attempts }: Partial<WorkerSettings>): Promise<void> {
+    if (deadLetterTopic !== undefined) await this.#forOption('deadLetterTopic', this.#sendLettersTo(deadLetterTopic));
+    if (isolation !== undefined)
+      await this.#forOption('isolation', this.set(this.#group, { [ISOLATION_LEVEL]: isolation.replace('-', '_') }));
+    if (attempts !== undefined) await this.#allowAttempts(attempts);
+  }
+
+  /** Resolves when no leader of the topic can deliver a job out of order. */
+  async orderByKey(topic: string): Promise<void> {
+    const isOrdered = (configs: Configs): boolean => configs[ORDER] === 'key';
+    await this.#forOption('orderBy', this.setOrder('key'));
+    await this.awaitLeaders(topic, async (describe) => isOrdered(await describe(this.#group)));
+  }
+
+  /** @throws MoldauError UNSUPPORTED_VERSION if the cluster does not have the config */
+  async setOrder(order: string): Promise<void> {
+    try {
+      await this.set(this.#group, { [ORDER]: order });
+    } catch (cause) {
+      if (!(cause instanceof MoldauError && cause.code === 'INVALID_CONFIG')) throw cause;
+      const message = `declared queues and order by key need Moldau with ${requiredLevel(17)}`;
+      throw new MoldauError('UNSUPPORTED_VERSION', message, { cause });
+    }
+  }
+
+  /**
+   * Waits until each leader of the topic knows a change, which another client may have made. A later leader learns of the
+   * change before it learns of its election, and so do the leaders of a topic that does not exist yet.
+   *
+   * @param knows gets a function that reads configs from one leader
+   */
+  async awaitLeaders(
+    topic: string,
+    knows: (describe: (target: ConfigTarget) => Promise<Configs>) => Promise<boolean>,
+  ): Promise<void> {
+    const described = this.#admin.describeTopics([topic], { signal: this.#signal });
+    const [found] = (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', described)) ?? [];
+    const leaders = new Set(found?.partitions.map(({ leaderId }) => leaderId).filter((id) => id >= 0));
+    const waits = [...leaders].map(async (brokerId) => {
+      const at = { brokerId, timeoutMs: SPREAD_MS_MAX };
+      const describe = async (target: ConfigTarget): Promise<Configs> =>
+        (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', this.describe(target, at))) ?? {};
+      if (await this.#poll(() => knows(describe))) return;
+      throw new MoldauError(
+        'TIMED_OUT',
+        `broker ${brokerId} does not know the configs of group ${this.#group.name} yet`,
+      );
+    });
+    await Promise.all(waits);
+  }
+
+  /** For clusters that take the start of a group only from its config. */
+  async startFrom(from: 'earliest' | 'latest'): Promise<void> {
+    await this.#forOption(`from: ${from}`, this.set(this.#group, { [OFFSET_RESET]: from }));
+  }
+
+  /** Returns where the group starts in a partition that it has never read; the default if that is not shown. */
+  async offsetReset(): Promise<string> {
+    return (await this.#read(this.#group))[OFFSET_RESET] ?? 'latest';
+  }
+
+  /** Whether the group is known to get the records of aborted transactions. */
+  async readsUncommitted(): Promise<boolean> {
+    return (await this.#read(this.#group))[ISOLATION_LEVEL] === 'read_uncommitted';
+  }
+
+  /** Returns the delivery limit of the group; the default if it cannot be read now. Does not throw MoldauError. */
+  async deliveryLimit(): Promise<number> {
+    try {
+      const configs = await this.describe(this.#group, { timeoutMs: LIMIT_READ_MS_MAX });
+      return Number(configs[DELIVERY_LIMIT] ?? DELIVERIES_DEFAULT);
+    } catch (err) {
+      if (!(err instanceof MoldauError)) throw err;
+      const reason = `only attempts from number ${DELIVERIES_DEFAULT} on run alone: let the worker describe the configs of its group`;
+      if (!this.#signal.aborted)
+        this.#source.ports.logger.warn('worker.delivery_limit_unknown', { group: this.#group.name, reason, err });
+      return DELIVERIES_DEFAULT;
+    }
+  }
+
+  async #sendLettersTo(topic: string): Promise<void> {
+    const wanted = { 'errors.deadletterqueue.topic.name': topic, 'errors.deadletterqueue.copy.record.enable': 'true' };
+    const prefix = (await this.#read({ type: 'cluster', name: '' }))[LETTERS_PREFIX];
+    if (prefix !== undefined && !topic.startsWith(prefix)) {
+      const message = `the cluster writes dead letters only to topics whose names begin with "${prefix}": use ${prefix}${topic}`;
+      throw new MoldauError('INVALID_ARGUMENT', message);
+    }
+    if (prefix === undefined && !topic.startsWith('dlq.')) {
+      const reason = `its name must begin with ${LETTERS_PREFIX} (default "dlq."), which this client cannot read`;
+      this.#source.ports.logger.warn('worker.dead_letter_topic_unchecked', { group: this.#group.name, topic, reason });
+    }
+    try {
+      const client = { ports: this.#source.ports, admin: () => this.#admin };
+      const creation = createTopicIfMissing(client, { name: topic, configs: TAKES_LETTERS });
+      await abortable(creation, this.#signal);
+      await this.set({ type: 'topic', name: topic }, TAKES_LETTERS);
+    } catch (error) {
+      // Whoever has prepared the group has also taken care of its topic.
+      const isDenied = error instanceof MoldauError && error.code === 'TOPIC_AUTHORIZATION_FAILED';
+      if (!(isDenied && includes(await this.#read(this.#group), wanted))) throw error;
+    }
+    await this.set(this.#group, wanted);
+  }
+
+  /** Raises the limit, and never lowers it: other workers of the group may need it. */
+  async #allowAttempts(attempts: number): Promise<void> {
+    const limit = Number((await this.#read(this.#group))[DELIVERY_LIMIT] ?? Number.NaN);
+    if (attempts <= (limit || DELIVERIES_DEFAULT)) return;
+    const warn = (reason: string): void => {
+      const fields = { group: this.#group.name, attempts, reason: `${DELIVERY_LIMIT} of the group ${reason}` };
+      this.#source.ports.logger.warn('worker.retries_limited', fields);
+    };
+    if (Number.isNaN(limit)) {
+      warn(`(default ${DELIVERIES_DEFAULT}) limits the attempts, and this client cannot read it`);
+      return;
+    }
+    try {
+      await this.set(this.#group, { [DELIVERY_LIMIT]: `${Math.min(attempts, DELIVERIES_MAX)}` });
+      if (attempts > DELIVERIES_MAX) warn(`allows at most ${DELIVERIES_MAX} attempts`);
+    } catch (error) {
+      if (!this.#isRefusal(error)) throw error;
+      warn(`allows only ${limit} attempts, and could not be raised: ${error.message}`);
+    }
+  }
+
+  /** Writes the configs unless they have these values, and gives the brokers time to learn of them. */
+  async set(target: ConfigTarget, wanted: Configs): Promise<void> {
+    if (includes(await this.#read(target), wanted)) return;
+    const changes = Object.entries(wanted).map(([setting, value]) => ({ ...target, setting, value }));
+    await this.#admin.alterConfigs(changes, { signal: this.#signal });
+    const { brokers } = await this.#admin.describeCluster({ signal: this.#signal });
+    await Promise.all(
+      brokers.filter(({ fenced }) => !fenced).map(({ brokerId }) => this.#reach(brokerId, target, wanted)),
+    );
+  }
+
+  /** Waits until the broker has the configs. Before, it could give up a job too early, or without its letter. */
+  async #reach(brokerId: number, target: ConfigTarget, wanted: Configs): Promise<void> {
+    const { logger } = this.#source.ports;
+    try {
+      await this.#poll(async () =>
+        includes(await this.describe(target, { brokerId, timeoutMs: SPREAD_MS_MAX }), wanted),
+      );
+    } catch (err) {
+      if (!(err instanceof MoldauError) || this.#signal.aborted) throw err;
+      logger.debug('worker.configs_unconfirmed', { group: this.#group.name, brokerId, err });
+    }
+  }
+
+  /** Returns whether the condition came true in the time that a change needs to spread. */
+  async #poll(isTrue: () => Promise<boolean>): Promise<boolean> {
+    const { clock, timers } = this.#source.ports;
+    const deadlineMs = clock.nowMs() + SPREAD_MS_MAX;
+    while (clock.nowMs() < deadlineMs) {
+      if (await isTrue()) return true;
+      await delay(timers, SPREAD_POLL_MS, this.#signal);
+    }
+    return false;
+  }
+
+  /** Returns no configs if the cluster does not show them to this client. */
+  async #read(target: ConfigTarget): Promise<Configs> {
+    try {
+      return await this.describe(target);
+    } catch (error) {
+      if (this.#isRefusal(error)) return {};
+      throw error;
+    }
+  }
+
+  async describe(
+    target: ConfigTarget,
+    at?: { readonly brokerId?: number; readonly timeoutMs: number },
+  ): Promise<Configs> {
+    const [described] = await this.#admin.describeConfigs([target], { ...at, signal: this.#signal });
+    return Object.fromEntries(described?.entries.map(({ name, value }) => [name, value]) ?? []);
+  }
+
+  async #forOption(option: string, work: Promise<void>): Promise<void> {
+    try {
+      await work;
+    } catch (cause) {
+      if (!this.#isRefusal(cause)) throw cause;
+      const message = `the option ${option} cannot be applied to group ${this.#group.name}: ${cause.message}`;
+      throw new MoldauError(cause.code, message, { cause, retriable: false });
+    }
+  }
+
+  #isRefusal(error: unknown): error is MoldauError {
+    return error instanceof MoldauError && !error.retriable && !this.#signal.aborted;
+  }
+}
+
+/** Whether all wanted configs have their values. */
+export function includes(configs: Configs, wanted: Configs): boolean {
+  return Object.entries(wanted).every(([name, value]) => configs[name] === value);
+}

@@ -1,0 +1,350 @@
+import { errorCodeFromNumber, NO_ERROR, type Timer } from '@moldau/base';
+import type { SharePush } from '@moldau/proto';
+import { errorFromWire, MoldauError } from '../../core/base/errors.ts';
+import { partitionKey } from '../../core/base/partition-name.ts';
+import { backoffMs } from '../../core/base/waiting.ts';
+import type { KnownTopic, Leader } from '../../core/cluster/cluster-metadata.ts';
+import { isRetrying } from '../../core/cluster/health.ts';
+import type { LeaderSource } from '../../core/cluster/leader-calls.ts';
+import type { Suspects } from '../../core/cluster/lookout.ts';
+import { BrokerTurns, type WorkerLoad } from './broker-turns.ts';
+import { idleShares } from './idle-shares.ts';
+import type { ShareMembership } from './share-membership.ts';
+import { losesRecords, ShareStream, withoutShareGroups } from './share-stream.ts';
+
+/** Where a push came from. Its records are acknowledged there. */
+export interface PushSource {
+  readonly partition: number;
+  readonly stream: ShareStream;
+  readonly subscription: number;
+  /** Whether the broker no longer leads the partition, so that its locks are void. */
+  isDeposed: boolean;
+}
+
+export interface SharedPartitionsEvents {
+  readonly mayRead: (partition: { readonly topicId: string; readonly partition: number }) => boolean;
+  /** Whether the worker is about to create the topic, so that its absence needs no warning. */
+  readonly createsTopic: () => boolean;
+  readonly onPush: (push: SharePush, from: PushSource) => void;
+  /** The worker must look at {@link SharedPartitions.holdsJobsBack} again, and set its load. */
+  readonly onTurn: () => void;
+  /** A stream has closed, or a {@link PushSource} is deposed. */
+  readonly onLoss: () => void;
+  /** The group cannot be read. */
+  readonly onFailure: (error: MoldauError) => void;
+}
+
+/** One partition: idle, or subscribed at its leader. */
+interface Lane {
+  readonly partition: number;
+  readonly topicId: string;
+  subscribed: (PushSource & { readonly leader: Leader }) | undefined;
+  /** Whether the leader has answered a fetch of the Kafka protocol. */
+  isAnswered: boolean;
+  failedAttempts: number;
+  retryAtMs: number;
+  /** Leader epoch at the last failure. The backoff does not apply to a later one. */
+  retryEpoch: number;
+}
+
+/** Interval of metadata requests. They find new partitions, and a topic that was created again. */
+const REFRESH_MS = 5_000;
+/** Time without a record after which each broker may push one. */
+const QUIET_MS = 10;
+/** Time after which another broker is preferred, so that the records of all brokers are handled. */
+const TURN_MS = 1_000;
+
+/** Keeps a member of a share group subscribed to its partitions of a topic, at their leaders. */
+export class SharedPartitions {
+  readonly #source: LeaderSource;
+  readonly #of: { readonly group: string; readonly topic: string };
+  /** Membership in the share group; only with the Kafka protocol. */
+  readonly #membership: ShareMembership | undefined;
+  readonly #events: SharedPartitionsEvents;
+  readonly #lanes = new Map<number, Lane>();
+  /** By address. */
+  readonly #streams = new Map<string, ShareStream>();
+  /** Streams with subscriptions, the preferred one first. */
+  #active: readonly ShareStream[] = [];
+  readonly #removeListener: () => void;
+  readonly #turns: BrokerTurns;
+  #load: WorkerLoad = { idle: 0, isEmpty: true, isAlone: false };
+  #isQuiet = false;
+  #hasRecords = false;
+  #turnEndMs = 0;
+  #isMissingLogged = false;
+  #isWorking = false;
+  #refreshTimer: Timer | undefined;
+  #retryTimer: Timer | undefined;
+  #quietTimer: Timer | undefined;
+  #isEnded = false;
+  readonly #suspects: Suspects = (nowMs) =>
+    this.#active.flatMap((stream) => (stream.isAwaited && stream.silence.suspect(nowMs, this.#source.metadata)) || []);
+
+  constructor(
+    source: LeaderSource,
+    of: { readonly group: string; readonly topic: string },
+    membership: ShareMembership | undefined,
+    events: SharedPartitionsEvents,
+  ) {
+    this.#source = source;
+    this.#of = of;
+    this.#membership = membership;
+    this.#events = events;
+    this.#turns = new BrokerTurns(source.ports.timers, { isKafka: membership !== undefined }, events.onTurn);
+    this.#removeListener = source.metadata.onChange(() => this.#workSoon());
+    source.metadata.lookout.watch(this.#suspects);
+    this.#refresh();
+  }
+
+  loadIs(load: WorkerLoad): void {
+    this.#load = load;
+    this.#allow();
+  }
+
+  /** Whether no job may start, because a last attempt may be on its way. */
+  get holdsJobsBack(): boolean {
+    return this.#turns.holdsJobsBack;
+  }
+
+  /** The worker starts a last attempt. */
+  lastAttemptFrom({ stream }: PushSource): void {
+    this.#turns.lastAttemptFrom(stream, this.#active);
+  }
+
+  /**
+   * Whether all leaders have the subscriptions, as far as the protocol tells. Records end the wait too: while the handlers
+   * are busy, no other leader is asked.
+   */
+  get isReading(): boolean {
+    const isTaken = (lane: Lane): boolean =>
+      this.#membership === undefined ? lane.subscribed !== undefined : lane.isAnswered;
+    return this.#hasRecords || (this.#lanes.size > 0 && [...this.#lanes.values()].every(isTaken));
+  }
+
+  /** A partition that cannot be read now, or the topic if it is missing. */
+  get unread(): string | undefined {
+    const { topic } = this.#of;
+    if (this.#lanes.size === 0) return `topic ${topic}`;
+    const nowMs = this.#source.ports.clock.nowMs();
+    const lane = [...this.#lanes.values()].find((each) => isRetrying(each, nowMs));
+    return lane && partitionKey({ topic, partition: lane.partition });
+  }
+
+  /** Other partitions may be read now. */
+  assigned(): void {
+    this.#workSoon();
+  }
+
+  /** Ends the subscriptions. Records can still be acknowledged. */
+  unsubscribe(): void {
+    this.#isEnded = true;
+    this.#turns.close();
+    this.#removeListener();
+    this.#source.metadata.lookout.unwatch(this.#suspects);
+    for (const timer of [this.#refreshTimer, this.#retryTimer, this.#quietTimer]) timer?.cancel();
+    for (const lane of this.#lanes.values()) this.#leave(lane);
+  }
+
+  close(): void {
+    if (!this.#isEnded) this.unsubscribe();
+    for (const stream of [...this.#streams.values()]) stream.close();
+  }
+
+  #refresh(): void {
+    this.#source.metadata.lookAgain(this.#of.topic);
+    this.#refreshTimer = this.#source.ports.timers.after(REFRESH_MS, () => this.#refresh());
+    this.#workSoon();
+  }
+
+  #workSoon(): void {
+    if (this.#isWorking || this.#isEnded) return;
+    this.#isWorking = true;
+    this.#source.ports.timers.endOfTurn(() => {
+      this.#isWorking = false;
+      if (!this.#isEnded) this.#work();
+    });
+  }
+
+  #work(): void {
+    const { metadata, ports } = this.#source;
+    const denial = metadata.denied(this.#of.topic);
+    if (denial !== undefined) {
+      this.#events.onFailure(denial);
+      return;
+    }
+    const topic = metadata.topic(this.#of.topic);
+    this.#updateLanes(topic);
+    let retryAtMs = Infinity;
+    const nowMs = ports.clock.nowMs();
+    const deposed = new Set<ShareStream>();
+    for (const lane of this.#lanes.values()) {
+      const leader = metadata.leader(this.#of.topic, lane.partition);
+      const isOld = leader !== undefined && leader.leaderEpoch > (lane.subscribed?.leader.leaderEpoch ?? Infinity);
+      const isAssigned = this.#events.mayRead(lane);
+      if (isOld && lane.subscribed && leader.leaderId !== lane.subscribed.leader.leaderId) {
+        deposed.add(lane.subscribed.stream);
+        this.#depose(lane.subscribed);
+      }
+      if (isOld || !isAssigned) this.#leave(lane);
+      if (lane.subscribed !== undefined || !isAssigned) continue;
+      if (nowMs < lane.retryAtMs && (leader?.leaderEpoch ?? -1) <= lane.retryEpoch)
+        retryAtMs = Math.min(retryAtMs, lane.retryAtMs);
+      else if (leader !== undefined) this.#subscribe(lane, leader);
+      else {
+        this.#retry(lane);
+        retryAtMs = Math.min(retryAtMs, lane.retryAtMs);
+      }
+    }
+    const used = new Set([...this.#lanes.values()].flatMap(({ subscribed }) => subscribed?.stream ?? []));
+    this.#active = [...new Set([...this.#active, ...used])].filter((stream) => used.has(stream));
+    for (const stream of deposed) if (!used.has(stream)) this.#abandon(stream, nowMs);
+    this.#retryTimer?.cancel();
+    this.#retryTimer = retryAtMs < Infinity ? ports.timers.after(retryAtMs - nowMs, () => this.#workSoon()) : undefined;
+    this.#allow();
+  }
+
+  /** Closes the stream to a silent former leader. Its turn and its acknowledgements would hold up the jobs of the others. */
+  #abandon(stream: ShareStream, nowMs: number): void {
+    const { metadata } = this.#source;
+    // The worker may still hold records of a partition that is no longer assigned to it.
+    const stillLeads = [...this.#lanes.keys()].some(
+      (partition) => this.#streams.get(metadata.leader(this.#of.topic, partition)?.address ?? '') === stream,
+    );
+    if (!stillLeads && stream.silence.isQuiet(nowMs)) stream.abandon();
+  }
+
+  #updateLanes(topic: KnownTopic | undefined): void {
+    const { group, topic: name } = this.#of;
+    if (topic === undefined) {
+      const { metadata, ports } = this.#source;
+      if (!this.#isMissingLogged && !this.#events.createsTopic() && metadata.gone(name, 0) !== undefined) {
+        this.#isMissingLogged = true;
+        ports.logger.warn('worker.topic_missing', { group, topic: name });
+      }
+    }
+    for (const lane of this.#lanes.values()) {
+      if (lane.topicId === topic?.topicId) continue;
+      this.#leave(lane);
+      this.#lanes.delete(lane.partition);
+    }
+    for (let partition = this.#lanes.size; partition < (topic?.partitionCount ?? 0); partition++) {
+      const topicId = topic?.topicId ?? '';
+      this.#lanes.set(partition, {
+        partition,
+        topicId,
+        subscribed: undefined,
+        isAnswered: false,
+        failedAttempts: 0,
+        retryAtMs: 0,
+        retryEpoch: -1,
+      });
+    }
+  }
+
+  #subscribe(lane: Lane, leader: Leader): void {
+    const stream = this.#stream(leader.address);
+    const { partition, topicId } = lane;
+    const isCurrent = (): boolean =>
+      lane.subscribed?.stream === stream && lane.subscribed.subscription === subscription;
+    const subscription = stream.subscribe(
+      { groupId: this.#of.group, memberId: this.#membership?.memberId ?? '', topicId, partition },
+      {
+        onPush: (push) => {
+          if (push.errorCode !== NO_ERROR && losesRecords(errorCodeFromNumber(push.errorCode))) this.#depose(from);
+          // Records that the broker pushed before the subscription ended belong to this member, too.
+          if (push.errorCode === NO_ERROR) this.#onRecords(lane, push, from);
+          else if (isCurrent()) this.#onRefused(lane, push);
+        },
+        onClose: ({ code, message }) => {
+          if (!isCurrent()) return;
+          if (code === 'unimplemented') this.#events.onFailure(withoutShareGroups(message));
+          else if (code === 'unauthenticated')
+            this.#events.onFailure(new MoldauError('AUTHENTICATION_FAILED', message));
+          else this.#retry(lane);
+        },
+      },
+    );
+    const from = { partition, stream, subscription, leader, isDeposed: false };
+    lane.subscribed = from;
+    this.#turns.subscribed();
+  }
+
+  #stream(address: string): ShareStream {
+    const open = this.#streams.get(address);
+    if (open !== undefined) return open;
+    const { ports, connections } = this.#source;
+    const stream = new ShareStream(ports, connections.channel(address), {
+      onOffer: this.#events.onTurn,
+      onClose: () => {
+        if (this.#streams.get(address) === stream) this.#streams.delete(address);
+        this.#events.onLoss();
+      },
+    });
+    this.#streams.set(address, stream);
+    return stream;
+  }
+
+  #onRecords(lane: Lane, push: SharePush, from: PushSource): void {
+    lane.failedAttempts = 0;
+    lane.isAnswered = true;
+    if (push.acquired.length === 0) return;
+    this.#hasRecords = true;
+    this.#isQuiet = false;
+    this.#prefer(from.stream);
+    this.#events.onPush(push, from);
+  }
+
+  #onRefused(lane: Lane, push: SharePush): void {
+    const { topic } = this.#of;
+    const error = errorFromWire(push.errorCode, push.message, { topic, partition: lane.partition });
+    lane.subscribed = undefined;
+    if (!error.retriable) this.#events.onFailure(error);
+    else if (this.#source.metadata.learnLeader(topic, lane.partition, push.currentLeader)) this.#workSoon();
+    else this.#retry(lane);
+  }
+
+  #depose(from: PushSource): void {
+    from.isDeposed = true;
+    this.#events.onLoss();
+  }
+
+  #leave(lane: Lane): void {
+    lane.subscribed?.stream.unsubscribe(lane.subscribed.subscription);
+    lane.subscribed = undefined;
+  }
+
+  #retry(lane: Lane): void {
+    const { ports, metadata } = this.#source;
+    lane.subscribed = undefined;
+    lane.retryAtMs = ports.clock.nowMs() + backoffMs(ports.random, ++lane.failedAttempts);
+    lane.retryEpoch = metadata.leader(this.#of.topic, lane.partition)?.leaderEpoch ?? -1;
+    if (this.#isEnded) return;
+    metadata.refreshSoon();
+    this.#workSoon();
+  }
+
+  /** Prefers the broker that has records. After its turn it becomes the last one. */
+  #prefer(stream: ShareStream): void {
+    const nowMs = this.#source.ports.clock.nowMs();
+    const others = this.#active.filter((each) => each !== stream);
+    const isTurnOver = nowMs >= this.#turnEndMs;
+    if (isTurnOver) this.#turnEndMs = nowMs + TURN_MS;
+    this.#active = isTurnOver ? [...others, stream] : [stream, ...others];
+  }
+
+  #allow(): void {
+    if (this.#isEnded) return;
+    this.#quietTimer?.cancel();
+    this.#quietTimer = undefined;
+    if (this.#turns.limit(this.#active, this.#load)) return;
+    const { idle } = this.#load;
+    const shares = idleShares(idle, this.#active.length, this.#isQuiet);
+    for (const [index, stream] of this.#active.entries()) stream.allow(shares[index] ?? 0);
+    if (this.#isQuiet || idle === 0 || idle >= this.#active.length) return;
+    this.#quietTimer = this.#source.ports.timers.after(QUIET_MS, () => {
+      this.#isQuiet = true;
+      this.#allow();
+    });
+  }
+}

@@ -1,0 +1,542 @@
+import { type ErrorCode, type LogFields, LogThrottle, type Timer, warnOfUnknownOptions } from '@moldau/base';
+import type { ShareOutcome, SharePush } from '@moldau/proto';
+import { cutError } from '@moldau/records';
+import { CLOSE_OPTIONS } from '../../core/base/call-options.ts';
+import { errorText, MoldauError } from '../../core/base/errors.ts';
+import { type Deferred, deferred, within } from '../../core/base/waiting.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import { connectionHealth, type Health, health } from '../../core/cluster/health.ts';
+import {
+  type DecodedFields,
+  decodeMessage,
+  type FieldsReader,
+  type MessageDecoder,
+} from '../../core/consumer/message-decoder.ts';
+import { tracedHandler } from '../../core/ports/tracing.ts';
+import { codecOrBytes } from '../../core/records/codec.ts';
+import { frameWarning } from '../../core/records/frames.ts';
+import type { Message } from '../../core/records/record.ts';
+import type { SchedulerHealth } from '../schedules/schedule-types.ts';
+import type { SchedulerElection } from '../schedules/scheduler-election.ts';
+import { Attempt, AttemptedJob } from './attempt.ts';
+import { DeliveryLimit, isLastAttempt } from './delivery-limit.ts';
+import { GroupStart, type GroupStartEvents } from './group-start.ts';
+import { ShareMembership } from './share-membership.ts';
+import { losesRecords } from './share-stream.ts';
+import { type PushSource, SharedPartitions } from './shared-partitions.ts';
+import { hasTransactions, type SharedRecord, sharedRecords } from './shared-records.ts';
+import {
+  type RunningJob,
+  type WorkerOptions,
+  type WorkerSettings,
+  warnOfWorkerOptions,
+  workerBackoffMs,
+  workerSettings,
+} from './worker-options.ts';
+
+/** A record that this worker has acquired and not acknowledged. */
+interface HeldRecord extends SharedRecord {
+  readonly from: PushSource;
+  readonly lockMs: number;
+  /** Whether the broker gives the record up if this attempt fails. It then runs alone. */
+  readonly isLastAttempt: boolean;
+  /** Time at which the lock began or was renewed. */
+  lockedMs: number;
+  /** The same for the last renewal that the broker has confirmed. */
+  confirmedMs: number;
+  readonly attempt: Attempt;
+  /** Time at which its handling began. */
+  startedMs?: number;
+}
+
+/** The state of a worker. */
+export interface WorkerHealth extends Health {
+  /** Number of jobs that are being handled. */
+  readonly running: number;
+  /** Time for which the oldest of them has run, in ms; 0 without one. Only the application knows how long is too long. */
+  readonly longestMs: number;
+  /** Only for a declared queue. It has no effect on `isReady` and `isLive`. */
+  readonly schedules?: SchedulerHealth;
+}
+
+/**
+ * Number of acknowledgements without a response above which the worker takes no more records. It bounds the records that
+ * are handled again when the cluster cannot store acknowledgements.
+ */
+const UNCONFIRMED_MAX = 10_000;
+/** Time for which `close` waits for the responses to the last acknowledgements. */
+const CONFIRM_MS_MAX = 5_000;
+/** How often the locks are checked within their duration. */
+const CHECKS_PER_LOCK = 6;
+const NO_FAILURE = { delayMs: 0, error: '' };
+
+/**
+ * Handles the records of a topic together with the other workers of its group. Created by `client.worker(...)`, and
+ * begins at once. Each record is handled by one worker, which acknowledges it afterwards. When a worker fails, others
+ * handle its records again. A job runs alone for the last attempt that its group allows, so that a job which kills the
+ * process takes no other one along.
+ */
+export class Worker<K = Uint8Array, V = Uint8Array> {
+  /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
+  readonly closed: Promise<void>;
+  /**
+   * Resolves when the group will get every record that is sent from now on. It waits for a topic that does not exist yet.
+   * If the brokers cannot confirm that, the worker logs `worker.start_unconfirmed` first.
+   * Rejects like {@link closed}, and with CLOSED if the worker is closed before. The producers of the same client wait for it.
+   */
+  readonly ready: Promise<void>;
+  readonly #source: ClientParts;
+  readonly #of: { readonly group: string; readonly topic: string };
+  readonly #settings: WorkerSettings;
+  readonly #decoder: MessageDecoder<K, V>;
+  /** Only for a typed topic. */
+  readonly #readFields: FieldsReader<K, V> | undefined;
+  readonly #handler: (job: RunningJob<K, V>) => unknown;
+  /** Membership in the share group; only with the Kafka protocol. */
+  readonly #membership: ShareMembership | undefined;
+  /** Only for a declared queue. */
+  readonly #election: SchedulerElection | undefined;
+  readonly #groupStart: GroupStart;
+  readonly #deliveryLimit: DeliveryLimit;
+  readonly #partitions: SharedPartitions;
+  readonly #throttle: LogThrottle;
+  readonly #ready: Deferred<void> = deferred();
+  readonly #removeSignal: () => void;
+  readonly #onClosed: () => void;
+  readonly #needsValues: boolean;
+  readonly #finished: Deferred<void> = deferred();
+  readonly #held = new Set<HeldRecord>();
+  /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
+  readonly #waiting: HeldRecord[] = [];
+  /** Last attempts that wait for the running jobs. They come first, and are never released: that would give them up. */
+  readonly #lastAttempts: HeldRecord[] = [];
+  /** Number of records whose batches are being decompressed. */
+  #arriving = 0;
+  /** Number of arriving pushes that may have a last attempt, and of last attempts that run or are not confirmed yet. */
+  #exclusive = 0;
+  #running = 0;
+  #unconfirmed = 0;
+  /** Resolved when the last handler has ended, and when the last acknowledgement is answered. */
+  #settled: Deferred<void> = deferred();
+  #renewTimer: Timer | undefined;
+  #isClosing = false;
+  /** Whether the first record of a transaction is still to be checked against the isolation of the group. */
+  #checksIsolation: boolean;
+  #failure: MoldauError | undefined;
+
+  /**
+   * @internal Programs call `client.worker()`.
+   * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION
+   */
+  constructor(
+    source: ClientParts,
+    topic: string,
+    options: WorkerOptions<K, V>,
+    {
+      handler,
+      onClosed,
+      isKafka,
+      readFields,
+      setUpQueue,
+      election,
+    }: {
+      readonly election?: SchedulerElection;
+      readonly setUpQueue?: GroupStartEvents['setUpQueue'];
+      readonly readFields?: FieldsReader<K, V> | undefined;
+      readonly handler: (job: RunningJob<K, V>) => unknown;
+      readonly onClosed: () => void;
+      readonly isKafka: boolean;
+    },
+  ) {
+    warnOfWorkerOptions(source.ports.logger, options);
+    this.#settings = workerSettings(topic, options, handler, isKafka);
+    const { key, value, signal } = options;
+    this.#source = source;
+    this.#throttle = new LogThrottle(source.ports.timers);
+    this.#of = { group: this.#settings.group, topic };
+    const warnOfFrame = frameWarning(source.ports.logger);
+    this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord: 'fail', warnOfFrame };
+    this.#readFields = readFields;
+    this.#handler = tracedHandler(source.ports.tracing, this.#settings.group, handler);
+    this.#onClosed = onClosed;
+    this.#election = election;
+    this.#needsValues = setUpQueue !== undefined;
+    this.closed = this.#finished.promise.then(() => {
+      if (this.#failure !== undefined) throw this.#failure;
+    });
+    // The failure is logged, so programs need not wait for it.
+    this.closed.catch(() => undefined);
+    this.ready = this.#ready.promise;
+    this.ready.catch(() => undefined);
+    this.#checksIsolation = this.#settings.isolation === undefined;
+    this.#membership = isKafka ? new ShareMembership(source, this.#of) : undefined;
+    this.#groupStart = new GroupStart(source, topic, this.#settings, {
+      onChange: () => this.#partitions.assigned(),
+      onReady: () => {
+        this.#ready.resolve(undefined);
+        election?.run().catch((error: unknown) => this.#fail(asFailure(error)));
+      },
+      isReading: () => this.#partitions.isReading,
+      setUpQueue,
+    });
+    this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
+    this.#partitions = new SharedPartitions(source, this.#of, this.#membership, {
+      mayRead: (partition) => this.#groupStart.mayRead(partition) && this.#isAssigned(partition),
+      onPush: (push, from) => this.#onPush(push, from),
+      createsTopic: () => setUpQueue !== undefined && !this.#groupStart.isReady,
+      onLoss: () => this.#noticeLosses(),
+      onTurn: () => this.#start(),
+      onFailure: (error) => this.#fail(error),
+    });
+    this.#membership?.run(() => this.#partitions.assigned()).catch((error: unknown) => this.#fail(asFailure(error)));
+    this.#groupStart.run({ isKafka }).catch((error: unknown) => this.#fail(asFailure(error)));
+    const onAbort = (): void => this.#closeSoon();
+    signal?.addEventListener('abort', onAbort, { once: true });
+    this.#removeSignal = () => signal?.removeEventListener('abort', onAbort);
+    if (signal?.aborted) onAbort();
+    else this.#update();
+  }
+
+  /**
+   * Takes no more records, releases those that wait, and resolves when the running handlers have ended and their records
+   * are acknowledged. With `drain: false` it aborts their signals and waits for nothing, and other workers handle these
+   * records again. A handler must not wait for it.
+   */
+  close(options: { readonly drain?: boolean } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'worker.close', options, CLOSE_OPTIONS);
+    const { drain = true } = options;
+    if (!this.#isClosing) {
+      this.#isClosing = true;
+      this.#drain().catch((error: unknown) => this.#fail(asFailure(error)));
+    }
+    if (!drain) this.#finish();
+    return this.#finished.promise;
+  }
+
+  /** Calls {@link close} at the end of the block of `await using`. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+
+  /** Returns the state for a probe, at once. */
+  health(): WorkerHealth {
+    const nowMs = this.#source.ports.clock.nowMs();
+    let longestMs = 0;
+    for (const { startedMs = nowMs } of this.#held) longestMs = Math.max(longestMs, Math.round(nowMs - startedMs));
+    return {
+      ...this.#state(),
+      running: this.#running,
+      longestMs,
+      ...(this.#election && { schedules: this.#election.health() }),
+    };
+  }
+
+  #state(): Health {
+    const { metadata } = this.#source;
+    if (this.#failure !== undefined) return health('failed', this.#failure.message);
+    if (this.#isClosing) return health('closed', 'the worker is closed');
+    if (!this.#groupStart.isReady) return health('starting', this.#groupStart.reason);
+    return connectionHealth(metadata, this.#partitions.unread);
+  }
+
+  /** A member that starts reads all partitions, because the first read fixes the start, and other members may be slower. */
+  #isAssigned(partition: { readonly topicId: string; readonly partition: number }): boolean {
+    if (this.#membership === undefined) return true;
+    return this.#groupStart.isReady ? this.#membership.isAssigned(partition) : this.#membership.hasPartitions;
+  }
+
+  /** Consumers skip aborted transactions by default, and share groups do not. */
+  async #warnOfAborted(): Promise<void> {
+    this.#checksIsolation = false;
+    if (!(await this.#groupStart.configs.readsUncommitted())) return;
+    const reason = "jobs of aborted transactions run too: give the worker isolation: 'read-committed'";
+    this.#source.ports.logger.warn('worker.reads_uncommitted', { ...this.#of, reason });
+  }
+
+  async #drain(): Promise<void> {
+    this.#removeSignal();
+    this.#groupStart.end();
+    this.#ready.reject(this.#failure ?? new MoldauError('CLOSED', 'the worker was closed before it was ready'));
+    this.#partitions.unsubscribe();
+    for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
+    if (this.#election !== undefined) await this.#election.close();
+    await this.#membership?.leave();
+    const { timers } = this.#source.ports;
+    while (this.#running + this.#arriving + this.#lastAttempts.length > 0) await this.#nextSettled();
+    const late = (): MoldauError => new MoldauError('TIMED_OUT', 'the last acknowledgements were not answered');
+    const untilMs = this.#source.ports.clock.nowMs() + CONFIRM_MS_MAX;
+    while (this.#unconfirmed > 0) {
+      const timeoutMs = untilMs - this.#source.ports.clock.nowMs();
+      try {
+        await within(timers, this.#nextSettled(), { timeoutMs, signal: undefined, late });
+      } catch (err) {
+        this.#source.ports.logger.warn('worker.unconfirmed', { ...this.#of, records: this.#unconfirmed, err });
+        break;
+      }
+    }
+    this.#finish();
+  }
+
+  #finish(): void {
+    this.#renewTimer?.cancel();
+    for (const { attempt } of this.#held) attempt.close();
+    this.#partitions.close();
+    this.#throttle.close();
+    this.#onClosed();
+    this.#finished.resolve(undefined);
+  }
+
+  #closeSoon(): void {
+    this.close().catch((error: unknown) => {
+      this.#source.ports.logger.error('worker.close_failed', { ...this.#of, err: error });
+    });
+  }
+
+  #fail(error: MoldauError): void {
+    this.#source.ports.logger.error('worker.failed', { ...this.#of, err: error });
+    this.#failure ??= error;
+    this.#closeSoon();
+  }
+
+  #warnThrottled(event: string, fields: LogFields): void {
+    this.#throttle.note(event, (count) => this.#source.ports.logger.warn(event, { ...fields, count }));
+  }
+
+  #nextSettled(): Promise<void> {
+    this.#settled = deferred();
+    return this.#settled.promise;
+  }
+
+  #onPush(push: SharePush, from: PushSource): void {
+    const count = push.acquired.reduce((sum, { firstOffset, endOffset }) => sum + endOffset - firstOffset, 0);
+    const lockedMs = this.#source.ports.clock.nowMs();
+    if (this.#checksIsolation && hasTransactions(push)) {
+      this.#warnOfAborted().catch((err: unknown) =>
+        this.#source.ports.logger.debug('worker.isolation_unknown', { err }),
+      );
+    }
+    const mayBeLast = this.#deliveryLimit.mayBeReached(push);
+    this.#arriving += count;
+    this.#exclusive += Number(mayBeLast);
+    this.#update();
+    const limit = mayBeLast ? this.#deliveryLimit.of(push) : Number.POSITIVE_INFINITY;
+    Promise.all([sharedRecords(this.#source.ports, push), limit])
+      .catch((error: unknown) => {
+        // The broker releases these records when the worker has closed.
+        this.#fail(asFailure(error));
+        return [[], 0] as const;
+      })
+      .then(([records, deliveriesMax]) => {
+        this.#arriving -= count;
+        this.#exclusive -= Number(mayBeLast);
+        for (const { offset, deliveryCount, record } of records) {
+          const isLast = isLastAttempt(deliveryCount, deliveriesMax);
+          const held: HeldRecord = {
+            offset,
+            deliveryCount,
+            record,
+            from,
+            lockMs: push.lockMs,
+            lockedMs,
+            confirmedMs: lockedMs,
+            isLastAttempt: isLast,
+            attempt: new Attempt(this.#source.ports),
+          };
+          this.#held.add(held);
+          if (held.record === 'absent') this.#acknowledge(held, 'accept');
+          else (isLast ? this.#lastAttempts : this.#waiting).push(held);
+        }
+        this.#renewLater(push.lockMs);
+        if (this.#isClosing) for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
+        this.#start();
+      })
+      .catch((error: unknown) => this.#fail(asFailure(error)));
+  }
+
+  /** Starts as many handlers as may run. */
+  #start(): void {
+    for (let held = this.#nextJob(); held !== undefined; held = this.#nextJob()) {
+      this.#noticeLoss(held, this.#source.ports.clock.nowMs());
+      if (held.attempt.isLost) {
+        this.#held.delete(held);
+        continue;
+      }
+      this.#running++;
+      if (held.isLastAttempt) {
+        this.#exclusive++;
+        this.#partitions.lastAttemptFrom(held.from);
+      }
+      this.#handle(held)
+        .catch((error: unknown) => this.#fail(asFailure(error)))
+        .finally(() => {
+          this.#running--;
+          this.#start();
+        });
+    }
+    this.#update();
+    this.#settled.resolve(undefined);
+  }
+
+  #nextJob(): HeldRecord | undefined {
+    if (this.#exclusive > 0) return undefined;
+    if (this.#lastAttempts.length > 0) return this.#running === 0 ? this.#lastAttempts.shift() : undefined;
+    if (this.#running >= this.#settings.concurrency || this.#partitions.holdsJobsBack) return undefined;
+    return this.#waiting.shift();
+  }
+
+  #update(): void {
+    const { concurrency } = this.#settings;
+    const jobs = this.#running + this.#waiting.length + this.#arriving;
+    const idle = Math.max(0, Math.min(concurrency - jobs, UNCONFIRMED_MAX - this.#unconfirmed));
+    this.#partitions.loadIs({ idle, isEmpty: jobs === 0, isAlone: this.#exclusive + this.#lastAttempts.length > 0 });
+  }
+
+  async #handle(held: HeldRecord): Promise<void> {
+    const { logger } = this.#source.ports;
+    const { attemptsMax, backoff } = this.#settings;
+    const attempt = held.deliveryCount;
+    held.startedMs = this.#source.ports.clock.nowMs();
+    let message: Message<K, V>;
+    try {
+      const at = { topic: this.#of.topic, partition: held.from.partition };
+      const read = typeof held.record === 'string' ? undefined : this.#readFields?.(at, held.record);
+      message = this.#decode(held, read instanceof Promise ? await read : read);
+    } catch (err) {
+      logger.error('worker.bad_record', { ...this.#fieldsOf(held), err });
+      this.#acknowledge(held, 'reject', { delayMs: 0, error: cutError(errorText(err)) });
+      return;
+    }
+    // An asynchronous schema takes time.
+    if (held.attempt.isLost) return this.#forget(held);
+    try {
+      await this.#run(held, new AttemptedJob(message, attempt, held.attempt));
+      if (this.#isOutcomeVoid(held)) this.#forget(held);
+      else this.#acknowledge(held, 'accept');
+    } catch (err) {
+      if (this.#isOutcomeVoid(held)) return this.#forget(held);
+      const fields = this.#fieldsOf(held);
+      const isLast = attempt >= attemptsMax;
+      const delayMs = isLast ? 0 : workerBackoffMs(backoff, attempt);
+      // Without a dead letter, this line is the only trace of the job.
+      if (isLast) logger.error('worker.gave_up', { ...fields, err });
+      else this.#warnThrottled('worker.handler_failed', { ...fields, delayMs, err });
+      this.#acknowledge(held, isLast ? 'reject' : 'release', { delayMs, error: cutError(errorText(err)) });
+    }
+  }
+
+  #run(held: HeldRecord, job: RunningJob<K, V>): unknown {
+    const { timeoutMs } = this.#settings;
+    if (timeoutMs === undefined) return this.#handler(job);
+    const { ports } = this.#source;
+    const onAbandoned = (reason: string): void =>
+      ports.logger.error('worker.handler_abandoned', { ...this.#fieldsOf(held), reason });
+    return held.attempt.within({ timeoutMs, onAbandoned }, () => this.#handler(job));
+  }
+
+  #fieldsOf({ from, offset, deliveryCount }: HeldRecord): LogFields {
+    return { ...this.#of, partition: from.partition, offset, attempt: deliveryCount };
+  }
+
+  /**
+   * Whether the broker must not learn how a lost job ended. A handler that saw the signal may have left its work undone. And
+   * if the job runs here again, the broker would take the outcome for that of the new attempt, and start the next job of its key.
+   */
+  #isOutcomeVoid({ attempt }: HeldRecord): boolean {
+    return attempt.isLost && (attempt.isWatched || this.#settings.orderBy !== undefined);
+  }
+
+  /** Ends a lost job that has begun. The broker delivers it again, at the latest when its lock ends. */
+  #forget(held: HeldRecord): void {
+    this.#held.delete(held);
+    if (held.isLastAttempt) this.#exclusive--;
+  }
+
+  #noticeLosses(): void {
+    const nowMs = this.#source.ports.clock.nowMs();
+    for (const held of this.#held) this.#noticeLoss(held, nowMs);
+  }
+
+  /** A lock counts as lost at the last check before its end, so that the handler is told before another worker starts. */
+  #noticeLoss(held: HeldRecord, nowMs: number): void {
+    const { from, confirmedMs, lockMs } = held;
+    if (from.stream.isClosed) this.#lose(held, 'the connection to its broker has ended');
+    else if (from.isDeposed) this.#lose(held, 'its broker no longer leads the partition');
+    else if (nowMs + lockMs / CHECKS_PER_LOCK > confirmedMs + lockMs)
+      this.#lose(held, 'its lock was not renewed in time');
+  }
+
+  #lose(held: HeldRecord, reason: string): void {
+    if (held.attempt.isLost || !this.#held.has(held)) return;
+    if (held.startedMs !== undefined) this.#warnThrottled('worker.job_lost', { ...this.#fieldsOf(held), reason });
+    held.attempt.lose(new MoldauError('INVALID_RECORD_STATE', `the worker has lost the job, because ${reason}`));
+  }
+
+  /** @throws MoldauError BAD_RECORD, CORRUPT_MESSAGE */
+  #decode({ record, offset, from }: HeldRecord, fields: DecodedFields<K, V> | undefined): Message<K, V> {
+    const at = { topic: this.#of.topic, partition: from.partition };
+    const message = typeof record === 'string' ? undefined : decodeMessage(this.#decoder, at, record, fields);
+    if (this.#needsValues && message?.value === null)
+      throw new MoldauError('BAD_RECORD', `the record at offset ${offset} has no value, which a job needs`, at);
+    if (message !== undefined) return message;
+    throw new MoldauError('CORRUPT_MESSAGE', `the record at offset ${offset} cannot be read`, at);
+  }
+
+  #acknowledge(held: HeldRecord, outcome: ShareOutcome, failure = NO_FAILURE): void {
+    this.#held.delete(held);
+    this.#unconfirmed++;
+    this.#send(held, outcome, failure, () => {
+      this.#unconfirmed--;
+      // If the next job killed the process before, the broker would give this one up although it is done.
+      if (held.isLastAttempt && held.startedMs !== undefined) this.#exclusive--;
+      this.#start();
+    });
+  }
+
+  #send(
+    held: HeldRecord,
+    outcome: ShareOutcome,
+    failure: typeof NO_FAILURE,
+    answered: (code: ErrorCode | undefined) => void,
+  ): void {
+    const { stream, subscription, partition } = held.from;
+    const { offset, deliveryCount } = held;
+    stream
+      .acknowledge({ subscription, firstOffset: offset, endOffset: offset + 1, outcome, deliveryCount, ...failure })
+      .then((code: ErrorCode | undefined) => {
+        if (code !== undefined) {
+          // Another worker may handle the record again.
+          const fields = { ...this.#of, partition, offset, outcome, code };
+          this.#warnThrottled('worker.acknowledgement_failed', fields);
+        }
+        answered(code);
+      })
+      .catch((error: unknown) => this.#fail(asFailure(error)));
+  }
+
+  /** Renews the locks of records that take long, each after a third of its time. */
+  #renewLater(lockMs: number): void {
+    this.#renewTimer ??= this.#source.ports.timers.after(lockMs / CHECKS_PER_LOCK, () => {
+      this.#renewTimer = undefined;
+      const nowMs = this.#source.ports.clock.nowMs();
+      this.#noticeLosses();
+      // A lost job that still runs keeps its lock if it can. One that waits will not start, so its lock should end.
+      const locked = [...this.#held].filter(
+        ({ from, attempt, startedMs }) => !from.stream.isClosed && (!attempt.isLost || startedMs !== undefined),
+      );
+      for (const held of locked) {
+        if (nowMs < held.lockedMs + held.lockMs / 3) continue;
+        held.lockedMs = nowMs;
+        this.#send(held, 'renew', NO_FAILURE, (code) => {
+          if (code === undefined) held.confirmedMs = Math.max(held.confirmedMs, nowMs);
+          else if (losesRecords(code)) this.#lose(held, `the broker answered the renewal of its lock with ${code}`);
+        });
+      }
+      if (locked.length > 0) this.#renewLater(lockMs);
+    });
+  }
+}
+
+function asFailure(error: unknown): MoldauError {
+  if (error instanceof MoldauError) return error;
+  return new MoldauError('UNKNOWN_SERVER_ERROR', `the worker failed: ${String(error)}`, { cause: error });
+}

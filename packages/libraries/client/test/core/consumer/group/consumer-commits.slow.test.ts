@@ -1,0 +1,631 @@
+import { deferred, type Ports, type Rpc, RpcError } from '@moldau/base';
+import { ApiService } from '@moldau/proto';
+import {
+  BROKER_IDS,
+  bootstrapBrokers,
+  bootstrapKafka,
+  brokerHost,
+  clientMachine,
+  GroupWorld,
+  sleep,
+} from '@moldau/sim';
+import { sampled } from '@moldau/sim-host/test-tier';
+import { beforeAll, describe, expect, test } from 'vitest';
+import {
+  Client,
+  type Consumer,
+  type GroupOptions,
+  type GroupProtocolName,
+  type Message,
+  MoldauError,
+  type Producer,
+  string,
+  type Transaction,
+} from '../../../../src/index.ts';
+
+type Input = Message<Uint8Array, string>;
+type Reading = Consumer<Uint8Array, string>;
+type Writing = Producer<Uint8Array, string>;
+type Open = Transaction<Uint8Array, string>;
+type Transport = 'grpc' | 'kafka';
+
+const world = new GroupWorld(61);
+let sceneCount = 0;
+
+beforeAll(() => world.open(1));
+
+/** A host whose programs copy the topic `NAME-in` to `NAME-out`, in the group `NAME`. */
+class Scene {
+  readonly name = `scene-${++sceneCount}`;
+  readonly input = `${this.name}-in`;
+  readonly output = `${this.name}-out`;
+  readonly client: Client;
+  readonly ports: Ports;
+  /** Runs before each gRPC call of the client, to delay it or to let it fail. */
+  beforeCall: ((method: unknown, request: unknown) => unknown) | undefined;
+  readonly #host: string;
+  readonly #groupProtocol: GroupProtocolName;
+
+  constructor(host: string, ports: Ports, transport: Transport, groupProtocol: GroupProtocolName) {
+    const bootstrap = transport === 'grpc' ? bootstrapBrokers() : bootstrapKafka().map((each) => `kafka://${each}`);
+    this.client = new Client({ ...ports, rpc: this.#intercepted(ports.rpc) }, { bootstrap, attemptTimeoutMs: 1_000 });
+    this.ports = ports;
+    this.#host = host;
+    this.#groupProtocol = groupProtocol;
+  }
+
+  /** Creates the topics. Each list has the values of one partition. */
+  async write(...partitions: readonly (readonly string[])[]): Promise<void> {
+    await this.client.admin().createTopics([
+      { name: this.input, partitions: partitions.length, replicationFactor: 3 },
+      { name: this.output, partitions: 1, replicationFactor: 3 },
+    ]);
+    const producer = this.client.producer({ value: string() });
+    await Promise.all(
+      partitions.flatMap((values, partition) => values.map((value) => producer.send(this.input, { value, partition }))),
+    );
+  }
+
+  consumer(options: Partial<GroupOptions<Uint8Array, string>> = {}): Reading {
+    return this.client.consumer({
+      group: this.name,
+      topics: [this.input],
+      value: string(),
+      autoCommit: false,
+      groupProtocol: this.#groupProtocol,
+      ...(this.#groupProtocol === 'classic' && { sessionTimeoutMs: 20_000, heartbeatIntervalMs: 500 }),
+      ...options,
+    });
+  }
+
+  producer(id = 'a'): Writing {
+    const limits = { deliveryTimeoutMs: 1_000, requestTimeoutMs: 500, lingerMs: 200 };
+    return this.client.producer({ transactionalId: `${this.name}-${id}`, value: string(), ...limits });
+  }
+
+  /** One transaction with the results and offsets of these records. Returns the code of its error. */
+  copy(producer: Writing, consumer: Reading, records: readonly Input[], last?: () => unknown): Promise<string> {
+    return codeOf(
+      producer.transaction(async (transaction) => {
+        for (const { value } of records) await transaction.send(this.output, { value });
+        await transaction.commitOffsets(consumer);
+        await last?.();
+      }),
+    );
+  }
+
+  /** Copies record by record, until none arrives for a while. Then it closes the consumer. */
+  async copyRest(producer: Writing, consumer: Reading, idleMs = 2_000): Promise<void> {
+    const closeLater = () => this.ports.timers.after(idleMs, () => void consumer.close());
+    let timer = closeLater();
+    for await (const record of consumer) {
+      timer.cancel();
+      expect(await this.copy(producer, consumer, [record])).toBe('done');
+      timer = closeLater();
+    }
+  }
+
+  /** Returns the committed values of the output, sorted. */
+  async results(): Promise<readonly string[]> {
+    const consumer = this.client.consumer({ assignments: [{ topic: this.output, from: 'earliest' }], value: string() });
+    const values: string[] = [];
+    const run = consumer.run(({ value }) => values.push(`${value}`));
+    await this.sleep(500);
+    await consumer.close();
+    await run;
+    return values.sort();
+  }
+
+  /** Cuts the host off from the brokers, or only from their responses. */
+  cut(what: 'requests' | 'answers' = 'requests'): void {
+    for (const broker of BROKER_IDS.map(brokerHost)) {
+      if (what === 'requests') world.world.network.partition(this.#host, broker);
+      else world.world.network.partition(broker, this.#host, { oneWay: true });
+    }
+  }
+
+  /** Ends the connections, so that the requests that wait in them never arrive. */
+  reset(): void {
+    for (const id of BROKER_IDS) world.world.network.reset(this.#host, brokerHost(id));
+  }
+
+  heal(): void {
+    world.world.network.healAll();
+  }
+
+  sleep(ms: number): Promise<void> {
+    return sleep(this.ports, ms);
+  }
+
+  async until(condition: () => boolean): Promise<void> {
+    while (!condition()) await this.sleep(50);
+  }
+
+  #intercepted(rpc: Rpc): Rpc {
+    return {
+      listen: (options) => rpc.listen(options),
+      probe: (address, options) => rpc.probe(address, options),
+      connect: (address, options) => {
+        const channel = rpc.connect(address, options);
+        return {
+          address,
+          call: async (method, request, limits) => {
+            await this.beforeCall?.(method, request);
+            return await channel.call(method, request, limits);
+          },
+          open: (method, events) => channel.open(method, events),
+          close: () => channel.close(),
+        };
+      },
+    };
+  }
+}
+
+async function play(
+  script: (scene: Scene) => Promise<void>,
+  transport: Transport = 'grpc',
+  groupProtocol: GroupProtocolName = 'classic',
+): Promise<void> {
+  const host = `host-${sceneCount}`;
+  let played: Promise<void> | undefined;
+  let isOver = false;
+  const machine = clientMachine(world.world, host, (_, ports) => {
+    played = script(new Scene(host, ports, transport, groupProtocol));
+    const end = (): void => {
+      isOver = true;
+    };
+    played.then(end, end);
+  });
+  machine.start();
+  await world.until(() => isOver, 'the scene to end').finally(() => machine.kill());
+  await played;
+}
+
+function codeOf(promise: Promise<unknown>): Promise<string> {
+  return promise.then(
+    () => 'done',
+    (error: unknown) => (error instanceof MoldauError ? error.code : String(error)),
+  );
+}
+
+/** Runs a loop for this number of records. */
+async function take(consumer: Reading, count = 1): Promise<readonly Input[]> {
+  const records: Input[] = [];
+  for await (const record of consumer) if (records.push(record) === count) break;
+  return records;
+}
+
+function fail(): never {
+  throw new Error('no tea left');
+}
+
+const WAYS = [
+  ['grpc', 'classic'],
+  ['kafka', 'consumer'],
+  ['grpc', 'consumer'],
+  ['kafka', 'classic'],
+] as const;
+
+describe.each(sampled(WAYS, 2))('commits after a loss, %s with %s', (transport, groupProtocol) => {
+  test('a member that was too slow can commit neither in a transaction nor without one', () =>
+    play(
+      async (scene) => {
+        await scene.write(['a']);
+        const [slow, producer] = [scene.consumer({ maxPollIntervalMs: 5_000 }), scene.producer()];
+        const records = await take(slow);
+        await scene.until(() => slow.assignments().length === 0);
+        await scene.copyRest(scene.producer('b'), scene.consumer(), 5_000);
+        expect(await scene.copy(producer, slow, records)).toBe('ILLEGAL_GENERATION');
+        expect(await scene.copy(producer, slow, records)).toBe('ILLEGAL_GENERATION');
+        expect(await codeOf(slow.commit())).toBe('ILLEGAL_GENERATION');
+        expect(await scene.results()).toEqual(['a']);
+      },
+      transport,
+      groupProtocol,
+    ));
+
+  test('a transaction over several records fails if one partition was revoked, and the others are read again', () =>
+    play(
+      async (scene) => {
+        await scene.write(['a'], ['b']);
+        const [first, producer] = [scene.consumer(), scene.producer()];
+        const records = await take(first, 2);
+        const third = take(first);
+        await scene.copyRest(scene.producer('b'), scene.consumer(), 5_000);
+        // The revoked partition has come back.
+        await scene.until(() => first.assignments().length === 2);
+        await scene.client.producer({ value: string() }).send(scene.input, { value: 'c', partition: 0 });
+        expect(await scene.copy(producer, first, [...records, ...(await third)])).toBe('ILLEGAL_GENERATION');
+        await scene.copyRest(producer, first);
+        expect(await scene.results()).toEqual(['a', 'b', 'c']);
+      },
+      transport,
+      groupProtocol,
+    ));
+});
+
+describe('commits of a loop', () => {
+  test('a member that has its partition again cannot commit the records of its earlier membership', () =>
+    play(async (scene) => {
+      await scene.write(['a', 'b']);
+      const [consumer, producer] = [scene.consumer({ sessionTimeoutMs: 6_000 }), scene.producer()];
+      const records = await take(consumer);
+      scene.cut();
+      await scene.sleep(8_000);
+      scene.heal();
+      await scene.until(() => consumer.assignments().length === 0);
+      await scene.until(() => consumer.assignments().length === 1);
+      const offsets = [{ topic: scene.input, partition: 0, offset: 1n }];
+      expect(await scene.copy(producer, consumer, records)).toBe('ILLEGAL_GENERATION');
+      const named = producer.transaction((transaction) => transaction.commitOffsets(consumer, offsets));
+      expect(await codeOf(named)).toBe('ILLEGAL_GENERATION');
+      expect(await codeOf(consumer.commit(offsets))).toBe('ILLEGAL_GENERATION');
+      await scene.copyRest(producer, consumer);
+      expect(await scene.results()).toEqual(['a', 'b']);
+    }));
+
+  test('a revoked partition rejects neither a plain commit nor a transaction that has its offset already', () =>
+    play(async (scene) => {
+      await scene.write(['a'], ['b']);
+      const [first, second] = [scene.consumer(), scene.consumer()];
+      const records = await take(first, 2);
+      await scene.producer().transaction(async (transaction) => {
+        for (const { value } of records) await transaction.send(scene.output, { value });
+        await transaction.commitOffsets(first);
+        void take(first);
+        void take(second);
+        await scene.until(() => first.assignments().length === 1);
+        await transaction.commitOffsets(first);
+      });
+      expect(await scene.results()).toEqual(['a', 'b']);
+      await Promise.all([first.close(), second.close()]);
+
+      const plain = scene.consumer({ group: `${scene.name}-plain` });
+      await take(plain, 2);
+      void take(plain);
+      await scene.consumer({ group: `${scene.name}-plain` }).start();
+      await scene.until(() => plain.assignments().length === 1);
+      await plain.commit();
+      expect(await plain.committed()).toMatchObject([{ offset: 1n }]);
+    }));
+
+  test('a slow member joins again if its loop goes on before `onLost` has ended', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const lost = deferred<void>();
+      const onLost = (): Promise<void> => {
+        lost.resolve();
+        return scene.sleep(1_000);
+      };
+      const consumer = scene.consumer({ maxPollIntervalMs: 5_000, listener: { onLost } });
+      await take(consumer);
+      await lost.promise;
+      expect(await take(consumer)).toMatchObject([{ value: 'a' }]);
+    }));
+
+  test('a transaction fails if its consumer was closed', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const consumer = scene.consumer();
+      const records = await take(consumer);
+      await consumer.close();
+      expect(await scene.copy(scene.producer(), consumer, records)).toBe('CLOSED');
+      expect(await codeOf(consumer.commit())).toBe('CLOSED');
+    }));
+
+  test.each(['goes on', 'repeats it'])('each record has one result if the loop %s after an abort', (what) =>
+    play(async (scene) => {
+      await scene.write(['a', 'b', 'c']);
+      const [consumer, producer] = [scene.consumer(), scene.producer()];
+      const records = await take(consumer, 2);
+      expect(await scene.copy(producer, consumer, records, fail)).toBe('Error: no tea left');
+      if (what === 'repeats it') expect(await scene.copy(producer, consumer, records)).toBe('done');
+      await scene.copyRest(producer, consumer);
+      expect(await scene.results()).toEqual(['a', 'b', 'c']);
+    }),
+  );
+
+  test.each(['a commit', 'a seek'])('%s skips the record of an aborted transaction', (what) =>
+    play(async (scene) => {
+      await scene.write(['a', 'b']);
+      const [consumer, producer] = [scene.consumer(), scene.producer()];
+      await scene.copy(producer, consumer, await take(consumer), fail);
+      if (what === 'a commit') await consumer.commit();
+      else consumer.seek(scene.input, 0, 1n);
+      await scene.copyRest(producer, consumer);
+      expect(await scene.results()).toEqual(['b']);
+    }),
+  );
+
+  test('a transaction has the offset of the records before a seek whose offset is unknown', () =>
+    play(async (scene) => {
+      await scene.write(['a', 'b']);
+      const consumer = scene.consumer();
+      await take(consumer);
+      await scene.producer().transaction((transaction) => {
+        consumer.seek(scene.input, 0, 'latest');
+        return transaction.commitOffsets(consumer);
+      });
+      expect(await consumer.committed()).toMatchObject([{ offset: 1n }]);
+    }));
+
+  test.each([
+    ['requests', 'the same'],
+    ['requests', 'a new'],
+    ['requests', 'a closed and a new'],
+    ['answers', 'a new'],
+  ] as const)('after an unknown outcome by lost %s, the loop goes on with %s producer', (lost, which) =>
+    play(async (scene) => {
+      await scene.write(['a', 'b']);
+      const [consumer, producer] = [scene.consumer(), scene.producer()];
+      expect(await scene.copy(producer, consumer, await take(consumer), () => scene.cut(lost))).toBe('OUTCOME_UNKNOWN');
+      if (lost === 'requests') scene.reset();
+      if (which === 'a closed and a new') await producer.close();
+      scene.heal();
+      const next = which === 'the same' ? producer : scene.producer();
+      if (which === 'a new') await next.transaction(() => undefined);
+      await scene.copyRest(next, consumer);
+      expect(await scene.results()).toEqual(['a', 'b']);
+    }),
+  );
+
+  test('the loop goes on after the OUTCOME_UNKNOWN of an earlier commit, and skips no record', () =>
+    play(async (scene) => {
+      await scene.write(['a', 'b']);
+      const host = `${scene.name}-producer`;
+      const booted = deferred<Ports>();
+      clientMachine(world.world, host, (_, ports) => booted.resolve(ports)).start();
+      const apart = new Scene(host, await booted.promise, 'grpc', 'classic');
+      const [consumer, producer] = [scene.consumer(), apart.producer()];
+      const cut = (): void => apart.cut('answers');
+      expect(await scene.copy(producer, consumer, await take(consumer), cut)).toBe('OUTCOME_UNKNOWN');
+      expect(await scene.copy(producer, consumer, await take(consumer))).toBe('OUTCOME_UNKNOWN');
+      scene.heal();
+      // The producer connects again.
+      await scene.sleep(5_000);
+      await scene.copyRest(producer, consumer);
+      expect(await scene.results()).toEqual(['a', 'b']);
+    }));
+
+  test('a transaction is not repeated if it was committed after all', () =>
+    play(async (scene) => {
+      await scene.write(['a', 'b']);
+      const [consumer, producer] = [scene.consumer(), scene.producer()];
+      const records = await take(consumer);
+      expect(await scene.copy(producer, consumer, records, () => scene.cut())).toBe('OUTCOME_UNKNOWN');
+      scene.heal();
+      expect(await scene.copy(producer, consumer, records)).toBe('ILLEGAL_GENERATION');
+      await scene.copyRest(producer, consumer);
+      expect(await scene.results()).toEqual(['a', 'b']);
+    }));
+});
+
+describe('commits of a run', () => {
+  const delivery = 'exactly-once';
+
+  /** Returns a handler that copies, and a signal that aborts at the value `last`. */
+  function copying(scene: Scene, last: string, after: (record: Input) => unknown = () => undefined) {
+    const stop = new AbortController();
+    const handler = async (record: Input, transaction: Open): Promise<void> => {
+      void transaction.send(scene.output, { value: record.value });
+      await after(record);
+      if (record.value === last) stop.abort();
+    };
+    return { handler, signal: stop.signal };
+  }
+
+  test.each(['OUTCOME_UNKNOWN', 'ILLEGAL_GENERATION', 'CLOSED'] as const)(
+    '%s from a handler is a failure like any other',
+    (code) =>
+      play(async (scene) => {
+        await scene.write(['a', 'b', 'c']);
+        const [consumer, producer] = [scene.consumer(), scene.producer()];
+        let failures = 0;
+        const { handler, signal } = copying(scene, 'c', ({ value }) => {
+          if (value === 'b' && failures++ < 3) throw new MoldauError(code, 'of another producer or consumer');
+        });
+        const run = () => codeOf(consumer.run(handler, { delivery, producer, retries: 1, signal }));
+        expect([await run(), await run()]).toEqual([code, 'done']);
+        expect(await scene.results()).toEqual(['a', 'b', 'c']);
+      }),
+  );
+
+  test.each([
+    ['at-least-once', ['a', 'b', 'b', 'c']],
+    ['at-most-once', ['a', 'b', 'c']],
+  ] as const)('with %s, CLOSED from a handler is thrown, and the next run goes on', (delivery, expected) =>
+    play(async (scene) => {
+      await scene.write(['a', 'b', 'c']);
+      const consumer = scene.consumer({ autoCommit: true });
+      const stop = new AbortController();
+      const seen: unknown[] = [];
+      const handler = ({ value }: Input): void => {
+        if (seen.push(value) === 2) throw new MoldauError('CLOSED', 'the producer is closed');
+        if (value === 'c') stop.abort();
+      };
+      expect(await codeOf(consumer.run(handler, { delivery }))).toBe('CLOSED');
+      expect(await consumer.committed()).toMatchObject([{ offset: delivery === 'at-most-once' ? 2n : 1n }]);
+      await consumer.run(handler, { delivery, signal: stop.signal });
+      expect(seen).toEqual(expected);
+    }),
+  );
+
+  test.each([
+    ['requests', 'the same'],
+    ['requests', 'a new'],
+    ['answers', 'a new'],
+  ] as const)('after an unknown outcome by lost %s, the next run goes on with %s producer', (lost, which) =>
+    play(async (scene) => {
+      // More than a run takes beyond an unfinished record.
+      const values = Array.from({ length: 1_100 }, (_, index) => String(index));
+      await scene.write(values);
+      const [consumer, producer] = [scene.consumer(), scene.producer()];
+      const first = async ({ value }: Input, transaction: Open): Promise<void> => {
+        // The record lingers until the offsets are in the transaction.
+        void transaction.send(scene.output, { value }).then(() => scene.cut(lost));
+        await scene.sleep(100);
+      };
+      expect(await codeOf(consumer.run(first, { delivery, producer }))).toBe('OUTCOME_UNKNOWN');
+      if (lost === 'requests') scene.reset();
+      scene.heal();
+      const { handler, signal } = copying(scene, '1099');
+      await consumer.run(handler, { delivery, producer: which === 'the same' ? producer : scene.producer(), signal });
+      expect(await scene.results()).toEqual(values.sort());
+    }),
+  );
+
+  test('a record without an acknowledgement counts as a failure, also if the handler does not await it', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const [consumer, producer] = [scene.consumer(), scene.producer()];
+      const handler = async ({ value }: Input, transaction: Open): Promise<void> => {
+        await transaction.send(scene.output, { value });
+        scene.cut('answers');
+        void transaction.send(scene.output, { value }).catch(() => scene.heal());
+      };
+      expect(await codeOf(consumer.run(handler, { delivery, producer }))).toBe('TIMED_OUT');
+    }));
+
+  test('a run that failed before its start lets the next one join, however late that is', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const [consumer, producer] = [scene.consumer({ maxPollIntervalMs: 5_000 }), scene.producer()];
+      const { handler, signal } = copying(scene, 'a');
+      scene.cut();
+      await expect(consumer.run(handler, { delivery, producer })).rejects.toMatchObject({ retriable: true });
+      scene.heal();
+      await scene.sleep(6_000);
+      await consumer.run(handler, { delivery, producer, signal });
+      expect(await scene.results()).toEqual(['a']);
+    }));
+
+  test.each(['its producer', 'its group'])(
+    'the signal ends a run that waits for %s, and the next one goes on',
+    (what) =>
+      play(async (scene) => {
+        await scene.write(['a']);
+        const [consumer, producer] = [scene.consumer({ maxPollIntervalMs: 5_000 }), scene.producer()];
+        const { handler, signal } = copying(scene, 'a');
+        if (what === 'its group') await producer.transaction(() => undefined);
+        scene.cut();
+        const stop = new AbortController();
+        const waiting = codeOf(consumer.run(handler, { delivery, producer, signal: stop.signal }));
+        await scene.sleep(100);
+        stop.abort();
+        expect(await Promise.race([waiting, scene.sleep(100)])).toBe('done');
+        await scene.sleep(6_000);
+        scene.heal();
+        await consumer.run(handler, { delivery, producer, signal });
+        expect(await scene.results()).toEqual(['a']);
+      }),
+  );
+
+  test('a seek in a handler keeps the results of the records before it', () =>
+    play(async (scene) => {
+      await scene.write(['a', 'b', 'c', 'd']);
+      const consumer = scene.consumer();
+      const { handler, signal } = copying(
+        scene,
+        'd',
+        ({ value }) => value === 'b' && consumer.seek(scene.input, 0, 3n),
+      );
+      await consumer.run(handler, { delivery, producer: scene.producer(), signal });
+      expect(await scene.results()).toEqual(['a', 'b', 'd']);
+    }));
+
+  test.each(['exactly-once', 'at-least-once'] as const)(
+    'with %s, a run outlives a handler that hangs past its poll interval',
+    (delivery) =>
+      play(async (scene) => {
+        await scene.write(['a', 'b']);
+        const consumer = scene.consumer({ maxPollIntervalMs: 5_000 });
+        const seen: unknown[] = [];
+        const hang = ({ value }: Input) => seen.push(value) === 1 && scene.sleep(6_000);
+        const { handler, signal } = copying(scene, 'b', hang);
+        const committing = async (record: Input): Promise<void> => {
+          await hang(record);
+          await consumer.commit();
+          if (record.value === 'b') await consumer.close();
+        };
+        if (delivery === 'at-least-once') await consumer.run(committing);
+        else await consumer.run(handler, { delivery, producer: scene.producer(), signal });
+        expect(seen).toEqual(['a', 'a', 'b']);
+        expect(await scene.results()).toEqual(delivery === 'exactly-once' ? ['a', 'b'] : []);
+      }),
+  );
+});
+
+describe('a commit that is under way', () => {
+  /**
+   * Delays the next call of this method until a member has stalled and joined again. Its leave request is lost, so it
+   * keeps its epoch, and the coordinator accepts the call.
+   */
+  function delayPastRejoin(scene: Scene, delayed: unknown): void {
+    let count = 0;
+    scene.beforeCall = async (method, request) => {
+      if (method === delayed && ++count === 1) await scene.sleep(9_000);
+      if (method === ApiService.consumerGroupHeartbeat && (request as { memberEpoch: number }).memberEpoch < 0)
+        throw new RpcError({ code: 'broken', message: 'the connection was lost' });
+    };
+  }
+
+  test('with at-most-once, its record is handled once although the partition is lost and comes back', () =>
+    play(
+      async (scene) => {
+        await scene.write(['a']);
+        const consumer = scene.consumer({ maxPollIntervalMs: 2_000 });
+        const producer = scene.client.producer({ value: string() });
+        const stop = new AbortController();
+        const seen: unknown[] = [];
+        const handler = async ({ value }: Input): Promise<void> => {
+          seen.push(value);
+          if (value === 'c') stop.abort();
+          if (value !== 'a') return;
+          delayPastRejoin(scene, ApiService.commitOffsets);
+          await producer.send(scene.input, { value: 'b' });
+          await scene.until(() => consumer.assignments().length === 0);
+          await producer.send(scene.input, { value: 'c' });
+        };
+        await consumer.run(handler, { delivery: 'at-most-once', concurrency: 2, orderBy: 'key', signal: stop.signal });
+        expect(seen).toEqual(['a', 'b', 'c']);
+      },
+      'grpc',
+      'consumer',
+    ));
+
+  test('in a transaction, its record is not read again although the partition is lost and comes back', () =>
+    play(
+      async (scene) => {
+        await scene.write(['a', 'b']);
+        const consumer = scene.consumer({ maxPollIntervalMs: 2_000 });
+        const records = await take(consumer);
+        delayPastRejoin(scene, ApiService.commitTransactionOffsets);
+        const copied = scene.copy(
+          scene.client.producer({ transactionalId: scene.name, value: string() }),
+          consumer,
+          records,
+        );
+        await scene.until(() => consumer.assignments().length === 0);
+        const next = await take(consumer);
+        expect(await copied).toBe('done');
+        expect(next).toMatchObject([{ value: 'b' }]);
+      },
+      'grpc',
+      'consumer',
+    ));
+
+  test('with at-most-once, a record is committed again if that commit sets the offset back', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const consumer = scene.consumer();
+      await take(consumer);
+      await consumer.commit();
+      consumer.seek(scene.input, 0, 0n);
+      scene.beforeCall = (method) => method === ApiService.commitOffsets && scene.sleep(1_000);
+      const setBack = consumer.commit([{ topic: scene.input, partition: 0, offset: 0n }]);
+      const stop = new AbortController();
+      await consumer.run(() => stop.abort(), { delivery: 'at-most-once', signal: stop.signal });
+      await setBack;
+      expect(await consumer.committed()).toMatchObject([{ offset: 1n }]);
+    }));
+});
