@@ -296,9 +296,16 @@ const BROKER_SHARED = [
   'controller-link',
 ];
 
+const CLIENT_BASE = ['core/base', 'core/records', 'core/ports'];
+const CLIENT_CLUSTER = [...CLIENT_BASE, 'core/cluster', 'core/cluster/security', 'core/cluster/coordinator'];
+/** What each subject of the client's admin may use. */
+const ADMIN_SHARED = ['core/**', 'admin/calls'];
+const BELOW_JOBS = ['core/**', 'admin/**'];
+
 /**
  * For each folder of a package, the other folders that its sources may import. A subfolder that is not listed counts as
- * part of its parent. Files outside the folders have no limits.
+ * part of its parent. `name/**` stands for a folder with all its subfolders. Files directly in src/ are outside the
+ * rules, unless the package lists them as the folder `.`.
  */
 export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   broker: {
@@ -318,6 +325,47 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'partitions/disk-moves': ['partitions', 'partitions/directories'],
     partitions: ['partitions/directories'],
     'partitions/directories': [],
+  },
+  client: {
+    '.': [...BELOW_JOBS, 'jobs/**'],
+
+    'jobs/outbox': [...BELOW_JOBS, 'jobs/queue'],
+    'jobs/queue': [...BELOW_JOBS, 'jobs/worker', 'jobs/schedules'],
+    'jobs/worker': [...BELOW_JOBS, 'jobs/schedules'],
+    'jobs/schedules': BELOW_JOBS,
+    jobs: [],
+
+    'admin/store': ['core/**', 'admin'],
+    'admin/setup': [...ADMIN_SHARED, 'admin'],
+    admin: BELOW_JOBS,
+    'admin/replicas': [...ADMIN_SHARED, 'admin/cluster', 'admin/topics'],
+    'admin/queues': [...ADMIN_SHARED, 'admin/cluster'],
+    'admin/cluster': [...ADMIN_SHARED, 'admin/monitoring'],
+    'admin/backups': ADMIN_SHARED,
+    'admin/groups': ADMIN_SHARED,
+    'admin/monitoring': ADMIN_SHARED,
+    'admin/reports': ADMIN_SHARED,
+    'admin/security': ADMIN_SHARED,
+    'admin/topics': ADMIN_SHARED,
+    'admin/transactions': ADMIN_SHARED,
+    'admin/calls': ['core/**'],
+
+    'core/consumer': [...CLIENT_CLUSTER, 'core/consumer/**', 'core/producer', 'core/transactions', 'core/typed'],
+    'core/consumer/group': [...CLIENT_CLUSTER, 'core/consumer/fetch', 'core/transactions'],
+    'core/consumer/fetch': CLIENT_CLUSTER,
+    'core/producer': [...CLIENT_CLUSTER, 'core/transactions', 'core/typed'],
+    'core/transactions': [...CLIENT_CLUSTER, 'core/typed'],
+    'core/typed': CLIENT_BASE,
+    'core/kafka': [...CLIENT_CLUSTER, 'core/kafka/**'],
+    'core/kafka/calls': [...CLIENT_CLUSTER, 'core/kafka/connection'],
+    'core/kafka/connection': CLIENT_CLUSTER,
+    'core/cluster/coordinator': [...CLIENT_BASE, 'core/cluster'],
+    'core/cluster': [...CLIENT_BASE, 'core/cluster/security'],
+    'core/cluster/security': CLIENT_BASE,
+    'core/ports': ['core/base', 'core/records'],
+    'core/records': ['core/base'],
+    'core/base': [],
+    core: [],
   },
   coordinators: {
     groups: ['runtime'],
@@ -360,7 +408,7 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
   connectors: { '.': './src/index.ts', './outbox': './src/outbox/index.ts' },
   // The second one is for the tests of the packages that run within a broker. It is not published.
   broker: { '.': './src/index.ts', './test-support': './test/support/index.ts' },
-  // The second one is for the mirror, which reads and writes whole batches. It is not published.
+  // The second one is for the packages that make calls of their own, such as the mirror. It is not published.
   client: { '.': './src/index.ts', './parts': './src/parts.ts' },
   // The second one is the certificate authority, for benchmarks and tests.
   cli: { '.': './src/index.ts', './authority': './src/authority/index.ts' },

@@ -112,7 +112,7 @@ function checkImports(file: string, text: string): Finding[] {
       findings.push({ file, message: `imports ${specifier}, which leaves the package: import ${SCOPE}NAME instead` });
     }
     const other = listedFolderOf(target, rules);
-    if (allowed !== undefined && other !== undefined && other !== folder && !allowed.includes(other)) {
+    if (allowed !== undefined && other !== undefined && other !== folder && !isAmong(other, allowed)) {
       findings.push({
         file,
         message: `imports ${specifier}: ${folder}/ may not import ${other}/ (scripts/check/layers.ts)`,
@@ -130,10 +130,16 @@ function folderOf(inside: string): string | undefined {
   return /^src\/([^/]+)\//.exec(inside)?.[1];
 }
 
-/** Returns the subfolder of a source if the rules list it, and otherwise its folder. */
+/** Returns the deepest folder around a source that the rules list, and otherwise its folder directly in src/. */
 function listedFolderOf(inside: string, rules: object): string | undefined {
-  const subfolder = /^src\/([^/]+\/[^/]+)\//.exec(inside)?.[1];
-  return subfolder !== undefined && Object.hasOwn(rules, subfolder) ? subfolder : folderOf(inside);
+  if (!inside.startsWith('src/')) return undefined;
+  const names = path.posix.dirname(inside.slice('src/'.length)).split('/');
+  const around = names.map((_, depth) => names.slice(0, depth + 1).join('/'));
+  return around.findLast((folder) => Object.hasOwn(rules, folder)) ?? folderOf(inside);
+}
+
+function isAmong(folder: string, allowed: readonly string[]): boolean {
+  return allowed.some((each) => (each.endsWith('/**') ? `${folder}/`.startsWith(each.slice(0, -2)) : each === folder));
 }
 
 /** Returns the specifiers of all imports and re-exports. */
@@ -182,7 +188,11 @@ function checkPackage(
   const names = dependencies.map(([dependency]) => dependency);
   const sources = files.filter((other) => other.startsWith(`${folder}/src/`) && /\.tsx?$/.test(other));
   findings.push(...sources.flatMap((source) => checkSourceImports(root, source, names)));
-  findings.push(...checkCircles(root, folder, sources));
+  const circles = checkCircles(root, folder, sources, folderOf);
+  const rules = FOLDERS[name];
+  findings.push(...circles);
+  if (rules && circles.length === 0)
+    findings.push(...checkCircles(root, folder, sources, (inside) => listedFolderOf(inside, rules)));
   const filled = files.some((other) => other.startsWith(`${folder}/src/`) && other !== `${folder}/src/index.ts`);
   if (filled && !existsSync(path.join(root, folder, 'README.md'))) {
     findings.push({ file: folder, message: 'has no README.md: write purpose, invariants and entry file' });
@@ -190,15 +200,15 @@ function checkPackage(
   return findings;
 }
 
-/** Checks that the folders directly in src/ do not import each other in a circle. Imports of types count too. */
-function checkCircles(root: string, folder: string, sources: readonly string[]): Finding[] {
+/** Checks that the folders that `placeOf` returns do not import each other in a circle. Imports of types count too. */
+function checkCircles(root: string, folder: string, sources: readonly string[], placeOf: typeof folderOf): Finding[] {
   const edges = new Map<string, Set<string>>();
   for (const source of sources) {
     const inside = path.posix.relative(folder, source);
-    const from = folderOf(inside);
+    const from = placeOf(inside);
     if (from === undefined) continue;
     for (const specifier of specifiers(readFileSync(path.join(root, source), 'utf8'))) {
-      const to = specifier.startsWith('.') ? folderOf(path.posix.join(inside, '..', specifier)) : undefined;
+      const to = specifier.startsWith('.') ? placeOf(path.posix.join(inside, '..', specifier)) : undefined;
       if (to !== undefined && to !== from) edges.set(from, (edges.get(from) ?? new Set<string>()).add(to));
     }
   }

@@ -256,6 +256,41 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     /access\/audit\/ may not import access\/quotas\//,
   ],
   [
+    'a core of the client that imports its admin',
+    { 'packages/libraries/client/src/core/producer/x.ts': "import type { Y } from '../../admin/y.ts';\n" },
+    /core\/producer\/ may not import admin\//,
+  ],
+  [
+    'an admin of the client that imports its jobs',
+    { 'packages/libraries/client/src/admin/x.ts': "import type { Y } from '../jobs/queue/y.ts';\n" },
+    /admin\/ may not import jobs\/queue\//,
+  ],
+  [
+    'a layer that imports a file directly in src/',
+    { 'packages/libraries/client/src/jobs/queue/x.ts': "import type { Y } from '../../client.ts';\n" },
+    /jobs\/queue\/ may not import \.\//,
+  ],
+  [
+    'a folder of the third level that imports its parent',
+    { 'packages/libraries/client/src/core/consumer/fetch/x.ts': "import type { Y } from '../y.ts';\n" },
+    /core\/consumer\/fetch\/ may not import core\/consumer\//,
+  ],
+  [
+    'a folder whose name only begins like an allowed one',
+    { 'packages/libraries/client/src/admin/x.ts': "import type { Y } from '../core-more/y.ts';\n" },
+    /admin\/ may not import core-more\//,
+  ],
+  [
+    'listed subfolders that import each other in a circle',
+    {
+      ...packages({ 'libraries/client': [] }),
+      'packages/libraries/client/README.md': '# Client\n\n- `admin/`\n',
+      'packages/libraries/client/src/admin/x.ts': "import './setup/x.ts';\n",
+      'packages/libraries/client/src/admin/setup/x.ts': "import '../x.ts';\n",
+    },
+    /in a circle: .*admin -> admin\/setup/,
+  ],
+  [
     'a package from npm that the table of libraries only rejects',
     {
       'packages/cluster/raft/package.json': manifest({

@@ -8,9 +8,11 @@ import {
 } from '@moldau/base';
 import { Admin } from './admin/admin.ts';
 import type { AdminOptions } from './admin/calls/admin-options.ts';
+import { topicConfigsReader } from './admin/cluster/config-admin.ts';
 import { ReportSender } from './admin/reports/report-sender.ts';
 import type { Reporter, ReportSource } from './admin/reports/report-types.ts';
 import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/setup/ensure-topic.ts';
+import { createTopicIfMissing } from './admin/setup/internal-topics.ts';
 import { warnOfDifferences } from './admin/setup/topic-differences.ts';
 import { CLOSE_OPTIONS } from './core/base/call-options.ts';
 import { checkObject, checkText } from './core/base/checks.ts';
@@ -37,7 +39,6 @@ import {
   type TypedAssignmentOptions,
   type TypedGroupOptions,
   type TypedOptions,
-  type TypedWorkerOptions,
   withNames,
 } from './core/consumer/typed-options.ts';
 import { kafkaPorts } from './core/kafka/connection/kafka-ports.ts';
@@ -66,7 +67,7 @@ import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
 import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
 import { SchedulerElection } from './jobs/schedules/scheduler-election.ts';
 import { Worker } from './jobs/worker/worker.ts';
-import type { Job, RunningJob, WorkerOptions } from './jobs/worker/worker-options.ts';
+import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions } from './jobs/worker/worker-options.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
   /**
@@ -217,6 +218,7 @@ export class Client {
         ...this.#source,
         registrations: this.#registrations,
         startingWorkers: this.#startingWorkers,
+        readTopicConfigs: topicConfigsReader(this.#source),
         isKafka: this.#isKafka,
         onClosed: () => this.#open.delete(producer),
       },
@@ -244,13 +246,11 @@ export class Client {
     const { options, topics } = hasTypedTopics(given) ? withNames(given) : { options: given, topics: undefined };
     for (const topic of topics ?? []) warnOfDefinition(this.#ports.logger, topic);
     const onClosed = (): void => void this.#open.delete(consumer);
-    const consumer = new Consumer<unknown, unknown>(
-      this.#source,
-      options,
-      onClosed,
-      topics && typedFields(topics),
-      this,
-    );
+    const consumer = new Consumer<unknown, unknown>(this.#source, options, onClosed, topics && typedFields(topics), {
+      ports: this.ports,
+      producer: () => this.producer(),
+      createTopicIfMissing: (name) => createTopicIfMissing(this, { name }),
+    });
     this.#open.add(consumer);
     return consumer;
   }

@@ -83,7 +83,6 @@ export type {
   TypedAssignment,
   TypedAssignmentOptions,
   TypedGroupOptions,
-  TypedWorkerOptions,
 } from './core/consumer/typed-options.ts';
 export type { OpenTelemetryApi } from './core/ports/open-telemetry-api.ts';
 export type { ClientPorts, JobTime, LibraryPorts, SchemaRegistry } from './core/ports/ports.ts';
@@ -135,5 +134,11 @@ export type { JobOptions, QueueJob, QueueWorkerOptions, SentJob } from './jobs/q
 export type { QueueSchedules, Schedules } from './jobs/queue/schedules.ts';
 export type * from './jobs/schedules/schedule-types.ts';
 export { Worker, type WorkerHealth } from './jobs/worker/worker.ts';
-export type { Job, RunningJob, WorkerBackoff, WorkerOptions } from './jobs/worker/worker-options.ts';
+export type {
+  Job,
+  RunningJob,
+  TypedWorkerOptions,
+  WorkerBackoff,
+  WorkerOptions,
+} from './jobs/worker/worker-options.ts';
 export { createClient, type NodeClientOptions, type RegistryOptions } from './node.ts';

@@ -1,12 +1,9 @@
 /** The inside of a client, for packages of this workspace that make calls of their own. It is not published. */
 
 export {
-  cleanOffsetAfterRead,
-  continuesHistory,
   isValidTimestamp,
   JOB_ID,
   letterTimestamp,
-  type PurgeState,
 } from '@moldau/records';
 export { silentLeaders } from './admin/calls/leader-survey.ts';
 export { listEverywhere } from './admin/calls/list-everywhere.ts';

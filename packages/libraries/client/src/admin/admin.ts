@@ -46,7 +46,6 @@ import type {
 } from './backups/backup-types.ts';
 import { adoptPartitions, resetStorage } from './backups/storage-admin.ts';
 import { askMetadata } from './calls/admin-calls.ts';
-import { JOB_FILTER_OPTIONS, PROBLEM_OPTIONS, SERIES_OPTIONS } from './calls/admin-option-names.ts';
 import {
   type AdminOptions,
   CHANGE_OPTIONS,
@@ -105,6 +104,7 @@ import { alterGroupOffsets, deleteGroup, deleteGroupOffsets, findGroup, listGrou
 import { type LagOptions, withLags } from './groups/group-lags.ts';
 import type { GroupDescription, GroupDescriptions, GroupListing, GroupOffset } from './groups/group-types.ts';
 import { describeGroups } from './groups/many-groups.ts';
+import { PROBLEM_OPTIONS, SERIES_OPTIONS } from './monitoring/filter-names.ts';
 import { diagnose } from './monitoring/problem-admin.ts';
 import type { ClusterProblem, Diagnosis, ProblemFilter } from './monitoring/problem-types.ts';
 import { describeSeries } from './monitoring/series-admin.ts';
@@ -112,7 +112,7 @@ import { describeEvents } from './monitoring/timeline-admin.ts';
 import type { EventFilter, EventPage } from './monitoring/timeline-types.ts';
 import { describeStorage, describeTopicUsage, describeTraffic } from './monitoring/usage-admin.ts';
 import type { ClusterTraffic, StorageDescription, TopicUsage } from './monitoring/usage-types.ts';
-import { alterJob, listJobs } from './queues/job-admin.ts';
+import { alterJob, JOB_FILTER_OPTIONS, listJobs } from './queues/job-admin.ts';
 import type { JobChange, JobFilter, JobName, JobPage } from './queues/job-types.ts';
 import { describeQueues } from './queues/queue-admin.ts';
 import { setPaused } from './queues/queue-pause.ts';

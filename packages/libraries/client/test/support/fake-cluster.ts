@@ -160,8 +160,8 @@ interface ServerSide {
 /**
  * A cluster in one object, behind the Rpc port, in virtual time, with brokers 1..n at `broker-n:1`. It has no quorum
  * and no replication. It is for cases that a real cluster cannot provoke: a scripted response to one batch or call,
- * damaged or diverging logs, the bytes of each request, and exact times. All others belong in `embedded-cluster/` or
- * `simulated-cluster/`.
+ * damaged or diverging logs, the bytes of each request, and exact times. All others run on
+ * `test-cluster.ts` or on the simulator.
  */
 export class FakeCluster {
   /** Of its Kafka listeners. */

@@ -9,8 +9,8 @@ import { MoldauError } from '../../core/base/errors.ts';
 import { checkTopicName } from '../../core/base/topic-name.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { askAnyBroker } from '../calls/admin-calls.ts';
-import { EVENT_OPTIONS } from '../calls/admin-option-names.ts';
 import { type AdminOptions, warnOfUnknown } from '../calls/admin-options.ts';
+import { EVENT_OPTIONS } from './filter-names.ts';
 import {
   CLUSTER_EVENT_KINDS,
   type ClusterEventKind,

@@ -1,6 +1,6 @@
 /** The admin's calls for single jobs. The leaders of their partitions answer. */
 
-import { present, RpcError, randomUuid, requiredLevel, type UnaryMethod } from '@moldau/base';
+import { type KnownOptions, present, RpcError, randomUuid, requiredLevel, type UnaryMethod } from '@moldau/base';
 import {
   type AlterJobResponse,
   type ListJobsResponse,
@@ -15,6 +15,10 @@ import { findJob, jobIdOf } from '../../core/cluster/job-ids.ts';
 import { askLeaders } from '../../core/cluster/leader-calls.ts';
 import { recordBytesMax } from '../../core/records/record.ts';
 import type { JobChange, JobFilter, JobName, JobPage, ListedJob } from './job-types.ts';
+
+export const JOB_FILTER_OPTIONS: KnownOptions<keyof JobFilter> = {
+  names: { group: true, topic: true, state: true, limit: true, after: true },
+};
 
 const PAGE_JOBS = 100;
 /** A page ends at one of these limits. The last response may add half a second, and 1 MiB and a job. */

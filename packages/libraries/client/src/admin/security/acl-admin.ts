@@ -1,13 +1,21 @@
-import { findUnknownOption } from '@moldau/base';
+import { findUnknownOption, type KnownOptions } from '@moldau/base';
 import { ApiService, type CheckAccessResponse, type Acl as WireAcl, type AclFilter as WireFilter } from '@moldau/proto';
 import { checkList, checkObject, checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { askAnyBroker, changeCluster } from '../calls/admin-calls.ts';
-import { ACCESS_OPTIONS, ACL_OPTIONS } from '../calls/admin-option-names.ts';
 import { type AdminOptions, warnOfUnknown } from '../calls/admin-options.ts';
 import { throwRejected } from '../calls/item-outcomes.ts';
 import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
+
+const ACCESS_OPTIONS: KnownOptions<keyof AccessCheck> = {
+  names: { principal: true, operation: true, resourceType: true, resourceName: true, host: true },
+};
+
+const ACL_OPTIONS: KnownOptions<keyof Acl> = {
+  names: { ...ACCESS_OPTIONS.names, patternType: true, permission: true },
+  renamed: { permissionType: 'permission', resourcePatternType: 'patternType' },
+};
 
 /** The values that each field may have; undefined for any text. */
 const FIELDS: ReadonlyMap<string, readonly string[] | undefined> = new Map([

@@ -1,4 +1,10 @@
-import { errorCodeFromNumber, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, utf8Encode } from '@moldau/base';
+import {
+  errorCodeFromNumber,
+  type KnownOptions,
+  SCRAM_ITERATIONS_MAX,
+  SCRAM_ITERATIONS_MIN,
+  utf8Encode,
+} from '@moldau/base';
 import {
   type AlterScramCredentialsRequest,
   ApiService,
@@ -13,9 +19,12 @@ import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { checkCredential, type ScramMechanismName } from '../../core/cluster/security/security-options.ts';
 import { type ClientPorts, cryptoOf } from '../../core/ports/ports.ts';
 import { askAnyBroker, changeCluster } from '../calls/admin-calls.ts';
-import { PASSWORD_OPTIONS } from '../calls/admin-option-names.ts';
 import { type AdminOptions, warnOfUnknown } from '../calls/admin-options.ts';
 import { throwRejected } from '../calls/item-outcomes.ts';
+
+const PASSWORD_OPTIONS: KnownOptions<keyof NewPassword> = {
+  names: { name: true, password: true, mechanisms: true, iterations: true },
+};
 
 /** A user with a password. */
 export interface UserDescription {

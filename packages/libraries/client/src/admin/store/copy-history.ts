@@ -3,10 +3,10 @@
 // `delete.retention.ms` ago. A copy is up to date when it begins, because an empty copy needs no tombstone.
 import type { Offset } from '@moldau/base';
 import { cleanOffsetAfterRead, continuesHistory } from '@moldau/records';
-import type { Client } from '../../client.ts';
 import { LogTruncatedError, MissedDeletionsError, type MoldauError } from '../../core/base/errors.ts';
 import type { PartitionName } from '../../core/base/partition-name.ts';
 import type { FetchedRange, HistoryCheck } from '../../core/consumer/fetch/history-check.ts';
+import type { BaseClient } from '../base-client.ts';
 import { CaughtUp } from './caught-up.ts';
 import { TombstoneRetention } from './tombstone-retention.ts';
 
@@ -35,7 +35,7 @@ export interface CopyHistoryOptions extends PartitionName {
  * if the topic was created again.
  */
 export class CopyHistory implements HistoryCheck {
-  readonly #client: Client;
+  readonly #client: BaseClient;
   readonly #options: CopyHistoryOptions;
   readonly #retention: TombstoneRetention;
   #topicId: string | undefined;
@@ -51,7 +51,7 @@ export class CopyHistory implements HistoryCheck {
   #isJudgedByTime: boolean;
   #hasWarned = false;
 
-  constructor(client: Client, options: CopyHistoryOptions) {
+  constructor(client: BaseClient, options: CopyHistoryOptions) {
     const { resume } = options;
     this.#client = client;
     this.#options = options;

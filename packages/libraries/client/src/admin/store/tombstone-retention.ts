@@ -1,5 +1,5 @@
-import type { Client } from '../../client.ts';
 import { unlessWithheld } from '../../core/base/errors.ts';
+import type { BaseClient } from '../base-client.ts';
 
 /** Kafka's default of `delete.retention.ms`. It counts where the cluster does not show the configs. */
 const DEFAULT_MS = 86_400_000;
@@ -8,12 +8,12 @@ const AGE_MS_MAX = 600_000;
 
 /** How long a topic keeps its tombstones. Most readers never need to know, so it is looked up on demand. */
 export class TombstoneRetention {
-  readonly #client: Client;
+  readonly #client: BaseClient;
   readonly #topic: string;
   #known: { readonly ms: number; readonly atMs: number } | undefined;
   #isAsking = false;
 
-  constructor(client: Client, topic: string) {
+  constructor(client: BaseClient, topic: string) {
     this.#client = client;
     this.#topic = topic;
   }

@@ -1,11 +1,11 @@
 import { type Deferred, deferred, present } from '@moldau/base';
-import type { Client } from '../../client.ts';
 import { LogTruncatedError, MissedDeletionsError, MoldauError } from '../../core/base/errors.ts';
 import type { Isolation } from '../../core/cluster/isolation.ts';
 import type { Consumer } from '../../core/consumer/consumer.ts';
 import type { Producer } from '../../core/producer/producer.ts';
 import type { ProducerOptions } from '../../core/producer/producer-options.ts';
 import type { Message, ProducerRecord } from '../../core/records/record.ts';
+import type { BaseClient } from '../base-client.ts';
 import { CopyHistory } from './copy-history.ts';
 import { LatestRecords } from './latest-records.ts';
 
@@ -36,7 +36,7 @@ export interface TopicStoreOptions {
  * owner defines the records and the state. States: created -> following -> stopped. Reads need {@link follow}.
  */
 export class TopicStore {
-  readonly #client: Client;
+  readonly #client: BaseClient;
   readonly #options: TopicStoreOptions;
   #consumer: Consumer;
   readonly #producer: Producer;
@@ -51,7 +51,7 @@ export class TopicStore {
   #change: Deferred<void> = deferred();
 
   /** @throws MoldauError INVALID_ARGUMENT, CLOSED */
-  constructor(client: Client, options: TopicStoreOptions) {
+  constructor(client: BaseClient, options: TopicStoreOptions) {
     this.#client = client;
     this.#options = options;
     this.#isInherited = options.replacesState ?? false;

@@ -1,16 +1,26 @@
 /** The admin's calls for topics. */
 
+import type { KnownOptions } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
 import { checkList, checkNumber, checkObject, checkPartition } from '../../core/base/checks.ts';
 import { checkTopicNames } from '../../core/base/topic-name.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { describedMetadata } from '../../core/cluster/described-metadata.ts';
 import { askMetadata, changeCluster } from '../calls/admin-calls.ts';
-import { GROWTH_OPTIONS, NEW_TOPIC_OPTIONS } from '../calls/admin-option-names.ts';
 import { type AdminOptions, type ChangeOptions, warnOfUnknown } from '../calls/admin-options.ts';
 import type { CreatedTopicInfo, NewTopicSpec, PartitionGrowth, TopicDescription } from '../calls/admin-types.ts';
 import { isUnknownTopic, throwRejected } from '../calls/item-outcomes.ts';
 import { withinMutationQuota } from './mutation-quota.ts';
+
+const NEW_TOPIC_OPTIONS: KnownOptions<keyof NewTopicSpec> = {
+  names: { name: true, partitions: true, replicationFactor: true, assignments: true, configs: true },
+  renamed: { topic: 'name', numPartitions: 'partitions', replicaAssignment: 'assignments', configEntries: 'configs' },
+};
+
+const GROWTH_OPTIONS: KnownOptions<keyof PartitionGrowth> = {
+  names: { name: true, partitions: true, assignments: true },
+  renamed: { topic: 'name', count: 'partitions' },
+};
 
 export async function createTopics(
   source: ClientParts,

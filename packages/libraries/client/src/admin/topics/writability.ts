@@ -4,9 +4,14 @@ import { MoldauError, unlessWithheld } from '../../core/base/errors.ts';
 import type { PartitionName } from '../../core/base/partition-name.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { endsWithObstacles, LATEST, listOffsets } from '../../core/cluster/list-offsets.ts';
-import type { Admin } from '../admin.ts';
 import type { AdminOptions } from '../calls/admin-options.ts';
-import type { PartitionDescription } from '../calls/admin-types.ts';
+import type {
+  ClusterDescription,
+  ConfigDescription,
+  ConfigTarget,
+  PartitionDescription,
+  TopicDescription,
+} from '../calls/admin-types.ts';
 import { describeTopics } from './topic-admin.ts';
 
 /** Whether the records of producers get through to the consumers of a partition. */
@@ -21,10 +26,17 @@ export interface Writability extends PartitionName {
 
 type Call = AdminOptions & { readonly timeoutMs: number };
 
+/** The methods of `Admin` that tell how many replicas a partition has and needs. */
+interface Describer {
+  describeTopics(names: readonly string[], call: Call): Promise<readonly TopicDescription[]>;
+  describeConfigs(targets: readonly ConfigTarget[], call: Call): Promise<readonly ConfigDescription[]>;
+  describeCluster(call: Call): Promise<ClusterDescription>;
+}
+
 /** Asks each leader on its own, so that a lost one does not hide the others. A failure is an obstacle. */
 export async function describeWritability(
   source: ClientParts,
-  admin: Admin,
+  admin: Describer,
   partitions: readonly PartitionName[],
   call: Call,
 ): Promise<Writability[]> {
@@ -45,7 +57,7 @@ export async function describeWritability(
 
 async function askLeader(
   source: ClientParts,
-  admin: Admin,
+  admin: Describer,
   led: readonly PartitionName[],
   call: Call,
 ): Promise<Writability[]> {
@@ -64,7 +76,7 @@ async function askLeader(
 /** Judges by the metadata, for leaders that name no obstacles: those of the Kafka protocol, and of Moldau before 0.2. */
 async function shortagesOf(
   source: ClientParts,
-  admin: Admin,
+  admin: Describer,
   names: readonly string[],
   call: Call,
 ): Promise<ReadonlyMap<string, ReadonlyMap<number, string>>> {
@@ -89,7 +101,7 @@ interface Minimum {
 }
 
 /** Returns undefined if the cluster does not show the configs. */
-async function minimumOf(admin: Admin, name: string, call: Call): Promise<Minimum | undefined> {
+async function minimumOf(admin: Describer, name: string, call: Call): Promise<Minimum | undefined> {
   const [configs] = (await unlessWithheld(admin.describeConfigs([{ type: 'topic', name }], call))) ?? [];
   if (configs === undefined) return undefined;
   const numberOf = (config: string): number => Number(configs.entries.find((each) => each.name === config)?.value ?? 1);

@@ -1,7 +1,5 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { cutError, type RecordData, withDeadLetterFacts } from '@moldau/records';
-import type { Admin } from '../../admin/admin.ts';
-import { createTopicIfMissing } from '../../admin/setup/internal-topics.ts';
 import { errorText, MoldauError } from '../base/errors.ts';
 import { abortable } from '../base/waiting.ts';
 import type { LibraryPorts } from '../ports/ports.ts';
@@ -11,7 +9,7 @@ import { CopiedRecord, type Message } from '../records/record.ts';
 /** The parts of a client that dead letters need. */
 export interface LetterClient {
   readonly ports: LibraryPorts;
-  admin(): Admin;
+  createTopicIfMissing(name: string): Promise<unknown>;
   producer(): Producer;
 }
 
@@ -39,7 +37,7 @@ export class DeadLetters {
 
   /** Creates the topic, so that a missing right shows at the start and not at the first failure. @throws MoldauError */
   async prepare(signal: AbortSignalLike): Promise<void> {
-    await abortable(createTopicIfMissing(this.#client, { name: this.#topic }), signal);
+    await abortable(this.#client.createTopicIfMissing(this.#topic), signal);
   }
 
   /** Resolves when the letter is acknowledged. @throws MoldauError */

@@ -1,4 +1,3 @@
-import type { WorkerOptions } from '../../jobs/worker/worker-options.ts';
 import { MoldauError } from '../base/errors.ts';
 import { type DeclaredTopic, isDeclaredTopic } from '../typed/typed-topic.ts';
 import type { Assignment, AssignmentOptions, ConsumerOptions, GroupOptions } from './consumer-options.ts';
@@ -19,9 +18,6 @@ export interface TypedAssignmentOptions<A extends TypedAssignment = TypedAssignm
   extends Omit<AssignmentOptions, 'key' | 'value' | 'assignments'> {
   readonly assignments: readonly A[];
 }
-
-/** Options of a worker for a typed topic. */
-export type TypedWorkerOptions = Omit<WorkerOptions, 'key' | 'value'>;
 
 /** Options of a consumer of typed topics. `topics` is repeated, so that the compiler infers `T` also if `group` is misspelt. */
 export type TypedOptions<T extends DeclaredTopic = DeclaredTopic> =

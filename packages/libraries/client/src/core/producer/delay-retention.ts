@@ -1,12 +1,22 @@
 import { type AbortSignalLike, getOrCreate } from '@moldau/base';
-import { describeConfigs } from '../../admin/cluster/config-admin.ts';
 import { unlessWithheld } from '../base/errors.ts';
-import type { ClientParts } from '../cluster/client-parts.ts';
+import type { LibraryPorts } from '../ports/ports.ts';
 
 /** Time for which the retention of a topic is remembered. */
 const KEPT_MS = 5 * 60_000;
 /** The default of `retention.ms`, in Moldau and in Kafka. */
 const RETENTION_MS_DEFAULT = 7 * 86_400_000;
+
+/** Asks the cluster for the configs of one topic. The result has the form of `admin.describeConfigs`. */
+export type TopicConfigsReader = (
+  topic: string,
+  signal: AbortSignalLike,
+) => Promise<readonly { readonly entries: readonly { readonly name: string; readonly value: string }[] }[]>;
+
+interface RetentionSource {
+  readonly ports: LibraryPorts;
+  readonly readTopicConfigs: TopicConfigsReader;
+}
 
 interface WatchedTopic {
   /** The longest delay since the retention was asked for. */
@@ -19,11 +29,11 @@ interface WatchedTopic {
 
 /** Warns once for each topic whose retention would delete a delayed job before it is due. No record waits for that. */
 export class DelayRetention {
-  readonly #source: ClientParts;
+  readonly #source: RetentionSource;
   readonly #signal: AbortSignalLike;
   readonly #topics = new Map<string, WatchedTopic>();
 
-  constructor(source: ClientParts, signal: AbortSignalLike) {
+  constructor(source: RetentionSource, signal: AbortSignalLike) {
     this.#source = source;
     this.#signal = signal;
   }
@@ -50,7 +60,7 @@ export class DelayRetention {
   }
 
   async #ask(topic: string, watched: WatchedTopic): Promise<void> {
-    const asked = describeConfigs(this.#source, [{ type: 'topic', name: topic }], { signal: this.#signal });
+    const asked = this.#source.readTopicConfigs(topic, this.#signal);
     const [found] = (await unlessWithheld(asked)) ?? [];
     if (found !== undefined) {
       const config = (name: string): string => found.entries.find((entry) => entry.name === name)?.value ?? '';

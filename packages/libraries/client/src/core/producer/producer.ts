@@ -35,7 +35,7 @@ import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
 import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { BufferPool } from './buffer-pool.ts';
-import { DelayRetention } from './delay-retention.ts';
+import { DelayRetention, type TopicConfigsReader } from './delay-retention.ts';
 import { DeliveryClock } from './delivery-clock.ts';
 import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
 import { PartitionQueue } from './partition-queue.ts';
@@ -66,6 +66,7 @@ export interface ProducerContext {
   /** Undefined without a registry. */
   readonly registrations: Registrations | undefined;
   readonly startingWorkers: StartingWorkers;
+  readonly readTopicConfigs: TopicConfigsReader;
   readonly isKafka: boolean;
   /** Only for the producer of a declared queue: returns the record as it is sent. */
   readonly asJob?: (record: EncodedRecord) => EncodedRecord;

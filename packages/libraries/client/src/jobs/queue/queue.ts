@@ -1,6 +1,7 @@
 import type { Clock } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import { type AdminOptions, callOptions } from '../../admin/calls/admin-options.ts';
+import { topicConfigsReader } from '../../admin/cluster/config-admin.ts';
 import type { JobChange, JobFilter } from '../../admin/queues/job-types.ts';
 import type { QueueCounts } from '../../admin/queues/queue-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
@@ -48,7 +49,11 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     this.#clock = jobTimeOf(source.ports).clock;
     const asJob = (record: EncodedRecord): EncodedRecord => this.#asJob(record);
     const onClosed = (): void => this.#presence.close();
-    this.#producer = new Producer({ ...source, registrations, startingWorkers, isKafka: false, asJob, onClosed }, {});
+    const readTopicConfigs = topicConfigsReader(source);
+    this.#producer = new Producer(
+      { ...source, registrations, startingWorkers, readTopicConfigs, isKafka: false, asJob, onClosed },
+      {},
+    );
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { Clock } from '@moldau/base';
-import type { Client } from '../../client.ts';
+import type { BaseClient } from '../../admin/base-client.ts';
 import { checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { jobIdOf } from '../../core/cluster/job-ids.ts';
@@ -19,7 +19,7 @@ import { scheduleSettings } from './schedule-options.ts';
 
 /** What the schedules of a queue use of their client. */
 export interface SchedulesContext {
-  readonly client: Client;
+  readonly client: BaseClient;
   readonly queue: string;
   /** @throws MoldauError CLOSED */
   readonly store: () => ScheduleStore;

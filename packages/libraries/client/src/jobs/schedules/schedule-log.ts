@@ -1,7 +1,7 @@
 import { type AbortSignalLike, present, topicNameProblem } from '@moldau/base';
+import type { BaseClient } from '../../admin/base-client.ts';
 import { createTopicIfMissing } from '../../admin/setup/internal-topics.ts';
 import { TopicStore } from '../../admin/store/topic-store.ts';
-import type { Client } from '../../client.ts';
 import { MoldauError, unlessError } from '../../core/base/errors.ts';
 import { partsOf } from '../../core/cluster/parts-of.ts';
 import { ScheduleTable } from './schedule-table.ts';
@@ -36,7 +36,7 @@ export class ScheduleLog {
   readonly topicId: string;
   readonly #stay: AbortSignalLike | undefined;
 
-  constructor(client: Client, of: { readonly queue: string; readonly topicId: string }) {
+  constructor(client: BaseClient, of: { readonly queue: string; readonly topicId: string }) {
     this.topicId = of.topicId;
     this.#stay = partsOf(client).standby?.stay;
     this.store = new TopicStore(client, {
@@ -59,7 +59,7 @@ export class ScheduleLog {
 
 /** Returns the id of the topic with the schedules of a queue; undefined if it has none. @throws MoldauError */
 export async function findScheduleTopic(
-  client: Client,
+  client: BaseClient,
   queue: string,
   signal: AbortSignalLike,
 ): Promise<string | undefined> {
@@ -75,7 +75,7 @@ export async function findScheduleTopic(
 }
 
 /** Creates the topic with as many replicas as the queue has, and returns its id. @throws MoldauError */
-export async function createScheduleTopic(client: Client, { queue, topic }: QueueName): Promise<string> {
+export async function createScheduleTopic(client: BaseClient, { queue, topic }: QueueName): Promise<string> {
   const name = scheduleTopicOf(queue);
   const [jobs] = await client.admin().describeTopics([topic]);
   const { replicas, addingReplicas } = present(jobs?.partitions[0], 'a partition of the queue');
@@ -87,7 +87,7 @@ export async function createScheduleTopic(client: Client, { queue, topic }: Queu
 }
 
 /** @throws MoldauError INVALID_CONFIG if the topic cannot keep schedules. It may be one of the user's own */
-export async function checkScheduleTopic(client: Client, queue: string): Promise<void> {
+export async function checkScheduleTopic(client: BaseClient, queue: string): Promise<void> {
   const topic = scheduleTopicOf(queue);
   const [described] = await client.admin().describeConfigs([{ type: 'topic', name: topic }]);
   for (const [config, wanted] of Object.entries(REQUIRED_CONFIGS)) {

@@ -1,5 +1,5 @@
 import { bytesEqual, present, type Timer } from '@moldau/base';
-import type { Client } from '../../client.ts';
+import type { BaseClient } from '../../admin/base-client.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { LinkedAbortController, throwIfAborted } from '../../core/base/waiting.ts';
 import { checkScheduleTopic, createScheduleTopic, findScheduleTopic, ScheduleLog } from './schedule-log.ts';
@@ -14,7 +14,7 @@ const IDLE_MS = 5_000;
 
 /** Reads and changes the schedules of one queue, for all calls of a client. It closes itself when it is idle. */
 export class ScheduleStore {
-  readonly #client: Client;
+  readonly #client: BaseClient;
   readonly #queue: string;
   readonly #onClosed: () => void;
   readonly #aborter = new LinkedAbortController();
@@ -31,7 +31,7 @@ export class ScheduleStore {
   #calls = 0;
   #idleTimer: Timer | undefined;
 
-  constructor(client: Client, queue: string, onClosed: () => void) {
+  constructor(client: BaseClient, queue: string, onClosed: () => void) {
     this.#client = client;
     this.#queue = queue;
     this.#onClosed = onClosed;

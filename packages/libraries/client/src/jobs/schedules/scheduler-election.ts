@@ -1,5 +1,5 @@
 import { Backoff, sleep } from '@moldau/base';
-import type { Client } from '../../client.ts';
+import type { BaseClient } from '../../admin/base-client.ts';
 import { errorText, MoldauError } from '../../core/base/errors.ts';
 import type { PartitionName } from '../../core/base/partition-name.ts';
 import { abortable, deferred, LinkedAbortController } from '../../core/base/waiting.ts';
@@ -28,7 +28,7 @@ const RETRY = { msMin: 200, msMax: 10_000 };
  * After a failure, or the loss of the partition, the worker leaves the group and begins again. So another one gets its turn.
  */
 export class SchedulerElection {
-  readonly #client: Client;
+  readonly #client: BaseClient;
   readonly #of: QueueName;
   readonly #aborter = new LinkedAbortController();
   readonly #backoff: Backoff;
@@ -36,7 +36,7 @@ export class SchedulerElection {
   #scheduler: Scheduler | undefined;
   #running: Promise<void> | undefined;
 
-  constructor(client: Client, of: QueueName) {
+  constructor(client: BaseClient, of: QueueName) {
     this.#client = client;
     this.#of = of;
     this.#backoff = new Backoff(client.ports.random, RETRY);

@@ -1,5 +1,5 @@
 import { type AbortSignalLike, LogThrottle, sleep } from '@moldau/base';
-import type { Client } from '../../client.ts';
+import type { BaseClient } from '../../admin/base-client.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { abortable, delay, throwIfAborted } from '../../core/base/waiting.ts';
 import { isFatal } from '../../core/cluster/coordinator/transaction-errors.ts';
@@ -26,7 +26,7 @@ const REFUSED_PAUSE_MS = 200;
  * records, as a successor would. docs/design/schedules.md explains why each tick makes one job.
  */
 export class Scheduler {
-  readonly #client: Client;
+  readonly #client: BaseClient;
   readonly #of: QueueName;
   readonly #signal: AbortSignalLike;
   readonly #log: ScheduleLog;
@@ -40,7 +40,7 @@ export class Scheduler {
   #damaged = new Set<string>();
 
   /** @param topicId id of the topic with the schedules */
-  constructor(client: Client, of: QueueName, topicId: string, signal: AbortSignalLike) {
+  constructor(client: BaseClient, of: QueueName, topicId: string, signal: AbortSignalLike) {
     this.#client = client;
     this.#of = of;
     this.#signal = signal;

@@ -83,6 +83,9 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
   readonly signal?: AbortSignalLike;
 }
 
+/** Options of a worker for a typed topic. */
+export type TypedWorkerOptions = Omit<WorkerOptions, 'key' | 'value'>;
+
 /** The time doubles with each further attempt. */
 export interface WorkerBackoff {
   /** Time before the second attempt, in ms; default 1,000. */
