@@ -1,4 +1,4 @@
-/** How one replica drops the records that a failback has removed (docs/design/failback.md). */
+/** How one replica drops the records that a failback has removed (docs/design/mirror.md#failback). */
 
 import type { Offset } from '@moldau/base';
 import { NO_PRODUCERS, type PartitionLog } from '@moldau/log';

@@ -5,7 +5,7 @@ import { bucketRecoveryStart } from './bucket-recoveries.ts';
 import { type Decision, partitionChanges } from './decision.ts';
 
 /**
- * Makes all replicas of a partition drop its records from an offset on (docs/design/failback.md).
+ * Makes all replicas of a partition drop its records from an offset on (docs/design/mirror.md#failback).
  *
  * @throws RequestError
  */

@@ -62,7 +62,7 @@ export interface MoveOwner {
 }
 
 /**
- * Moves an open log to another data directory. The steps and their reasons are in docs/design/disk-moves.md.
+ * Moves an open log to another data directory. The steps and their reasons are in docs/design/data-directory.md#moves-between-disks.
  *
  *     copying ──> frozen ──> held ──> committing ──> switched
  *        └──────────┴─────────┴───────────┴──> failed: the log stays in the source

@@ -6,6 +6,9 @@
  * Usually the second way is a copy in another object. But a quiet broker uploads only one object a minute, and a second
  * object would double its requests. So if a root differs little from the previous one, its pointer instead holds the
  * difference and points to the previous root.
+ *
+ * A partition manifest thus keeps one earlier pack alive, but no earlier extent. The daily round, compactions,
+ * truncations and repairs use no earlier root, so they still free all old packs.
  */
 import { TierRoot, TierRootDelta } from '@moldau/proto';
 import { DamagedBlob, MissingSecret } from './bucket.ts';

@@ -4,6 +4,9 @@
  * deleted until the operator has chosen one of them.
  *
  * The rival's pin is an ordinary one whose owner is the folder itself, so brokers of earlier versions respect it too.
+ *
+ * A storage coordinator pins the folder only after three failed saves, and after the controller has confirmed it and
+ * its cluster manifest. So a deposed one never takes its successor for another cluster.
  */
 import type { Ports } from '@moldau/base';
 import type { FolderAccess } from '../formats/cluster-manifests.ts';

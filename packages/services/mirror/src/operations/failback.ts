@@ -17,7 +17,7 @@ import { admitLink, checkClusters } from './links.ts';
 import { finalEnds, stopTopics } from './promotion.ts';
 
 // In a failback the old source is the target, and the cluster that took over is the source. The configs of each topic say
-// how far it has come (docs/design/failback.md):
+// how far it has come (docs/design/mirror.md#failback):
 //
 //   original ──closed, and its transactions have ended──> stopped copy ──its tail is saved and removed──> copy
 

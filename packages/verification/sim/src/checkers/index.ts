@@ -150,6 +150,10 @@ export const JOB_INVARIANTS: readonly Invariant[] = [
 /**
  * All invariants, in the order in which they run. The fifth (`stateMachineSafety`) records the committed entries, which
  * the fourth (`leaderCompleteness`) reads one step later.
+ *
+ * `replication-quorum-superset` does not include the ELR, which is empty whenever a high watermark may advance
+ * (`isr-and-elr-sets`). Records that followers return to consumers have no checker of their own: `true-high-watermark`,
+ * `nothing-acknowledged-is-lost` and `consistent-read` cover everything that is shown to a consumer by any broker.
  */
 export const INVARIANTS: readonly Invariant[] = [
   electionSafety,

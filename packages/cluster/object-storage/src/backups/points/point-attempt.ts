@@ -36,7 +36,19 @@ export type TimedContent = PointContent & { readonly timeMs: number };
 
 type Answers = ReadonlyMap<NodeId, PointStepResponse>;
 
-/** One attempt at a restore point, in which the storage coordinator takes all brokers through the steps. */
+/**
+ * One attempt at a restore point, in which the storage coordinator takes all brokers through the steps.
+ *
+ * Every attempt leaves a topic out after 10 s of a first copy, a recovery from the bucket or damage. Where a strict
+ * attempt fails, a lenient one leaves out:
+ *
+ * - a topic without a leader, with a new one, or with one that cannot reach the start of its epoch;
+ * - a topic whose upload fails again, or takes a minute;
+ * - the topics that are not uploaded yet when DeleteRecords has waited 10 s;
+ * - after 2 s, the topics that lack the marker of a commit;
+ * - the topics that a hanging or slow broker leads;
+ * - the topics with a transaction whose coordinator is missing, changes, or is on such a broker.
+ */
 export class PointAttempt {
   /**
    * How long this attempt paused the commits of transactions, until it resumed them or failed. Undefined if it has not

@@ -11,6 +11,8 @@ import { prefixFault } from './prefix.ts';
 
 export const heirMatchesOrigin: Invariant = {
   name: 'backup/heir-matches-origin',
+  // Limits of the check: if the source was still adopting, the markers of its own cut may be written again; repeated
+  // markers at the end may be missing.
   sentence:
     'A restored, forked or undeleted partition begins with the records of its source up to the point, the time or the deletion, or if compacted with their last values. Only aborts of the open transactions and a producer reset follow.',
   create() {

@@ -7,6 +7,8 @@ import { eachOnce } from './each-once.ts';
 /** The last two checks hold for any group that could exist, so they need no group that is quick enough. */
 export const noGroupIsAhead: Invariant = {
   name: 'backup/no-group-is-ahead',
+  // Limits of the check: only requested deletions; no seed has schemas; a group may be as far ahead as an unclean
+  // election has cut the log.
   sentence:
     'In a restore point, no group or share group is ahead of its data. The point has each record that was replicated before a position that it has, and no deletion of records that began after a position that it lacks.',
   create() {

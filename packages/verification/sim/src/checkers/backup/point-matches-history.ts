@@ -8,6 +8,8 @@ import { differences, type Setting, settingsOf } from './settings.ts';
 
 export const pointMatchesHistory: Invariant = {
   name: 'backup/point-matches-history',
+  // Limits of the check: those of `heir-matches-origin`; not why a topic is left out, nor a fork that is still
+  // adopting.
   sentence:
     'A restore point has the metadata of a moment since its time, and each topic that it does not name as left out. Up to its truncation point, a partition has the replicated records, or if compacted their last values. The truncation point follows all that was replicated before the time of the point.',
   create() {

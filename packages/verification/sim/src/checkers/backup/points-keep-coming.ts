@@ -5,6 +5,7 @@ export const POINT_GAP_MS_MAX = 75_000;
 
 export const pointsKeepComing: Invariant = {
   name: 'backup/points-keep-coming',
+  // Limits of the check: only in the outage that ends some mixed seeds, and up to its first point.
   sentence:
     'While one topic or transaction is unhealthy, restore points with all other topics are still saved, at most 75 s apart.',
   create() {

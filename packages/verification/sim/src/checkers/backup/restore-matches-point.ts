@@ -9,6 +9,8 @@ const CHANGED = /^retention\.ms$|^mirror\.|throttled\.replicas$|skipped\.records
 
 export const restoreMatchesPoint: Invariant = {
   name: 'backup/restore-matches-point',
+  // Limits of the check: not `retention.ms`; share groups are compared by their records alone; a topic that was deleted
+  // during the point may keep the offsets that the point has.
   sentence:
     'A restored cluster has the partitions, configs, quotas, users, ACLs and committed offsets of its point, and gives out no producer id again. A topic that was left out has no offsets.',
   create() {

@@ -5,6 +5,8 @@ import { eachOnce } from './each-once.ts';
 
 export const transactionsAreWhole: Invariant = {
   name: 'backup/transactions-are-whole',
+  // Limits of the check: only in the included topics; not for a record that an unclean election has left without its
+  // marker.
   sentence:
     'In a restore point, all records and offsets of a transaction are committed, or none. They are committed if the producer was told so before the time of the point.',
   create() {

@@ -7,6 +7,8 @@ type Commit = GroupEvent & { readonly kind: 'commit' };
 
 export const commitsAreFenced: Invariant = {
   name: 'groups/commits-are-fenced',
+  // Limits of the check: a generation counts as known once a member was told its assignment; before that, it may not be
+  // replicated.
   sentence:
     'The coordinator accepts a commit only from the newest generation that any member knew when the commit was sent, and only from the newest run of a static member.',
   create() {

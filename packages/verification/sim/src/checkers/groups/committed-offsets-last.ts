@@ -26,6 +26,8 @@ interface Newest {
  */
 export const committedOffsetsLast: Invariant = {
   name: 'groups/committed-offsets-last',
+  // Limits of the check: an offset above the end of the log is not detected, since members only commit what they have
+  // read.
   sentence:
     'A fetched offset is that of the last accepted commit, or of a commit that may have been accepted after it. It is never that of a replaced or rejected commit.',
   create() {

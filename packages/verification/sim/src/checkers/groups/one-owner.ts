@@ -3,6 +3,9 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const oneOwner: Invariant = {
   name: 'groups/one-owner',
+  // Limits of the check: a member that was silent for its session timeout, or has not released a partition in its
+  // rebalance timeout, is not judged until its next response; answers do not count while a deposed coordinator may give
+  // them.
   sentence:
     'With server-side assignment, a partition has one owner at any time. A member owns a partition from the response that assigns it until the member releases it, or may have been removed for its silence.',
   create() {

@@ -3,6 +3,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const sharedUntilAcknowledged: Invariant = {
   name: 'groups/shared-until-acknowledged',
+  // Limits of the check: a delivery count may fall if the leader fails before the end of a lock is stored.
   sentence:
     'A share group never delivers a record again after its acceptance or rejection was confirmed. After a confirmed release, its delivery count is higher.',
   create() {

@@ -4,6 +4,7 @@ import { eachJobEvent } from './each-job-event.ts';
 
 export const cancelledStaysCancelled: Invariant = {
   name: 'jobs/cancelled-stays-cancelled',
+  // Limits of the check: of several jobs with the id, one must not have started.
   sentence:
     'No job is delivered after `cancel` has answered that it is cancelled, finished or unknown. A job that was cancelled without `mayHaveStarted` never reaches a handler, before or after.',
   create() {

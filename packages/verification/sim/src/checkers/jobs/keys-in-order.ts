@@ -5,6 +5,9 @@ import { eachJobEvent } from './each-job-event.ts';
 /** Deliveries are judged when they leave their broker. A job can be on its way for any time, so its start tells less. */
 export const keysInOrder: Invariant = {
   name: 'jobs/keys-in-order',
+  // Limits of the check: the handler of a lost attempt may start or run beside later jobs. Renewals of locks are not
+  // followed. A delivery over the Kafka protocol may have happened at any time since its request, and is not compared
+  // with running handlers.
   sentence:
     'In an ordered queue, a job is delivered only when all earlier jobs of its key are done, given up or cancelled, and never after a later one. No handler of the key runs then, unless its worker has lost the attempt: since its delivery the leader has changed, the stream has ended, or the time of a lock has passed.',
   create() {

@@ -4,6 +4,8 @@ import { eachJobEvent } from './each-job-event.ts';
 
 export const noJobIsLost: Invariant = {
   name: 'jobs/no-job-is-lost',
+  // Limits of the check: outcomes are checked on the healed cluster. In all checkers, a job counts as cancelled if a
+  // call for it has no answer, was answered `changed` or `finished`, or has met several jobs with its id.
   sentence:
     'Each job is done by a handler, is cancelled, or gets a dead letter after its last retry. Handlers and dead letters get only committed jobs of their queue, with their key, value and id.',
   create() {

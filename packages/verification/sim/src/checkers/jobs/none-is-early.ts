@@ -4,6 +4,7 @@ import { eachJobEvent } from './each-job-event.ts';
 
 export const noneIsEarly: Invariant = {
   name: 'jobs/none-is-early',
+  // Limits of the check: not the backoff of a retry.
   sentence: 'No job is delivered before the time that its sender has asked for, unless `runNow` was called for it.',
   create() {
     const check = violationReporter(noneIsEarly.name);

@@ -4,6 +4,8 @@ import { eachJobEvent } from './each-job-event.ts';
 
 export const oneJobPerId: Invariant = {
   name: 'jobs/one-job-per-id',
+  // Limits of the check: a retried duplicate may get `duplicate: undefined` once retention has deleted the first job;
+  // offsets without a record are compared with the duplicates by their number.
   sentence:
     'A queue accepts an id once in its window, and a send makes at most one job. An offset is replicated without a record only for a duplicate. A sender is told the offset of its job, or that it is a duplicate and the offset of the job in whose window it fell.',
   create() {

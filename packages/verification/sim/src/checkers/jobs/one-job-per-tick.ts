@@ -14,6 +14,8 @@ interface Made {
 
 export const oneJobPerTick: Invariant = {
   name: 'jobs/one-job-per-tick',
+  // Limits of the check: missing ticks are found on the healed cluster; not those after the last job of a removed
+  // schedule, nor the limit of 1,000 for `all`.
   sentence:
     'Each tick of a schedule makes exactly one job, not before its time, and not after the schedule was removed. If a tick is over a minute late, `once` makes a job only for the latest tick, `skip` only for those of the last minute, and `all` for all.',
   create() {

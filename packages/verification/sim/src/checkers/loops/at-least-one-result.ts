@@ -4,6 +4,7 @@ import { countsOf } from './counts.ts';
 
 export const atLeastOneResult: Invariant = {
   name: 'loops/at-least-one-result',
+  // Limits of the check: checked on the healed cluster.
   sentence: 'In a run with at-least-once, a handler has returned for each input that the group has committed.',
   create() {
     const check = violationReporter(atLeastOneResult.name);

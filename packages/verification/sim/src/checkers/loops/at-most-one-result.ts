@@ -4,6 +4,7 @@ import { countsOf } from './counts.ts';
 
 export const atMostOneResult: Invariant = {
   name: 'loops/at-most-one-result',
+  // Limits of the check: skipped inputs are counted for the whole seed, not for each interruption.
   sentence:
     'In a run with at-most-once, no input reaches a handler twice. Each end of a process, failed run or loss of partitions skips at most as many inputs as the concurrency.',
   create() {

@@ -3,6 +3,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const completeDeadLetters: Invariant = {
   name: 'loops/complete-dead-letters',
+  // Limits of the check: checked on the healed cluster; a job that only fits when compressed counts as too large.
   sentence:
     'A job for which no handler has returned has a dead letter, and at most one more for each change of its leader. Each has the key, value and headers of the job, or says that they are missing if the job is too large for the dead-letter topic.',
   create() {

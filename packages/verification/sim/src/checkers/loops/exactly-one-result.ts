@@ -4,6 +4,7 @@ import { countsOf } from './counts.ts';
 
 export const exactlyOneResult: Invariant = {
   name: 'loops/exactly-one-result',
+  // Limits of the check: checked on the healed cluster; the order of results is not checked.
   sentence:
     'With commitOffsets in a transaction, and in a run with exactly-once, a reader with read_committed gets exactly one result for each input.',
   create() {

@@ -4,6 +4,8 @@ import { ImageTracker } from '../image-tracker.ts';
 
 export const brokerEpochsAreUnique: Invariant = {
   name: 'metadata/broker-epochs-are-unique',
+  // Limits of the check: `isr-is-active` and `leader-was-eligible` check that the old epoch is fenced before a new one
+  // begins.
   sentence: "A broker's epoch never decreases, and each epoch belongs to one incarnation of one broker.",
   create() {
     const check = violationReporter(brokerEpochsAreUnique.name);

@@ -4,6 +4,8 @@ import { newlyDemoted } from './new-demotions.ts';
 
 export const coreIsNotDemoted: Invariant = {
   name: 'metadata/core-is-not-demoted',
+  // Limits of the check: only in seeds with lasting faults; not a broker that the faults of links single out for two
+  // witnesses, such as both roles of another machine.
   sentence:
     'While the only faults are outside a healthy core, no broker of the core is demoted, except as one end of a single bad link.',
   create() {

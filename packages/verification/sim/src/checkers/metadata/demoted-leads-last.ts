@@ -4,6 +4,7 @@ import { ImageTracker } from '../image-tracker.ts';
 
 export const demotedLeadsLast: Invariant = {
   name: 'metadata/demoted-leads-last',
+  // Limits of the check: members of the ELR are not considered.
   sentence: 'A demoted broker leads no partition whose ISR has an active member that is neither demoted nor offline.',
   create() {
     const check = violationReporter(demotedLeadsLast.name);

@@ -4,6 +4,7 @@ import { ImageTracker } from '../image-tracker.ts';
 
 export const epochsGrow: Invariant = {
   name: 'metadata/epochs-grow',
+  // Limits of the check: those of `leader-was-eligible`.
   sentence:
     'Leader and partition epochs never decrease. Every change of a partition raises its partition epoch by one, and every change of its leader raises the leader epoch.',
   create() {

@@ -6,6 +6,7 @@ import { newlyDemoted } from './new-demotions.ts';
 /** A later fencing of a healthy broker may raise the share, so only the moment of a demotion is judged. */
 export const fewAreDemoted: Invariant = {
   name: 'metadata/few-are-demoted',
+  // Limits of the check: not if the entries between two checks were compacted.
   sentence: 'After a demotion, at most half of the failure domains with an active broker have an active demoted one.',
   create() {
     const check = violationReporter(fewAreDemoted.name);

@@ -6,6 +6,7 @@ import { ImageTracker } from '../image-tracker.ts';
 /** Prevents KAFKA-19522, in which a fenced last known leader was elected. */
 export const leaderWasEligible: Invariant = {
   name: 'metadata/leader-was-eligible',
+  // Limits of the check: if the entries between two checks were compacted, only the result is judged.
   sentence:
     'A leader is in the ISR. It was elected while unfenced, from the ISR, from the ELR, or from the replicas whose joining of the ISR completed a reassignment or relieved a demoted leader. Any other replica is elected only in an unclean election that an operator requested, and only while no member of ISR or ELR is alive.',
   create() {

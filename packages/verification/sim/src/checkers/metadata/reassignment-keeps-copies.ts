@@ -6,6 +6,7 @@ import { partitionsOf } from '../partition-state.ts';
 /** KIP-455 says when a reassignment is complete, and KIP-966 how it may change the ISR. */
 export const reassignmentKeepsCopies: Invariant = {
   name: 'metadata/reassignment-keeps-copies',
+  // Limits of the check: those of `leader-was-eligible`; the last known leader does not exist here and is not counted.
   sentence:
     'The original replicas of a reassignment stay until all target replicas are in the ISR. A replica that a reassignment adds does not start in the ISR, and removing replicas does not shrink the ISR below min.insync.replicas or min.insync.zones.',
   create() {

@@ -12,6 +12,8 @@ import { newestImage } from '../partition-state.ts';
  */
 export const uncleanIsExcluded: Invariant = {
   name: 'metadata/unclean-is-excluded',
+  // Limits of the check: those of `leader-was-eligible`; a single replica that was reported as damaged is left to
+  // `leader-candidate-completeness`.
   sentence:
     'A broker that crashed does not register as cleanly stopped. A replica in a directory that is registered as damaged or new, and not as offline, is in no ISR and no ELR. After any crash, neither is a replica of a `replicated` topic.',
   create() {

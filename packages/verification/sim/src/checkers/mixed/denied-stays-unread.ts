@@ -3,6 +3,7 @@ import { eachAudit } from './each-audit.ts';
 
 export const deniedStaysUnread: Invariant = {
   name: 'mixed/denied-stays-unread',
+  // Limits of the check: one user and one denial; the user tries the ways that `mixed/intruder.ts` has.
   sentence:
     'A user never reads a record that an ACL has denied: not from its topic, a share group, a fork, an undeleted topic or a mirror, and not after its name was used again.',
   create() {

@@ -3,6 +3,7 @@ import { eachAudit } from './each-audit.ts';
 
 export const deniedStaysUnwritten: Invariant = {
   name: 'mixed/denied-stays-unwritten',
+  // Limits of the check: one user and one denial, after the faults have ended; only requests that were answered.
   sentence:
     'A user whom an ACL denies writing to a topic never puts records there, neither by a fork nor by an undelete.',
   create() {

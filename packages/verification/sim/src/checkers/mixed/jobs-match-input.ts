@@ -3,6 +3,7 @@ import { eachAudit } from './each-audit.ts';
 
 export const jobsMatchInput: Invariant = {
   name: 'mixed/jobs-match-input',
+  // Limits of the check: those of `results-match-input`.
   sentence: 'A share group with read_committed gets each committed record at least once, and no aborted one.',
   create() {
     const check = violationReporter(jobsMatchInput.name);

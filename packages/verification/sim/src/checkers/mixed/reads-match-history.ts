@@ -3,6 +3,8 @@ import { eachAudit, surplus } from './each-audit.ts';
 
 export const readsMatchHistory: Invariant = {
   name: 'mixed/reads-match-history',
+  // Limits of the check: checked on the healed cluster, above what retention may delete; after an undelete or a loss of
+  // records, the mirror may ask for a new copy.
   sentence:
     'A reader with read_committed gets the committed records of a topic at their offsets, or if compacted their last values, from the cluster, from each replica, and from its mirror.',
   create() {

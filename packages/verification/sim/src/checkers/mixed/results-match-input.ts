@@ -3,6 +3,8 @@ import { eachAudit, surplus } from './each-audit.ts';
 
 export const resultsMatchInput: Invariant = {
   name: 'mixed/results-match-input',
+  // Limits of the check: an input that retention, compaction or an unclean election has taken may be there once, or not
+  // at all.
   sentence: 'The state of an application of streams has each committed input exactly once, and no aborted one.',
   create() {
     const check = violationReporter(resultsMatchInput.name);

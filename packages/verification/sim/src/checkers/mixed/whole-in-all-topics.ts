@@ -3,6 +3,7 @@ import { eachAudit } from './each-audit.ts';
 
 export const wholeInAllTopics: Invariant = {
   name: 'mixed/whole-in-all-topics',
+  // Limits of the check: not for a record that an unclean election has lost, or left without its marker.
   sentence:
     'A transaction is committed in all its topics or in none, also if one of them was deleted and undeleted meanwhile.',
   create() {

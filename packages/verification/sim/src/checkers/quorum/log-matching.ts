@@ -7,6 +7,7 @@ import { entryHash, LogTracker } from './log-tracker.ts';
  */
 export const logMatching: Invariant = {
   name: 'quorum/log-matching',
+  // Limits of the check: compacted entries are not compared.
   sentence: 'Two logs that have an entry with the same index and term are identical up to that entry.',
   create() {
     const known = new Map<string, { readonly hash: number; readonly previousTerm: number | undefined }>();

@@ -8,6 +8,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
  */
 export const oneVotePerTerm: Invariant = {
   name: 'quorum/one-vote-per-term',
+  // Limits of the check: votes and terms are read from messages, so a vote that was never sent is not seen.
   sentence:
     'A replica votes once per term, also across crashes. Its term never decreases within a life, and never falls below a term in which it has sent a message.',
   create() {

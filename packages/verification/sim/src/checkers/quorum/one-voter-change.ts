@@ -3,6 +3,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 /** Raft thesis, 4.1, with its correction: a change needs a committed entry of the leader's own term before it. */
 export const oneVoterChange: Invariant = {
   name: 'quorum/one-voter-change',
+  // Limits of the check: checked when a running leader starts a change.
   sentence:
     'Consecutive voter sets differ by at most one voter. A leader starts a change only after an entry of its own term is committed, and while no other change is pending.',
   create() {

@@ -2,6 +2,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const roles: Invariant = {
   name: 'quorum/roles',
+  // Limits of the check: entries that are pending when a node stops leading are not seen.
   sentence:
     'Only a voter campaigns or leads, or a node that does not know that its removal is committed. A replica is a follower if the voter set names its directory, and an observer otherwise. No node commits entries that it does not hold.',
   create() {

@@ -6,6 +6,7 @@ import { entryHash } from './log-tracker.ts';
 /** This check also records the committed entries in the ghost, where other checkers read them. */
 export const stateMachineSafety: Invariant = {
   name: 'quorum/state-machine-safety',
+  // Limits of the check: brokers are compared by offset and term, not record by record.
   sentence:
     'No two nodes commit different entries at the same index, and each broker applies a prefix of the committed log.',
   create() {

@@ -3,6 +3,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const consistentRead: Invariant = {
   name: 'replication/consistent-read',
+  // Limits of the check: covers what clients of the lasting topics read, and what leaders know to be replicated.
   sentence: 'Once a record was acknowledged or shown to a consumer, no other record appears at its offset.',
   create() {
     const check = violationReporter(consistentRead.name);

@@ -8,6 +8,8 @@ import { type Invariant, violationReporter } from '../checker.ts';
  */
 export const deletedStaysDeleted: Invariant = {
   name: 'replication/deleted-stays-deleted',
+  // Limits of the check: only responses of a leader that has led since the request; a replica whose broker was fenced
+  // at that time is judged after it has followed the leader.
   sentence:
     'When a request to delete records is answered, every member of the ISR has deleted them. A replica that has deleted them never holds them again while it is in the ISR.',
   create() {

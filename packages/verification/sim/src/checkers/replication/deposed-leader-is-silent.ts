@@ -12,6 +12,8 @@ const NOTICING_MS_MAX = 1_500;
  */
 export const deposedLeaderIsSilent: Invariant = {
   name: 'replication/deposed-leader-is-silent',
+  // Limits of the check: whether an in-sync follower is disconnected is taken from the leader; that a broker knows it
+  // is fenced is taken from its metadata, not from its heartbeats.
   sentence:
     'A partition leader serves no requests when it knows that it is fenced or deposed, or when its lease has expired and an in-sync follower is disconnected. A quorum leader steps down when no majority answers it, and does not answer requests that it receives after another leader was elected.',
   create() {

@@ -5,6 +5,7 @@ import { WitnessTracker } from './witness-tracker.ts';
 /** LeaderCandidateCompleteness of Vanlightly's TLA+ specification of Kafka's replication. */
 export const leaderCandidateCompleteness: Invariant = {
   name: 'replication/leader-candidate-completeness',
+  // Limits of the check: for a damaged disk, the content that its log claims to have.
   sentence:
     'Every running member of ISR and ELR holds all records that were acknowledged or shown to a consumer, and holds those of a `flushed` topic on its disk.',
   create() {

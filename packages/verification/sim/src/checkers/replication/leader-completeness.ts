@@ -4,6 +4,7 @@ import { WitnessTracker } from './witness-tracker.ts';
 
 export const partitionLeaderCompleteness: Invariant = {
   name: 'replication/leader-completeness',
+  // Limits of the check: those of `true-high-watermark`.
   sentence: 'The leader of the newest epoch holds all records that were acknowledged or shown to a consumer.',
   create() {
     const check = violationReporter(partitionLeaderCompleteness.name);

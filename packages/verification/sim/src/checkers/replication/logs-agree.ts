@@ -12,6 +12,7 @@ interface Compared {
 
 export const logsAgree: Invariant = {
   name: 'replication/logs-agree',
+  // Limits of the check: compares the records since the last check, and all records after a log was rewritten.
   sentence:
     'Two replicas of a partition hold the same records below the smaller of their high watermarks, except records that retention or compaction may delete. After an unclean election, this covers only replicas that have been in the ISR since.',
   create() {

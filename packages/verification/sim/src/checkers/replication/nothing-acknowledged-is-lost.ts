@@ -8,6 +8,9 @@ import { type Invariant, violationReporter } from '../checker.ts';
  */
 export const nothingAcknowledgedIsLost: Invariant = {
   name: 'replication/nothing-acknowledged-is-lost',
+  // Limits of the check: a log counts with everything that it was given, flushed or not
+  // (`leader-candidate-completeness` checks the flush), and after a restart with what it recovered; does not apply to
+  // exempt partitions.
   sentence:
     'Every record that was acknowledged, shown to a consumer or replicated is in the log of some replica, unless retention, compaction or a request has deleted it.',
   create() {

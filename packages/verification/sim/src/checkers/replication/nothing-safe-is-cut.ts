@@ -7,6 +7,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
  */
 export const nothingSafeIsCut: Invariant = {
   name: 'replication/nothing-safe-is-cut',
+  // Limits of the check: retention may delete less than configured, and its timing is not checked.
   sentence:
     "No replica truncates below its high watermark. No log starts above the offset up to which retention may delete, which is never above the high watermark. No log is deleted before the broker's metadata has passed its own registration (NATS 7556).",
   create() {

@@ -8,6 +8,8 @@ import { type Invariant, violationReporter } from '../checker.ts';
  */
 export const trueHighWatermark: Invariant = {
   name: 'replication/true-high-watermark',
+  // Limits of the check: only leaders whose broker has the newest registration; in a recovered log, only records
+  // written since the election.
   sentence:
     'The established high watermark of a leader covers every acknowledged record and never decreases. Before a leader has established it, the leader reports no end offset to clients. After an unclean election, no log is recovered with a high watermark above the replicated records.',
   create() {

@@ -8,6 +8,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 /** The units come from the ghost, and are counted here, so that no mistake of the product can hide itself. */
 export const unitCountsOnce: Invariant = {
   name: 'replication/unit-counts-once',
+  // Limits of the check: only in seeds with units; the minimum is the one in the leader's metadata.
   sentence:
     'Only a reassignment gives a unit two replicas of a partition: one that it adds, and one that it removes. While both are in the ISR, the high watermark advances only if the ISR meets min.insync.replicas without one of them.',
   create() {

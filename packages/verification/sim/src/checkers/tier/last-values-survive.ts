@@ -3,6 +3,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const lastValuesSurvive: Invariant = {
   name: 'tier/last-values-survive',
+  // Limits of the check: not for tombstones from before tiering began.
   sentence:
     'While a manifest has a value of a key, neither that manifest nor a replica drops the last record of the key. So no deleted key comes back.',
   create() {

@@ -7,6 +7,9 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const manifestMatchesHistory: Invariant = {
   name: 'tier/manifest-matches-history',
+  // Limits of the check: above a raised start, the size may be too high, and an open transaction may hold the stable
+  // end at a record that is gone; after the loss of the bucket, a first copy may begin again; `openFrom` and the times
+  // for retention are not checked.
   sentence:
     'From its start to its end, a manifest has exactly the replicated records, except those that compaction may remove. Its entries, size, epochs and stable end agree with them. Its start and epoch never decrease, nor does its end after the first copy.',
   create() {

@@ -3,6 +3,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const startIsJustified: Invariant = {
   name: 'tier/start-is-justified',
+  // Limits of the check: those of `nothing-safe-is-cut`; switching tiering off may give up all saved records.
   sentence:
     'The start of a manifest, and the log start that a leader names, pass only records that retention or a request may delete. The bucket does not bring deleted records back.',
   create() {

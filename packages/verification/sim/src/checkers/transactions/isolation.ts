@@ -5,6 +5,8 @@ import { PartitionTransactions } from './partition-transactions.ts';
 
 export const isolation: Invariant = {
   name: 'transactions/isolation',
+  // Limits of the check: compares each response with the replicated log; a reader skips aborted records as Kafka's
+  // consumer does.
   sentence:
     'A reader with read_committed gets all records of committed transactions and no others, and stops before the first open transaction. A reader with read_uncommitted gets all replicated records.',
   create() {

@@ -5,6 +5,7 @@ import { PartitionTransactions } from './partition-transactions.ts';
 
 export const knownToCoordinator: Invariant = {
   name: 'transactions/known-to-coordinator',
+  // Limits of the check: with the old protocol, several transactions share an epoch, and any of them counts.
   sentence: 'A transaction has records only in partitions that its coordinator has added to it before.',
   create() {
     const check = violationReporter(knownToCoordinator.name);

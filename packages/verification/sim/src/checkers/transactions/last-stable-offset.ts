@@ -6,6 +6,7 @@ import { PartitionTransactions } from './partition-transactions.ts';
 
 export const lastStableOffset: Invariant = {
   name: 'transactions/last-stable-offset',
+  // Limits of the check: `nothing-hangs` checks that it rises; evicted batches whose marker is saved do not count.
   sentence:
     'The last stable offset of a replica is at most its high watermark, and at most the first offset of any transaction whose marker is not below the high watermark.',
   create() {

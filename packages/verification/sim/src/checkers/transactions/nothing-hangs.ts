@@ -3,6 +3,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const nothingHangs: Invariant = {
   name: 'transactions/nothing-hangs',
+  // Limits of the check: checked on the healed cluster.
   sentence:
     'Every transaction ends, at the latest after its timeout, and the last stable offset reaches the high watermark.',
   create() {

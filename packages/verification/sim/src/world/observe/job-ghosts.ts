@@ -11,7 +11,15 @@ export function contentOf({ key, value, headers }: GhostRecord): JobContent {
   return { key, value, id: headers?.[JOB_ID] };
 }
 
-/** Enters jobs and dead letters into the history when they are replicated, and says which records retention may delete. */
+/**
+ * Enters jobs and dead letters into the history when they are replicated, and says which records retention may delete.
+ *
+ * In all checkers, a log of the queues' topic may lack only:
+ *
+ * - an offset that was replicated without a record, for a duplicate;
+ * - a record that is older than both the retention and the window of ids, and that each of its queues has done,
+ *   cancelled or copied to a dead letter. A tiered log may lack these only before its start.
+ */
 export class JobGhosts {
   readonly #world: Pick<World, 'ghost' | 'wallMs'>;
   readonly #plan: JobPlan;
