@@ -62,7 +62,8 @@ export interface MoveOwner {
 }
 
 /**
- * Moves an open log to another data directory. The steps and their reasons are in docs/design/data-directory.md#moves-between-disks.
+ * Moves an open log to another data directory. The steps and their reasons are in
+ * docs/design/data-directory.md#moves-between-disks.
  *
  *     copying ──> frozen ──> held ──> committing ──> switched
  *        └──────────┴─────────┴───────────┴──> failed: the log stays in the source

@@ -1,6 +1,7 @@
 /**
  * Reads the replicas of a partition side by side, and finds what differs. The logs change meanwhile, each at its own
- * pace, so a record that only some have is no difference yet: see docs/design/replication.md#comparing-and-repairing-replicas.
+ * pace, so a record that only some have is no difference yet: see
+ * docs/design/replication.md#comparing-and-repairing-replicas.
  */
 import { getOrCreate } from '@moldau/base';
 import { RecordSummary, type ReplicaSummary } from '@moldau/proto';
