@@ -4,6 +4,7 @@ import { build } from 'vitepress';
 import { INDEX } from '../scripts/check/pages.ts';
 import type { Navigation } from './config.ts';
 import type { LibraryPages } from './libraries.ts';
+import type { Lists } from './lists/lists.ts';
 import { collectPages } from './pages.ts';
 import { sidebarOf } from './sidebar.ts';
 
@@ -11,12 +12,13 @@ export interface SiteOptions {
   /** The folder that has docs/. */
   readonly checkout: string;
   readonly out: string;
+  readonly lists: Lists;
   /** Generates the reference of the libraries below this folder. Without it, links to exports lead to their sources. */
   readonly libraries: ((pagesFolder: string) => Promise<LibraryPages>) | undefined;
 }
 
 /** Lays out a temporary project for VitePress, and builds it. */
-export async function buildSite({ checkout, out, libraries }: SiteOptions): Promise<void> {
+export async function buildSite({ checkout, out, lists, libraries }: SiteOptions): Promise<void> {
   // The pages import Vue, so they must be below this package. Each build has its own folder.
   const parent = path.join(import.meta.dirname, 'dist');
   mkdirSync(parent, { recursive: true });
@@ -27,7 +29,7 @@ export async function buildSite({ checkout, out, libraries }: SiteOptions): Prom
   };
   try {
     const generated = await libraries?.(project);
-    const pages = collectPages(checkout, generated?.replacements ?? new Map());
+    const pages = collectPages(checkout, generated?.replacements ?? new Map(), lists);
     for (const [file, content] of pages) write(file, content);
     const index = pages.get('index.md');
     if (typeof index !== 'string') throw new Error(`${checkout} has no ${INDEX}, which is the home page of the site`);

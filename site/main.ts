@@ -7,6 +7,7 @@ import { preview } from 'vite';
 import { root } from '../scripts/check/check.ts';
 import { buildSite } from './build.ts';
 import { findDeadLinks } from './dead-links.ts';
+import type { Lists } from './lists/lists.ts';
 
 const USAGE = `usage: npm run docs -- [options]
 
@@ -34,13 +35,20 @@ function readOptions() {
   }
 }
 
+/** The generators import most of Moldau, so only a build loads them. */
+async function generateLists(): Promise<Lists> {
+  const { declaredLists } = await import('./lists/lists.ts');
+  const { METRICS_PAGE, metricList } = await import('./lists/metrics.ts');
+  return new Map([...(await declaredLists()), [METRICS_PAGE, await metricList()]]);
+}
+
 const options = readOptions();
 const checkout = path.resolve(options.pages);
 const out = path.join(checkout, 'dist', 'site');
 if (options.build) {
   // TypeDoc and its compiler take seconds to load.
   const libraries = options.libraries ? (await import('./libraries.ts')).generateLibraries : undefined;
-  await buildSite({ checkout, out, libraries });
+  await buildSite({ checkout, out, lists: await generateLists(), libraries });
 } else if (!existsSync(out)) {
   process.stderr.write(`There is no site in ${out}. Run the command without --no-build.\n`);
   process.exit(1);

@@ -5,6 +5,7 @@
 import { globSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { INDEX } from '../scripts/check/pages.ts';
+import type { Lists } from './lists/lists.ts';
 
 /** Contents by path on the site, with forward slashes. */
 export type SiteFiles = Map<string, string | Uint8Array>;
@@ -24,7 +25,7 @@ const COMMENT_LINE = /^<!--.*-->$/gm;
 const LANGUAGES = new Set(['ts', 'tsx', 'mts', 'js', 'mjs', 'json', 'yaml', 'yml', 'proto', 'sh', 'java', 'py', 'sql']);
 
 /** Returns the pages and pictures, with links that lead to their paths on the site. A dead link stays dead. */
-export function collectPages(root: string, replacements: Replacements): SiteFiles {
+export function collectPages(root: string, replacements: Replacements, lists: Lists): SiteFiles {
   const wanted = new Set(globSync(PAGES, { cwd: root }).map((file) => file.replaceAll('\\', '/')));
   const files: SiteFiles = new Map();
   const isFolder = (file: string): boolean | undefined =>
@@ -47,7 +48,8 @@ export function collectPages(root: string, replacements: Replacements): SiteFile
       // The page of a source has no anchors for its lines.
       return `[${text}](./${relative}${target.endsWith('.md') ? anchor : ''})`;
     };
-    files.set(page, markdownOf(root, file).replaceAll(CODE_OR_LINK, rewrite));
+    const list = lists.has(file) ? `\n${lists.get(file)}\n` : '';
+    files.set(page, (markdownOf(root, file) + list).replaceAll(CODE_OR_LINK, rewrite));
   }
   return files;
 }

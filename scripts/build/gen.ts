@@ -1,3 +1,6 @@
-// Writes all generated code.
+// Writes all generated code, and the page of settings.
 import './gen-proto.ts';
 import './gen-wasm.ts';
+
+// The settings import the code that was just written, so they load only now.
+await import('./gen-settings.ts');

@@ -1,12 +1,16 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { declaredLists } from '../../site/lists/lists.ts';
 import { anchorOf } from '../check/pages.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
+const lists = await declaredLists();
 
+/** Returns a page with the list that the site appends to it, and without blocks of code. */
 function readProse(page: string): string {
-  return readFileSync(path.join(ROOT, page), 'utf8').replaceAll(/^```[\s\S]*?^```/gm, '');
+  const list = lists.get(page.replaceAll(path.sep, '/')) ?? '';
+  return (readFileSync(path.join(ROOT, page), 'utf8') + list).replaceAll(/^```[\s\S]*?^```/gm, '');
 }
 
 /** Returns the anchors that GitHub gives the headings of a page. */

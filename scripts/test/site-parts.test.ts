@@ -39,9 +39,15 @@ test.each([
     'p/README.md': '# P\n[x](x.ts)',
     'p/x.ts': '',
   });
-  const pages = collectPages(tree.root, new Map([['p/x.ts#Admin', 'Admin.md']]));
+  const pages = collectPages(tree.root, new Map([['p/x.ts#Admin', 'Admin.md']]), new Map());
   expect(pages.get('guide/a.md')).toBe(expected ?? link);
   expect([...pages.keys()].sort()).toEqual(['index.md', 'guide/a.md', ...added].sort());
+});
+
+test('site: a generated list continues its page, and its links lead to the site too', () => {
+  using tree = new MadeUpTree({ 'docs/README.md': '# Home\n', 'docs/a.md': '# A\n' });
+  const pages = collectPages(tree.root, new Map(), new Map([['docs/a.md', '[x](README.md)']]));
+  expect(Object.fromEntries(pages)).toEqual({ 'index.md': '# Home\n', 'a.md': '# A\n\n[x](./index.md)\n' });
 });
 
 test('site: a missing page, a missing anchor and a file from another host are found', () => {

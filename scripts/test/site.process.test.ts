@@ -45,9 +45,11 @@ test('site: the code that uses the tools has no errors of types', LONG, () => {
   expect(runNode('node_modules/typescript/bin/tsc', '-p', 'site')).toEqual({ status: 0, output: '' });
 });
 
-test('site: the manual builds, with a page for each export', LONG, () => {
+test('site: the manual builds, with a page for each export and with the generated lists', LONG, () => {
   expect(docs()).toEqual({ status: 0, output: expect.stringContaining('The site is in ') });
   expect(built(root, 'reference/libraries.html')).toContain('href="./libraries/client/classes/Admin.html"');
   expect(built(root, 'reference/libraries/client/classes/Admin.html')).toContain('id="createtopics"');
   expect(built(root, 'reference/libraries/connectors/index.html')).toContain('postgresCdcSource');
+  expect(built(root, 'reference/commands.html')).toContain('id="moldau-topic-create"');
+  expect(built(root, 'reference/metrics.html')).toContain('moldau_queue_waiting_jobs');
 });

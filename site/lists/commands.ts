@@ -1,43 +1,38 @@
-import { fileURLToPath } from 'node:url';
 import type { Argument, Command, Option } from 'commander';
-import { expect, test } from 'vitest';
-import { DECLARATIONS, wordsOf } from '../src/declarations.ts';
-import type { CliIo } from '../src/io.ts';
-import { buildProgram } from '../src/program.ts';
-import { allCommands } from './all-commands.ts';
+import { DECLARATIONS, wordsOf } from '../../packages/tools/cli/src/declarations.ts';
+import type { CliIo } from '../../packages/tools/cli/src/io.ts';
+import { buildProgram } from '../../packages/tools/cli/src/program.ts';
+import { table } from './table.ts';
 
-const PAGE = fileURLToPath(new URL('../../../../docs/reference/commands.md', import.meta.url));
-const WRITE_AGAIN = 'npx vitest run commands-page -u';
-
-const INTRODUCTION = `# Commands
-
-This page lists every command of \`moldau\`, with its arguments and options. In a project that has Moldau installed, run a command as \`npx moldau topic list\`.
-Add \`--help\` to see the same text in a terminal. \`<name>\` is required, \`[name]\` is optional, and \`...\` means that you can give several.
-[Errors and exit codes](errors.md) says what a failure means.
-
-The page is generated from the source, by \`${WRITE_AGAIN}\`.`;
-
-test('commands page: it has every command as the source defines it', async () => {
-  await expect(page()).toMatchFileSnapshot(PAGE, `the page is out of date; write it again with: ${WRITE_AGAIN}`);
-});
-
-test('commands page: each command that runs has a heading', () => {
-  const lines = page().split('\n');
-  const missing = allCommands().filter((words) => !lines.some((line) => line.endsWith(`## moldau ${words}`)));
-  expect(missing).toEqual([]);
-});
-
-function page(): string {
-  const program = buildProgram({} as CliIo, () => Promise.resolve());
+/** Returns a section for each command, with the text of its help. */
+export function commandList(): string {
+  const program = declaredProgram();
   const blocks = [
-    INTRODUCTION,
+    '## All commands',
     subcommandTable(program),
     '## Global options',
     'Every command accepts these options. A command warns if you give one that has no effect on it.',
     optionTable(program),
     ...subcommandsOf(program).flatMap(sectionsOf),
   ];
-  return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
+  return blocks.filter((block) => block !== '').join('\n\n');
+}
+
+/** Returns what scripts rely on: a line for each command, and one for each argument and option with its values. */
+export function commandNames(command: Command = declaredProgram()): string[] {
+  const line = (term: string, { argChoices = [], defaultValue }: Argument | Option): string =>
+    `  ${[term, argChoices.join('|'), String(defaultValue ?? '') && `= ${defaultValue}`].filter(Boolean).join(' ')}`;
+  return [
+    [wordsOf(command) || command.name(), ...command.aliases()].join(', '),
+    ...command.registeredArguments.map((argument) => line(termOf(argument), argument)),
+    ...command.options.map((option) => line(option.flags + (option.mandatory ? ' required' : ''), option)),
+    ...subcommandsOf(command).flatMap((each) => commandNames(each)),
+  ];
+}
+
+/** No command runs, so the program needs no input or output. */
+function declaredProgram(): Command {
+  return buildProgram({} as CliIo, () => Promise.resolve());
 }
 
 /** Returns the blocks of a command, and of those below it. */
@@ -129,17 +124,6 @@ function defaultOf({ defaultValue, defaultValueDescription }: Argument | Option)
   if (defaultValueDescription !== undefined) return prose(defaultValueDescription);
   const text = String(defaultValue ?? '');
   return text === '' ? '' : `\`${text}\``;
-}
-
-/** Leaves out a column without content. */
-function table(headers: readonly string[], rows: readonly (readonly string[])[]): string {
-  if (rows.length === 0) return '';
-  const used = (cells: readonly string[]): string[] => cells.filter((_, at) => rows.some((row) => row[at] !== ''));
-  const line = (cells: readonly string[]): string =>
-    `| ${used(cells)
-      .map((cell) => cell.replaceAll('|', '\\|'))
-      .join(' | ')} |`;
-  return [line(headers), `|${'---|'.repeat(used(headers).length)}`, ...rows.map(line)].join('\n');
 }
 
 /** A first word that is a name, such as `gRPC` or `acks=all`, keeps its spelling. */

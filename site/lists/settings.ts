@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import {
   BROKER_CONFIGS,
   type ConfigDefinition,
@@ -10,15 +8,28 @@ import {
   SETTING_DEFINITIONS,
   TOPIC_CONFIGS,
 } from '@moldau/settings';
-import { expect, test } from 'vitest';
+import { table } from './table.ts';
 
-const PAGE = fileURLToPath(new URL('../../../../docs/reference/settings.md', import.meta.url));
-const TABLE = /^\| setting \|.*\n(?:\|.*\n)+/m;
-const HEAD =
-  '| setting | set on | name on a topic or group | values | default | meaning |\n|---|---|---|---|---|---|\n';
+export const SETTINGS_PAGE: URL = new URL('../../docs/reference/settings.md', import.meta.url);
+
+const INTRODUCTION = `# All settings
+
+These are the settings of nodes, of the cluster, of brokers, of topics and of groups. [Changing settings](changing-settings.md) explains the column "set on", and which value applies.
+The name on a topic or group is given where it differs. \`npm run gen\` writes this page from the source.`;
 
 /** Above this, a limit only says which type a number has. */
 const MAX_SHOWN = 2 ** 31 - 1;
+
+/** Returns the whole page. Unlike the other lists, it is committed. */
+export function settingsPage(): string {
+  const configs = [...NODE_CONFIGS, ...TOPIC_CONFIGS, ...GROUP_CONFIGS, ...BROKER_CONFIGS];
+  const units = SETTING_DEFINITIONS.filter(({ name }) => GREATER_UNITS.some((unit) => unit.name === name));
+  const all = table(
+    ['setting', 'set on', 'name on a topic or group', 'values', 'default', 'meaning'],
+    [...configs.map(row), ...units.map(({ name, type, doc }) => [`\`${name}\``, 'node', '', values(type), '', doc])],
+  );
+  return `${INTRODUCTION}\n\n${all}\n`;
+}
 
 function values(type: ConfigType): string {
   switch (type.kind) {
@@ -42,7 +53,7 @@ function values(type: ConfigType): string {
   }
 }
 
-function row(definition: ConfigDefinition): string {
+function row(definition: ConfigDefinition): string[] {
   const { name, defaultName, scopes, type, defaultValue, fixed, doc } = definition;
   const hasNoDefault = !scopes.includes('cluster') && scopes.length > 0;
   const setting = hasNoDefault ? name : defaultName;
@@ -52,19 +63,5 @@ function row(definition: ConfigDefinition): string {
   const shown = defaultValue === undefined || defaultValue === '' ? '' : `\`${defaultValue}\``;
   const topicName = name === setting ? '' : `\`${name}\``;
   const allowed = fixed === undefined ? values(type) : (defaultValue ?? '');
-  return `| \`${setting}\` | ${places.join(', ')} | ${topicName} | ${allowed} | ${shown} | ${doc} |\n`;
+  return [`\`${setting}\``, places.join(', '), topicName, allowed, shown, doc];
 }
-
-/** `vitest run PATH -u` writes the table again. */
-test('settings page: its table has every setting as the source defines it', async () => {
-  const configs = [...NODE_CONFIGS, ...TOPIC_CONFIGS, ...GROUP_CONFIGS, ...BROKER_CONFIGS];
-  const units = SETTING_DEFINITIONS.filter(({ name }) => GREATER_UNITS.some((unit) => unit.name === name));
-  const table = [
-    HEAD,
-    ...configs.map(row),
-    ...units.map(({ name, type, doc }) => `| \`${name}\` | node | | ${values(type)} | | ${doc} |\n`),
-  ];
-  const page = readFileSync(PAGE, 'utf8');
-  expect(page).toMatch(TABLE);
-  await expect(page.replace(TABLE, () => table.join(''))).toMatchFileSnapshot(PAGE);
-});

@@ -1,6 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import {
   BUILT_IN_PLUGINS,
   COMMON_FIELDS,
@@ -13,15 +12,12 @@ import {
   SINK_FIELDS,
   SOURCE_FIELDS,
 } from '@moldau/connect';
-import { expect, test } from 'vitest';
-import * as shipped from '../src/index.ts';
+import * as shipped from '@moldau/connectors';
+import { quoted, table } from './table.ts';
 
-const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
-const PAGE = join(ROOT, 'docs/reference/connectors.md');
-/** The page is generated from here on. */
-const FIRST_HEADING = '## Tested features\n';
+const ROOT = join(import.meta.dirname, '../..');
+const TESTS = ['packages/services/connectors/test/*.ts', 'test-e2e/connectors/*.ts'];
 const FEATURES = ['delivers', 'resumes', 'lost server', 'bad input', 'bad config', 'tasks', 'tombstones'];
-const FEATURES_OF_ALL = ['delivers', 'resumes', 'bad config'];
 const SECTIONS: Readonly<Record<string, readonly Plugin['type'][]>> = {
   Connectors: ['source', 'sink'],
   Converters: ['converter', 'header_converter'],
@@ -38,36 +34,17 @@ const plugins = [
 ]
   .filter(({ name }) => !name.endsWith('$Key'))
   .sort((one, other) => shortName(one).localeCompare(shortName(other), 'en'));
-const connectors = plugins.filter(({ type }) => type === 'source' || type === 'sink');
+export const CONNECTORS: readonly Plugin[] = plugins.filter(({ type }) => type === 'source' || type === 'sink');
 
-/** The starts of the names of all tests, such as `FileSink: bad input`. */
-const tested = new Set(
-  ['packages/services/connectors/test', 'test-e2e/connectors']
-    .flatMap((folder) =>
-      readdirSync(join(ROOT, folder))
-        .filter((name) => name.endsWith('.ts'))
-        .map((name) => readFileSync(join(ROOT, folder, name), 'utf8')),
-    )
-    .flatMap((source) =>
-      [...source.matchAll(new RegExp(`(?:\\btest|\\))\\(\\s*['"\`](\\w+: (?:${FEATURES.join('|')}))\\b`, 'g'))].map(
-        ([, name]) => name,
-      ),
-    ),
-);
-
-test('connectors page: each connector has tests of the features that apply to all', () => {
-  const wanted = connectors.flatMap(({ name }) => FEATURES_OF_ALL.map((feature) => `${name}: ${feature}`));
-  expect(wanted.filter((name) => !tested.has(name))).toEqual([]);
-});
-
-/** `vitest run PATH -u` writes the page again. */
-test('connectors page: it has every setting as the source defines it, and marks only features that have a test', async () => {
-  const [written] = readFileSync(PAGE, 'utf8').split(FIRST_HEADING);
+/** Returns the tested features of the connectors, and a section with the settings of each plugin. */
+export function connectorList(): string {
+  const tested = testedFeatures();
   const blocks = [
+    '## Tested features',
     'Each ✓ is a test whose name starts with the connector and the feature, such as `FileSink: bad input`.',
     table(
       ['connector', ...FEATURES],
-      connectors.map(({ name }) => [
+      CONNECTORS.map(({ name }) => [
         `[${name}](#${name.toLowerCase()})`,
         ...FEATURES.map((feature) => (tested.has(`${name}: ${feature}`) ? '✓' : '')),
       ]),
@@ -86,8 +63,37 @@ test('connectors page: it has every setting as the source defines it, and marks 
       ...plugins.filter(({ type }) => types.includes(type)).flatMap(section),
     ]),
   ];
-  await expect(`${written}${FIRST_HEADING}\n${blocks.join('\n\n')}\n`).toMatchFileSnapshot(PAGE);
-});
+  return blocks.join('\n\n');
+}
+
+/** Returns the starts of the names of all tests, such as `FileSink: bad input`. */
+export function testedFeatures(): Set<string> {
+  const start = new RegExp(`(?:\\btest|\\))\\(\\s*['"\`](\\w+: (?:${FEATURES.join('|')}))\\b`, 'g');
+  const sources = globSync(TESTS, { cwd: ROOT }).map((file) => readFileSync(join(ROOT, file), 'utf8'));
+  return new Set(sources.flatMap((source) => [...source.matchAll(start)].map(([, name = '']) => name)));
+}
+
+/** Returns what stored configurations rely on: a line for each plugin, and one for each setting that it accepts. */
+export function connectorNames(): string[] {
+  const lines = (title: string, config: ConfigSchema, others: ForeignSettings = {}): string[] => [
+    title,
+    ...Object.entries(config).map(([name, field]) => {
+      const given = field.default === undefined ? 'required' : `= ${JSON.stringify(String(field.default))}`;
+      return `  ${[name, ...(field.aliases ?? [])].join(', ')} (${values(field)}) ${given}`;
+    }),
+    ...[...(others.noBearing ?? []), ...(others.warned ?? [])].map(({ names }) => `  ${names.join(', ')}`),
+    ...(others.unsupported ?? []).flatMap(({ names, harmless }) =>
+      harmless === undefined ? [] : `  ${names.join(', ')} (${harmless.join(', ')})`,
+    ),
+  ];
+  return [
+    ...lines('every connector', COMMON_FIELDS, COMMON_SETTINGS.foreign),
+    ...lines('every source', SOURCE_FIELDS),
+    ...lines('every sink', SINK_FIELDS),
+    ...lines('overrides', {}, OTHER_OVERRIDES),
+    ...plugins.flatMap((each) => lines([each.name, ...(each.aliases ?? [])].join(', '), each.config, each.foreign)),
+  ];
+}
 
 function section(plugin: Plugin): string[] {
   const title = shortName(plugin);
@@ -101,8 +107,6 @@ function section(plugin: Plugin): string[] {
     ...(owner === title ? foreign(plugin.foreign) : [`Other settings are as in [${owner}](#${owner.toLowerCase()}).`]),
   ];
 }
-
-const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
 function foreign({ noBearing = [], warned = [], unsupported = [] }: ForeignSettings = {}): string[] {
   const rows = [
@@ -148,10 +152,4 @@ function values({ type, choices, min, max }: ConfigField<unknown>): string {
     double: 'number',
   };
   return max === undefined ? words[type] : `≤ ${max}`;
-}
-
-function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]): string =>
-    `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-  return [line(head), `|${'---|'.repeat(head.length)}`, ...rows.map(line)].join('\n');
 }

@@ -1,22 +1,12 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import { initAuthority } from '@moldau/cli/authority';
-import { createClient } from '@moldau/client';
-import { freePort } from '@moldau/harness';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { moldau } from '../support/command.ts';
-import { combined, LoneNodes } from '../support/lone-nodes.ts';
+import { beforeAll, expect, test } from 'vitest';
 import { installPromtool, MONITORING, promtool, testQueries } from '../support/promtool.ts';
-import { START_TIMEOUT_MS, until } from '../support/until.ts';
+import { START_TIMEOUT_MS } from '../support/until.ts';
+import { familiesOf, labelNames, scrapeSampleNode } from './sample-node.ts';
 
-/* Compares the page of metrics, the dashboard and the alert rules with what a unit that has both roles serves. */
+/* Compares the recorded metrics, the dashboard and the alert rules with what a unit that has both roles serves. */
 
-const PAGE = fileURLToPath(new URL('../../docs/reference/metrics.md', import.meta.url));
-const TABLE = /^\| metric \| type \|.*\n(?:\|.*\n)+/m;
-const HEAD = '| metric | type | labels | meaning |\n|---|---|---|---|\n';
-const QUICK_RULES = { 'series.step.ms': '100', 'group.normal.wait.ms': '200' };
-const NAME = 'metrics';
 /** The labels that Prometheus adds to each series. */
 const TARGET = { namespace: 'default', job: 'moldau', instance: 'node-1' };
 
@@ -30,66 +20,11 @@ interface Dashboard {
 const dashboard: Dashboard = JSON.parse(readFileSync(path.join(MONITORING, 'dashboard.json'), 'utf8'));
 const targets = dashboard.panels.flatMap((panel) => panel.targets ?? []);
 const tool = await installPromtool();
-const nodes = new LoneNodes();
 let exposition = '';
 
 beforeAll(async () => {
-  const properties = combined(await freePort(), path.join(nodes.root, NAME));
-  const listeners = `${properties['listeners']},KAFKA://127.0.0.1:0,SSL://127.0.0.1:0`;
-  const directory = path.join(nodes.root, 'security');
-  await initAuthority({ directory });
-  const tls = { 'ssl.keystore.location': path.join(directory, 'nodes/localhost/keystore.pem') };
-  const bucket = path.join(nodes.root, 'bucket');
-  mkdirSync(bucket);
-  const storage = {
-    'remote.log.storage.system.enable': 'true',
-    'remote.log.storage.url': pathToFileURL(bucket).href,
-    'remote.log.storage.secrets': 's'.repeat(32),
-    'backup.enable': 'true',
-  };
-  const { admin, kafka } = await nodes.untilReady(
-    NAME,
-    nodes.start(NAME, { ...properties, ...tls, ...storage, ...QUICK_RULES, listeners }, ['--shards', '2']),
-  );
-  const use = (...argv: string[]): ReturnType<typeof moldau> =>
-    moldau(['-b', `kafka://${kafka}`, ...argv], { stdin: 'hello\n' });
-  // Metrics of topics, groups, requests and their errors exist only after the first of these.
-  expect(await use('topic', 'create', 'greetings', '--partitions', '1')).toMatchObject({ code: 0 });
-  expect(await use('produce', 'greetings')).toMatchObject({ code: 0 });
-  await using client = createClient({ bootstrap: [`kafka://${kafka}`] });
-  await client.admin().alterGroupOffsets('readers', [{ topic: 'greetings', partition: 0, offset: 0n }]);
-  await client.admin().alterConfigs([{ type: 'topic', name: 'greetings', setting: 'queue.groups', value: 'mails' }]);
-  expect(await use('topic', 'describe', 'unknown')).toMatchObject({ code: 1 });
-  // A scrape leaves out the lag if the leader needs more than a second to answer.
-  await until('a request has failed, and the lag is known', async () => {
-    exposition = await (await fetch(`http://${admin}/metrics`)).text();
-    return [
-      'requestmetrics_errors_total',
-      'consumergroup_lag_seconds{',
-      'group-stalled',
-      'backup_age',
-      'queue_waiting_jobs{',
-      'queue-aging',
-    ].every((each) => exposition.includes(each));
-  });
+  exposition = await scrapeSampleNode();
 }, START_TIMEOUT_MS);
-afterAll(() => nodes.close());
-
-/** Returns a row for each family of a response of /metrics. The page says once that a shard adds its label. */
-function rows(text: string): string[] {
-  return [...text.matchAll(/^# HELP (\w+) (.+)\n# TYPE \1 (\w+)\n\1(?:_bucket)?(?:\{(.*)\})? /gm)].map(
-    ([, name, help = '', type, labels = '']) => {
-      const names = labelNames(labels)
-        .filter((label) => label !== 'shard' || name?.startsWith('moldau_shard_'))
-        .map((label) => `\`${label}\``);
-      return `| \`${name}\` | ${type} | ${names.join(', ')} | ${help.replace(/\.$/, '')} |\n`;
-    },
-  );
-}
-
-function labelNames(labels: string): string[] {
-  return [...labels.matchAll(/(\w+)(?:=~?|![=~])"/g)].map(([, name = '']) => name);
-}
 
 function served(): { readonly name: string; readonly labels: string; readonly value: string }[] {
   const lines = [...exposition.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)];
@@ -114,11 +49,12 @@ function unserved(query: string): string[] {
   return [...missing, ...used.filter((label) => !known.includes(label))];
 }
 
-/** `vitest run PATH -u` writes the table again. It is sorted, because the order of a response depends on the leaders. */
-test('metrics page: its table has every metric of the node', async () => {
-  const page = readFileSync(PAGE, 'utf8');
-  expect(page).toMatch(TABLE);
-  await expect(page.replace(TABLE, () => HEAD + rows(exposition).sort().join(''))).toMatchFileSnapshot(PAGE);
+test('metrics: their names, types and labels are as recorded', async () => {
+  const lines = familiesOf(exposition).map(({ name, type, labels }) => `${[name, type, ...labels].join(' ')}\n`);
+  await expect(lines.join('')).toMatchFileSnapshot(
+    'metric-names.txt',
+    'what a release has served must stay; record additions with: npx vitest run monitoring/metrics.process -u',
+  );
 });
 
 test('metrics: the lag of a group is served in records and seconds', () => {
