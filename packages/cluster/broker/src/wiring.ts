@@ -52,6 +52,8 @@ import { ReplicationClient } from './partitions/replication/replication-client.t
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
 import { countedQueues, withCounts } from './queues/coordinated-queues.ts';
+import { JobDeduplication } from './queues/ids/job-deduplication.ts';
+import { JobSearch } from './queues/ids/job-search.ts';
 import { QueueStorage } from './queues/retention/queue-storage.ts';
 import { releaseQueue } from './queues/retention/release-queue.ts';
 import { ShareDelivery } from './queues/share-delivery.ts';
@@ -61,8 +63,6 @@ import { ClientTransactions } from './requests/client-transactions.ts';
 import { Departures } from './requests/departures.ts';
 import { Durations } from './requests/durations.ts';
 import { InFlightBytes } from './requests/in-flight-bytes.ts';
-import { JobDeduplication } from './requests/job-ids/job-deduplication.ts';
-import { JobSearch } from './requests/job-ids/job-search.ts';
 import { checkCurrent } from './requests/leadership.ts';
 import { ProducerIds } from './requests/producer-ids.ts';
 import type { RequestContext } from './requests/request-context.ts';

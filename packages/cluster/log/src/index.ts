@@ -16,8 +16,7 @@ export { isSharedFileName } from './directory/shared-file.ts';
 export type { DirectoryVerdict } from './directory/verdict.ts';
 export { WorkRate } from './directory/work-rate.ts';
 export { type EpochEntry, EpochHistory } from './epoch-history.ts';
-export type { Frame, FrameSequence } from './journal/frame.ts';
-export { FRAME_PAYLOAD_BYTES_MAX } from './journal/frame.ts';
+export { FRAME_PAYLOAD_BYTES_MAX, type Frame, type FrameSequence } from './journal/frame.ts';
 export { FrameLog, type FrameLogOpening } from './journal/frame-log.ts';
 export type { FrameLogCorruption, FrameLogOptions, FrameLogPorts } from './journal/frame-recovery.ts';
 export type { PartitionFrame, ReplicaName } from './journal/partition-frames.ts';
@@ -45,4 +44,5 @@ export { type FoundByTimestamp, firstOf, foundInBatch, type TimestampedOffset } 
 export type { RefillOutcome, RefillPart, RefillSource } from './refill/refill-types.ts';
 export { type AbortedTransaction, abortedBy, addTouching } from './segment/aborted-transactions.ts';
 export { type DumpedBatch, dumpSegment, type SegmentFault } from './segment/dump-segment.ts';
+export { isAborted } from './segment/is-aborted.ts';
 export { segmentName } from './segment/segment.ts';

@@ -111,4 +111,5 @@ export { topicNameProblem } from './topic-name.ts';
 export { findUnknownOption, type KnownOptions, type OptionName, warnOfUnknownOptions } from './unknown-options.ts';
 export { isUuid, randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';
 export { abortable, sleep, withTimeout } from './waiting.ts';
+export { WorkQueues } from './work-queues.ts';
 export { WrappingNumbers } from './wrapping-numbers.ts';

@@ -8,6 +8,7 @@ import {
   type RpcStreamEvents,
   release,
   streamHandler,
+  WorkQueues,
 } from '@moldau/base';
 import {
   ApiService,
@@ -36,7 +37,6 @@ import {
 import type { ProduceRejection } from '../requests/record-rules.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
-import { WorkQueues } from '../requests/work-queues.ts';
 import type { TurnTask } from '../turn.ts';
 
 /**

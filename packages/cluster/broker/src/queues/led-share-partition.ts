@@ -7,6 +7,7 @@ import {
   type Offset,
   RequestError,
   sleep,
+  WorkQueues,
 } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
 import { closedGroups, closesGroup, type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
@@ -17,7 +18,6 @@ import type { Partition, PartitionReader } from '../partitions/partition.ts';
 import type { PartitionLeader } from '../partitions/partition-leader.ts';
 import { readFault } from '../requests/fetch.ts';
 import { recordByTime } from '../requests/record-by-time.ts';
-import { WorkQueues } from '../requests/work-queues.ts';
 import type { TurnTask } from '../turn.ts';
 import { DeadLetters } from './dead-letters.ts';
 import { alterJob, type JobOutcome } from './job-actions.ts';

@@ -1,12 +1,11 @@
 import { type Offset, RequestError, yieldToIo } from '@moldau/base';
-import type { ReadResult } from '@moldau/log';
+import { isAborted, type ReadResult } from '@moldau/log';
 import type { QueueCounts } from '@moldau/proto';
 import { splitBatches } from '@moldau/records';
 import { HistoryUnavailable } from '../partitions/history.ts';
 import type { Partition } from '../partitions/partition.ts';
 import { withBucketDeadline } from '../requests/bucket-deadline.ts';
 import { readableEnd, readFault } from '../requests/fetch.ts';
-import { isAborted } from '../requests/is-aborted.ts';
 import { nextRecordTime } from '../requests/record-times.ts';
 import type { CountMemory } from './count-memory.ts';
 import { QueueTally } from './queue-tally.ts';

@@ -1,9 +1,8 @@
 import { type Offset, RequestError } from '@moldau/base';
-import type { ReadResult } from '@moldau/log';
+import { isAborted, type ReadResult } from '@moldau/log';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
 import type { Partition } from '../partitions/partition.ts';
 import { readableEnd, readFault } from '../requests/fetch.ts';
-import { isAborted } from '../requests/is-aborted.ts';
 import type { ReadRecords } from './delayed-runs.ts';
 import { type KeyedRecord, keyHash } from './key-order.ts';
 import { addressedGroup, type ShareContext } from './share-context.ts';

@@ -1,8 +1,8 @@
 import { type Offset, type Timers, yieldToIo } from '@moldau/base';
+import { isAborted } from '@moldau/log';
 import type { Backlog, LagPosition } from '@moldau/proto';
 import { type BatchAt, batchEndOffset, isControl, splitBatches } from '@moldau/records';
 import { withBucketDeadline } from './bucket-deadline.ts';
-import { isAborted } from './is-aborted.ts';
 import { isLedHere, type LedPartition } from './leadership.ts';
 import { isReadFault } from './record-times.ts';
 import type { RequestContext } from './request-context.ts';

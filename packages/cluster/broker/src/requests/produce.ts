@@ -6,6 +6,7 @@ import {
   type PartitionId,
   requiredLevel,
   type TopicId,
+  type WorkQueues,
 } from '@moldau/base';
 import { beginsUnjoined } from '@moldau/coordinators';
 import { allowsTransactions, isInternalTopic, sharedUnitText, type TopicConfig, zoneShortage } from '@moldau/metadata';
@@ -13,9 +14,9 @@ import type { Acknowledged, JobIdCheck } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
 import type { Access } from '../access/authorization/access.ts';
 import type { Partition } from '../partitions/partition.ts';
+import type { JobBatch } from '../queues/ids/job-deduplication.ts';
 import { isConverted } from './batch-preparation.ts';
 import { duplicateRejection } from './foreign-duplicates.ts';
-import type { JobBatch } from './job-ids/job-deduplication.ts';
 import {
   aheadOfDeposed,
   epochFault,
@@ -33,7 +34,6 @@ import {
   type TransactionAsk,
   tryAgain,
 } from './transaction-starts.ts';
-import type { WorkQueues } from './work-queues.ts';
 
 // Batches of a producer are checked and appended. With acks=all the request then waits for the replicas:
 //

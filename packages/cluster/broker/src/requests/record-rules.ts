@@ -19,7 +19,7 @@ import {
   RecordCursor,
   recordCountMax,
 } from '@moldau/records';
-import { isAtJobId } from './job-ids/job-records.ts';
+import { isAtJobId } from '../queues/ids/job-records.ts';
 
 // Checks of a topic for produced batches: first of their headers, then of their records. docs/design/listener.md says
 // where they differ from Kafka's.

@@ -1,9 +1,9 @@
 import { DiskError, MalformedBytesError, type Offset, RequestError } from '@moldau/base';
+import { isAborted } from '@moldau/log';
 import { NO_RECORD, TIME_UNKNOWN } from '@moldau/monitoring';
 import type { LagPosition } from '@moldau/proto';
 import { type BatchHeader, batchEndOffset, isAppendTime, isControl, parseBatchHeader } from '@moldau/records';
 import { withBucketDeadline } from './bucket-deadline.ts';
-import { isAborted } from './is-aborted.ts';
 import { isLedHere, type LedPartition } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 

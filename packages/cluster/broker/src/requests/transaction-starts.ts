@@ -1,10 +1,9 @@
-import type { ErrorCode, Offset } from '@moldau/base';
+import { type ErrorCode, type Offset, WorkQueues } from '@moldau/base';
 import { joinTransaction } from '@moldau/coordinators';
 import type { BatchHeader } from '@moldau/records';
 import type { Partition } from '../partitions/partition.ts';
 import { type ProduceRejection, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
-import { WorkQueues } from './work-queues.ts';
 
 // Transactional batches of producers wait for the coordinator as coordinator/transaction-partitions.ts describes.
 

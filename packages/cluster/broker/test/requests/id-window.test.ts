@@ -1,7 +1,7 @@
 import { utf8Encode } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { IdWindow } from '../../src/requests/job-ids/id-window.ts';
+import { IdWindow } from '../../src/queues/ids/id-window.ts';
 
 test('window of ids: decides as a map of all ids does, and frees its memory', () => {
   const random = new SimRandom('window');

@@ -1,4 +1,4 @@
-import { type ErrorCode, errorNumber, type Offset, type TopicId } from '@moldau/base';
+import { type ErrorCode, errorNumber, type Offset, type TopicId, WorkQueues } from '@moldau/base';
 import { produce, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import { isClosedSource } from '@moldau/metadata';
 import {
@@ -20,7 +20,6 @@ import {
   produce as produceBatches,
 } from '../../requests/produce.ts';
 import type { ProduceRejection } from '../../requests/record-rules.ts';
-import { WorkQueues } from '../../requests/work-queues.ts';
 import { type KafkaContext, LeaderHints, topicFor } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

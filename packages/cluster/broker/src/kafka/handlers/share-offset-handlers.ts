@@ -9,8 +9,8 @@ import {
 import { topicByName } from '@moldau/metadata';
 import { DescribePositionsRequest, DescribePositionsResponse } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
-import { describePositions } from '../../queues/mirrored-positions.ts';
 import { mapGroups } from '../../requests/map-groups.ts';
+import { describePositions } from '../../requests/mirrored-positions.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

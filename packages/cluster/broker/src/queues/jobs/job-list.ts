@@ -1,5 +1,5 @@
 import { MalformedBytesError, type Offset, RequestError, yieldToIo } from '@moldau/base';
-import type { ReadResult } from '@moldau/log';
+import { isAborted, type ReadResult } from '@moldau/log';
 import type { ListedJob, ListJobsRequest, ListJobsResponse } from '@moldau/proto';
 import {
   type BatchAt,
@@ -12,7 +12,6 @@ import {
   splitBatches,
 } from '@moldau/records';
 import { readableEnd } from '../../requests/fetch.ts';
-import { isAborted } from '../../requests/is-aborted.ts';
 import { deliveryTimes } from '../delivery-times.ts';
 import { keyHash } from '../key-order.ts';
 import { readFrom, type ViewedPartition } from '../queue-counts.ts';

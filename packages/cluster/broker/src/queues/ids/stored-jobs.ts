@@ -1,9 +1,9 @@
 import { MalformedBytesError, type Offset, RequestError, yieldToIo } from '@moldau/base';
 import { type BatchHeader, isControl, splitBatches } from '@moldau/records';
 import type { Partition } from '../../partitions/partition.ts';
-import { withBucketDeadline } from '../bucket-deadline.ts';
-import { readFault } from '../fetch.ts';
-import type { RequestContext } from '../request-context.ts';
+import { withBucketDeadline } from '../../requests/bucket-deadline.ts';
+import { readFault } from '../../requests/fetch.ts';
+import type { RequestContext } from '../../requests/request-context.ts';
 import { type JobRecord, walkJobs } from './job-records.ts';
 
 // Reads the ids of jobs from the log of a partition, or from its bucket.

@@ -1,6 +1,6 @@
 import type { RecordError } from '@moldau/base';
 import { type BatchHeader, isTransactional, jobIdProblem } from '@moldau/records';
-import { type ProduceRejection, produceError } from '../record-rules.ts';
+import { type ProduceRejection, produceError } from '../../requests/record-rules.ts';
 import type { IdWindow, SentJob } from './id-window.ts';
 import { walkJobs } from './job-records.ts';
 

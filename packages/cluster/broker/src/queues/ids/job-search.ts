@@ -1,11 +1,18 @@
-import { bytesEqual, gauge, type MetricSample, type Offset, partitionPoint, RequestError } from '@moldau/base';
+import {
+  bytesEqual,
+  gauge,
+  type MetricSample,
+  type Offset,
+  partitionPoint,
+  RequestError,
+  WorkQueues,
+} from '@moldau/base';
 import type { FoundJob } from '@moldau/proto';
 import { xxhash32 } from '@moldau/records';
 import type { Partition } from '../../partitions/partition.ts';
 import type { PartitionLeader } from '../../partitions/partition-leader.ts';
-import type { LedPartition } from '../leadership.ts';
-import type { RequestContext } from '../request-context.ts';
-import { WorkQueues } from '../work-queues.ts';
+import type { LedPartition } from '../../requests/leadership.ts';
+import type { RequestContext } from '../../requests/request-context.ts';
 import { type OffsetRange, offsetSince, READ_BYTES, readJobs } from './stored-jobs.ts';
 
 // A search reads the log once, and keeps the sorted hashes of the ids of each read: a summary. Later searches read only

@@ -1,7 +1,7 @@
 import { pureChecksum } from '@moldau/base';
 import { BatchBuilder, type BatchHeader, parseBatchHeader } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { isAborted } from '../../src/requests/is-aborted.ts';
+import { isAborted } from '../../src/segment/is-aborted.ts';
 
 function header(producerId: number, baseOffset: number, transactional = true): BatchHeader {
   const builder = new BatchBuilder({

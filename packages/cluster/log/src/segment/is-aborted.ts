@@ -1,5 +1,5 @@
-import type { AbortedTransaction } from '@moldau/log';
 import { type BatchHeader, isTransactional } from '@moldau/records';
+import type { AbortedTransaction } from './aborted-transactions.ts';
 
 /** Whether a batch belongs to one of these aborted transactions. */
 export function isAborted(header: BatchHeader, transactions: readonly AbortedTransaction[]): boolean {

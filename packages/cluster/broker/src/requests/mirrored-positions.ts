@@ -16,9 +16,9 @@ import {
   type QueueState,
 } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
-import type { RequestContext } from '../requests/request-context.ts';
-import { coordinatedQueues } from './coordinated-queues.ts';
-import type { ShareDelivery } from './share-delivery.ts';
+import { coordinatedQueues } from '../queues/coordinated-queues.ts';
+import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { RequestContext } from './request-context.ts';
 
 /** Topics or offsets in one request: as many as a cluster may have partitions. */
 const ITEMS_MAX = 100_000;
