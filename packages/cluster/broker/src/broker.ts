@@ -12,8 +12,7 @@ import type { StorageEvents } from './lifecycle/storage-events.ts';
 import { brokerDetails, brokerSamples } from './metrics/broker-metrics.ts';
 import { type BrokerInspection, inspectPartition } from './metrics/inspection.ts';
 import type { Partition } from './partitions/partition.ts';
-import { queueGauges } from './queues/queue-gauges.ts';
-import type { ShareDelivery } from './queues/share-delivery.ts';
+import type { Queues } from './queues/share-delivery.ts';
 import { type WiredBroker, wireBroker } from './wiring.ts';
 
 /**
@@ -30,7 +29,7 @@ export class Broker {
   /** Stores the manifests of all tiered partitions while this broker leads `__tier_state`. */
   readonly storageCoordinator: StorageCoordinator;
   /** Delivers records to share groups. */
-  readonly share: ShareDelivery;
+  readonly share: Queues;
   /** Receives the events of the data directories. */
   readonly storage: StorageEvents;
   readonly #parts: WiredBroker;
@@ -158,9 +157,9 @@ export class Broker {
   }
 
   async #details(): Promise<Iterable<MetricSample>> {
-    const { lag, problems, replicas, coordinators, requests, series } = this.#parts;
+    const { lag, problems, replicas, share, series } = this.#parts;
     const [found, measured] = await Promise.all([problems.samples(), lag.measure(this.groups.progress())]);
-    const queues = queueGauges(coordinators.shareStates, requests, series.queues);
+    const queues = share.gauges(series.queues);
     return brokerDetails(found, queues, measured, [...replicas.led()]);
   }
 }

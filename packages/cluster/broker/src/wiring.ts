@@ -7,7 +7,7 @@
 
 import type { BrokerEpoch, Logger, NodeId, Ports } from '@moldau/base';
 import { Coordinators, outageProblem, type StorageMetadata } from '@moldau/coordinators';
-import { brokerDynamicConfig, demotionScope, domainsIn, shareGroupConfig, zonesIn } from '@moldau/metadata';
+import { brokerDynamicConfig, demotionScope, domainsIn, zonesIn } from '@moldau/metadata';
 import {
   BrokerProblems,
   BrokerReports,
@@ -51,12 +51,7 @@ import { ReplicaManager } from './partitions/replica-manager.ts';
 import { ReplicationClient } from './partitions/replication/replication-client.ts';
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
-import { countedQueues, withCounts } from './queues/coordinated-queues.ts';
-import { JobDeduplication } from './queues/ids/job-deduplication.ts';
-import { JobSearch } from './queues/ids/job-search.ts';
-import { QueueStorage } from './queues/retention/queue-storage.ts';
-import { releaseQueue } from './queues/retention/release-queue.ts';
-import { ShareDelivery } from './queues/share-delivery.ts';
+import { Queues } from './queues/share-delivery.ts';
 import { BatchPreparation } from './requests/batch-preparation.ts';
 import { ClientGroups } from './requests/client-groups.ts';
 import { ClientTransactions } from './requests/client-transactions.ts';
@@ -65,6 +60,7 @@ import { Durations } from './requests/durations.ts';
 import { InFlightBytes } from './requests/in-flight-bytes.ts';
 import { checkCurrent } from './requests/leadership.ts';
 import { ProducerIds } from './requests/producer-ids.ts';
+import { queuesView } from './requests/queues-view.ts';
 import type { RequestContext } from './requests/request-context.ts';
 import { SchemaValidation } from './requests/schema-validation.ts';
 import type { Services } from './requests/services.ts';
@@ -101,7 +97,7 @@ export function wireBroker(ports: Ports, logger: Logger, config: BrokerConfig, o
   const events = wireTimeline(basics, { observer }, later);
   const control = wireControllerLink(basics, { observer, ...events }, later);
   const core = { observer, ...security, ...events, ...control };
-  const coordination = wireCoordinators(basics, core);
+  const coordination = wireCoordinators(basics, core, later);
   const context = wirePartitionContext(basics, core, later);
   const diskMoves = wireDiskMoves(basics, later);
   const tiering = wireTiering(basics, { ...core, ...coordination }, later);
@@ -231,6 +227,7 @@ function wireControllerLink(
 function wireCoordinators(
   { ports, logger, config, link, directories }: Basics,
   { observer, timeline, authorizer, producerIds }: Parts<'observer' | 'timeline' | 'authorizer' | 'producerIds'>,
+  later: Later<'share'>,
 ): Parts<'coordinators' | 'storageCoordination'> {
   const controllers = { observer, link };
   const metadata: StorageMetadata = {
@@ -246,7 +243,7 @@ function wireCoordinators(
     events: timeline.events,
     hasAuthorizer,
     newProducerId: () => producerIds.take(),
-    releaseQueue: (groupId) => releaseQueue(controllers, observer.image, groupId),
+    releaseQueue: (groupId) => later().share.release(groupId),
   });
   const storageCoordination = new StorageCoordination({ ...ports, logger }, coordinators, {
     nodeId: config.nodeId,
@@ -406,15 +403,6 @@ function wireRequests(
     () => observer.image.quotas,
     (limit) => timeline.events.clientThrottled(limit),
   );
-  const queues = new QueueStorage(
-    {
-      ...ports,
-      logger,
-      states: coordinators.shareStateClient,
-      isOrderedByKey: (groupId) => shareGroupConfig(observer.image, groupId).isOrderedByKey,
-    },
-    coordinators.shareSettings.delayedBytesMax,
-  );
   const requests: RequestContext = {
     nodeId: config.nodeId,
     givenConfigs: config.givenConfigs ?? new Map<string, string>(),
@@ -427,11 +415,9 @@ function wireRequests(
     bucketReads: new DiskReads(BUCKET_READS_MAX),
     cacheReads: new DiskReads(),
     produced: new CountsByName(),
-    queues,
+    queues: () => share,
     preparation: new BatchPreparation(ports),
     validation: new SchemaValidation(ports, config.recordValidator),
-    deduplication: new JobDeduplication(ports.random, coordinators.shareSettings.idBytesMax),
-    jobSearch: new JobSearch(coordinators.shareSettings.idBytesMax / 4),
     starts: new TransactionStarts(),
     image: () => observer.image,
     isCurrent: () => later().activation.isActive,
@@ -439,15 +425,18 @@ function wireRequests(
     transactionPartitions: coordinators.transactionPartitions,
     stopProcess,
   };
-  const share = new ShareDelivery(ports, {
-    storage: queues,
+  const view = queuesView(
     requests,
-    channels: coordinators.channels,
-    controllers: { observer, link },
-    states: coordinators.shareStateClient,
-    newProducerId: () => producerIds.take(),
-    settings: coordinators.shareSettings,
-  });
+    { observer, link },
+    {
+      compression: ports.compression,
+      random: ports.random,
+      channels: coordinators.channels,
+      states: coordinators.shareStateClient,
+      newProducerId: () => producerIds.take(),
+    },
+  );
+  const share = new Queues(view, coordinators.shareStates, coordinators.shareSettings);
   return { clientQuotas, requests, share };
 }
 
@@ -477,7 +466,7 @@ function wireMonitoring(
     produced: requests.produced,
     done: share.done,
     lag: () => lag.measure(groups.progress()),
-    queues: () => withCounts(requests, share, countedQueues(shareStates, requests), 'sample'),
+    queues: () => share.describe('sample'),
     queueShards: () => [...shareStates.shards].filter(({ fault }) => fault === undefined).length,
   });
   const reportRates = new ReportRates();

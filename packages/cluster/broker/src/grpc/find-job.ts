@@ -1,7 +1,8 @@
 import { checkCount, errorNumber, RequestError, type RpcHandler, unaryHandler, utf8Encode } from '@moldau/base';
 import { FindJobResult, ShareApiService } from '@moldau/proto';
 import { jobIdProblem } from '@moldau/records';
-import { type ShareDelivery, shareDenial } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
+import { shareDenial } from '../queues/share-denial.ts';
 import { inTurns } from '../requests/in-turns.ts';
 import { leaderInstead, ledPartition } from '../requests/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX } from '../requests/request-context.ts';
@@ -11,7 +12,7 @@ import type { Services } from '../requests/services.ts';
 const SEARCH_MS = 2000;
 
 /** The call that finds the jobs of a share group by their id. */
-export function findJobHandler({ authorizer, requests }: Services, share: ShareDelivery): RpcHandler {
+export function findJobHandler({ authorizer, requests }: Services, share: Queues): RpcHandler {
   return unaryHandler(ShareApiService.findJob, async ({ groupId, topicId, partitions, ...request }, call) => {
     const denial = shareDenial(authorizer.admit(call), { groupId, topicId, partition: 0 });
     if (denial !== undefined) throw new RequestError(denial.code, denial.message);
@@ -26,7 +27,7 @@ export function findJobHandler({ authorizer, requests }: Services, share: ShareD
       try {
         const led = ledPartition(requests, { topicId, partition });
         const startOffset = starts.get(partition) ?? 0;
-        return FindJobResult.create({ jobs: await requests.jobSearch.find(requests, led, { ...query, startOffset }) });
+        return FindJobResult.create({ jobs: await share.search.find(led, { ...query, startOffset }) });
       } catch (error) {
         if (!(error instanceof RequestError)) throw error;
         const currentLeader = leaderInstead(requests, error.code, { topicId, partition });

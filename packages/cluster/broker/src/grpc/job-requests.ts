@@ -12,7 +12,7 @@ import { coordinatorKey, type SharePartitionKey } from '@moldau/coordinators';
 import { allowsJobs, isLevelTooLow, topicById } from '@moldau/metadata';
 import { type AlterJobRequest, AlterJobResponse, ListJobsResponse, ShareApiService } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
-import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
@@ -23,7 +23,7 @@ const REQUEST_ID_LENGTH_MAX = 64;
 const REMEMBERED = { entriesMax: 10_000, sizeMax: 2_000_000 };
 
 /** Handlers that list the jobs of a share group, and cancel or run one. */
-export function jobHandlers({ authorizer, requests }: Services, share: ShareDelivery): RpcHandler[] {
+export function jobHandlers({ authorizer, requests }: Services, share: Queues): RpcHandler[] {
   const answers = new RecentlyUsed<string, Promise<AlterJobResponse>>(REMEMBERED);
   return [
     unaryHandler(ShareApiService.listJobs, async ({ fromOffset, state, limit, ...key }, call) => {
@@ -58,11 +58,7 @@ export function jobHandlers({ authorizer, requests }: Services, share: ShareDeli
 
 /** Makes the change, and audits it. */
 async function alter(
-  {
-    requests,
-    share,
-    access,
-  }: { readonly requests: RequestContext; readonly share: ShareDelivery; readonly access: Access },
+  { requests, share, access }: { readonly requests: RequestContext; readonly share: Queues; readonly access: Access },
   { groupId, topicId, partition, offset, change }: AlterJobRequest & { readonly change: 'cancel' | 'run' },
 ): Promise<AlterJobResponse> {
   const key = { groupId, topicId, partition };

@@ -26,14 +26,13 @@ import type { Durations } from '../requests/durations.ts';
 import type { ConnectionBytes } from '../requests/in-flight-bytes.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import {
-  ACKS_ALL,
-  ACKS_NONE,
   afterAppend,
   BATCH_OVERHEAD_BYTES,
   type ProduceAsk,
   type ProduceOutcome,
   produce,
 } from '../requests/produce.ts';
+import { ACKS_ALL, ACKS_NONE } from '../requests/produce-leader.ts';
 import type { ProduceRejection } from '../requests/record-rules.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';

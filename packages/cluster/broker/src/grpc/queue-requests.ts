@@ -1,8 +1,8 @@
 import { checkCount, outcomeNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { decodeRecords, type ShareStateCoordinator } from '@moldau/coordinators';
 import { ShareApiService, ShareCoordinationService } from '@moldau/proto';
-import { countedQueues, READ_MS_MAX, withCounts } from '../queues/coordinated-queues.ts';
-import type { ShareDelivery } from '../queues/share-delivery.ts';
+import { READ_MS_MAX } from '../queues/coordinated-queues.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Maximum number of groups that one request names. */
@@ -10,8 +10,8 @@ const GROUPS_MAX = 10_000;
 
 /** Handlers that count the records of share groups, and grant the permits of their rate limits. */
 export function queueHandlers(
-  { requests, authorizer }: Services,
-  share: ShareDelivery,
+  { authorizer }: Services,
+  share: Queues,
   coordinator: ShareStateCoordinator,
 ): RpcHandler[] {
   return [
@@ -22,13 +22,14 @@ export function queueHandlers(
       const fault = [...coordinator.shards].find((shard) => shard.fault !== undefined)?.fault;
       const errorCode = outcomeNumber(fault);
       const { coverage } = coordinator.shards;
-      const queued = countedQueues(coordinator, requests).filter(
+      const partitions = await share.describe(
+        'request',
         ({ key: { groupId }, topic }) =>
           (named.size === 0 || named.has(groupId)) &&
           access.allows('describeGroupOffsets', groupId) &&
           access.allows('describeTopicOffsets', topic),
       );
-      return { errorCode, coverage, partitions: await withCounts(requests, share, queued, 'request') };
+      return { errorCode, coverage, partitions };
     }),
     unaryHandler(ShareCoordinationService.takePermits, (request) => share.rates.grant(request)),
     unaryHandler(ShareCoordinationService.countShareRecords, async (request) => {

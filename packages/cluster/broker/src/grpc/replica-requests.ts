@@ -1,19 +1,17 @@
 import { enforce, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import type { UnfinishedRecords } from '@moldau/log';
 import { ControllerService, type RepairReplicaResponse, ReplicaApiService } from '@moldau/proto';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partitions/partition.ts';
-import { type QueuePorts, readQueues } from '../queues/retention/stored-queues.ts';
-import { unfinishedOfAny } from '../queues/retention/unfinished-jobs.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
 import { summarizeReplica } from '../requests/replica-summary.ts';
 import type { Services } from '../requests/services.ts';
 
-type StatePorts = Omit<QueuePorts, 'isOrderedByKey'>;
-
 /** Handlers that compare and repair replicas. */
 export function replicaHandlers(
   services: Services,
-  ports: StatePorts,
+  share: Queues,
   copyAnew: (replica: Partition) => void,
 ): RpcHandler[] {
   const { authorizer, requests } = services;
@@ -31,7 +29,7 @@ export function replicaHandlers(
         requests,
         replica,
         request,
-        needsQueues ? await unfinishedIn(ports, replica) : undefined,
+        needsQueues ? await unfinishedIn(share, replica) : undefined,
       );
     }),
     unaryHandler(ReplicaApiService.repairReplica, async (request, call) => {
@@ -73,8 +71,8 @@ function replicaOf({ requests }: Services, at: Pick<Partition, 'topicId' | 'part
   throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'this broker has no usable replica of the partition');
 }
 
-async function unfinishedIn(ports: StatePorts, replica: Partition): Promise<ReturnType<typeof unfinishedOfAny>> {
-  const jobs = (await readQueues(ports, replica))?.map((queue) => queue.jobs);
-  if (jobs !== undefined) return unfinishedOfAny(ports, jobs);
+async function unfinishedIn(share: Queues, replica: Partition): Promise<Omit<UnfinishedRecords, 'confirm'>> {
+  const unfinished = await share.storage.unfinishedIn(replica);
+  if (unfinished !== undefined) return unfinished;
   throw new RequestError('COORDINATOR_NOT_AVAILABLE', "the replica cannot read the states of the topic's queues");
 }

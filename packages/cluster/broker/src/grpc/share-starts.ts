@@ -1,12 +1,13 @@
 import { checkCount, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { ShareApiService, StartShareResult } from '@moldau/proto';
-import { type ShareDelivery, shareDenial } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
+import { shareDenial } from '../queues/share-denial.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
 
 /** The calls with which a worker fixes where its group starts, before it reads. */
-export function shareStartHandlers({ authorizer, requests }: Services, share: ShareDelivery): RpcHandler[] {
+export function shareStartHandlers({ authorizer, requests }: Services, share: Queues): RpcHandler[] {
   return [
     unaryHandler(ShareApiService.listShareStarts, async ({ groupId, topicId }, call) => {
       const denial = shareDenial(authorizer.admit(call), { groupId, topicId, partition: 0 });

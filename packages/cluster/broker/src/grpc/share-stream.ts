@@ -30,7 +30,8 @@ import type {
   RecordsRequest,
   RecordsWanted,
 } from '../queues/led-share-partition.ts';
-import { type ShareDelivery, shareDenial } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
+import { shareDenial } from '../queues/share-denial.ts';
 import type { AcknowledgeType } from '../queues/share-partition.ts';
 import { trimmedBatch } from '../queues/trimmed-batch.ts';
 import { leaderInstead } from '../requests/leadership.ts';
@@ -46,7 +47,7 @@ const PUSH_BYTES_MAX = 1024 * 1024;
 const DELAY_MS_MAX = 366 * 24 * 60 * 60_000;
 const NO_OFFER = 0;
 
-export function shareHandler(services: Services, share: ShareDelivery, random: Random): RpcHandler {
+export function shareHandler(services: Services, share: Queues, random: Random): RpcHandler {
   // The id is not shown to other members, so that nobody can acknowledge their records.
   return streamHandler(
     ShareApiService.share,
@@ -138,7 +139,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   queued = false;
   readonly access: Access;
   readonly #context: RequestContext;
-  readonly #share: ShareDelivery;
+  readonly #share: Queues;
   readonly #stream: RpcStream<ShareResponse>;
   readonly #memberId: string;
   readonly #call: RpcContext;
@@ -156,7 +157,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
 
   constructor(
     { requests, authorizer, quotas }: Services,
-    share: ShareDelivery,
+    share: Queues,
     stream: RpcStream<ShareResponse>,
     { memberId, call }: { readonly memberId: string; readonly call: RpcContext },
   ) {

@@ -17,7 +17,7 @@ import type { NamedAction } from '../access/authorization/permissions.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { Cordons } from '../partitions/disk-moves/cordons.ts';
 import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
-import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import { leaderInstead, unknownTopicHere } from '../requests/leadership.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
@@ -31,7 +31,7 @@ export interface KafkaContext extends Services {
   readonly directories: DataDirectories;
   readonly moves: DiskMoves;
   readonly cordons: Cordons;
-  readonly share: ShareDelivery;
+  readonly share: Queues;
   readonly coordinators: Coordinators;
 }
 

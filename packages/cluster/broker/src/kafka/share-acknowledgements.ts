@@ -1,7 +1,7 @@
 import type { ErrorCode } from '@moldau/base';
 import type { RequestOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import type { Access } from '../access/authorization/access.ts';
-import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import type { Acknowledgement, AcknowledgeType } from '../queues/share-partition.ts';
 import type { SharedPartition } from '../queues/share-sessions.ts';
 
@@ -18,7 +18,7 @@ export interface AcknowledgeOutcome extends SharedPartition {
 
 /** Applies the acknowledgements of a request. Resolves when each partition has stored them or has an error. */
 export function acknowledgeAll(
-  share: ShareDelivery,
+  share: Queues,
   from: { readonly access: Access; readonly groupId: string; readonly memberId: string; readonly mayRenew: boolean },
   topics: Topics,
 ): Promise<readonly AcknowledgeOutcome[]> {

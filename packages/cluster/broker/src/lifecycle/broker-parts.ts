@@ -23,7 +23,7 @@ import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationClient } from '../partitions/replication/replication-client.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
 import type { ReplicationServer } from '../partitions/replication/replication-server.ts';
-import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import type { Departures } from '../requests/departures.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { DiskWatch } from '../stalls/disk-watch.ts';
@@ -69,7 +69,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly clientQuotas: ClientQuotaManager;
   readonly coordinators: Coordinators;
   readonly requests: RequestContext;
-  readonly share: ShareDelivery;
+  readonly share: Queues;
   /** What connectors, applications and mirrors report. */
   readonly workReports: BrokerReports;
   readonly audit: AuditLog;

@@ -7,7 +7,6 @@ import {
   brokerDynamicConfig,
   type ClusterImage,
 } from '@moldau/metadata';
-import { declaredPartitions } from '../queues/declared-queues.ts';
 import type { BrokerParts } from './broker-parts.ts';
 
 /** Keeps the data directories in step with the cluster: their features, their age clocks, and the return of offline ones. */
@@ -56,14 +55,11 @@ export class DirectoryUpkeep {
   }
 
   applyRetention(): void {
-    const { directories, replicas, share, requests } = this.#parts;
+    const { directories, share } = this.#parts;
     const dated = directories.online.filter((directory) => this.#setAgeClock(directory));
     for (const directory of dated) directory.applyRetention();
     if (dated.length < directories.online.length) return;
-    const declared = [...declaredPartitions(requests.image())].flatMap(
-      ({ key }) => replicas.get(key.topicId, key.partition) ?? [],
-    );
-    share.storage.applyRetention(new Set(declared));
+    share.storage.applyRetention();
   }
 
   /** Lets the directories use the formats that the level of `metadata.version` allows. */

@@ -108,9 +108,7 @@ export class Listeners {
       ...jobHandlers(services, share),
       ...queueHandlers(services, share, coordinators.shareStates),
       ...this.#parts.workReports.handlers(authorizer),
-      ...replicaHandlers(services, { ...ports, states: coordinators.shareStateClient }, (replica) =>
-        this.#parts.client.copyAnew(replica),
-      ),
+      ...replicaHandlers(services, share, (replica) => this.#parts.client.copyAnew(replica)),
       ...logDirHandlers(this.#parts, authorizer, (name) => upkeep.replace(name)),
     ];
   }

@@ -18,8 +18,7 @@ export function startPeriodicTasks(recurring: Recurring, parts: BrokerParts, upk
     checkLag(parts);
     upkeep.followRequests();
     parts.workReports.tick();
-    parts.requests.deduplication.sweep(parts.ports.clock.wallMs());
-    parts.requests.jobSearch.sweep(parts.ports.clock.nowMs());
+    parts.share.sweepIds();
   });
   recurring.every(parts.config.retentionCheckMs ?? RETENTION_CHECK_MS, () => upkeep.applyRetention());
   recurring.every(REOPEN_MS, () => upkeep.retryOffline());

@@ -13,9 +13,8 @@ import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
 import type { Partition } from '../partitions/partition.ts';
 import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
-import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import type { Durations } from '../requests/durations.ts';
-import type { RequestContext } from '../requests/request-context.ts';
 import type { SchemaValidation } from '../requests/schema-validation.ts';
 import { isAtMinimum, partitionSamples } from './partition-metrics.ts';
 
@@ -30,8 +29,7 @@ export function* brokerSamples(of: {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly storageCoordinator: StorageCoordinator;
-  readonly requests: Pick<RequestContext, 'deduplication' | 'jobSearch'>;
-  readonly share: ShareDelivery;
+  readonly share: Queues;
   readonly series: BrokerSeries;
   readonly outages: number;
   readonly validation: SchemaValidation;
@@ -142,8 +140,6 @@ export function* brokerSamples(of: {
     of.outages,
   );
   yield* of.share.samples();
-  yield* of.requests.deduplication.samples();
-  yield* of.requests.jobSearch.samples();
   yield* of.series.samples();
   yield* of.validation.samples();
   yield* of.audit.samples();

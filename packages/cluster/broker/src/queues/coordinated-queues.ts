@@ -15,9 +15,8 @@ import {
   topicConfig,
 } from '@moldau/metadata';
 import type { QueuePartition } from '@moldau/proto';
-import type { RequestContext } from '../requests/request-context.ts';
+import type { BrokerView } from './broker-view.ts';
 import { declaredPartitions, NO_STATE } from './declared-queues.ts';
-import type { ShareDelivery } from './share-delivery.ts';
 
 // The coordinator of a state knows which queues exist, also those without members. The leader of the partition knows
 // what runs and has the log. So the coordinator passes each state to its leader, which counts.
@@ -38,7 +37,7 @@ interface Queued {
 }
 
 /** A declared queue is counted also before it has a state. */
-type Counted = Omit<Queued, 'state'> & Partial<Queued>;
+export type Counted = Omit<Queued, 'state'> & Partial<Queued>;
 
 /** Returns the partitions of queues whose state this broker has loaded. */
 export function coordinatedQueues(coordinator: ShareStateCoordinator, image: ClusterImage): Queued[] {
@@ -51,11 +50,9 @@ export function coordinatedQueues(coordinator: ShareStateCoordinator, image: Clu
 }
 
 /** Returns the partitions of queues that this broker counts. All brokers together have all of them. */
-export function countedQueues(coordinator: ShareStateCoordinator, requests: RequestContext): Counted[] {
-  const stored = coordinatedQueues(coordinator, requests.image());
-  const declared = [...declaredPartitions(requests.image())].filter(({ key }) =>
-    isCountedHere(coordinator, requests, key),
-  );
+export function countedQueues(coordinator: ShareStateCoordinator, broker: BrokerView): Counted[] {
+  const stored = coordinatedQueues(coordinator, broker.image());
+  const declared = [...declaredPartitions(broker.image())].filter(({ key }) => isCountedHere(coordinator, broker, key));
   if (declared.length === 0) return stored;
   const names = new Set(stored.map(({ key }) => coordinatorKey(key)));
   return [...stored, ...declared.filter(({ key }) => !names.has(coordinatorKey(key)))];
@@ -64,7 +61,7 @@ export function countedQueues(coordinator: ShareStateCoordinator, requests: Requ
 /** Whether this broker coordinates the partition of a queue. Until the topic of the states exists, its leader stands in. */
 export function isCountedHere(
   coordinator: ShareStateCoordinator,
-  { image, nodeId }: RequestContext,
+  { image, nodeId }: BrokerView,
   key: SharePartitionKey,
 ): boolean {
   if (topicByName(image(), SHARE_STATE_TOPIC) !== undefined)
@@ -75,8 +72,7 @@ export function isCountedHere(
 }
 
 export async function withCounts(
-  { clock, logger, image }: RequestContext,
-  share: ShareDelivery,
+  { clock, logger, image, states }: BrokerView,
   queued: readonly Counted[],
   purpose: 'request' | 'sample',
 ): Promise<QueuePartition[]> {
@@ -94,7 +90,7 @@ export async function withCounts(
           : { readMs: Math.max(0, READ_MS_MAX - elapsedMs), sampleMs: undefined };
       let counts: QueuePartition['counts'];
       try {
-        if (elapsedMs < ASK_MS_MAX) counts = await share.states.count(key, state?.value ?? NO_STATE, times);
+        if (elapsedMs < ASK_MS_MAX) counts = await states.count(key, state?.value ?? NO_STATE, times);
       } catch (err) {
         if (!(err instanceof RequestError)) throw err;
         logger.debug('the records of a share group were not counted', { ...described, err });

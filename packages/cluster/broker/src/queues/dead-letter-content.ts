@@ -9,9 +9,7 @@ import {
   readRecords,
   splitBatches,
 } from '@moldau/records';
-import type { Partition } from '../partitions/partition.ts';
-import { readFault } from '../requests/fetch.ts';
-import type { RequestContext } from '../requests/request-context.ts';
+import type { BrokerView, Partition } from './broker-view.ts';
 import { BATCH_BYTES_MAX, type DeadLetter } from './dead-letter.ts';
 
 const DELETED = 'the record was deleted or compacted before it was copied';
@@ -23,7 +21,7 @@ const DELETED = 'the record was deleted or compacted before it was copied';
  * @throws RequestError when the records may be readable later
  */
 export async function withContent(
-  context: CompressionPorts & { readonly requests: RequestContext },
+  broker: BrokerView,
   partition: Partition,
   letters: readonly DeadLetter[],
 ): Promise<DeadLetter[]> {
@@ -38,7 +36,7 @@ export async function withContent(
     if (partition.leader?.reachedEpochStart === true) return missing(Number.POSITIVE_INFINITY);
     throw new RequestError('OFFSET_NOT_AVAILABLE', 'the new leader does not know the high watermark yet');
   }
-  const read = await readFrom(context.requests, partition, { first: first.offset, end: highWatermark });
+  const read = await readFrom(broker, partition, { first: first.offset, end: highWatermark });
   if (typeof read === 'string') return [{ ...first, content: read }];
   if (read.bytes === 0) return missing(highWatermark);
   const filled: DeadLetter[] = [];
@@ -48,7 +46,7 @@ export async function withContent(
       if (plainBytes >= BATCH_BYTES_MAX) return filled;
       const end = batchEndOffset(header);
       if ((letters[filled.length]?.offset ?? end) >= end) continue;
-      const { bytes, contentAt } = await contentOf(context, part.subarray(position), header);
+      const { bytes, contentAt } = await contentOf(broker, part.subarray(position), header);
       plainBytes += bytes;
       for (const letter of letters.slice(filled.length).filter(({ offset }) => offset < end)) {
         filled.push({ ...letter, content: letter.offset < header.baseOffset ? DELETED : contentAt(letter.offset) });
@@ -60,15 +58,15 @@ export async function withContent(
 
 /** Returns a text when the records can never be read. @throws RequestError */
 async function readFrom(
-  requests: RequestContext,
+  broker: BrokerView,
   partition: Partition,
   { first, end }: { readonly first: Offset; readonly end: Offset },
 ): Promise<ReadResult | string> {
   try {
     const limits = { maxBytes: BATCH_BYTES_MAX, end, minOneBatch: true };
-    return await partition.history.readRemaining(requests, first, limits);
+    return await broker.reads.readRemaining(partition, first, limits);
   } catch (error) {
-    const { code, message } = readFault(requests, partition, error);
+    const { code, message } = broker.reads.fault(partition, error);
     if (code === 'CORRUPT_MESSAGE') return 'the only copy of the record is damaged';
     throw new RequestError(code, message);
   }

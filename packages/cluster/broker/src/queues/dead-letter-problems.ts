@@ -1,7 +1,6 @@
 import type { NodeId } from '@moldau/base';
 import { ClusterProblem } from '@moldau/proto';
-import type { Partition } from '../partitions/partition.ts';
-import type { LedSharePartition } from './led-share-partition.ts';
+import type { Partition } from './broker-view.ts';
 
 /** A failover of the dead-letter topic takes less time, and is no problem. */
 const WAIT_MS_MIN = 10_000;
@@ -13,7 +12,7 @@ const PROBLEMS_MAX = 100;
  * dead-letter topic, because the reader may not be allowed to see them.
  */
 export function deadLetterProblems(
-  led: Iterable<LedSharePartition>,
+  led: Iterable<{ readonly partition: Partition; readonly deadLettersFailSinceMs: number | undefined }>,
   { nodeId, wallMs }: { readonly nodeId: NodeId; readonly wallMs: number },
 ): ClusterProblem[] {
   const problems = new Map<Partition, ClusterProblem>();

@@ -6,6 +6,7 @@ import {
   NO_LEADER,
   type Offset,
   type PartitionId,
+  type RecentlyUsed,
   RequestError,
   sleep,
   type TopicId,
@@ -20,11 +21,9 @@ import {
 } from '@moldau/metadata';
 import { ApiService, ControllerService, CreateTopicsRequest, NewTopic, ProduceItem } from '@moldau/proto';
 import { type BatchProducer, cutError, sequenceAfter } from '@moldau/records';
-import { changeMetadata } from '../controller-link/controller-requests.ts';
-import type { Partition } from '../partitions/partition.ts';
+import type { BrokerView, Partition } from './broker-view.ts';
 import { type DeadLetter, type LetterBatch, letterBatch, reduceLetters } from './dead-letter.ts';
 import { withContent } from './dead-letter-content.ts';
-import type { ShareContext } from './share-context.ts';
 import type { DeadRecord } from './share-partition.ts';
 
 // Writes the dead letters of one share partition, as an idempotent producer with one batch under way. A batch whose fate
@@ -42,6 +41,14 @@ const EXPLAINED_MAX = 100;
 /** Errors that the content of a letter causes. Other letters, or the same one without its content, may succeed. */
 const CONTENT_ERRORS: ReadonlySet<ErrorCode> = new Set(['MESSAGE_TOO_LARGE', 'INVALID_RECORD']);
 
+/** What the dead letters of all share partitions of a broker have in common. */
+export interface DeadLetterContext {
+  readonly broker: BrokerView;
+  readonly counters: Record<'deadLetters' | 'deadLettersWithoutContent' | 'deadLettersFailed', number>;
+  /** The errors that workers have reported for records that wait for their dead letters. */
+  readonly letterErrors: RecentlyUsed<string, string>;
+}
+
 /** The producer of one partition of a dead-letter topic. */
 interface Sender {
   readonly topicId: TopicId;
@@ -52,7 +59,7 @@ interface Sender {
 }
 
 export class DeadLetters {
-  readonly #context: ShareContext;
+  readonly #context: DeadLetterContext;
   readonly #groupId: string;
   readonly #source: Partition;
   readonly #backoff: Backoff;
@@ -60,11 +67,11 @@ export class DeadLetters {
   #reportedMs = Number.NEGATIVE_INFINITY;
   #failsSinceMs: number | undefined;
 
-  constructor(context: ShareContext, groupId: string, source: Partition) {
+  constructor(context: DeadLetterContext, groupId: string, source: Partition) {
     this.#context = context;
     this.#groupId = groupId;
     this.#source = source;
-    this.#backoff = new Backoff(context.random, RETRY_MS);
+    this.#backoff = new Backoff(context.broker.random, RETRY_MS);
   }
 
   /** Unix time since which every attempt has failed; undefined after a success. */
@@ -89,12 +96,12 @@ export class DeadLetters {
    * failure it returns none, when it is time for the next attempt.
    */
   async copy(records: readonly DeadRecord[], config: ShareGroupConfig): Promise<readonly Offset[]> {
-    const { requests, counters, timers } = this.#context;
+    const { broker, counters } = this.#context;
     const { topic, partition } = this.#source;
     const { deadLetterTopic } = config;
     const fields = { groupId: this.#groupId, topic, partition, deadLetterTopic, offset: records[0]?.offset };
     if (deadLetterTopic === '') {
-      requests.logger.warn('records are given up without dead letters, because the group names no topic', {
+      broker.logger.warn('records are given up without dead letters, because the group names no topic', {
         ...fields,
         records: records.length,
       });
@@ -112,43 +119,43 @@ export class DeadLetters {
       counters.deadLettersWithoutContent += bare.length;
       if (bare[0] !== undefined) {
         const first = { offset: bare[0].offset, reason: String(bare[0].content) };
-        requests.logger.warn('dead letters lack their content', { ...fields, ...first, records: bare.length });
+        broker.logger.warn('dead letters lack their content', { ...fields, ...first, records: bare.length });
       }
       return letters.map(({ offset }) => offset);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
-      this.#failsSinceMs ??= requests.clock.wallMs();
-      if (requests.clock.nowMs() - this.#reportedMs >= REPORT_EVERY_MS) {
-        this.#reportedMs = requests.clock.nowMs();
-        requests.logger.warn('dead letters cannot be written now, and wait', { ...fields, reason: error.message });
+      this.#failsSinceMs ??= broker.clock.wallMs();
+      if (broker.clock.nowMs() - this.#reportedMs >= REPORT_EVERY_MS) {
+        this.#reportedMs = broker.clock.nowMs();
+        broker.logger.warn('dead letters cannot be written now, and wait', { ...fields, reason: error.message });
       }
-      await sleep(timers, this.#backoff.next());
+      await sleep(broker.timers, this.#backoff.next());
       return [];
     }
   }
 
   /** Returns the letters that it has written. @throws RequestError */
   async #attempt(records: readonly DeadRecord[], config: ShareGroupConfig): Promise<readonly DeadLetter[]> {
-    const { requests } = this.#context;
+    const { broker } = this.#context;
     const topic = await this.#topic(config.deadLetterTopic);
     const sender = await this.#senderFor(topic);
     if (sender.unconfirmed !== undefined) return await this.#send(sender, sender.unconfirmed);
     let letters: readonly DeadLetter[] = records.map((record) => {
       return { ...record, content: undefined, error: this.#context.letterErrors.get(this.#errorKey(record.offset)) };
     });
-    if (config.copiesDeadLetters) letters = await withContent(this.#context, this.#source, letters);
+    if (config.copiesDeadLetters) letters = await withContent(broker, this.#source, letters);
     const { deliveriesMax } = config;
     const { topic: name, partition } = this.#source;
-    const { maxMessageBytes, isCompacted } = topicConfig(requests.image(), topic.name);
+    const { maxMessageBytes, isCompacted } = topicConfig(broker.image(), topic.name);
     const of = {
       origin: { groupId: this.#groupId, topic: name, partition, deliveriesMax },
       producer: sender.producer,
-      wallMs: requests.clock.wallMs(),
+      wallMs: broker.clock.wallMs(),
       bytesMax: maxMessageBytes,
       needsKeys: isCompacted,
     };
     for (;;) {
-      const batch = await letterBatch({ ...this.#context, checksum: requests.checksum }, letters, of);
+      const batch = await letterBatch(broker, letters, of);
       try {
         // It may also be too large for a message between brokers, whose failure would not say why.
         if (batch.records.length > of.bytesMax) {
@@ -167,8 +174,8 @@ export class DeadLetters {
 
   /** @throws RequestError */
   async #topic(name: string): Promise<TopicImage> {
-    const { requests, controllers } = this.#context;
-    const image = requests.image();
+    const { broker } = this.#context;
+    const image = broker.image();
     const topic = topicByName(image, name);
     const problem = deadLetterTopicProblem(image, name, topic !== undefined);
     if (problem !== undefined) {
@@ -184,8 +191,8 @@ export class DeadLetters {
     const configs = new Map([['errors.deadletterqueue.group.enable', 'true']]);
     const topics = [NewTopic.create({ name, partitions: -1, replicationFactor: -1, configs })];
     const request = CreateTopicsRequest.create({ topics });
-    const response = await changeMetadata(controllers, ControllerService.createTopics, request);
-    const created = topicByName(requests.image(), name);
+    const response = await broker.changeMetadata(ControllerService.createTopics, request);
+    const created = topicByName(broker.image(), name);
     if (created !== undefined) return created;
     const why = response.topics[0]?.outcome?.message ?? '';
     throw new RequestError('LEADER_NOT_AVAILABLE', `topic ${name} is not created yet. ${why}`);
@@ -198,7 +205,7 @@ export class DeadLetters {
     // When the topic gets more partitions, a batch in doubt must still go where it went.
     if (sender?.topicId === topicId && (sender.partition === partition || sender.unconfirmed !== undefined))
       return sender;
-    const producer = { producerId: await this.#context.newProducerId(), producerEpoch: 0, baseSequence: 0 };
+    const producer = { producerId: await this.#context.broker.newProducerId(), producerEpoch: 0, baseSequence: 0 };
     this.#sender = { topicId, partition, producer, unconfirmed: undefined };
     return this.#sender;
   }
@@ -222,8 +229,8 @@ export class DeadLetters {
 
   /** Resolves when the batch is replicated. @throws RequestError */
   #write({ topicId, partition }: Sender, records: Uint8Array): Promise<void> {
-    const { requests, channels, timers } = this.#context;
-    const leader = channels.to(requests.image().topics.get(topicId)?.partitions[partition]?.leader ?? NO_LEADER);
+    const { image, channels, timers } = this.#context.broker;
+    const leader = channels.to(image().topics.get(topicId)?.partitions[partition]?.leader ?? NO_LEADER);
     if (leader === undefined) throw new RequestError('LEADER_NOT_AVAILABLE', 'the dead-letter topic has no leader now');
     return new Promise((resolve, reject) => {
       const end = (error?: RequestError): void => {

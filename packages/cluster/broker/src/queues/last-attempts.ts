@@ -1,4 +1,4 @@
-import type { TurnTask } from '../turn.ts';
+import type { TurnTask } from './broker-view.ts';
 import type { Holding } from './member-holdings.ts';
 import type { ShareContext } from './share-context.ts';
 
@@ -68,7 +68,7 @@ export class LastAttempts {
 
   /** Makes, moves or withdraws the offer. Must be called before deliveries, and periodically. */
   review(isDue: boolean, waiting: ReadonlyMap<Candidate, unknown>, lockMs: number): void {
-    const nowMs = this.#context.requests.clock.nowMs();
+    const nowMs = this.#context.broker.clock.nowMs();
     const before = this.#offer;
     if (before !== undefined) {
       const { to, holding, drainMs, endMs } = before;
@@ -113,7 +113,7 @@ export class LastAttempts {
     holding.locks += count;
     if (holding.locks > 0) return;
     holding.isAlone = false;
-    holding.wake(this.#context.requests.turn);
+    holding.wake(this.#context.broker.turn);
   }
 
   /** The partition delivers no more, and its locks are void. */
@@ -140,7 +140,7 @@ export class LastAttempts {
     this.#offer = undefined;
     offer.holding.isDraining = false;
     offer.to.offers?.withdrawn();
-    offer.holding.wake(this.#context.requests.turn);
+    offer.holding.wake(this.#context.broker.turn);
   }
 
   #holding(memberId: string): Holding {

@@ -13,12 +13,7 @@ import type { SharePartitionKey } from '@moldau/coordinators';
 import { closedGroups, closesGroup, type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { ShareEpochStart } from '@moldau/proto';
 import { batchEndOffset } from '@moldau/records';
-import { HistoryUnavailable } from '../partitions/history.ts';
-import type { Partition, PartitionReader } from '../partitions/partition.ts';
-import type { PartitionLeader } from '../partitions/partition-leader.ts';
-import { readFault } from '../requests/fetch.ts';
-import { recordByTime } from '../requests/record-by-time.ts';
-import type { TurnTask } from '../turn.ts';
+import type { Partition, PartitionLeader, PartitionReader, TurnTask } from './broker-view.ts';
 import { DeadLetters } from './dead-letters.ts';
 import { alterJob, type JobOutcome } from './job-actions.ts';
 import { type Candidate, LastAttempts } from './last-attempts.ts';
@@ -182,7 +177,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     });
     this.#lastAttempts = new LastAttempts(context, key.groupId, this);
     partition.addConsumer(this);
-    this.#open().catch(context.requests.stopProcess);
+    this.#open().catch(context.broker.stopProcess);
   }
 
   get hasEnded(): boolean {
@@ -206,7 +201,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   /** Configs of the group. */
   get config(): ShareGroupConfig {
-    const image = this.#context.requests.image();
+    const image = this.#context.broker.image();
     if (this.#config?.of !== image.configs) {
       this.#config = { of: image.configs, value: shareGroupConfig(image, this.key.groupId) };
     }
@@ -272,7 +267,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   /** Whether members get no more records: the queue is paused, waits for its previous leader, or moves to another cluster. */
   get #isClosed(): boolean {
     if (this.config.isPaused || this.#awaitsPredecessor) return true;
-    return closesGroup(closedGroups(this.#context.requests.image(), this.partition.topic, 'queues'), this.key.groupId);
+    return closesGroup(closedGroups(this.#context.broker.image(), this.partition.topic, 'queues'), this.key.groupId);
   }
 
   /** Resolves when the start offset is stored, or with the reason why it is not yet. */
@@ -318,7 +313,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (result.error !== undefined) return Promise.resolve(result.error);
     const [failed] = acknowledgements;
     if (error !== '' && failed !== undefined && this.#state.isDead(failed.first)) this.#letters.explain(failed, error);
-    this.#context.requests.turn.send(this);
+    this.#context.broker.turn.send(this);
     if (result.change === 0) return Promise.resolve(undefined);
     for (const { type, first, end } of acknowledgements)
       if (type === 'accept') this.#context.counters.done.add(this.key.topicId, this.key.groupId, end - first);
@@ -343,7 +338,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const outcome = await this.#alterTurns.run(this, () => this.#readAndAlter(offset, action));
       // Also without a change: the outcome may rest on one that is not stored, and this leader may be deposed.
       const stored = this.#awaitStored(this.#currentState().touch(), 0);
-      this.#context.requests.turn.send(this);
+      this.#context.broker.turn.send(this);
       const error = await stored;
       if (error !== undefined) throw new RequestError(error, 'the change of the job may not be stored; try again');
       return outcome;
@@ -379,7 +374,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   /** Makes the records of a member that has left available for others. */
   releaseAll(memberId: string): void {
     this.#state?.releaseAll(memberId);
-    this.#context.requests.turn.send(this);
+    this.#context.broker.turn.send(this);
   }
 
   /** Must be called about ten times a second. @param stalledMs time since the last call in which this broker served nobody */
@@ -399,7 +394,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     }
     this.#state.rules = this.#rules;
     if (stalledMs > 0 && this.#state.locks > 0) this.#state.extendLocks(stalledMs);
-    if (this.#state.tick(now) || (this.#wasClosed && !this.#isClosed)) this.#context.requests.turn.send(this);
+    if (this.#state.tick(now) || (this.#wasClosed && !this.#isClosed)) this.#context.broker.turn.send(this);
     this.#lastAttempts.review(this.lastAttempt !== undefined, this.#queue, this.#offerMs);
     const unread = this.partition.highWatermark - this.#state.endOffset;
     this.#noteMemory();
@@ -412,7 +407,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     const wasStopped = this.#wasStopped;
     this.#context.delayMemory.set(this, this.#hasEnded ? 0 : (this.#state?.delayBytes ?? 0));
     this.#wasStopped = this.#context.delayMemory.stops(this);
-    if (wasStopped && !this.#wasStopped) this.#context.requests.turn.send(this);
+    if (wasStopped && !this.#wasStopped) this.#context.broker.turn.send(this);
   }
 
   #warn(): void {
@@ -424,7 +419,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   moved(): void {
     this.#state?.logStartsAt(this.partition.history.startOffset ?? 0);
-    if (this.#queue.size > 0) this.#context.requests.turn.send(this);
+    if (this.#queue.size > 0) this.#context.broker.turn.send(this);
   }
 
   leadershipEnded(): void {
@@ -449,12 +444,12 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   runTurn(): void {
     this.#serve();
     if (this.#hasEnded) return;
-    if (!this.#isWriting) this.#write().catch(this.#context.requests.stopProcess);
-    if (!this.#isBurying) this.#writeDeadLetters().catch(this.#context.requests.stopProcess);
+    if (!this.#isWriting) this.#write().catch(this.#context.broker.stopProcess);
+    if (!this.#isBurying) this.#writeDeadLetters().catch(this.#context.broker.stopProcess);
   }
 
   #now(): ShareNow {
-    const { clock } = this.#context.requests;
+    const { clock } = this.#context.broker;
     return { ms: clock.nowMs(), wallMs: clock.wallMs() };
   }
 
@@ -519,7 +514,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       }
       this.#deliverBatches(read);
       // The next request continues in another turn, so that other work is not held up.
-      if (this.#queue.size > 0) this.#context.requests.turn.send(this);
+      if (this.#queue.size > 0) this.#context.broker.turn.send(this);
       return;
     }
   }
@@ -554,7 +549,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#isRenewing) return;
     this.#isRenewing = true;
     state.touch();
-    this.#context.requests.turn.send(this);
+    this.#context.broker.turn.send(this);
   }
 
   /** Renews the lease, after the coordinator has accepted a request that was sent at `sentMs`. */
@@ -575,20 +570,20 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#hasEnded) ready.read.release();
     else this.#deliverBatches(ready);
     this.#passOver();
-    this.#context.requests.turn.send(this);
+    this.#context.broker.turn.send(this);
   }
 
   #readFailed(error: unknown): void {
     this.#isReading = false;
-    if (error instanceof HistoryUnavailable) {
+    if (this.#context.broker.reads.isBucketUnavailable(error)) {
       this.partition.holdConsumers();
       this.#passOver();
       return;
     }
-    const { kind: _kind, ...reason } = readFault(this.#context.requests, this.partition, error);
+    const { code, message } = this.#context.broker.reads.fault(this.partition, error);
     const queue = [...this.#queue.keys()];
     this.#queue.clear();
-    for (const request of queue) request.failed(reason);
+    for (const request of queue) request.failed({ code, message });
   }
 
   /** Acquires the records for the first request that still wants some. */
@@ -635,8 +630,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   // The state.
 
   async #open(): Promise<void> {
-    const backoff = new Backoff(this.#context.random, RETRY_MS);
-    const { states } = this.#context;
+    const backoff = new Backoff(this.#context.broker.random, RETRY_MS);
+    const { states } = this.#context.broker;
     const { leaderEpoch } = this.#leader;
     while (!this.#hasEnded) {
       try {
@@ -663,12 +658,12 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         this.#deleted = this.#state.totals.deleted;
         this.#state.logStartsAt(this.partition.history.startOffset ?? 0);
         this.#endOpening(undefined);
-        this.#context.requests.turn.send(this);
+        this.#context.broker.turn.send(this);
         return;
       } catch (error) {
         this.#failed(error);
       }
-      await sleep(this.#context.timers, backoff.next());
+      await sleep(this.#context.broker.timers, backoff.next());
     }
   }
 
@@ -692,27 +687,27 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (offsetReset === 'earliest' || isDeclared) return history.knownStart();
     if (offsetReset === 'latest') return Math.min(this.#firstEnd, highWatermark);
     const sinceMs = Math.max(0, this.#now().wallMs - offsetReset.agoMs);
-    const found = await recordByTime(this.#context.requests, this.partition, sinceMs);
+    const found = await this.#context.broker.reads.recordByTime(this.partition, sinceMs);
     return Math.min(found?.offset ?? highWatermark, highWatermark);
   }
 
   async #write(): Promise<void> {
-    const backoff = new Backoff(this.#context.random, RETRY_MS);
+    const backoff = new Backoff(this.#context.broker.random, RETRY_MS);
     this.#isWriting = true;
     for (let changes = this.#state?.changes(); changes !== undefined; changes = this.#state?.changes()) {
       if (this.#hasEnded) break;
       try {
         const sentMs = this.#now().ms;
-        await this.#context.states.write(this.key, this.#nextWriter(), changes);
+        await this.#context.broker.states.write(this.key, this.#nextWriter(), changes);
         this.#state?.stored(changes);
         // The next records of their keys are free now.
-        if (this.config.isOrderedByKey) this.#context.requests.turn.send(this);
+        if (this.config.isOrderedByKey) this.#context.broker.turn.send(this);
         backoff.reset();
         this.#answer();
         this.#leaseRenewed(sentMs);
       } catch (error) {
         this.#failed(error);
-        await sleep(this.#context.timers, backoff.next());
+        await sleep(this.#context.broker.timers, backoff.next());
       }
     }
     this.#isWriting = false;
@@ -730,13 +725,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const dead = state.deadLetters(DEAD_LETTERS_MAX);
       if (dead.length === 0) break;
       const confirmed = this.#awaitStored(state.touch(), 0);
-      this.#context.requests.turn.send(this);
+      this.#context.broker.turn.send(this);
       if ((await confirmed) !== undefined || this.#hasEnded) {
-        await sleep(this.#context.timers, RETRY_MS.msMax);
+        await sleep(this.#context.broker.timers, RETRY_MS.msMax);
         continue;
       }
       state.archived(await this.#letters.copy(dead, this.config));
-      this.#context.requests.turn.send(this);
+      this.#context.broker.turn.send(this);
     }
     this.#isBurying = false;
   }
@@ -767,7 +762,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (!(error instanceof RequestError)) throw error;
     const { code, message } = error;
     const { groupId, topicId, partition } = this.key;
-    this.#context.requests.logger.debug('state of a share group is not available', {
+    this.#context.broker.logger.debug('state of a share group is not available', {
       groupId,
       topicId,
       partition,

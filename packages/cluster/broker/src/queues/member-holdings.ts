@@ -1,5 +1,5 @@
 import { getOrCreate } from '@moldau/base';
-import type { Turn, TurnTask } from '../turn.ts';
+import type { Turn, TurnTask } from './broker-view.ts';
 
 /** What a member of a share group holds on this broker, over all partitions. */
 export class Holding {

@@ -2,14 +2,9 @@ import { type Offset, RequestError, yieldToIo } from '@moldau/base';
 import { isAborted, type ReadResult } from '@moldau/log';
 import type { QueueCounts } from '@moldau/proto';
 import { splitBatches } from '@moldau/records';
-import { HistoryUnavailable } from '../partitions/history.ts';
-import type { Partition } from '../partitions/partition.ts';
-import { withBucketDeadline } from '../requests/bucket-deadline.ts';
-import { readableEnd, readFault } from '../requests/fetch.ts';
-import { nextRecordTime } from '../requests/record-times.ts';
+import type { BrokerView, Partition } from './broker-view.ts';
 import type { CountMemory } from './count-memory.ts';
 import { QueueTally } from './queue-tally.ts';
-import type { ShareContext } from './share-context.ts';
 import type { SharePartition, UncountedRecords } from './share-partition.ts';
 import { readBatch } from './share-readings.ts';
 import { countBelow } from './waiting-records.ts';
@@ -39,14 +34,13 @@ interface CountedPartition extends ViewedPartition {
  *
  * @throws RequestError
  */
-export async function queueCounts(context: ShareContext, of: CountedPartition, readMs: number): Promise<QueueCounts> {
-  const { requests } = context;
-  const { clock } = requests;
+export async function queueCounts(broker: BrokerView, of: CountedPartition, readMs: number): Promise<QueueCounts> {
+  const { clock } = broker;
   const { partition, state, members, memory } = of;
   const deadlineMs = clock.nowMs() + readMs;
   const isDeclared = partition.config.queueGroups.some((group) => group === of.group);
   const tally = new QueueTally(clock.wallMs(), isDeclared ? -1 : partition.config.retentionMs);
-  const logEnd = readableEnd(partition, of.isCommittedOnly);
+  const logEnd = broker.reads.readableEnd(partition, of.isCommittedOnly);
   const tail: UncountedRecords = { first: state.endOffset, end: logEnd, dueMsMin: 0, count: logEnd - state.endOffset };
   const { locks: running, totals, rules } = state;
   let unread = 0;
@@ -65,10 +59,10 @@ export async function queueCounts(context: ShareContext, of: CountedPartition, r
       if (from >= end || clock.nowMs() >= deadlineMs || memory?.isFull) break;
       // The samples of the series are not worth downloads.
       if (memory !== undefined && partition.history.isEvicted(from)) break;
-      const read = await readFrom(context, of, { from, deadlineMs });
+      const read = await readFrom(broker, of, { from, deadlineMs });
       if (read === undefined) break;
-      from = await countRead(context, { read, memory: known, group: of.group }, { ...range, first: from, end }, tally);
-      await yieldToIo(context.timers);
+      from = await countRead(broker, { read, memory: known, group: of.group }, { ...range, first: from, end }, tally);
+      await yieldToIo(broker.timers);
     }
     if (from >= end) continue;
     const left = Math.max(0, Math.min(end - from, range.count - (tally.waiting + tally.delayed - countBefore)));
@@ -83,7 +77,7 @@ export async function queueCounts(context: ShareContext, of: CountedPartition, r
   for (const { offset, dueMs } of tally.oldest) {
     const { topicId, partition: number } = partition;
     const timeMs =
-      memory?.times.get(offset) ?? (await nextRecordTime(requests, { topicId, partition: number, offset }));
+      memory?.times.get(offset) ?? (await broker.reads.nextRecordTime({ topicId, partition: number, offset }));
     times.set(offset, timeMs);
     // A record whose time lies before its sending has not waited since then.
     const sinceMs = Math.max(dueMs, timeMs);
@@ -108,27 +102,27 @@ export async function queueCounts(context: ShareContext, of: CountedPartition, r
 
 /** Returns undefined if the bucket does not answer in time. @throws RequestError */
 export async function readFrom(
-  { requests }: ShareContext,
+  broker: BrokerView,
   { partition, isCommittedOnly }: ViewedPartition,
   { from, deadlineMs }: { readonly from: Offset; readonly deadlineMs: number },
 ): Promise<ReadResult | undefined> {
   // The read may end behind the range, because it has whole batches.
-  const end = readableEnd(partition, isCommittedOnly);
+  const end = broker.reads.readableEnd(partition, isCommittedOnly);
   const limits = { maxBytes: READ_BYTES, end, minOneBatch: true, withAborted: isCommittedOnly };
   try {
-    return await withBucketDeadline(requests, partition, deadlineMs, () =>
-      partition.history.readRemaining(requests, from, limits),
+    return await broker.reads.withBucketDeadline(partition, deadlineMs, () =>
+      broker.reads.readRemaining(partition, from, limits),
     );
   } catch (error) {
-    const { code, message } = readFault(requests, partition, error);
-    if (error instanceof HistoryUnavailable || code === 'REQUEST_TIMED_OUT') return undefined;
+    const { code, message } = broker.reads.fault(partition, error);
+    if (broker.reads.isBucketUnavailable(error) || code === 'REQUEST_TIMED_OUT') return undefined;
     throw new RequestError(code, message, { cause: error });
   }
 }
 
 /** Adds the records of one read to the tally. Returns the offset of the next read. */
 async function countRead(
-  context: ShareContext,
+  broker: BrokerView,
   { read, memory, group }: Pick<CountedPartition, 'memory' | 'group'> & { readonly read: ReadResult },
   range: UncountedRecords,
   tally: QueueTally,
@@ -143,7 +137,7 @@ async function countRead(
       let from = Math.max(batch.header.baseOffset, range.first);
       if (from >= range.end || isAborted(batch.header, read.aborted ?? [])) continue;
       remember(from, 'absent');
-      for (const { end: until, due } of await readBatch(context, part, batch, { group })) {
+      for (const { end: until, due } of await readBatch(broker, part, batch, { group })) {
         const { listed } = range;
         const end = Math.min(until, range.end);
         const count = listed === undefined ? end - from : countBelow(listed, end) - countBelow(listed, from);

@@ -2,7 +2,7 @@ import { gauge, getOrCreate, type MetricSample } from '@moldau/base';
 import type { ShareStateCoordinator } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
 import type { QueuePartition } from '@moldau/proto';
-import type { RequestContext } from '../requests/request-context.ts';
+import type { BrokerView } from './broker-view.ts';
 import { isCountedHere } from './coordinated-queues.ts';
 
 /**
@@ -12,15 +12,15 @@ import { isCountedHere } from './coordinated-queues.ts';
  */
 export function* queueGauges(
   coordinator: ShareStateCoordinator,
-  requests: RequestContext,
+  broker: BrokerView,
   sampled: readonly QueuePartition[],
 ): Iterable<MetricSample> {
   const queues = new Map<string, { readonly labels: MetricSample['labels']; readonly partitions: QueuePartition[] }>();
   for (const each of sampled) {
     const { groupId, topic, partition } = each;
-    const topicId = topicByName(requests.image(), topic)?.topicId;
+    const topicId = topicByName(broker.image(), topic)?.topicId;
     // Since the sample, another broker may have become the coordinator. A sum must not have the partition twice.
-    if (topicId === undefined || !isCountedHere(coordinator, requests, { groupId, topicId, partition })) continue;
+    if (topicId === undefined || !isCountedHere(coordinator, broker, { groupId, topicId, partition })) continue;
     getOrCreate(queues, topicId + groupId, () => ({
       labels: { queue: groupId, topic },
       partitions: [],

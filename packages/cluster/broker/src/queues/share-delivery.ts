@@ -1,8 +1,8 @@
 import {
   type Denial,
+  type ErrorCode,
   type MetricSample,
   type Offset,
-  type Ports,
   RecentlyUsed,
   RequestError,
   requiredLevel,
@@ -14,6 +14,7 @@ import {
   type SharePartitionKey,
   type ShareSettings,
   type ShareStateClient,
+  type ShareStateCoordinator,
   type StoredRecords,
 } from '@moldau/coordinators';
 import {
@@ -24,24 +25,29 @@ import {
   shareGroupConfig,
 } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
-import type { ActiveGroup, ClusterProblem, QueueCounts } from '@moldau/proto';
-import type { Access } from '../access/authorization/access.ts';
-import { type LedPartition, ledPartition, notLedHere } from '../requests/leadership.ts';
+import type { ActiveGroup, ClusterProblem, QueueCounts, QueuePartition } from '@moldau/proto';
+import type { Access, BrokerView, LedPartition } from './broker-view.ts';
+import { type Counted, countedQueues, withCounts } from './coordinated-queues.ts';
 import { CountMemories } from './count-memory.ts';
 import { deadLetterProblems } from './dead-letter-problems.ts';
 import { NO_STATE } from './declared-queues.ts';
 import { DelayMemory } from './delay-memory.ts';
 import { fullQueueProblems } from './full-queue-problems.ts';
+import { JobDeduplication } from './ids/job-deduplication.ts';
+import { JobSearch } from './ids/job-search.ts';
 import type { JobOutcome } from './job-actions.ts';
 import { checkNotMirrored, storedQueue } from './jobs/job-checks.ts';
 import { JobList, type JobPage, type JobQuery } from './jobs/job-list.ts';
 import { LedSharePartition, type ShareStart } from './led-share-partition.ts';
 import { MemberHoldings } from './member-holdings.ts';
 import { queueCounts, type ViewedPartition } from './queue-counts.ts';
+import { queueGauges } from './queue-gauges.ts';
 import { RateLimits } from './rate/rate-limits.ts';
-import type { QueueStorage } from './retention/queue-storage.ts';
+import { QueueStorage } from './retention/queue-storage.ts';
+import { releaseQueue } from './retention/release-queue.ts';
 import { addressedGroup, type ShareContext, shareRules } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
+import { shareDenial } from './share-denial.ts';
 import { shareSamples } from './share-metrics.ts';
 import { type JobAction, SharePartition } from './share-partition.ts';
 import { ShareSessions } from './share-sessions.ts';
@@ -49,48 +55,37 @@ import { ShareSessions } from './share-sessions.ts';
 /** Errors of workers that are kept until their dead letters are written. Above it the oldest letters get none. */
 const LETTER_ERRORS_MAX = 20_000;
 
-/** Why records of a partition cannot be delivered here. */
-export type ShareRejection = Denial;
-
-/** Decides whether a member may take or acknowledge records. It is asked again before each delivery. */
-export function shareDenial(access: Access, { groupId, topicId }: SharePartitionKey): Denial | undefined {
-  return access.rejection('joinGroup', groupId) ?? access.topicIdRejection('consume', topicId);
-}
-
-/** Delivers records of the partitions that this broker leads to the members of share groups. */
-export class ShareDelivery {
+/** The queues and other share groups of one broker. It creates all parts of this package, and the broker calls them through it. */
+export class Queues {
   readonly sessions: ShareSessions;
   readonly states: ShareStateClient;
   readonly rates: RateLimits;
+  readonly storage: QueueStorage;
+  readonly deduplication: JobDeduplication;
+  readonly search: JobSearch;
+  readonly #broker: BrokerView;
+  readonly #coordinator: ShareStateCoordinator;
   readonly #context: ShareContext;
   readonly #settings: ShareSettings;
   readonly #counters = new ShareCounters();
   readonly #led = new Map<string, LedSharePartition>();
   readonly #memories = new CountMemories();
 
-  constructor(
-    ports: Pick<Ports, 'compression' | 'timers' | 'random'>,
-    of: Omit<ShareContext, keyof Ports | 'counters' | 'holdings' | 'delayMemory' | 'letterErrors' | 'rates'> & {
-      readonly settings: ShareSettings;
-    },
-  ) {
-    const { compression, timers, random } = ports;
-    const { settings, ...parts } = of;
-    this.states = parts.states;
+  constructor(broker: BrokerView, coordinator: ShareStateCoordinator, settings: ShareSettings) {
+    this.#broker = broker;
+    this.#coordinator = coordinator;
     this.#settings = settings;
-    this.rates = new RateLimits(parts.requests, parts.channels);
-    const letterErrors = new RecentlyUsed<string, string>({ entriesMax: LETTER_ERRORS_MAX });
-    const holdings = new MemberHoldings();
-    const delayMemory = new DelayMemory(settings.delayedBytesMax);
+    this.states = broker.states;
+    this.rates = new RateLimits(broker);
+    this.storage = new QueueStorage(broker, settings.delayedBytesMax);
+    this.deduplication = new JobDeduplication(broker, settings.idBytesMax);
+    this.search = new JobSearch(broker, settings.idBytesMax / 4);
     this.#context = {
-      compression,
-      timers,
-      random,
-      ...parts,
+      broker,
       counters: this.#counters,
-      holdings,
-      delayMemory,
-      letterErrors,
+      holdings: new MemberHoldings(),
+      delayMemory: new DelayMemory(settings.delayedBytesMax),
+      letterErrors: new RecentlyUsed({ entriesMax: LETTER_ERRORS_MAX }),
       rates: this.rates,
     };
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
@@ -98,11 +93,7 @@ export class ShareDelivery {
 
   /** Whether the cluster has share groups, or this broker does not know it yet. */
   get isEnabled(): boolean {
-    return !isLevelTooLow(this.#context.requests.image(), allowsShareGroups);
-  }
-
-  get storage(): QueueStorage {
-    return this.#context.storage;
+    return !isLevelTooLow(this.#broker.image(), allowsShareGroups);
   }
 
   get done(): CountsByName {
@@ -111,11 +102,11 @@ export class ShareDelivery {
 
   /** Returns the configs of a group. */
   configOf(groupId: string): ShareGroupConfig {
-    return shareGroupConfig(this.#context.requests.image(), groupId);
+    return shareGroupConfig(this.#broker.image(), groupId);
   }
 
   /** Returns the share partition for a member that wants records or acknowledges some. */
-  lead(key: SharePartitionKey, memberId: string, access: Access): LedSharePartition | ShareRejection {
+  lead(key: SharePartitionKey, memberId: string, access: Access): LedSharePartition | Denial {
     const led = this.#open(key, access, undefined);
     if (!('code' in led)) led.members.add(memberId);
     return led;
@@ -126,12 +117,12 @@ export class ShareDelivery {
     key: SharePartitionKey,
     access: Access,
     start: ShareStart,
-  ): Promise<ShareRejection | Pick<LedSharePartition, 'skippedOffsets'>> {
+  ): Promise<Denial | Pick<LedSharePartition, 'skippedOffsets'>> {
     const led = this.#open(key, access, start);
     return 'code' in led ? led : ((await led.opened()) ?? led);
   }
 
-  #open(key: SharePartitionKey, access: Access, start: ShareStart): LedSharePartition | ShareRejection {
+  #open(key: SharePartitionKey, access: Access, start: ShareStart): LedSharePartition | Denial {
     const denial = shareDenial(access, key);
     if (denial !== undefined) return denial;
     if (!this.isEnabled) {
@@ -143,9 +134,9 @@ export class ShareDelivery {
     if (key.groupId === '' || key.groupId.length > GROUP_ID_LENGTH_MAX) {
       return { code: 'INVALID_GROUP_ID', message: `a group id has 1 to ${GROUP_ID_LENGTH_MAX} characters` };
     }
-    const { requests } = this.#context;
-    const partition = requests.partition(key.topicId, key.partition);
-    if (partition?.servesAsLeader() !== true || partition.leader === undefined) return notLedHere(requests, key);
+    const broker = this.#broker;
+    const partition = broker.partition(key.topicId, key.partition);
+    if (partition?.servesAsLeader() !== true || partition.leader === undefined) return broker.notLedHere(key);
     if (isInternalTopic(partition.topic)) {
       return { code: 'INVALID_TOPIC_EXCEPTION', message: `share groups cannot read ${partition.topic}` };
     }
@@ -175,22 +166,35 @@ export class ShareDelivery {
     const led = this.#led.get(coordinatorKey(key));
     // Under another leader the log may have been truncated.
     const name = `${partition.leader.leaderEpoch} ${view.isCommittedOnly} ${coordinatorKey(key)}`;
-    const memory = sampleMs === undefined ? undefined : this.#memories.of(name, this.#context.requests.clock.nowMs());
+    const memory = sampleMs === undefined ? undefined : this.#memories.of(name, this.#broker.clock.nowMs());
     const counted = { ...view, memory, members: led?.members.size ?? 0, isRateLimited: led?.isRateLimited ?? false };
-    return await queueCounts(this.#context, counted, sampleMs ?? readMs);
+    return await queueCounts(this.#broker, counted, sampleMs ?? readMs);
+  }
+
+  /** Returns the share partitions that this broker coordinates, with the counts of their leaders. */
+  describe(
+    purpose: 'request' | 'sample',
+    isWanted: (queue: Counted) => boolean = () => true,
+  ): Promise<QueuePartition[]> {
+    return withCounts(this.#broker, countedQueues(this.#coordinator, this.#broker).filter(isWanted), purpose);
+  }
+
+  /** Ends the declaration of a group that is being deleted. See {@link releaseQueue}. */
+  release(groupId: string): Promise<ErrorCode | undefined> {
+    return releaseQueue(this.#broker, groupId);
   }
 
   /** Returns a page of the unfinished jobs of a group in a partition that this broker leads. @throws RequestError */
   async listJobs(key: SharePartitionKey, query: JobQuery): Promise<JobPage> {
-    const stored = this.#isOpen(key) ? NO_STATE : await storedQueue(this.#context, key, this.#settled(key));
+    const stored = this.#isOpen(key) ? NO_STATE : await storedQueue(this.#broker, key, this.#settled(key));
     if (stored === undefined) return { jobs: [], nextOffset: undefined };
-    return await new JobList(this.#context, this.#view(key, this.#settled(key), stored), query).page();
+    return await new JobList(this.#broker, this.#view(key, this.#settled(key), stored), query).page();
   }
 
   /** Cancels a job or makes it due. Only a declared queue gets a state for this. @throws RequestError */
   async alterJob(key: SharePartitionKey, access: Access, offset: Offset, action: JobAction): Promise<JobOutcome> {
-    const hasJobs = this.#isOpen(key) || (await storedQueue(this.#context, key, this.#settled(key))) !== undefined;
-    checkNotMirrored(this.#context, key.groupId, this.#settled(key));
+    const hasJobs = this.#isOpen(key) || (await storedQueue(this.#broker, key, this.#settled(key))) !== undefined;
+    checkNotMirrored(this.#broker, key.groupId, this.#settled(key));
     if (!hasJobs) return { outcome: 'unknown', mayHaveStarted: false };
     const led = this.#open(key, access, 'earliest');
     if ('code' in led) throw new RequestError(led.code, led.message);
@@ -203,7 +207,7 @@ export class ShareDelivery {
 
   /** Returns the partition if this broker leads it and knows its high watermark. @throws RequestError */
   #settled(key: SharePartitionKey): LedPartition {
-    const partition = ledPartition(this.#context.requests, key);
+    const partition = this.#broker.ledPartition(key);
     if (partition.leader.reachedEpochStart) return partition;
     throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'this broker has led the partition only for a moment; try again');
   }
@@ -252,7 +256,13 @@ export class ShareDelivery {
     }
     this.rates.sweep();
     this.storage.sweep(() => this.#undeclaredDelayBytes());
-    this.#context.holdings.prune(this.#context.requests.clock.nowMs());
+    this.#context.holdings.prune(this.#broker.clock.nowMs());
+  }
+
+  /** Frees the memory of job ids that are no longer needed. Must be called about once a second. */
+  sweepIds(): void {
+    this.deduplication.sweep(this.#broker.clock.wallMs());
+    this.search.sweep(this.#broker.clock.nowMs());
   }
 
   #undeclaredDelayBytes(): number {
@@ -264,7 +274,7 @@ export class ShareDelivery {
 
   /** What is wrong on this broker now, for `moldau why`. */
   problems(): ClusterProblem[] {
-    const { nodeId, clock } = this.#context.requests;
+    const { nodeId, clock } = this.#broker;
     return [
       ...deadLetterProblems(this.#led.values(), { nodeId, wallMs: clock.wallMs() }),
       ...fullQueueProblems(this.#led.values(), nodeId),
@@ -272,8 +282,16 @@ export class ShareDelivery {
     ];
   }
 
-  samples(): Iterable<MetricSample> {
-    return shareSamples(this.#led.values(), this.sessions.count, this.#context);
+  *samples(): Iterable<MetricSample> {
+    yield* this.storage.samples();
+    yield* shareSamples(this.#led.values(), this.sessions.count, this.#context);
+    yield* this.deduplication.samples();
+    yield* this.search.samples();
+  }
+
+  /** Returns the gauges of each queue. @param sampled the last result of {@link describe} for the charts */
+  gauges(sampled: readonly QueuePartition[]): Iterable<MetricSample> {
+    return queueGauges(this.#coordinator, this.#broker, sampled);
   }
 
   close(): void {

@@ -1,8 +1,7 @@
-import type { ErrorCode, Timer, Timers } from '@moldau/base';
-import type { Access } from '../access/authorization/access.ts';
-import type { Turn, TurnTask } from '../turn.ts';
+import type { Denial, ErrorCode, Timer, Timers } from '@moldau/base';
+import type { Access, Turn, TurnTask } from './broker-view.ts';
 import type { DeliveredRecords, LedSharePartition, RecordsRequest, RecordsWanted } from './led-share-partition.ts';
-import { type ShareRejection, shareDenial } from './share-delivery.ts';
+import { shareDenial } from './share-denial.ts';
 import type { SharedPartition } from './share-sessions.ts';
 
 // One ShareFetch request. It asks all its partitions at once and is answered at the end of the turn in which the first
@@ -31,7 +30,7 @@ export class SharedFetch implements RecordsRequest {
   records: DeliveredRecords | undefined;
   readonly #owner: ShareFetching;
 
-  constructor(owner: ShareFetching, memberId: string, of: SharedPartition, led: LedSharePartition | ShareRejection) {
+  constructor(owner: ShareFetching, memberId: string, of: SharedPartition, led: LedSharePartition | Denial) {
     this.#owner = owner;
     this.memberId = memberId;
     this.of = of;
@@ -79,7 +78,7 @@ export class ShareFetching implements TurnTask {
   constructor(
     ports: { readonly timers: Timers; readonly turn: Turn },
     { memberId, access }: { readonly memberId: string; readonly access: Access },
-    partitions: readonly { readonly of: SharedPartition; readonly led: LedSharePartition | ShareRejection }[],
+    partitions: readonly { readonly of: SharedPartition; readonly led: LedSharePartition | Denial }[],
     bounds: ShareFetchBounds,
   ) {
     this.#ports = ports;

@@ -7,10 +7,10 @@ import type { ShareContext } from './share-context.ts';
 export function* shareSamples(
   led: Iterable<LedSharePartition>,
   sessions: number,
-  { counters, delayMemory, requests, storage }: ShareContext,
+  { counters, delayMemory, broker }: ShareContext,
 ): Iterable<MetricSample> {
   let [partitions, locks, runs, waiting, full] = [0, 0, 0, 0, 0];
-  const tally = new QueueTally(requests.clock.wallMs());
+  const tally = new QueueTally(broker.clock.wallMs());
   for (const { state, limitReached } of led) {
     if (limitReached !== undefined) full++;
     state?.count(tally);
@@ -19,7 +19,6 @@ export function* shareSamples(
     runs += state?.runs ?? 0;
     waiting += state?.deadCount ?? 0;
   }
-  yield* storage.samples();
   const metrics = 'moldau_broker_share';
   yield gauge(
     `${metrics}_partitions`,

@@ -1,8 +1,7 @@
 import { type Offset, RequestError } from '@moldau/base';
 import { isAborted, type ReadResult } from '@moldau/log';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
-import type { Partition } from '../partitions/partition.ts';
-import { readableEnd, readFault } from '../requests/fetch.ts';
+import type { Partition } from './broker-view.ts';
 import type { ReadRecords } from './delayed-runs.ts';
 import { type KeyedRecord, keyHash } from './key-order.ts';
 import { addressedGroup, type ShareContext } from './share-context.ts';
@@ -45,7 +44,7 @@ export class ShareReader {
   /** End of the records that the group may get. */
   get end(): Offset {
     const { partition, isCommittedOnly } = this.#of;
-    return readableEnd(partition, isCommittedOnly());
+    return this.#context.broker.reads.readableEnd(partition, isCommittedOnly());
   }
 
   /** @param until batches that begin at this offset or later are left out */
@@ -55,11 +54,14 @@ export class ShareReader {
     bytesMax: number,
     until: Offset = Infinity,
   ): ReadBatches | Promise<ReadBatches> {
-    const { history } = this.#of.partition;
+    const { partition } = this.#of;
+    const { history } = partition;
     const withAborted = this.#of.isCommittedOnly();
     const limits = { maxBytes: Math.min(bytesMax, READ_BYTES_MAX), end: this.end, minOneBatch: true, withAborted };
     const isInMemory = from >= history.memoryStart && !history.isEvicted(from);
-    const read = isInMemory ? history.read(from, limits) : history.readRemaining(this.#context.requests, from, limits);
+    const read = isInMemory
+      ? history.read(from, limits)
+      : this.#context.broker.reads.readRemaining(partition, from, limits);
     return read instanceof Promise
       ? read.then((result) => this.#examine(state, { from, until }, result))
       : this.#examine(state, { from, until }, read);
@@ -74,7 +76,7 @@ export class ShareReader {
     try {
       ({ read } = await this.read(state, from, end - from === 1 ? 1 : READ_BYTES_MAX, end));
     } catch (error) {
-      const { code, message } = readFault(this.#context.requests, this.#of.partition, error);
+      const { code, message } = this.#context.broker.reads.fault(this.#of.partition, error);
       throw new RequestError(code, message, { cause: error });
     }
     read.release();
@@ -105,7 +107,7 @@ export class ShareReader {
       const keyed: KeyedRecord[] | undefined = state.rules.isOrderedByKey ? [] : undefined;
       keys[index] = keyed;
       if (isAborted(batch.header, read.aborted ?? [])) return [{ end, due: 'absent' }];
-      const known = readBatch(this.#context, batch.part, batch, {
+      const known = readBatch(this.#context.broker, batch.part, batch, {
         group,
         onKey: keyed && ((offset, key) => keyed.push({ offset, key: keyHash(key) })),
         onUnreadable: (delay) => {

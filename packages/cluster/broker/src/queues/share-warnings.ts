@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/base';
 import type { BatchHeader } from '@moldau/records';
-import type { Partition } from '../partitions/partition.ts';
+import type { Partition } from './broker-view.ts';
 import type { ReadRecords } from './delayed-runs.ts';
 import type { UnreadableDelay } from './delivery-times.ts';
 import type { ShareContext } from './share-context.ts';
@@ -41,7 +41,7 @@ export class ShareWarnings {
   checkRetention(header: BatchHeader, records: readonly ReadRecords[], isNew: (offset: Offset) => boolean): void {
     const { retentionMs, queueGroups } = this.#partition.config;
     if (retentionMs < 0 || queueGroups.includes(this.#groupId)) return;
-    const sentMs = header.maxTimestamp < 0 ? this.#context.requests.clock.wallMs() : header.maxTimestamp;
+    const sentMs = header.maxTimestamp < 0 ? this.#context.broker.clock.wallMs() : header.maxTimestamp;
     let offset = header.baseOffset;
     for (const { end, due } of records) {
       if (due !== 'absent' && due > sentMs + retentionMs && isNew(offset)) {
@@ -76,7 +76,7 @@ export class ShareWarnings {
 
   /** Logs what is due. Must be called periodically. @param isLast logs all that is left */
   flush(isLast = false): void {
-    const { clock, logger } = this.#context.requests;
+    const { clock, logger } = this.#context.broker;
     for (const [event, report] of this.#reports) {
       if (report.pending === undefined || (!isLast && this.#isQuiet(event))) continue;
       const { topic, partition } = this.#partition;
@@ -87,7 +87,7 @@ export class ShareWarnings {
   }
 
   #isQuiet(event: string): boolean {
-    return this.#context.requests.clock.nowMs() < (this.#reports.get(event)?.nextMs ?? Number.NEGATIVE_INFINITY);
+    return this.#context.broker.clock.nowMs() < (this.#reports.get(event)?.nextMs ?? Number.NEGATIVE_INFINITY);
   }
 
   #note(event: string, records: number, fields: Fields): void {

@@ -5,7 +5,7 @@ import type { Access } from '../access/authorization/access.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { readableEnd } from './fetch.ts';
 import { epochFault, type LedPartition, ledPartition } from './leadership.ts';
-import { isrShortage } from './produce.ts';
+import { isrShortage } from './produce-leader.ts';
 import { recordByTime } from './record-by-time.ts';
 import type { RequestContext } from './request-context.ts';
 

@@ -17,7 +17,7 @@ import {
 } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { coordinatedQueues } from '../queues/coordinated-queues.ts';
-import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import type { RequestContext } from './request-context.ts';
 
 /** Topics or offsets in one request: as many as a cluster may have partitions. */
@@ -28,7 +28,7 @@ const PAGE_BYTES_MAX = 512 * 1024;
 export interface PositionsContext {
   readonly requests: RequestContext;
   readonly coordinators: Coordinators;
-  readonly share: ShareDelivery;
+  readonly share: Queues;
 }
 
 /** @throws RequestError */

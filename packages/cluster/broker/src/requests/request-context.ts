@@ -4,11 +4,9 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
 import type { ReadBudgets } from '../partitions/disk-reads.ts';
 import type { Partition } from '../partitions/partition.ts';
-import type { JobDeduplication } from '../queues/ids/job-deduplication.ts';
-import type { JobSearch } from '../queues/ids/job-search.ts';
+import type { Queues } from '../queues/share-delivery.ts';
 import type { Turn } from '../turn.ts';
 import type { BatchPreparation } from './batch-preparation.ts';
-import type { QueueLimits } from './queue-limits.ts';
 import type { SchemaValidation } from './schema-validation.ts';
 import type { TransactionStarts } from './transaction-starts.ts';
 
@@ -27,11 +25,10 @@ export interface RequestContext extends ReadBudgets {
   readonly timers: Timers;
   /** Appended records by client id. */
   readonly produced: CountsByName;
-  readonly queues: QueueLimits;
+  /** The parts of the queues that take part in the admission of batches. They are created after this context. */
+  readonly queues: () => Pick<Queues, 'storage' | 'deduplication'>;
   readonly preparation: BatchPreparation;
   readonly validation: SchemaValidation;
-  readonly deduplication: JobDeduplication;
-  readonly jobSearch: JobSearch;
   readonly starts: TransactionStarts;
   readonly image: () => ClusterImage;
   /** Whether the metadata was updated in this run of the broker. The stored metadata may be older than a topic. */

@@ -237,9 +237,9 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'duplicate-answered-before-hw': [
     {
       file: 'cluster/broker/src/requests/produce.ts',
-      find: "if (outcome.kind === 'appended' || !mayBeForeign)",
+      find: 'if (verifying === undefined)',
       replace:
-        "if (outcome.kind === 'duplicate' && ask.acks !== ACKS_NONE) return { kind: 'done', partition, baseOffset: outcome.baseOffset, appendTimeMs, acknowledged: 'flushed' }; if (outcome.kind === 'appended' || !mayBeForeign)",
+        "if (outcome.kind === 'duplicate' && ask.acks !== ACKS_NONE) return { kind: 'done', partition, baseOffset: outcome.baseOffset, appendTimeMs, acknowledged: 'flushed' }; if (verifying === undefined)",
     },
   ],
   /** Progress that a follower reported on an earlier subscription counts for the next one. */

@@ -13,12 +13,12 @@ import type { Access } from '../../access/authorization/access.ts';
 import type { ClientThrottle } from '../../access/quotas/client-throttle.ts';
 import type { Partition, ProduceWait } from '../../partitions/partition.ts';
 import {
-  ACKS_NONE,
   afterAppend,
   BATCH_OVERHEAD_BYTES,
   type ProduceOutcome,
   produce as produceBatches,
 } from '../../requests/produce.ts';
+import { ACKS_NONE } from '../../requests/produce-leader.ts';
 import type { ProduceRejection } from '../../requests/record-rules.ts';
 import { type KafkaContext, LeaderHints, topicFor } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,13 +1,7 @@
-import { counter, gauge, type MetricSample, present, type Random, RequestError, WorkQueues } from '@moldau/base';
+import { counter, gauge, type MetricSample, type Offset, present, RequestError, WorkQueues } from '@moldau/base';
 import type { JobIdCheck } from '@moldau/proto';
 import { type BatchHeader, isAppendTime, isTransactional, type RecordBatches } from '@moldau/records';
-import type { Partition } from '../../partitions/partition.ts';
-import type { PartitionLeader } from '../../partitions/partition-leader.ts';
-import { isReadAtOnce } from '../../requests/batch-preparation.ts';
-import type { ProduceOutcome } from '../../requests/produce.ts';
-import { type ProduceRejection, produceError } from '../../requests/record-rules.ts';
-import type { RequestContext } from '../../requests/request-context.ts';
-import { tryAgain } from '../../requests/transaction-starts.ts';
+import type { BrokerView, Partition, PartitionLeader, ProduceRejection } from '../broker-view.ts';
 import type { AcceptedJob, IdMemory } from './id-index.ts';
 import { IdWindow, type SentJob } from './id-window.ts';
 import { sentJobs } from './sent-jobs.ts';
@@ -20,15 +14,28 @@ import { type OffsetRange, offsetSince, readJobs } from './stored-jobs.ts';
 // A partition does this for one batch at a time, so a decision still holds when its batch is appended. The usual batch is
 // small, uncompressed and without duplicates, and needs no promise.
 
-const LEADER_CHANGED = produceError('NOT_LEADER_OR_FOLLOWER', 'the leader changed before the batch was appended');
+const LEADER_CHANGED: ProduceRejection = {
+  kind: 'rejected',
+  code: 'NOT_LEADER_OR_FOLLOWER',
+  message: 'the leader changed before the batch was appended',
+};
 const NO_DUPLICATES: JobIdCheck = { duplicates: [], unknown: [] };
 
+/** The broker's outcome for a batch that the log has. The check of the ids adds its result. */
+interface Appended {
+  readonly kind: 'done' | 'waits';
+  readonly baseOffset: Offset;
+  readonly jobIds?: JobIdCheck | undefined;
+}
+
+type Outcome<A> = A | ProduceRejection;
+
 /** Checked batches that have the header of an id. */
-export interface JobBatch {
+interface JobBatch<A = Appended> {
   readonly partition: Partition;
   readonly records: RecordBatches;
   /** Appends synchronously or not at all. `timeMs` becomes the append time of the records. */
-  readonly append: (records: RecordBatches, timeMs?: number) => ProduceOutcome | Promise<ProduceOutcome>;
+  readonly append: (records: RecordBatches, timeMs?: number) => Outcome<A> | Promise<Outcome<A>>;
 }
 
 /** The ids of a partition during one leadership, in which its log only grows. */
@@ -47,61 +54,68 @@ interface Decision {
 
 /** Drops the jobs whose ids were accepted before, in the partitions that this broker leads. */
 export class JobDeduplication {
-  readonly #random: Random;
+  readonly #broker: BrokerView;
   readonly #memory: IdMemory;
   readonly #led = new Map<Partition, LedWindow>();
   readonly #batches = new WorkQueues<Partition>();
   #duplicates = 0;
   #refused = 0;
 
-  constructor(random: Random, bytesMax: number) {
-    this.#random = random;
+  constructor(broker: BrokerView, bytesMax: number) {
+    this.#broker = broker;
     this.#memory = { bytes: 0, bytesMax };
   }
 
   /** Appends the usual batch. Returns undefined, and has done nothing, if the batch needs {@link appendLater}. */
-  appendAtOnce(context: RequestContext, batch: JobBatch): ProduceOutcome | Promise<ProduceOutcome> | undefined {
+  appendAtOnce<A extends Appended>(batch: JobBatch<A>): Outcome<A> | Promise<Outcome<A>> | undefined {
+    const broker = this.#broker;
     const { partition, records } = batch;
     const led = this.#led.get(partition);
     if (led === undefined || !isCurrent(partition, led) || !isLoaded(led) || this.#batches.isBusy(partition))
       return undefined;
     const header = headerOf(batch);
-    if (records.batches.length > 1 || !isReadAtOnce(header) || !isNext(batch)) return undefined;
-    const jobs = context.preparation.read(records.bytes, header, (plain) => sentJobs(plain, header, led.window));
+    if (records.batches.length > 1 || !broker.batches.isReadAtOnce(header) || !isNext(batch)) return undefined;
+    const jobs = broker.batches.read(records.bytes, header, (plain) => sentJobs(plain, header, led.window));
     if (!Array.isArray(jobs) || jobs.length === 0) return undefined;
-    const timeMs = context.clock.wallMs();
+    const timeMs = broker.clock.wallMs();
     const fresh = led.window.newJobs(jobs, timeMs);
     return fresh.length < jobs.length ? undefined : this.#append(batch, led.window, { jobs, fresh, timeMs });
   }
 
   /** Appends any batch, after the earlier batches with ids of its partition. */
-  appendLater(context: RequestContext, batch: JobBatch): Promise<ProduceOutcome> {
+  appendLater<A extends Appended>(batch: JobBatch<A>): Promise<Outcome<A>> {
+    const broker = this.#broker;
     const { partition, records } = batch;
-    return this.#batches.run(partition, async () => {
+    return this.#batches.run(partition, async (): Promise<Outcome<A>> => {
       if (records.batches.length > 1)
-        return produceError('INVALID_RECORD', 'send jobs with ids in one batch per partition at a time');
+        return {
+          kind: 'rejected',
+          code: 'INVALID_RECORD',
+          message: 'send jobs with ids in one batch per partition at a time',
+        };
       if (partition.leader === undefined) return LEADER_CHANGED;
       const led = this.#open(partition, partition.leader);
       const { window } = led;
       const header = headerOf(batch);
-      const jobs = await context.preparation.read(records.bytes, header, (plain) => sentJobs(plain, header, window));
+      const jobs = await broker.batches.read(records.bytes, header, (plain) => sentJobs(plain, header, window));
       if (!Array.isArray(jobs)) return jobs;
       if (jobs.length === 0) return await batch.append(records);
-      const fault = await load(context, partition, led);
+      const fault = await load(broker, partition, led);
       if (partition.leader !== led.leader) return LEADER_CHANGED;
       if (fault !== undefined) return fault === 'full' ? this.#refuse(jobs) : fault;
       if (!isNext(batch)) {
         const outcome = await batch.append(records);
         return outcome.kind === 'rejected' ? outcome : { ...outcome, jobIds: window.answer(jobs, outcome.baseOffset) };
       }
-      const timeMs = context.clock.wallMs();
+      const timeMs = broker.clock.wallMs();
       const fresh = window.newJobs(jobs, timeMs);
       const dropped = new Set(jobs.map(({ offsetDelta }) => offsetDelta));
       for (const { offsetDelta } of fresh) dropped.delete(offsetDelta);
-      const kept = await context.preparation.without(records, dropped, partition.config);
+      const kept = await broker.batches.without(records, dropped, partition.config);
       if ('kind' in kept) return kept;
       if (partition.leader !== led.leader) return LEADER_CHANGED;
-      if (!isNext(batch)) return tryAgain('its producer wrote another batch while this one was prepared');
+      if (!isNext(batch))
+        return broker.batches.tryAgain('its producer wrote another batch while this one was prepared');
       return await this.#append({ ...batch, records: kept }, window, { jobs, fresh, timeMs });
     });
   }
@@ -127,14 +141,18 @@ export class JobDeduplication {
     const known = this.#led.get(partition);
     if (known !== undefined && isCurrent(partition, known)) return known;
     known?.window.index.expire(Infinity);
-    const window = new IdWindow(partition.config.jobIdWindowMs, this.#memory, this.#random);
+    const window = new IdWindow(partition.config.jobIdWindowMs, this.#memory, this.#broker.random);
     const led = { leader, window, unread: undefined };
     this.#led.set(partition, led);
     return led;
   }
 
   /** Appends the next batch of its producer, which has no duplicates any more. */
-  #append(batch: JobBatch, window: IdWindow, { jobs, fresh, timeMs }: Decision): ReturnType<JobBatch['append']> {
+  #append<A extends Appended>(
+    batch: JobBatch<A>,
+    window: IdWindow,
+    { jobs, fresh, timeMs }: Decision,
+  ): ReturnType<JobBatch<A>['append']> {
     if (!window.index.reserve(fresh.length)) return this.#refuse(fresh);
     const outcome = batch.append(batch.records, timeMs);
     if (outcome instanceof Promise || outcome.kind === 'rejected') return outcome;
@@ -148,24 +166,24 @@ export class JobDeduplication {
     this.#refused += jobs.length;
     const message = `the ids of jobs fill this broker's queue.ids.max.bytes of ${this.#memory.bytesMax}: raise it, shorten queue.id.window.ms of the topic, or send the job later`;
     const recordErrors = jobs.map(({ offsetDelta }) => ({ index: offsetDelta, message }));
-    return { ...produceError('POLICY_VIOLATION', message), recordErrors };
+    return { kind: 'rejected', code: 'POLICY_VIOLATION', message, recordErrors };
   }
 }
 
 /** Enters the ids that the log had before this leadership. After a failure, the next call continues. */
 async function load(
-  context: RequestContext,
+  broker: BrokerView,
   partition: Partition,
   led: LedWindow,
 ): Promise<ProduceRejection | 'full' | undefined> {
   const { window } = led;
-  const sinceMs = window.keptSinceMs(context.clock.wallMs());
+  const sinceMs = window.keptSinceMs(broker.clock.wallMs());
   try {
-    led.unread ??= { end: partition.log.endOffset, first: await offsetSince(context, partition, sinceMs) };
+    led.unread ??= { end: partition.log.endOffset, first: await offsetSince(broker, partition, sinceMs) };
     while (!isLoaded(led) && partition.leader === led.leader) {
       const found: (readonly [SentJob, AcceptedJob])[] = [];
       let hasBegun = window.index.count > 0;
-      const read: OffsetRange = await readJobs(context, partition, led.unread, (job, header) => {
+      const read: OffsetRange = await readJobs(broker, partition, led.unread, (job, header) => {
         // A batch whose ids were checked has its leader's time. The index has no gaps, also where that time goes back.
         if (job.isCopy || !isAppendTime(header) || isTransactional(header)) return;
         const accepted = { offset: header.baseOffset + job.offsetDelta, timeMs: header.maxTimestamp };
@@ -179,7 +197,7 @@ async function load(
     return undefined;
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    return tryAgain(`the ids of earlier jobs cannot be read (${error.message})`);
+    return broker.batches.tryAgain(`the ids of earlier jobs cannot be read (${error.message})`);
   }
 }
 

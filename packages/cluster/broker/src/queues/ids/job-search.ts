@@ -9,10 +9,7 @@ import {
 } from '@moldau/base';
 import type { FoundJob } from '@moldau/proto';
 import { xxhash32 } from '@moldau/records';
-import type { Partition } from '../../partitions/partition.ts';
-import type { PartitionLeader } from '../../partitions/partition-leader.ts';
-import type { LedPartition } from '../../requests/leadership.ts';
-import type { RequestContext } from '../../requests/request-context.ts';
+import type { BrokerView, LedPartition, Partition, PartitionLeader } from '../broker-view.ts';
 import { type OffsetRange, offsetSince, READ_BYTES, readJobs } from './stored-jobs.ts';
 
 // A search reads the log once, and keeps the sorted hashes of the ids of each read: a summary. Later searches read only
@@ -47,29 +44,32 @@ interface JobQuery {
 
 /** Finds jobs by their ids in the partitions that this broker leads. */
 export class JobSearch {
+  readonly #broker: BrokerView;
   readonly #bytesMax: number;
   readonly #logs = new Map<Partition, SearchedLog>();
   readonly #searches = new WorkQueues<Partition>();
   #bytes = 0;
 
-  constructor(bytesMax: number) {
+  constructor(broker: BrokerView, bytesMax: number) {
+    this.#broker = broker;
     this.#bytesMax = bytesMax;
   }
 
   /** Returns the jobs from the group's start offset on, and those within the window, newest first. @throws RequestError */
-  find(context: RequestContext, partition: LedPartition, query: JobQuery): Promise<FoundJob[]> {
+  find(partition: LedPartition, query: JobQuery): Promise<FoundJob[]> {
+    const broker = this.#broker;
     const { leader } = partition;
     return this.#searches.run(partition, async () => {
       checkLeader(partition, leader);
-      checkDeadline(context, query);
+      checkDeadline(broker, query);
       let log = this.#logs.get(partition);
       if (log?.leader !== leader) {
         if (log !== undefined) this.#dropBelow(log, Infinity);
         log = { leader, summaries: [], usedMs: 0 };
         this.#logs.set(partition, log);
       }
-      log.usedMs = context.clock.nowMs();
-      return await this.#search(context, partition, log, query);
+      log.usedMs = broker.clock.nowMs();
+      return await this.#search(partition, log, query);
     });
   }
 
@@ -87,9 +87,10 @@ export class JobSearch {
     yield gauge('moldau_broker_job_search_bytes', 'Memory of the cache that finds jobs by their ids', this.#bytes);
   }
 
-  async #search(context: RequestContext, partition: Partition, log: SearchedLog, query: JobQuery): Promise<FoundJob[]> {
+  async #search(partition: Partition, log: SearchedLog, query: JobQuery): Promise<FoundJob[]> {
+    const broker = this.#broker;
     const { highWatermark, config, history } = partition;
-    const windowStart = await offsetSince(context, partition, context.clock.wallMs() - config.jobIdWindowMs);
+    const windowStart = await offsetSince(broker, partition, broker.clock.wallMs() - config.jobIdWindowMs);
     const start = Math.max(Math.min(windowStart, query.startOffset), history.knownStart());
     const hash = xxhash32(query.id) | 0;
     const found: FoundJob[] = [];
@@ -103,7 +104,7 @@ export class JobSearch {
       checkLeader(partition, log.leader);
       const hashes: number[] = [];
       const range = { first, end: summary?.end ?? next?.first ?? highWatermark };
-      const read = await readJobs(context, partition, range, ({ id, group = query.group, offsetDelta }, header) => {
+      const read = await readJobs(broker, partition, range, ({ id, group = query.group, offsetDelta }, header) => {
         if (summary === undefined) hashes.push(xxhash32(id));
         const offset = header.baseOffset + offsetDelta;
         if (offset < start || !bytesEqual(id, query.id) || !bytesEqual(group, query.group)) return;
@@ -113,7 +114,7 @@ export class JobSearch {
       // A short end of the log is read again, or each search would leave a tiny summary.
       if (summary !== undefined || (read.end === highWatermark && read.bytes < READ_BYTES / 8)) continue;
       this.#keep(log, { first: read.first, end: read.end, hashes: Int32Array.from(hashes).sort() }, start);
-      checkDeadline(context, query);
+      checkDeadline(broker, query);
     }
     checkLeader(partition, log.leader);
     return found.reverse();
@@ -146,7 +147,7 @@ function checkLeader(partition: Partition, leader: PartitionLeader): void {
   throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leader of the partition has just changed; try again');
 }
 
-function checkDeadline({ clock }: RequestContext, { deadlineMs }: JobQuery): void {
+function checkDeadline({ clock }: BrokerView, { deadlineMs }: JobQuery): void {
   if (clock.nowMs() < deadlineMs) return;
   throw new RequestError('REQUEST_TIMED_OUT', 'the broker is still reading the ids of the queue; try again');
 }

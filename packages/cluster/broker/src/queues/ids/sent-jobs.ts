@@ -1,6 +1,6 @@
 import type { RecordError } from '@moldau/base';
 import { type BatchHeader, isTransactional, jobIdProblem } from '@moldau/records';
-import { type ProduceRejection, produceError } from '../../requests/record-rules.ts';
+import type { ProduceRejection } from '../broker-view.ts';
 import type { IdWindow, SentJob } from './id-window.ts';
 import { walkJobs } from './job-records.ts';
 
@@ -24,8 +24,8 @@ export function* sentJobs(
     else recordErrors.push({ index: job.offsetDelta, message });
   });
   const [first] = recordErrors;
-  if (first !== undefined) return { ...produceError('INVALID_RECORD', first.message), recordErrors };
+  if (first !== undefined) return { kind: 'rejected', code: 'INVALID_RECORD', message: first.message, recordErrors };
   if (count <= BATCH_IDS_MAX) return jobs;
   const message = `a batch has ${count} jobs with an id, and the limit is ${BATCH_IDS_MAX}: send smaller batches`;
-  return produceError('MESSAGE_TOO_LARGE', message);
+  return { kind: 'rejected', code: 'MESSAGE_TOO_LARGE', message };
 }

@@ -1,9 +1,6 @@
 import { MalformedBytesError, type Offset, RequestError, yieldToIo } from '@moldau/base';
 import { type BatchHeader, isControl, splitBatches } from '@moldau/records';
-import type { Partition } from '../../partitions/partition.ts';
-import { withBucketDeadline } from '../../requests/bucket-deadline.ts';
-import { readFault } from '../../requests/fetch.ts';
-import type { RequestContext } from '../../requests/request-context.ts';
+import type { BrokerView, Partition } from '../broker-view.ts';
 import { type JobRecord, walkJobs } from './job-records.ts';
 
 // Reads the ids of jobs from the log of a partition, or from its bucket.
@@ -20,10 +17,10 @@ export interface OffsetRange {
 }
 
 /** Returns an offset below which all batches are older than this time. @throws RequestError */
-export async function offsetSince(context: RequestContext, partition: Partition, timeMs: number): Promise<Offset> {
+export async function offsetSince(broker: BrokerView, partition: Partition, timeMs: number): Promise<Offset> {
   const { endOffset } = partition.log;
-  const found = await fromHistory(context, partition, () =>
-    partition.history.offsetForTimestamp(context, Math.max(timeMs, 0), 0),
+  const found = await fromHistory(broker, partition, () =>
+    broker.reads.offsetForTimestamp(partition, Math.max(timeMs, 0), 0),
   );
   if (found === undefined) return endOffset;
   return found.kind === 'record' ? found.record.offset : found.header.baseOffset;
@@ -36,7 +33,7 @@ export async function offsetSince(context: RequestContext, partition: Partition,
  * @throws RequestError
  */
 export async function readJobs(
-  context: RequestContext,
+  broker: BrokerView,
   partition: Partition,
   range: OffsetRange,
   visit: (job: JobRecord, header: BatchHeader) => void,
@@ -45,14 +42,14 @@ export async function readJobs(
   const from = Math.max(range.first, history.knownStart());
   if (from >= range.end) return { ...range, bytes: 0 };
   const limits = { maxBytes: READ_BYTES, end: range.end, minOneBatch: true };
-  const read = await fromHistory(context, partition, () => history.readWithin(context, from, limits));
+  const read = await fromHistory(broker, partition, () => broker.reads.readWithin(partition, from, limits));
   let { first } = range;
   for (const part of read.parts) {
     for (const { header, position } of splitBatches(part)) {
       first = Math.min(first, header.baseOffset);
       if (isControl(header) || header.recordCount === 0) continue;
       try {
-        const walked = context.preparation.read(part.subarray(position), header, (records) =>
+        const walked = broker.batches.read(part.subarray(position), header, (records) =>
           walkJobs(records, header, (job) => visit(job, header)),
         );
         if (walked instanceof Promise) await walked;
@@ -63,15 +60,15 @@ export async function readJobs(
     }
   }
   read.release();
-  await yieldToIo(context.timers);
+  await yieldToIo(broker.timers);
   return { first, end: read.bytes === 0 ? range.end : read.nextOffset, bytes: read.bytes };
 }
 
-async function fromHistory<T>(context: RequestContext, partition: Partition, ask: () => Promise<T>): Promise<T> {
+async function fromHistory<T>(broker: BrokerView, partition: Partition, ask: () => Promise<T>): Promise<T> {
   try {
-    return await withBucketDeadline(context, partition, context.clock.nowMs() + BUCKET_MS, ask);
+    return await broker.reads.withBucketDeadline(partition, broker.clock.nowMs() + BUCKET_MS, ask);
   } catch (cause) {
-    const { code, message } = readFault(context, partition, cause);
+    const { code, message } = broker.reads.fault(partition, cause);
     // Retention has overtaken the read. The next one begins at the new start of the log.
     throw new RequestError(code === 'OFFSET_OUT_OF_RANGE' ? 'OFFSET_NOT_AVAILABLE' : code, message, { cause });
   }

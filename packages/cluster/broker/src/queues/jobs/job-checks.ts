@@ -1,9 +1,8 @@
 import { RequestError, shortened } from '@moldau/base';
 import type { SharePartitionKey, StoredRecords } from '@moldau/coordinators';
 import { closedGroups, closesGroup } from '@moldau/metadata';
-import type { Partition } from '../../partitions/partition.ts';
+import type { BrokerView, Partition } from '../broker-view.ts';
 import { NO_STATE } from '../declared-queues.ts';
-import type { ShareContext } from '../share-context.ts';
 
 /**
  * Returns the stored state of a queue without opening it. Undefined if the group has no jobs in the partition, because it has
@@ -12,7 +11,7 @@ import type { ShareContext } from '../share-context.ts';
  * @throws RequestError GROUP_ID_NOT_FOUND if the group is no queue of the topic
  */
 export async function storedQueue(
-  { states }: ShareContext,
+  { states }: BrokerView,
   key: SharePartitionKey,
   { topic, config, leaderEpoch, log }: Partition,
 ): Promise<StoredRecords | undefined> {
@@ -25,13 +24,13 @@ export async function storedQueue(
 }
 
 /** Refuses to change a queue whose state a mirror copies: the change would be lost, or stop the copying. @throws RequestError */
-export function checkNotMirrored({ requests }: ShareContext, groupId: string, { topic, config }: Partition): void {
+export function checkNotMirrored(broker: BrokerView, groupId: string, { topic, config }: Partition): void {
   if (config.mirrorState === 'mirroring')
     throw new RequestError(
       'POLICY_VIOLATION',
       `topic ${topic} is a read-only mirror; change the job in its source, or run moldau mirror failover`,
     );
-  if (closesGroup(closedGroups(requests.image(), topic, 'queues'), groupId))
+  if (closesGroup(closedGroups(broker.image(), topic, 'queues'), groupId))
     throw new RequestError(
       'POLICY_VIOLATION',
       `queue ${shortened(groupId)} is closed because of a failover of its mirror; change the job in the cluster that takes over`,

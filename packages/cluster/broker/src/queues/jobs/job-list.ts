@@ -11,11 +11,10 @@ import {
   readRecords,
   splitBatches,
 } from '@moldau/records';
-import { readableEnd } from '../../requests/fetch.ts';
+import type { BrokerView } from '../broker-view.ts';
 import { deliveryTimes } from '../delivery-times.ts';
 import { keyHash } from '../key-order.ts';
 import { readFrom, type ViewedPartition } from '../queue-counts.ts';
-import type { ShareContext } from '../share-context.ts';
 import type { UnfinishedRecords } from '../unfinished-records.ts';
 
 // The state tells which offsets can be in the list, and the log is read only there. Deliveries go on meanwhile, so the
@@ -37,7 +36,7 @@ export type JobPage = Pick<ListJobsResponse, 'jobs' | 'nextOffset'>;
 
 /** Collects one page of the unfinished jobs of a share partition, without changing its state. */
 export class JobList {
-  readonly #context: ShareContext;
+  readonly #broker: BrokerView;
   readonly #of: ViewedPartition;
   readonly #query: JobQuery;
   readonly #wallMs: number;
@@ -51,14 +50,14 @@ export class JobList {
   #next: Offset;
   #bytes = 0;
 
-  constructor(context: ShareContext, of: ViewedPartition, query: JobQuery) {
-    const { clock } = context.requests;
-    this.#context = context;
+  constructor(broker: BrokerView, of: ViewedPartition, query: JobQuery) {
+    const { clock } = broker;
+    this.#broker = broker;
     this.#of = of;
     this.#query = query;
     this.#wallMs = clock.wallMs();
     this.#deadlineMs = clock.nowMs() + PAGE_MS_MAX;
-    this.#end = readableEnd(of.partition, of.isCommittedOnly);
+    this.#end = broker.reads.readableEnd(of.partition, of.isCommittedOnly);
     this.#next = query.fromOffset;
     this.#hasAllKeys = query.fromOffset <= of.state.startOffset;
   }
@@ -67,7 +66,7 @@ export class JobList {
   async page(): Promise<JobPage> {
     do {
       if (this.#seek()) await this.#read();
-      await yieldToIo(this.#context.timers);
+      await yieldToIo(this.#broker.timers);
     } while (this.#next < this.#end && !this.#isOver);
     return { jobs: this.#jobs, nextOffset: this.#next < this.#end ? this.#next : undefined };
   }
@@ -77,7 +76,7 @@ export class JobList {
   }
 
   get #isOver(): boolean {
-    return this.#isFull || this.#context.requests.clock.nowMs() >= this.#deadlineMs;
+    return this.#isFull || this.#broker.clock.nowMs() >= this.#deadlineMs;
   }
 
   /** Moves towards the next offset that can be in the list. Returns whether it is there. */
@@ -112,8 +111,8 @@ export class JobList {
   }
 
   async #read(): Promise<void> {
-    const deadlineMs = this.#context.requests.clock.nowMs() + READ_MS_MAX;
-    const read = await readFrom(this.#context, this.#of, { from: this.#next, deadlineMs });
+    const deadlineMs = this.#broker.clock.nowMs() + READ_MS_MAX;
+    const read = await readFrom(this.#broker, this.#of, { from: this.#next, deadlineMs });
     if (read === undefined)
       throw new RequestError(
         'REQUEST_TIMED_OUT',
@@ -145,12 +144,8 @@ export class JobList {
   }
 
   async #addBatch(part: Uint8Array, { header, position }: BatchAt): Promise<void> {
-    const plain = await decompressedRecords(
-      this.#context,
-      part.subarray(position, position + header.sizeBytes),
-      header,
-    );
-    const times = await inSteps(deliveryTimes(plain, header, { group: this.#of.group }), this.#context.timers);
+    const plain = await decompressedRecords(this.#broker, part.subarray(position, position + header.sizeBytes), header);
+    const times = await inSteps(deliveryTimes(plain, header, { group: this.#of.group }), this.#broker.timers);
     let at = 0;
     for (const record of readRecords(plain, header)) {
       if (record.offset < this.#next) continue;

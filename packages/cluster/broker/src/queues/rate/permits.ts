@@ -1,6 +1,7 @@
 import { assert, RequestError, RpcError, randomUuid, sleep, type Timer } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
-import type { ShareContext } from '../share-context.ts';
+import type { BrokerView } from '../broker-view.ts';
+import type { RateLimits } from './rate-limits.ts';
 import type { Rate } from './rate-window.ts';
 
 // The permits of one partition of a group with a rate limit:
@@ -18,6 +19,11 @@ const RETURNS_MAX = 5;
 const LIMITED_MS = 10_000;
 const WARNING_INTERVAL_MS = 60_000;
 
+interface PermitContext {
+  readonly broker: BrokerView;
+  readonly rates: RateLimits;
+}
+
 /** The share partition that uses the permits. */
 interface Holder {
   readonly isPreparing: () => boolean;
@@ -26,7 +32,7 @@ interface Holder {
 }
 
 export class Permits {
-  readonly #context: ShareContext;
+  readonly #context: PermitContext;
   readonly #key: SharePartitionKey;
   readonly #holder: Holder;
   readonly #holderId: string;
@@ -42,11 +48,11 @@ export class Permits {
   #warnedMs = Number.NEGATIVE_INFINITY;
   #timer: Timer | undefined;
 
-  constructor(context: ShareContext, key: SharePartitionKey, holder: Holder) {
+  constructor(context: PermitContext, key: SharePartitionKey, holder: Holder) {
     this.#context = context;
     this.#key = key;
     this.#holder = holder;
-    this.#holderId = randomUuid(context.random);
+    this.#holderId = randomUuid(context.broker.random);
   }
 
   /** Number of records that may be delivered now. */
@@ -65,14 +71,14 @@ export class Permits {
   }
 
   get #nowMs(): number {
-    return this.#context.requests.clock.nowMs();
+    return this.#context.broker.clock.nowMs();
   }
 
   /** Asks for the permits of one delivery. Under a high limit it asks for more, so that few deliveries wait for a request. */
   ask(records: number, { rateLimit, rateWindowMs }: Rate): void {
     if (this.#isCalling) return;
     const wanted = Math.min(rateLimit, Math.max(records, Math.ceil((rateLimit * HOLD_MS) / rateWindowMs)));
-    this.#exchange(wanted).catch(this.#context.requests.stopProcess);
+    this.#exchange(wanted).catch(this.#context.broker.stopProcess);
   }
 
   use(records: number): void {
@@ -105,7 +111,7 @@ export class Permits {
       this.#returnsLeft = wanted > 0 ? RETURNS_MAX : this.#returnsLeft - 1;
       this.#waits = true;
       if (wanted > 0) this.#warn(error);
-      await sleep(this.#context.timers, RETRY_MS);
+      await sleep(this.#context.broker.timers, RETRY_MS);
     }
     this.#isCalling = false;
     if (this.#returnsLeft > 0) this.#returnSoon();
@@ -113,16 +119,16 @@ export class Permits {
   }
 
   #returnSoon(): void {
-    this.#timer = this.#context.timers.after(HOLD_MS, () => {
+    this.#timer = this.#context.broker.timers.after(HOLD_MS, () => {
       if (this.count > 0 && this.#grant.used === 0 && this.#holder.isPreparing()) this.#returnSoon();
-      else this.#exchange(0).catch(this.#context.requests.stopProcess);
+      else this.#exchange(0).catch(this.#context.broker.stopProcess);
     });
   }
 
   #warn({ message: reason }: Error): void {
     if (this.#nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
     this.#warnedMs = this.#nowMs;
-    this.#context.requests.logger.warn('jobs wait for the leader of partition 0, which keeps their rate limit', {
+    this.#context.broker.logger.warn('jobs wait for the leader of partition 0, which keeps their rate limit', {
       ...this.#key,
       reason,
     });

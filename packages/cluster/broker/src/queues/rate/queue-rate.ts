@@ -1,8 +1,7 @@
 import type { Timer, TopicId } from '@moldau/base';
 import { shareGroupConfig } from '@moldau/metadata';
 import type { TakePermitsRequest, TakePermitsResponse } from '@moldau/proto';
-import { isLedHere } from '../../requests/leadership.ts';
-import type { RequestContext } from '../../requests/request-context.ts';
+import type { BrokerView } from '../broker-view.ts';
 import { type Rate, RateWindow } from './rate-window.ts';
 
 /** Time for which permits are valid: enough for a write of the state and a read of the log. */
@@ -22,7 +21,7 @@ interface Waiter {
 
 /** Grants the permits of one group and topic, on the leader of partition 0. Partitions that wait for them take turns. */
 export class QueueRate {
-  readonly #context: RequestContext;
+  readonly #broker: BrokerView;
   readonly #queue: { readonly groupId: string; readonly topicId: TopicId };
   readonly #window = new RateWindow();
   /** By partition. */
@@ -33,8 +32,8 @@ export class QueueRate {
   #config: { readonly of: unknown; readonly rate: Rate } | undefined;
   #timer: Timer | undefined;
 
-  constructor(context: RequestContext, { groupId, topicId }: TakePermitsRequest) {
-    this.#context = context;
+  constructor(broker: BrokerView, { groupId, topicId }: TakePermitsRequest) {
+    this.#broker = broker;
     this.#queue = { groupId, topicId };
   }
 
@@ -44,14 +43,14 @@ export class QueueRate {
   }
 
   get #rate(): Rate {
-    const image = this.#context.image();
+    const image = this.#broker.image();
     if (this.#config?.of !== image.configs)
       this.#config = { of: image.configs, rate: shareGroupConfig(image, this.#queue.groupId) };
     return this.#config.rate;
   }
 
   take(request: TakePermitsRequest): Promise<TakePermitsResponse> {
-    const sinceMs = this.#context.clock.nowMs();
+    const sinceMs = this.#broker.clock.nowMs();
     return new Promise((answer) => {
       if (this.#window.settle(request, this.#rate, sinceMs) && request.wanted > 0) {
         this.#waiters.get(request.partition)?.answer(NONE);
@@ -63,11 +62,11 @@ export class QueueRate {
 
   /** Answers the requests that get permits or have waited long enough. Must also be called periodically. */
   serve(): void {
-    const { clock, timers } = this.#context;
+    const { clock, timers } = this.#broker;
     const nowMs = clock.nowMs();
     let free = this.#window.free(this.#rate, nowMs);
     if (this.#waiters.size === 0) return;
-    if (!isLedHere(this.#context.partition(this.#queue.topicId, 0))) {
+    if (this.#broker.partition(this.#queue.topicId, 0)?.servesAsLeader() !== true) {
       this.dismiss();
       return;
     }

@@ -1,9 +1,8 @@
 import { getOrCreate, NO_LEADER, RequestError } from '@moldau/base';
-import { type BrokerChannels, GROUP_ID_LENGTH_MAX } from '@moldau/coordinators';
+import { GROUP_ID_LENGTH_MAX } from '@moldau/coordinators';
 import { partitionOf } from '@moldau/metadata';
 import { ShareCoordinationService, type TakePermitsRequest, type TakePermitsResponse } from '@moldau/proto';
-import { ledPartition } from '../../requests/leadership.ts';
-import type { RequestContext } from '../../requests/request-context.ts';
+import type { BrokerView } from '../broker-view.ts';
 import { PERMIT_WAIT_MS, QueueRate } from './queue-rate.ts';
 
 // Under `share.rate.limit` each delivery needs a permit. The leader of the topic's partition 0 grants them to the leaders
@@ -14,24 +13,22 @@ const HOLDER_LENGTH_MAX = 64;
 
 /** The rate limits that this broker keeps, and its way to those of other brokers. */
 export class RateLimits {
-  readonly #context: RequestContext;
-  readonly #channels: BrokerChannels;
+  readonly #broker: BrokerView;
   /** An entry lasts while a request waits, or permits are taken. */
   readonly #queues = new Map<string, QueueRate>();
   #isClosed = false;
 
-  constructor(context: RequestContext, channels: BrokerChannels) {
-    this.#context = context;
-    this.#channels = channels;
+  constructor(broker: BrokerView) {
+    this.#broker = broker;
   }
 
   /** Asks the leader of partition 0. @throws RequestError, RpcError */
   async take(request: TakePermitsRequest): Promise<TakePermitsResponse> {
     // Permits that go back late must not open a connection.
     if (this.#isClosed) throw new RequestError('BROKER_NOT_AVAILABLE', 'this broker stops');
-    const leader = partitionOf(this.#context.image(), request.topicId, 0)?.leader ?? NO_LEADER;
-    if (leader === this.#context.nodeId) return await this.grant(request);
-    const channel = this.#channels.to(leader);
+    const leader = partitionOf(this.#broker.image(), request.topicId, 0)?.leader ?? NO_LEADER;
+    if (leader === this.#broker.nodeId) return await this.grant(request);
+    const channel = this.#broker.channels.to(leader);
     if (channel === undefined) throw new RequestError('LEADER_NOT_AVAILABLE', 'partition 0 has no leader now');
     return await channel.call(ShareCoordinationService.takePermits, request, { timeoutMs: CALL_MS_MAX });
   }
@@ -41,12 +38,10 @@ export class RateLimits {
     const { groupId, topicId, partition, holder, usedAgoMs } = request;
     if (groupId.length > GROUP_ID_LENGTH_MAX || holder.length > HOLDER_LENGTH_MAX || usedAgoMs < 0)
       throw new RequestError('INVALID_REQUEST', 'a name is too long, or a time is negative');
-    ledPartition(this.#context, { topicId, partition: 0 });
-    if (partitionOf(this.#context.image(), topicId, partition) === undefined)
+    this.#broker.ledPartition({ topicId, partition: 0 });
+    if (partitionOf(this.#broker.image(), topicId, partition) === undefined)
       throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', 'this broker does not know the partition (yet)');
-    return await getOrCreate(this.#queues, topicId + groupId, () => new QueueRate(this.#context, request)).take(
-      request,
-    );
+    return await getOrCreate(this.#queues, topicId + groupId, () => new QueueRate(this.#broker, request)).take(request);
   }
 
   /** Must be called about ten times a second. */

@@ -1,8 +1,9 @@
 import { DiskError, type Offset, RequestError } from '@moldau/base';
-import type { Partition } from '../../partitions/partition.ts';
+import { shareGroupConfig } from '@moldau/metadata';
+import type { BrokerView, Partition } from '../broker-view.ts';
 import { expectedDelayBytes, expectedRuns } from '../delay-memory.ts';
 import { LINK_BYTES } from '../key-order.ts';
-import { type QueuePorts, readQueues, type StoredQueue } from './stored-queues.ts';
+import { readQueues, type StoredQueue } from './stored-queues.ts';
 
 /** Time from the start of a measurement for which producers wait for it. A coordinator may hang. */
 const WAIT_MS_MAX = 250;
@@ -36,7 +37,7 @@ export class QueueLoad {
   readonly partition: Partition;
   /** The result of the last measurement; empty before the first. */
   queues: readonly MeasuredQueue[] = [];
-  readonly #ports: QueuePorts;
+  readonly #broker: BrokerView;
   readonly #role: Partition['role'];
   #groups: readonly string[];
   #needs: Needs;
@@ -45,8 +46,8 @@ export class QueueLoad {
   #running: Promise<void> | undefined;
   #pauseEndMs = Number.NEGATIVE_INFINITY;
 
-  constructor(ports: QueuePorts, partition: Partition) {
-    this.#ports = ports;
+  constructor(broker: BrokerView, partition: Partition) {
+    this.#broker = broker;
     this.partition = partition;
     this.#role = partition.role;
     this.#groups = partition.config.queueGroups;
@@ -93,7 +94,7 @@ export class QueueLoad {
 
   /** Measures the queues, unless that is under way or pauses. Resolves when it has ended, or takes too long. */
   measure(): Promise<void> {
-    const { clock, timers, stopProcess } = this.#ports;
+    const { clock, timers, stopProcess } = this.#broker;
     if (this.#running === undefined && clock.nowMs() >= this.#pauseEndMs) {
       this.#running = new Promise((resolve) => {
         const timer = timers.after(WAIT_MS_MAX, resolve);
@@ -108,8 +109,8 @@ export class QueueLoad {
   }
 
   async #measure(): Promise<void> {
-    const { clock, logger } = this.#ports;
-    const read = await readQueues(this.#ports, this.partition);
+    const { clock, logger } = this.#broker;
+    const read = await readQueues(this.#broker, this.partition);
     // No job is finished without a coordinator, so the last states still serve.
     const stored = read ?? this.queues;
     const runs = stored.reduce((sum, { jobs }) => sum + jobs.runs, 0);
@@ -136,7 +137,9 @@ export class QueueLoad {
   }
 
   #keyBytesOf(groups: readonly string[]): number {
-    return LINK_BYTES * groups.filter(this.#ports.isOrderedByKey).length;
+    return (
+      LINK_BYTES * groups.filter((groupId) => shareGroupConfig(this.#broker.image(), groupId).isOrderedByKey).length
+    );
   }
 
   async #measured(queue: StoredQueue): Promise<MeasuredQueue> {

@@ -1,8 +1,9 @@
 /** The texts with which producers and `moldau why` learn of the limits of declared queues. */
+
 import { shortened } from '@moldau/base';
 import { problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
-import type { Partition } from '../../partitions/partition.ts';
+import type { Partition } from '../broker-view.ts';
 import type { MeasuredQueue, QueueLoad } from './queue-load.ts';
 
 export interface Refusal extends Pick<ClusterProblem, 'summary' | 'cause' | 'nextStep'> {

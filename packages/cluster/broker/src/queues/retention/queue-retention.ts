@@ -1,25 +1,25 @@
-import type { Partition } from '../../partitions/partition.ts';
-import { type QueuePorts, readQueues } from './stored-queues.ts';
+import type { BrokerView, Partition } from '../broker-view.ts';
+import { readQueues } from './stored-queues.ts';
 import { unfinishedOfAny } from './unfinished-jobs.ts';
 
 /**
  * Applies retention to a replica with declared queues, whose log deletes nothing by itself. The leader raises the log
  * start, and its followers follow. Each replica tells its log what is unfinished, for the cleaner and for the bucket.
  */
-export async function retainUnfinished(ports: QueuePorts, partition: Partition): Promise<void> {
+export async function retainUnfinished(broker: BrokerView, partition: Partition): Promise<void> {
   const { log, history } = partition;
   const hasWork = history.isTiered ? partition.leader !== undefined : log.retainedFrom(log.config) > log.startOffset;
-  const queues = hasWork ? await readQueues(ports, partition) : undefined;
+  const queues = hasWork ? await readQueues(broker, partition) : undefined;
   if (queues === undefined || queues.length === 0) {
     log.setUnfinished(undefined);
     return;
   }
   const unfinished = unfinishedOfAny(
-    ports,
+    broker,
     queues.map(({ jobs }) => jobs),
   );
   const confirm = async (): Promise<boolean> => {
-    const now = await readQueues(ports, partition);
+    const now = await readQueues(broker, partition);
     return now !== undefined && queues.every(({ stateEpoch }, at) => stateEpoch === now[at]?.stateEpoch);
   };
   log.setUnfinished({ ...unfinished, confirm });

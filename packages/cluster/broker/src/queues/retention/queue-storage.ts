@@ -1,16 +1,17 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
+import type { UnfinishedRecords } from '@moldau/log';
 import type { ClusterProblem } from '@moldau/proto';
 import { QUEUE_FULL, type RecordBatches } from '@moldau/records';
-import type { Partition } from '../../partitions/partition.ts';
-import type { QueueLimits } from '../../requests/queue-limits.ts';
-import { type ProduceRejection, produceError } from '../../requests/record-rules.ts';
+import type { BrokerView, Partition, ProduceRejection } from '../broker-view.ts';
+import { declaredPartitions } from '../declared-queues.ts';
 import { DelayMemory } from '../delay-memory.ts';
 import { RUNS_MAX } from '../share-partition.ts';
 import { readBatch } from '../share-readings.ts';
 import { QueueLoad } from './queue-load.ts';
 import { delayRefusal, holdingProblems, type Refusal, refusalProblem, sizeRefusal } from './queue-refusals.ts';
 import { retainUnfinished } from './queue-retention.ts';
-import type { QueuePorts } from './stored-queues.ts';
+import { readQueues } from './stored-queues.ts';
+import { unfinishedOfAny } from './unfinished-jobs.ts';
 
 /** Share of the memory for delayed records, and of a partition's runs, above which delayed jobs are refused. Retries need the rest. */
 const DELAYED_SHARE_MAX = 0.75;
@@ -24,8 +25,8 @@ const NAMED_RECORDS_MAX = 100;
 const PROBLEMS_MAX = 100;
 
 /** The retention and the limits of the declared queues on one broker. See docs/design/queue-retention.md. */
-export class QueueStorage implements QueueLimits {
-  readonly #ports: QueuePorts;
+export class QueueStorage {
+  readonly #broker: BrokerView;
   readonly #loads = new Map<Partition, QueueLoad>();
   /** The memory that delayed records will take when workers have read all accepted jobs. */
   readonly #expected: DelayMemory;
@@ -33,17 +34,19 @@ export class QueueStorage implements QueueLimits {
   #sweepMs = Number.NEGATIVE_INFINITY;
   #refusedBatches = 0;
 
-  constructor(ports: QueuePorts, delayedBytesMax: number) {
-    this.#ports = ports;
+  constructor(broker: BrokerView, delayedBytesMax: number) {
+    this.#broker = broker;
     this.#expected = new DelayMemory(delayedBytesMax * DELAYED_SHARE_MAX);
   }
 
+  /** Whether the leader must ask for a {@link rejection} before it appends these records. The answer errs towards yes. */
   mayReject(partition: Partition, records: RecordBatches): boolean {
     if (partition.config.queueGroups.length === 0) return false;
     const load = this.#loadOf(partition);
     return load.mayBeFull || this.#delayLimit(load, countOf(records)) !== undefined;
   }
 
+  /** Measures the partition's queues. Returns the rejection if one of them has no room for these records. */
   async rejection(partition: Partition, records: RecordBatches): Promise<ProduceRejection | undefined> {
     const [load, count] = [this.#loadOf(partition), countOf(records)];
     const isMeasured = load.mayBeFull;
@@ -60,17 +63,26 @@ export class QueueStorage implements QueueLimits {
     if (refusal === undefined || !isNew || !load.isCurrent) return undefined;
     this.#refusedBatches += records.batches.length;
     const message = `${QUEUE_FULL}${refusal.summary}, because ${refusal.cause}; ${refusal.nextStep}`;
-    const rejection = produceError('POLICY_VIOLATION', message);
+    const rejection: ProduceRejection = { kind: 'rejected', code: 'POLICY_VIOLATION', message };
     if (delayed.length === 0 || delayed.length === count) return rejection;
     // The producer may send the other records again.
     return { ...rejection, recordErrors: delayed.slice(0, NAMED_RECORDS_MAX).map((index) => ({ index, message })) };
   }
 
-  /** Begins a check of retention for those of the replicas that have declared queues. */
-  applyRetention(replicas: Iterable<Partition>): void {
-    const declared = [...replicas].filter(({ config }) => config.queueGroups.length > 0);
+  /** Returns the records of a replica that its declared queues still need; undefined if a state is not available. */
+  async unfinishedIn(replica: Partition): Promise<Omit<UnfinishedRecords, 'confirm'> | undefined> {
+    const jobs = (await readQueues(this.#broker, replica))?.map((queue) => queue.jobs);
+    return jobs && unfinishedOfAny(this.#broker, jobs);
+  }
+
+  /** Begins a check of retention for this broker's replicas that have declared queues. */
+  applyRetention(): void {
+    const replicas = [...declaredPartitions(this.#broker.image())].flatMap(
+      ({ key }) => this.#broker.partition(key.topicId, key.partition) ?? [],
+    );
+    const declared = [...new Set(replicas)].filter(({ config }) => config.queueGroups.length > 0);
     this.#forEach('retention', declared, async (partition) => {
-      await retainUnfinished(this.#ports, partition);
+      await retainUnfinished(this.#broker, partition);
       if (partition.leader !== undefined && partition.config.queueGroups.length > 0)
         await this.#loadOf(partition).measure();
     });
@@ -78,7 +90,7 @@ export class QueueStorage implements QueueLimits {
 
   /** Must be called periodically. @param otherDelayBytes returns the memory of the delayed records of other share groups */
   sweep(otherDelayBytes: () => number): void {
-    const nowMs = this.#ports.clock.nowMs();
+    const nowMs = this.#broker.clock.nowMs();
     if (this.#loads.size === 0 || nowMs < this.#sweepMs + MEASURE_MS) return;
     this.#sweepMs = nowMs;
     this.#expected.set(this, otherDelayBytes());
@@ -119,7 +131,7 @@ export class QueueStorage implements QueueLimits {
     const known = this.#loads.get(partition);
     if (known?.isCurrent) return known;
     if (known !== undefined) this.#expected.set(known, 0);
-    const load = new QueueLoad(this.#ports, partition);
+    const load = new QueueLoad(this.#broker, partition);
     this.#loads.set(partition, load);
     return load;
   }
@@ -162,11 +174,11 @@ export class QueueStorage implements QueueLimits {
 
   /** Returns the positions of the records that are not due yet. */
   async #delayedIndexes({ bytes, batches }: RecordBatches): Promise<number[]> {
-    const wallMs = this.#ports.clock.wallMs();
+    const wallMs = this.#broker.clock.wallMs();
     const delayed: number[] = [];
     let index = 0;
     for (const { header, position } of batches) {
-      const times = await readBatch(this.#ports, bytes, { position, header: { ...header, baseOffset: index } });
+      const times = await readBatch(this.#broker, bytes, { position, header: { ...header, baseOffset: index } });
       for (const { end, due } of times) {
         if (due !== 'absent' && due > wallMs) for (; index < end; index++) delayed.push(index);
         index = end;
@@ -185,7 +197,7 @@ export class QueueStorage implements QueueLimits {
     };
     Promise.all(Array.from({ length: READS_MAX }, lane)).then(
       () => this.#running.delete(task),
-      this.#ports.stopProcess,
+      this.#broker.stopProcess,
     );
   }
 }

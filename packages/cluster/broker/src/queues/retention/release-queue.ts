@@ -1,14 +1,11 @@
 import { type ErrorCode, errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { type ClusterImage, topicConfig } from '@moldau/metadata';
+import { topicConfig } from '@moldau/metadata';
 import { AlterConfigsRequest, ConfigChange, ControllerService } from '@moldau/proto';
-import { type ControllerAccess, changeMetadata } from '../../controller-link/controller-requests.ts';
+import type { BrokerView } from '../broker-view.ts';
 
 /** Removes a group that is being deleted from `queue.groups` of all topics. Returns GROUP_ID_NOT_FOUND if none lists it. */
-export async function releaseQueue(
-  controllers: ControllerAccess,
-  image: ClusterImage,
-  groupId: string,
-): Promise<ErrorCode | undefined> {
+export async function releaseQueue(broker: BrokerView, groupId: string): Promise<ErrorCode | undefined> {
+  const image = broker.image();
   const change = { resourceType: 'topic', name: 'queue.groups', value: groupId, listChange: 'subtract' } as const;
   const changes = [...image.topics.values()]
     .filter(({ name }) => topicConfig(image, name).queueGroups.includes(groupId))
@@ -16,7 +13,7 @@ export async function releaseQueue(
   if (changes.length === 0) return 'GROUP_ID_NOT_FOUND';
   try {
     const request = AlterConfigsRequest.create({ changes });
-    const { outcomes } = await changeMetadata(controllers, ControllerService.alterConfigs, request);
+    const { outcomes } = await broker.changeMetadata(ControllerService.alterConfigs, request);
     return outcomes
       .flatMap(({ errorCode }) => (errorCode === NO_ERROR ? [] : errorCodeFromNumber(errorCode)))
       .find((code) => code !== 'UNKNOWN_TOPIC_OR_PARTITION');

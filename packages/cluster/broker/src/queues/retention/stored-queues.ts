@@ -1,13 +1,6 @@
-import { type Ports, RequestError } from '@moldau/base';
-import type { ShareStateClient } from '@moldau/coordinators';
-import type { Partition } from '../../partitions/partition.ts';
+import { RequestError } from '@moldau/base';
+import type { BrokerView, Partition } from '../broker-view.ts';
 import { UnfinishedJobs } from './unfinished-jobs.ts';
-
-/** What the retention and the limits of declared queues need. */
-export interface QueuePorts extends Pick<Ports, 'clock' | 'timers' | 'compression' | 'logger' | 'stopProcess'> {
-  readonly states: Pick<ShareStateClient, 'read'>;
-  readonly isOrderedByKey: (groupId: string) => boolean;
-}
 
 /** A declared queue in one partition, as its coordinator has stored it. */
 export interface StoredQueue {
@@ -22,7 +15,7 @@ export interface StoredQueue {
  * this replica's records may not be those that the states speak of.
  */
 export async function readQueues(
-  { states, logger }: Pick<QueuePorts, 'states' | 'logger'>,
+  { states, logger }: BrokerView,
   replica: Partition,
 ): Promise<StoredQueue[] | undefined> {
   if (!replica.servesReads('any replica')) return undefined;
