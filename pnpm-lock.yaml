@@ -263,6 +263,9 @@ importers:
       '@moldau/proto':
         specifier: workspace:*
         version: link:../../foundation/proto
+      '@moldau/queues':
+        specifier: workspace:*
+        version: link:../queues
       '@moldau/records':
         specifier: workspace:*
         version: link:../../foundation/records
@@ -417,6 +420,43 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
+    devDependencies:
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../broker
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../../foundation/kafka-protocol
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../../verification/sim-host
+
+  packages/cluster/queues:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/coordinators':
+        specifier: workspace:*
+        version: link:../coordinators
+      '@moldau/log':
+        specifier: workspace:*
+        version: link:../log
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/monitoring':
+        specifier: workspace:*
+        version: link:../monitoring
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
     devDependencies:
       '@moldau/broker':
         specifier: workspace:*

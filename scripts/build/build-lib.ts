@@ -63,6 +63,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'coordinators', modules: /^coordinators\// },
   { name: 'object-storage', modules: /^object-storage\// },
   { name: 'monitoring', modules: /^monitoring\// },
+  { name: 'queues', modules: /^queues\// },
   { name: 'broker', modules: /^broker\// },
   {
     name: 'supervisor',

@@ -97,6 +97,12 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     tests: ['broker', 'client', 'records'],
     pure: true,
   },
+  queues: {
+    workspace: ['base', 'coordinators', 'log', 'metadata', 'monitoring', 'proto', 'records'],
+    npm: [],
+    tests: ['broker', 'client', 'kafka-protocol'],
+    pure: true,
+  },
   broker: {
     workspace: [
       'base',
@@ -109,6 +115,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'settings',
       'monitoring',
       'object-storage',
+      'queues',
     ],
     npm: [],
     tests: ['client', 'controller'],
@@ -289,7 +296,6 @@ const BROKER_ACCESS = ['access/authentication', 'access/authorization', 'access/
 const BROKER_SHARED = [
   ...BROKER_ACCESS,
   'requests',
-  'queues',
   'partitions',
   'partitions/directories',
   'partitions/disk-moves',
@@ -313,7 +319,6 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     metrics: [...BROKER_SHARED, 'kafka', 'partitions/replication'],
     kafka: BROKER_SHARED,
     grpc: BROKER_SHARED,
-    queues: ['requests', 'access/authorization', 'partitions', 'controller-link'],
     requests: [...BROKER_ACCESS, 'partitions', 'partitions/disk-moves', 'controller-link'],
     'access/authentication': ['access/audit', 'access/quotas'],
     'access/authorization': ['access/audit'],
@@ -389,6 +394,18 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'garbage-collection': ['reads', 'formats'],
     reads: ['formats'],
     formats: [],
+  },
+  queues: {
+    inspection: ['delivery', 'state', 'order', 'delays', 'runs'],
+    delivery: ['dead-letters', 'rate', 'state', 'order', 'delays'],
+    retention: ['state', 'order', 'delays'],
+    'dead-letters': ['state'],
+    rate: [],
+    ids: [],
+    state: ['order', 'delays', 'runs'],
+    order: ['delays', 'runs'],
+    delays: ['runs'],
+    runs: [],
   },
   // The verdict depends only on the history: nothing in report/ accesses a cluster.
   chaos: {

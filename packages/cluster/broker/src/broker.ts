@@ -2,6 +2,7 @@ import type { Logger, MetricSample, MetricsSource, PartitionId, Ports, TopicId }
 import type { GroupCoordinator, ShareStateCoordinator, TransactionCoordinator } from '@moldau/coordinators';
 import type { StorageCoordinator } from '@moldau/object-storage';
 import { ControllerService, type MayStopResponse } from '@moldau/proto';
+import type { Queues } from '@moldau/queues';
 import type { BrokerConfig } from './config.ts';
 import { askController } from './controller-link/controller-requests.ts';
 import { type BrokerHealthFact, brokerHealth } from './lifecycle/broker-health.ts';
@@ -12,7 +13,6 @@ import type { StorageEvents } from './lifecycle/storage-events.ts';
 import { brokerDetails, brokerSamples } from './metrics/broker-metrics.ts';
 import { type BrokerInspection, inspectPartition } from './metrics/inspection.ts';
 import type { Partition } from './partitions/partition.ts';
-import type { Queues } from './queues/share-delivery.ts';
 import { type WiredBroker, wireBroker } from './wiring.ts';
 
 /**

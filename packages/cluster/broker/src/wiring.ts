@@ -19,6 +19,7 @@ import {
 } from '@moldau/monitoring';
 import { StorageCoordination, Tiering } from '@moldau/object-storage';
 import { ControllerService } from '@moldau/proto';
+import { Queues } from '@moldau/queues';
 import { AuditLog } from './access/audit/audit-log.ts';
 import { createAuthentication } from './access/authentication/authentication.ts';
 import { Authorizer } from './access/authorization/authorizer.ts';
@@ -51,7 +52,6 @@ import { ReplicaManager } from './partitions/replica-manager.ts';
 import { ReplicationClient } from './partitions/replication/replication-client.ts';
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
-import { Queues } from './queues/share-delivery.ts';
 import { BatchPreparation } from './requests/batch-preparation.ts';
 import { ClientGroups } from './requests/client-groups.ts';
 import { ClientTransactions } from './requests/client-transactions.ts';

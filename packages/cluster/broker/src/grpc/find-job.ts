@@ -1,8 +1,7 @@
 import { checkCount, errorNumber, RequestError, type RpcHandler, unaryHandler, utf8Encode } from '@moldau/base';
 import { FindJobResult, ShareApiService } from '@moldau/proto';
+import { type Queues, shareDenial } from '@moldau/queues';
 import { jobIdProblem } from '@moldau/records';
-import type { Queues } from '../queues/share-delivery.ts';
-import { shareDenial } from '../queues/share-denial.ts';
 import { inTurns } from '../requests/in-turns.ts';
 import { leaderInstead, ledPartition } from '../requests/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX } from '../requests/request-context.ts';

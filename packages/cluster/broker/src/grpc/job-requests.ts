@@ -11,8 +11,8 @@ import {
 import { coordinatorKey, type SharePartitionKey } from '@moldau/coordinators';
 import { allowsJobs, isLevelTooLow, topicById } from '@moldau/metadata';
 import { type AlterJobRequest, AlterJobResponse, ListJobsResponse, ShareApiService } from '@moldau/proto';
+import type { Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
-import type { Queues } from '../queues/share-delivery.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';

@@ -1,8 +1,7 @@
 import { checkCount, outcomeNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { decodeRecords, type ShareStateCoordinator } from '@moldau/coordinators';
 import { ShareApiService, ShareCoordinationService } from '@moldau/proto';
-import { READ_MS_MAX } from '../queues/coordinated-queues.ts';
-import type { Queues } from '../queues/share-delivery.ts';
+import { type Queues, READ_MS_MAX } from '@moldau/queues';
 import type { Services } from '../requests/services.ts';
 
 /** Maximum number of groups that one request names. */

@@ -1,9 +1,9 @@
 import { enforce, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import type { UnfinishedRecords } from '@moldau/log';
 import { ControllerService, type RepairReplicaResponse, ReplicaApiService } from '@moldau/proto';
+import type { Queues } from '@moldau/queues';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partitions/partition.ts';
-import type { Queues } from '../queues/share-delivery.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
 import { summarizeReplica } from '../requests/replica-summary.ts';
 import type { Services } from '../requests/services.ts';

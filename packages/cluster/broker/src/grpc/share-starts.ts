@@ -1,7 +1,6 @@
 import { checkCount, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { ShareApiService, StartShareResult } from '@moldau/proto';
-import type { Queues } from '../queues/share-delivery.ts';
-import { shareDenial } from '../queues/share-denial.ts';
+import { type Queues, shareDenial } from '@moldau/queues';
 import { leaderInstead } from '../requests/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';

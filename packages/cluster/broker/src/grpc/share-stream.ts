@@ -21,19 +21,19 @@ import {
   type ShareResult,
   type ShareSubscribe,
 } from '@moldau/proto';
+import {
+  type AcknowledgeType,
+  type DeliveredRecords,
+  type LedSharePartition,
+  type OfferReceiver,
+  type Queues,
+  type RecordsRequest,
+  type RecordsWanted,
+  shareDenial,
+  trimmedBatch,
+} from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
 import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
-import type { OfferReceiver } from '../queues/last-attempts.ts';
-import type {
-  DeliveredRecords,
-  LedSharePartition,
-  RecordsRequest,
-  RecordsWanted,
-} from '../queues/led-share-partition.ts';
-import type { Queues } from '../queues/share-delivery.ts';
-import { shareDenial } from '../queues/share-denial.ts';
-import type { AcknowledgeType } from '../queues/share-partition.ts';
-import { trimmedBatch } from '../queues/trimmed-batch.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';

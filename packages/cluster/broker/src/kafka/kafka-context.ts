@@ -12,12 +12,12 @@ import {
 } from '@moldau/base';
 import type { Coordinators } from '@moldau/coordinators';
 import { type BrokerState, type ClusterImage, type TopicImage, topicById, topicByName } from '@moldau/metadata';
+import type { Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
 import type { NamedAction } from '../access/authorization/permissions.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { Cordons } from '../partitions/disk-moves/cordons.ts';
 import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
-import type { Queues } from '../queues/share-delivery.ts';
 import { leaderInstead, unknownTopicHere } from '../requests/leadership.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';

@@ -1,9 +1,7 @@
 import type { ErrorCode } from '@moldau/base';
 import type { RequestOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
+import type { Acknowledgement, AcknowledgeType, Queues, SharedPartition } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
-import type { Queues } from '../queues/share-delivery.ts';
-import type { Acknowledgement, AcknowledgeType } from '../queues/share-partition.ts';
-import type { SharedPartition } from '../queues/share-sessions.ts';
 
 type Topics = RequestOf<typeof shareFetch>['topics'] | RequestOf<typeof shareAcknowledge>['topics'];
 type Batches = Topics[number]['partitions'][number]['acknowledgementBatches'];

@@ -10,8 +10,8 @@ import {
 } from '@moldau/base';
 import { type TopicImage, topicById, topicByName } from '@moldau/metadata';
 import type { ShareStateSummary } from '@moldau/proto';
+import type { SharedPartition } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
-import type { SharedPartition } from '../queues/share-sessions.ts';
 import type { KafkaContext } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';
 

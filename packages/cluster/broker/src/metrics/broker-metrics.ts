@@ -3,6 +3,7 @@ import type { GroupCoordinator, TransactionCoordinator } from '@moldau/coordinat
 import { isReassigning, isUnderReplicated } from '@moldau/metadata';
 import { type BrokerSeries, lagSamples, type MeasuredLag, partitionLagSamples } from '@moldau/monitoring';
 import type { StorageCoordinator, Tiering } from '@moldau/object-storage';
+import type { Queues } from '@moldau/queues';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { LoginGate } from '../access/authentication/login-gate.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
@@ -13,7 +14,6 @@ import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
 import type { Partition } from '../partitions/partition.ts';
 import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
-import type { Queues } from '../queues/share-delivery.ts';
 import type { Durations } from '../requests/durations.ts';
 import type { SchemaValidation } from '../requests/schema-validation.ts';
 import { isAtMinimum, partitionSamples } from './partition-metrics.ts';

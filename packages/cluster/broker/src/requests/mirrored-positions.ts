@@ -15,9 +15,8 @@ import {
   type MirrorQueueResponse,
   type QueueState,
 } from '@moldau/proto';
+import { coordinatedQueues, type Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
-import { coordinatedQueues } from '../queues/coordinated-queues.ts';
-import type { Queues } from '../queues/share-delivery.ts';
 import type { RequestContext } from './request-context.ts';
 
 /** Topics or offsets in one request: as many as a cluster may have partitions. */

@@ -1,7 +1,7 @@
+import type { BrokerView } from '@moldau/queues';
 import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
 import { HistoryUnavailable } from '../partitions/history.ts';
 import type { Partition } from '../partitions/partition.ts';
-import type { BrokerView } from '../queues/broker-view.ts';
 import { isReadAtOnce } from './batch-preparation.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { readableEnd, readFault } from './fetch.ts';

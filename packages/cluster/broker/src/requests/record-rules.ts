@@ -8,6 +8,7 @@ import {
   RequestError,
 } from '@moldau/base';
 import type { TopicConfig } from '@moldau/metadata';
+import { isAtJobId } from '@moldau/queues';
 import {
   type BatchAt,
   type BatchHeader,
@@ -19,7 +20,6 @@ import {
   RecordCursor,
   recordCountMax,
 } from '@moldau/records';
-import { isAtJobId } from '../queues/ids/job-records.ts';
 
 // Checks of a topic for produced batches: first of their headers, then of their records. docs/design/listener.md says
 // where they differ from Kafka's.

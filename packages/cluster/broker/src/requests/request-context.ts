@@ -2,9 +2,9 @@ import type { Checksum, Clock, Logger, NodeId, PartitionId, Timers, TopicId } fr
 import type { TransactionPartitions } from '@moldau/coordinators';
 import type { ClusterImage } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
+import type { Queues } from '@moldau/queues';
 import type { ReadBudgets } from '../partitions/disk-reads.ts';
 import type { Partition } from '../partitions/partition.ts';
-import type { Queues } from '../queues/share-delivery.ts';
 import type { Turn } from '../turn.ts';
 import type { BatchPreparation } from './batch-preparation.ts';
 import type { SchemaValidation } from './schema-validation.ts';

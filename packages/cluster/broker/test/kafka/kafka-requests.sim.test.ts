@@ -137,7 +137,7 @@ const ADMIN_KEYS: readonly number[] = [19, 20, 21, 34, 35, 37, 43, 55, 57, 64, 8
 const GROUP_KEYS: readonly number[] = [8, 9, 10, 11, 12, 13, 14, 15, 16, 28, 42, 47, 68, 69, 76, 77];
 /** Every version is tested in transactions/transaction-handlers.sim.test.ts and partition-transactions.sim.test.ts. */
 const TRANSACTION_KEYS: readonly number[] = [24, 25, 26, 27, 61, 65, 66];
-/** Tested in share-groups.sim.test.ts. */
+/** Tested in share-groups.sim.test.ts of the package `queues`. */
 const SHARE_KEYS: readonly number[] = [78, 79, 90, 91, 92];
 
 test('ApiVersions: every advertised version is answered, and no other API is advertised', async () => {

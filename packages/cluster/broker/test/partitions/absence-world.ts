@@ -2,7 +2,7 @@ import { present } from '@moldau/base';
 import { string } from '@moldau/client';
 import { METADATA_VERSION_DEFAULT, topicByName } from '@moldau/metadata';
 import type { Partition } from '../../src/partitions/partition.ts';
-import { QueueWorld } from '../queues/retention/queue-world.ts';
+import { QueueWorld } from '../support/queue-world.ts';
 
 /** Tombstones and markers expire with the second compaction that covers them. */
 export const PURGING = {

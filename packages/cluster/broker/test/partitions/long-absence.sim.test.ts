@@ -1,7 +1,7 @@
 import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import { LOG_DIRECTORY_CONFIG_DEFAULT } from '@moldau/log';
 import { describe, expect, test } from 'vitest';
-import { EXPIRING } from '../queues/retention/queue-world.ts';
+import { EXPIRING } from '../support/queue-world.ts';
 import { AbsenceWorld, PURGING } from './absence-world.ts';
 
 /** Writes ten large values between two small ones, so that a throttled copy takes a while. */

@@ -424,7 +424,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** An acknowledgement is confirmed before its state is stored. */
   'share-acknowledged-before-stored': [
     {
-      file: 'cluster/broker/src/queues/led-share-partition.ts',
+      file: 'cluster/queues/src/delivery/led-share-partition.ts',
       find: 'this.#awaitStored(result.change, count)',
       replace: 'Promise.resolve(undefined)',
     },
@@ -848,21 +848,21 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   // Jobs.
   'key-is-freed-before-its-end-is-stored': [
     {
-      file: 'cluster/broker/src/queues/share-partition.ts',
+      file: 'cluster/queues/src/state/share-partition.ts',
       find: 'next({ wallMs }: ShareNow): Offset | undefined {',
       replace: 'next({ wallMs }: ShareNow): Offset | undefined { this.#order?.stored(Infinity);',
     },
   ],
   'retry-frees-its-key': [
     {
-      file: 'cluster/broker/src/queues/share-partition.ts',
+      file: 'cluster/queues/src/state/share-partition.ts',
       find: 'if (isFinished(state)) this.#order?.finished(',
       replace: 'if (true) this.#order?.finished(',
     },
   ],
   'ids-are-not-rebuilt': [
     {
-      file: 'cluster/broker/src/requests/job-ids/job-deduplication.ts',
+      file: 'cluster/queues/src/ids/job-deduplication.ts',
       find: 'if (hasBegun) found.push(',
       replace: 'if (false) found.push(',
     },
@@ -876,14 +876,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'retention-ignores-queues': [
     {
-      file: 'cluster/broker/src/queues/retention/queue-retention.ts',
+      file: 'cluster/queues/src/retention/queue-retention.ts',
       find: 'log.retainedFrom(log.config, log.finishedEnd)',
       replace: 'log.retainedFrom(log.config)',
     },
   ],
   'thinning-drops-delayed-jobs': [
     {
-      file: 'cluster/broker/src/queues/retention/unfinished-jobs.ts',
+      file: 'cluster/queues/src/retention/unfinished-jobs.ts',
       find: 'due >= delayed.dueMs',
       replace: 'due > delayed.dueMs',
     },
@@ -904,14 +904,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'delays-end-early': [
     {
-      file: 'cluster/broker/src/queues/delivery-times.ts',
+      file: 'cluster/queues/src/delays/delivery-times.ts',
       find: 'Number.isSafeInteger(dueMs) ? dueMs : 0',
       replace: 'dueMs - (dueMs % 1000)',
     },
   ],
   'cancel-takes-running-jobs': [
     {
-      file: 'cluster/broker/src/queues/job-actions.ts',
+      file: 'cluster/queues/src/state/job-actions.ts',
       find: "{ outcome: 'running', mayHaveStarted: true }",
       replace: "{ outcome: 'changed', mayHaveStarted: false }",
     },

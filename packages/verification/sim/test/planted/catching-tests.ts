@@ -192,7 +192,7 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
   },
   {
     bug: 'share-acknowledged-before-stored',
-    file: 'cluster/broker/test/queues/share-faults.sim.test.ts',
+    file: 'cluster/queues/test/delivery/share-faults.sim.test.ts',
     name: 'confirmed records stay done',
     failure: /delivered again/,
   },

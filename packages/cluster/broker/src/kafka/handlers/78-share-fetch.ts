@@ -1,7 +1,6 @@
 import { errorNumber, NO_ERROR, outcomeNumber, requiredLevel, type TopicId } from '@moldau/base';
 import { type RequestOf, type ResponseInput, shareFetch } from '@moldau/kafka-protocol';
-import { type SharedFetch, ShareFetching } from '../../queues/share-fetching.ts';
-import type { SharedPartition } from '../../queues/share-sessions.ts';
+import { type SharedFetch, type SharedPartition, ShareFetching } from '@moldau/queues';
 import { type KafkaContext, LeaderHints } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { type AcknowledgeOutcome, acknowledgeAll } from '../share-acknowledgements.ts';

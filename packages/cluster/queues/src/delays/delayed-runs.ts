@@ -1,0 +1,263 @@
+import { type Offset, present } from '@moldau/base';
+import { WAITING_MAX } from '@moldau/coordinators';
+import type { Run } from '../runs/record-runs.ts';
+import { isDone, type RecordState, UNREAD } from '../runs/record-state.ts';
+import {
+  concatenated,
+  countBelow,
+  hasOffset,
+  sliceOf,
+  type WaitingRecords,
+  waitingRecords,
+  withHeld,
+} from '../runs/waiting-records.ts';
+
+// A `delayed` run folds records that wait for the time in their header together with the records between them that are
+// done. Its rule: every record that waits has a later time than every record that is done. So the earliest time that
+// waits tells the two apart, and the stored state needs only this time: the others are in the log.
+//
+// A record leaves the run when it is delivered, which splits the run. When the record is done, the parts are joined again
+// as soon as the rule allows it. A delayed run is always replaced as a whole, because its state lists its offsets.
+//
+// Records that wait behind their key, and cancelled ones, can break the rule for a long time. A partition with many runs
+// therefore joins runs against the rule, and stores such a run with the list of its waiting records.
+
+/**
+ * Offsets that a run may span for each record that waits in it. The next leader reads all of them again, so a few delayed
+ * records keep their own runs in a busy partition.
+ */
+const SPAN_PER_RECORD = 100;
+/** That span doubles with each such number of runs in the partition, so that sparse records cannot use up the runs. */
+const RUNS_PER_DOUBLING = 1000;
+
+/** The due time of the records up to `end`, from their batch. */
+export interface ReadRecords {
+  readonly end: Offset;
+  /** Unix time in ms at which they are due; 0: at once; `absent`: they do not exist or must not be delivered. */
+  readonly due: number | 'absent';
+}
+
+/** Returns the state of records that were read, without folding them. */
+export function readState(due: ReadRecords['due'], change = 0): RecordState {
+  if (due === 'absent') return { ...UNREAD, kind: 'archived', change };
+  return { ...UNREAD, kind: 'available', dueMs: due, passedMs: due, change };
+}
+
+/**
+ * Returns the runs that replace `run`, after its records from `first` on were read.
+ *
+ * @param run unread, or delayed and restored
+ */
+export function folded(
+  run: Run<RecordState>,
+  first: Offset,
+  records: readonly ReadRecords[],
+  change: number,
+): Run<RecordState>[] {
+  const runs: Run<RecordState>[] = [];
+  let part = { first, passedMs: UNREAD.passedMs, offsets: [] as number[], times: [] as number[] };
+  let from = first;
+  let found = 0;
+  const endPart = (end: Offset, next: Offset): void => {
+    if (end > part.first)
+      runs.push(runOf(part.first, end, waitingRecords(part.offsets, part.times), { passedMs: part.passedMs, change }));
+    part = { first: next, passedMs: UNREAD.passedMs, offsets: [], times: [] };
+  };
+  const { listed } = run.state;
+  for (const { end, due } of listed === undefined ? records : splitAt(listed, first, records)) {
+    if (due === 'absent' || (listed === undefined ? due < run.state.dueMs : !hasOffset(listed, from))) {
+      if (due !== 'absent') part.passedMs = Math.max(part.passedMs, due);
+    } else if (end - from >= WAITING_MAX) {
+      endPart(from, end);
+      runs.push({ first: from, end, state: readState(due, change) });
+      found += end - from;
+    } else {
+      if (part.offsets.length + end - from > WAITING_MAX) endPart(from, from);
+      for (let offset = from; offset < end; offset++) {
+        part.offsets.push(offset);
+        part.times.push(due);
+      }
+      found += end - from;
+    }
+    from = end;
+  }
+  endPart(from, from);
+  const left = (begin: Offset, end: Offset): Run<RecordState>[] => {
+    if (begin >= end) return [];
+    if (run.state.kind === 'unread') return [{ first: begin, end, state: run.state }];
+    const waitingCount =
+      listed === undefined
+        ? Math.max(0, run.state.waitingCount - found)
+        : countBelow(listed, end) - countBelow(listed, begin);
+    // What is left to read joins nothing, or it could take back what was read.
+    return [{ first: begin, end, state: { ...run.state, waitingCount, passedMs: Number.POSITIVE_INFINITY, change } }];
+  };
+  return [...left(run.first, first), ...runs, ...left(from, run.end)];
+}
+
+/** Splits the records from `first` on, so that each of the offsets is alone. */
+function* splitAt(offsets: readonly Offset[], first: Offset, records: readonly ReadRecords[]): Iterable<ReadRecords> {
+  let [from, at] = [first, countBelow(offsets, first)];
+  for (const { end, due } of records) {
+    while (from < end) {
+      const next = offsets[at] ?? end;
+      if (next === from) at++;
+      from = next === from ? from + 1 : Math.min(next, end);
+      yield { end: from, due };
+    }
+  }
+}
+
+/** Returns the first record of a run that is due and not held. There must be one. */
+export function firstDue({ offsets, readyTimes }: WaitingRecords, wallMs: number): Offset {
+  return present(offsets[readyTimes.findIndex((readyMs) => readyMs <= wallMs)], 'a record that is due');
+}
+
+/**
+ * Holds or frees records of a run: some of `offsets` from the index `at` on, and at least one. Returns their number, and
+ * the runs that change.
+ */
+export function withHeldRecords(
+  run: Run<RecordState>,
+  offsets: readonly Offset[],
+  { at, isHeld, change }: { readonly at: number; readonly isHeld: boolean; readonly change: number },
+): { readonly runs: readonly Run<RecordState>[]; readonly count: number } {
+  const { state } = run;
+  const first = present(offsets[at], 'a record to hold or free');
+  if (state.waiting !== undefined) {
+    const changed = offsets.slice(at, countBelow(offsets, run.end));
+    return {
+      runs: [{ ...run, state: { ...state, waiting: withHeld(state.waiting, changed, isHeld) } }],
+      count: changed.length,
+    };
+  }
+  if (state.kind !== 'available' || state.isHeld === isHeld) return { runs: [], count: 1 };
+  // A delayed run knows nothing of a record but its header.
+  const isAsRead = state.deliveryCount === 0 && state.dueMs === state.passedMs;
+  if (!isHeld || !isAsRead) return { runs: [{ first, end: first + 1, state: { ...state, isHeld } }], count: 1 };
+  const held = offsets.slice(at, countBelow(offsets, Math.min(run.end, first + WAITING_MAX)));
+  const end = present(held.at(-1), 'a held record') + 1;
+  const all = Array.from({ length: end - first }, (_, index) => first + index);
+  const waiting = withHeld(
+    waitingRecords(
+      all,
+      all.map(() => state.dueMs),
+    ),
+    held,
+    true,
+  );
+  return { runs: [runOf(first, end, waiting, { passedMs: UNREAD.passedMs, change })], count: held.length };
+}
+
+/** Returns the runs that change when one waiting record of a run gets other fields. The run must have been read. */
+export function withRecord(
+  { first, end, state }: Run<RecordState>,
+  offset: Offset,
+  fields: Pick<RecordState, 'kind' | 'dueMs' | 'change'>,
+): Run<RecordState>[] {
+  const own = { first: offset, end: offset + 1 };
+  const { waiting, passedMs } = state;
+  if (waiting === undefined) return [{ ...own, state: { ...state, ...fields, isHeld: false } }];
+  const index = countBelow(waiting.offsets, offset);
+  const rest = { passedMs, change: fields.change };
+  return [
+    runOf(first, offset, sliceOf(waiting, 0, index), rest),
+    {
+      ...own,
+      state: { ...UNREAD, ...fields, passedMs: present(waiting.times[index], 'the time of a waiting record') },
+    },
+    runOf(offset + 1, end, sliceOf(waiting, index + 1), rest),
+  ].filter((run) => run.first < run.end);
+}
+
+/** Returns the runs that replace a delayed run, when its due records of `[first, end)` become available. */
+export function woken(
+  run: Run<RecordState>,
+  of: { readonly first: Offset; readonly end: Offset; readonly wallMs: number; readonly recordsMax: number },
+  change: number,
+): { readonly runs: readonly Run<RecordState>[]; readonly count: number } {
+  const all = present(run.state.waiting, 'the records that wait');
+  const { offsets, readyTimes } = all;
+  const runs: Run<RecordState>[] = [];
+  let [first, firstIndex, count] = [run.first, 0, 0];
+  const endPart = (end: Offset, endIndex: number): void => {
+    if (first === end) return;
+    const waiting = sliceOf(all, firstIndex, endIndex);
+    runs.push(runOf(first, end, waiting, { passedMs: run.state.passedMs, change }));
+  };
+  for (let index = 0; index < offsets.length && count < of.recordsMax; index++) {
+    const offset = offsets[index] ?? of.end;
+    const passedMs = readyTimes[index] ?? 0;
+    if (offset >= of.end) break;
+    if (offset < of.first || passedMs > of.wallMs) continue;
+    endPart(offset, index);
+    runs.push({ first: offset, end: offset + 1, state: { ...UNREAD, kind: 'available', passedMs, change } });
+    [first, firstIndex] = [offset + 1, index + 1];
+    count++;
+  }
+  if (count > 0) endPart(run.end, offsets.length);
+  return { runs, count };
+}
+
+/**
+ * Returns the part of a delayed run from the offset on, and the number of records that waited below it. The number is an
+ * estimate if the run was restored and not read since.
+ */
+export function fromOffset(
+  { first, end, state }: Run<RecordState>,
+  offset: Offset,
+  change: number,
+): { readonly rest: readonly Run<RecordState>[]; readonly count: number } {
+  if (offset >= end) return { rest: [], count: state.waitingCount };
+  if (state.waiting === undefined) {
+    const count = Math.ceil((state.waitingCount * (offset - first)) / (end - first));
+    const rest = { first: offset, end, state: { ...state, waitingCount: state.waitingCount - count, change } };
+    return { rest: [rest], count };
+  }
+  const count = countBelow(state.waiting.offsets, offset);
+  const waiting = sliceOf(state.waiting, count);
+  return { rest: [runOf(offset, end, waiting, { passedMs: state.passedMs, change })], count };
+}
+
+/**
+ * Returns the state of two neighbours as one run, of which at least one is delayed.
+ *
+ * @param size `length` of the joined run, and the number of `runs` in the partition
+ * @param mayList whether the joined run may break the rule
+ */
+export function joinedDelayed(
+  left: RecordState,
+  right: RecordState,
+  size: { readonly length: number; readonly runs: number },
+  mayList: () => boolean,
+): RecordState | undefined {
+  const [delayed, other] = left.kind === 'delayed' ? [left, right] : [right, left];
+  const isOfSameKind = other.kind === 'delayed' && (left.waiting === undefined) === (right.waiting === undefined);
+  if (!isOfSameKind && !isDone(other)) return undefined;
+  if (left.listed !== undefined || right.listed !== undefined) return undefined;
+  // A restored run is read from its start, which must not move back.
+  if (isDone(left) && right.waiting === undefined) return undefined;
+  const waitingCount = left.waitingCount + right.waitingCount;
+  const dueMs = isOfSameKind ? Math.min(left.dueMs, right.dueMs) : delayed.dueMs;
+  const passedMs = Math.max(left.passedMs, right.passedMs);
+  const lengthMax = waitingCount * SPAN_PER_RECORD * 2 ** (size.runs / RUNS_PER_DOUBLING);
+  if (waitingCount > WAITING_MAX || size.length > lengthMax) return undefined;
+  if (passedMs >= dueMs && (delayed.waiting === undefined || !mayList())) return undefined;
+  const waiting =
+    left.waiting === undefined || right.waiting === undefined
+      ? delayed.waiting
+      : concatenated(left.waiting, right.waiting);
+  return { ...delayed, dueMs, passedMs, waitingCount, waiting, change: Math.max(left.change, right.change) };
+}
+
+/** Returns a run in which these records wait, and all others are done. */
+function runOf(
+  first: Offset,
+  end: Offset,
+  waiting: WaitingRecords,
+  of: Pick<RecordState, 'passedMs' | 'change'>,
+): Run<RecordState> {
+  const { offsets, dueMs } = waiting;
+  if (offsets.length === 0) return { first, end, state: { ...UNREAD, ...of, kind: 'archived' } };
+  return { first, end, state: { ...UNREAD, ...of, kind: 'delayed', dueMs, waitingCount: offsets.length, waiting } };
+}

@@ -1,0 +1,27 @@
+import { allowsFoldedDelays, allowsJobs, type ShareGroupConfig } from '@moldau/metadata';
+import type { DeadLetterContext } from '../dead-letters/dead-letter-producer.ts';
+import type { DelayMemory } from '../delays/delay-memory.ts';
+import type { RateLimits } from '../rate/rate-limits.ts';
+import type { ShareRules } from '../state/share-partition.ts';
+import type { MemberHoldings } from './member-holdings.ts';
+import type { ShareCounters } from './share-counters.ts';
+
+/** Dependencies that all share partitions of a broker share. */
+export interface ShareContext extends DeadLetterContext {
+  readonly counters: ShareCounters;
+  readonly holdings: MemberHoldings;
+  readonly delayMemory: DelayMemory;
+  readonly rates: RateLimits;
+}
+
+/** Returns the rules in force for a group with these configs. */
+export function shareRules({ broker }: ShareContext, config: ShareGroupConfig): ShareRules {
+  const { features } = broker.image();
+  const hasDeadLetters = config.deadLetterTopic !== '';
+  return { ...config, hasDeadLetters, foldsDelays: allowsFoldedDelays(features), listsWaiting: allowsJobs(features) };
+}
+
+/** Returns the option `group` of `readBatch`. Below level 17 every group gets every record, as on older brokers. */
+export function addressedGroup({ broker }: ShareContext, groupId: string): string | undefined {
+  return allowsJobs(broker.image().features) ? groupId : undefined;
+}

@@ -1,0 +1,162 @@
+import type { Denial, ErrorCode, Timer, Timers } from '@moldau/base';
+import type { Access, Turn, TurnTask } from '../broker-view.ts';
+import type { DeliveredRecords, LedSharePartition, RecordsRequest, RecordsWanted } from './led-share-partition.ts';
+import { shareDenial } from './share-denial.ts';
+import type { SharedPartition } from './share-sessions.ts';
+
+// One ShareFetch request. It asks all its partitions at once and is answered at the end of the turn in which the first
+// records arrive, even if they have fewer bytes than the client would wait for: their locks are running already. While it
+// waits, it only stands in the queues of its partitions.
+//
+// The first partition, another one in each request, has a head start for one read. Otherwise records on the disk would
+// never be delivered while another partition has records in memory, or an error.
+
+/** Maximum wait for records, in ms. After it the response is empty, and the client asks again. */
+const WAIT_MS_MAX = 60_000;
+
+export interface ShareFetchBounds {
+  readonly waitMs: number;
+  readonly bytesMax: number;
+  readonly recordsMax: number;
+  readonly isWholeBatches: boolean;
+}
+
+/** One partition of the request, and the records acquired from it. */
+export class SharedFetch implements RecordsRequest {
+  readonly memberId: string;
+  readonly of: SharedPartition;
+  readonly led: LedSharePartition | undefined;
+  refused: { readonly code: ErrorCode; readonly message: string } | undefined;
+  records: DeliveredRecords | undefined;
+  readonly #owner: ShareFetching;
+
+  constructor(owner: ShareFetching, memberId: string, of: SharedPartition, led: LedSharePartition | Denial) {
+    this.#owner = owner;
+    this.memberId = memberId;
+    this.of = of;
+    this.led = 'code' in led ? undefined : led;
+    this.refused = 'code' in led ? led : undefined;
+  }
+
+  wants(): RecordsWanted | undefined {
+    const denial = this.led && shareDenial(this.#owner.access, this.led.key);
+    if (denial === undefined) return this.#owner.wanted();
+    this.failed(denial);
+    return undefined;
+  }
+
+  deliver(records: DeliveredRecords): void {
+    this.records = records;
+    this.#owner.delivered(records);
+  }
+
+  passedOver(): void {
+    this.#owner.endHeadStart();
+  }
+
+  failed(rejected: { readonly code: ErrorCode; readonly message: string }): void {
+    this.refused = rejected;
+    this.#owner.changed();
+  }
+}
+
+export class ShareFetching implements TurnTask {
+  queued = false;
+  readonly partitions: readonly SharedFetch[];
+  readonly access: Access;
+  readonly #ports: { readonly timers: Timers; readonly turn: Turn };
+  readonly #bounds: ShareFetchBounds;
+  #records = 0;
+  #bytes = 0;
+  #hasNews = false;
+  #isOver = false;
+  #timer: Timer | undefined;
+  #done: (() => void) | undefined;
+  /** Set during the head start. */
+  #resume: (() => void) | undefined;
+
+  constructor(
+    ports: { readonly timers: Timers; readonly turn: Turn },
+    { memberId, access }: { readonly memberId: string; readonly access: Access },
+    partitions: readonly { readonly of: SharedPartition; readonly led: LedSharePartition | Denial }[],
+    bounds: ShareFetchBounds,
+  ) {
+    this.#ports = ports;
+    this.access = access;
+    this.#bounds = bounds;
+    const all = partitions.map(({ of, led }) => new SharedFetch(this, memberId, of, led));
+    // A last attempt comes first, because a response that has other records cannot take it.
+    const first = all.find(({ led }) => led?.lastAttempt !== undefined);
+    this.partitions = first === undefined ? all : [first, ...all.filter((each) => each !== first)];
+    this.#hasNews = this.partitions.some(({ refused }) => refused !== undefined);
+  }
+
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Returns undefined if there are records or errors at once, else a promise that resolves when it is over. */
+  run(): Promise<void> | undefined {
+    const [first] = this.partitions;
+    if (first?.led === undefined || this.wanted() === undefined) return this.#askOthers();
+    first.led.request(first);
+    if (!first.led.prepares(first)) return this.#askOthers();
+    return new Promise<void>((resume) => {
+      this.#resume = resume;
+    }).then(() => this.#askOthers());
+  }
+
+  endHeadStart(): void {
+    this.#resume?.();
+    this.#resume = undefined;
+  }
+
+  #askOthers(): Promise<void> | undefined {
+    for (const each of this.partitions.slice(1)) {
+      if (this.wanted() === undefined) break;
+      each.led?.request(each);
+    }
+    if (this.#isOver || this.#hasNews || this.#bounds.waitMs <= 0 || this.partitions.length === 0) {
+      this.end();
+      return undefined;
+    }
+    this.#timer = this.#ports.timers.after(Math.min(this.#bounds.waitMs, WAIT_MS_MAX), () => this.end());
+    return new Promise((resolve) => {
+      this.#done = resolve;
+    });
+  }
+
+  /** Returns what still fits into the response; undefined when nothing does. */
+  wanted(): RecordsWanted | undefined {
+    const { recordsMax, bytesMax, isWholeBatches } = this.#bounds;
+    const [records, bytes] = [recordsMax - this.#records, bytesMax - this.#bytes];
+    if (this.#isOver || records <= 0 || bytes <= 0) return undefined;
+    return { recordsMax: records, bytesMax: bytes, isWholeBatches };
+  }
+
+  delivered({ acquired, bytes }: DeliveredRecords): void {
+    for (const { first, end } of acquired) this.#records += end - first;
+    this.#bytes += bytes;
+    this.changed();
+  }
+
+  changed(): void {
+    this.#hasNews = true;
+    this.endHeadStart();
+    if (this.#done !== undefined) this.#ports.turn.send(this);
+  }
+
+  runTurn(): void {
+    this.end();
+  }
+
+  /** Ends the request. From then on it acquires nothing. */
+  end(): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#timer?.cancel();
+    for (const each of this.partitions) each.led?.cancel(each);
+    this.endHeadStart();
+    this.#done?.();
+  }
+}

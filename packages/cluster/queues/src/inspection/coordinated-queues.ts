@@ -1,0 +1,105 @@
+import { NO_LEADER, RequestError } from '@moldau/base';
+import {
+  coordinatorKey,
+  SHARE_STATE_TOPIC,
+  type SharePartitionKey,
+  type ShareState,
+  type ShareStateCoordinator,
+} from '@moldau/coordinators';
+import {
+  type ClusterImage,
+  partitionOf,
+  shareGroupConfig,
+  topicById,
+  topicByName,
+  topicConfig,
+} from '@moldau/metadata';
+import type { QueuePartition } from '@moldau/proto';
+import type { BrokerView } from '../broker-view.ts';
+import { declaredPartitions, NO_STATE } from '../state/declared-queues.ts';
+
+// The coordinator of a state knows which queues exist, also those without members. The leader of the partition knows
+// what runs and has the log. So the coordinator passes each state to its leader, which counts.
+
+/** Time from the start of a request in which leaders read records for their delays. */
+export const READ_MS_MAX = 1000;
+/** The same in a step of the series. The next step reads on from there. */
+const SAMPLE_READ_MS_MAX = 200;
+/** Time after which no further leader is asked. The remaining partitions have no counts. */
+const ASK_MS_MAX = 3000;
+/** Partitions of one request that are counted at the same time. */
+const CALLS_MAX = 8;
+
+interface Queued {
+  readonly key: SharePartitionKey;
+  readonly topic: string;
+  readonly state: ShareState;
+}
+
+/** A declared queue is counted also before it has a state. */
+export type Counted = Omit<Queued, 'state'> & Partial<Queued>;
+
+/** Returns the partitions of queues whose state this broker has loaded. */
+export function coordinatedQueues(coordinator: ShareStateCoordinator, image: ClusterImage): Queued[] {
+  return [...coordinator.shards]
+    .flatMap((shard) => (shard.fault === undefined ? [...shard.entries()] : []))
+    .flatMap(({ key, state }) => {
+      const topic = topicById(image, key.topicId)?.name;
+      return topic === undefined ? [] : { key, topic, state };
+    });
+}
+
+/** Returns the partitions of queues that this broker counts. All brokers together have all of them. */
+export function countedQueues(coordinator: ShareStateCoordinator, broker: BrokerView): Counted[] {
+  const stored = coordinatedQueues(coordinator, broker.image());
+  const declared = [...declaredPartitions(broker.image())].filter(({ key }) => isCountedHere(coordinator, broker, key));
+  if (declared.length === 0) return stored;
+  const names = new Set(stored.map(({ key }) => coordinatorKey(key)));
+  return [...stored, ...declared.filter(({ key }) => !names.has(coordinatorKey(key)))];
+}
+
+/** Whether this broker coordinates the partition of a queue. Until the topic of the states exists, its leader stands in. */
+export function isCountedHere(
+  coordinator: ShareStateCoordinator,
+  { image, nodeId }: BrokerView,
+  key: SharePartitionKey,
+): boolean {
+  if (topicByName(image(), SHARE_STATE_TOPIC) !== undefined)
+    return typeof coordinator.shards.of(coordinatorKey(key)) !== 'string';
+  const leader = partitionOf(image(), key.topicId, key.partition)?.leader;
+  // Without a leader each broker reports that the counts are missing.
+  return leader === nodeId || leader === NO_LEADER;
+}
+
+export async function withCounts(
+  { clock, logger, image, states }: BrokerView,
+  queued: readonly Counted[],
+  purpose: 'request' | 'sample',
+): Promise<QueuePartition[]> {
+  const startedMs = clock.nowMs();
+  const partitions: QueuePartition[] = [];
+  const open = queued.values();
+  const countRest = async (): Promise<void> => {
+    for (const { key, topic, state } of open) {
+      const described = { groupId: key.groupId, topic, partition: key.partition };
+      const elapsedMs = Math.ceil(clock.nowMs() - startedMs);
+      // With 1 ms, the last partitions of a sample still get one read.
+      const times =
+        purpose === 'sample'
+          ? { readMs: 0, sampleMs: Math.max(1, SAMPLE_READ_MS_MAX - elapsedMs) }
+          : { readMs: Math.max(0, READ_MS_MAX - elapsedMs), sampleMs: undefined };
+      let counts: QueuePartition['counts'];
+      try {
+        if (elapsedMs < ASK_MS_MAX) counts = await states.count(key, state?.value ?? NO_STATE, times);
+      } catch (err) {
+        if (!(err instanceof RequestError)) throw err;
+        logger.debug('the records of a share group were not counted', { ...described, err });
+      }
+      const { isOrderedByKey, isPaused, rateLimit, rateWindowMs } = shareGroupConfig(image(), key.groupId);
+      const isDeclared = topicConfig(image(), topic).queueGroups.includes(key.groupId);
+      partitions.push({ ...described, counts, isDeclared, isOrderedByKey, isPaused, rateLimit, rateWindowMs });
+    }
+  };
+  await Promise.all(Array.from({ length: CALLS_MAX }, countRest));
+  return partitions;
+}

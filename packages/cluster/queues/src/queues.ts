@@ -1,0 +1,301 @@
+import {
+  type Denial,
+  type ErrorCode,
+  type MetricSample,
+  type Offset,
+  RecentlyUsed,
+  RequestError,
+  requiredLevel,
+} from '@moldau/base';
+import {
+  type CountTimes,
+  coordinatorKey,
+  GROUP_ID_LENGTH_MAX,
+  type SharePartitionKey,
+  type ShareSettings,
+  type ShareStateClient,
+  type ShareStateCoordinator,
+  type StoredRecords,
+} from '@moldau/coordinators';
+import {
+  allowsShareGroups,
+  isInternalTopic,
+  isLevelTooLow,
+  type ShareGroupConfig,
+  shareGroupConfig,
+} from '@moldau/metadata';
+import type { CountsByName } from '@moldau/monitoring';
+import type { ActiveGroup, ClusterProblem, QueueCounts, QueuePartition } from '@moldau/proto';
+import type { Access, BrokerView, LedPartition } from './broker-view.ts';
+import { deadLetterProblems } from './dead-letters/dead-letter-problems.ts';
+import { DelayMemory } from './delays/delay-memory.ts';
+import { LedSharePartition, type ShareStart } from './delivery/led-share-partition.ts';
+import { MemberHoldings } from './delivery/member-holdings.ts';
+import { addressedGroup, type ShareContext, shareRules } from './delivery/share-context.ts';
+import { ShareCounters } from './delivery/share-counters.ts';
+import { shareDenial } from './delivery/share-denial.ts';
+import { ShareSessions } from './delivery/share-sessions.ts';
+import { JobDeduplication } from './ids/job-deduplication.ts';
+import { JobSearch } from './ids/job-search.ts';
+import { type Counted, countedQueues, withCounts } from './inspection/coordinated-queues.ts';
+import { CountMemories } from './inspection/count-memory.ts';
+import { fullQueueProblems } from './inspection/full-queue-problems.ts';
+import { checkNotMirrored, storedQueue } from './inspection/job-checks.ts';
+import { JobList, type JobPage, type JobQuery } from './inspection/job-list.ts';
+import { queueCounts, type ViewedPartition } from './inspection/queue-counts.ts';
+import { queueGauges } from './inspection/queue-gauges.ts';
+import { shareSamples } from './inspection/share-metrics.ts';
+import { RateLimits } from './rate/rate-limits.ts';
+import { QueueStorage } from './retention/queue-storage.ts';
+import { releaseQueue } from './retention/release-queue.ts';
+import { NO_STATE } from './state/declared-queues.ts';
+import type { JobOutcome } from './state/job-actions.ts';
+import { type JobAction, SharePartition } from './state/share-partition.ts';
+
+/** Errors of workers that are kept until their dead letters are written. Above it the oldest letters get none. */
+const LETTER_ERRORS_MAX = 20_000;
+
+/** The queues and other share groups of one broker. It creates all parts of this package, and the broker calls them through it. */
+export class Queues {
+  readonly sessions: ShareSessions;
+  readonly states: ShareStateClient;
+  readonly rates: RateLimits;
+  readonly storage: QueueStorage;
+  readonly deduplication: JobDeduplication;
+  readonly search: JobSearch;
+  readonly #broker: BrokerView;
+  readonly #coordinator: ShareStateCoordinator;
+  readonly #context: ShareContext;
+  readonly #settings: ShareSettings;
+  readonly #counters = new ShareCounters();
+  readonly #led = new Map<string, LedSharePartition>();
+  readonly #memories = new CountMemories();
+
+  constructor(broker: BrokerView, coordinator: ShareStateCoordinator, settings: ShareSettings) {
+    this.#broker = broker;
+    this.#coordinator = coordinator;
+    this.#settings = settings;
+    this.states = broker.states;
+    this.rates = new RateLimits(broker);
+    this.storage = new QueueStorage(broker, settings.delayedBytesMax);
+    this.deduplication = new JobDeduplication(broker, settings.idBytesMax);
+    this.search = new JobSearch(broker, settings.idBytesMax / 4);
+    this.#context = {
+      broker,
+      counters: this.#counters,
+      holdings: new MemberHoldings(),
+      delayMemory: new DelayMemory(settings.delayedBytesMax),
+      letterErrors: new RecentlyUsed({ entriesMax: LETTER_ERRORS_MAX }),
+      rates: this.rates,
+    };
+    this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
+  }
+
+  /** Whether the cluster has share groups, or this broker does not know it yet. */
+  get isEnabled(): boolean {
+    return !isLevelTooLow(this.#broker.image(), allowsShareGroups);
+  }
+
+  get done(): CountsByName {
+    return this.#counters.done;
+  }
+
+  /** Returns the configs of a group. */
+  configOf(groupId: string): ShareGroupConfig {
+    return shareGroupConfig(this.#broker.image(), groupId);
+  }
+
+  /** Returns the share partition for a member that wants records or acknowledges some. */
+  lead(key: SharePartitionKey, memberId: string, access: Access): LedSharePartition | Denial {
+    const led = this.#open(key, access, undefined);
+    if (!('code' in led)) led.members.add(memberId);
+    return led;
+  }
+
+  /** Resolves when the group has a stored start offset in the partition, or with the reason why it has none yet. */
+  async start(
+    key: SharePartitionKey,
+    access: Access,
+    start: ShareStart,
+  ): Promise<Denial | Pick<LedSharePartition, 'skippedOffsets'>> {
+    const led = this.#open(key, access, start);
+    return 'code' in led ? led : ((await led.opened()) ?? led);
+  }
+
+  #open(key: SharePartitionKey, access: Access, start: ShareStart): LedSharePartition | Denial {
+    const denial = shareDenial(access, key);
+    if (denial !== undefined) return denial;
+    if (!this.isEnabled) {
+      return {
+        code: 'UNSUPPORTED_VERSION',
+        message: `share groups need ${requiredLevel(6)}`,
+      };
+    }
+    if (key.groupId === '' || key.groupId.length > GROUP_ID_LENGTH_MAX) {
+      return { code: 'INVALID_GROUP_ID', message: `a group id has 1 to ${GROUP_ID_LENGTH_MAX} characters` };
+    }
+    const broker = this.#broker;
+    const partition = broker.partition(key.topicId, key.partition);
+    if (partition?.servesAsLeader() !== true || partition.leader === undefined) return broker.notLedHere(key);
+    if (isInternalTopic(partition.topic)) {
+      return { code: 'INVALID_TOPIC_EXCEPTION', message: `share groups cannot read ${partition.topic}` };
+    }
+    const name = coordinatorKey(key);
+    let led = this.#led.get(name);
+    if (led === undefined) {
+      if (this.#led.size >= this.#settings.statesMax) {
+        return { code: 'COORDINATOR_NOT_AVAILABLE', message: 'this broker serves too many partitions of share groups' };
+      }
+      led = new LedSharePartition(this.#context, key, partition, partition.leader, start, (ended) => {
+        if (this.#led.get(name) === ended) this.#led.delete(name);
+      });
+      this.#led.set(name, led);
+    }
+    return led;
+  }
+
+  /**
+   * Counts the records of a group in a partition that this broker leads.
+   *
+   * @param stored counts while no member reads the partition
+   * @throws RequestError
+   */
+  async count(key: SharePartitionKey, stored: StoredRecords, { readMs, sampleMs }: CountTimes): Promise<QueueCounts> {
+    const partition = this.#settled(key);
+    const view = this.#view(key, partition, stored);
+    const led = this.#led.get(coordinatorKey(key));
+    // Under another leader the log may have been truncated.
+    const name = `${partition.leader.leaderEpoch} ${view.isCommittedOnly} ${coordinatorKey(key)}`;
+    const memory = sampleMs === undefined ? undefined : this.#memories.of(name, this.#broker.clock.nowMs());
+    const counted = { ...view, memory, members: led?.members.size ?? 0, isRateLimited: led?.isRateLimited ?? false };
+    return await queueCounts(this.#broker, counted, sampleMs ?? readMs);
+  }
+
+  /** Returns the share partitions that this broker coordinates, with the counts of their leaders. */
+  describe(
+    purpose: 'request' | 'sample',
+    isWanted: (queue: Counted) => boolean = () => true,
+  ): Promise<QueuePartition[]> {
+    return withCounts(this.#broker, countedQueues(this.#coordinator, this.#broker).filter(isWanted), purpose);
+  }
+
+  /** Ends the declaration of a group that is being deleted. See {@link releaseQueue}. */
+  release(groupId: string): Promise<ErrorCode | undefined> {
+    return releaseQueue(this.#broker, groupId);
+  }
+
+  /** Returns a page of the unfinished jobs of a group in a partition that this broker leads. @throws RequestError */
+  async listJobs(key: SharePartitionKey, query: JobQuery): Promise<JobPage> {
+    const stored = this.#isOpen(key) ? NO_STATE : await storedQueue(this.#broker, key, this.#settled(key));
+    if (stored === undefined) return { jobs: [], nextOffset: undefined };
+    return await new JobList(this.#broker, this.#view(key, this.#settled(key), stored), query).page();
+  }
+
+  /** Cancels a job or makes it due. Only a declared queue gets a state for this. @throws RequestError */
+  async alterJob(key: SharePartitionKey, access: Access, offset: Offset, action: JobAction): Promise<JobOutcome> {
+    const hasJobs = this.#isOpen(key) || (await storedQueue(this.#broker, key, this.#settled(key))) !== undefined;
+    checkNotMirrored(this.#broker, key.groupId, this.#settled(key));
+    if (!hasJobs) return { outcome: 'unknown', mayHaveStarted: false };
+    const led = this.#open(key, access, 'earliest');
+    if ('code' in led) throw new RequestError(led.code, led.message);
+    return await led.alter(offset, action);
+  }
+
+  #isOpen(key: SharePartitionKey): boolean {
+    return this.#led.get(coordinatorKey(key))?.state !== undefined;
+  }
+
+  /** Returns the partition if this broker leads it and knows its high watermark. @throws RequestError */
+  #settled(key: SharePartitionKey): LedPartition {
+    const partition = this.#broker.ledPartition(key);
+    if (partition.leader.reachedEpochStart) return partition;
+    throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'this broker has led the partition only for a moment; try again');
+  }
+
+  /** Returns the open state, or else a copy of the stored one. */
+  #view(key: SharePartitionKey, partition: LedPartition, stored: StoredRecords): ViewedPartition {
+    const config = this.configOf(key.groupId);
+    const logStart = partition.history.startOffset ?? 0;
+    // No leader has delivered from a state without a start offset.
+    const firstOffset = partition.config.queueGroups.includes(key.groupId) ? logStart : partition.highWatermark;
+    const startOffset = stored.startOffset < 0 ? firstOffset : stored.startOffset;
+    const state =
+      this.#led.get(coordinatorKey(key))?.state ??
+      new SharePartition(shareRules(this.#context, config), { ...stored, startOffset });
+    state.logStartsAt(logStart);
+    return {
+      partition,
+      state,
+      isCommittedOnly: config.isCommittedOnly,
+      group: addressedGroup(this.#context, key.groupId),
+    };
+  }
+
+  /** Returns the groups that take records of the topics from this broker. */
+  activeIn(topics: ReadonlySet<string>): ActiveGroup[] {
+    const groups = new Map<string, boolean>();
+    for (const { key, partition, members, isBusy } of this.#led.values())
+      if (topics.has(partition.topic) && (isBusy || members.size > 0))
+        groups.set(key.groupId, groups.get(key.groupId) || isBusy);
+    return Array.from(groups, ([groupId, isBusy]) => ({ groupId, isBusy }));
+  }
+
+  /** Makes the records of a member available for others, after it has left or lost its connection. */
+  leave(groupId: string, memberId: string): void {
+    for (const led of this.#led.values()) {
+      if (led.key.groupId === groupId && led.members.delete(memberId)) led.releaseAll(memberId);
+    }
+  }
+
+  /** Must be called about ten times a second. @param stalledMs see {@link LedSharePartition.tick} */
+  sweep(stalledMs: number): void {
+    for (const led of [...this.#led.values()]) {
+      led.tick(stalledMs);
+      // The next member opens the state again, because it may have been reset since.
+      if (led.members.size === 0 && led.isIdle) led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'nobody reads' });
+    }
+    this.rates.sweep();
+    this.storage.sweep(() => this.#undeclaredDelayBytes());
+    this.#context.holdings.prune(this.#broker.clock.nowMs());
+  }
+
+  /** Frees the memory of job ids that are no longer needed. Must be called about once a second. */
+  sweepIds(): void {
+    this.deduplication.sweep(this.#broker.clock.wallMs());
+    this.search.sweep(this.#broker.clock.nowMs());
+  }
+
+  #undeclaredDelayBytes(): number {
+    let bytes = 0;
+    for (const { key, partition, state } of this.#led.values())
+      if (!partition.config.queueGroups.includes(key.groupId)) bytes += state?.delayBytes ?? 0;
+    return bytes;
+  }
+
+  /** What is wrong on this broker now, for `moldau why`. */
+  problems(): ClusterProblem[] {
+    const { nodeId, clock } = this.#broker;
+    return [
+      ...deadLetterProblems(this.#led.values(), { nodeId, wallMs: clock.wallMs() }),
+      ...fullQueueProblems(this.#led.values(), nodeId),
+      ...this.storage.problems(),
+    ];
+  }
+
+  *samples(): Iterable<MetricSample> {
+    yield* this.storage.samples();
+    yield* shareSamples(this.#led.values(), this.sessions.count, this.#context);
+    yield* this.deduplication.samples();
+    yield* this.search.samples();
+  }
+
+  /** Returns the gauges of each queue. @param sampled the last result of {@link describe} for the charts */
+  gauges(sampled: readonly QueuePartition[]): Iterable<MetricSample> {
+    return queueGauges(this.#coordinator, this.#broker, sampled);
+  }
+
+  close(): void {
+    for (const led of [...this.#led.values()]) led.leadershipEnded();
+    this.rates.close();
+  }
+}

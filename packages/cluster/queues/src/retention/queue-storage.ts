@@ -1,0 +1,209 @@
+import { counter, gauge, type MetricSample } from '@moldau/base';
+import type { UnfinishedRecords } from '@moldau/log';
+import type { ClusterProblem } from '@moldau/proto';
+import { QUEUE_FULL, type RecordBatches } from '@moldau/records';
+import type { BrokerView, Partition, ProduceRejection } from '../broker-view.ts';
+import { DelayMemory } from '../delays/delay-memory.ts';
+import { readBatch } from '../delays/read-batch.ts';
+import { declaredPartitions } from '../state/declared-queues.ts';
+import { RUNS_MAX } from '../state/share-partition.ts';
+import { QueueLoad } from './queue-load.ts';
+import { delayRefusal, holdingProblems, type Refusal, refusalProblem, sizeRefusal } from './queue-refusals.ts';
+import { retainUnfinished } from './queue-retention.ts';
+import { readQueues } from './stored-queues.ts';
+import { unfinishedOfAny } from './unfinished-jobs.ts';
+
+/** Share of the memory for delayed records, and of a partition's runs, above which delayed jobs are refused. Retries need the rest. */
+const DELAYED_SHARE_MAX = 0.75;
+/** Interval of the measurements of partitions that get or refuse records. Others are measured with each check of retention. */
+const MEASURE_MS = 2000;
+/** Partitions whose states a periodic task reads at the same time. */
+const READS_MAX = 8;
+/** Maximum number of delayed records that the refusal of a batch names. */
+const NAMED_RECORDS_MAX = 100;
+/** Maximum number of problems of one broker. The metrics count all partitions. */
+const PROBLEMS_MAX = 100;
+
+/** The retention and the limits of the declared queues on one broker. See docs/design/queue-retention.md. */
+export class QueueStorage {
+  readonly #broker: BrokerView;
+  readonly #loads = new Map<Partition, QueueLoad>();
+  /** The memory that delayed records will take when workers have read all accepted jobs. */
+  readonly #expected: DelayMemory;
+  readonly #running = new Set<'retention' | 'measurement'>();
+  #sweepMs = Number.NEGATIVE_INFINITY;
+  #refusedBatches = 0;
+
+  constructor(broker: BrokerView, delayedBytesMax: number) {
+    this.#broker = broker;
+    this.#expected = new DelayMemory(delayedBytesMax * DELAYED_SHARE_MAX);
+  }
+
+  /** Whether the leader must ask for a {@link rejection} before it appends these records. The answer errs towards yes. */
+  mayReject(partition: Partition, records: RecordBatches): boolean {
+    if (partition.config.queueGroups.length === 0) return false;
+    const load = this.#loadOf(partition);
+    return load.mayBeFull || this.#delayLimit(load, countOf(records)) !== undefined;
+  }
+
+  /** Measures the partition's queues. Returns the rejection if one of them has no room for these records. */
+  async rejection(partition: Partition, records: RecordBatches): Promise<ProduceRejection | undefined> {
+    const [load, count] = [this.#loadOf(partition), countOf(records)];
+    const isMeasured = load.mayBeFull;
+    if (isMeasured) await load.measure();
+    let [refusal] = load.full.map((queue) => sizeRefusal(partition, queue));
+    const mayRefuseDelays = refusal === undefined && this.#delayLimit(load, count) !== undefined;
+    const delayed = mayRefuseDelays ? await this.#delayedIndexes(records) : [];
+    if (delayed.length > 0) {
+      if (!isMeasured) await load.measure();
+      refusal = this.#delayRefusal(load, delayed.length);
+    }
+    // The log answers other batches without an append. A retry of an appended batch must get its offset.
+    const isNew = records.batches.every(({ header }) => partition.log.isNextOfProducer(header, partition.foreignIdEnd));
+    if (refusal === undefined || !isNew || !load.isCurrent) return undefined;
+    this.#refusedBatches += records.batches.length;
+    const message = `${QUEUE_FULL}${refusal.summary}, because ${refusal.cause}; ${refusal.nextStep}`;
+    const rejection: ProduceRejection = { kind: 'rejected', code: 'POLICY_VIOLATION', message };
+    if (delayed.length === 0 || delayed.length === count) return rejection;
+    // The producer may send the other records again.
+    return { ...rejection, recordErrors: delayed.slice(0, NAMED_RECORDS_MAX).map((index) => ({ index, message })) };
+  }
+
+  /** Returns the records of a replica that its declared queues still need; undefined if a state is not available. */
+  async unfinishedIn(replica: Partition): Promise<Omit<UnfinishedRecords, 'confirm'> | undefined> {
+    const jobs = (await readQueues(this.#broker, replica))?.map((queue) => queue.jobs);
+    return jobs && unfinishedOfAny(this.#broker, jobs);
+  }
+
+  /** Begins a check of retention for this broker's replicas that have declared queues. */
+  applyRetention(): void {
+    const replicas = [...declaredPartitions(this.#broker.image())].flatMap(
+      ({ key }) => this.#broker.partition(key.topicId, key.partition) ?? [],
+    );
+    const declared = [...new Set(replicas)].filter(({ config }) => config.queueGroups.length > 0);
+    this.#forEach('retention', declared, async (partition) => {
+      await retainUnfinished(this.#broker, partition);
+      if (partition.leader !== undefined && partition.config.queueGroups.length > 0)
+        await this.#loadOf(partition).measure();
+    });
+  }
+
+  /** Must be called periodically. @param otherDelayBytes returns the memory of the delayed records of other share groups */
+  sweep(otherDelayBytes: () => number): void {
+    const nowMs = this.#broker.clock.nowMs();
+    if (this.#loads.size === 0 || nowMs < this.#sweepMs + MEASURE_MS) return;
+    this.#sweepMs = nowMs;
+    this.#expected.set(this, otherDelayBytes());
+    const busy = this.#current().filter((load) => this.#refusals(load).length > 0 || load.appended > 0);
+    this.#forEach('measurement', busy, (load) => load.measure());
+  }
+
+  problems(): ClusterProblem[] {
+    const loads = this.#current();
+    const refusing = loads.flatMap((load) => this.#refusals(load).map((each) => refusalProblem(load.partition, each)));
+    return [...refusing, ...loads.flatMap(holdingProblems)].slice(0, PROBLEMS_MAX);
+  }
+
+  *samples(): Iterable<MetricSample> {
+    let [bytes, ratio, refusing] = [0, 0, 0];
+    for (const load of this.#current()) {
+      const largest = Math.max(0, ...load.queues.map((queue) => queue.bytes));
+      bytes += largest;
+      ratio = Math.max(ratio, largest / load.partition.config.queueBytesMax);
+      if (this.#refusals(load).length > 0) refusing++;
+    }
+    const metrics = 'moldau_broker_queue';
+    yield gauge(
+      `${metrics}_unfinished_bytes`,
+      'Estimated size of unfinished jobs, of the largest declared queue of each led partition',
+      bytes,
+    );
+    yield gauge(`${metrics}_fullest_ratio`, 'Share of queue.max.bytes that the fullest led partition uses', ratio);
+    yield gauge(`${metrics}_refusing_partitions`, 'Partitions that refuse all jobs or delayed jobs', refusing);
+    yield counter(
+      `${metrics}_refused_batches_total`,
+      'Batches that were refused because a declared queue was full',
+      this.#refusedBatches,
+    );
+  }
+
+  #loadOf(partition: Partition): QueueLoad {
+    const known = this.#loads.get(partition);
+    if (known?.isCurrent) return known;
+    if (known !== undefined) this.#expected.set(known, 0);
+    const load = new QueueLoad(this.#broker, partition);
+    this.#loads.set(partition, load);
+    return load;
+  }
+
+  /** Forgets the loads whose leadership or queues have changed, and returns the others. */
+  #current(): QueueLoad[] {
+    for (const [partition, load] of this.#loads) {
+      if (load.isCurrent && partition.leader !== undefined) continue;
+      this.#loads.delete(partition);
+      this.#expected.set(load, 0);
+    }
+    return [...this.#loads.values()];
+  }
+
+  #refusals(load: QueueLoad): Refusal[] {
+    // A mirror is never refused, and producers are refused for another reason.
+    if (load.partition.config.mirrorState !== 'none') return [];
+    const ofDelays = this.#delayRefusal(load, 1);
+    const ofSize = load.full.map((queue) => sizeRefusal(load.partition, queue));
+    return ofSize.length > 0 || ofDelays === undefined ? ofSize : [ofDelays];
+  }
+
+  #delayRefusal(load: QueueLoad, more: number): Refusal | undefined {
+    const limit = this.#delayLimit(load, more);
+    if (limit === undefined) return undefined;
+    const [largest] = load.queues.toSorted(
+      (a, b) => (limit === 'runs' && b.jobs.runs - a.jobs.runs) || b.count - a.count,
+    );
+    return largest && delayRefusal(load.partition, largest.groupId, limit);
+  }
+
+  /** Notes what the partition is expected to take, and returns the limit that `more` delayed jobs may exceed. */
+  #delayLimit(load: QueueLoad, more: number): 'runs' | 'memory' | undefined {
+    if (this.#loads.get(load.partition) !== load) return undefined;
+    const bytes = load.delayBytes(0);
+    this.#expected.set(load, bytes);
+    if (load.runs(more) >= RUNS_MAX * DELAYED_SHARE_MAX) return 'runs';
+    return this.#expected.stops(load, load.delayBytes(more) - bytes) ? 'memory' : undefined;
+  }
+
+  /** Returns the positions of the records that are not due yet. */
+  async #delayedIndexes({ bytes, batches }: RecordBatches): Promise<number[]> {
+    const wallMs = this.#broker.clock.wallMs();
+    const delayed: number[] = [];
+    let index = 0;
+    for (const { header, position } of batches) {
+      const times = await readBatch(this.#broker, bytes, { position, header: { ...header, baseOffset: index } });
+      for (const { end, due } of times) {
+        if (due !== 'absent' && due > wallMs) for (; index < end; index++) delayed.push(index);
+        index = end;
+      }
+    }
+    return delayed;
+  }
+
+  /** Begins a task, unless its last run is still under way. */
+  #forEach<T>(task: 'retention' | 'measurement', items: readonly T[], work: (item: T) => Promise<void>): void {
+    if (items.length === 0 || this.#running.has(task)) return;
+    this.#running.add(task);
+    const left = items.values();
+    const lane = async (): Promise<void> => {
+      for (const item of left) await work(item);
+    };
+    Promise.all(Array.from({ length: READS_MAX }, lane)).then(
+      () => this.#running.delete(task),
+      this.#broker.stopProcess,
+    );
+  }
+}
+
+function countOf({ batches }: RecordBatches): number {
+  let count = 0;
+  for (const { header } of batches) count += header.recordCount;
+  return count;
+}

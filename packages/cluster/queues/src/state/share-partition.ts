@@ -1,0 +1,716 @@
+import { assert, type ErrorCode, type Offset, present } from '@moldau/base';
+import { DELIVERY_COUNT_MAX, type StateChanges, type StoredRecords } from '@moldau/coordinators';
+import type { ShareTotals } from '@moldau/proto';
+import { delayBytes } from '../delays/delay-memory.ts';
+import {
+  firstDue,
+  folded,
+  fromOffset,
+  joinedDelayed,
+  type ReadRecords,
+  readState,
+  withRecord,
+  woken,
+} from '../delays/delayed-runs.ts';
+import { type KeyedRecord, KeyOrder } from '../order/key-order.ts';
+import { hasOneAttemptLeft, type ReadyTimes, readyTimes } from '../runs/ready-times.ts';
+import { RecordRuns, type Run } from '../runs/record-runs.ts';
+import {
+  DUE_BY_REQUEST,
+  isDone,
+  isFinished,
+  isUnread,
+  joinedEqual,
+  listOf,
+  needsReading,
+  type RecordState,
+  restoredState,
+  storedState,
+  UNREAD,
+} from '../runs/record-state.ts';
+import { type UnfinishedRecords, unfinishedIn } from '../runs/unfinished-records.ts';
+import { listUnread } from '../runs/unread-lists.ts';
+import { hasOffset } from '../runs/waiting-records.ts';
+import type { QueueTally } from './queue-tally.ts';
+
+// The delivery state of one share group in one partition. Pure: takes requests and times, returns results.
+//
+//   unread ──read──> available ──acquire──> acquired ──accept──> acknowledged
+//                        ^                     │ └──reject, or the delivery limit──> archiving ──copied──> archived
+//                        └── release, timeout ─┘                                 (without dead letters: archived)
+//
+// Records below the start offset are acknowledged or archived. Records from the end offset on are unread: whether they
+// exist, and when they are due, is known when their batch has been read. After a failover this is read again, so that
+// such records need no stored state. Records with a delay wait in the runs of `delayed-runs.ts` until they are acquired.
+//
+// This object never goes back: a change counts at once, and the leader stores it as often as necessary. The member gets
+// its response when the change is stored. A failover before that delivers the record again.
+
+/**
+ * Maximum number of runs. Above it no record behind the end offset is read. It bounds the records that wait: a run has
+ * one that waits for its retry, or up to 1,024 that are delayed.
+ */
+export const RUNS_MAX = 20_000;
+/** Above it delayed records stay in their runs. It is higher, because a full partition must split runs to get empty. */
+const RUNS_WITH_WOKEN_MAX = 30_000;
+/** With fewer runs, none is joined if it would need a list of its waiting records. A few runs cost less than lists. */
+const RUNS_WITH_LISTS_MIN = 100;
+/** Maximum number of records in those lists. Each takes up to about 4 bytes of the stored state. */
+const LISTED_MAX = 500_000;
+/** With so many, unread records get no new list. Reading them needs the rest. */
+const LISTED_UNREAD_MAX = 400_000;
+/** Share of the runs above which no job is cancelled, so that cancelling alone cannot stop a partition. */
+const ALTERED_RUNS_SHARE = 0.9;
+
+/** Fewer records are delivered at once after half of their attempts, but never before so many. As in Kafka. */
+const FULL_DELIVERIES_MIN = 2;
+
+/** The outcome that a member reports for records. `gap`: they do not exist. */
+export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
+
+/** An acknowledgement of the records `[first, end)`. */
+export interface Acknowledgement {
+  readonly first: Offset;
+  readonly end: Offset;
+  readonly type: AcknowledgeType;
+  /** Released records wait until this Unix time in ms; 0: not at all. */
+  readonly dueMs?: number;
+  /** The delivery that it is about. Default and 0: any. */
+  readonly deliveryCount?: number;
+}
+
+/** Records `[first, end)` that a member has acquired. */
+export interface AcquiredRecords {
+  readonly first: Offset;
+  readonly end: Offset;
+  /** Number of deliveries, including this one. */
+  readonly deliveryCount: number;
+}
+
+/** A record that is given up and waits for its dead letter. */
+export interface DeadRecord {
+  readonly offset: Offset;
+  readonly deliveryCount: number;
+}
+
+export type AcknowledgeResult = { readonly error: ErrorCode } | { readonly error: undefined; readonly change: number };
+
+/** A request for records of `[first, end)`. */
+export interface Acquisition {
+  readonly first: Offset;
+  readonly end: Offset;
+  readonly recordsMax: number;
+  /** End offsets of the batches, in order. If they are given, the last batch is acquired to its end. */
+  readonly batchEnds?: readonly Offset[];
+  /** Takes one record that has only its last attempt left. Other acquisitions leave such records out. */
+  readonly isLastAttempt?: boolean;
+}
+
+/** Settings of the group. They may change while it runs. */
+export interface ShareRules {
+  /** Time for which a member acquires records, in ms. */
+  readonly lockMs: number;
+  /** After this number of deliveries a record is given up. */
+  readonly deliveriesMax: number;
+  /** Maximum number of acquired records. */
+  readonly locksMax: number;
+  /** Whether records that are given up are copied to a dead-letter topic. */
+  readonly hasDeadLetters: boolean;
+  /** Whether the stored state may have delayed runs and totals. Otherwise each record with a time of its own is a run. */
+  readonly foldsDelays: boolean;
+  /** Whether the stored state may list the waiting records of a run. */
+  readonly listsWaiting?: boolean;
+  /** Whether a record waits until all earlier ones with its key are finished. */
+  readonly isOrderedByKey?: boolean;
+}
+
+/** The two clocks: locks use the monotonic one, due times the wall clock. */
+export interface ShareNow {
+  readonly ms: number;
+  readonly wallMs: number;
+}
+
+/** Records `[first, end)` whose headers must be read to count them. */
+export interface UncountedRecords {
+  readonly first: Offset;
+  readonly end: Offset;
+  /** Those with an earlier time are done. */
+  readonly dueMsMin: number;
+  /** If it is given, all others are done. */
+  readonly listed?: readonly Offset[] | undefined;
+  /** Number of the others, as far as it is known without reading. */
+  readonly count: number;
+}
+
+/** What a user can do with a job that waits: give it up without a dead letter, or make it due now. */
+export type JobAction = 'cancel' | 'run';
+
+type RunFilter = (run: Run<RecordState>) => boolean;
+
+export class SharePartition {
+  #rules: ShareRules;
+  #times: ReadyTimes;
+  readonly #runs: RecordRuns<RecordState>;
+  readonly #onLocks: (memberId: string, count: number) => void;
+  /** Records below it were deleted from the log. They are not delivered, and no acknowledgement of them is rejected. */
+  #logStart: Offset = 0;
+  #change = 0;
+  #storedChange = 0;
+  #storedStart: Offset;
+  #locks = 0;
+  #givenUp: number;
+  #deleted: number;
+  #order: KeyOrder | undefined;
+
+  /** Restores the stored state. @param onLocks told how many records a member has acquired, or lost if it is negative */
+  constructor(
+    rules: ShareRules,
+    stored: StoredRecords,
+    onLocks: (memberId: string, count: number) => void = () => undefined,
+  ) {
+    this.#rules = rules;
+    this.#times = readyTimes(rules.deliveriesMax);
+    this.#onLocks = onLocks;
+    this.#storedStart = stored.startOffset;
+    this.#givenUp = stored.totals?.givenUp ?? 0;
+    this.#deleted = stored.totals?.deleted ?? 0;
+    const mayList = (): boolean => this.#mayList(LISTED_MAX);
+    this.#runs = new RecordRuns(stored.startOffset, (left, right, length) => {
+      if (left.kind !== 'delayed' && right.kind !== 'delayed') return joinedEqual(left, right);
+      return joinedDelayed(left, right, { length, runs: this.runs }, mayList);
+    });
+    for (const batch of stored.batches) {
+      if (batch.end <= this.#runs.endOffset) continue;
+      this.#runs.append(batch.first, UNREAD);
+      this.#runs.append(batch.end, restoredState(batch));
+    }
+    this.#advance();
+    this.#applyOrder();
+  }
+
+  get rules(): ShareRules {
+    return this.#rules;
+  }
+
+  set rules(rules: ShareRules) {
+    const beginsToFold = rules.foldsDelays && !this.#rules.foldsDelays;
+    if (rules.deliveriesMax !== this.#rules.deliveriesMax) this.#times = readyTimes(rules.deliveriesMax);
+    this.#rules = rules;
+    this.#applyOrder();
+    if (!beginsToFold) return;
+    // The records that wait are read again, and then take fewer runs.
+    this.#runs.update(this.startOffset, this.endOffset, (state) => {
+      return state.kind === 'available' && state.deliveryCount === 0 && state.dueMs > 0 ? UNREAD : state;
+    });
+  }
+
+  /** All records below it are acknowledged or archived. */
+  get startOffset(): Offset {
+    return this.#runs.startOffset;
+  }
+
+  /** All records from it on are unread. */
+  get endOffset(): Offset {
+    return this.#runs.endOffset;
+  }
+
+  /** Number of acquired records. */
+  get locks(): number {
+    return this.#locks;
+  }
+
+  /** Number of runs, which the memory of this object is proportional to. */
+  get runs(): number {
+    return this.#runs.count;
+  }
+
+  /** About the memory of the records that wait for their time, a retry or their key. */
+  get delayBytes(): number {
+    return this.#runs.sum(delayBytes) + (this.#order?.bytes ?? 0);
+  }
+
+  /** Number of records that wait for their dead letter. */
+  get deadCount(): number {
+    let count = 0;
+    for (const { first, end } of this.#runs.atMost(zeroIfArchiving, 0)) count += end - first;
+    return count;
+  }
+
+  /** Records that were given up, and records that were deleted from the log before they were done. */
+  get totals(): ShareTotals {
+    return { givenUp: this.#givenUp, deleted: this.#deleted };
+  }
+
+  /** Whether no record behind the end offset may be read now. */
+  get isFull(): boolean {
+    return this.#runs.count >= RUNS_MAX || this.#order?.isFull === true;
+  }
+
+  /**
+   * Returns the first record that may be acquired now, or must be read to find out. Undefined when all known records are
+   * acquired, done or wait, and no more may be read. It leaves out those of {@link nextRestored} and
+   * {@link nextLastAttempt}.
+   */
+  next({ wallMs }: ShareNow): Offset | undefined {
+    if (this.#locks >= this.rules.locksMax) return undefined;
+    const ready = this.#firstReady(wallMs);
+    return this.#order === undefined ? ready : this.#order.next(ready);
+  }
+
+  #firstReady(wallMs: number): Offset | undefined {
+    const [ready] = this.#runs.atMost(this.#mayWake ? this.#times.withDelayed : this.#times.withoutDelayed, wallMs);
+    if (ready === undefined) return this.isFull ? undefined : this.#runs.endOffset;
+    return ready.state.waiting === undefined ? ready.first : firstDue(ready.state.waiting, wallMs);
+  }
+
+  /** Returns the first record that may be acquired now for its last attempt. */
+  nextLastAttempt({ wallMs }: ShareNow): Offset | undefined {
+    if (this.#locks >= this.rules.locksMax) return undefined;
+    const [due] = this.#runs.atMost(this.#times.lastAttempt, wallMs);
+    return due !== undefined && due.first < this.#deliverableEnd ? due.first : undefined;
+  }
+
+  /** Returns the start of the first restored run that must be read again, because one of its delayed records is due. */
+  nextRestored({ wallMs }: ShareNow): Offset | undefined {
+    // With an order, `next` reads all of them for their keys.
+    if (this.#order !== undefined) return undefined;
+    const [due] = this.#runs.atMost(restoredMs, wallMs);
+    return due?.first;
+  }
+
+  /** Whether all records of `[first, end)` were read before. */
+  hasRead(first: Offset, end: Offset): boolean {
+    for (const { state } of this.#runs.within(first, end)) if (needsReading(state)) return false;
+    return end <= (this.#order?.end ?? this.endOffset);
+  }
+
+  /** Whether the record is unread, also by earlier leaders as far as the stored state tells. */
+  isNew(offset: Offset): boolean {
+    const run = this.#runs.at(offset);
+    return offset >= this.endOffset || (run !== undefined && isUnread(run.state));
+  }
+
+  /** Adds what was read about the records from `first` on. Records that were read before keep their state. */
+  read(first: Offset, records: readonly ReadRecords[]): void {
+    const end = records.at(-1)?.end ?? first;
+    let from = Math.max(first, this.startOffset);
+    if (from < end) this.#runs.append(end, UNREAD);
+    for (let at = 0; from < end; ) {
+      // Each change may join runs, so the next one is looked up again.
+      const run = present(this.#runs.at(from), 'a run at each offset');
+      const until = Math.min(run.end, end);
+      const part: ReadRecords[] = [];
+      for (let each = records[at]; each !== undefined; each = records[++at]) {
+        if (each.end > from) part.push(each.end > until ? { end: until, due: each.due } : each);
+        if (each.end >= until) break;
+      }
+      if (needsReading(run.state)) this.#runs.set(this.#afterReading(run, from, part));
+      from = until;
+    }
+    this.#advance();
+  }
+
+  /** Adds the keys of the records `[first, end)`, after {@link read}. Only a group with an order needs them. */
+  readKeys(range: { readonly first: Offset; readonly end: Offset }, records: readonly KeyedRecord[]): void {
+    this.#order?.read(range, records, this.#nextChange);
+  }
+
+  /** Returns the records from an offset on that are not done, up to the end offset. It must not be continued after a change. */
+  *unfinished(from: Offset): Iterable<UnfinishedRecords> {
+    for (const run of this.#runs.within(from)) yield* unfinishedIn(run, from);
+  }
+
+  /** Returns the records that must be read to learn whether this one waits; undefined when that is known. */
+  toRead(offset: Offset): { readonly first: Offset; readonly end: Offset } | undefined {
+    const run = this.#runs.at(offset);
+    if (run?.state.listed !== undefined && !hasOffset(run.state.listed, offset)) return undefined;
+    if (this.isNew(offset)) return { first: offset, end: offset + 1 };
+    return run !== undefined && needsReading(run.state) ? run : undefined;
+  }
+
+  /** Whether {@link alter} may split a run. Part of the runs is kept for deliveries. */
+  get mayAlter(): boolean {
+    return this.runs < RUNS_MAX * ALTERED_RUNS_SHARE;
+  }
+
+  /** Cancels a record that {@link unfinished} has as `waiting`, or makes one due that is also not held. */
+  alter(offset: Offset, action: JobAction): void {
+    const run = present(this.#runs.at(offset), 'the run of a waiting record');
+    const change = ++this.#change;
+    if (action === 'cancel') this.#order?.finished({ first: offset, end: offset + 1, change });
+    const fields =
+      action === 'cancel'
+        ? ({ kind: 'archived', dueMs: 0 } as const)
+        : ({ kind: 'available', dueMs: DUE_BY_REQUEST } as const);
+    this.#runs.set(withRecord(run, offset, { ...fields, change }));
+    this.#advance();
+    const keptEnd = Math.max(this.#order?.end ?? this.startOffset, this.#logStart);
+    listUnread(this.#runs, { offset, change, keptEnd, mayBeginList: this.#mayList(LISTED_UNREAD_MAX) });
+    this.#advance();
+  }
+
+  #mayList(listedMax: number): boolean {
+    return (
+      this.rules.listsWaiting === true && this.runs >= RUNS_WITH_LISTS_MIN && this.#runs.sum(listedCount) < listedMax
+    );
+  }
+
+  /** Adds the records that wait or are delayed to the tally. Returns those that cannot be told apart without reading. */
+  count(tally: QueueTally): UncountedRecords[] {
+    const uncounted: UncountedRecords[] = [];
+    for (const { first, end, state } of this.#runs.within()) {
+      const { kind, dueMs, passedMs, waitingCount, waiting, listed } = state;
+      if (kind === 'available') tally.add(first, end - first, dueMs, Number.isFinite(passedMs) ? passedMs : 0);
+      else if (kind === 'unread') uncounted.push({ first, end, dueMsMin: 0, count: end - first });
+      else if (waiting !== undefined) tally.addEach(waiting);
+      else if (kind === 'delayed' && dueMs > tally.wallMs) tally.add(first, waitingCount, dueMs);
+      else if (kind === 'delayed') uncounted.push({ first, end, dueMsMin: dueMs, listed, count: waitingCount });
+    }
+    return uncounted;
+  }
+
+  /** Acquires available records for the member. */
+  acquire(memberId: string, asked: Acquisition, now: ShareNow): readonly AcquiredRecords[] {
+    const of = { ...asked, end: Math.min(asked.end, this.#deliverableEnd) };
+    if (of.end <= of.first) return [];
+    const { isLastAttempt = false } = of;
+    const isWanted = ({ state }: Run<RecordState>): boolean =>
+      isDue(state, now.wallMs) && hasOneAttemptLeft(state, this.rules.deliveriesMax) === isLastAttempt;
+    if (!isLastAttempt) this.#wake(of, now);
+    const limits = isLastAttempt ? { first: of.first, end: of.end, recordsMax: 1 } : of;
+    const end = this.#throttledEnd(of.first, this.#endOfAcquisition(limits, isWanted), isWanted);
+    const acquired: AcquiredRecords[] = [];
+    for (const run of this.#runs.within(of.first, end)) {
+      if (!isWanted(run)) continue;
+      const [first, until] = [Math.max(run.first, of.first), Math.min(run.end, end)];
+      acquired.push({ first, end: until, deliveryCount: Math.min(run.state.deliveryCount + 1, DELIVERY_COUNT_MAX) });
+    }
+    const lockEndMs = now.ms + this.rules.lockMs;
+    for (const { first, end: until, deliveryCount } of acquired) {
+      this.#runs.update(first, until, (state) => {
+        const dueMs = state.dueMs === DUE_BY_REQUEST ? DUE_BY_REQUEST : 0;
+        return { ...state, kind: 'acquired', deliveryCount, dueMs, memberId, lockEndMs };
+      });
+      this.#locks += until - first;
+      this.#onLocks(memberId, until - first);
+    }
+    return acquired;
+  }
+
+  /**
+   * Applies the acknowledgements of a member, all or none of them. They may be confirmed when {@link isStored} holds for
+   * the change.
+   */
+  acknowledge(memberId: string, acknowledgements: readonly Acknowledgement[], now: ShareNow): AcknowledgeResult {
+    let from = 0;
+    for (const { first, end, deliveryCount = 0 } of acknowledgements) {
+      if (first < from || end <= first) return { error: 'INVALID_REQUEST' };
+      from = end;
+      if (!this.#isAcquiredBy(memberId, first, end)) return { error: 'INVALID_RECORD_STATE' };
+      // The member may have got the record again since. The late outcome must not free its key while that attempt runs.
+      if (
+        this.#order !== undefined &&
+        deliveryCount > 0 &&
+        deliveryCount < (this.#runs.at(first)?.state.deliveryCount ?? 0)
+      )
+        return { error: 'INVALID_RECORD_STATE' };
+    }
+    // A lock is not stored, so a renewal is no change.
+    const change = acknowledgements.some(({ type }) => type !== 'renew') ? ++this.#change : 0;
+    for (const { first, end, type, dueMs = 0 } of acknowledgements) {
+      // Deleted records may be done, or belong to another member.
+      const owned = [...this.#runs.within(first, end)].filter(
+        ({ state }) => state.memberId === memberId && state.kind === 'acquired',
+      );
+      for (const run of owned) {
+        const [begin, until] = [Math.max(first, run.first), Math.min(end, run.end)];
+        if (type === 'renew') {
+          const lockEndMs = now.ms + this.rules.lockMs;
+          this.#runs.update(begin, until, (state) => ({ ...state, lockEndMs }));
+          continue;
+        }
+        this.#unlock({ first: begin, end: until, state: run.state }, type, { dueMs, change });
+      }
+    }
+    this.#advance();
+    return { error: undefined, change };
+  }
+
+  /** Releases all records that the member has acquired. */
+  releaseAll(memberId: string): void {
+    const acquired = [...this.#runs.atMost(unlockedMs, Number.MAX_VALUE)];
+    this.#release(acquired.filter(({ state }) => state.memberId === memberId));
+  }
+
+  /** Prolongs all locks, because their members could not reach the leader for this time. */
+  extendLocks(ms: number): void {
+    this.#runs.update(this.startOffset, this.endOffset, (state) =>
+      state.kind === 'acquired' ? { ...state, lockEndMs: state.lockEndMs + ms } : state,
+    );
+  }
+
+  /** Must be called periodically. Ends locks that have timed out. Returns whether there is something to store or deliver. */
+  tick(now: ShareNow): boolean {
+    const expired = [...this.#runs.atMost(unlockedMs, now.ms)];
+    this.#release(expired);
+    const [ready] = this.#runs.atMost(this.#times.withDelayed, now.wallMs);
+    return expired.length > 0 || (ready ?? this.nextRestored(now) ?? this.nextLastAttempt(now)) !== undefined;
+  }
+
+  /**
+   * The records below the offset were deleted from the log. Those that are acquired or given up stay, because they may
+   * need a dead letter.
+   */
+  logStartsAt(offset: Offset): void {
+    if (offset <= this.#logStart) return;
+    const first = Math.max(this.#logStart, this.startOffset);
+    this.#logStart = offset;
+    this.#runs.append(offset, UNREAD);
+    this.#archiveDeleted(first, offset);
+    this.#order?.logStartsAt(offset);
+    this.#advance();
+  }
+
+  /** Returns the first records that must be copied to the dead-letter topic. */
+  deadLetters(recordsMax: number): DeadRecord[] {
+    const dead: DeadRecord[] = [];
+    for (const { first, end, state } of this.#runs.atMost(zeroIfArchiving, 0)) {
+      for (let offset = first; offset < end; offset++) {
+        if (dead.push({ offset, deliveryCount: state.deliveryCount }) === recordsMax) return dead;
+      }
+    }
+    return dead;
+  }
+
+  /** Whether the record is given up and waits for its dead letter. */
+  isDead(offset: Offset): boolean {
+    const run = this.#runs.at(offset);
+    return run?.state.kind === 'archiving';
+  }
+
+  /** Archives records of {@link deadLetters} that were copied to the dead-letter topic. */
+  archived(offsets: readonly Offset[]): void {
+    if (offsets.length === 0) return;
+    const change = ++this.#change;
+    for (const offset of offsets) {
+      this.#runs.update(offset, offset + 1, (state) => {
+        assert(state.kind === 'archiving', 'a record waits until its dead letter is written', { offset });
+        return { ...state, kind: 'archived', change };
+      });
+    }
+    this.#advance();
+  }
+
+  /** Makes {@link changes} return something to store, even if nothing has changed. Returns the number of this change. */
+  touch(): number {
+    return ++this.#change;
+  }
+
+  isStored(change: number): boolean {
+    return change <= this.#storedChange;
+  }
+
+  /** Returns what must be stored; undefined when everything is stored. */
+  changes(): StateChanges | undefined {
+    const isNews = this.#change > this.#storedChange || this.startOffset !== this.#storedStart;
+    if (!isNews) return undefined;
+    const changed = this.#runs.atMost(negatedChange, -(this.#storedChange + 1));
+    const { foldsDelays } = this.rules;
+    const batches = Array.from(changed, ({ first, end, state }) => ({
+      first,
+      end,
+      ...storedState(state, foldsDelays),
+    }));
+    const totals = foldsDelays && this.#givenUp + this.#deleted > 0 ? this.totals : undefined;
+    return { change: this.#change, startOffset: this.startOffset, batches, totals };
+  }
+
+  /** The changes are stored. */
+  stored({ change, startOffset }: StateChanges): void {
+    assert(change >= this.#storedChange, 'changes are stored in order', { change });
+    this.#storedChange = change;
+    this.#storedStart = startOffset;
+    this.#order?.stored(change);
+  }
+
+  get #deliverableEnd(): Offset {
+    return this.#order?.deliverableEnd ?? Number.POSITIVE_INFINITY;
+  }
+
+  #applyOrder(): void {
+    if (this.rules.isOrderedByKey !== true) {
+      this.#order?.freeAll();
+      this.#order = undefined;
+    } else if (this.#order === undefined) {
+      this.#order = new KeyOrder(this.#runs);
+      this.#order.logStartsAt(this.#logStart);
+    }
+  }
+
+  /** Returns the offset at which an acquisition ends because it has enough records. */
+  #endOfAcquisition({ first, end, recordsMax, batchEnds }: Acquisition, isWanted: RunFilter): Offset {
+    let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
+    if (left <= 0) return first;
+    for (const run of this.#runs.within(first, end)) {
+      if (!isWanted(run)) continue;
+      const from = Math.max(run.first, first);
+      const count = Math.min(run.end, end) - from;
+      if (count < left) {
+        left -= count;
+        continue;
+      }
+      const enough = from + left;
+      return Math.min(end, batchEnds?.find((batchEnd) => batchEnd >= enough) ?? enough);
+    }
+    return end;
+  }
+
+  /**
+   * Shortens an acquisition of `[first, end)` that has a record which has failed often: to a half, and again with each
+   * further attempt. Most neighbours of a record that kills its members are then done before their last attempt.
+   */
+  #throttledEnd(first: Offset, end: Offset, isWanted: RunFilter): Offset {
+    const fullDeliveries = Math.max(FULL_DELIVERIES_MIN, Math.ceil(this.rules.deliveriesMax / 2));
+    let until = end;
+    for (const run of this.#runs.within(first, end)) {
+      const halvings = run.state.deliveryCount - fullDeliveries + 1;
+      if (halvings <= 0 || !isWanted(run)) continue;
+      until = Math.min(until, Math.max(first, run.first) + Math.max(1, Math.floor((end - first) / 2 ** halvings)));
+    }
+    return until;
+  }
+
+  #isAcquiredBy(memberId: string, first: Offset, end: Offset): boolean {
+    if (end <= this.#logStart) return true;
+    const from = Math.max(first, this.#logStart);
+    if (from < this.startOffset || end > this.endOffset) return false;
+    for (const { state } of this.#runs.within(from, end)) {
+      if (state.kind !== 'acquired' || state.memberId !== memberId) return false;
+    }
+    return true;
+  }
+
+  /** Ends the lock of acquired records. */
+  #unlock(
+    { first, end, state: { deliveryCount, passedMs, memberId } }: Run<RecordState>,
+    type: 'gap' | 'accept' | 'release' | 'reject',
+    { dueMs, change }: { readonly dueMs: number; readonly change: number },
+  ): void {
+    const isGivenUp = type === 'reject' || (type === 'release' && deliveryCount >= this.rules.deliveriesMax);
+    let state: RecordState = { ...UNREAD, kind: 'archived', deliveryCount, passedMs, change };
+    if (isGivenUp) {
+      this.#givenUp += end - first;
+      if (this.rules.hasDeadLetters) state = { ...state, kind: 'archiving' };
+    } else if (type === 'release') state = { ...state, kind: 'available', dueMs };
+    else if (type === 'accept') state = { ...state, kind: 'acknowledged' };
+    this.#locks -= end - first;
+    this.#onLocks(memberId, first - end);
+    this.#runs.set([{ first, end, state }]);
+    this.#archiveDeleted(first, end);
+    if (isFinished(state)) this.#order?.finished({ first, end, change });
+    else if (first < this.#logStart) this.#order?.logStartsAt(this.#logStart);
+  }
+
+  #release(released: readonly Run<RecordState>[]): void {
+    if (released.length === 0) return;
+    const change = ++this.#change;
+    for (const run of released) this.#unlock(run, 'release', { dueMs: 0, change });
+    this.#advance();
+  }
+
+  /** The change that stores a run which needs no write of its own. */
+  get #nextChange(): number {
+    return this.#change + 1;
+  }
+
+  /** Whether delayed records may get runs of their own. They always may if nothing else would ever free a run. */
+  get #mayWake(): boolean {
+    if (this.#runs.count < RUNS_WITH_WOKEN_MAX) return true;
+    const [other] = this.#runs.atMost(zeroIfAvailableOrArchiving, 0);
+    return other === undefined;
+  }
+
+  /** Returns the runs for the records of `run` that were read, from `first` on. */
+  #afterReading(run: Run<RecordState>, first: Offset, records: readonly ReadRecords[]): Run<RecordState>[] {
+    const hasDelays = this.rules.foldsDelays && records.some(({ due }) => due !== 'absent' && due > 0);
+    if (hasDelays || run.state.kind === 'delayed') return folded(run, first, records, this.#nextChange);
+    return records.map(({ end, due }, index) => ({
+      first: records[index - 1]?.end ?? first,
+      end,
+      state: readState(due),
+    }));
+  }
+
+  /** Makes as many delayed records available as the acquisition may take. */
+  #wake({ first, end, recordsMax }: Acquisition, { wallMs }: ShareNow): void {
+    if (!this.#mayWake) return;
+    let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
+    for (let from = first; left > 0; ) {
+      const run = this.#firstOf(from, end, ({ waiting }) => waiting !== undefined && waiting.readyMs <= wallMs);
+      if (run === undefined) return;
+      const { runs, count } = woken(run, { first, end, wallMs, recordsMax: left }, this.#nextChange);
+      this.#runs.set(runs);
+      left -= count;
+      from = run.end;
+    }
+  }
+
+  /** Returns the first such run that overlaps `[first, end)`. A change may join runs, so a list of them would not last. */
+  #firstOf(first: Offset, end: Offset, isWanted: (state: RecordState) => boolean): Run<RecordState> | undefined {
+    if (first < end) for (const run of this.#runs.within(first, end)) if (isWanted(run.state)) return run;
+    return undefined;
+  }
+
+  /** Ends those records of `[first, end)` that wait for a delivery, but are no longer in the log. */
+  #archiveDeleted(first: Offset, end: Offset): void {
+    const deletedEnd = Math.min(end, this.#logStart);
+    const change = this.#nextChange;
+    for (let from = first; ; ) {
+      const run = this.#firstOf(from, deletedEnd, ({ kind }) => ['available', 'unread', 'delayed'].includes(kind));
+      if (run === undefined) return;
+      const isDelayed = run.state.kind === 'delayed';
+      const [begin, until] = [isDelayed ? run.first : Math.max(from, run.first), Math.min(run.end, deletedEnd)];
+      const { rest, count } = isDelayed ? fromOffset(run, until, change) : { rest: [], count: until - begin };
+      const state: RecordState = { ...UNREAD, kind: 'archived', passedMs: run.state.passedMs, change };
+      this.#runs.set([{ first: begin, end: until, state }, ...rest]);
+      this.#deleted += count;
+      from = until;
+    }
+  }
+
+  /** Moves the start offset behind all records that are done. */
+  #advance(): void {
+    for (let { head } = this.#runs; head !== undefined && isDone(head.state); head = this.#runs.head) {
+      this.#runs.startAt(head.end);
+    }
+    this.#runs.startAt(this.#runs.head?.state.waiting?.offsets[0] ?? this.startOffset);
+  }
+}
+
+function restoredMs(state: RecordState): number {
+  return needsReading(state) && !isUnread(state) ? state.dueMs : Number.POSITIVE_INFINITY;
+}
+
+function listedCount(state: RecordState): number {
+  return listOf(state)?.length ?? 0;
+}
+
+function unlockedMs({ kind, lockEndMs }: RecordState): number {
+  return kind === 'acquired' ? lockEndMs : Number.POSITIVE_INFINITY;
+}
+
+function zeroIfArchiving({ kind }: RecordState): number {
+  return kind === 'archiving' ? 0 : 1;
+}
+
+function zeroIfAvailableOrArchiving({ kind }: RecordState): number {
+  return kind === 'available' || kind === 'archiving' ? 0 : 1;
+}
+
+function negatedChange({ change }: RecordState): number {
+  return -change;
+}
+
+function isDue({ kind, dueMs, isHeld }: RecordState, wallMs: number): boolean {
+  return kind === 'available' && dueMs <= wallMs && !isHeld;
+}

@@ -1,0 +1,74 @@
+import { ShareMember, ShareWorld } from '@moldau/broker/test-support';
+import { expect, test } from 'vitest';
+
+/** Starts a partition whose follower, broker 2, has stopped after the first record. That record is done. */
+async function withoutFollower(level: number) {
+  const world = new ShareWorld('unclean');
+  await world.openWith(3, { 'share.auto.offset.reset': 'earliest' });
+  world.controller.setMetadataVersion(level);
+  world.topicId = world.controller.createTopic('pair', [[1, 2]]);
+  world.controller.setConfig('pair', 'min.insync.replicas', '1');
+  await world.run(500);
+  const work = async (member: ShareMember, skipped = ''): Promise<string[]> => {
+    const records = await member.fetch({ maxWaitMs: 10_000 });
+    for (const { offset, text } of records)
+      if (text !== skipped) expect(await member.acknowledge(offset)).toBeUndefined();
+    return records.map(({ text }) => text);
+  };
+  const first = new ShareMember(world, 'a');
+  await world.producer(1).produce(world.topicId, ['kept']);
+  expect(await work(first)).toEqual(['kept']);
+  world.kill(2);
+  world.controller.fence(2);
+  await world.run(3_000);
+  /** Kills the leader, and elects the other replica. */
+  const elect = async (id: 1 | 2): Promise<void> => {
+    world.kill(3 - id);
+    world.controller.fence(3 - id);
+    await world.startBroker(id);
+    await world.run(3_000);
+    world.controller.electUncleanly(world.topicId, 0, id);
+  };
+  return { world, first, work, elect };
+}
+
+test.each([17, 18])(
+  'unclean election: records that get the offsets of lost ones are delivered, level %i',
+  async (level) => {
+    const { world, first, work, elect } = await withoutFollower(level);
+    await world.producer(1).produce(world.topicId, ['lost', 'open', 'lost'], { acks: 1 });
+    expect(await work(first, 'open')).toEqual(['lost', 'open', 'lost']);
+
+    await elect(2);
+    await world.startBroker(1);
+    await world.run(3_000);
+    await world.producer(2).produce(world.topicId, ['x', 'y', 'z']);
+    expect(await work(new ShareMember(world, 'b', 2))).toEqual(['x', 'y', 'z']);
+  },
+);
+
+test('two unclean elections: the records that the first leader brings back are delivered', async () => {
+  const { world, work, elect } = await withoutFollower(18);
+  await world.producer(1).produce(world.topicId, ['b', 'c'], { acks: 1 });
+  await elect(2);
+  await world.run(3_000);
+  await world.producer(2).produce(world.topicId, ['x', 'y', 'z']);
+  expect(await work(new ShareMember(world, 'b', 2))).toEqual(['x', 'y', 'z']);
+  await elect(1);
+  await world.run(3_000);
+  const last = new ShareMember(world, 'c', 1);
+  expect(await work(last)).toEqual(['b', 'c']);
+  await world.producer(1).produce(world.topicId, ['d']);
+  expect(await work(last)).toEqual(['d']);
+});
+
+test.each([17, 18])('share state: it has the epochs of its leader only from level 18 on, level %i', async (level) => {
+  const { world } = await withoutFollower(level);
+  const shards = [1, 3].flatMap((id) => [...world.broker(id).shareStates.shards]);
+  // A write of another state epoch is a snapshot.
+  const writer = { stateEpoch: -1, leaderEpoch: 0, sequence: 1 };
+  const snapshots = shards
+    .flatMap((shard) => [...shard.entries()])
+    .map(({ state }) => state.change(writer, state.value).value);
+  expect(snapshots.map(({ epochs }) => epochs)).toEqual([level === 18 ? [{ epoch: 0, startOffset: 0 }] : undefined]);
+});
