@@ -62,7 +62,7 @@ import { outboxTable } from './jobs/outbox/outbox-table.ts';
 import { checkOptionNames, type DeclaredQueue, isDeclaredQueue } from './jobs/queue/declared-queue.ts';
 import { Queue } from './jobs/queue/queue.ts';
 import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './jobs/queue/queue-options.ts';
-import { ensureQueue, type QueueParts, QueueSetup, withoutQueues } from './jobs/queue/queue-setup.ts';
+import { ensureQueue, type QueueParts, QueueSetup, queuesUnsupported } from './jobs/queue/queue-setup.ts';
 import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
 import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
 import { SchedulerElection } from './jobs/schedules/scheduler-election.ts';
@@ -379,7 +379,7 @@ export class Client {
    */
   schedules(queue: string): Schedules {
     checkTopicName(queue);
-    if (this.#isKafka) throw withoutQueues({ name: queue });
+    if (this.#isKafka) throw queuesUnsupported({ name: queue });
     return new Schedules(this.#schedulesContext(queue));
   }
 
@@ -409,7 +409,7 @@ export class Client {
   /** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
   #partsFor(queue: DeclaredQueue): QueueParts {
     if (!isDeclaredQueue(queue)) throw new MoldauError('INVALID_ARGUMENT', 'a queue must be the result of defineQueue');
-    if (this.#isKafka) throw withoutQueues(queue);
+    if (this.#isKafka) throw queuesUnsupported(queue);
     warnOfDefinition(this.#ports.logger, queue.topic);
     return { source: this.#source, admin: this.#admin, registrations: this.#registrations };
   }

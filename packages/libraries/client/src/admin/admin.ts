@@ -143,10 +143,11 @@ import { abortTransaction, describeTransaction, listTransactions } from './trans
 import type { OpenTransaction, TransactionDescription, TransactionListing } from './transactions/transaction-types.ts';
 
 /**
- * Describes and changes the cluster. A change resolves when it is committed and visible to later calls of this client.
- * Calls for several items throw {@link PartialFailureError} when some items failed; the others are done. If the cluster
- * does not know the outcome of a change, the client does not repeat it where a repetition would be rejected. If the
- * response was lost, the client repeats it, so then it may be rejected.
+ * Describes and changes the cluster. A change resolves when it is committed and, over gRPC, visible to later calls of
+ * this client on every broker. Calls for several items throw {@link PartialFailureError} when some items failed; the
+ * others are done. Some changes, such as creating a topic, are rejected if they are made twice. The client does not
+ * repeat them when the cluster reports an unknown outcome. It does repeat them after a lost response, so they may then
+ * be rejected although they were made.
  */
 export class Admin {
   readonly #source: ClientParts;

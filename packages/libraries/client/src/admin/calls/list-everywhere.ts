@@ -1,7 +1,7 @@
 /**
- * Groups, queues and transactions are spread over the partitions of an internal topic, and each broker lists those that it
- * coordinates. Answers of all running brokers do not make a whole list: while a partition has no leader, or its new leader
- * has not heard of it, nobody lists it. So a list is whole only if the answers cover every partition.
+ * Collects a list of groups, queues or transactions from all brokers. They are spread over the partitions of an
+ * internal topic, and each broker lists those that it coordinates. Nobody lists a partition that has no leader, or
+ * whose new leader does not know that yet. So a list is complete only if the answers cover every partition.
  */
 import { errorCodeFromNumber, NO_ERROR, type RpcChannel } from '@moldau/base';
 import type { BrokerInfo, Coverage, MetadataResponse } from '@moldau/proto';

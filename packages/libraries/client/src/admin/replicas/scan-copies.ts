@@ -1,4 +1,4 @@
-/** Scans copies of a partition: replicas, and perhaps the bucket's. */
+/** Scans the copies of a partition: its replicas, and optionally the copy in the bucket. */
 import { groupBy } from '@moldau/base';
 import type { ReplicaSummary, SummarizeReplicaRequest } from '@moldau/proto';
 

@@ -10,7 +10,7 @@ const SEND_EVERY_MS = 5_000;
 /** Pause after the brokers have refused a report. They may be upgraded, or get an ACL. */
 const REFUSED_PAUSE_MS = 60_000;
 const CALL_MS = 2_000;
-/** Time for which the last report delays the end of an instance. */
+/** Time for which the last report delays the end of one running application to the brokers. */
 const LAST_MS_MAX = 500;
 /** Length of the reason of a task in a report. */
 const REASON_LENGTH_MAX = 500;

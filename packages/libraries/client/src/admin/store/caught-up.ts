@@ -5,7 +5,7 @@ interface End {
   readonly atMs: number;
 }
 
-/** Finds the latest time at which a log had nothing that a reader lacks now. */
+/** Tracks how current a reader is: the latest time up to which it has read everything that the log had. */
 export class CaughtUp {
   #atMs: number;
   /** It is kept until the reader reaches it, because the end of a busy log is always a little ahead. */

@@ -1,4 +1,4 @@
-/** Finds the partitions that cannot take records now, so that their producers wait and retry. */
+/** Finds the partitions that cannot take records now, and says why. Their producers are waiting and retrying. */
 import { getOrCreate, present } from '@moldau/base';
 import { MoldauError, unlessWithheld } from '../../core/base/errors.ts';
 import type { PartitionName } from '../../core/base/partition-name.ts';

@@ -68,7 +68,7 @@ export class MoldauError extends Error {
   }
 }
 
-/** The LOG_TRUNCATED of a consumer. */
+/** The error LOG_TRUNCATED of a consumer: the log has lost records before its position. */
 export class LogTruncatedError extends MoldauError {
   /** From this offset on, the log has other records than the delivered ones, or none. */
   readonly divergentOffset: bigint;

@@ -87,8 +87,8 @@ const UNKNOWN_LEADER: Leader = { leaderId: NO_LEADER, leaderEpoch: -1, address: 
 
 /**
  * Cached metadata of the topics that this client uses: ids, partition counts, leaders. It never goes back to an older
- * state: a leader is replaced only by one with a later epoch. Every request contains the highest metadata offset seen,
- * so the client sees its own changes.
+ * state: a leader is replaced only by one with a later epoch. Over gRPC, every request contains the highest metadata
+ * offset seen, so the client sees its own changes.
  */
 export class ClusterMetadata {
   /** Refreshes the metadata while leaders keep the client waiting. */

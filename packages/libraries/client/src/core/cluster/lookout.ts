@@ -29,7 +29,10 @@ export function patienceMs(lastResponseMs: number): number {
   return Math.min(Math.max(2 * lastResponseMs, PATIENCE_MS_MIN), PATIENCE_MS_MAX);
 }
 
-/** Looks for the successors of suspects. It has one look under way at most, however many parts wait. */
+/**
+ * Asks other brokers whether a broker that keeps the client waiting has been replaced. At most one such request (a
+ * look) is under way, however many parts of the client wait.
+ */
 export class Lookout {
   readonly #ports: ClientPorts;
   readonly #look: (addresses: readonly string[]) => Promise<void>;

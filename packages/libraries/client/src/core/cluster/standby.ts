@@ -65,7 +65,7 @@ export class Standby {
     };
   }
 
-  /** The client's stay in its current cluster. It aborts with FAILOVER at the next move. */
+  /** Stands for the time that the client spends in its current cluster. It aborts with FAILOVER at the next move. */
   get stay(): LinkedAbortController {
     return this.#stay;
   }

@@ -11,8 +11,9 @@ const IDLE_LOOK_MS_PER_PARTITION = 1.5;
 const IDLE_LOOK_MS_MAX = 5_000;
 
 /**
- * Judges a stream on which the client waits for records. Over gRPC an idle broker is as silent as a frozen one. Over the
- * Kafka protocol it answers fetches without records, and so does a former leader that is cut off from its cluster.
+ * Tells when a stream has had no records for so long that its broker may have been replaced. Over gRPC an idle broker
+ * is as silent as a frozen one. Over the Kafka protocol it answers fetches without records, and so does a former leader
+ * that is cut off from its cluster.
  */
 export class StreamSilence {
   readonly #clock: Clock;

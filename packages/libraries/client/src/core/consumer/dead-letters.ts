@@ -22,7 +22,7 @@ export interface FailedRecord {
   readonly error: unknown;
 }
 
-/** Writes the dead letters of one run, in the form of those that brokers write for share groups. */
+/** Writes the dead letters of one `consumer.run`, in the format that brokers use for share groups. */
 export class DeadLetters {
   readonly #client: LetterClient;
   readonly #topic: string;

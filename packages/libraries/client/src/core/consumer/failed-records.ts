@@ -30,11 +30,12 @@ interface Culprit {
 }
 
 /**
- * Finds the records that make the transactions of a run fail. What their handlers have sent must be aborted, so a record
- * gets its dead letter in a later transaction, in place of another attempt.
+ * Finds the records that make the transactions of `consumer.run` fail. What their handlers have sent must be aborted,
+ * so a record gets its dead letter in a later transaction, in place of another attempt.
  *
- * A handler that throws is to blame, unless its transaction had failed before: then all handlers get the same error. If that
- * is the rejection of a sent record, the records are repeated one to a transaction, until the culprit is alone.
+ * A handler that throws is to blame, unless its transaction had failed before: then all handlers get the same error. If
+ * that is the rejection of a sent record, the records are repeated each in its own transaction, until the failing one
+ * is found.
  */
 export class FailedRecords {
   readonly #retries: number;

@@ -4,8 +4,8 @@ import type { ProducerLimits } from './producer-options.ts';
 const POOL_BYTES_MAX = 4 * 1024 * 1024;
 
 /**
- * Buffers that the batches of a producer use one after the other. A batch with memory of its own doubles it while it
- * grows, so it allocates, clears and copies twice its size.
+ * Buffers that the batches of a producer reuse. Without them a batch would double its memory as it grows, and so
+ * allocate, clear and copy twice its size.
  */
 export class BufferPool {
   readonly #bufferBytes: number;

@@ -1,4 +1,7 @@
-/** Serializers of a schema registry put a frame before each key or value. Plain codecs do not read it, and say so. */
+/**
+ * Errors and warnings for plain codecs that meet the frame which a schema registry's serializer puts before a key or
+ * value.
+ */
 import { type Logger, MalformedBytesError } from '@moldau/base';
 import { unframe } from '@moldau/registry-client/framing';
 

@@ -1,7 +1,8 @@
 /**
- * Libraries describe an object whose unknown properties they ignore as open: it may have any other property. A registry
- * then refuses to add even an optional property, because an old record may have it with another type. So the client
- * registers such objects as closed, and leaves their unknown properties out of what it writes.
+ * Closes the objects of a JSON Schema. Libraries describe an object whose unknown properties they ignore as open: it
+ * may have any other property. A registry then refuses to add even an optional property, because an old record may have
+ * it with another type. So the client registers such objects as closed, and leaves their unknown properties out of what
+ * it writes.
  */
 import { ALTERNATIVES, branchesOf, isIntersection, isNode, itemOf, type Node, propertyOf } from './schema-nodes.ts';
 import type { JsonSchema } from './standard-schema.ts';

@@ -1,7 +1,7 @@
 /**
- * A schema may accept an input that its JSON Schema does not: `' ann@shop.example'` before a `trim`, `'12'` before a
- * `coerce`, an object with the properties of two branches of a union. The producer then looks for another input that
- * fits, and that gives consumers the same output.
+ * Adapts an input to its JSON Schema. A schema may accept an input that its JSON Schema does not: `' ann@shop.example'`
+ * before a `trim`, `'12'` before a `coerce`, an object with the properties of two branches of a union. The producer
+ * then looks for another input that fits, and that gives consumers the same output.
  */
 import { misfitOf, typeOf } from './misfit.ts';
 import { branchesOf, isNode, itemOf, type Node, propertyOf } from './schema-nodes.ts';

@@ -1,7 +1,7 @@
 /**
  * Checks a value against the keywords that schema libraries derive. Their JSON Schema can be narrower than the schema
- * itself, which trims, coerces or has flags. What this file does not know counts as a fit, so it finds no misfit that a
- * broker would accept. The validator of the brokers would bring re2js into every client, and is much slower.
+ * itself, which trims, coerces or has flags. Unknown keywords pass, so this check rejects nothing that a broker would
+ * accept. The validator of the brokers would bring re2js into every client, and is much slower.
  */
 import { isMultiple } from '@moldau/base';
 import { isNode, itemOf, type Node, propertyOf, resolve } from './schema-nodes.ts';

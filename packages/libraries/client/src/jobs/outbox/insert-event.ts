@@ -23,9 +23,12 @@ export interface OutboxEvent extends RecordData {
   readonly timestamp: number | undefined;
 }
 
-/** The error of the server has this in capitals. The statement, which some ORMs quote in each error, does not. */
+/**
+ * Marks the error of an INSERT outside a transaction. PostgreSQL's error has it in capitals. The statement, which some
+ * ORMs quote in every error, has it in lower case.
+ */
 const NO_TRANSACTION = 'moldau_outbox_needs_a_transaction';
-/** Errors of an ORM that lie around that of the driver. */
+/** Most errors that are searched along `cause`. An ORM wraps the driver's error in its own. */
 const CAUSES_MAX = 4;
 
 /** @throws MoldauError INVALID_ARGUMENT */
@@ -43,8 +46,9 @@ export function checkTransaction(transaction: SqlTransaction): void {
 }
 
 /**
- * The INSERT fails unless it sees a setting that the statement before it made for one transaction. So it commits nothing
- * by itself: not on a pool, not without BEGIN, and not after a ROLLBACK that overtook it.
+ * Inserts the row of an event. The INSERT fails unless it sees a setting that the statement before it made for one
+ * transaction. So it commits nothing by itself: not on a pool, not without BEGIN, and not after a ROLLBACK that
+ * overtook it.
  *
  * @throws MoldauError INVALID_ARGUMENT; the error of the driver
  */

@@ -2,14 +2,17 @@ import { MoldauError } from '../../core/base/errors.ts';
 
 export const OUTBOX_TABLE_DEFAULT = 'moldau_outbox';
 
-/** Both parts go into the name of a publication, which has at most 63 bytes. A slot takes no other characters. */
+/**
+ * `SCHEMA.TABLE` or `TABLE`. Both parts go into the name of a publication, which has at most 63 bytes. The name of a
+ * replication slot allows no other characters.
+ */
 const NAME = /^(?:([a-z_][a-z\d_]{0,30})\.)?([a-z_][a-z\d_]{0,30})$/;
 
 /** The name of an outbox table, as the client, the connector and the command read it. */
 export interface OutboxTable {
   readonly schema: string;
   readonly name: string;
-  /** Both parts, quoted. */
+  /** Schema and name, quoted for SQL. */
   readonly sql: string;
 }
 

@@ -25,7 +25,10 @@ import { TopicLimits } from './topic-limits.ts';
 
 /** Options of `client.outbox`. */
 export interface OutboxOptions {
-  /** As for `moldau outbox create --table`: `TABLE` in the schema public, or `SCHEMA.TABLE`. Default `moldau_outbox`. */
+  /**
+   * The table, as given to `moldau outbox create --table`: `TABLE` in the schema public, or `SCHEMA.TABLE`. Default
+   * `moldau_outbox`.
+   */
   readonly table?: string | undefined;
 }
 
@@ -40,7 +43,9 @@ interface Draft {
   readonly topic: string;
   readonly limits: TopicLimits;
   readonly record: EncodedRecord;
-  /** Default: when it is published, so that retention does not count the wait. */
+  /**
+   * Timestamp of the record. Default: the time of publishing, so that retention does not count the wait in the table.
+   */
   readonly timestamp?: number | undefined;
 }
 
@@ -53,7 +58,7 @@ const { signal: _signal, ...JOB_OPTION_NAMES } = JOB_OPTIONS.names;
 export class Outbox {
   readonly #context: OutboxContext;
   readonly #table: OutboxTable;
-  /** By `topic NAME` or `queue NAME`. */
+  /** The limits of each destination, by `topic NAME` or `queue NAME`. */
   readonly #limits = new Map<string, TopicLimits>();
   /** The last write of each transaction. Calls that are awaited together keep their order. */
   readonly #lastWrites = new WeakMap<SqlTransaction, Promise<void>>();
@@ -165,7 +170,10 @@ export class Outbox {
   }
 }
 
-/** Refuses what the brokers would, because a row that cannot be published holds up all later ones. */
+/**
+ * Returns the row for a record. It refuses what the brokers would refuse, because a row that cannot be published holds
+ * up all later ones.
+ */
 async function eventOf({ topic, limits, record, timestamp }: Draft): Promise<OutboxEvent> {
   const fields = await record.pending;
   if (fields instanceof MoldauError) throw fields;
@@ -179,7 +187,7 @@ async function eventOf({ topic, limits, record, timestamp }: Draft): Promise<Out
   return { ...data, topic, timestamp, partition: partitionOf(topic, record, partitionCount) };
 }
 
-/** Returns undefined if the key decides. The producer of the connector then hashes it. */
+/** Returns the partition of an event; undefined if the connector's producer is to choose it by the key. */
 function partitionOf(
   topic: string,
   { partition, partitionKey }: EncodedRecord,

@@ -21,13 +21,13 @@ interface Parts {
   readonly ports: LibraryPorts;
   readonly admin: Admin;
   readonly topic: DeclaredTopic;
-  /** Only if the events are jobs. */
+  /** Checks that the queue exists; undefined unless the events are jobs. */
   readonly presence: QueuePresence | undefined;
 }
 
 /**
- * What a topic accepts. An outbox must take events while the cluster is away, so only the first ones wait for it, and
- * briefly. Without an answer the declaration of the topic counts.
+ * The size limit and the partition count of a topic. An outbox must take events while the cluster is unreachable, so
+ * only the first events wait for its answer, and briefly. Without an answer, the declared values apply.
  */
 export class TopicLimits {
   readonly #parts: Parts;
@@ -35,7 +35,7 @@ export class TopicLimits {
   /** The last answer, if it was an error. */
   #refusal: unknown;
   #waiting: Promise<void> | undefined;
-  /** Infinite while a request is under way. */
+  /** Time at which the cluster is asked again; infinite while a request is under way. */
   #refreshAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: Parts) {
@@ -51,7 +51,7 @@ export class TopicLimits {
   async get(): Promise<Limits> {
     if (this.#parts.ports.clock.nowMs() >= this.#refreshAtMs) {
       const refreshed = this.#refresh();
-      if (this.#waiting === undefined || this.#refusal !== undefined) this.#waiting = this.#briefly(refreshed);
+      if (this.#waiting === undefined || this.#refusal !== undefined) this.#waiting = this.#waitBriefly(refreshed);
     }
     await this.#waiting;
     if (this.#refusal !== undefined) throw this.#refusal;
@@ -62,14 +62,14 @@ export class TopicLimits {
     this.#parts.presence?.close();
   }
 
-  async #briefly(refreshed: Promise<void>): Promise<void> {
+  async #waitBriefly(refreshed: Promise<void>): Promise<void> {
     const late = deferred<void>();
     const timer = this.#parts.ports.timers.after(WAIT_MS_MAX, () => late.resolve());
     await Promise.race([refreshed, late.promise]);
     timer.cancel();
   }
 
-  /** It never rejects. */
+  /** Asks the cluster, and keeps its limits or its refusal. It never rejects. */
   async #refresh(): Promise<void> {
     const { ports, topic } = this.#parts;
     this.#refreshAtMs = Number.POSITIVE_INFINITY;

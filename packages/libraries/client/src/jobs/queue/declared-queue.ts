@@ -21,7 +21,7 @@ export interface QueueRules extends Pick<WorkerOptions, 'orderBy' | 'retries' | 
   readonly rateLimit?: { readonly jobs: number; readonly per: number | DelayText };
   /** For how long a second job with the same id is dropped, in ms or as text; default 1 hour, from 1 second to 30 days. */
   readonly idWindow?: number | DelayText;
-  /** Size of the unfinished jobs of a partition from which `send` is refused; default 1 GiB. */
+  /** Limit for the bytes of a partition's unfinished jobs. At the limit, `send` is refused. Default 1 GiB. */
   readonly maxBytes?: number;
   /** Topic for the jobs that are given up, with their errors. Default `dlq.NAME`. */
   readonly deadLetterTopic?: string;
@@ -29,13 +29,13 @@ export interface QueueRules extends Pick<WorkerOptions, 'orderBy' | 'retries' | 
 
 /** Options of {@link defineQueue} for a queue with a topic of its own. */
 export interface QueueDefinition<Key, Value> extends QueueRules, TopicDefinition<Key, Value> {
-  /** Default 1. Any number of workers share one partition. */
+  /** Number of partitions; default 1. Any number of workers can share one partition. */
   readonly partitions?: number | undefined;
 }
 
 /** A queue with the types and rules of its jobs, for senders, workers and tests. */
 export interface DeclaredQueue<KeyInput = unknown, Key = KeyInput, ValueInput = unknown, Value = ValueInput> {
-  /** Also the name of its share group. */
+  /** Name of the queue, and of its share group. */
   readonly name: string;
   readonly topic: DeclaredTopic<KeyInput, Key, ValueInput, Value>;
   /** The options that all its workers have. */

@@ -29,7 +29,10 @@ export function jobRecord(
   return { key, value, headers };
 }
 
-/** Each partition drops its own duplicates, so the id chooses the partition unless the order needs the key. */
+/**
+ * Returns the bytes that choose a job's partition. They are its id, because each partition finds only its own
+ * duplicates. With order by key, a job that has a key is placed by that.
+ */
 export function jobPartitionKey(
   { rules }: DeclaredQueue,
   { data, partitionKey }: Pick<EncodedRecord, 'data' | 'partitionKey'>,

@@ -6,11 +6,11 @@ import type { RunningJob, WorkerOptions } from '../worker/worker-options.ts';
 
 /** Options of `queue.send`. */
 export interface JobOptions<Key = string> extends SendOptions {
-  /** With `orderBy: 'key'`, jobs with the same key run one after the other. */
+  /** Key of the job. With `orderBy: 'key'`, jobs with the same key run one after the other. */
   readonly key?: Key | null | undefined;
   /**
-   * A second job with this id within `idWindow` is dropped. With `orderBy: 'key'`, it must also have the same key.
-   * Default: `@PARTITION:OFFSET`.
+   * Id of the job; default `@PARTITION:OFFSET`. A second job with this id within `idWindow` is dropped. With `orderBy:
+   * 'key'`, it is dropped only if it also has the same key.
    */
   readonly id?: string | undefined;
   readonly headers?: HeadersInit | undefined;

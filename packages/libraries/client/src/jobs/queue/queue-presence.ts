@@ -5,9 +5,9 @@ import { jobTimeOf } from '../../core/ports/ports.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
 import { ensureQueue, hasQueue, type QueueParts } from './queue-setup.ts';
 
-/** Age of the last check from which a send starts another one beside it. */
+/** Age of the last check at which a send starts a new check, without waiting for it. */
 const CHECK_AGE_MS = 2_000;
-/** Age from which a send waits for the check. A busy sender never reaches it. */
+/** Age of the last check at which a send waits for the new one. A busy sender never reaches it. */
 const TRUSTED_MS = 5_000;
 /** Timeout of a check. Without an answer the last result stands. */
 const CHECK_TIMEOUT_MS = 2_000;
@@ -23,7 +23,7 @@ export class QueuePresence {
   readonly #queue: DeclaredQueue;
   readonly #clock: Clock;
   readonly #aborter = new LinkedAbortController();
-  /** With a standby, `stay` is the client's stay in the cluster where the queue was set up. */
+  /** Defined once the queue is set up. `stay` aborts when the client moves to another cluster. */
   #setUp: { readonly stay: AbortSignalLike | undefined } | undefined;
   #checkedMs = 0;
   #deleted: MoldauError | undefined;

@@ -13,8 +13,9 @@ import { type Configs, GroupConfigs, includes, ORDER } from '../worker/group-con
 import { jobRules } from '../worker/worker-options.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
 
-// The topic lists the queue last. A setup that was interrupted is therefore finished by the next one, and a broker that knows
-// the queue also knows the configs of its group. Nothing that has its value already is written.
+// Sets up the topic and the group of a declared queue. The last step adds the queue to `queue.groups` of the topic. So the
+// next setup finishes an interrupted one, and a broker that knows the queue also knows the configs of its group. A config
+// that already has its value is not written.
 
 /** What queues use of their client. */
 export interface QueueParts {
@@ -47,7 +48,7 @@ export class QueueSetup {
     this.#topic = { type: 'topic', name: queue.topic.name };
   }
 
-  /** @throws MoldauError; after a retriable one it can be called again */
+  /** Makes one attempt to set the queue up. @throws MoldauError; after a retriable one it can be called again */
   async attempt(): Promise<{ readonly created: boolean }> {
     try {
       await this.#apply();
@@ -69,10 +70,10 @@ export class QueueSetup {
     const order = rules.orderBy ?? before[ORDER] ?? 'none';
     // For a new queue this is the first change, so a cluster that is too old refuses before anything is created.
     if (!isListed || rules.orderBy !== undefined) await configs.setOrder(order);
-    if (order !== (rules.orderBy ?? 'none')) this.#leftOut(this.#group, ORDER, order);
+    if (order !== (rules.orderBy ?? 'none')) this.#warnOfUndeclared(this.#group, ORDER, order);
     await configs.set(this.#group, GETS_ALL_JOBS);
     await configs.apply({ deadLetterTopic: rules.deadLetterTopic, attempts: jobRules(topic.name, rules).attemptsMax });
-    await this.#limit(this.#group, limits.group, before);
+    await this.#applyLimits(this.#group, limits.group, before);
     if (found !== undefined || !(await this.#createTopic())) await this.#joinTopic(found);
     await configs.awaitLeaders(
       topic.name,
@@ -90,7 +91,7 @@ export class QueueSetup {
     return (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', described))?.[0];
   }
 
-  /** Returns false if another client was faster. */
+  /** Creates the topic of the queue. Returns false if another client was faster. */
   async #createTopic(): Promise<boolean> {
     const { name, topic, limits } = this.#queue;
     const configs = { ...topic.configs, ...declaredOf(limits.topic), [QUEUE_GROUPS]: name };
@@ -103,12 +104,13 @@ export class QueueSetup {
   async #joinTopic(found: TopicDescription | undefined): Promise<void> {
     const { name, topic, limits } = this.#queue;
     const before = await this.#configs.describe(this.#topic);
-    for (const each of topicDifferences(topic, found ?? (await this.#findTopic()), before)) this.#differs(each);
+    for (const each of topicDifferences(topic, found ?? (await this.#findTopic()), before))
+      this.#warnOfDifference(each);
     // A limit that this queue leaves out may be declared by its topic, or by another queue there.
     const own = Object.entries(limits.topic).filter(
       ([setting, value]) => value !== undefined || (topic.name === name && topic.configs?.[setting] === undefined),
     );
-    await this.#limit(this.#topic, Object.fromEntries(own), before);
+    await this.#applyLimits(this.#topic, Object.fromEntries(own), before);
     if (listsQueue(before, name)) return;
     // The controller appends, so queues that start at the same time do not replace each other.
     const change = { ...this.#topic, setting: QUEUE_GROUPS, value: name };
@@ -116,10 +118,13 @@ export class QueueSetup {
     this.#created = true;
   }
 
-  /** A limit that this client may not change is only reported, because jobs are safe with either value. */
-  async #limit(target: ConfigTarget, limits: DeclaredQueue['limits']['group'], before: Configs): Promise<void> {
+  /**
+   * Writes the declared limits. A limit that this client may not change is only logged, because jobs are safe with
+   * either value.
+   */
+  async #applyLimits(target: ConfigTarget, limits: DeclaredQueue['limits']['group'], before: Configs): Promise<void> {
     for (const [setting, actual] of Object.entries(before))
-      if (setting in limits && limits[setting] === undefined) this.#leftOut(target, setting, actual);
+      if (setting in limits && limits[setting] === undefined) this.#warnOfUndeclared(target, setting, actual);
     const wanted = declaredOf(limits);
     const changes = Object.entries(wanted)
       .map(([setting, declared]) => ({ setting, declared, actual: before[setting] }))
@@ -129,7 +134,7 @@ export class QueueSetup {
       await this.#configs.set(target, wanted);
     } catch (error) {
       if (!(error instanceof MoldauError && error.code.endsWith('_AUTHORIZATION_FAILED'))) throw error;
-      for (const change of changes) this.#differs({ ...change, reason: error.message });
+      for (const change of changes) this.#warnOfDifference({ ...change, reason: error.message });
       return;
     }
     const { logger } = this.#parts.source.ports;
@@ -137,18 +142,21 @@ export class QueueSetup {
       if (from !== undefined) logger.warn('queue.changed', { queue: this.#queue.name, setting, from, to });
   }
 
-  /** The value stays, because an operator or a newer version of the program may have set it. */
-  #leftOut({ type, name }: ConfigTarget, setting: string, actual: string): void {
+  /**
+   * Warns of a config that the declaration leaves out. Its value stays, because an operator or a newer version of the
+   * program may have set it.
+   */
+  #warnOfUndeclared({ type, name }: ConfigTarget, setting: string, actual: string): void {
     const reason = `the declaration leaves it out, and it stays: declare it, or remove the config from ${type} ${name}`;
-    this.#differs({ setting, actual, reason });
+    this.#warnOfDifference({ setting, actual, reason });
   }
 
-  #differs(fields: Readonly<Record<string, string | number | undefined>>): void {
+  #warnOfDifference(fields: Readonly<Record<string, string | number | undefined>>): void {
     this.#parts.source.ports.logger.warn('queue.differs', { queue: this.#queue.name, ...fields });
   }
 }
 
-/** Sets a queue up, and repeats that after errors that may pass. @throws MoldauError */
+/** Sets a queue up, and tries again after retriable errors. @throws MoldauError */
 export async function ensureQueue(
   parts: QueueParts,
   queue: DeclaredQueue,
@@ -205,7 +213,7 @@ function listsQueue(configs: Configs, name: string): boolean {
 }
 
 /** Returns the error for a queue of a client with `kafka://` addresses. */
-export function withoutQueues({ name }: Pick<DeclaredQueue, 'name'>): MoldauError {
+export function queuesUnsupported({ name }: Pick<DeclaredQueue, 'name'>): MoldauError {
   const needed = 'use the gRPC addresses of a Moldau cluster';
   return new MoldauError('UNSUPPORTED_VERSION', `queue ${name} does not work with kafka:// addresses: ${needed}`);
 }

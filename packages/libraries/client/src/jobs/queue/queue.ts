@@ -147,7 +147,10 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     return admin;
   }
 
-  /** During the setup a job is `pending` in the producer's buffer, which bounds the memory and keeps the order. */
+  /**
+   * Gives a record the timestamp and the partition key of a job. While the queue is being set up, the job is `pending`
+   * in the producer's buffer, which bounds the memory and keeps the order.
+   */
   #asJob(record: EncodedRecord): EncodedRecord {
     const setUp = this.#presence.check();
     const { data, partition, partitionKey, bytesMax, pending } = setUp === undefined ? record : withOwnBytes(record);

@@ -98,7 +98,10 @@ export class Schedules {
     }
   }
 
-  /** This also keeps whoever may write a definition from sending to other topics with the rights of an operator. */
+  /**
+   * Checks that the topic has this queue. Otherwise the author of a definition could name any topic, and an operator's
+   * `runNow` would write to it.
+   */
   async #checkQueue(topic: string): Promise<void> {
     const { client, queue } = this.#context;
     if (await hasQueue(client.admin(), { queue, topic }, { timeoutMs: RUN_TIMEOUT_MS })) return;

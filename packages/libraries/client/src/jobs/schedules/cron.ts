@@ -23,7 +23,7 @@ const PATTERNS_MAX = 64;
 /** Most steps of one search. A tick takes about five; only an expression whose times are skipped each year takes more. */
 const STEPS_MAX = 1_000;
 
-/** Parsed at its first use, because that loads the data of time zones. */
+/** The start of Unix time. It is parsed at its first use, because that loads the data of time zones. */
 let unixEpoch: CronDate | undefined;
 const patterns = new RecentlyUsed<string, CronPattern>({ entriesMax: PATTERNS_MAX });
 

@@ -4,7 +4,7 @@ import type { ScheduleTable } from './schedule-table.ts';
 import type { SkippedTicks } from './schedule-types.ts';
 import { dueTicks } from './ticks.ts';
 
-/** What one round writes for one schedule. */
+/** What one round, which is a transaction of the scheduler, writes for one schedule. */
 export interface RoundPart {
   readonly name: string;
   readonly definition: Definition;
@@ -15,7 +15,7 @@ export interface RoundPart {
 
 /** The jobs of a schedule were refused `count` times in a row. */
 interface Refusal {
-  /** A schedule that is set anew starts without refusals. */
+  /** The definition whose jobs were refused. A schedule that is set again starts without refusals. */
   readonly definition: Definition;
   readonly count: number;
   /** Most schedules in the round of its next attempt. */
@@ -28,7 +28,10 @@ interface Refusal {
 const ROUND_SCHEDULES_MAX = 256;
 /** A round takes no further schedule when it has this many jobs. */
 const ROUND_JOBS_MAX = 1_000;
-/** The search for the last skipped tick takes as long as computing about this many ticks. */
+/**
+ * Number of jobs that skipping counts as in a round. Finding the last skipped tick costs about as much as this many
+ * ticks.
+ */
 const SKIP_COST_JOBS = 30;
 /** A round takes no further job when its keys and values have this size. */
 const ROUND_BYTES_MAX = 1_048_576;
@@ -48,7 +51,7 @@ export class RoundPlanner {
     this.#table = table;
   }
 
-  /** Returns the time of the cluster from which a round has work; Infinity if no schedule ticks. */
+  /** Returns when the next round is due, by the cluster's clock; Infinity if no schedule ticks. */
   nextRoundMs(): number {
     for (const [name, { definition }] of this.#refusals)
       if (definition !== this.#table.definition(name)) this.#refusals.delete(name);
@@ -88,11 +91,11 @@ export class RoundPlanner {
     this.#refusals.delete(name);
   }
 
-  /** @param suspects number of schedules whose jobs have failed in the same round */
-  refused({ name, definition }: RoundPart, reason: string, suspects: number): void {
+  /** @param failedCount number of schedules whose jobs have failed in the same round */
+  refused({ name, definition }: RoundPart, reason: string, failedCount: number): void {
     const count = this.#refusalCount(name) + 1;
     const retryAtMs = this.#table.clockMs + exponentialBackoffMs(RETRY, count);
-    this.#refusals.set(name, { definition, count, roundMax: Math.ceil(suspects / 4), retryAtMs, reason });
+    this.#refusals.set(name, { definition, count, roundMax: Math.ceil(failedCount / 4), retryAtMs, reason });
   }
 
   /** Returns why the last job of the schedule was refused. */

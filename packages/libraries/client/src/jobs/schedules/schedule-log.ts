@@ -86,7 +86,11 @@ export async function createScheduleTopic(client: BaseClient, { queue, topic }: 
   return (await partsOf(client).metadata.awaitTopic(name, limits)).topicId;
 }
 
-/** @throws MoldauError INVALID_CONFIG if the topic cannot keep schedules. It may be one of the user's own */
+/**
+ * Checks the configs of the topic with the schedules. A topic of this name may have been created for something else.
+ *
+ * @throws MoldauError INVALID_CONFIG
+ */
 export async function checkScheduleTopic(client: BaseClient, queue: string): Promise<void> {
   const topic = scheduleTopicOf(queue);
   const [described] = await client.admin().describeConfigs([{ type: 'topic', name: topic }]);

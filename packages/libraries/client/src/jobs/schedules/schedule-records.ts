@@ -22,7 +22,7 @@ import { isValidTimestamp, type RecordHeader, SCHEDULE_TOPIC } from '@moldau/rec
 import type { MissedTicks, SkippedTicks } from './schedule-types.ts';
 import { isMissedTicks, type Timing, timingProblem } from './ticks.ts';
 
-/** What `set` stores. */
+/** A schedule, as `schedules.set` stores it. */
 export interface Definition {
   /** The topic of the queue, for tools that know only the queue's name. */
   readonly topic: string;
@@ -36,7 +36,7 @@ export interface Definition {
   readonly sinceMs?: number | undefined;
 }
 
-/** What the scheduler stores in one transaction with the jobs. */
+/** How far a schedule has got. The scheduler stores it in one transaction with the jobs. */
 export interface Progress {
   /** The latest tick that has made its job or was skipped. */
   readonly throughMs: number;

@@ -42,7 +42,7 @@ export class ScheduleStore {
     return this.#use(async (log) => log?.table ?? new ScheduleTable());
   }
 
-  /** Returns false if the same definition was stored already. @throws MoldauError */
+  /** Stores a definition. Returns false if the same one was stored already. @throws MoldauError */
   set(name: string, definition: Definition): Promise<boolean> {
     this.#settingTopic = definition.topic;
     return this.#use(async (log) => {
@@ -57,11 +57,11 @@ export class ScheduleStore {
     });
   }
 
-  /** Returns whether the schedule existed. @throws MoldauError */
+  /** Removes a schedule, and returns whether it existed. @throws MoldauError */
   remove(name: string): Promise<boolean> {
     return this.#use(async (log) => {
       if (!log?.table.has(name)) return false;
-      // The record can be read only when a round that has not seen it has ended.
+      // Reading the record back waits for the scheduler's open transaction, which may still send a job of this schedule.
       await log.store.writeAndRead(definitionRecord(name, null));
       return true;
     });

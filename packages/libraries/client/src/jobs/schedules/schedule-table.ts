@@ -11,9 +11,9 @@ const TICKS_PER_TURN = 200;
 export class ScheduleTable {
   /** The latest reading of the cluster's clock, in Unix ms. */
   clockMs = 0;
-  /** Rises whenever a definition is written. */
+  /** A counter that rises whenever a definition is written. */
   revision = 0;
-  /** A text says why the definition cannot be read. */
+  /** The definitions by name. A string in place of one says why it cannot be read. */
   readonly #definitions = new Map<string, (Definition & { readonly sinceMs: number }) | string>();
   readonly #progress = new Map<string, Progress & { readonly damage?: string }>();
   readonly #nextTicksMs = new Map<string, number>();
@@ -44,7 +44,7 @@ export class ScheduleTable {
     return this.#definitions.has(name);
   }
 
-  /** Returns undefined also if the definition cannot be read. */
+  /** Returns the definition of a schedule; undefined if it has none, or if it cannot be read. */
   definition(name: string): (Definition & { readonly sinceMs: number }) | undefined {
     const definition = this.#definitions.get(name);
     return typeof definition === 'string' ? undefined : definition;

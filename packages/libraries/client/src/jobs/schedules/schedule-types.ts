@@ -7,7 +7,7 @@ import type { DelayText } from '../../core/records/delays.ts';
 export type MissedTicks = 'skip' | 'once' | 'all';
 
 interface CronOptions {
-  /** Five fields, six with the second first, or a name such as `@daily`. */
+  /** A cron expression: five fields, six that begin with the seconds, or a name such as `@daily`. */
   readonly cron: string;
   /** A name of the IANA database, such as `Europe/Prague`. Default `UTC`. */
   readonly timeZone?: string | undefined;
@@ -15,7 +15,10 @@ interface CronOptions {
 }
 
 interface IntervalOptions {
-  /** In ms or as text, from 1 s to 366 days. The ticks are its multiples in Unix time: `1h` ticks at each full hour of UTC. */
+  /**
+   * The interval, in ms or as text, from 1 s to 366 days. The ticks are its multiples in Unix time: `1h` ticks at each
+   * full hour of UTC.
+   */
   readonly every: number | DelayText;
   readonly cron?: undefined;
   readonly timeZone?: undefined;
@@ -25,7 +28,7 @@ interface IntervalOptions {
 export type ScheduleOptions<K, V> = (CronOptions | IntervalOptions) & {
   readonly value: V;
   readonly key?: K | undefined;
-  /** Default `once`. */
+  /** What happens to ticks that are more than a minute late. Default `once`. */
   readonly missed?: MissedTicks | undefined;
 };
 

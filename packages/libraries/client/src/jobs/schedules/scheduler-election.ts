@@ -11,7 +11,7 @@ import { Scheduler } from './scheduler.ts';
 
 /** Time between two metadata requests for a topic of schedules that does not exist. */
 const TOPIC_CHECK_MS = 3_000;
-/** Time between two such requests without the right to them. Each leaves a line in the audit log. */
+/** Time between two such requests after one was denied. Each denial leaves a line in the audit log. */
 const DENIED_CHECK_MS = 600_000;
 /** Time after which another worker replaces a dead scheduler. */
 const SESSION_TIMEOUT_MS = 10_000;
@@ -42,7 +42,7 @@ export class SchedulerElection {
     this.#backoff = new Backoff(client.ports.random, RETRY);
   }
 
-  /** Takes part until {@link close}. It rejects only with a bug. */
+  /** Takes part in the election until {@link close}. Only a bug makes it reject. */
   run(): Promise<void> {
     this.#running ??= this.#run();
     return this.#running;

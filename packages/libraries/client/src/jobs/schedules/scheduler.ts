@@ -170,7 +170,10 @@ export class Scheduler {
     return parts;
   }
 
-  /** @throws MoldauError if the offsets of the table mean nothing in the topic as it is now */
+  /**
+   * @throws MoldauError if the topic that the table was read from is deleted, or the client has moved to another
+   * cluster
+   */
   #checkTopic(): void {
     const topic = scheduleTopicOf(this.#of.queue);
     if (this.#log.isOf(partsOf(this.#client).metadata.topic(topic)?.topicId)) return;

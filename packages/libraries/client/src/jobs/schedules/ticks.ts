@@ -5,7 +5,7 @@ import type { MissedTicks, SkippedTicks } from './schedule-types.ts';
 
 export type Timing = CronTiming | { readonly everyMs: number };
 
-/** A tick that is later than this is missed. The election after the death of a scheduler takes a fraction of it. */
+/** Delay after which a tick counts as missed. Replacing a dead scheduler takes much less time. */
 export const LATE_MS_MAX = 60_000;
 /** Most ticks that the rule `all` makes up for, so that a long outage does not flood the queue. */
 const MISSED_JOBS_MAX = 1_000;

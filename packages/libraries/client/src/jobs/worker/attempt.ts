@@ -11,7 +11,9 @@ import type { RunningJob } from './worker-options.ts';
 /** Time that a handler gets to end after its timeout. Waiting without a limit would let one job stop its worker. */
 const GRACE_MS = 3_000;
 
-/** One delivery of a job to this worker, with its abort signal. It can time out, and it can be lost. */
+/**
+ * One delivery of a job to this worker, with its abort signal. It is lost when the worker may no longer hold its lock.
+ */
 export class Attempt {
   readonly #ports: ClientPorts;
   #controller: JobAborter | undefined;
@@ -23,7 +25,7 @@ export class Attempt {
     this.#ports = ports;
   }
 
-  /** Created when it is first read, because most handlers never read it. */
+  /** The value of `job.signal`. It is created when it is first read, because most handlers never read it. */
   get signal(): JobSignal {
     this.#controller ??= newJobAborter(this.#ports);
     if (this.#reason !== undefined) this.#controller.abort(this.#reason);
@@ -31,7 +33,7 @@ export class Attempt {
   }
 
   /** Whether the handler has read the signal, and so may have ended because of it. */
-  get isWatched(): boolean {
+  get isSignalRead(): boolean {
     return this.#controller !== undefined;
   }
 
@@ -45,7 +47,7 @@ export class Attempt {
     this.#abort(reason);
   }
 
-  /** Loses the job, and leaves no timer that would keep the process alive. */
+  /** Marks the job as lost, and cancels the timer, which would keep the process alive. */
   close(): void {
     this.#timer?.cancel();
     this.lose(new MoldauError('CLOSED', 'the worker was closed without waiting for its jobs'));

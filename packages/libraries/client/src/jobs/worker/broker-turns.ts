@@ -1,6 +1,8 @@
 import type { Timer, Timers } from '@moldau/base';
 import type { ShareStream } from './share-stream.ts';
 
+// A last attempt is the last delivery of a job that its group allows. It runs alone, so that no other job can crash it.
+//
 // A broker delivers a last attempt only to a member that holds none of its records. It does not know what the member
 // holds of other brokers, and one of those may kill the process. So the worker asks one broker at a time:
 //
@@ -11,17 +13,17 @@ import type { ShareStream } from './share-stream.ts';
 /** Time after which the worker no longer waits for a broker that has its turn. */
 const TURN_MS_MAX = 5_000;
 
-/** What a worker has in hand. */
+/** How busy a worker is. */
 export interface WorkerLoad {
   /** Number of records that it can take now. */
   readonly idle: number;
   /** Whether it has no job, running or waiting. */
   readonly isEmpty: boolean;
-  /** Whether it has a last attempt. */
-  readonly isAlone: boolean;
+  /** Whether it has a last attempt, which must run alone. */
+  readonly hasLastAttempt: boolean;
 }
 
-/** Decides when a single broker may deliver to a worker. */
+/** Lets only one broker at a time deliver to a worker while a last attempt may arrive. */
 export class BrokerTurns {
   readonly #timers: Timers;
   readonly #onChange: () => void;
@@ -42,30 +44,30 @@ export class BrokerTurns {
     return this.#turn?.stream.isAsked === true || (this.#round?.length ?? 0) > 0;
   }
 
-  /** The worker reads a further partition, whose last member may have crashed. */
+  /** Notes that the worker reads a further partition. Its previous worker may have crashed, and left last attempts. */
   subscribed(): void {
     this.#hasNewPartitions = true;
   }
 
-  /** The worker starts a last attempt of this broker, which may have more. */
+  /** Notes that the worker starts a last attempt. Its broker may have more of them, so it is asked first. */
   lastAttemptFrom(stream: ShareStream, active: readonly ShareStream[]): void {
     if (!this.#isKafka || active.length < 2) return;
     this.#round = [stream, ...(this.#round ?? active).filter((each) => each !== stream)];
   }
 
-  /** Sets the limits of the streams, and returns true, unless all brokers may deliver as usual. */
-  limit(active: readonly ShareStream[], { isEmpty, isAlone }: WorkerLoad): boolean {
+  /** Limits the streams for a last attempt, and returns true. Returns false if all brokers may deliver as usual. */
+  limit(active: readonly ShareStream[], { isEmpty, hasLastAttempt }: WorkerLoad): boolean {
     if (this.#isKafka && this.#hasNewPartitions && isEmpty && active.length > 1) this.#round = [...active];
     this.#hasNewPartitions = false;
     if (this.#turn?.stream.isAsked === false) this.#endTurn();
     const offering = this.#turn?.stream ?? active.find(({ hasOffer }) => hasOffer);
-    if (!isAlone && this.#turn === undefined) {
+    if (!hasLastAttempt && this.#turn === undefined) {
       const next = offering === undefined ? this.#nextOfRound() : isEmpty && offering;
       if (next) this.#beginTurn(next);
     }
-    if (!isAlone && offering === undefined && this.#turn === undefined) return false;
+    if (!hasLastAttempt && offering === undefined && this.#turn === undefined) return false;
     // An offer stands only while its broker may push a record.
-    for (const stream of active) stream.allow(stream === offering && stream.hasOffer && !isAlone ? 1 : 0);
+    for (const stream of active) stream.allow(stream === offering && stream.hasOffer && !hasLastAttempt ? 1 : 0);
     return true;
   }
 

@@ -2,7 +2,7 @@ import type { Clock } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import type { GroupConfigs } from './group-configs.ts';
 
-/** Time for which a limit that was read is used. */
+/** Time for which the group's delivery limit is cached. */
 const KEPT_MS = 30_000;
 
 type Push = Pick<SharePush, 'acquired' | 'deliveryLimit'>;
@@ -38,7 +38,10 @@ export class DeliveryLimit {
   }
 }
 
-/** A first delivery never counts: with a limit of 1, all jobs would run alone. */
+/**
+ * Whether this delivery is the last one allowed. A first delivery never counts: with a limit of 1, all jobs would run
+ * alone.
+ */
 export function isLastAttempt(deliveryCount: number, limit: number): boolean {
   return deliveryCount > 1 && deliveryCount >= limit;
 }

@@ -13,16 +13,16 @@ export const ORDER = 'share.order';
 const DELIVERY_LIMIT = 'share.delivery.count.limit';
 const ISOLATION_LEVEL = 'share.isolation.level';
 const OFFSET_RESET = 'share.auto.offset.reset';
-const LETTERS_PREFIX = 'errors.deadletterqueue.topic.name.prefix';
-const TAKES_LETTERS: Configs = { 'errors.deadletterqueue.group.enable': 'true' };
+const DEAD_LETTER_PREFIX = 'errors.deadletterqueue.topic.name.prefix';
+const DEAD_LETTER_TOPIC_CONFIGS: Configs = { 'errors.deadletterqueue.group.enable': 'true' };
 /** The default of the delivery limit, in Moldau and in Kafka. */
 const DELIVERIES_DEFAULT = 5;
 /** The highest delivery limit of a group. */
 const DELIVERIES_MAX = 1_000;
-/** Time for all brokers to learn of a changed config. One that takes longer does not lead partitions for long. */
+/** Time for all brokers to learn of a changed config. A broker that takes longer soon stops leading partitions. */
 const SPREAD_MS_MAX = 3_000;
 const SPREAD_POLL_MS = 20;
-/** Jobs wait while the delivery limit is read. */
+/** Timeout of reading the delivery limit. It is short, because jobs wait meanwhile. */
 const LIMIT_READ_MS_MAX = 2_000;
 
 /**
@@ -43,7 +43,8 @@ export class GroupConfigs {
   }
 
   async apply({ deadLetterTopic, isolation, attempts }: Partial<WorkerSettings>): Promise<void> {
-    if (deadLetterTopic !== undefined) await this.#forOption('deadLetterTopic', this.#sendLettersTo(deadLetterTopic));
+    if (deadLetterTopic !== undefined)
+      await this.#forOption('deadLetterTopic', this.#setDeadLetterTopic(deadLetterTopic));
     if (isolation !== undefined)
       await this.#forOption('isolation', this.set(this.#group, { [ISOLATION_LEVEL]: isolation.replace('-', '_') }));
     if (attempts !== undefined) await this.#allowAttempts(attempts);
@@ -93,7 +94,7 @@ export class GroupConfigs {
     await Promise.all(waits);
   }
 
-  /** For clusters that take the start of a group only from its config. */
+  /** Sets `share.auto.offset.reset`, for clusters that take the start of a group only from this config. */
   async startFrom(from: 'earliest' | 'latest'): Promise<void> {
     await this.#forOption(`from: ${from}`, this.set(this.#group, { [OFFSET_RESET]: from }));
   }
@@ -122,22 +123,22 @@ export class GroupConfigs {
     }
   }
 
-  async #sendLettersTo(topic: string): Promise<void> {
+  async #setDeadLetterTopic(topic: string): Promise<void> {
     const wanted = { 'errors.deadletterqueue.topic.name': topic, 'errors.deadletterqueue.copy.record.enable': 'true' };
-    const prefix = (await this.#read({ type: 'cluster', name: '' }))[LETTERS_PREFIX];
+    const prefix = (await this.#read({ type: 'cluster', name: '' }))[DEAD_LETTER_PREFIX];
     if (prefix !== undefined && !topic.startsWith(prefix)) {
       const message = `the cluster writes dead letters only to topics whose names begin with "${prefix}": use ${prefix}${topic}`;
       throw new MoldauError('INVALID_ARGUMENT', message);
     }
     if (prefix === undefined && !topic.startsWith('dlq.')) {
-      const reason = `its name must begin with ${LETTERS_PREFIX} (default "dlq."), which this client cannot read`;
+      const reason = `its name must begin with ${DEAD_LETTER_PREFIX} (default "dlq."), which this client cannot read`;
       this.#source.ports.logger.warn('worker.dead_letter_topic_unchecked', { group: this.#group.name, topic, reason });
     }
     try {
       const client = { ports: this.#source.ports, admin: () => this.#admin };
-      const creation = createTopicIfMissing(client, { name: topic, configs: TAKES_LETTERS });
+      const creation = createTopicIfMissing(client, { name: topic, configs: DEAD_LETTER_TOPIC_CONFIGS });
       await abortable(creation, this.#signal);
-      await this.set({ type: 'topic', name: topic }, TAKES_LETTERS);
+      await this.set({ type: 'topic', name: topic }, DEAD_LETTER_TOPIC_CONFIGS);
     } catch (error) {
       // Whoever has prepared the group has also taken care of its topic.
       const isDenied = error instanceof MoldauError && error.code === 'TOPIC_AUTHORIZATION_FAILED';
@@ -146,7 +147,7 @@ export class GroupConfigs {
     await this.set(this.#group, wanted);
   }
 
-  /** Raises the limit, and never lowers it: other workers of the group may need it. */
+  /** Raises the group's delivery limit to `attempts`. It never lowers it, because other workers may need more. */
   async #allowAttempts(attempts: number): Promise<void> {
     const limit = Number((await this.#read(this.#group))[DELIVERY_LIMIT] ?? Number.NaN);
     if (attempts <= (limit || DELIVERIES_DEFAULT)) return;
@@ -174,12 +175,12 @@ export class GroupConfigs {
     await this.#admin.alterConfigs(changes, { signal: this.#signal });
     const { brokers } = await this.#admin.describeCluster({ signal: this.#signal });
     await Promise.all(
-      brokers.filter(({ fenced }) => !fenced).map(({ brokerId }) => this.#reach(brokerId, target, wanted)),
+      brokers.filter(({ fenced }) => !fenced).map(({ brokerId }) => this.#awaitBroker(brokerId, target, wanted)),
     );
   }
 
-  /** Waits until the broker has the configs. Before, it could give up a job too early, or without its letter. */
-  async #reach(brokerId: number, target: ConfigTarget, wanted: Configs): Promise<void> {
+  /** Waits until the broker has the configs. Until then it could give up a job too early, or without a dead letter. */
+  async #awaitBroker(brokerId: number, target: ConfigTarget, wanted: Configs): Promise<void> {
     const { logger } = this.#source.ports;
     try {
       await this.#poll(async () =>
@@ -202,7 +203,7 @@ export class GroupConfigs {
     return false;
   }
 
-  /** Returns no configs if the cluster does not show them to this client. */
+  /** Returns the configs of the target; none if the cluster does not show them to this client. */
   async #read(target: ConfigTarget): Promise<Configs> {
     try {
       return await this.describe(target);

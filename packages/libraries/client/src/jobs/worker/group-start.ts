@@ -11,17 +11,17 @@ import { SHARE_OFFSETS } from '../../core/kafka/calls/share-calls.ts';
 import { GroupConfigs } from './group-configs.ts';
 import type { WorkerSettings } from './worker-options.ts';
 
-// Fixes where a group starts in each partition, before its worker reads there (decision 62).
+// Sets where a group starts in each partition, before its worker reads there (decision 62).
 //
 // Partition 0 gets its start offset last. If it has one, the group has therefore begun in all partitions that the topic had
 // then. Any other partition without a start offset was added since, so all its records are new, and it is read from the first
 // one. This holds for workers that start at once, and for partitions that were added while no worker ran.
 //
-// The Kafka protocol and older brokers cannot do this. There the first read of a partition fixes its start, and the worker
+// The Kafka protocol and older brokers cannot do this. There the first read of a partition sets its start, and the worker
 // warns unless the coordinator then shows that start.
 
 export interface GroupStartEvents {
-  /** More partitions may be read, or the start has ended. */
+  /** Called when more partitions may be read, or the group has become ready. */
   readonly onChange: () => void;
   readonly onReady: () => void;
   /** Whether the leaders have taken the subscriptions of the worker. */
@@ -30,18 +30,21 @@ export interface GroupStartEvents {
   readonly setUpQueue: ((signal: AbortSignalLike) => Promise<unknown>) | undefined;
 }
 
-/** Timeout of one attempt to fix start offsets. Attempts are repeated until the worker is closed. */
+/** Timeout of one attempt to set start offsets. Attempts are repeated until the worker is closed. */
 const ATTEMPT_TIMEOUT_MS = 10_000;
 /** Partitions in one call, which is below the limit of brokers. */
 const PARTITIONS_PER_CALL = 1_000;
 /** Interval of the metadata requests for a topic that does not exist yet. */
 const MISSING_POLL_MS = 1_000;
 const READING_POLL_MS = 20;
-/** Time that a leader gets after the first read to fix the start. */
+/** Time that a leader gets after the first read to set the start offset. */
 const FIRST_READ_MS = 500;
 /** Further time until the coordinator must show the start. Apache Kafka stores it only with the first acknowledgement. */
 const CONFIRM_MS_MAX = 2_000;
-/** Longest wait for the first reads: a partition may be offline. It is shorter than records wait for a worker. */
+/**
+ * Longest wait for the first reads, since a partition may be offline. Producers wait longer than this for a starting
+ * worker.
+ */
 const READING_MS_MAX = 20_000;
 
 export class GroupStart {
@@ -54,9 +57,9 @@ export class GroupStart {
   #from: ShareStart;
   /** The partitions that have a start offset. */
   #started = { topicId: '', partitions: new Set<number>() };
-  /** With a standby: the stay in the cluster whose group has got its configs. */
+  /** Identifies the cluster in which the group was configured (`Standby.stay`); undefined without a standby. */
   #configuredIn: AbortSignalLike | undefined;
-  /** Number of records before the start offsets that this worker has fixed, until it is logged. */
+  /** Number of records that the new group skips, and that are not logged yet. */
   #skipped = 0;
   #readsAll = false;
   #isReady = false;
@@ -76,7 +79,7 @@ export class GroupStart {
     return this.#isReady;
   }
 
-  /** What the start waits for. */
+  /** Why the group is not ready yet. */
   get reason(): string {
     return this.#reason;
   }
@@ -85,10 +88,14 @@ export class GroupStart {
     return this.#readsAll || (topicId === this.#started.topicId && this.#started.partitions.has(partition));
   }
 
-  /** Runs until {@link end}, because the topic may grow. @throws MoldauError if the group cannot start */
+  /**
+   * Configures the group and sets its start offsets. It runs until {@link end}, because the topic may grow.
+   *
+   * @throws MoldauError if the group cannot start
+   */
   async run({ isKafka }: { readonly isKafka: boolean }): Promise<void> {
     try {
-      await this.#patiently(() => this.#configure());
+      await this.#withRetries(() => this.#configure());
       if (!isKafka) await this.#startPartitions();
       await this.#startByReading({ isKafka });
     } catch (error) {
@@ -107,14 +114,14 @@ export class GroupStart {
     return await this.configs.apply(this.#settings);
   }
 
-  /** Returns only if the brokers do not know the calls. */
+  /** Sets the start offsets of all present and future partitions. Returns only if the brokers are too old for that. */
   async #startPartitions(): Promise<void> {
     try {
       for (;;) {
-        const topic = await this.#patiently(() => this.#startMissing());
+        const topic = await this.#withRetries(() => this.#startMissing());
         if (topic === undefined) continue;
-        this.#ready();
-        await this.#changeOf(topic);
+        this.#becomeReady();
+        await this.#waitForChange(topic);
       }
     } catch (err) {
       if (!(err instanceof MoldauError && err.code === 'UNSUPPORTED_VERSION')) throw err;
@@ -124,7 +131,10 @@ export class GroupStart {
     }
   }
 
-  /** Returns the topic if no partition was missing. Otherwise it must be looked up again: it may have grown meanwhile. */
+  /**
+   * Sets the missing start offsets. Returns the topic if none was missing. Otherwise the caller must call again,
+   * because the topic may have grown meanwhile.
+   */
   async #startMissing(): Promise<KnownTopic | undefined> {
     const topic = await this.#currentTopic();
     const { topicId, partitionCount } = topic;
@@ -198,18 +208,18 @@ export class GroupStart {
   async #startByReading({ isKafka }: { readonly isKafka: boolean }): Promise<void> {
     const { clock, timers, logger } = this.#source.ports;
     const { group, from } = this.#settings;
-    if (from !== undefined) await this.#patiently(() => this.configs.startFrom(from));
-    let topic = await this.#patiently(() => this.#currentTopic());
-    const reset = from ?? (await this.#patiently(() => this.configs.offsetReset()));
+    if (from !== undefined) await this.#withRetries(() => this.configs.startFrom(from));
+    let topic = await this.#withRetries(() => this.#currentTopic());
+    const reset = from ?? (await this.#withRetries(() => this.configs.offsetReset()));
     if (isKafka && reset === 'latest') await this.#countSkipped(topic);
     this.#readsAll = true;
     this.#events.onChange();
-    if (reset === 'earliest') return this.#ready();
+    if (reset === 'earliest') return this.#becomeReady();
     const warn = (event: string, reason: string): void =>
       logger.warn(event, { group, topic: this.#topic, reason: `${reason}; with from: 'earliest' no job is missed` });
     const warnOfAdded = (): void =>
       warn('worker.partitions_added', 'the group starts in the new partitions as share.auto.offset.reset says');
-    // The topic came after the worker.
+    // The topic was created after the worker had started.
     if (this.#from === 'earliest') warnOfAdded();
     this.#reason = 'the worker has not read all partitions yet';
     const deadlineMs = clock.nowMs() + READING_MS_MAX;
@@ -220,10 +230,10 @@ export class GroupStart {
         'worker.start_unconfirmed',
         'no broker confirms the start of the group, so a new one may miss its first jobs',
       );
-    this.#ready();
+    this.#becomeReady();
     for (;;) {
-      await this.#changeOf(topic);
-      topic = await this.#patiently(() => this.#currentTopic());
+      await this.#waitForChange(topic);
+      topic = await this.#withRetries(() => this.#currentTopic());
       warnOfAdded();
     }
   }
@@ -301,12 +311,12 @@ export class GroupStart {
       this.#reason = missing?.message ?? this.#reason;
       // All records of a topic that is created later are new.
       if (missing?.code === 'UNKNOWN_TOPIC_OR_PARTITION') this.#from = 'earliest';
-      await this.#changeOf(undefined, MISSING_POLL_MS);
+      await this.#waitForChange(undefined, MISSING_POLL_MS);
     }
   }
 
   /** Resolves when the metadata has another topic or more partitions, or after the timeout. */
-  async #changeOf(known: KnownTopic | undefined, timeoutMs?: number): Promise<void> {
+  async #waitForChange(known: KnownTopic | undefined, timeoutMs?: number): Promise<void> {
     const { metadata, ports } = this.#source;
     const { promise, resolve } = deferred<void>();
     const check = (): void => {
@@ -324,8 +334,8 @@ export class GroupStart {
     }
   }
 
-  /** Repeats the work while it fails with errors that may pass. */
-  async #patiently<T>(work: () => Promise<T>): Promise<T> {
+  /** Repeats the work while it fails with retriable errors. */
+  async #withRetries<T>(work: () => Promise<T>): Promise<T> {
     const { timers, random, logger } = this.#source.ports;
     for (let attempts = 1; ; attempts++) {
       try {
@@ -339,7 +349,7 @@ export class GroupStart {
     }
   }
 
-  #ready(): void {
+  #becomeReady(): void {
     this.#isReady = true;
     this.#events.onChange();
     this.#events.onReady();

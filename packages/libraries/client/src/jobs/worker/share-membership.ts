@@ -5,14 +5,16 @@ import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { Coordinator, type CoordinatorOptions } from '../../core/cluster/coordinator/coordinator.ts';
 import { groupError } from '../../core/cluster/coordinator/group-errors.ts';
 import { SHARE_HEARTBEAT, type ShareHeartbeatResponse } from '../../core/kafka/calls/share-calls.ts';
-import { withoutShareGroups } from './share-stream.ts';
+import { shareGroupsUnsupported } from './share-stream.ts';
 
 const JOIN_EPOCH = 0;
 const LEAVE_EPOCH = -1;
 const HEARTBEAT_TIMEOUT_MS = 10_000;
 /** Timeout of leaving the group. A member that cannot leave is removed when its session ends. */
 const LEAVE_TIMEOUT_MS = 2_000;
-/** Interval of a member without partitions. Kafka prepares the state of a new group after its first heartbeat. */
+/**
+ * Heartbeat interval of a member without partitions. Kafka prepares the state of a new group after its first heartbeat.
+ */
 const UNASSIGNED_INTERVAL_MS = 500;
 
 /**
@@ -57,7 +59,7 @@ export class ShareMembership {
         if (!(err instanceof MoldauError)) throw err;
         if (this.#aborter.aborted) return;
         if (err.code === 'UNKNOWN_MEMBER_ID' || err.code === 'FENCED_MEMBER_EPOCH') this.#epoch = JOIN_EPOCH;
-        else if (!err.retriable) throw err.code === 'UNSUPPORTED_VERSION' ? withoutShareGroups(err.message) : err;
+        else if (!err.retriable) throw err.code === 'UNSUPPORTED_VERSION' ? shareGroupsUnsupported(err.message) : err;
         logger.debug('worker.heartbeat_failed', { group: this.#coordinator.groupId, err });
         waitMs = backoffMs(random, ++failedAttempts);
       }

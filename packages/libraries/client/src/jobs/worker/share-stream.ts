@@ -35,15 +35,17 @@ interface StreamEvents {
   readonly onClose: () => void;
 }
 
-/** What a member of the Kafka protocol takes: one fetch. */
+/** The request of {@link ShareStream.askAlone} over the Kafka protocol, which has no offers. It causes one fetch. */
 const WITHOUT_OFFER: ShareTake = { subscription: 0, offer: 0 };
 
-/** Credit of a subscription. The limit of the stream is lower. */
+/**
+ * Number of records that a subscription lets the broker push. It is so high that only the limit of the stream matters.
+ */
 const CREDIT_RECORDS = 100_000;
 
 /**
- * A member's stream to one broker. Requests of one turn are sent as one message. When the stream ends, the broker
- * releases the records of the member.
+ * A member's stream to one broker. Requests of one turn of the event loop are sent as one message. When the stream
+ * ends, the broker releases the records of the member.
  */
 export class ShareStream {
   readonly silence: StreamSilence;
@@ -129,7 +131,7 @@ export class ShareStream {
     return subscription;
   }
 
-  /** Records that were received can still be acknowledged. */
+  /** Ends a subscription. Records that were received can still be acknowledged. */
   unsubscribe(subscription: number): void {
     if (this.#isClosed) return;
     this.#unsubscribe.push(subscription);
@@ -228,7 +230,7 @@ export class ShareStream {
 }
 
 /** Returns the error for a cluster that is too old for workers. */
-export function withoutShareGroups(reason: string): MoldauError {
+export function shareGroupsUnsupported(reason: string): MoldauError {
   const needed = `they need Kafka 4.2, or Moldau with ${requiredLevel(6)}`;
   return new MoldauError('UNSUPPORTED_VERSION', `the cluster cannot serve workers (${reason}): ${needed}`);
 }

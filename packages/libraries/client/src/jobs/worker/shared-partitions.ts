@@ -10,7 +10,7 @@ import type { Suspects } from '../../core/cluster/lookout.ts';
 import { BrokerTurns, type WorkerLoad } from './broker-turns.ts';
 import { idleShares } from './idle-shares.ts';
 import type { ShareMembership } from './share-membership.ts';
-import { losesRecords, ShareStream, withoutShareGroups } from './share-stream.ts';
+import { losesRecords, ShareStream, shareGroupsUnsupported } from './share-stream.ts';
 
 /** Where a push came from. Its records are acknowledged there. */
 export interface PushSource {
@@ -26,11 +26,11 @@ export interface SharedPartitionsEvents {
   /** Whether the worker is about to create the topic, so that its absence needs no warning. */
   readonly createsTopic: () => boolean;
   readonly onPush: (push: SharePush, from: PushSource) => void;
-  /** The worker must look at {@link SharedPartitions.holdsJobsBack} again, and set its load. */
+  /** Called when {@link SharedPartitions.holdsJobsBack} may have changed. The worker must then set its load again. */
   readonly onTurn: () => void;
-  /** A stream has closed, or a {@link PushSource} is deposed. */
+  /** Called when locks may be lost: a stream has closed, or a broker no longer leads a partition. */
   readonly onLoss: () => void;
-  /** The group cannot be read. */
+  /** Called when the worker cannot read its topic, and a retry would not help. */
   readonly onFailure: (error: MoldauError) => void;
 }
 
@@ -62,13 +62,13 @@ export class SharedPartitions {
   readonly #membership: ShareMembership | undefined;
   readonly #events: SharedPartitionsEvents;
   readonly #lanes = new Map<number, Lane>();
-  /** By address. */
+  /** The open streams, by the address of their broker. */
   readonly #streams = new Map<string, ShareStream>();
   /** Streams with subscriptions, the preferred one first. */
   #active: readonly ShareStream[] = [];
   readonly #removeListener: () => void;
   readonly #turns: BrokerTurns;
-  #load: WorkerLoad = { idle: 0, isEmpty: true, isAlone: false };
+  #load: WorkerLoad = { idle: 0, isEmpty: true, hasLastAttempt: false };
   #isQuiet = false;
   #hasRecords = false;
   #turnEndMs = 0;
@@ -97,7 +97,7 @@ export class SharedPartitions {
     this.#refresh();
   }
 
-  loadIs(load: WorkerLoad): void {
+  setLoad(load: WorkerLoad): void {
     this.#load = load;
     this.#allow();
   }
@@ -107,14 +107,14 @@ export class SharedPartitions {
     return this.#turns.holdsJobsBack;
   }
 
-  /** The worker starts a last attempt. */
+  /** Notes that the worker starts a last attempt that came from this source. */
   lastAttemptFrom({ stream }: PushSource): void {
     this.#turns.lastAttemptFrom(stream, this.#active);
   }
 
   /**
-   * Whether all leaders have the subscriptions, as far as the protocol tells. Records end the wait too: while the handlers
-   * are busy, no other leader is asked.
+   * Whether all leaders have the subscriptions, as far as the protocol tells. Also true once records have arrived,
+   * because no other leader is asked while the handlers are busy.
    */
   get isReading(): boolean {
     const isTaken = (lane: Lane): boolean =>
@@ -131,8 +131,8 @@ export class SharedPartitions {
     return lane && partitionKey({ topic, partition: lane.partition });
   }
 
-  /** Other partitions may be read now. */
-  assigned(): void {
+  /** Updates the subscriptions, after a change of the partitions that the worker may read. */
+  assignmentChanged(): void {
     this.#workSoon();
   }
 
@@ -258,7 +258,7 @@ export class SharedPartitions {
         },
         onClose: ({ code, message }) => {
           if (!isCurrent()) return;
-          if (code === 'unimplemented') this.#events.onFailure(withoutShareGroups(message));
+          if (code === 'unimplemented') this.#events.onFailure(shareGroupsUnsupported(message));
           else if (code === 'unauthenticated')
             this.#events.onFailure(new MoldauError('AUTHENTICATION_FAILED', message));
           else this.#retry(lane);

@@ -29,7 +29,7 @@ export async function sharedRecords(
   const readable = new Map<Offset, BatchRecord>();
   const batches = splitOrNothing(records);
   const isCut = (batches ?? []).reduce((sum, { header }) => sum + header.sizeBytes, 0) < records.length;
-  // Beside damage, an offset without a record may have had one.
+  // If a batch is damaged, an offset without a record may have lost it, and must not count as absent.
   let isDamaged = batches === undefined || (isCut && !covers(batches, acquired));
   for (const { header, position } of batches ?? []) {
     const isNeeded = acquired.some(

@@ -56,8 +56,8 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
    */
   readonly deadLetterTopic?: string;
   /**
-   * With `read-committed` the records of open and aborted transactions are no jobs. The worker sets it on the group.
-   * Default: the config `share.isolation.level` of the group, which is `read-uncommitted` unless it was set.
+   * With `read-committed` the records of open and aborted transactions are not delivered. The worker sets it on the
+   * group. Default: the config `share.isolation.level` of the group, which is `read-uncommitted` unless it was set.
    */
   readonly isolation?: Isolation;
   /**
@@ -75,9 +75,9 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
    * the group, which only Moldau has. Default: that config, which is `none` unless it was set.
    */
   readonly orderBy?: 'key';
-  /** Default: bytes. A record that a codec rejects is given up at once. */
+  /** Codec of the keys; default bytes. A record that it rejects is given up at once. */
   readonly key?: Codec<K>;
-  /** Default: bytes. A record that a codec rejects is given up at once. */
+  /** Codec of the values; default bytes. A record that it rejects is given up at once. */
   readonly value?: Codec<V>;
   /** Closes the worker, like `close()`. */
   readonly signal?: AbortSignalLike;
@@ -86,7 +86,7 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
 /** Options of a worker for a typed topic. */
 export type TypedWorkerOptions = Omit<WorkerOptions, 'key' | 'value'>;
 
-/** The time doubles with each further attempt. */
+/** The wait before a failed job runs again. It doubles with each further attempt. */
 export interface WorkerBackoff {
   /** Time before the second attempt, in ms; default 1,000. */
   readonly firstMs?: number;
@@ -113,7 +113,7 @@ export interface WorkerSettings extends JobRules {
   readonly isolation: Isolation | undefined;
 }
 
-/** 24 days, which is about the longest timer of Node. */
+/** Longest `timeout`: 24 days, which is about the longest timer of Node. */
 const TIMEOUT_MS_MAX = 24 * 86_400_000;
 const CONCURRENCY_MAX = 10_000;
 const BACKOFF_MS_MAX = 30 * 24 * 60 * 60_000;

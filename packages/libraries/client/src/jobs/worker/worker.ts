@@ -42,7 +42,7 @@ interface HeldRecord extends SharedRecord {
   readonly isLastAttempt: boolean;
   /** Time at which the lock began or was renewed. */
   lockedMs: number;
-  /** The same for the last renewal that the broker has confirmed. */
+  /** Time at which the lock began, or of its last renewal that the broker has confirmed. */
   confirmedMs: number;
   readonly attempt: Attempt;
   /** Time at which its handling began. */
@@ -55,7 +55,7 @@ export interface WorkerHealth extends Health {
   readonly running: number;
   /** Time for which the oldest of them has run, in ms; 0 without one. Only the application knows how long is too long. */
   readonly longestMs: number;
-  /** Only for a declared queue. It has no effect on `isReady` and `isLive`. */
+  /** What the worker does for schedules; only for a declared queue. It has no effect on `isReady` and `isLive`. */
   readonly schedules?: SchedulerHealth;
 }
 
@@ -74,7 +74,7 @@ const NO_FAILURE = { delayMs: 0, error: '' };
  * Handles the records of a topic together with the other workers of its group. Created by `client.worker(...)`, and
  * begins at once. Each record is handled by one worker, which acknowledges it afterwards. When a worker fails, others
  * handle its records again. A job runs alone for the last attempt that its group allows, so that a job which kills the
- * process takes no other one along.
+ * process does not use up the attempts of other jobs.
  */
 export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
@@ -89,12 +89,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #of: { readonly group: string; readonly topic: string };
   readonly #settings: WorkerSettings;
   readonly #decoder: MessageDecoder<K, V>;
-  /** Only for a typed topic. */
+  /** Decodes and validates keys and values; only for a typed topic. */
   readonly #readFields: FieldsReader<K, V> | undefined;
   readonly #handler: (job: RunningJob<K, V>) => unknown;
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
-  /** Only for a declared queue. */
+  /** The election of the worker that runs the schedules; only for a declared queue. */
   readonly #election: SchedulerElection | undefined;
   readonly #groupStart: GroupStart;
   readonly #deliveryLimit: DeliveryLimit;
@@ -112,7 +112,10 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #lastAttempts: HeldRecord[] = [];
   /** Number of records whose batches are being decompressed. */
   #arriving = 0;
-  /** Number of arriving pushes that may have a last attempt, and of last attempts that run or are not confirmed yet. */
+  /**
+   * Number of reasons why no other job may start: arriving pushes that may have a last attempt, and last attempts that
+   * run or whose acknowledgement is not confirmed.
+   */
   #exclusive = 0;
   #running = 0;
   #unconfirmed = 0;
@@ -171,7 +174,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#checksIsolation = this.#settings.isolation === undefined;
     this.#membership = isKafka ? new ShareMembership(source, this.#of) : undefined;
     this.#groupStart = new GroupStart(source, topic, this.#settings, {
-      onChange: () => this.#partitions.assigned(),
+      onChange: () => this.#partitions.assignmentChanged(),
       onReady: () => {
         this.#ready.resolve(undefined);
         election?.run().catch((error: unknown) => this.#fail(asFailure(error)));
@@ -185,16 +188,18 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       onPush: (push, from) => this.#onPush(push, from),
       createsTopic: () => setUpQueue !== undefined && !this.#groupStart.isReady,
       onLoss: () => this.#noticeLosses(),
-      onTurn: () => this.#start(),
+      onTurn: () => this.#startJobs(),
       onFailure: (error) => this.#fail(error),
     });
-    this.#membership?.run(() => this.#partitions.assigned()).catch((error: unknown) => this.#fail(asFailure(error)));
+    this.#membership
+      ?.run(() => this.#partitions.assignmentChanged())
+      .catch((error: unknown) => this.#fail(asFailure(error)));
     this.#groupStart.run({ isKafka }).catch((error: unknown) => this.#fail(asFailure(error)));
     const onAbort = (): void => this.#closeSoon();
     signal?.addEventListener('abort', onAbort, { once: true });
     this.#removeSignal = () => signal?.removeEventListener('abort', onAbort);
     if (signal?.aborted) onAbort();
-    else this.#update();
+    else this.#reportLoad();
   }
 
   /**
@@ -239,13 +244,19 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     return connectionHealth(metadata, this.#partitions.unread);
   }
 
-  /** A member that starts reads all partitions, because the first read fixes the start, and other members may be slower. */
+  /**
+   * Whether the worker may read the partition. A starting member reads all partitions, because the first read sets the
+   * start offset, and other members may be slower.
+   */
   #isAssigned(partition: { readonly topicId: string; readonly partition: number }): boolean {
     if (this.#membership === undefined) return true;
     return this.#groupStart.isReady ? this.#membership.isAssigned(partition) : this.#membership.hasPartitions;
   }
 
-  /** Consumers skip aborted transactions by default, and share groups do not. */
+  /**
+   * Warns if the group gets the records of aborted transactions. Consumers skip them by default, and share groups do
+   * not.
+   */
   async #warnOfAborted(): Promise<void> {
     this.#checksIsolation = false;
     if (!(await this.#groupStart.configs.readsUncommitted())) return;
@@ -318,7 +329,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     const mayBeLast = this.#deliveryLimit.mayBeReached(push);
     this.#arriving += count;
     this.#exclusive += Number(mayBeLast);
-    this.#update();
+    this.#reportLoad();
     const limit = mayBeLast ? this.#deliveryLimit.of(push) : Number.POSITIVE_INFINITY;
     Promise.all([sharedRecords(this.#source.ports, push), limit])
       .catch((error: unknown) => {
@@ -348,13 +359,13 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         }
         this.#renewLater(push.lockMs);
         if (this.#isClosing) for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
-        this.#start();
+        this.#startJobs();
       })
       .catch((error: unknown) => this.#fail(asFailure(error)));
   }
 
   /** Starts as many handlers as may run. */
-  #start(): void {
+  #startJobs(): void {
     for (let held = this.#nextJob(); held !== undefined; held = this.#nextJob()) {
       this.#noticeLoss(held, this.#source.ports.clock.nowMs());
       if (held.attempt.isLost) {
@@ -370,10 +381,10 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         .catch((error: unknown) => this.#fail(asFailure(error)))
         .finally(() => {
           this.#running--;
-          this.#start();
+          this.#startJobs();
         });
     }
-    this.#update();
+    this.#reportLoad();
     this.#settled.resolve(undefined);
   }
 
@@ -384,11 +395,15 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     return this.#waiting.shift();
   }
 
-  #update(): void {
+  #reportLoad(): void {
     const { concurrency } = this.#settings;
     const jobs = this.#running + this.#waiting.length + this.#arriving;
     const idle = Math.max(0, Math.min(concurrency - jobs, UNCONFIRMED_MAX - this.#unconfirmed));
-    this.#partitions.loadIs({ idle, isEmpty: jobs === 0, isAlone: this.#exclusive + this.#lastAttempts.length > 0 });
+    this.#partitions.setLoad({
+      idle,
+      isEmpty: jobs === 0,
+      hasLastAttempt: this.#exclusive + this.#lastAttempts.length > 0,
+    });
   }
 
   async #handle(held: HeldRecord): Promise<void> {
@@ -406,7 +421,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       this.#acknowledge(held, 'reject', { delayMs: 0, error: cutError(errorText(err)) });
       return;
     }
-    // An asynchronous schema takes time.
+    // The job may have been lost while an asynchronous schema validated it.
     if (held.attempt.isLost) return this.#forget(held);
     try {
       await this.#run(held, new AttemptedJob(message, attempt, held.attempt));
@@ -442,7 +457,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
    * if the job runs here again, the broker would take the outcome for that of the new attempt, and start the next job of its key.
    */
   #isOutcomeVoid({ attempt }: HeldRecord): boolean {
-    return attempt.isLost && (attempt.isWatched || this.#settings.orderBy !== undefined);
+    return attempt.isLost && (attempt.isSignalRead || this.#settings.orderBy !== undefined);
   }
 
   /** Ends a lost job that has begun. The broker delivers it again, at the latest when its lock ends. */
@@ -456,7 +471,10 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     for (const held of this.#held) this.#noticeLoss(held, nowMs);
   }
 
-  /** A lock counts as lost at the last check before its end, so that the handler is told before another worker starts. */
+  /**
+   * Marks a job as lost if its lock may be gone. A lock counts as gone at the last check before it expires, so that the
+   * handler is told before another worker starts.
+   */
   #noticeLoss(held: HeldRecord, nowMs: number): void {
     const { from, confirmedMs, lockMs } = held;
     if (from.stream.isClosed) this.#lose(held, 'the connection to its broker has ended');
@@ -486,9 +504,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#unconfirmed++;
     this.#send(held, outcome, failure, () => {
       this.#unconfirmed--;
-      // If the next job killed the process before, the broker would give this one up although it is done.
+      // Other jobs start only now. Had one killed the process earlier, the broker would give up this finished job.
       if (held.isLastAttempt && held.startedMs !== undefined) this.#exclusive--;
-      this.#start();
+      this.#startJobs();
     });
   }
 

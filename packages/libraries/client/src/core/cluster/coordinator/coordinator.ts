@@ -31,8 +31,8 @@ const LOOK_TIMEOUT_MS = 2_000;
 const HELD_PATHS: ReadonlySet<string> = new Set([ApiService.joinGroup.path, ApiService.syncGroup.path]);
 
 /**
- * Calls the coordinator of a group or of a transactional id, and finds it again when it moves to another broker. The
- * other one of the two names is empty.
+ * Calls the coordinator of a group or of a transactional id, and finds it again when it moves to another broker. It has
+ * either a group id or a transactional id; the other is empty.
  */
 export class Coordinator {
   readonly groupId: string;

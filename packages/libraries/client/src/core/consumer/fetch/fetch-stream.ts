@@ -17,8 +17,8 @@ export interface FetchEvents {
 }
 
 /**
- * Stream of subscriptions to one broker. Requests of one turn are sent as one message. Credit limits the memory: the
- * broker sends no more than was granted, except for the rest of a batch.
+ * Stream of subscriptions to one broker. Requests of one turn of the event loop are sent as one message. Credit limits
+ * the memory: the broker sends no more than was granted, except for the rest of a batch.
  */
 export class FetchStream {
   readonly silence: StreamSilence;

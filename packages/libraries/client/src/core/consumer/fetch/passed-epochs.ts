@@ -3,7 +3,9 @@ import type { LeaderEpoch, Offset } from '@moldau/base';
 /** An application commits recent offsets, and elections are rare. */
 const EPOCHS_MAX = 16;
 
-/** The leader epochs that a reader has left behind, so that a commit of an earlier offset has its epoch too. */
+/**
+ * The leader epochs of the records that a reader has read, so that the commit of an earlier offset can name its epoch.
+ */
 export class PassedEpochs {
   readonly #passed: { readonly epoch: LeaderEpoch; readonly end: Offset }[] = [];
   /** Nothing is known of the records before this offset. */

@@ -14,8 +14,9 @@ export interface TakenRecord {
 }
 
 /**
- * Records of one partition that a run has taken, in order. Handlers may finish in any order, but a group commits one
- * offset per partition. So the records after the first unprocessed one stay here until that one is processed.
+ * Records of one partition that `consumer.run` has taken, in order. Handlers may finish in any order, but a group
+ * commits one offset per partition. So the records after the first unprocessed one stay here until that one is
+ * processed.
  */
 export class TakenRecords {
   readonly #records: TakenRecord[] = [];

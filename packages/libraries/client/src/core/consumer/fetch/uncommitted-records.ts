@@ -18,8 +18,9 @@ export interface LostRecords extends PartitionName {
 }
 
 /**
- * Records that a loop has got and that are not committed. The application may have results of any of them, so a commit
- * is complete only if it covers them all. A reader lives as long as the member has its partition without a break.
+ * Records that the application has received by iterating over the consumer, and that are not committed. The application
+ * may have results of any of them, so a commit is complete only if it covers them all. A reader lives as long as the
+ * member has its partition without a break.
  */
 export class UncommittedRecords {
   readonly #spans = new Map<PartitionReader, Span>();
