@@ -127,7 +127,10 @@ export class Outbox {
     const nowMs = jobTimeOf(source.ports).clock.wallMs();
     const encoded = withOwnBytes(encodeTypedRecord(topic, record, { registrations, nowMs }));
     if ('delay' in record || 'at' in record)
-      throw new MoldauError('INVALID_ARGUMENT', 'delay and at are no parts of a record: pass them after it');
+      throw new MoldauError(
+        'INVALID_ARGUMENT',
+        'delay and at are options, not fields of a record: pass them in the argument after the record',
+      );
     const { headers } = encoded.data;
     const added = delayHeader(topic.name, delay, nowMs);
     if (added !== undefined)
@@ -195,7 +198,7 @@ function partitionOf(
 ): number | undefined {
   if (partition === undefined && partitionKey === undefined) return undefined;
   if (count === undefined) {
-    const message = `the cluster has not told the partitions of topic ${topic}: declare them, so that the outbox works without it`;
+    const message = `the number of partitions of topic ${topic} is unknown, because the cluster has not answered: declare partitions, so that the outbox works without the cluster`;
     throw new MoldauError('UNREACHABLE', message, { topic });
   }
   if (partition === undefined) return partitionKey && partitionOfKey(partitionKey, count);

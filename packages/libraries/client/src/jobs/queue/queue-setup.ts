@@ -147,7 +147,7 @@ export class QueueSetup {
    * program may have set it.
    */
   #warnOfUndeclared({ type, name }: ConfigTarget, setting: string, actual: string): void {
-    const reason = `the declaration leaves it out, and it stays: declare it, or remove the config from ${type} ${name}`;
+    const reason = `the declaration leaves this config out, so it keeps its value: declare it, or remove the config from ${type} ${name}`;
     this.#warnOfDifference({ setting, actual, reason });
   }
 

@@ -142,7 +142,7 @@ export class QueueSchedules<Key, Value> extends Schedules {
     const { key, value } = fields;
     const bytes = (key?.length ?? 0) + (value?.length ?? 0);
     if (bytes > JOB_BYTES_MAX) {
-      const message = `the job of schedule ${name} has ${bytes} bytes, and the limit is ${JOB_BYTES_MAX}: let it refer to its data`;
+      const message = `the job of schedule ${name} has ${bytes} bytes, and the limit is ${JOB_BYTES_MAX}: store the data elsewhere, and put its id into the job`;
       throw new MoldauError('MESSAGE_TOO_LARGE', message, { topic });
     }
     const failure = await setUp();

@@ -93,7 +93,7 @@ export class ScheduleTable {
     const progress = this.progress(name);
     const nextTickMs = this.nextTickMs(name);
     const overdue =
-      'its next tick is overdue: start a worker of the queue, or see health().schedules of those that run';
+      'its next tick is overdue: start a worker of the queue, or see health().schedules of its running workers';
     return {
       name,
       ...(definition && {

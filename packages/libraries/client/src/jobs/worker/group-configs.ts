@@ -116,7 +116,7 @@ export class GroupConfigs {
       return Number(configs[DELIVERY_LIMIT] ?? DELIVERIES_DEFAULT);
     } catch (err) {
       if (!(err instanceof MoldauError)) throw err;
-      const reason = `only attempts from number ${DELIVERIES_DEFAULT} on run alone: let the worker describe the configs of its group`;
+      const reason = `the delivery limit is assumed to be ${DELIVERIES_DEFAULT}, so an earlier last attempt does not run alone: let the worker describe the configs of its group`;
       if (!this.#signal.aborted)
         this.#source.ports.logger.warn('worker.delivery_limit_unknown', { group: this.#group.name, reason, err });
       return DELIVERIES_DEFAULT;
