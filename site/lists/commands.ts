@@ -1,5 +1,6 @@
-import type { Argument, Command, Option } from 'commander';
-import { DECLARATIONS, wordsOf } from '../../packages/tools/cli/src/declarations.ts';
+import type { Argument, Option } from 'commander';
+import type { CliCommand } from '../../packages/tools/cli/src/cli-command.ts';
+import { wordsOf } from '../../packages/tools/cli/src/declarations.ts';
 import type { CliIo } from '../../packages/tools/cli/src/io.ts';
 import { buildProgram } from '../../packages/tools/cli/src/program.ts';
 import { table } from './table.ts';
@@ -19,7 +20,7 @@ export function commandList(): string {
 }
 
 /** Returns what scripts rely on: a line for each command, and one for each argument and option with its values. */
-export function commandNames(command: Command = declaredProgram()): string[] {
+export function commandNames(command: CliCommand = declaredProgram()): string[] {
   const line = (term: string, { argChoices = [], defaultValue }: Argument | Option): string =>
     `  ${[term, argChoices.join('|'), String(defaultValue ?? '') && `= ${defaultValue}`].filter(Boolean).join(' ')}`;
   return [
@@ -31,20 +32,20 @@ export function commandNames(command: Command = declaredProgram()): string[] {
 }
 
 /** No command runs, so the program needs no input or output. */
-function declaredProgram(): Command {
+function declaredProgram(): CliCommand {
   return buildProgram({} as CliIo, () => Promise.resolve());
 }
 
 /** Returns the blocks of a command, and of those below it. */
-function sectionsOf(command: Command): string[] {
+function sectionsOf(command: CliCommand): string[] {
   const words = wordsOf(command);
   const below = subcommandsOf(command);
-  const isOnlyGroup = below.length > 0 && DECLARATIONS[words] === undefined;
+  const isOnlyGroup = below.length > 0 && command.declaration === undefined;
   const aliases = command.aliases().map((alias) => ` You can write \`${alias}\` for \`${command.name()}\`.`);
   const more = extraHelp(command);
   return [
     `${words.includes(' ') ? '###' : '##'} moldau ${words}`,
-    sentence(command.description()) + aliases.join('') + dryRunNote(words),
+    sentence(command.description()) + aliases.join('') + dryRunNote(command),
     isOnlyGroup ? '' : `\`\`\`text\n${usageOf(command)}\n\`\`\``,
     table(['argument', 'meaning', 'default'], command.registeredArguments.filter(isDescribed).map(argumentRow)),
     optionTable(command),
@@ -55,25 +56,25 @@ function sectionsOf(command: Command): string[] {
 }
 
 /** Without the hidden commands that have the names of Kafka's tools. */
-function subcommandsOf(command: Command): Command[] {
+function subcommandsOf(command: CliCommand): CliCommand[] {
   const visible = command.createHelp().visibleCommands(command);
   return command.commands.filter((each) => visible.includes(each));
 }
 
-function usageOf(command: Command): string {
+function usageOf(command: CliCommand): string {
   const required = command.options.filter(({ mandatory }) => mandatory).map(({ flags }) => flags.replace(/^-\w, /, ''));
   const others = command.options.length > required.length ? ['[options]'] : [];
   return ['moldau', wordsOf(command), ...command.registeredArguments.map(termOf), ...required, ...others].join(' ');
 }
 
-function dryRunNote(words: string): string {
-  const dryRun = DECLARATIONS[words]?.dryRun;
+function dryRunNote(command: CliCommand): string {
+  const dryRun = command.declaration?.dryRun;
   if (typeof dryRun === 'object') return ` It refuses \`--dry-run\`, because ${dryRun.refused}.`;
   return dryRun === 'previews' ? ' You can try it with `--dry-run`, which changes nothing.' : '';
 }
 
 /** Returns the text of `addHelpText`, which Commander only prints. */
-function extraHelp(command: Command): string {
+function extraHelp(command: CliCommand): string {
   let printed = '';
   command.configureHelp({ formatHelp: () => '' });
   command.configureOutput({
@@ -85,7 +86,7 @@ function extraHelp(command: Command): string {
   return printed.replace(/^\n+/, '').trimEnd();
 }
 
-function subcommandTable(command: Command): string {
+function subcommandTable(command: CliCommand): string {
   const rows = subcommandsOf(command).map((each) => {
     const words = wordsOf(each);
     return [`[\`${words}\`](#moldau-${words.replaceAll(' ', '-')})`, prose(each.description())];
@@ -93,7 +94,7 @@ function subcommandTable(command: Command): string {
   return table(['command', 'what it is for'], rows);
 }
 
-function optionTable({ options }: Command): string {
+function optionTable({ options }: CliCommand): string {
   const rows = options.map((option) => {
     const meaning = `${option.mandatory ? '**required**: ' : ''}${meaningOf(option)}`;
     return [`\`${option.flags}\``, meaning, defaultOf(option)];

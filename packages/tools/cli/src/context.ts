@@ -1,6 +1,5 @@
 import { assert, type Logger, printable, printableLines } from '@moldau/base';
 import type { Admin, Client } from '@moldau/client';
-import type { Command } from 'commander';
 import { createColors } from 'picocolors';
 import { EXIT, type Explanation, explain, usageError } from './cli-error.ts';
 import type { Target, TargetOptions } from './connection/target.ts';
@@ -22,9 +21,6 @@ export interface GlobalOptions extends TargetOptions {
   readonly verbose: number;
   readonly color: boolean;
 }
-
-/** Runs the code of a command in a new context, and stores its exit code. */
-export type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
 
 /** Result of a command. */
 export interface CommandResult<T> extends ListingSpec<T> {

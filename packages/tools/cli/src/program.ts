@@ -1,4 +1,5 @@
-import { Command, Option } from 'commander';
+import { type Command, Option } from 'commander';
+import { type Act, CliCommand } from './cli-command.ts';
 import { addAcl } from './commands/acl/command.ts';
 import { addBackup } from './commands/backup/command.ts';
 import { addBroker } from './commands/broker/command.ts';
@@ -33,7 +34,6 @@ import { addTransaction } from './commands/txn/command.ts';
 import { addUser } from './commands/user/command.ts';
 import { addVersion } from './commands/version/command.ts';
 import { addWhy } from './commands/why/command.ts';
-import type { Act } from './context.ts';
 import type { CliIo } from './io.ts';
 import { packageVersion } from './package-version.ts';
 
@@ -41,8 +41,8 @@ import { packageVersion } from './package-version.ts';
  * Builds the tree of commands: nouns first, then verbs. The code of a command is imported when it runs, so that help
  * and usage errors appear at once.
  */
-export function buildProgram(io: CliIo, act: Act): Command {
-  const program = new Command('moldau')
+export function buildProgram(io: CliIo, act: Act): CliCommand {
+  const program = new CliCommand('moldau', act)
     .description('Moldau: an event-streaming platform')
     .option(
       '-b, --bootstrap-server <addresses>',
@@ -77,40 +77,40 @@ export function buildProgram(io: CliIo, act: Act): Command {
     .command('help [commands...]')
     .description('show help for a command, such as help topic create')
     .action((names: string[]) => commandOf(program, names).outputHelp());
-  addTopic(program, act);
-  addProduce(program, act);
-  addConsume(program, act);
-  addGroup(program, act);
-  addQueue(program, act);
-  addDeadLetter(program, act);
-  addTransaction(program, act);
-  addUser(program, act);
-  addProfile(program, act);
-  addCluster(program, act);
-  addBroker(program, act);
-  addAcl(program, act);
-  addQuota(program, act);
-  addWhy(program, act);
-  addLeader(program, act);
-  addReplica(program, act);
-  addReassign(program, act);
-  addStorage(program, act);
-  addBackup(program, act);
-  addMirror(program, act);
-  addConnect(program, act);
-  addOutbox(program, act);
-  addRegistry(program, act);
-  addSchema(program, act);
-  addStreams(program, act);
-  addConsole(program, act);
-  addGateway(program, act);
-  addDebug(program, act);
-  addServer(program, act);
-  addSecurity(program, act);
-  addDev(program, act);
-  addChaos(program, act);
+  addTopic(program);
+  addProduce(program);
+  addConsume(program);
+  addGroup(program);
+  addQueue(program);
+  addDeadLetter(program);
+  addTransaction(program);
+  addUser(program);
+  addProfile(program);
+  addCluster(program);
+  addBroker(program);
+  addAcl(program);
+  addQuota(program);
+  addWhy(program);
+  addLeader(program);
+  addReplica(program);
+  addReassign(program);
+  addStorage(program);
+  addBackup(program);
+  addMirror(program);
+  addConnect(program);
+  addOutbox(program);
+  addRegistry(program);
+  addSchema(program);
+  addStreams(program);
+  addConsole(program);
+  addGateway(program);
+  addDebug(program);
+  addServer(program);
+  addSecurity(program);
+  addDev(program);
+  addChaos(program);
   addKafkaTools(program);
-  addVersion(program, act);
+  addVersion(program);
   return program;
 }
 

@@ -1,4 +1,5 @@
 import { type Command, CommanderError } from 'commander';
+import type { Invocation } from './cli-command.ts';
 import { CliError, EXIT, explain } from './cli-error.ts';
 import { Context, type GlobalOptions } from './context.ts';
 import { checkGlobalOptions } from './declarations.ts';
@@ -14,8 +15,8 @@ import { buildProgram } from './program.ts';
  */
 export async function run(argv: readonly string[], io: CliIo): Promise<number> {
   let code: number = EXIT.done;
-  const program = buildProgram(io, async (command, work) => {
-    code = await runCommand(command, work, io);
+  const program = buildProgram(io, async (invocation) => {
+    code = await runCommand(invocation, io);
   });
   if (argv.length === 0) {
     program.outputHelp();
@@ -53,10 +54,10 @@ function usageJsonError({ code, message }: CommanderError): JsonError {
   };
 }
 
-async function runCommand(command: Command, work: (context: Context) => Promise<number>, io: CliIo): Promise<number> {
+async function runCommand({ command, declaration, work }: Invocation, io: CliIo): Promise<number> {
   const context = new Context(io, command.optsWithGlobals<GlobalOptions>());
   try {
-    for (const warning of checkGlobalOptions(command)) context.warn(warning);
+    for (const warning of checkGlobalOptions(command, declaration)) context.warn(warning);
     return await work(context);
   } catch (error) {
     return await reportFailure(context, error);

@@ -1,21 +1,22 @@
-import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { checkGlobalOptions, DECLARATIONS } from '../src/declarations.ts';
-import { allCommands } from './all-commands.ts';
+import { KAFKA_TOOLS } from '../src/input/kafka-words.ts';
+import { COMMANDS } from './all-commands.ts';
 import { runCommand } from './run-command.ts';
 
 const run = (line: string) =>
   runCommand(line.split(' '), { env: { MOLDAU_CONFIG_DIR: '/nowhere' } }, () => expect.unreachable('no client'));
 
-test('declarations: each command has one, and no other', () => {
-  expect(Object.keys(DECLARATIONS).sort()).toEqual(allCommands());
+test("declarations: only help and the names of Kafka's tools have an action without one", () => {
+  const undeclared = [...COMMANDS]
+    // Commander has no public way to ask for the action.
+    .filter(([, command]) => Reflect.get(command, '_actionHandler') !== null && command.declaration === undefined)
+    .map(([words]) => words);
+  expect(undeclared).toEqual(['help', ...new Map(KAFKA_TOOLS).keys()]);
 });
 
-test('declarations: a command without one cannot run with --dry-run', () => {
-  const program = new Command('moldau').option('--dry-run');
-  program.command('shred').action((_, command: Command) => void checkGlobalOptions(command));
-  expect(() => program.parse(['shred'], { from: 'user' })).not.toThrow();
-  expect(() => program.parse(['shred', '--dry-run'], { from: 'user' })).toThrow('shred has no dry run');
+test('declarations: a command that refuses --dry-run gives its reason, and does not run', async () => {
+  const { code, err } = await run('mirror run east --dry-run');
+  expect([code, err]).toEqual([2, expect.stringContaining('mirror run has no dry run: it copies records')]);
 });
 
 test.each([

@@ -9,8 +9,7 @@ import { type Admin, createClient, defineQueue, string } from '@moldau/client';
 import { streams, topic } from '@moldau/streams';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { DECLARATIONS } from '../src/declarations.ts';
-import { allCommands } from './all-commands.ts';
+import { allCommands, COMMANDS } from './all-commands.ts';
 import { EXAMPLES } from './dry-run-examples.ts';
 import { Collector, type RunOptions, runCommand } from './run-command.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
@@ -234,7 +233,7 @@ test.each(allCommands())('dry run: %s changes nothing, or refuses the option', a
   const expected = before;
   const { code, out, err } = await moldau(`${command} --dry-run -y ${words}`);
   expect(await nextState()).toEqual(expected);
-  if (typeof DECLARATIONS[command]?.dryRun === 'object')
+  if (typeof COMMANDS.get(command)?.declaration?.dryRun === 'object')
     expect([code, err]).toEqual([2, expect.stringContaining('has no dry run')]);
   else if (stopsAt === undefined) expect(code, out + err).toBe(0);
   else expect(out + err).toContain(stopsAt);

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import type { CliCommand } from '../cli-command.ts';
 import { collect } from '../input/option-values.ts';
 
 /** The options of every HTTP server. `commands/http-server.ts` reads them. */
@@ -13,10 +13,10 @@ export interface HttpFlags {
 }
 
 export function addHttpFlags(
-  command: Command,
+  command: CliCommand,
   portDefault: number,
   { hasCors = true }: { readonly hasCors?: boolean } = {},
-): Command {
+): CliCommand {
   if (hasCors)
     command.option(
       '--cors-origin <origin>',

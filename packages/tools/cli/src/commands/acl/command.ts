@@ -1,14 +1,15 @@
-import { type Command, Option } from 'commander';
-import type { Act } from '../../context.ts';
+import { Option } from 'commander';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import type { Right } from '../../input/acl-rights.ts';
 import { OPERATION_FLAGS, RESOURCE_HELP } from '../../input/acl-rights.ts';
 import { collect } from '../../input/option-values.ts';
 
 /** Adds `moldau acl`. */
-export function addAcl(program: Command, act: Act): void {
+export function addAcl(program: CliCommand): void {
   const load = () => import('./acl.ts');
   const acl = program.command('acl').alias('acls').description('who may do what');
-  const withRights = (verb: 'create' | 'delete' | 'check', description: string, hostDefault: string): Command => {
+  const withRights = (verb: 'create' | 'delete' | 'check', description: string, hostDefault: string): CliCommand => {
     const rights: Right[] = [];
     const command = acl
       .command(verb)
@@ -21,8 +22,8 @@ export function addAcl(program: Command, act: Act): void {
         collect,
       )
       .addHelpText('after', `\n${RESOURCE_HELP}`)
-      .action((options) =>
-        act(command, async (context) => (await load())[`${verb}Acls`](context, { ...options, rights })),
+      .runs(verb === 'check' ? READS : PREVIEWS, async (context, options) =>
+        (await load())[`${verb}Acls`](context, { ...options, rights }),
       );
     for (const [operation, help] of OPERATION_FLAGS)
       command.option(`--${operation} <resource>`, help, (resource) => rights.push({ operation, resource }));
@@ -38,8 +39,8 @@ export function addAcl(program: Command, act: Act): void {
     .option('--user <name>', 'only ACLs that name this user')
     .addOption(new Option('--team <name>', 'only ACLs that name this team').conflicts('user'))
     .addHelpText('after', `\n${RESOURCE_HELP}`)
-    .action((resource: string | undefined, options: { user?: string; team?: string }, command: Command) =>
-      act(command, async (context) => (await load()).listAcls(context, resource, options)),
+    .runs(READS, async (context, resource: string | undefined, options: { user?: string; team?: string }) =>
+      (await load()).listAcls(context, resource, options),
     );
   withRights('delete', 'delete ACLs, named as for create; without an operation, all of the user or team', 'all').option(
     '--deny',

@@ -1,35 +1,31 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import { nonEmpty } from '../../input/option-values.ts';
 
 const PARTIAL_POINT = 'exit with 0 even if the point has left out topics that you have not excluded';
 
 /** Adds `moldau backup`. */
-export function addBackup(program: Command, act: Act): void {
+export function addBackup(program: CliCommand): void {
   const points = () => import('./points.ts');
   const backup = program.command('backup').alias('backups').description('restore points of the cluster in its bucket');
   backup
     .command('list')
     .description('list the restore points')
     .option('--all', 'also those of the other clusters in the bucket')
-    .action((options, command: Command) =>
-      act(command, async (context) => (await points()).listPoints(context, options)),
-    );
+    .runs(READS, async (context, options) => (await points()).listPoints(context, options));
   backup
     .command('create')
     .description('make a restore point now, such as before a deployment')
     .option('--partial', PARTIAL_POINT)
-    .action((options, command: Command) =>
-      act(command, async (context) => (await points()).createPoint(context, options)),
-    );
+    .runs(PREVIEWS, async (context, options) => (await points()).createPoint(context, options));
   backup
     .command('verify')
     .description('read and check every byte of a restore point')
     .argument('[point]', 'default: the newest', nonEmpty)
     .option('--store <id>', 'the folder of another cluster, from backup list --all', nonEmpty)
     .option('--partial', PARTIAL_POINT)
-    .action((pointId: string | undefined, { store, ...flags }: { store?: string }, command: Command) =>
-      act(command, async (context) => (await points()).verifyPoint(context, { pointId, storeId: store }, flags)),
+    .runs(READS, async (context, pointId: string | undefined, { store, ...flags }: { store?: string }) =>
+      (await points()).verifyPoint(context, { pointId, storeId: store }, flags),
     );
   backup
     .command('restore')
@@ -43,10 +39,8 @@ export function addBackup(program: Command, act: Act): void {
     .option('--partial', 'accept a point that has left out topics; they come back empty')
     .option('--accept-losses', 'exit with 0 even if records of the point are damaged, and do not check a large point')
     .option('--ignore-acls', 'restore a point with ACLs although this cluster has no authorizer')
-    .action((pointId: string | undefined, { store, ...flags }: { store?: string }, command: Command) =>
-      act(command, async (context) =>
-        (await import('./restore.ts')).restore(context, { pointId, storeId: store }, flags),
-      ),
+    .runs(PREVIEWS, async (context, pointId: string | undefined, { store, ...flags }: { store?: string }) =>
+      (await import('./restore.ts')).restore(context, { pointId, storeId: store }, flags),
     );
   backup
     .command('retire')
@@ -57,7 +51,7 @@ export function addBackup(program: Command, act: Act): void {
     )
     .description('give up the points of a cluster that is gone, and free its space; it asks first')
     .option('--force', 'also if that cluster has written recently')
-    .action((storeId: string, options, command: Command) =>
-      act(command, async (context) => (await import('./retire.ts')).retire(context, storeId, options)),
+    .runs(PREVIEWS, async (context, storeId: string, options) =>
+      (await import('./retire.ts')).retire(context, storeId, options),
     );
 }

@@ -1,6 +1,6 @@
-import type { Command } from 'commander';
 import { Option } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import { bytesPerSecond } from '../../input/byte-rate.ts';
 import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
 import { collect, integer } from '../../input/option-values.ts';
@@ -9,21 +9,19 @@ import { addConfig } from '../config/command.ts';
 const UNIT_HELP = 'also all other shards of the same unit';
 
 /** Adds `moldau broker`. */
-export function addBroker(program: Command, act: Act): void {
+export function addBroker(program: CliCommand): void {
   const broker = program.command('broker').alias('brokers').description('brokers');
   broker
     .command('list')
     .description('list all brokers')
-    .action((_, command: Command) =>
-      act(command, async (context) => (await import('./list-brokers.ts')).listBrokers(context)),
-    );
+    .runs(READS, async (context) => (await import('./list-brokers.ts')).listBrokers(context));
   broker
     .command('may-stop')
     .argument('<id>', 'node id of a broker or a controller; a shard stands for its whole unit', integer(0))
     .description('ask the controllers whether a node may stop now; a yes reserves the stop; exit code 3: no')
     .option('--wait', 'ask until the response is yes, for as long as --timeout says')
-    .action((id: number, options: { wait?: boolean }, command: Command) =>
-      act(command, async (context) => (await import('./may-stop.ts')).mayStop(context, id, options)),
+    .runs(PREVIEWS, async (context, id: number, options: { wait?: boolean }) =>
+      (await import('./may-stop.ts')).mayStop(context, id, options),
     );
   broker
     .command('drain')
@@ -34,8 +32,8 @@ export function addBroker(program: Command, act: Act): void {
     )
     .option('--wait', WAIT_HELP)
     .addOption(rateOption())
-    .action((ids: number[], options, command: Command) =>
-      act(command, async (context) => (await import('./empty-broker.ts')).drainBrokers(context, ids, options)),
+    .runs(PREVIEWS, async (context, ids: number[], options) =>
+      (await import('./empty-broker.ts')).drainBrokers(context, ids, options),
     );
   broker
     .command('remove')
@@ -43,16 +41,14 @@ export function addBroker(program: Command, act: Act): void {
     .option('--unit', UNIT_HELP)
     .description('cordon and empty a broker, and unregister it once it is stopped; exit code 3 if it still runs')
     .addOption(rateOption())
-    .action((ids: number[], options, command: Command) =>
-      act(command, async (context) => (await import('./empty-broker.ts')).removeBrokers(context, ids, options)),
+    .runs(PREVIEWS, async (context, ids: number[], options) =>
+      (await import('./empty-broker.ts')).removeBrokers(context, ids, options),
     );
   broker
     .command('directories')
     .argument('<id>', 'broker id', integer(0))
     .description('list the data directories of a broker or its whole unit, and the moves between them that have failed')
-    .action((id: number, _, command: Command) =>
-      act(command, async (context) => (await import('./drain-directory.ts')).listDirectories(context, id)),
-    );
+    .runs(READS, async (context, id: number) => (await import('./drain-directory.ts')).listDirectories(context, id));
   broker
     .command('drain-directory')
     .argument('<id>', 'broker id', integer(0))
@@ -60,10 +56,8 @@ export function addBroker(program: Command, act: Act): void {
     .description('cordon a data directory and move its replicas to the other ones: shows the plan, asks, then waits')
     .option('--rate <bytes>', 'bytes per second that the broker copies, such as 50MiB', bytesPerSecond)
     .addOption(new Option('--cancel', 'end the moves and remove the cordon').conflicts('rate'))
-    .action((id: number, directory: string, options, command: Command) =>
-      act(command, async (context) =>
-        (await import('./drain-directory.ts')).drainDirectory(context, id, directory, options),
-      ),
+    .runs(PREVIEWS, async (context, id: number, directory: string, options) =>
+      (await import('./drain-directory.ts')).drainDirectory(context, id, directory, options),
     );
   broker
     .command('replace-directory')
@@ -79,14 +73,12 @@ export function addBroker(program: Command, act: Act): void {
         .argParser(collect)
         .implies({ stopped: true }),
     )
-    .action((id: number, directory: string, options, command: Command) =>
-      act(command, async (context) =>
-        options.stopped === true
-          ? (await import('./replace-while-stopped.ts')).replaceWhileStopped(context, id, directory, options)
-          : (await import('./replace-directory.ts')).replaceDirectory(context, id, directory),
-      ),
+    .runs({ ...PREVIEWS, localWith: 'stopped' }, async (context, id: number, directory: string, options) =>
+      options.stopped === true
+        ? (await import('./replace-while-stopped.ts')).replaceWhileStopped(context, id, directory, options)
+        : (await import('./replace-directory.ts')).replaceDirectory(context, id, directory),
     );
-  addConfig(broker, act, 'broker');
+  addConfig(broker, 'broker');
 }
 
 function brokerIds(text: string, earlier: readonly number[] = []): number[] {

@@ -1,9 +1,9 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { local, READS, refuses } from '../../declarations.ts';
 import { integer } from '../../input/option-values.ts';
 
 /** Adds `moldau chaos`. */
-export function addChaos(program: Command, act: Act): void {
+export function addChaos(program: CliCommand): void {
   const load = () => import('./chaos.ts');
   const chaos = program
     .command('chaos')
@@ -11,7 +11,7 @@ export function addChaos(program: Command, act: Act): void {
   chaos
     .command('list')
     .description('list the built-in scenarios')
-    .action((_, command: Command) => act(command, async (context) => (await load()).listScenarios(context)));
+    .runs(local(READS), async (context) => (await load()).listScenarios(context));
   chaos
     .command('run <scenario>')
     .description(
@@ -22,13 +22,14 @@ export function addChaos(program: Command, act: Act): void {
     .option('--compose <project>', 'with -b or --profile: cause the faults in the containers of this Compose project')
     .option('--kubernetes <namespace/release>', 'with -b or --profile: cause the faults in the pods of this release')
     .option('--kube-context <name>', 'context of kubectl for --kubernetes')
-    .action((name: string, options, command: Command) =>
-      act(command, async (context) => (await load()).runScenario(context, name, options)),
+    .runs(
+      { ...refuses('it sends records and causes faults'), ignores: ['verbose', 'timeout'] },
+      async (context, name: string, options) => (await load()).runScenario(context, name, options),
     );
   chaos
     .command('check <file>')
     .description('check the history of an earlier run again')
-    .action((file: string, _, command: Command) =>
-      act(command, async (context) => (await load()).checkRun(context, file)),
+    .runs(local(refuses('it writes the report again')), async (context, file: string) =>
+      (await load()).checkRun(context, file),
     );
 }

@@ -1,24 +1,22 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
 import { integer } from '../../input/option-values.ts';
 import { addConfig } from '../config/command.ts';
 
 /** Adds `moldau cluster`. */
-export function addCluster(program: Command, act: Act): void {
+export function addCluster(program: CliCommand): void {
   const load = () => import('./cluster.ts');
   const cluster = program.command('cluster').description('the cluster: state, controllers, default settings');
   cluster
     .command('info')
     .description('show the cluster id, brokers and topics')
-    .action((_, command: Command) => act(command, async (context) => (await load()).clusterInfo(context)));
+    .runs(READS, async (context) => (await load()).clusterInfo(context));
   cluster
     .command('health')
     .description('check the cluster; exit code 3 if a check fails')
     .option('--watch', 'keep running, and print the checks after each change')
-    .action((options: { watch?: boolean }, command: Command) =>
-      act(command, async (context) => (await load()).clusterHealth(context, options)),
-    );
+    .runs(READS, async (context, options: { watch?: boolean }) => (await load()).clusterHealth(context, options));
   cluster
     .command('apply <file>')
     .description(
@@ -33,54 +31,50 @@ export function addCluster(program: Command, act: Act): void {
     .option('--connect-url <url>', 'of a Connect worker (env MOLDAU_CONNECT_URL); default http://127.0.0.1:8083')
     .option('--connect-user <name>', 'login there (env MOLDAU_CONNECT_USER and MOLDAU_CONNECT_PASSWORD)')
     .option('--connect-ca <file>', 'authorities of its certificate (env MOLDAU_CONNECT_CA)')
-    .action((file: string, options, command: Command) =>
-      act(command, async (context) => (await import('./apply.ts')).applyFile(context, file, options)),
+    .runs(PREVIEWS, async (context, file: string, options) =>
+      (await import('./apply.ts')).applyFile(context, file, options),
     );
   const quorum = cluster
     .command('quorum')
     .description('show the controllers and which of them are voters')
-    .action((_, command: Command) => act(command, async (context) => (await load()).describeQuorum(context)));
+    .runs(READS, async (context) => (await load()).describeQuorum(context));
   quorum
     .command('add')
     .description('make a running controller a voter')
     .requiredOption('--id <id>', 'node id', integer(0))
     .requiredOption('--directory <id>', 'id of its metadata directory; after a disk is wiped, the id is new')
     .requiredOption('--address <host:port>', 'address at which other controllers reach it')
-    .action((options, command: Command) => act(command, async (context) => (await load()).addVoter(context, options)));
+    .runs(PREVIEWS, async (context, options) => (await load()).addVoter(context, options));
   quorum
     .command('remove')
     .description('remove a controller from the voters')
     .requiredOption('--id <id>', 'node id', integer(0))
     .requiredOption('--directory <id>', 'id of its metadata directory')
-    .action((options, command: Command) =>
-      act(command, async (context) => (await load()).removeVoter(context, options)),
-    );
+    .runs(PREVIEWS, async (context, options) => (await load()).removeVoter(context, options));
   quorum
     .command('replace')
     .description('make a controller that lost its disk a voter again; start it with an empty directory first')
     .requiredOption('--id <id>', 'node id', integer(0))
-    .action((options: { id: number }, command: Command) =>
-      act(command, async (context) => (await import('./replace-voter.ts')).replaceVoter(context, options)),
+    .runs(PREVIEWS, async (context, options: { id: number }) =>
+      (await import('./replace-voter.ts')).replaceVoter(context, options),
     );
   cluster
     .command('metadata-version')
     .description('show the level of metadata.version, what each node supports, and what the next levels enable')
-    .action((_, command: Command) =>
-      act(command, async (context) => (await import('./metadata-version.ts')).showLevels(context)),
-    )
+    .runs(READS, async (context) => (await import('./metadata-version.ts')).showLevels(context))
     .command('raise')
     .description('raise the level after an upgrade; it cannot be lowered, so it asks first')
     .argument('[level]', 'default: the highest that all nodes support', integer(1))
-    .action((level: number | undefined, _, command: Command) =>
-      act(command, async (context) => (await import('./metadata-version.ts')).raiseLevel(context, level)),
+    .runs(PREVIEWS, async (context, level: number | undefined) =>
+      (await import('./metadata-version.ts')).raiseLevel(context, level),
     );
   cluster
     .command('balance')
     .description('even out replicas, leaders, bytes and traffic over all brokers: shows the plan, asks, and waits')
     .addOption(rateOption())
     .option('--measure <duration>', 'how long the traffic is measured', '5s')
-    .action((options: { rate?: number; measure: string }, command: Command) =>
-      act(command, async (context) => (await import('./balance.ts')).balanceCluster(context, options)),
+    .runs(PREVIEWS, async (context, options: { rate?: number; measure: string }) =>
+      (await import('./balance.ts')).balanceCluster(context, options),
     );
-  addConfig(cluster, act, 'cluster');
+  addConfig(cluster, 'cluster');
 }

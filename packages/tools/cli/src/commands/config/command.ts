@@ -1,34 +1,41 @@
 import type { ConfigTarget } from '@moldau/client';
-import type { Command } from 'commander';
-import type { Act, Context } from '../../context.ts';
+import type { CliCommand, Parsed } from '../../cli-command.ts';
+import type { Context } from '../../context.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 
 /** Adds `config get|set|unset` to a noun. Only the settings of the cluster take no name. */
-export function addConfig(noun: Command, act: Act, type: ConfigTarget['type']): void {
+export function addConfig(noun: CliCommand, type: ConfigTarget['type']): void {
   const load = () => import('./config.ts');
   const config = noun
     .command('config')
     .description(type === 'cluster' ? 'default settings of the cluster' : `settings of a ${type}`);
   const target = type === 'cluster' ? '' : type === 'broker' ? '<id> ' : `<${type}> `;
-  const action = (
-    work: (
-      context: Context,
-      target: ConfigTarget,
-      rest: readonly string[],
-      flags: { readonly force?: boolean },
-    ) => Promise<number>,
-  ) =>
-    function (this: Command): Promise<void> {
-      const [name = '', ...rest] = type === 'cluster' ? ['', ...this.args] : this.args;
-      return act(this, (context) => work(context, { type, name }, rest, this.opts()));
+  const action =
+    (
+      work: (
+        context: Context,
+        target: ConfigTarget,
+        rest: readonly string[],
+        flags: { readonly force?: boolean },
+      ) => Promise<number>,
+    ) =>
+    (context: Context, ...parsed: Parsed): Promise<number> => {
+      const command: CliCommand = parsed.at(-1);
+      const [name = '', ...rest] = type === 'cluster' ? ['', ...command.args] : command.args;
+      return work(context, { type, name }, rest, command.opts());
     };
   config
     .command(`get ${target}[settings...]`)
     .description('show values and their sources')
-    .action(action(async (context, of, wanted) => (await load()).getConfig(context, of, wanted)));
+    .runs(
+      READS,
+      action(async (context, of, wanted) => (await load()).getConfig(context, of, wanted)),
+    );
   const set = config
     .command(`set ${target}<name=value...>`)
     .description('change settings; either all changes apply or none')
-    .action(
+    .runs(
+      PREVIEWS,
       action(async (context, of, texts, flags) => {
         const { settings } = await import('../../input/settings.ts');
         return (await load()).changeConfig(context, of, settings(texts), flags);
@@ -37,7 +44,8 @@ export function addConfig(noun: Command, act: Act, type: ConfigTarget['type']): 
   const unset = config
     .command(`unset ${target}<settings...>`)
     .description('reset settings to their defaults')
-    .action(
+    .runs(
+      PREVIEWS,
       action(async (context, of, names, flags) => {
         const changes = names.map((each) => [each, undefined] as const);
         return (await load()).changeConfig(context, of, changes, flags);

@@ -1,9 +1,9 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { ofService, PREVIEWS, READS, refuses } from '../../declarations.ts';
 import { collect, integer } from '../../input/option-values.ts';
 
 /** Adds `moldau connect`. `worker` connects to the cluster, and the other commands to the REST API of a worker. */
-export function addConnect(program: Command, act: Act): void {
+export function addConnect(program: CliCommand): void {
   const apply = () => import('./apply.ts');
   const show = () => import('./show.ts');
   const control = () => import('./control.ts');
@@ -30,18 +30,18 @@ export function addConnect(program: Command, act: Act): void {
     .option('-r, --replication-factor <count>', "of the worker's topics; default: that of the cluster", integer(1))
     .option('--task-memory <MiB>', 'limit of each task; default 512', integer(128))
     .option('--session-timeout <duration>', 'silence after which other workers take over; default 10s')
-    .action((options, command: Command) =>
-      act(command, async (context) => (await import('./worker.ts')).runWorker(context, options)),
+    .runs(refuses('it runs connectors'), async (context, options) =>
+      (await import('./worker.ts')).runWorker(context, options),
     );
-  const remote = (usage: string, description: string, parent = connect): Command =>
+  const remote = (usage: string, description: string, parent = connect): CliCommand =>
     withWorkerOptions(parent.command(usage).description(description));
-  remote('plugins [name]', 'list the plugins of a worker, or the settings of one').action(
-    (name: string | undefined, options, command: Command) =>
-      act(command, async (context) => (await show()).showPlugins(context, name, options)),
+  remote('plugins [name]', 'list the plugins of a worker, or the settings of one').runs(
+    ofService(READS),
+    async (context, name: string | undefined, options) => (await show()).showPlugins(context, name, options),
   );
-  for (const [verb, description] of [
-    ['validate', 'check the connectors in a file; exit code 1 if one is not valid'],
-    ['apply', 'create or change the connectors in a file, and show the differences'],
+  for (const [verb, declaration, description] of [
+    ['validate', ofService(READS), 'check the connectors in a file; exit code 1 if one is not valid'],
+    ['apply', ofService(PREVIEWS), 'create or change the connectors in a file, and show the differences'],
   ] as const) {
     remote(verb, description)
       .requiredOption(
@@ -49,14 +49,14 @@ export function addConnect(program: Command, act: Act): void {
         'JSON or YAML with one connector or a list, or a properties file; repeatable',
         collect,
       )
-      .action((options, command: Command) => act(command, async (context) => (await apply())[verb](context, options)));
+      .runs(declaration, async (context, options) => (await apply())[verb](context, options));
   }
-  remote('list', 'list all connectors').action((options, command: Command) =>
-    act(command, async (context) => (await show()).listConnectors(context, options)),
+  remote('list', 'list all connectors').runs(ofService(READS), async (context, options) =>
+    (await show()).listConnectors(context, options),
   );
-  remote('status [names...]', 'show each task; exit code 3 if one is not in the state of its connector').action(
-    (names: string[], options, command: Command) =>
-      act(command, async (context) => (await show()).showStatus(context, names, options)),
+  remote('status [names...]', 'show each task; exit code 3 if one is not in the state of its connector').runs(
+    ofService(READS),
+    async (context, names: string[], options) => (await show()).showStatus(context, names, options),
   );
   for (const [verb, description] of [
     ['pause', 'move no records; the tasks stay'],
@@ -65,32 +65,31 @@ export function addConnect(program: Command, act: Act): void {
     ['restart', 'start the tasks again'],
     ['delete', 'delete connectors; their offsets stay'],
   ] as const) {
-    const each = remote(`${verb} <names...>`, description).action((names: string[], options, command: Command) =>
-      act(command, async (context) => (await control()).control(context, verb, names, options)),
+    const each = remote(`${verb} <names...>`, description).runs(
+      ofService(PREVIEWS),
+      async (context, names: string[], options) => (await control()).control(context, verb, names, options),
     );
     if (verb === 'restart') each.option('--failed', 'only the tasks that have failed');
   }
   const group = connect.command('offsets').description('how far a connector has come');
-  remote('get <name>', 'show the committed offsets', group).action((name: string, options, command: Command) =>
-    act(command, async (context) => (await offsets()).getOffsets(context, name, options)),
+  remote('get <name>', 'show the committed offsets', group).runs(
+    ofService(READS),
+    async (context, name: string, options) => (await offsets()).getOffsets(context, name, options),
   );
   remote('set <name>', 'change one offset of a stopped connector', group)
     .argument('<partition>', 'JSON as offsets get shows it; for a sink also TOPIC/PARTITION')
     .argument('<offset>', 'JSON, or null to delete it; for a sink also a number')
-    .action((name: string, partition: string, offset: string, options, command: Command) =>
-      act(command, async (context) => (await offsets()).setOffset(context, name, { partition, offset }, options)),
+    .runs(ofService(PREVIEWS), async (context, name: string, partition: string, offset: string, options) =>
+      (await offsets()).setOffset(context, name, { partition, offset }, options),
     );
-  remote(
-    'reset <name>',
-    'delete all offsets of a stopped connector, so that it starts from the beginning',
-    group,
-  ).action((name: string, options, command: Command) =>
-    act(command, async (context) => (await offsets()).resetOffsets(context, name, options)),
+  remote('reset <name>', 'delete all offsets of a stopped connector, so that it starts from the beginning', group).runs(
+    ofService(PREVIEWS),
+    async (context, name: string, options) => (await offsets()).resetOffsets(context, name, options),
   );
 }
 
 /** Adds the options that name the REST API of a worker. */
-export function withWorkerOptions(command: Command): Command {
+export function withWorkerOptions(command: CliCommand): CliCommand {
   return command
     .option('--url <url>', 'REST API of a worker (env MOLDAU_CONNECT_URL); default http://127.0.0.1:8083')
     .option(

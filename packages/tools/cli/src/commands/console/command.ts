@@ -1,11 +1,11 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { HTTP_SERVER } from '../../declarations.ts';
 import { addHttpFlags } from '../../http/http-flags.ts';
 import { MASK_HELP } from '../../input/mask-rule.ts';
 import { collect } from '../../input/option-values.ts';
 
 /** Adds `moldau console`. */
-export function addConsole(program: Command, act: Act): void {
+export function addConsole(program: CliCommand): void {
   const command = program.command('console').description('serve the web console of the cluster until Ctrl-C');
   addHttpFlags(command, 8080, { hasCors: false })
     .option('--title <name>', 'name of the cluster on each page; default: the profile')
@@ -27,7 +27,5 @@ export function addConsole(program: Command, act: Act): void {
     .option('--oidc-user-claim <name>', "the brokers' sasl.oauthbearer.sub.claim.name; default sub")
     .option('--oidc-ca <file>', "authority of the provider's certificate")
     .option('--oidc-only', 'reject passwords and pasted tokens')
-    .action((flags, own: Command) =>
-      act(own, async (context) => (await import('./console.ts')).runConsole(context, flags)),
-    );
+    .runs(HTTP_SERVER, async (context, flags) => (await import('./console.ts')).runConsole(context, flags));
 }

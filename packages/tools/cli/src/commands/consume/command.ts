@@ -1,12 +1,12 @@
-import type { Command } from 'commander';
 import { Option } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS } from '../../declarations.ts';
 import { integer, integers } from '../../input/option-values.ts';
 import { OFFSET_HELP } from '../../input/start-offset.ts';
 import { FORMAT_HELP } from '../../output/record-format.ts';
 
 /** Adds `moldau consume`. */
-export function addConsume(program: Command, act: Act): void {
+export function addConsume(program: CliCommand): void {
   program
     .command('consume <topics...>')
     .description('print records as they arrive; produce --input jsonl reads the output of -o jsonl')
@@ -22,7 +22,7 @@ export function addConsume(program: Command, act: Act): void {
         .choices(['read-committed', 'read-uncommitted'])
         .default('read-committed'),
     )
-    .action((topics: string[], options, command: Command) =>
-      act(command, async (context) => (await import('./consume.ts')).consume(context, topics, options)),
+    .runs(PREVIEWS, async (context, topics: string[], options) =>
+      (await import('./consume.ts')).consume(context, topics, options),
     );
 }

@@ -1,15 +1,15 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import { integers } from '../../input/option-values.ts';
 import { OFFSET_HELP } from '../../input/start-offset.ts';
 
 /** Adds `moldau dead-letter`. */
-export function addDeadLetter(program: Command, act: Act): void {
+export function addDeadLetter(program: CliCommand): void {
   const letters = program
     .command('dead-letter')
     .alias('dead-letters')
     .description('records that workers and consumers have given up');
-  const verb = (usage: string, description: string): Command =>
+  const verb = (usage: string, description: string): CliCommand =>
     letters
       .command(usage)
       .description(description)
@@ -22,13 +22,13 @@ export function addDeadLetter(program: Command, act: Act): void {
       .option('-O, --offset <place>', OFFSET_HELP, 'start')
       .option('-p, --partitions <numbers>', 'of the dead-letter topic, such as 0,2; default: all', integers)
       .option('--all', 'also the letters that were sent back before');
-  verb('list <topic>', 'list the letters of a dead-letter topic with their errors').action(
-    (topic: string, options, command: Command) =>
-      act(command, async (context) => (await import('./list.ts')).listLetters(context, topic, options)),
+  verb('list <topic>', 'list the letters of a dead-letter topic with their errors').runs(
+    READS,
+    async (context, topic: string, options) => (await import('./list.ts')).listLetters(context, topic, options),
   );
   verb('resend <topic>', 'send letters back to the topics that they came from; shows them and who gets them, then asks')
     .option('--to <topic>', 'send them to this topic instead')
-    .action((topic: string, options, command: Command) =>
-      act(command, async (context) => (await import('./resend.ts')).resendLetters(context, topic, options)),
+    .runs(PREVIEWS, async (context, topic: string, options) =>
+      (await import('./resend.ts')).resendLetters(context, topic, options),
     );
 }

@@ -1,9 +1,9 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { local, PREVIEWS, READS } from '../../declarations.ts';
 import { collect } from '../../input/option-values.ts';
 
 /** Adds `moldau debug`. */
-export function addDebug(program: Command, act: Act): void {
+export function addDebug(program: CliCommand): void {
   const debug = program.command('debug').description('tools for finding faults');
   debug
     .command('bundle')
@@ -19,14 +19,12 @@ export function addDebug(program: Command, act: Act): void {
       'add settings and file names of the local node, from this properties file and the environment',
     )
     .option('--log <file>', "add the end of a node's log")
-    .action((options, command: Command) =>
-      act(command, async (context) => (await import('./bundle.ts')).writeBundle(context, options)),
-    );
+    .runs(PREVIEWS, async (context, options) => (await import('./bundle.ts')).writeBundle(context, options));
   debug
     .command('dump-log <file>')
     .description('print the batches of a segment file; needs no broker')
     .option('--records', 'print the records instead')
-    .action((file: string, options: { records?: boolean }, command: Command) =>
-      act(command, async (context) => (await import('./dump-log.ts')).dumpLog(context, file, options)),
+    .runs(local(READS), async (context, file: string, options: { records?: boolean }) =>
+      (await import('./dump-log.ts')).dumpLog(context, file, options),
     );
 }

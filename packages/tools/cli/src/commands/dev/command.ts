@@ -1,10 +1,10 @@
-import type { Command } from 'commander';
 import { Option } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { local, OF_CALLS, PREVIEWS, READS, refuses } from '../../declarations.ts';
 import { collect, integer } from '../../input/option-values.ts';
 
 /** Adds `moldau dev`. */
-export function addDev(program: Command, act: Act): void {
+export function addDev(program: CliCommand): void {
   const load = () => import('./dev.ts');
   const data = (): Option => new Option('--data <directory>', 'data directory of the cluster; default .moldau');
   const dev = program.command('dev').description('a local cluster for development');
@@ -21,17 +21,19 @@ export function addDev(program: Command, act: Act): void {
     .option('--connect', 'add a Connect worker; its REST API is on port 8083, or with --port on a free one')
     .option('--no-console', 'do not serve the console, the schema registry and the HTTP gateway (ports 8080 to 8082)')
     .option('--no-example', 'do not create the trading example')
-    .action((options, command: Command) => act(command, async (context) => (await load()).up(context, options)));
-  for (const [action, description] of [
-    ['down', 'stop the cluster from another shell, and wait until it has stopped'],
-    ['status', 'show the nodes'],
+    .runs({ ...refuses('it starts a cluster'), ignores: [...OF_CALLS, 'quiet', 'color'] }, async (context, options) =>
+      (await load()).up(context, options),
+    );
+  for (const [action, declaration, description] of [
+    ['down', local(PREVIEWS), 'stop the cluster from another shell, and wait until it has stopped'],
+    ['status', local(READS), 'show the nodes'],
   ] as const) {
     dev
       .command(action)
       .description(description)
       .addOption(data())
-      .action((options: { data?: string }, command: Command) =>
-        act(command, async (context) => (await load()).control(context, action, options)),
+      .runs(declaration, async (context, options: { data?: string }) =>
+        (await load()).control(context, action, options),
       );
   }
   for (const [action, description] of [
@@ -43,8 +45,8 @@ export function addDev(program: Command, act: Act): void {
       .command(`${action} <node>`)
       .description(description)
       .addOption(data())
-      .action((node: string, options: { data?: string }, command: Command) =>
-        act(command, async (context) => (await load()).control(context, action, { ...options, node })),
+      .runs(local(PREVIEWS), async (context, node: string, options: { data?: string }) =>
+        (await load()).control(context, action, { ...options, node }),
       );
   }
 }

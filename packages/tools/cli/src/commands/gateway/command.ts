@@ -1,9 +1,10 @@
-import { type Command, Option } from 'commander';
-import type { Act } from '../../context.ts';
+import { Option } from 'commander';
+import type { CliCommand } from '../../cli-command.ts';
+import { HTTP_SERVER } from '../../declarations.ts';
 import { addHttpFlags } from '../../http/http-flags.ts';
 
 /** Adds `moldau gateway`. */
-export function addGateway(program: Command, act: Act): void {
+export function addGateway(program: CliCommand): void {
   addHttpFlags(program.command('gateway'), 8082)
     .description('serve records, groups and administration over HTTP until this process is stopped')
     .option('--registry <url>', 'schema registry, for records with a schema; it gets the login of each caller')
@@ -15,7 +16,5 @@ export function addGateway(program: Command, act: Act): void {
         "how the v3 route reads data with a schema; confluent is the REST Proxy's way",
       ).choices(['readable', 'confluent']),
     )
-    .action((options, command: Command) =>
-      act(command, async (context) => (await import('./gateway.ts')).runGateway(context, options)),
-    );
+    .runs(HTTP_SERVER, async (context, options) => (await import('./gateway.ts')).runGateway(context, options));
 }

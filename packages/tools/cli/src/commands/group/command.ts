@@ -1,11 +1,11 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import { collect, signedInteger } from '../../input/option-values.ts';
 import { OFFSET_HELP } from '../../input/start-offset.ts';
 import { addConfig } from '../config/command.ts';
 
 /** Adds `moldau group`. */
-export function addGroup(program: Command, act: Act): void {
+export function addGroup(program: CliCommand): void {
   const load = () => import('./group.ts');
   const group = program
     .command('group')
@@ -14,13 +14,13 @@ export function addGroup(program: Command, act: Act): void {
   group
     .command('list')
     .description('list all groups, and the jobs of queues')
-    .action((_, command: Command) => act(command, async (context) => (await load()).listGroups(context)));
+    .runs(READS, async (context) => (await load()).listGroups(context));
   group
     .command('describe <groups...>')
     .description('show committed offsets, lag and assigned members; for a queue, the jobs of each partition')
     .option('--members', 'show the members instead')
-    .action((groups: string[], options: { members?: boolean }, command: Command) =>
-      act(command, async (context) => (await load()).describeGroups(context, groups, options)),
+    .runs(READS, async (context, groups: string[], options: { members?: boolean }) =>
+      (await load()).describeGroups(context, groups, options),
     );
   group
     .command('seek <group>')
@@ -38,14 +38,12 @@ export function addGroup(program: Command, act: Act): void {
       collect,
     )
     .option('--nearest', 'exit with 0 also if a target is outside the log, and the nearest offset is taken')
-    .action((name: string, options, command: Command) =>
-      act(command, async (context) => (await import('./group-seek.ts')).seekGroup(context, name, options)),
+    .runs(PREVIEWS, async (context, name: string, options) =>
+      (await import('./group-seek.ts')).seekGroup(context, name, options),
     );
   group
     .command('delete <groups...>')
     .description('delete empty groups and their committed offsets')
-    .action((groups: string[], _, command: Command) =>
-      act(command, async (context) => (await load()).deleteGroups(context, groups)),
-    );
-  addConfig(group, act, 'group');
+    .runs(PREVIEWS, async (context, groups: string[]) => (await load()).deleteGroups(context, groups));
+  addConfig(group, 'group');
 }

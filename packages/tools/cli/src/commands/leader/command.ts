@@ -1,8 +1,8 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS } from '../../declarations.ts';
 
 /** Adds `moldau leader`. */
-export function addLeader(program: Command, act: Act): void {
+export function addLeader(program: CliCommand): void {
   program
     .command('leader')
     .description('partition leaders')
@@ -14,7 +14,7 @@ export function addLeader(program: Command, act: Act): void {
       '--unclean',
       'if no in-sync replica is left, elect one that lacks records; these are lost, so it asks first',
     )
-    .action((names: string[], options, command: Command) =>
-      act(command, async (context) => (await import('./leader.ts')).electLeaders(context, names, options)),
+    .runs(PREVIEWS, async (context, names: string[], options) =>
+      (await import('./leader.ts')).electLeaders(context, names, options),
     );
 }

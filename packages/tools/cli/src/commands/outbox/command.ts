@@ -1,12 +1,12 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { local, ofService, PREVIEWS, READS } from '../../declarations.ts';
 import { collect } from '../../input/option-values.ts';
 import { withWorkerOptions } from '../connect/command.ts';
 
 const TABLE = ['--table <name>', 'TABLE or SCHEMA.TABLE; default moldau_outbox'] as const;
 
 /** Adds `moldau outbox`. */
-export function addOutbox(program: Command, act: Act): void {
+export function addOutbox(program: CliCommand): void {
   const code = () => import('./outbox.ts');
   const outbox = program
     .command('outbox')
@@ -21,12 +21,12 @@ export function addOutbox(program: Command, act: Act): void {
     .option(...TABLE)
     .option('--name <name>', 'name of the connector; default outbox-DATABASE')
     .option('--set <name=value>', 'setting of the connector, such as its own database.user; repeatable', collect);
-  withWorkerOptions(create).action((options, command: Command) =>
-    act(command, async (context) => (await code()).createOutbox(context, options)),
+  withWorkerOptions(create).runs(ofService(PREVIEWS), async (context, options) =>
+    (await code()).createOutbox(context, options),
   );
   outbox
     .command('sql')
     .description('print the SQL of the table and the publication, for a migration')
     .option(...TABLE)
-    .action((options, command: Command) => act(command, async (context) => (await code()).printSql(context, options)));
+    .runs(local(READS), async (context, options) => (await code()).printSql(context, options));
 }

@@ -1,11 +1,11 @@
 import { ENCODINGS } from '@moldau/base';
-import type { Command } from 'commander';
 import { Option } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS } from '../../declarations.ts';
 import { collect, integer } from '../../input/option-values.ts';
 
 /** Adds `moldau produce`. */
-export function addProduce(program: Command, act: Act): void {
+export function addProduce(program: CliCommand): void {
   program
     .command('produce <topic>')
     .description('send each line of standard input as a record')
@@ -33,7 +33,7 @@ export function addProduce(program: Command, act: Act): void {
         .default('none'),
     )
     .option('-p, --partition <number>', 'default: chosen by the key; without a key, any', integer(0))
-    .action((topic: string, options, command: Command) =>
-      act(command, async (context) => (await import('./produce.ts')).produce(context, topic, options)),
+    .runs(PREVIEWS, async (context, topic: string, options) =>
+      (await import('./produce.ts')).produce(context, topic, options),
     );
 }

@@ -1,8 +1,8 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { local, PREVIEWS, READS } from '../../declarations.ts';
 
 /** Adds `moldau profile`. */
-export function addProfile(program: Command, act: Act): void {
+export function addProfile(program: CliCommand): void {
   const load = () => import('./profile.ts');
   const profile = program.command('profile').alias('profiles').description('addresses and logins of clusters');
   profile
@@ -21,24 +21,22 @@ export function addProfile(program: Command, act: Act): void {
     .option('--delegation-token', 'user and password are the id and the HMAC of a delegation token')
     .option('--token-env <variable>', 'variable with an OAuth token')
     .option('--token-command <command>', 'command that prints an OAuth token')
-    .action((name: string, options, command: Command) =>
-      act(command, async (context) => (await load()).createProfile(context, name, options)),
+    .runs({ ...PREVIEWS, ignores: ['profile', 'verbose', 'timeout'] }, async (context, name: string, options) =>
+      (await load()).createProfile(context, name, options),
     );
   profile
     .command('use [name]')
     .description('make a profile the current one, which commands use by default')
     .option('--none', 'use the local cluster again')
-    .action((name: string | undefined, options, command: Command) =>
-      act(command, async (context) => (await load()).useProfile(context, name, options)),
+    .runs(local(PREVIEWS), async (context, name: string | undefined, options) =>
+      (await load()).useProfile(context, name, options),
     );
   profile
     .command('list')
     .description('list all profiles')
-    .action((_, command: Command) => act(command, async (context) => (await load()).listProfiles(context)));
+    .runs(local(READS), async (context) => (await load()).listProfiles(context));
   profile
     .command('delete <name>')
     .description('delete a profile')
-    .action((name: string, _, command: Command) =>
-      act(command, async (context) => (await load()).deleteProfile(context, name)),
-    );
+    .runs(local(PREVIEWS), async (context, name: string) => (await load()).deleteProfile(context, name));
 }

@@ -1,10 +1,10 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
 import { integer, integers } from '../../input/option-values.ts';
 
 /** Adds `moldau reassign`. */
-export function addReassign(program: Command, act: Act): void {
+export function addReassign(program: CliCommand): void {
   const load = () => import('./reassign.ts');
   const noun = program.command('reassign').description('move replicas to other brokers');
   noun
@@ -18,22 +18,20 @@ export function addReassign(program: Command, act: Act): void {
     .option('--replicas <ids>', 'replicas of each partition, the preferred leader first', integers)
     .option('--wait', WAIT_HELP)
     .addOption(rateOption())
-    .action((names: string[], options, command: Command) =>
-      act(command, async (context) => (await load()).reassign(context, names, options)),
-    );
+    .runs(PREVIEWS, async (context, names: string[], options) => (await load()).reassign(context, names, options));
   noun
     .command('status [topics...]')
     .description('show reassignments in progress, of these topics or of all, with the bytes and the time left')
     .option('--wait', WAIT_HELP)
-    .action((names: string[], options: { wait?: boolean }, command: Command) =>
-      act(command, async (context) => (await load()).reassignStatus(context, names, options)),
+    .runs(READS, async (context, names: string[], options: { wait?: boolean }) =>
+      (await load()).reassignStatus(context, names, options),
     );
   noun
     .command('cancel [partitions...]')
     .description('cancel reassignments of TOPIC or TOPIC/PARTITION; the original replicas stay')
     .option('-f, --file <file>', 'cancel those of a plan of kafka-reassign-partitions')
     .option('--all', 'cancel all reassignments in progress')
-    .action((names: string[], options, command: Command) =>
-      act(command, async (context) => (await load()).cancelReassignments(context, names, options)),
+    .runs(PREVIEWS, async (context, names: string[], options) =>
+      (await load()).cancelReassignments(context, names, options),
     );
 }

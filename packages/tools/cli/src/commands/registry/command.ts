@@ -1,10 +1,11 @@
-import { type Command, Option } from 'commander';
-import type { Act } from '../../context.ts';
+import { Option } from 'commander';
+import type { CliCommand } from '../../cli-command.ts';
+import { HTTP_SERVER } from '../../declarations.ts';
 import { addHttpFlags } from '../../http/http-flags.ts';
 import { integer } from '../../input/option-values.ts';
 
 /** Adds `moldau registry`. */
-export function addRegistry(program: Command, act: Act): void {
+export function addRegistry(program: CliCommand): void {
   addHttpFlags(program.command('registry').description("serve a schema registry with Confluent's REST API"), 8081)
     .option('--schemas-topic <name>', 'where the schemas are stored; default _schemas')
     .option('-r, --replication-factor <count>', 'of that topic; default: that of the cluster', integer(1))
@@ -19,7 +20,5 @@ export function addRegistry(program: Command, act: Act): void {
         'which configs apply to a subject; default: nearest after a takeover, else merged',
       ).choices(['merged', 'nearest']),
     )
-    .action((options, command: Command) =>
-      act(command, async (context) => (await import('./registry.ts')).runRegistry(context, options)),
-    );
+    .runs(HTTP_SERVER, async (context, options) => (await import('./registry.ts')).runRegistry(context, options));
 }

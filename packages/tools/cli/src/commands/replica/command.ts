@@ -1,9 +1,9 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import { integer } from '../../input/option-values.ts';
 
 /** Adds `moldau replica`. */
-export function addReplica(program: Command, act: Act): void {
+export function addReplica(program: CliCommand): void {
   const replica = program
     .command('replica')
     .alias('replicas')
@@ -14,8 +14,8 @@ export function addReplica(program: Command, act: Act): void {
       'compare what read_committed gives on each replica of TOPIC or TOPIC/PARTITION; exit code 3: different, 4: unknown',
     )
     .option('--all', 'all topics that you may describe, including the internal ones')
-    .action((names: string[], options, command: Command) =>
-      act(command, async (context) => (await import('./compare.ts')).compareReplicas(context, names, options)),
+    .runs(READS, async (context, names: string[], options) =>
+      (await import('./compare.ts')).compareReplicas(context, names, options),
     );
   replica
     .command('repair')
@@ -25,7 +25,7 @@ export function addReplica(program: Command, act: Act): void {
     )
     .requiredOption('--from <id>', 'the broker whose replica is right; it becomes the leader', integer(0))
     .option('--allow-write-pause', 'also if too few replicas stay in sync for writes during a copy')
-    .action((name: string, options, command: Command) =>
-      act(command, async (context) => (await import('./repair.ts')).repairReplicas(context, name, options)),
+    .runs(PREVIEWS, async (context, name: string, options) =>
+      (await import('./repair.ts')).repairReplicas(context, name, options),
     );
 }

@@ -1,9 +1,9 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { local, PREVIEWS } from '../../declarations.ts';
 import { collect, integer } from '../../input/option-values.ts';
 
 /** Adds `moldau security`. */
-export function addSecurity(program: Command, act: Act): void {
+export function addSecurity(program: CliCommand): void {
   const security = program.command('security').description('a small authority for the certificates of a cluster');
   for (const [action, description] of [
     ['init', 'make an authority, and certificates for nodes (default: this machine) and the user admin'],
@@ -17,8 +17,8 @@ export function addSecurity(program: Command, act: Act): void {
       .option('--node <hosts>', 'names and addresses of one machine, HOST,...; repeatable', collect)
       .option('--user <name>', 'user of a client certificate; repeatable', collect)
       .option('--days <count>', 'how long the certificates are valid; default 365', integer(1))
-      .action((options, command: Command) =>
-        act(command, async (context) => (await import('./security.ts')).certify(context, action, options)),
+      .runs(local(PREVIEWS), async (context, options) =>
+        (await import('./security.ts')).certify(context, action, options),
       );
   }
 }

@@ -1,10 +1,10 @@
-import type { Command } from 'commander';
 import { Option } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { PREVIEWS, READS } from '../../declarations.ts';
 import { integer } from '../../input/option-values.ts';
 
 /** Adds `moldau user`. */
-export function addUser(program: Command, act: Act): void {
+export function addUser(program: CliCommand): void {
   const load = () => import('./user.ts');
   const user = program.command('user').alias('users').description('users, their passwords and their teams');
   for (const [verb, work, description, usual] of [
@@ -22,24 +22,20 @@ export function addUser(program: Command, act: Act): void {
         ]),
       )
       .option('--iterations <count>', `rounds of the hash, 4096 to 16384; default: ${usual[1]}`, integer(1))
-      .action((name: string, options, command: Command) =>
-        act(command, async (context) => (await load())[work](context, name, options)),
-      );
+      .runs(PREVIEWS, async (context, name: string, options) => (await load())[work](context, name, options));
   }
   user
     .command('list')
     .description('list all users that have a password')
-    .action((_, command: Command) => act(command, async (context) => (await load()).listUsers(context)));
+    .runs(READS, async (context) => (await load()).listUsers(context));
   user
     .command('delete <names...>')
     .description('delete the passwords of users')
-    .action((names: string[], _, command: Command) =>
-      act(command, async (context) => (await load()).deleteUsers(context, names)),
-    );
-  addTeam(user, act);
+    .runs(PREVIEWS, async (context, names: string[]) => (await load()).deleteUsers(context, names));
+  addTeam(user);
 }
 
-function addTeam(user: Command, act: Act): void {
+function addTeam(user: CliCommand): void {
   const load = () => import('./team.ts');
   const teams = user.command('team').alias('teams').description('sets of users, which ACLs name as Group:NAME');
   for (const [verb, description] of [
@@ -49,15 +45,15 @@ function addTeam(user: Command, act: Act): void {
     teams
       .command(`${verb} <team> <users...>`)
       .description(description)
-      .action((team: string, users: string[], _, command: Command) =>
-        act(command, async (context) => (await load())[`${verb}Members`](context, team, users)),
+      .runs(PREVIEWS, async (context, team: string, users: string[]) =>
+        (await load())[`${verb}Members`](context, team, users),
       );
   }
   teams
     .command('list [team]')
     .description('list the stored members of all teams, or of one')
     .option('--user <name>', 'only the teams of this user')
-    .action((team: string | undefined, options: { user?: string }, command: Command) =>
-      act(command, async (context) => (await load()).listMembers(context, { ...options, team })),
+    .runs(READS, async (context, team: string | undefined, options: { user?: string }) =>
+      (await load()).listMembers(context, { ...options, team }),
     );
 }

@@ -1,10 +1,10 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { local, READS } from '../../declarations.ts';
 
 /** Adds `moldau version`. */
-export function addVersion(program: Command, act: Act): void {
+export function addVersion(program: CliCommand): void {
   program
     .command('version')
     .description('print the version, the commit and the highest metadata.version of this installation')
-    .action((_, command: Command) => act(command, async (context) => (await import('./version.ts')).version(context)));
+    .runs(local(READS), async (context) => (await import('./version.ts')).version(context));
 }

@@ -1,9 +1,9 @@
-import type { Command } from 'commander';
-import type { Act } from '../../context.ts';
+import type { CliCommand } from '../../cli-command.ts';
+import { READS } from '../../declarations.ts';
 import { collect, integer } from '../../input/option-values.ts';
 
 /** Adds `moldau why`. */
-export function addWhy(program: Command, act: Act): void {
+export function addWhy(program: CliCommand): void {
   program
     .command('why [subject] [name]')
     .usage(
@@ -15,7 +15,7 @@ export function addWhy(program: Command, act: Act): void {
     .option('--since <time>', 'show events of this last duration, or from this time on', '1h')
     .option('--kind <kind>', 'only events of this kind, such as leader-elected; repeatable', collect)
     .option('--limit <count>', 'show at most this many events, the latest', integer(1), 100)
-    .action((subject: string | undefined, name: string | undefined, options, command: Command) =>
-      act(command, async (context) => (await import('./why.ts')).why(context, { subject, name }, options)),
+    .runs(READS, async (context, subject: string | undefined, name: string | undefined, options) =>
+      (await import('./why.ts')).why(context, { subject, name }, options),
     );
 }
