@@ -39,6 +39,11 @@ export function checkPackageTable(text: string, folders: readonly string[]): str
     group = bold ?? group;
     listed.push(...namesIn(names).map((name) => `packages/${group}/${name}`));
   }
+  return compareRows(listed, folders);
+}
+
+/** Returns an error for each folder without a row, and for each row without a folder. */
+export function compareRows(listed: readonly string[], folders: readonly string[]): string[] {
   return [
     ...folders.filter((folder) => !listed.includes(folder)).map((folder) => `does not list ${folder}: add its row`),
     ...listed.filter((folder) => !folders.includes(folder)).map((folder) => `lists ${folder}, which does not exist`),

@@ -22,6 +22,7 @@ import {
 import { checkFolderList, checkPackageTable } from './listings.ts';
 import { Checkout, checkIndex, checkPage, INDEX } from './pages.ts';
 import { checkPaths, type Entry } from './portable-paths.ts';
+import { checkLooseFiles, checkSubjectTable, TOP_FILES } from './subject-folders.ts';
 
 export interface Finding {
   /** Path relative to the root, with forward slashes. */
@@ -63,6 +64,7 @@ export function tidy(root: string): Finding[] {
   const decisions = new Decisions({ index: read(DECISIONS_INDEX), table: read(LIBRARIES_TABLE) });
   return [
     ...checkPaths(entries),
+    ...checkLooseFiles(entries.map(({ file }) => file)),
     ...files.flatMap((file) => checkText(file, read(file), checkout, decisions)),
     ...folders.flatMap((folder) => checkPackage(root, folder, packages, files)),
     ...checkRootReferences(root, folders),
@@ -302,6 +304,9 @@ function checkListings(root: string, folders: readonly string[], files: readonly
       const own = files.filter((file) => file.startsWith(`${folder}/`)).map((file) => file.slice(folder.length + 1));
       return check(`${folder}/README.md`, (text) => checkFolderList(text, own));
     }),
+    ...Object.keys(TOP_FILES).flatMap((top) =>
+      check(`${top}/README.md`, (text) => checkSubjectTable(text, top, files)),
+    ),
     ...check(INDEX, (text) => checkIndex(text, files)),
     ...check(ARCHITECTURE, (text) => checkPackageTable(text, folders)),
   ];

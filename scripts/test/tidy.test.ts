@@ -71,6 +71,10 @@ test('tidy: a correct tree has no findings', () => {
 });
 
 const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
+  ['a loose script', { 'scripts/x.sh': '', 'scripts/moldau.mjs': '', 'scripts/.DS_Store': '' }, /x\.sh: a loose file/],
+  ['a loose end-to-end test', { 'test-e2e/x.test.ts': '', 'test-e2e/a/y.test.ts': '' }, /x\.test\.ts: a loose file/],
+  ['a subject without a row', { 'test-e2e/README.md': '# A\n', 'test-e2e/a/x.ts': '' }, /does not list a\//],
+  ['a row without a subject', { 'scripts/README.md': '# A\n| `a/` | x |\n' }, /lists a\/, which does not exist/],
   [
     'a package that imports one that its layer does not allow',
     packages({ 'cluster/log': ['cluster/raft'] }),
@@ -302,7 +306,7 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
   ],
   ['a decision with a malformed title', { 'docs/decisions/0001-tools.md': '# 0001: X\n' }, /begin with "# 1\. "/],
   ['a decision that its index lacks', { 'docs/decisions/0003-x.md': '# 3. X\n' }, /is not in docs\/decisions\/README/],
-  ['a citation of an unknown decision', { 'scripts/x.ts': '// See decision 3.\n' }, /cites decision 3, which/],
+  ['a citation of an unknown decision', { 'scripts/check/x.ts': '// See decision 3.\n' }, /cites decision 3, which/],
   [
     'an exception from a strict rule',
     { 'packages/cluster/broker/src/x.ts': `// biome-${'ignore'} lint/style/noRestrictedImports: just this once\n` },
