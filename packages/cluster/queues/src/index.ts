@@ -1,11 +1,7 @@
 export type { BrokerView } from './broker-view.ts';
 export type { OfferReceiver } from './delivery/last-attempts.ts';
-export type {
-  DeliveredRecords,
-  LedSharePartition,
-  RecordsRequest,
-  RecordsWanted,
-} from './delivery/led-share-partition.ts';
+export type { LedSharePartition } from './delivery/led-share-partition.ts';
+export type { DeliveredRecords, RecordsRequest, RecordsWanted } from './delivery/records-request.ts';
 export { shareDenial } from './delivery/share-denial.ts';
 export { type SharedFetch, ShareFetching } from './delivery/share-fetching.ts';
 export type { SharedPartition } from './delivery/share-sessions.ts';

@@ -29,12 +29,13 @@ import type { ActiveGroup, ClusterProblem, QueueCounts, QueuePartition } from '@
 import type { Access, BrokerView, LedPartition } from './broker-view.ts';
 import { deadLetterProblems } from './dead-letters/dead-letter-problems.ts';
 import { DelayMemory } from './delays/delay-memory.ts';
-import { LedSharePartition, type ShareStart } from './delivery/led-share-partition.ts';
+import { LedSharePartition } from './delivery/led-share-partition.ts';
 import { MemberHoldings } from './delivery/member-holdings.ts';
 import { addressedGroup, type ShareContext, shareRules } from './delivery/share-context.ts';
 import { ShareCounters } from './delivery/share-counters.ts';
 import { shareDenial } from './delivery/share-denial.ts';
 import { ShareSessions } from './delivery/share-sessions.ts';
+import type { ShareStart } from './delivery/state-writer.ts';
 import { JobDeduplication } from './ids/job-deduplication.ts';
 import { JobSearch } from './ids/job-search.ts';
 import { type Counted, countedQueues, withCounts } from './inspection/coordinated-queues.ts';
@@ -167,7 +168,12 @@ export class Queues {
     // Under another leader the log may have been truncated.
     const name = `${partition.leader.leaderEpoch} ${view.isCommittedOnly} ${coordinatorKey(key)}`;
     const memory = sampleMs === undefined ? undefined : this.#memories.of(name, this.#broker.clock.nowMs());
-    const counted = { ...view, memory, members: led?.members.size ?? 0, isRateLimited: led?.isRateLimited ?? false };
+    const counted = {
+      ...view,
+      memory,
+      members: led?.members.size ?? 0,
+      isRateLimited: led?.requests.isRateLimited ?? false,
+    };
     return await queueCounts(this.#broker, counted, sampleMs ?? readMs);
   }
 

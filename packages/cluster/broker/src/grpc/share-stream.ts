@@ -278,8 +278,8 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       if (this.#ahead !== undefined) return;
       this.#waiting.delete(subscription);
       if (subscription.wants() === undefined) continue;
-      subscription.led.request(subscription);
-      if (subscription.led.prepares(subscription) && this.recordsLeft <= subscription.credit)
+      subscription.led.requests.add(subscription);
+      if (subscription.led.requests.prepares(subscription) && this.recordsLeft <= subscription.credit)
         this.#ahead = subscription;
     }
   }
@@ -329,7 +329,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
 
   #stop(subscription: ShareSubscription): void {
     subscription.isOpen = false;
-    subscription.led.cancel(subscription);
+    subscription.led.requests.cancel(subscription);
     this.endHeadStart(subscription);
     this.#waiting.delete(subscription);
   }

@@ -58,7 +58,7 @@ interface Sender {
   unconfirmed: LetterBatch | undefined;
 }
 
-export class DeadLetters {
+export class DeadLetterProducer {
   readonly #context: DeadLetterContext;
   readonly #groupId: string;
   readonly #source: Partition;
@@ -80,7 +80,7 @@ export class DeadLetters {
   }
 
   /** Keeps the error with which a member has given up the records `[first, end)`, for their letters. */
-  explain({ first, end }: { readonly first: Offset; readonly end: Offset }, error: string): void {
+  keepError({ first, end }: { readonly first: Offset; readonly end: Offset }, error: string): void {
     const text = cutError(error);
     for (let offset = first; offset < Math.min(end, first + EXPLAINED_MAX); offset++) {
       this.#context.letterErrors.set(this.#errorKey(offset), text);

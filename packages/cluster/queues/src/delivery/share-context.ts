@@ -1,8 +1,10 @@
+import type { SharePartitionKey } from '@moldau/coordinators';
 import { allowsFoldedDelays, allowsJobs, type ShareGroupConfig } from '@moldau/metadata';
+import type { Partition, TurnTask } from '../broker-view.ts';
 import type { DeadLetterContext } from '../dead-letters/dead-letter-producer.ts';
 import type { DelayMemory } from '../delays/delay-memory.ts';
 import type { RateLimits } from '../rate/rate-limits.ts';
-import type { ShareRules } from '../state/share-partition.ts';
+import type { ShareNow, ShareRules } from '../state/share-partition.ts';
 import type { MemberHoldings } from './member-holdings.ts';
 import type { ShareCounters } from './share-counters.ts';
 
@@ -12,6 +14,14 @@ export interface ShareContext extends DeadLetterContext {
   readonly holdings: MemberHoldings;
   readonly delayMemory: DelayMemory;
   readonly rates: RateLimits;
+}
+
+/** A share partition on its leader, as its parts see it. In its turn it serves requests and stores changes. */
+export interface ShareOwner extends TurnTask {
+  readonly key: SharePartitionKey;
+  readonly partition: Partition;
+  readonly config: ShareGroupConfig;
+  readonly hasEnded: boolean;
 }
 
 /** Returns the rules in force for a group with these configs. */
@@ -24,4 +34,9 @@ export function shareRules({ broker }: ShareContext, config: ShareGroupConfig): 
 /** Returns the option `group` of `readBatch`. Below level 17 every group gets every record, as on older brokers. */
 export function addressedGroup({ broker }: ShareContext, groupId: string): string | undefined {
   return allowsJobs(broker.image().features) ? groupId : undefined;
+}
+
+/** Reads both clocks. */
+export function shareNow({ broker: { clock } }: ShareContext): ShareNow {
+  return { ms: clock.nowMs(), wallMs: clock.wallMs() };
 }

@@ -1,6 +1,7 @@
 import type { Denial, ErrorCode, Timer, Timers } from '@moldau/base';
 import type { Access, Turn, TurnTask } from '../broker-view.ts';
-import type { DeliveredRecords, LedSharePartition, RecordsRequest, RecordsWanted } from './led-share-partition.ts';
+import type { LedSharePartition } from './led-share-partition.ts';
+import type { DeliveredRecords, RecordsRequest, RecordsWanted } from './records-request.ts';
 import { shareDenial } from './share-denial.ts';
 import type { SharedPartition } from './share-sessions.ts';
 
@@ -86,7 +87,7 @@ export class ShareFetching implements TurnTask {
     this.#bounds = bounds;
     const all = partitions.map(({ of, led }) => new SharedFetch(this, memberId, of, led));
     // A last attempt comes first, because a response that has other records cannot take it.
-    const first = all.find(({ led }) => led?.lastAttempt !== undefined);
+    const first = all.find(({ led }) => led?.requests.lastAttempt !== undefined);
     this.partitions = first === undefined ? all : [first, ...all.filter((each) => each !== first)];
     this.#hasNews = this.partitions.some(({ refused }) => refused !== undefined);
   }
@@ -99,8 +100,8 @@ export class ShareFetching implements TurnTask {
   run(): Promise<void> | undefined {
     const [first] = this.partitions;
     if (first?.led === undefined || this.wanted() === undefined) return this.#askOthers();
-    first.led.request(first);
-    if (!first.led.prepares(first)) return this.#askOthers();
+    first.led.requests.add(first);
+    if (!first.led.requests.prepares(first)) return this.#askOthers();
     return new Promise<void>((resume) => {
       this.#resume = resume;
     }).then(() => this.#askOthers());
@@ -114,7 +115,7 @@ export class ShareFetching implements TurnTask {
   #askOthers(): Promise<void> | undefined {
     for (const each of this.partitions.slice(1)) {
       if (this.wanted() === undefined) break;
-      each.led?.request(each);
+      each.led?.requests.add(each);
     }
     if (this.#isOver || this.#hasNews || this.#bounds.waitMs <= 0 || this.partitions.length === 0) {
       this.end();
@@ -155,7 +156,7 @@ export class ShareFetching implements TurnTask {
     if (this.#isOver) return;
     this.#isOver = true;
     this.#timer?.cancel();
-    for (const each of this.partitions) each.led?.cancel(each);
+    for (const each of this.partitions) each.led?.requests.cancel(each);
     this.endHeadStart();
     this.#done?.();
   }

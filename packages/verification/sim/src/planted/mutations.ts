@@ -425,7 +425,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'share-acknowledged-before-stored': [
     {
       file: 'cluster/queues/src/delivery/led-share-partition.ts',
-      find: 'this.#awaitStored(result.change, count)',
+      find: 'this.#writer.awaitStored(result.change, count)',
       replace: 'Promise.resolve(undefined)',
     },
   ],
