@@ -38,12 +38,12 @@ import { ShareSessions } from './delivery/share-sessions.ts';
 import type { ShareStart } from './delivery/state-writer.ts';
 import { JobDeduplication } from './ids/job-deduplication.ts';
 import { JobSearch } from './ids/job-search.ts';
-import { type Counted, countedQueues, withCounts } from './inspection/coordinated-queues.ts';
-import { CountMemories } from './inspection/count-memory.ts';
+import { countedQueues, type PartitionToCount, withCounts } from './inspection/coordinated-queues.ts';
+import { CountCaches } from './inspection/count-cache.ts';
 import { fullQueueProblems } from './inspection/full-queue-problems.ts';
 import { checkNotMirrored, storedQueue } from './inspection/job-checks.ts';
 import { JobList, type JobPage, type JobQuery } from './inspection/job-list.ts';
-import { queueCounts, type ViewedPartition } from './inspection/queue-counts.ts';
+import { type InspectedPartition, queueCounts } from './inspection/queue-counts.ts';
 import { queueGauges } from './inspection/queue-gauges.ts';
 import { shareSamples } from './inspection/share-metrics.ts';
 import { RateLimits } from './rate/rate-limits.ts';
@@ -53,7 +53,10 @@ import { NO_STATE } from './state/declared-queues.ts';
 import type { JobOutcome } from './state/job-actions.ts';
 import { type JobAction, SharePartition } from './state/share-partition.ts';
 
-/** Errors of workers that are kept until their dead letters are written. Above it the oldest letters get none. */
+/**
+ * Maximum number of workers' errors that are kept until their dead letters are written. Above it, the oldest letters
+ * get a general reason.
+ */
 const LETTER_ERRORS_MAX = 20_000;
 
 /** The queues and other share groups of one broker. It creates all parts of this package, and the broker calls them through it. */
@@ -70,7 +73,7 @@ export class Queues {
   readonly #settings: ShareSettings;
   readonly #counters = new ShareCounters();
   readonly #led = new Map<string, LedSharePartition>();
-  readonly #memories = new CountMemories();
+  readonly #countCaches = new CountCaches();
 
   constructor(broker: BrokerView, coordinator: ShareStateCoordinator, settings: ShareSettings) {
     this.#broker = broker;
@@ -97,6 +100,7 @@ export class Queues {
     return !isLevelTooLow(this.#broker.image(), allowsShareGroups);
   }
 
+  /** The numbers of accepted records by topic and group, for the charts. */
   get done(): CountsByName {
     return this.#counters.done;
   }
@@ -158,19 +162,19 @@ export class Queues {
   /**
    * Counts the records of a group in a partition that this broker leads.
    *
-   * @param stored counts while no member reads the partition
+   * @param stored the stored state, which is used while no member reads the partition
    * @throws RequestError
    */
   async count(key: SharePartitionKey, stored: StoredRecords, { readMs, sampleMs }: CountTimes): Promise<QueueCounts> {
-    const partition = this.#settled(key);
+    const partition = this.#readyLeader(key);
     const view = this.#view(key, partition, stored);
     const led = this.#led.get(coordinatorKey(key));
     // Under another leader the log may have been truncated.
     const name = `${partition.leader.leaderEpoch} ${view.isCommittedOnly} ${coordinatorKey(key)}`;
-    const memory = sampleMs === undefined ? undefined : this.#memories.of(name, this.#broker.clock.nowMs());
+    const cache = sampleMs === undefined ? undefined : this.#countCaches.of(name, this.#broker.clock.nowMs());
     const counted = {
       ...view,
-      memory,
+      cache,
       members: led?.members.size ?? 0,
       isRateLimited: led?.requests.isRateLimited ?? false,
     };
@@ -180,7 +184,7 @@ export class Queues {
   /** Returns the share partitions that this broker coordinates, with the counts of their leaders. */
   describe(
     purpose: 'request' | 'sample',
-    isWanted: (queue: Counted) => boolean = () => true,
+    isWanted: (queue: PartitionToCount) => boolean = () => true,
   ): Promise<QueuePartition[]> {
     return withCounts(this.#broker, countedQueues(this.#coordinator, this.#broker).filter(isWanted), purpose);
   }
@@ -192,15 +196,19 @@ export class Queues {
 
   /** Returns a page of the unfinished jobs of a group in a partition that this broker leads. @throws RequestError */
   async listJobs(key: SharePartitionKey, query: JobQuery): Promise<JobPage> {
-    const stored = this.#isOpen(key) ? NO_STATE : await storedQueue(this.#broker, key, this.#settled(key));
+    const stored = this.#isOpen(key) ? NO_STATE : await storedQueue(this.#broker, key, this.#readyLeader(key));
     if (stored === undefined) return { jobs: [], nextOffset: undefined };
-    return await new JobList(this.#broker, this.#view(key, this.#settled(key), stored), query).page();
+    return await new JobList(this.#broker, this.#view(key, this.#readyLeader(key), stored), query).page();
   }
 
-  /** Cancels a job or makes it due. Only a declared queue gets a state for this. @throws RequestError */
+  /**
+   * Cancels a job or makes it due. If the partition has no state yet, one is created only for a declared queue.
+   *
+   * @throws RequestError
+   */
   async alterJob(key: SharePartitionKey, access: Access, offset: Offset, action: JobAction): Promise<JobOutcome> {
-    const hasJobs = this.#isOpen(key) || (await storedQueue(this.#broker, key, this.#settled(key))) !== undefined;
-    checkNotMirrored(this.#broker, key.groupId, this.#settled(key));
+    const hasJobs = this.#isOpen(key) || (await storedQueue(this.#broker, key, this.#readyLeader(key))) !== undefined;
+    checkNotMirrored(this.#broker, key.groupId, this.#readyLeader(key));
     if (!hasJobs) return { outcome: 'unknown', mayHaveStarted: false };
     const led = this.#open(key, access, 'earliest');
     if ('code' in led) throw new RequestError(led.code, led.message);
@@ -212,14 +220,14 @@ export class Queues {
   }
 
   /** Returns the partition if this broker leads it and knows its high watermark. @throws RequestError */
-  #settled(key: SharePartitionKey): LedPartition {
+  #readyLeader(key: SharePartitionKey): LedPartition {
     const partition = this.#broker.ledPartition(key);
     if (partition.leader.reachedEpochStart) return partition;
     throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'this broker has led the partition only for a moment; try again');
   }
 
   /** Returns the open state, or else a copy of the stored one. */
-  #view(key: SharePartitionKey, partition: LedPartition, stored: StoredRecords): ViewedPartition {
+  #view(key: SharePartitionKey, partition: LedPartition, stored: StoredRecords): InspectedPartition {
     const config = this.configOf(key.groupId);
     const logStart = partition.history.startOffset ?? 0;
     // No leader has delivered from a state without a start offset.
@@ -253,7 +261,11 @@ export class Queues {
     }
   }
 
-  /** Must be called about ten times a second. @param stalledMs see {@link LedSharePartition.tick} */
+  /**
+   * Does the periodic work of delivery, rate limits and retention. Must be called about ten times a second.
+   *
+   * @param stalledMs see {@link LedSharePartition.tick}
+   */
   sweep(stalledMs: number): void {
     for (const led of [...this.#led.values()]) {
       led.tick(stalledMs);

@@ -15,8 +15,8 @@ import { BATCH_BYTES_MAX, type DeadLetter } from './dead-letter.ts';
 const DELETED = 'the record was deleted or compacted before it was copied';
 
 /**
- * Returns the first of the letters with the content of their records: those that one read of the log covers, at least
- * one. The letters are in the order of their offsets.
+ * Adds the key, value and headers of their records to letters, which must be sorted by offset. Returns only the letters
+ * that one read of the log covers, and at least one.
  *
  * @throws RequestError when the records may be readable later
  */
@@ -56,7 +56,7 @@ export async function withContent(
   return filled;
 }
 
-/** Returns a text when the records can never be read. @throws RequestError */
+/** Reads the records. If they can never be read, it returns the reason instead. @throws RequestError */
 async function readFrom(
   broker: BrokerView,
   partition: Partition,

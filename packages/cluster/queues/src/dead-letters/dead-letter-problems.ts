@@ -2,7 +2,7 @@ import type { NodeId } from '@moldau/base';
 import { ClusterProblem } from '@moldau/proto';
 import type { Partition } from '../broker-view.ts';
 
-/** A failover of the dead-letter topic takes less time, and is no problem. */
+/** Time for which letters must have waited to be reported. A failover of the dead-letter topic takes less. */
 const WAIT_MS_MIN = 10_000;
 /** Maximum number of problems of one broker. The metric counts the letters of all partitions. */
 const PROBLEMS_MAX = 100;

@@ -31,13 +31,13 @@ import { withContent } from './dead-letter-content.ts';
 // another producer: it repeats a batch that was written but not yet stored in the state.
 
 const WRITE_TIMEOUT_MS = 10_000;
-/** A leader that is cut off never answers. */
+/** Longest wait for the response to a write. A leader that is cut off never answers. */
 const RESPONSE_MS_MAX = WRITE_TIMEOUT_MS + 5000;
 const RETRY_MS = { msMin: 100, msMax: 5000 };
 /** Time between two log lines about letters that wait. */
 const REPORT_EVERY_MS = 60_000;
-/** Records of one acknowledgement whose letters get its error. Workers acknowledge one at a time. */
-const EXPLAINED_MAX = 100;
+/** Maximum number of records of one acknowledgement whose letters get its error. Workers acknowledge one at a time. */
+const ERRORS_PER_ACKNOWLEDGEMENT_MAX = 100;
 /** Errors that the content of a letter causes. Other letters, or the same one without its content, may succeed. */
 const CONTENT_ERRORS: ReadonlySet<ErrorCode> = new Set(['MESSAGE_TOO_LARGE', 'INVALID_RECORD']);
 
@@ -82,7 +82,7 @@ export class DeadLetterProducer {
   /** Keeps the error with which a member has given up the records `[first, end)`, for their letters. */
   keepError({ first, end }: { readonly first: Offset; readonly end: Offset }, error: string): void {
     const text = cutError(error);
-    for (let offset = first; offset < Math.min(end, first + EXPLAINED_MAX); offset++) {
+    for (let offset = first; offset < Math.min(end, first + ERRORS_PER_ACKNOWLEDGEMENT_MAX); offset++) {
       this.#context.letterErrors.set(this.#errorKey(offset), text);
     }
   }
@@ -93,7 +93,7 @@ export class DeadLetterProducer {
 
   /**
    * Makes one attempt to copy some of the records. Returns the offsets of those that need no letter any more. After a
-   * failure it returns none, when it is time for the next attempt.
+   * failure it waits until the next attempt is due, and returns no offsets.
    */
   async copy(records: readonly DeadRecord[], config: ShareGroupConfig): Promise<readonly Offset[]> {
     const { broker, counters } = this.#context;
@@ -134,7 +134,7 @@ export class DeadLetterProducer {
     }
   }
 
-  /** Returns the letters that it has written. @throws RequestError */
+  /** Writes one batch, and returns its letters. @throws RequestError */
   async #attempt(records: readonly DeadRecord[], config: ShareGroupConfig): Promise<readonly DeadLetter[]> {
     const { broker } = this.#context;
     const topic = await this.#topic(config.deadLetterTopic);
@@ -157,7 +157,8 @@ export class DeadLetterProducer {
     for (;;) {
       const batch = await letterBatch(broker, letters, of);
       try {
-        // It may also be too large for a message between brokers, whose failure would not say why.
+        // The size is checked here, because the batch may exceed the limit of a gRPC message, and that error would not say
+        // why.
         if (batch.records.length > of.bytesMax) {
           const sizes = `${batch.records.length} bytes, but max.message.bytes is ${of.bytesMax}`;
           throw new RequestError('MESSAGE_TOO_LARGE', `the letter has ${sizes}`);
@@ -202,7 +203,7 @@ export class DeadLetterProducer {
   async #senderFor({ topicId, partitions }: TopicImage): Promise<Sender> {
     const partition = this.#source.partition % partitions.length;
     const sender = this.#sender;
-    // When the topic gets more partitions, a batch in doubt must still go where it went.
+    // An unconfirmed batch must go to the same partition again, even if the topic has more partitions by now.
     if (sender?.topicId === topicId && (sender.partition === partition || sender.unconfirmed !== undefined))
       return sender;
     const producer = { producerId: await this.#context.broker.newProducerId(), producerEpoch: 0, baseSequence: 0 };

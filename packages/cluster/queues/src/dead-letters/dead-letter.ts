@@ -13,11 +13,11 @@ import {
 
 /** Size up to which letters share a batch. */
 export const BATCH_BYTES_MAX: number = 1024 * 1024;
-/** The default of zlib. Every consumer reads gzip. */
+/** Compression level of a letter that is too large: zlib's default. The codec is gzip, which every consumer reads. */
 const GZIP_LEVEL = 6;
-/** A rejection may quote the record, and the letter that names it must be small. */
+/** Maximum length of the reason for missing content. The reason may quote the record, and the letter must stay small. */
 const REASON_LENGTH_MAX = 300;
-/** What stays of an error when its letter is too large. */
+/** Length to which a worker's error is cut when its letter is too large. */
 const SHORT_ERROR_LENGTH = 100;
 
 /** The copy of a record that a share group has given up. */

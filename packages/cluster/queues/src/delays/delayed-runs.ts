@@ -12,7 +12,7 @@ import {
   withHeld,
 } from '../runs/waiting-records.ts';
 
-// A `delayed` run folds records that wait for the time in their header together with the records between them that are
+// A `delayed` run holds records that wait for the time in their header together with the records between them that are
 // done. Its rule: every record that waits has a later time than every record that is done. So the earliest time that
 // waits tells the two apart, and the stored state needs only this time: the others are in the log.
 //
@@ -23,21 +23,24 @@ import {
 // therefore joins runs against the rule, and stores such a run with the list of its waiting records.
 
 /**
- * Offsets that a run may span for each record that waits in it. The next leader reads all of them again, so a few delayed
- * records keep their own runs in a busy partition.
+ * Maximum number of offsets that a run spans for each record that waits in it. The next leader reads the whole span
+ * again, so the few delayed records of a busy partition are not joined.
  */
 const SPAN_PER_RECORD = 100;
-/** That span doubles with each such number of runs in the partition, so that sparse records cannot use up the runs. */
+/**
+ * Number of runs in a partition after which that span doubles, each time. Otherwise sparse records could use up the
+ * runs.
+ */
 const RUNS_PER_DOUBLING = 1000;
 
-/** The due time of the records up to `end`, from their batch. */
+/** Consecutive records of a batch with the same due time. They begin where the previous entry ends. */
 export interface ReadRecords {
   readonly end: Offset;
   /** Unix time in ms at which they are due; 0: at once; `absent`: they do not exist or must not be delivered. */
   readonly due: number | 'absent';
 }
 
-/** Returns the state of records that were read, without folding them. */
+/** Returns the state of records that were just read and get a run of their own. */
 export function readState(due: ReadRecords['due'], change = 0): RecordState {
   if (due === 'absent') return { ...UNREAD, kind: 'archived', change };
   return { ...UNREAD, kind: 'available', dueMs: due, passedMs: due, change };
@@ -89,13 +92,13 @@ export function folded(
       listed === undefined
         ? Math.max(0, run.state.waitingCount - found)
         : countBelow(listed, end) - countBelow(listed, begin);
-    // What is left to read joins nothing, or it could take back what was read.
+    // The unread rest must not join its neighbours, or what was just read about them would be lost.
     return [{ first: begin, end, state: { ...run.state, waitingCount, passedMs: Number.POSITIVE_INFINITY, change } }];
   };
   return [...left(run.first, first), ...runs, ...left(from, run.end)];
 }
 
-/** Splits the records from `first` on, so that each of the offsets is alone. */
+/** Splits the records from `first` on, so that each of the offsets gets an entry of its own. */
 function* splitAt(offsets: readonly Offset[], first: Offset, records: readonly ReadRecords[]): Iterable<ReadRecords> {
   let [from, at] = [first, countBelow(offsets, first)];
   for (const { end, due } of records) {
@@ -114,8 +117,8 @@ export function firstDue({ offsets, readyTimes }: WaitingRecords, wallMs: number
 }
 
 /**
- * Holds or frees records of a run: some of `offsets` from the index `at` on, and at least one. Returns their number, and
- * the runs that change.
+ * Marks records of a run as held behind their keys, or as free. It handles at least one of `offsets`, from the index
+ * `at` on. Returns how many it has handled, and the runs that change.
  */
 export function withHeldRecords(
   run: Run<RecordState>,
@@ -132,7 +135,7 @@ export function withHeldRecords(
     };
   }
   if (state.kind !== 'available' || state.isHeld === isHeld) return { runs: [], count: 1 };
-  // A delayed run knows nothing of a record but its header.
+  // A delayed run keeps only the times of the headers, so a record with attempts or another due time cannot join one.
   const isAsRead = state.deliveryCount === 0 && state.dueMs === state.passedMs;
   if (!isHeld || !isAsRead) return { runs: [{ first, end: first + 1, state: { ...state, isHeld } }], count: 1 };
   const held = offsets.slice(at, countBelow(offsets, Math.min(run.end, first + WAITING_MAX)));
@@ -223,7 +226,7 @@ export function fromOffset(
  * Returns the state of two neighbours as one run, of which at least one is delayed.
  *
  * @param size `length` of the joined run, and the number of `runs` in the partition
- * @param mayList whether the joined run may break the rule
+ * @param mayList whether the joined run may need a stored list of its waiting offsets
  */
 export function joinedDelayed(
   left: RecordState,

@@ -12,7 +12,7 @@ import {
 import type { ReadRecords } from './delayed-runs.ts';
 import { deliveryTimes, type ReadOptions } from './delivery-times.ts';
 
-/** Uncompressed records up to this size are read at once, which takes a few milliseconds. */
+/** Maximum size of an uncompressed batch that is read synchronously, which takes a few milliseconds. */
 const AT_ONCE_BYTES_MAX = 256 * 1024;
 
 /** Returns which records of a batch exist, and when they are due. A large or compressed batch needs a promise. */
@@ -28,18 +28,18 @@ export function readBatch(
   if (compressionCodec(header) !== 0 || header.sizeBytes > AT_ONCE_BYTES_MAX) {
     return decompressedRecords(ports, batch, header)
       .then((records) => inSteps(deliveryTimes(records, header, options), ports.timers))
-      .catch((error: unknown) => readingsOfMalformed(error, end));
+      .catch((error: unknown) => malformedAsDue(error, end));
   }
   try {
     const steps = deliveryTimes(batch.subarray(BATCH_HEADER_BYTES), header, options);
     for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
   } catch (error) {
-    return readingsOfMalformed(error, end);
+    return malformedAsDue(error, end);
   }
 }
 
-/** Malformed records are delivered as they are. The member reports them, as it does for other groups. */
-function readingsOfMalformed(error: unknown, end: number): readonly ReadRecords[] {
+/** Treats the records of a malformed batch as due. They are delivered as they are, and the member reports them. */
+function malformedAsDue(error: unknown, end: number): readonly ReadRecords[] {
   if (!(error instanceof MalformedBytesError)) throw error;
   return [{ end, due: 0 }];
 }

@@ -13,9 +13,12 @@ import type { ShareContext } from './share-context.ts';
 // A broker does not see what a member holds elsewhere. A member of the gRPC API can therefore ask to be told of offers,
 // and takes one when it holds nothing at any broker.
 
-/** A drain lasts as long as a lock, and doubles up to so many times for a member whose jobs take longer. */
+/** Maximum number of times that a member's time to drain doubles. It begins as the duration of a lock. */
 const DRAIN_DOUBLINGS_MAX = 5;
-/** After a drain that failed, the member works for so many times as long. One job that hangs must not stop it. */
+/**
+ * Time for which a member gets records again after a failed drain, as a multiple of that drain. One job that hangs must
+ * not stop the member.
+ */
 const REST_PER_DRAIN = 2;
 
 /** A member's side of the offers of one partition. */
@@ -29,7 +32,7 @@ export interface OfferReceiver {
 /** A request for records. */
 export interface Candidate {
   readonly memberId: string;
-  /** Only for a member that wants to be told of offers. */
+  /** The receiver of offers; undefined unless the member wants to be told of them. */
   readonly offers?: OfferReceiver | undefined;
 }
 
@@ -45,7 +48,7 @@ export class LastAttempts {
   readonly #context: ShareContext;
   readonly #groupId: string;
   readonly #partition: TurnTask;
-  /** The part of each member's locks that is in this partition. */
+  /** Number of records that each member has acquired in this partition. */
   readonly #locks = new Map<string, number>();
   #offer: Offer | undefined;
 
@@ -92,19 +95,19 @@ export class LastAttempts {
     best.to.offers?.offered();
   }
 
-  /** The member has acquired a last attempt. Must be called before another request is served. */
+  /** Notes that the member has acquired a last attempt. Must be called before another request is served. */
   acquiredBy(memberId: string): void {
     const holding = this.#holding(memberId);
     holding.isAlone = true;
     holding.failedDrains = 0;
   }
 
-  /** The last attempt was sent. The withdrawal follows it, so that its member starts nothing in between. */
+  /** Withdraws the offer after the last attempt was sent. In the other order, the member could start a job in between. */
   delivered(): void {
     this.#withdraw();
   }
 
-  /** The member has acquired so many records, or lost them if the number is negative. */
+  /** Notes that the member has acquired this many records, or lost them if the number is negative. */
   locksChanged(memberId: string, count: number): void {
     const own = (this.#locks.get(memberId) ?? 0) + count;
     if (own === 0) this.#locks.delete(memberId);
@@ -116,7 +119,7 @@ export class LastAttempts {
     holding.wake(this.#context.broker.turn);
   }
 
-  /** The partition delivers no more, and its locks are void. */
+  /** Withdraws the offer and forgets the locks, because the partition delivers no more. */
   end(): void {
     this.#withdraw();
     for (const [memberId, count] of this.#locks) this.locksChanged(memberId, -count);
@@ -127,7 +130,7 @@ export class LastAttempts {
     for (const to of waiting) {
       const holding = this.#holding(to.memberId);
       if (holding.isAlone || holding.isDraining || nowMs < holding.restEndMs) continue;
-      // It gets the record without an offer.
+      // An idle member of the Kafka protocol gets the record without an offer.
       if (to.offers === undefined && holding.locks === 0) return undefined;
       if (best === undefined || holding.locks < best.holding.locks) best = { to, holding };
     }

@@ -38,11 +38,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   /** The total of deleted records at the last warning. */
   #deleted = 0;
   #state: SharePartition | undefined;
-  /** The configs of the group are read again when those in the metadata have changed. */
+  /** The group's parsed configs, and the configs of the metadata from which they were parsed. */
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
   /** Number of calls of {@link alter} that have not ended. */
   #alterations = 0;
-  readonly #alterTurns = new WorkQueues<this>();
+  readonly #alterationQueue = new WorkQueues<this>();
   #hasEnded = false;
 
   constructor(
@@ -97,7 +97,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return this.#hasEnded;
   }
 
-  /** Undefined while the state is being loaded. */
+  /** The delivery state; undefined while it is being loaded. */
   get state(): SharePartition | undefined {
     return this.#state;
   }
@@ -188,9 +188,10 @@ export class LedSharePartition implements PartitionReader, TurnTask {
           'OFFSET_NOT_AVAILABLE',
           'the job is not replicated yet, or waits behind an open transaction; try again',
         );
-      // One at a time, because each change may make the state forget what was read for another.
-      const outcome = await this.#alterTurns.run(this, () => this.#readAndAlter(offset, action));
-      // Also without a change: the outcome may rest on one that is not stored, and this leader may be deposed.
+      // Jobs are changed one at a time, because a change may make the state forget what was read for another job.
+      const outcome = await this.#alterationQueue.run(this, () => this.#readAndAlter(offset, action));
+      // This write is needed even if nothing has changed: the outcome may depend on an unsaved change, and this leader may
+      // be deposed.
       const error = await this.#writer.confirm(this.#currentState());
       if (error !== undefined) throw new RequestError(error, 'the change of the job may not be stored; try again');
       return outcome;
@@ -204,7 +205,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     const state = this.#currentState();
     for (let range = state.toRead(offset); range !== undefined; range = this.#currentState().toRead(offset)) {
       if (!state.mayAlter && state.isNew(offset)) break;
-      await this.#reader.readAside(state, range);
+      await this.#reader.readIntoState(state, range);
     }
     const deliveredUntilMs = offset < this.#leader.epochStart ? this.#lease.predecessorEndWallMs : -1;
     return alterJob(state, { offset, action, deliveredUntilMs });
@@ -229,7 +230,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#context.broker.turn.send(this);
   }
 
-  /** Must be called about ten times a second. @param stalledMs time since the last call in which this broker served nobody */
+  /**
+   * Ends the locks and waits that have expired. Must be called about ten times a second.
+   *
+   * @param stalledMs time since the last call in which this broker served nobody
+   */
   tick(stalledMs: number): void {
     const now = shareNow(this.#context);
     this.#writer.tick(this.#state, now.ms);

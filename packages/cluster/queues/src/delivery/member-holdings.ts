@@ -11,8 +11,9 @@ export class Holding {
   isDraining = false;
   /** Number of times in a row that it did not finish its records in time. */
   failedDrains = 0;
-  /** Monotonic times until which it is not asked to drain again, and until which its failed drains count. */
+  /** Monotonic time until which the member is not asked to drain again. */
   restEndMs: number = Number.NEGATIVE_INFINITY;
+  /** Monotonic time at which its failed drains may be forgotten. */
   forgetMs: number = Number.NEGATIVE_INFINITY;
   readonly #waiting = new Set<TurnTask>();
 
@@ -32,13 +33,13 @@ export class Holding {
 export class MemberHoldings {
   readonly #groups = new Map<string, Map<string, Holding>>();
 
-  /** The result may be kept only while it has locks or drains. */
+  /** Returns the holding of a member. The caller may keep it only while the member has locks or drains. */
   of(groupId: string, memberId: string): Holding {
     const members = getOrCreate(this.#groups, groupId, () => new Map<string, Holding>());
     return getOrCreate(members, memberId, () => new Holding());
   }
 
-  /** Forgets the members about which there is nothing to know. Must be called periodically. */
+  /** Forgets the members without locks, drains and recent failed drains. Must be called periodically. */
   prune(nowMs: number): void {
     for (const [groupId, members] of this.#groups) {
       for (const [memberId, { locks, isDraining, forgetMs }] of members)

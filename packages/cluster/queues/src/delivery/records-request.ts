@@ -12,14 +12,15 @@ export interface RecordsWanted {
 
 export interface DeliveredRecords {
   readonly acquired: readonly AcquiredRecords[];
-  /** The batches with these records, in whole. */
+  /** The whole batches that contain these records. */
   readonly parts: readonly Uint8Array[];
   readonly bytes: number;
   readonly release: () => void;
 }
 
+/** A member's request for records of one share partition, from either protocol. */
 export interface RecordsRequest extends Candidate {
-  /** Called before records are acquired. Undefined: the request has ended. */
+  /** Returns the current limits of the request; undefined if it has ended. Called before records are acquired. */
   wants(): RecordsWanted | undefined;
   deliver(records: DeliveredRecords): void;
   /** Called when the preparation of a delivery has brought nothing for this request, or takes too long. */

@@ -31,7 +31,10 @@ export function shareRules({ broker }: ShareContext, config: ShareGroupConfig): 
   return { ...config, hasDeadLetters, foldsDelays: allowsFoldedDelays(features), listsWaiting: allowsJobs(features) };
 }
 
-/** Returns the option `group` of `readBatch`. Below level 17 every group gets every record, as on older brokers. */
+/**
+ * Returns the group by which reads filter jobs that are addressed to one group. Undefined below level 17, where every
+ * group gets every record, as on older brokers.
+ */
 export function addressedGroup({ broker }: ShareContext, groupId: string): string | undefined {
   return allowsJobs(broker.image().features) ? groupId : undefined;
 }

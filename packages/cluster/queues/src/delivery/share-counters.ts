@@ -6,12 +6,12 @@ export class ShareCounters {
   deliveries = 0;
   /** Records whose acknowledgement was stored. */
   acknowledgements = 0;
-  /** Accepted records by group, for the series. */
+  /** Accepted records by group, for the charts. */
   readonly done: CountsByName = new CountsByName();
   /** Dead letters that were written, and those of them that lack the content that the group wants. */
   deadLetters = 0;
   deadLettersWithoutContent = 0;
-  /** Records that waited for their dead letter when the topic was removed from the configs of the group. */
+  /** Records that got no dead letter, because the group's dead-letter topic was unset while they waited. */
   deadLettersFailed = 0;
   /** Delays in headers that cannot be read, and those that are longer than the retention of their topic. */
   unreadableDelays = 0;

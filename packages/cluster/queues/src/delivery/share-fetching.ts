@@ -9,7 +9,7 @@ import type { SharedPartition } from './share-sessions.ts';
 // records arrive, even if they have fewer bytes than the client would wait for: their locks are running already. While it
 // waits, it only stands in the queues of its partitions.
 //
-// The first partition, another one in each request, has a head start for one read. Otherwise records on the disk would
+// The first partition, which rotates, has a head start: the others wait for its read. Otherwise records on the disk would
 // never be delivered while another partition has records in memory, or an error.
 
 /** Maximum wait for records, in ms. After it the response is empty, and the client asks again. */
@@ -73,7 +73,7 @@ export class ShareFetching implements TurnTask {
   #isOver = false;
   #timer: Timer | undefined;
   #done: (() => void) | undefined;
-  /** Set during the head start. */
+  /** Ends the head start of the first partition; undefined outside of it. */
   #resume: (() => void) | undefined;
 
   constructor(
@@ -96,7 +96,10 @@ export class ShareFetching implements TurnTask {
     return this.#bytes;
   }
 
-  /** Returns undefined if there are records or errors at once, else a promise that resolves when it is over. */
+  /**
+   * Asks the partitions for records. Returns undefined if the response is ready at once, and otherwise a promise that
+   * resolves when it is.
+   */
   run(): Promise<void> | undefined {
     const [first] = this.partitions;
     if (first?.led === undefined || this.wanted() === undefined) return this.#askOthers();

@@ -47,7 +47,11 @@ export class ShareReader {
     return this.#context.broker.reads.readableEnd(partition, isCommittedOnly());
   }
 
-  /** @param until batches that begin at this offset or later are left out */
+  /**
+   * Reads batches, and tells the state about their records.
+   *
+   * @param until batches that begin at this offset or later are left out
+   */
   read(
     state: SharePartition,
     from: Offset,
@@ -67,8 +71,12 @@ export class ShareReader {
       : this.#examine(state, { from, until }, read);
   }
 
-  /** Reads for the state alone, without a delivery. It learns of no later records, which would cost runs. @throws RequestError */
-  async readAside(
+  /**
+   * Reads a range into the state without delivering it. Later batches are left out, because they would cost runs.
+   *
+   * @throws RequestError
+   */
+  async readIntoState(
     state: SharePartition,
     { first: from, end }: { readonly first: Offset; readonly end: Offset },
   ): Promise<void> {

@@ -20,9 +20,9 @@ export interface ShareSession {
   readonly memberId: string;
   /** Epoch of the next request. */
   epoch: number;
-  /** In reading order. */
+  /** The partitions of the session, in the order in which the next request reads them. */
   readonly partitions: Map<string, SharedPartition>;
-  /** Ends the registration with the connection. */
+  /** Stops listening for the end of the connection. */
   forget: () => void;
 }
 

@@ -7,7 +7,7 @@ import type { ShareContext } from './share-context.ts';
 
 /** Time between two log lines of one event. The next line counts the records in between. */
 const REPORT_EVERY_MS = 60_000;
-/** Characters of a header's value in a log line. */
+/** Maximum length of a header's value in a log line. */
 const VALUE_LENGTH_MAX = 64;
 
 type Fields = Readonly<Record<string, string | number>>;
@@ -60,7 +60,11 @@ export class ShareWarnings {
     this.#note('records were deleted before their share group had finished them', records, fields);
   }
 
-  /** @param records those that the group does not get meanwhile */
+  /**
+   * Reports that the partition is at its limit of runs.
+   *
+   * @param records the number of records that the group does not get meanwhile
+   */
   full(records: number, runs: number): void {
     const event = 'a share group gets no new records, because too many wait for a retry, a dead letter or their time';
     if (this.#isQuiet(event)) return;

@@ -17,7 +17,10 @@ import type { ShareContext, ShareOwner } from './share-context.ts';
 
 /** Time that a member waits for the response to an acknowledgement. The change is stored later if it can be. */
 const RESPONSE_MS_MAX = 15_000;
-/** A truncation is noticed if the group reads again within so many changes of the leader. */
+/**
+ * Maximum number of leader epochs that are sent with an opening. A truncation is noticed if the group reads again
+ * within this many changes of the leader.
+ */
 const EPOCHS_SENT_MAX = 1000;
 const RETRY_MS = { msMin: 50, msMax: 2000 };
 /** Time that a request waits for the state to be opened. The opening goes on after it. */
@@ -26,6 +29,7 @@ const OPENING_MS_MAX = 2000;
 /** Where a group starts if it has never read the partition. Undefined: as its config says. */
 export type ShareStart = 'earliest' | 'latest' | undefined;
 
+/** A response that waits until a change of the state is stored. */
 interface WaitingResponse {
   readonly change: number;
   readonly count: number;
@@ -63,7 +67,7 @@ export class StateWriter {
   readonly #start: ShareStart;
   /** End of the log at the first request. Records that arrive while the state is opened are new to the group. */
   readonly #firstEnd: Offset;
-  /** The requests that wait for the state to be opened share this. */
+  /** The result for which requests wait while the state is being opened, and their deadline. */
   #opening: (Deferred<Denial | undefined> & { readonly deadlineMs: number }) | undefined;
   readonly #responses: WaitingResponse[] = [];
   #stateEpoch = 0;
@@ -165,7 +169,10 @@ export class StateWriter {
     for (const { done } of this.#responses.splice(0)) done(reason.code);
   }
 
-  /** After an unclean election the coordinator learns from them which offsets have other records now. */
+  /**
+   * Returns where the epochs of the log begin. After an unclean election they tell the coordinator which offsets have
+   * other records now.
+   */
   #epochStarts(): ShareEpochStart[] {
     const { leaderEpoch: epoch, epochStart: startOffset } = this.#leader;
     const earlier = this.#owner.partition.log.epochs.entries.filter((each) => each.epoch < epoch);
@@ -198,7 +205,7 @@ export class StateWriter {
         const sentMs = this.#context.broker.clock.nowMs();
         await this.#context.broker.states.write(this.#owner.key, this.#nextVersion(), changes);
         state.stored(changes);
-        // The next records of their keys are free now.
+        // The stored outcomes have freed the next records of their keys.
         if (this.#owner.config.isOrderedByKey) this.#context.broker.turn.send(this.#owner);
         backoff.reset();
         this.#answer(state);
@@ -211,6 +218,7 @@ export class StateWriter {
     this.#isWriting = false;
   }
 
+  /** Returns the numbers with which the coordinator rejects a write that is late or comes from a deposed leader. */
   #nextVersion(): { readonly stateEpoch: number; readonly leaderEpoch: number; readonly sequence: number } {
     return { stateEpoch: this.#stateEpoch, leaderEpoch: this.#leader.leaderEpoch, sequence: ++this.#sequence };
   }
@@ -225,7 +233,7 @@ export class StateWriter {
     }
   }
 
-  /** Decides whether a request to the coordinator is repeated. */
+  /** Handles an error of the coordinator. Fencing ends the share partition; after other errors the caller tries again. */
   #failed(error: unknown): void {
     if (!(error instanceof RequestError)) throw error;
     const { code, message } = error;

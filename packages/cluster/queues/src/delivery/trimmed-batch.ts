@@ -12,7 +12,7 @@ import {
 } from '@moldau/records';
 import type { AcquiredRecords } from '../state/share-partition.ts';
 
-/** A smaller batch is sent faster than it is trimmed. */
+/** Size from which a batch is trimmed. A smaller one is sent faster than it is trimmed. */
 const TRIMMED_BYTES_MIN = 4096;
 
 /**

@@ -9,9 +9,12 @@ import type { RecordsRequest } from './records-request.ts';
 import { type ShareContext, type ShareOwner, shareNow, shareRules } from './share-context.ts';
 import { READ_BYTES_MAX, type ReadBatches, type ShareReader } from './share-reader.ts';
 
-/** A read has room for this many times the records that are wanted, because their sizes differ. */
+/** Size of a read, as a multiple of the expected size of the wanted records. Their sizes differ. */
 const READ_AHEAD = 2;
-/** Longest preparation that a member waits for before it asks other partitions: a disk or a coordinator may hang. */
+/**
+ * Longest time that a member waits for this partition's read, lease or permits before it asks other partitions. A disk
+ * or a coordinator may hang.
+ */
 const HEAD_START_MS_MAX = 500;
 
 type Owner = ShareOwner & { readonly state: SharePartition | undefined };
@@ -32,15 +35,16 @@ export class WaitingRequests {
    * delay a request forever.
    */
   readonly #queue = new Map<RecordsRequest, number>();
-  /** Only under a rate limit. */
+  /** The permits of this partition; undefined until a rate limit needs some. */
   #permits: Permits | undefined;
   #isReading = false;
-  /** Whether the last read found only records that wait, and whether it was one of restored records. */
+  /** Whether the last read found no record to deliver. The next read of new records is then a large one. */
   #isSkipping = false;
+  /** Whether the last read was for a delayed run that was restored from the stored state. */
   #hasReadRestored = false;
-  /** Whether the memory for delayed records stopped its reading when it last looked. */
+  /** The value of {@link isOutOfMemory} at the last check. */
   #wasOutOfMemory = false;
-  /** Whether a pause or a failover of a mirror kept a request waiting when it last looked. */
+  /** Whether the queue was closed at the last attempt to serve a request. */
   #wasClosed = false;
 
   constructor(context: ShareContext, owner: Owner, lease: Lease, reader: ShareReader) {
@@ -61,7 +65,7 @@ export class WaitingRequests {
 
   /** Whether the broker's memory for delayed records keeps this share partition from reading newer ones. */
   get isOutOfMemory(): boolean {
-    return this.#context.delayMemory.stops(this);
+    return this.#context.delayMemory.stopsReading(this);
   }
 
   /** The first record that could be delivered now for its last attempt. */
@@ -108,7 +112,10 @@ export class WaitingRequests {
     this.serve();
   }
 
-  /** Whether the request waits for the preparation of a delivery. It will be called when that has ended or takes too long. */
+  /**
+   * Whether the request waits for a read, the lease or permits. If so, it is called back when that has ended or takes
+   * too long.
+   */
   prepares(request: RecordsRequest): boolean {
     return this.#isPreparing && this.#queue.has(request);
   }
@@ -182,7 +189,7 @@ export class WaitingRequests {
       }
       if (this.#wasClosed) continue;
       if (!this.#owner.partition.servesAsLeader()) {
-        // This broker may no longer lead. It is asked again when this is known.
+        // This broker may no longer lead. The partition notifies its consumers when that is known.
         this.#owner.partition.holdConsumers();
         return;
       }
@@ -195,7 +202,7 @@ export class WaitingRequests {
         (isLast ? lastAttempt : this.#ifReadable(this.#next(state, now))) ?? end,
         this.#ifReadable(state.nextRestored(now)) ?? end,
       ];
-      // The two take turns, so that deliveries go on while the delayed records are read again.
+      // Reads of restored runs alternate with other reads, so that deliveries go on meanwhile.
       const readsRestored = restored < end && (next >= end || !this.#hasReadRestored);
       const from = readsRestored ? restored : next;
       // A later request may be allowed to take the last attempt.

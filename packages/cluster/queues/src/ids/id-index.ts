@@ -22,16 +22,19 @@ export interface IdMemory {
   readonly bytesMax: number;
 }
 
-/** The digest, the offset, the time, a link and a bucket. */
+/** Memory of one id: its digest, offset and time, a link and a bucket. */
 const ID_BYTES = 36;
-/** A new table holds half as many ids as the index has, within these bounds. A lookup visits every table. */
+/**
+ * Bounds for the capacity of a new table, which is otherwise half the number of ids in the index. A lookup visits every
+ * table.
+ */
 const TABLE_IDS_MIN = 64;
 const TABLE_IDS_MAX = 512 * 1024;
 
 /** The accepted jobs of one partition by their ids. Jobs are added in the order of their offsets. */
 export class IdIndex {
   readonly #memory: IdMemory;
-  /** Newest first. */
+  /** The hash tables, the newest first. */
   readonly #tables: IdTable[] = [];
   /** The table that takes new ids. */
   #open: IdTable | undefined;
@@ -73,7 +76,7 @@ export class IdIndex {
 
   /** Frees the oldest tables as far as all their jobs were accepted before this time. */
   expire(beforeMs: number): void {
-    // A trickle of new ids would keep a large table for good.
+    // An old table takes no more ids. Otherwise a few new ones could keep a large table in memory forever.
     if (this.#open !== undefined && this.#open.firstMs < beforeMs) this.#open = undefined;
     for (let last = this.#tables.at(-1); last !== undefined && last.latestMs < beforeMs; last = this.#tables.at(-1)) {
       this.#tables.pop();

@@ -4,7 +4,10 @@ import type { DuplicateJob, JobIdCheck } from '@moldau/proto';
 import { type AcceptedJob, type IdDigest, IdIndex, type IdMemory } from './id-index.ts';
 import type { JobRecord } from './job-records.ts';
 
-/** Ids stay this long after their window, to answer a batch that is sent again. Producers give up after two minutes. */
+/**
+ * Time for which ids are kept after their window, to answer a batch that is sent again. Producers give up after two
+ * minutes.
+ */
 const RETRY_MS = 180_000;
 
 /** A record of a batch whose id is checked. */
@@ -31,7 +34,10 @@ export class IdWindow {
     return wallMs - this.windowMs - RETRY_MS;
   }
 
-  /** The digests of id and group have secrets of their own, so two pairs have the same XOR only by chance. */
+  /**
+   * Hashes the id and the group of a job. The two hashes have different secrets, so two jobs get the same XOR of them
+   * only by chance.
+   */
   digest({ id, group, offsetDelta }: JobRecord): SentJob {
     this.#ids.update(id);
     if (group === undefined) this.#groups.words.fill(0);

@@ -7,7 +7,7 @@ import { IdWindow, type SentJob } from './id-window.ts';
 import { sentJobs } from './sent-jobs.ts';
 import { type OffsetRange, offsetSince, readJobs } from './stored-jobs.ts';
 
-// A batch with ids loses its duplicates before it is appended (docs/design/job-ids.md):
+// The duplicates are removed from a batch with ids before it is appended (docs/design/job-ids.md):
 //
 //   read its ids ──> load the index, once for each leadership ──> decide ──> remove duplicates ──> append, enter the ids
 //
@@ -30,7 +30,7 @@ interface Appended {
 
 type Outcome<A> = A | ProduceRejection;
 
-/** Checked batches that have the header of an id. */
+/** Valid batches of a producer in which at least one record has an id. */
 interface JobBatch<A = Appended> {
   readonly partition: Partition;
   readonly records: RecordBatches;
@@ -66,7 +66,10 @@ export class JobDeduplication {
     this.#memory = { bytes: 0, bytesMax };
   }
 
-  /** Appends the usual batch. Returns undefined, and has done nothing, if the batch needs {@link appendLater}. */
+  /**
+   * Appends a small, uncompressed batch without duplicates. Returns undefined, and has done nothing, if the batch needs
+   * {@link appendLater}.
+   */
   appendAtOnce<A extends Appended>(batch: JobBatch<A>): Outcome<A> | Promise<Outcome<A>> | undefined {
     const broker = this.#broker;
     const { partition, records } = batch;
@@ -161,7 +164,7 @@ export class JobDeduplication {
     return { ...outcome, jobIds: fresh.length < jobs.length ? window.answer(jobs, outcome.baseOffset) : NO_DUPLICATES };
   }
 
-  /** The rejection names the jobs, so that the producer can send the other records again. */
+  /** Returns the rejection for a full index. It names the jobs, so that the producer can send the other records again. */
   #refuse(jobs: readonly SentJob[]): ProduceRejection {
     this.#refused += jobs.length;
     const message = `the ids of jobs fill this broker's queue.ids.max.bytes of ${this.#memory.bytesMax}: raise it, shorten queue.id.window.ms of the topic, or send the job later`;
@@ -201,7 +204,7 @@ async function load(
   }
 }
 
-/** A mirror appends past the index, and a longer window needs older ids. */
+/** Whether the index is still complete. A mirror appends without updating it, and a longer window needs older ids. */
 function isCurrent({ leader, config }: Partition, led: LedWindow): boolean {
   return leader === led.leader && config.mirrorState === 'none' && config.jobIdWindowMs === led.window.windowMs;
 }

@@ -5,7 +5,7 @@ import { type BatchHeader, JOB_COPY_HEADERS, JOB_GROUP, JOB_ID, LETTER_ORIGIN, R
 export interface JobRecord {
   readonly offsetDelta: number;
   readonly id: Uint8Array;
-  /** Undefined if all groups get the record. */
+  /** The only group that gets this job; undefined for all groups. */
   readonly group: Uint8Array | undefined;
   /** Whether it is a dead letter or a resent job, whose id is not checked. */
   readonly isCopy: boolean;

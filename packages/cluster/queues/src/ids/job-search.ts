@@ -17,7 +17,7 @@ import { type OffsetRange, offsetSince, READ_BYTES, readJobs } from './stored-jo
 
 /** Memory of a summary in addition to its hashes. */
 const SUMMARY_BYTES = 300;
-/** The summaries of a partition are dropped when nobody has searched it for this long. */
+/** Time without a search after which the summaries of a partition are dropped. */
 const IDLE_MS = 3_600_000;
 /** Maximum number of jobs in a result. An id occurs about once in each window. */
 const FOUND_MAX = 1000;
@@ -27,9 +27,9 @@ interface Summary extends OffsetRange {
 }
 
 interface SearchedLog {
-  /** Under another leader the log may have been truncated. */
+  /** The leadership in which the summaries were made. Under another leader the log may have been truncated. */
   readonly leader: PartitionLeader;
-  /** In order, without overlaps. */
+  /** The summaries, sorted by offset and without overlaps. */
   summaries: Summary[];
   usedMs: number;
 }
@@ -141,7 +141,10 @@ export class JobSearch {
   }
 }
 
-/** Until its high watermark has reached its epoch, a leader could miss jobs that its predecessor has acknowledged. */
+/**
+ * Throws unless this leader's high watermark has reached its epoch. Before that, it could miss jobs that its
+ * predecessor has acknowledged.
+ */
 function checkLeader(partition: Partition, leader: PartitionLeader): void {
   if (partition.leader === leader && leader.reachedEpochStart) return;
   throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leader of the partition has just changed; try again');

@@ -27,8 +27,8 @@ export async function offsetSince(broker: BrokerView, partition: Partition, time
 }
 
 /**
- * Makes one read at the start of the range, and visits its jobs. Returns the offsets that are dealt with, which begin
- * and end between batches.
+ * Makes one read at the start of the range, and visits its jobs. Returns the range that it has covered, in whole
+ * batches.
  *
  * @throws RequestError
  */

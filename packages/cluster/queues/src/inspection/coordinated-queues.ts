@@ -21,26 +21,26 @@ import { declaredPartitions, NO_STATE } from '../state/declared-queues.ts';
 // The coordinator of a state knows which queues exist, also those without members. The leader of the partition knows
 // what runs and has the log. So the coordinator passes each state to its leader, which counts.
 
-/** Time from the start of a request in which leaders read records for their delays. */
+/** Time for which leaders may read the delays of records, counted from the start of a request. */
 export const READ_MS_MAX = 1000;
-/** The same in a step of the series. The next step reads on from there. */
+/** That time for a periodic sample of the charts. The next sample continues where this one has stopped. */
 const SAMPLE_READ_MS_MAX = 200;
 /** Time after which no further leader is asked. The remaining partitions have no counts. */
 const ASK_MS_MAX = 3000;
 /** Partitions of one request that are counted at the same time. */
 const CALLS_MAX = 8;
 
-interface Queued {
+interface StoredPartition {
   readonly key: SharePartitionKey;
   readonly topic: string;
   readonly state: ShareState;
 }
 
-/** A declared queue is counted also before it has a state. */
-export type Counted = Omit<Queued, 'state'> & Partial<Queued>;
+/** A share partition to count. That of a declared queue may have no state yet. */
+export type PartitionToCount = Omit<StoredPartition, 'state'> & Partial<StoredPartition>;
 
 /** Returns the partitions of queues whose state this broker has loaded. */
-export function coordinatedQueues(coordinator: ShareStateCoordinator, image: ClusterImage): Queued[] {
+export function coordinatedQueues(coordinator: ShareStateCoordinator, image: ClusterImage): StoredPartition[] {
   return [...coordinator.shards]
     .flatMap((shard) => (shard.fault === undefined ? [...shard.entries()] : []))
     .flatMap(({ key, state }) => {
@@ -50,7 +50,7 @@ export function coordinatedQueues(coordinator: ShareStateCoordinator, image: Clu
 }
 
 /** Returns the partitions of queues that this broker counts. All brokers together have all of them. */
-export function countedQueues(coordinator: ShareStateCoordinator, broker: BrokerView): Counted[] {
+export function countedQueues(coordinator: ShareStateCoordinator, broker: BrokerView): PartitionToCount[] {
   const stored = coordinatedQueues(coordinator, broker.image());
   const declared = [...declaredPartitions(broker.image())].filter(({ key }) => isCountedHere(coordinator, broker, key));
   if (declared.length === 0) return stored;
@@ -58,7 +58,10 @@ export function countedQueues(coordinator: ShareStateCoordinator, broker: Broker
   return [...stored, ...declared.filter(({ key }) => !names.has(coordinatorKey(key)))];
 }
 
-/** Whether this broker coordinates the partition of a queue. Until the topic of the states exists, its leader stands in. */
+/**
+ * Whether this broker coordinates a share partition. Until the state topic exists, the leader of the data partition
+ * does.
+ */
 export function isCountedHere(
   coordinator: ShareStateCoordinator,
   { image, nodeId }: BrokerView,
@@ -71,9 +74,10 @@ export function isCountedHere(
   return leader === nodeId || leader === NO_LEADER;
 }
 
+/** Asks the leader of each share partition for its counts. A partition whose leader does not answer gets none. */
 export async function withCounts(
   { clock, logger, image, states }: BrokerView,
-  queued: readonly Counted[],
+  queued: readonly PartitionToCount[],
   purpose: 'request' | 'sample',
 ): Promise<QueuePartition[]> {
   const startedMs = clock.nowMs();

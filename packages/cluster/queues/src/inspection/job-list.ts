@@ -15,20 +15,21 @@ import type { BrokerView } from '../broker-view.ts';
 import { deliveryTimes } from '../delays/delivery-times.ts';
 import { keyHash } from '../order/key-order.ts';
 import type { UnfinishedRecords } from '../runs/unfinished-records.ts';
-import { readFrom, type ViewedPartition } from './queue-counts.ts';
+import { type InspectedPartition, readFrom } from './queue-counts.ts';
 
 // The state tells which offsets can be in the list, and the log is read only there. Deliveries go on meanwhile, so the
 // state is asked again after each read.
 
-/** A page ends after this time, and after the job that reaches this size. */
+/** Time after which a page ends. */
 const PAGE_MS_MAX = 500;
+/** Size at which a page ends. The job that reaches it is included. */
 const PAGE_BYTES_MAX = 1024 * 1024;
 const VALUE_BYTES_MAX = 64 * 1024;
 /** About the size of a header without its name and value. */
 const HEADER_BYTES = 8;
 /** Time for a read from object storage. */
 const READ_MS_MAX = 2000;
-/** Ranges of the state that are looked at in one turn: a few ms. */
+/** Maximum number of ranges of the state that are visited in one turn: a few ms. */
 const RANGES_PER_TURN = 20_000;
 
 export type JobQuery = Pick<ListJobsRequest, 'fromOffset' | 'state' | 'limit'>;
@@ -37,7 +38,7 @@ export type JobPage = Pick<ListJobsResponse, 'jobs' | 'nextOffset'>;
 /** Collects one page of the unfinished jobs of a share partition, without changing its state. */
 export class JobList {
   readonly #broker: BrokerView;
-  readonly #of: ViewedPartition;
+  readonly #of: InspectedPartition;
   readonly #query: JobQuery;
   readonly #wallMs: number;
   readonly #deadlineMs: number;
@@ -45,12 +46,12 @@ export class JobList {
   readonly #jobs: ListedJob[] = [];
   /** With an order by key, the keys of the unfinished jobs that this page has read. */
   readonly #keys = new Set<number>();
-  /** Whether these are all unfinished jobs before the next offset. */
+  /** Whether `#keys` covers all unfinished jobs before the next offset. */
   #hasAllKeys: boolean;
   #next: Offset;
   #bytes = 0;
 
-  constructor(broker: BrokerView, of: ViewedPartition, query: JobQuery) {
+  constructor(broker: BrokerView, of: InspectedPartition, query: JobQuery) {
     const { clock } = broker;
     this.#broker = broker;
     this.#of = of;
@@ -175,7 +176,10 @@ export class JobList {
     this.#jobs.push({ offset, state, timestampMs, dueMs, deliveryCount: known.deliveryCount, isHeld, ...content });
   }
 
-  /** Notes the key of an unfinished job. Returns whether the job waits behind it, if that is known. */
+  /**
+   * Notes the key of an unfinished job. Returns whether the job waits for an earlier one with that key; undefined if
+   * that is unknown.
+   */
   #noteKey({ offset, key }: BatchRecord, { kind, isHeld }: UnfinishedRecords): boolean | undefined {
     const { state } = this.#of;
     if (state.rules.isOrderedByKey !== true || key === null) return false;

@@ -7,25 +7,25 @@ import { readBatch } from '../delays/read-batch.ts';
 import { countBelow } from '../runs/waiting-records.ts';
 import { QueueTally } from '../state/queue-tally.ts';
 import type { SharePartition, UncountedRecords } from '../state/share-partition.ts';
-import type { CountMemory } from './count-memory.ts';
+import type { CountCache } from './count-cache.ts';
 
 /** Size of one read. Other work gets a turn between two reads. */
 const READ_BYTES = 256 * 1024;
 
 /** A share partition on its leader. */
-export interface ViewedPartition {
+export interface InspectedPartition {
   readonly partition: Partition;
   readonly state: SharePartition;
   readonly isCommittedOnly: boolean;
-  /** See the option of `readBatch`. */
+  /** The group that counts. Jobs for other groups are left out, unless this is undefined. */
   readonly group: string | undefined;
 }
 
-interface CountedPartition extends ViewedPartition {
+interface CountedPartition extends InspectedPartition {
   readonly members: number;
   readonly isRateLimited: boolean;
-  /** Given for the series. */
-  readonly memory: CountMemory | undefined;
+  /** The cache of due times. Only the periodic samples of the charts have one. */
+  readonly cache: CountCache | undefined;
 }
 
 /**
@@ -36,7 +36,7 @@ interface CountedPartition extends ViewedPartition {
  */
 export async function queueCounts(broker: BrokerView, of: CountedPartition, readMs: number): Promise<QueueCounts> {
   const { clock } = broker;
-  const { partition, state, members, memory } = of;
+  const { partition, state, members, cache } = of;
   const deadlineMs = clock.nowMs() + readMs;
   const isDeclared = partition.config.queueGroups.some((group) => group === of.group);
   const tally = new QueueTally(clock.wallMs(), isDeclared ? -1 : partition.config.retentionMs);
@@ -45,23 +45,24 @@ export async function queueCounts(broker: BrokerView, of: CountedPartition, read
   const { locks: running, totals, rules } = state;
   let unread = 0;
   const uncounted = state.count(tally);
-  // One distant job keeps the start offset low, and the memory would fill with finished records.
-  memory?.forgetBefore((uncounted[0] ?? tail).first);
+  // The start offset is no bound for the cache: one job with a long delay keeps it low, and finished records would pile
+  // up.
+  cache?.forgetBefore((uncounted[0] ?? tail).first);
   for (const range of [...uncounted, tail]) {
     const waitingBefore = tally.waiting;
     const end = Math.min(range.end, logEnd);
     const countBefore = tally.waiting + tally.delayed;
-    // The memory knows only times, and these do not tell which records of a list wait.
-    const known = range.listed === undefined ? memory : undefined;
+    // The cache has only due times, which do not tell the waiting records of a run with a list.
+    const known = range.listed === undefined ? cache : undefined;
     let from = range.first;
     while (from < end) {
       from = known?.count({ ...range, first: from, end }, tally) ?? from;
-      if (from >= end || clock.nowMs() >= deadlineMs || memory?.isFull) break;
-      // The samples of the series are not worth downloads.
-      if (memory !== undefined && partition.history.isEvicted(from)) break;
+      if (from >= end || clock.nowMs() >= deadlineMs || cache?.isFull) break;
+      // A periodic sample is not worth a download from the bucket.
+      if (cache !== undefined && partition.history.isEvicted(from)) break;
       const read = await readFrom(broker, of, { from, deadlineMs });
       if (read === undefined) break;
-      from = await countRead(broker, { read, memory: known, group: of.group }, { ...range, first: from, end }, tally);
+      from = await countRead(broker, { read, cache: known, group: of.group }, { ...range, first: from, end }, tally);
       await yieldToIo(broker.timers);
     }
     if (from >= end) continue;
@@ -77,13 +78,13 @@ export async function queueCounts(broker: BrokerView, of: CountedPartition, read
   for (const { offset, dueMs } of tally.oldest) {
     const { topicId, partition: number } = partition;
     const timeMs =
-      memory?.times.get(offset) ?? (await broker.reads.nextRecordTime({ topicId, partition: number, offset }));
+      cache?.times.get(offset) ?? (await broker.reads.nextRecordTime({ topicId, partition: number, offset }));
     times.set(offset, timeMs);
-    // A record whose time lies before its sending has not waited since then.
+    // A record whose due time is before its timestamp has waited only since it was sent.
     const sinceMs = Math.max(dueMs, timeMs);
     if (sinceMs > 0) oldestMs = Math.max(oldestMs, Math.round(tally.wallMs - sinceMs));
   }
-  if (memory !== undefined) memory.times = times;
+  if (cache !== undefined) cache.times = times;
   const { waiting, delayed, expiring } = tally;
   const [failed, deleted] = rules.foldsDelays ? [totals.givenUp, totals.deleted] : [];
   return {
@@ -100,10 +101,10 @@ export async function queueCounts(broker: BrokerView, of: CountedPartition, read
   };
 }
 
-/** Returns undefined if the bucket does not answer in time. @throws RequestError */
+/** Makes one read of the log. Returns undefined if the bucket does not answer in time. @throws RequestError */
 export async function readFrom(
   broker: BrokerView,
-  { partition, isCommittedOnly }: ViewedPartition,
+  { partition, isCommittedOnly }: InspectedPartition,
   { from, deadlineMs }: { readonly from: Offset; readonly deadlineMs: number },
 ): Promise<ReadResult | undefined> {
   // The read may end behind the range, because it has whole batches.
@@ -123,13 +124,13 @@ export async function readFrom(
 /** Adds the records of one read to the tally. Returns the offset of the next read. */
 async function countRead(
   broker: BrokerView,
-  { read, memory, group }: Pick<CountedPartition, 'memory' | 'group'> & { readonly read: ReadResult },
+  { read, cache, group }: Pick<CountedPartition, 'cache' | 'group'> & { readonly read: ReadResult },
   range: UncountedRecords,
   tally: QueueTally,
 ): Promise<Offset> {
   let known = range.first;
   const remember = (until: Offset, due: number | 'absent'): void => {
-    memory?.add({ first: known, end: until, due });
+    cache?.add({ first: known, end: until, due });
     known = Math.max(known, until);
   };
   for (const part of read.parts) {

@@ -8,7 +8,7 @@ import { isCountedHere } from './coordinated-queues.ts';
 /**
  * Yields the gauges of each queue and topic, for the partitions that this broker coordinates.
  *
- * @param sampled the counts of the last step of the series, so that a scrape reads no log
+ * @param sampled the counts of the last periodic sample, so that a scrape reads no log
  */
 export function* queueGauges(
   coordinator: ShareStateCoordinator,

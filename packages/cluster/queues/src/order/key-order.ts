@@ -11,9 +11,12 @@ import { countBelow, hasOffset } from '../runs/waiting-records.ts';
 // The lists are not stored. A new leader reads the keys of all unfinished records again, in order, and delivers only as
 // far as it has read.
 
-/** With so many held records no further ones are read. It is how far a partition looks past its hot keys. */
+/**
+ * Number of held records at which a partition stops reading. It bounds how far the partition looks past keys with a
+ * backlog.
+ */
 const HELD_MAX = 250_000;
-/** About the memory of a {@link Link} with its entries in both maps. */
+/** Estimated memory of a {@link Link} with its entries in both maps. */
 export const LINK_BYTES = 170;
 
 /** A record that has a key. */
@@ -23,38 +26,39 @@ export interface KeyedRecord {
   readonly key: number;
 }
 
+/** An unfinished record in the list of its key. */
 interface Link extends KeyedRecord {
   earlier: Link | undefined;
   later: Link | undefined;
 }
 
-/** Records `[first, end)` that are finished in memory, and in the stored state from `change` on. */
-interface Ending {
+/** Records `[first, end)` that are finished, and the number of the change that will store this. */
+interface FinishedRange {
   readonly first: Offset;
   readonly end: Offset;
   readonly change: number;
 }
 
-/** Returns 53 bits for a key. Two keys with the same bits stay in order, and only wait for each other as well. */
+/** Returns a hash of 53 bits. A collision is harmless: the records of both keys then wait for each other. */
 export function keyHash(key: Uint8Array): number {
   return (xxhash32(key) >>> 0) * 2 ** 21 + (crc32c(key) >>> 11);
 }
 
 export class KeyOrder {
   readonly #runs: RecordRuns<RecordState>;
-  /** By offset, and in its order. */
+  /** The unfinished records with keys, in the order of their offsets. */
   readonly #links = new Map<Offset, Link>();
   readonly #lastOfKey = new Map<number, Link>();
-  #endings: Ending[] = [];
-  /** The endings of records whose keys were not read. Any later record may have such a key. */
-  #keylessEndings: Ending[] = [];
+  #unsaved: FinishedRange[] = [];
+  /** The finished records whose keys were not read, until they are stored. Any later record may have such a key. */
+  #unsavedWithoutKeys: FinishedRange[] = [];
   #end: Offset = 0;
 
   constructor(runs: RecordRuns<RecordState>) {
     this.#runs = runs;
   }
 
-  /** The keys of all unfinished records below it are known. */
+  /** The offset below which the keys of all unfinished records are known. */
   get end(): Offset {
     this.#end = Math.max(this.#end, this.#runs.startOffset);
     for (const run of this.#runs.within(this.#end)) {
@@ -64,9 +68,9 @@ export class KeyOrder {
     return this.#end;
   }
 
-  /** Records from it on must not be delivered, because it is not known whether they are the first of their keys. */
+  /** The offset from which no record may be delivered, because it is unknown whether it is the first of its key. */
   get deliverableEnd(): Offset {
-    return this.#keylessEndings.reduce((end, { first }) => Math.min(end, first), this.end);
+    return this.#unsavedWithoutKeys.reduce((end, { first }) => Math.min(end, first), this.end);
   }
 
   get isFull(): boolean {
@@ -77,7 +81,7 @@ export class KeyOrder {
     return this.#links.size * LINK_BYTES;
   }
 
-  /** Returns the record to deliver or to read next. @param ready the one that it would be without an order */
+  /** Returns the record to deliver or to read next. @param ready the record that would be next without an order */
   next(ready: Offset | undefined): Offset | undefined {
     const { end, deliverableEnd } = this;
     if (ready !== undefined && ready < deliverableEnd) return ready;
@@ -88,9 +92,9 @@ export class KeyOrder {
   /**
    * Adds the keys of `[first, end)`, which the runs know already. Ignores them if there are unknown keys before them.
    *
-   * @param change the one that stores the runs of held records
+   * @param change the number of the change that stores the runs of held records
    */
-  read({ first, end }: Pick<Ending, 'first' | 'end'>, records: readonly KeyedRecord[], change: number): void {
+  read({ first, end }: Pick<FinishedRange, 'first' | 'end'>, records: readonly KeyedRecord[], change: number): void {
     const from = this.end;
     if (first > from || end <= from) return;
     const held: Offset[] = [];
@@ -106,18 +110,18 @@ export class KeyOrder {
   }
 
   /** Notes records that will not be delivered again once their change is stored. */
-  finished(ending: Ending): void {
-    this.#endings.push(ending);
-    if (ending.end > this.#end) this.#keylessEndings.push(ending);
+  finished(ending: FinishedRange): void {
+    this.#unsaved.push(ending);
+    if (ending.end > this.#end) this.#unsavedWithoutKeys.push(ending);
   }
 
   /** Frees the records whose predecessors have ended with this change or an earlier one. */
   stored(change: number): void {
     const ended: Offset[] = [];
-    for (const each of this.#endings)
+    for (const each of this.#unsaved)
       if (each.change <= change) for (let offset = each.first; offset < each.end; offset++) ended.push(offset);
-    this.#endings = this.#endings.filter((each) => each.change > change);
-    this.#keylessEndings = this.#keylessEndings.filter((each) => each.change > change);
+    this.#unsaved = this.#unsaved.filter((each) => each.change > change);
+    this.#unsavedWithoutKeys = this.#unsavedWithoutKeys.filter((each) => each.change > change);
     this.#remove(ended);
   }
 

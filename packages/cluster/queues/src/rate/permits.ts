@@ -10,12 +10,15 @@ import type { Rate } from './rate-window.ts';
 //
 // One request is under way at a time. Each ends the grant before it, and reports how much of that was used.
 
-/** Permits go back after this time, unless a delivery is being prepared. Other partitions may wait for them. */
+/**
+ * Time after which unused permits are returned, unless a delivery is being prepared. Other partitions may wait for
+ * them.
+ */
 const HOLD_MS = 20;
 const RETRY_MS = 100;
-/** Attempts to return permits. If all fail, the permits count as used. */
+/** Maximum number of attempts to return permits. If all fail, the permits count as used. */
 const RETURNS_MAX = 5;
-/** A partition counts as limited for so long after a refusal, so that each step of the series sees it. */
+/** Time for which a partition counts as rate-limited after it got no permits, so that a sample of the charts sees it. */
 const LIMITED_MS = 10_000;
 const WARNING_INTERVAL_MS = 60_000;
 
@@ -42,7 +45,7 @@ export class Permits {
   #isCalling = false;
   /** Whether the last request brought nothing. The next one then waits for permits. */
   #waits = false;
-  /** Above 0 while the other side may have an open grant. */
+  /** Remaining attempts to return permits; above 0 while the leader of partition 0 may have an unreported grant. */
   #returnsLeft = 0;
   #refusedMs = Number.NEGATIVE_INFINITY;
   #warnedMs = Number.NEGATIVE_INFINITY;
@@ -60,7 +63,7 @@ export class Permits {
     return this.#nowMs < this.#grant.endMs ? this.#grant.left : 0;
   }
 
-  /** Whether a request is under way that is answered without waiting. */
+  /** Whether a request is under way that will be answered at once, with or without permits. */
   get isExpected(): boolean {
     return this.#isCalling && !this.#waits;
   }

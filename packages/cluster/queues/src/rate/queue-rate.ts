@@ -6,7 +6,7 @@ import { type Rate, RateWindow } from './rate-window.ts';
 
 /** Time for which permits are valid: enough for a write of the state and a read of the log. */
 const PERMIT_MS = 1000;
-/** The same with room for a holder whose clock runs slow. */
+/** Time for which the granting broker expects permits to be used. It allows for a holder whose clock runs slow. */
 const OPEN_MS = 1500;
 /** Time for which a request waits for permits. Its holder then asks again. */
 export const PERMIT_WAIT_MS = 2000;
@@ -24,9 +24,9 @@ export class QueueRate {
   readonly #broker: BrokerView;
   readonly #queue: { readonly groupId: string; readonly topicId: TopicId };
   readonly #window = new RateWindow();
-  /** By partition. */
+  /** The waiting request of each partition. */
   readonly #waiters = new Map<number, Waiter>();
-  /** By partition, the number of its last grant. */
+  /** The number of each partition's last grant. The partition with the lowest is served first. */
   readonly #turns = new Map<number, number>();
   #grants = 0;
   #config: { readonly of: unknown; readonly rate: Rate } | undefined;
@@ -37,7 +37,7 @@ export class QueueRate {
     this.#queue = { groupId, topicId };
   }
 
-  /** Whether it has nothing to remember. */
+  /** Whether no request waits, and no permit counts against the limit. */
   get isIdle(): boolean {
     return this.#waiters.size === 0 && this.#window.isEmpty;
   }
@@ -90,7 +90,7 @@ export class QueueRate {
       this.#timer = timers.after(Math.max(1, waitMs), () => this.serve());
   }
 
-  /** Answers all requests without permits. The account stays, because this broker may lead again. */
+  /** Answers all requests without permits. The used permits still count, because this broker may lead again. */
   dismiss(): void {
     this.#timer?.cancel();
     for (const { answer } of this.#waiters.values()) answer(NONE);

@@ -6,15 +6,15 @@ import type { BrokerView } from '../broker-view.ts';
 import { PERMIT_WAIT_MS, QueueRate } from './queue-rate.ts';
 
 // Under `share.rate.limit` each delivery needs a permit. The leader of the topic's partition 0 grants them to the leaders
-// of all partitions. Its account is in memory, and does not depend on members.
+// of all partitions. It counts them in memory, whichever members come and go.
 
 const CALL_MS_MAX = PERMIT_WAIT_MS + 1000;
 const HOLDER_LENGTH_MAX = 64;
 
-/** The rate limits that this broker keeps, and its way to those of other brokers. */
+/** Grants the permits of the topics whose partition 0 this broker leads, and asks other brokers for the rest. */
 export class RateLimits {
   readonly #broker: BrokerView;
-  /** An entry lasts while a request waits, or permits are taken. */
+  /** The rate limits by topic and group. An entry lasts while a request waits, or permits count against its limit. */
   readonly #queues = new Map<string, QueueRate>();
   #isClosed = false;
 
@@ -22,7 +22,7 @@ export class RateLimits {
     this.#broker = broker;
   }
 
-  /** Asks the leader of partition 0. @throws RequestError, RpcError */
+  /** Asks the leader of partition 0 for permits. @throws RequestError, RpcError */
   async take(request: TakePermitsRequest): Promise<TakePermitsResponse> {
     // Permits that go back late must not open a connection.
     if (this.#isClosed) throw new RequestError('BROKER_NOT_AVAILABLE', 'this broker stops');
@@ -33,7 +33,7 @@ export class RateLimits {
     return await channel.call(ShareCoordinationService.takePermits, request, { timeoutMs: CALL_MS_MAX });
   }
 
-  /** Answers as the leader of partition 0. @throws RequestError */
+  /** Answers a request for permits, as the leader of partition 0. @throws RequestError */
   async grant(request: TakePermitsRequest): Promise<TakePermitsResponse> {
     const { groupId, topicId, partition, holder, usedAgoMs } = request;
     if (groupId.length > GROUP_ID_LENGTH_MAX || holder.length > HOLDER_LENGTH_MAX || usedAgoMs < 0)
@@ -44,7 +44,7 @@ export class RateLimits {
     return await getOrCreate(this.#queues, topicId + groupId, () => new QueueRate(this.#broker, request)).take(request);
   }
 
-  /** Must be called about ten times a second. */
+  /** Serves the waiting requests, and forgets idle limits. Must be called about ten times a second. */
   sweep(): void {
     for (const [name, queue] of this.#queues) {
       queue.serve();

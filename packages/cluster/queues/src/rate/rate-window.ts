@@ -1,34 +1,40 @@
 import type { ShareGroupConfig } from '@moldau/metadata';
 import type { TakePermitsRequest } from '@moldau/proto';
 
-// The account of a rate limit. Pure: takes requests and monotonic times, returns results.
+// Counts the permits of one rate limit. Pure: takes requests and monotonic times, returns results.
 //
 //   free ──grant──> open ──reported as used──> used ──a window later──> free
 //                    └──reported as unused, or a window after the grant has expired──> free
 //
 // A permit is free again no sooner than a window after its delivery. So no window has more deliveries than the limit.
 
-/** Deliveries within this part of the window are one entry, with the time of the last. It bounds the memory. */
+/**
+ * Number of slots into which a window is divided, to bound the memory. All deliveries of a slot count at the time of
+ * its last.
+ */
 const SLOTS = 1000;
-/** Grants without a report. A partition has one, and leaves it behind if its broker fails. */
+/**
+ * Maximum number of grants whose use is not reported yet. A partition has one, and leaves it behind if its broker
+ * fails.
+ */
 const OPEN_GRANTS_MAX = 10_000;
 
 export type Rate = Pick<ShareGroupConfig, 'rateLimit' | 'rateWindowMs'>;
 
 interface Grant {
-  /** That of the request which got it. */
+  /** The sequence number of the request that got the grant. */
   readonly sequence: number;
   readonly count: number;
-  /** It is not used after this time. */
+  /** Monotonic time after which the holder no longer uses the permits. */
   readonly endMs: number;
 }
 
 export class RateWindow {
-  /** By holder, the oldest first. */
+  /** The grants whose use is not reported yet, by holder and the oldest first. */
   readonly #open = new Map<string, Grant>();
-  /** The oldest first. */
+  /** The used permits by slot, the oldest first. */
   readonly #used: { readonly firstMs: number; lastMs: number; count: number }[] = [];
-  /** Permits that are open or used. */
+  /** Number of permits that count against the rate limit. */
   #taken = 0;
 
   get isEmpty(): boolean {
@@ -52,7 +58,7 @@ export class RateWindow {
     return (this.#used[0]?.lastMs ?? Number.POSITIVE_INFINITY) + rateWindowMs;
   }
 
-  /** The earlier grant of the holder must be settled. */
+  /** Records a grant. The holder's earlier grant must have been ended with {@link settle}. */
   grant(holder: string, grant: Grant): void {
     this.#open.set(holder, grant);
     this.#taken += grant.count;

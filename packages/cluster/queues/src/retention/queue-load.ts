@@ -5,7 +5,7 @@ import { expectedDelayBytes, expectedRuns } from '../delays/delay-memory.ts';
 import { LINK_BYTES } from '../order/key-order.ts';
 import { readQueues, type StoredQueue } from './stored-queues.ts';
 
-/** Time from the start of a measurement for which producers wait for it. A coordinator may hang. */
+/** Longest time that producers wait for a measurement, from its start. A coordinator may hang. */
 const WAIT_MS_MAX = 250;
 /** Pause after a measurement for each run of its states, so that large states take a small share of the broker's time. */
 const PAUSE_MS_PER_RUN = 0.05;
@@ -18,14 +18,14 @@ export interface MeasuredQueue extends StoredQueue {
   readonly count: number;
 }
 
-/** What the queues of a partition needed at most, when its log had this end and had taken so many bytes. */
-interface Needs {
+/** The result of a measurement: upper bounds for the queues of a partition, and the position of the log at that time. */
+interface Measurement {
   readonly endOffset: Offset;
   readonly takenBytes: number;
-  /** Of the largest queue. */
+  /** Size of the unfinished jobs of the largest queue. */
   readonly bytes: number;
   readonly runs: number;
-  /** Of all queues together. */
+  /** Memory that all queues together would take if all their unfinished jobs were delayed. */
   readonly delayBytes: number;
 }
 
@@ -40,7 +40,7 @@ export class QueueLoad {
   readonly #broker: BrokerView;
   readonly #role: Partition['role'];
   #groups: readonly string[];
-  #needs: Needs;
+  #measurement: Measurement;
   /** Memory of one job's key, in all queues that had an order at the last measurement. */
   #keyBytes: number;
   #running: Promise<void> | undefined;
@@ -53,9 +53,10 @@ export class QueueLoad {
     this.#groups = partition.config.queueGroups;
     this.#keyBytes = this.#keyBytesOf(this.#groups);
     const { endOffset, takenBytes } = partition.log;
-    this.#needs = { endOffset, takenBytes, bytes: endOffset === 0 ? 0 : Infinity, runs: 0, delayBytes: 0 };
+    this.#measurement = { endOffset, takenBytes, bytes: endOffset === 0 ? 0 : Infinity, runs: 0, delayBytes: 0 };
   }
 
+  /** Whether the leadership and the list of queues are still those for which this object was made. */
   get isCurrent(): boolean {
     const { role, config } = this.partition;
     if (config.queueGroups !== this.#groups && config.queueGroups.join() === this.#groups.join())
@@ -65,13 +66,13 @@ export class QueueLoad {
 
   /** The number of records that were appended since the last measurement. */
   get appended(): number {
-    return this.partition.log.endOffset - this.#needs.endOffset;
+    return this.partition.log.endOffset - this.#measurement.endOffset;
   }
 
   /** Whether a queue may have reached `queue.max.bytes` by now. */
   get mayBeFull(): boolean {
     const { log, config } = this.partition;
-    return this.#needs.bytes + log.takenBytes - this.#needs.takenBytes >= config.queueBytesMax;
+    return this.#measurement.bytes + log.takenBytes - this.#measurement.takenBytes >= config.queueBytesMax;
   }
 
   /** The queues that had reached `queue.max.bytes` at the last measurement. */
@@ -83,13 +84,15 @@ export class QueueLoad {
   delayBytes(more: number): number {
     const records = this.appended + more;
     return (
-      this.#needs.delayBytes + this.#groups.length * expectedDelayBytes({ runs: 0, records }) + this.#keyBytes * records
+      this.#measurement.delayBytes +
+      this.#groups.length * expectedDelayBytes({ runs: 0, records }) +
+      this.#keyBytes * records
     );
   }
 
-  /** Returns the runs that the largest queue would take in that case. */
+  /** Returns the number of runs that the largest queue would take with `more` records, if all were delayed. */
   runs(more: number): number {
-    return this.#needs.runs + expectedRuns(this.appended + more);
+    return this.#measurement.runs + expectedRuns(this.appended + more);
   }
 
   /** Measures the queues, unless that is under way or pauses. Resolves when it has ended, or takes too long. */
@@ -111,7 +114,7 @@ export class QueueLoad {
   async #measure(): Promise<void> {
     const { clock, logger } = this.#broker;
     const read = await readQueues(this.#broker, this.partition);
-    // No job is finished without a coordinator, so the last states still serve.
+    // No job can finish without a coordinator, so the last states are still right.
     const stored = read ?? this.queues;
     const runs = stored.reduce((sum, { jobs }) => sum + jobs.runs, 0);
     this.#pauseEndMs = clock.nowMs() + (read === undefined ? FAILED_PAUSE_MS : Math.floor(runs * PAUSE_MS_PER_RUN));
@@ -125,14 +128,14 @@ export class QueueLoad {
       logger.debug('the size of a declared queue is not available', { topic: this.partition.topic, err });
       return;
     }
-    const needs = { endOffset, takenBytes, bytes: 0, runs: 0, delayBytes: 0 };
+    const measured = { endOffset, takenBytes, bytes: 0, runs: 0, delayBytes: 0 };
     for (const { groupId, jobs, bytes, count } of this.queues) {
-      needs.bytes = Math.max(needs.bytes, bytes);
-      needs.runs = Math.max(needs.runs, jobs.runs + expectedRuns(Math.min(count, endOffset - jobs.unreadFrom)));
-      needs.delayBytes +=
+      measured.bytes = Math.max(measured.bytes, bytes);
+      measured.runs = Math.max(measured.runs, jobs.runs + expectedRuns(Math.min(count, endOffset - jobs.unreadFrom)));
+      measured.delayBytes +=
         expectedDelayBytes({ runs: jobs.waitingRuns, records: count }) + count * this.#keyBytesOf([groupId]);
     }
-    this.#needs = needs;
+    this.#measurement = measured;
     this.#keyBytes = this.#keyBytesOf(this.#groups);
   }
 

@@ -17,7 +17,7 @@ import { unfinishedOfAny } from './unfinished-jobs.ts';
 const DELAYED_SHARE_MAX = 0.75;
 /** Interval of the measurements of partitions that get or refuse records. Others are measured with each check of retention. */
 const MEASURE_MS = 2000;
-/** Partitions whose states a periodic task reads at the same time. */
+/** Maximum number of partitions whose states a periodic task reads at the same time. */
 const READS_MAX = 8;
 /** Maximum number of delayed records that the refusal of a batch names. */
 const NAMED_RECORDS_MAX = 100;
@@ -58,7 +58,7 @@ export class QueueStorage {
       if (!isMeasured) await load.measure();
       refusal = this.#delayRefusal(load, delayed.length);
     }
-    // The log answers other batches without an append. A retry of an appended batch must get its offset.
+    // Only a batch that the log would append is refused. A retry of an appended batch must get its offset.
     const isNew = records.batches.every(({ header }) => partition.log.isNextOfProducer(header, partition.foreignIdEnd));
     if (refusal === undefined || !isNew || !load.isCurrent) return undefined;
     this.#refusedBatches += records.batches.length;
@@ -88,7 +88,11 @@ export class QueueStorage {
     });
   }
 
-  /** Must be called periodically. @param otherDelayBytes returns the memory of the delayed records of other share groups */
+  /**
+   * Measures the partitions that get or refuse records. Must be called periodically.
+   *
+   * @param otherDelayBytes returns the memory of the delayed records of share groups that are not declared
+   */
   sweep(otherDelayBytes: () => number): void {
     const nowMs = this.#broker.clock.nowMs();
     if (this.#loads.size === 0 || nowMs < this.#sweepMs + MEASURE_MS) return;
@@ -147,7 +151,7 @@ export class QueueStorage {
   }
 
   #refusals(load: QueueLoad): Refusal[] {
-    // A mirror is never refused, and producers are refused for another reason.
+    // The limits do not apply to a mirror's writes, and its topic is read-only for producers.
     if (load.partition.config.mirrorState !== 'none') return [];
     const ofDelays = this.#delayRefusal(load, 1);
     const ofSize = load.full.map((queue) => sizeRefusal(load.partition, queue));
@@ -169,7 +173,7 @@ export class QueueStorage {
     const bytes = load.delayBytes(0);
     this.#expected.set(load, bytes);
     if (load.runs(more) >= RUNS_MAX * DELAYED_SHARE_MAX) return 'runs';
-    return this.#expected.stops(load, load.delayBytes(more) - bytes) ? 'memory' : undefined;
+    return this.#expected.stopsReading(load, load.delayBytes(more) - bytes) ? 'memory' : undefined;
   }
 
   /** Returns the positions of the records that are not due yet. */

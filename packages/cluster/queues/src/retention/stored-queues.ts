@@ -5,7 +5,7 @@ import { UnfinishedJobs } from './unfinished-jobs.ts';
 /** A declared queue in one partition, as its coordinator has stored it. */
 export interface StoredQueue {
   readonly groupId: string;
-  /** Changes when the offsets are reset. Undefined if the queue has never read the partition. */
+  /** The epoch of the state, which a reset of the offsets changes. Undefined if the queue has never read the partition. */
   readonly stateEpoch: number | undefined;
   readonly jobs: UnfinishedJobs;
 }

@@ -7,7 +7,7 @@ import { readBatch } from '../delays/read-batch.ts';
 
 type Range = Parameters<RangeCount>[0];
 
-/** Offsets that are all unfinished, or a part of a `delayed` batch, which tells which are. */
+/** A range with unfinished records. All of them are unfinished, unless `delayed` is set and tells which. */
 interface Span extends Range {
   readonly delayed?: StateBatch;
 }
@@ -17,9 +17,9 @@ export class UnfinishedJobs {
   /** The number of runs in the state, and of those among them that wait for a time. */
   readonly runs: number;
   readonly waitingRuns: number;
-  /** The offset from which the state says nothing. */
+  /** The first offset that the stored state does not cover. */
   readonly unreadFrom: Offset;
-  /** In order. The last one has no end. */
+  /** The ranges with unfinished records, in order. The last one has no end. */
   readonly #spans: Span[] = [];
 
   /** @param log its start offset, and its high watermark before the state was read. Later records count as unfinished */
@@ -44,7 +44,10 @@ export class UnfinishedJobs {
     return this.#spans[0]?.first ?? 0;
   }
 
-  /** Takes the records that wait in a `delayed` batch to be spread evenly. */
+  /**
+   * Estimates the number of unfinished records in a range. It assumes that those of a `delayed` batch are spread
+   * evenly.
+   */
   readonly count: RangeCount = (range) => {
     let count = 0;
     for (const { first, end, delayed } of this.spansIn(range)) {

@@ -5,14 +5,15 @@ const NEVER = Number.POSITIVE_INFINITY;
 
 /** Unix times in ms from which the records of a run may be acquired, or must be read. */
 export interface ReadyTimes {
-  /** Only for records that have one attempt left. The other two leave these out. */
+  /** The time of records that have one attempt left. The other two measures leave these records out. */
   readonly lastAttempt: Measure<RecordState>;
+  /** The time of unread and available records. */
   readonly withoutDelayed: Measure<RecordState>;
-  /** Also for the delayed runs whose records are known. */
+  /** Like `withoutDelayed`, but includes the delayed runs whose records are known. */
   readonly withDelayed: Measure<RecordState>;
 }
 
-/** Returns the measures for a delivery limit. Searches keep their results for each function, so keep these. */
+/** Returns the measures for a delivery limit. Reuse them, because `RecordRuns` caches its results by function. */
 export function readyTimes(deliveriesMax: number): ReadyTimes {
   const withoutDelayed = (state: RecordState): number => {
     const isReady = isUnread(state) || (state.kind === 'available' && !hasOneAttemptLeft(state, deliveriesMax));

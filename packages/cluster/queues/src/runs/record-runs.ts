@@ -7,13 +7,19 @@ export interface Run<S> {
   readonly state: S;
 }
 
-/** A number by which runs are searched. Results are kept for each function, so it must be a constant. */
+/**
+ * A function that gives a run the number by which it is searched or summed. Results are cached by function, so it must
+ * not be created anew for each call.
+ */
 export type Measure<S> = (state: S) => number;
 
 /** Returns the state of two neighbours as one run of this length; undefined when they must stay apart. */
 type Join<S> = (left: S, right: S, length: number) => S | undefined;
 
-/** A change copies one block, and a search skips whole blocks. About the square root of the limit of runs. */
+/**
+ * Maximum number of runs in a block: about the square root of the limit of runs. A change copies one block, and a
+ * search skips whole blocks.
+ */
 const BLOCK_RUNS_MAX = 128;
 
 /** Consecutive runs, at least one. Never changed, only replaced. */
@@ -22,7 +28,7 @@ interface Block<S> {
   readonly end: Offset;
   /** The least value of its runs, for the measures that were searched. */
   readonly least: Map<Measure<S>, number>;
-  /** The same for sums. */
+  /** The sum over its runs, for the measures that were summed. */
   readonly sums: Map<Measure<S>, number>;
 }
 

@@ -14,13 +14,19 @@ export interface RecordState {
   readonly lockEndMs: number;
   /** Number of the last change that must be stored; 0: none. */
   readonly change: number;
-  /** No record has a later time in its header, except those that wait in a `delayed` run. Infinite if it is unknown. */
+  /**
+   * The latest due time in the records' headers, without the records that wait in a `delayed` run. Infinite if it is
+   * unknown.
+   */
   readonly passedMs: number;
   /** Number of records that wait in a `delayed` run. */
   readonly waitingCount: number;
-  /** These records. Undefined in a `delayed` run that was restored and not read since. */
+  /** The records that wait in a `delayed` run; undefined if the run was restored and not read since. */
   readonly waiting: WaitingRecords | undefined;
-  /** Their offsets in such a restored run, if it was stored with a list. Offsets outside of the run do not count. */
+  /**
+   * The offsets that wait in a restored run, if it was stored with a list of them. Offsets outside of the run do not
+   * count.
+   */
   readonly listed: readonly Offset[] | undefined;
   /** Whether `available` records wait for earlier ones with their keys. */
   readonly isHeld: boolean;
@@ -44,6 +50,7 @@ export const UNREAD: RecordState = {
   isHeld: false,
 };
 
+/** Whether nothing remains to be done for the records, so that the start offset may pass them. */
 export function isDone({ kind }: RecordState): boolean {
   return kind === 'acknowledged' || kind === 'archived';
 }
@@ -53,12 +60,18 @@ export function isFinished(state: RecordState): boolean {
   return isDone(state) || state.kind === 'archiving';
 }
 
-/** Returns the offsets that the stored state must list, because their times do not tell them from those that are done. */
+/**
+ * Returns the waiting offsets of a run if they must be stored as a list, because due times do not tell them from the
+ * done ones.
+ */
 export function listOf({ waiting, listed, passedMs, dueMs }: RecordState): readonly Offset[] | undefined {
   return waiting !== undefined && passedMs >= dueMs ? waiting.offsets : listed;
 }
 
-/** Whether the records are read in their turn, and not at a time. `unread-lists.ts` explains the second case. */
+/**
+ * Whether the records are read when deliveries reach their offsets, rather than at a due time. See also
+ * `unread-lists.ts`.
+ */
 export function isUnread({ kind, listed, dueMs }: RecordState): boolean {
   return kind === 'unread' || (listed !== undefined && dueMs === 0);
 }
@@ -95,7 +108,7 @@ export function restoredState(batch: StateBatch): RecordState {
 }
 
 /**
- * An acquired record is stored as it was before: after a failover it is delivered again.
+ * Returns the stored form of a state. An acquired record is stored as available, so a failover delivers it again.
  *
  * @param foldsDelays whether the stored format has the fields of delayed runs
  */

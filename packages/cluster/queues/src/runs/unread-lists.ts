@@ -8,13 +8,16 @@ import { countBelow } from './waiting-records.ts';
 // often, a block of offsets becomes one run that lists those which are not done. It has the form of a restored `delayed`
 // run with the time 0, and is read in its turn like other unread records.
 
-/** A block with fewer runs gets no list. The room for lists is limited, and is kept for the blocks that save most. */
+/**
+ * Number of runs from which a block gets a list. The room for lists is limited, and is kept for the blocks that save
+ * most.
+ */
 const BLOCK_RUNS_MIN = 8;
 
 interface Cancellation {
   readonly offset: Offset;
   readonly change: number;
-  /** What was read about the records below this offset must not be forgotten. */
+  /** The offset below which runs are left alone, because what was read about them must not be forgotten. */
   readonly keptEnd: Offset;
   /** Whether a block that has no list may get one. */
   readonly mayBeginList: boolean;
@@ -44,7 +47,10 @@ export function listUnread(runs: RecordRuns<RecordState>, of: Cancellation): voi
   runs.set([{ first, end, state }]);
 }
 
-/** Whether a list and the log tell all that the run knows. A delayed run is replaced only as a whole. */
+/**
+ * Whether a list can replace the run without losing anything that the log does not have. A delayed run is replaced only
+ * as a whole.
+ */
 function fitsList({ first, end, state }: Run<RecordState>, within: Omit<Run<RecordState>, 'state'>): boolean {
   if (state.kind === 'delayed')
     return (state.waiting ?? state.listed) !== undefined && first >= within.first && end <= within.end;

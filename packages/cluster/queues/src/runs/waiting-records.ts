@@ -5,11 +5,14 @@ export const HELD: number = Number.POSITIVE_INFINITY;
 
 /** The records that wait in a `delayed` run. Arrays of numbers take 16 bytes a record, and 24 if one is held. */
 export interface WaitingRecords {
-  /** In order. */
+  /** The offsets of the records, ascending. */
   readonly offsets: readonly Offset[];
   /** The time in each record's header. */
   readonly times: readonly number[];
-  /** The time from which each may be delivered: the same, or {@link HELD}. It is `times` itself if none was ever held. */
+  /**
+   * The time from which each record may be delivered: its due time, or {@link HELD}. It is the array `times` itself if
+   * none was ever held.
+   */
   readonly readyTimes: readonly number[];
   /** The earliest of `times`, and of `readyTimes`. */
   readonly dueMs: number;

@@ -15,7 +15,7 @@ export interface JobOutcome {
 interface Alteration {
   readonly offset: Offset;
   readonly action: JobAction;
-  /** An earlier leader may have delivered the job if it was due at this Unix time; -1: none has. */
+  /** Unix time until which an earlier leader may have delivered the job, if it was due; -1 if none can have. */
   readonly deliveredUntilMs: number;
 }
 

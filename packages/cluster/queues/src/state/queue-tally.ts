@@ -12,7 +12,7 @@ export class QueueTally {
   readonly wallMs: number;
   waiting = 0;
   delayed = 0;
-  /** Delayed records that are due later than the retention from now. */
+  /** Number of delayed records that retention will delete before they are due. */
   expiring = 0;
   readonly #keptUntilMs: number;
   #firstUndelayed: DueRecord | undefined;
@@ -24,7 +24,7 @@ export class QueueTally {
     this.#keptUntilMs = retentionMs < 0 ? Number.POSITIVE_INFINITY : wallMs + retentionMs;
   }
 
-  /** The waiting records of which one is the oldest. Only their timestamps tell which. */
+  /** The candidates for the oldest waiting record. Their timestamps, which are in the log, decide between them. */
   get oldest(): readonly DueRecord[] {
     return [this.#firstUndelayed, this.#earliestDelayed].filter((each) => each !== undefined);
   }
@@ -50,7 +50,7 @@ export class QueueTally {
   }
 
   addEach({ offsets, times, dueMs }: WaitingRecords): void {
-    // Each sample of the series counts. A look at each of a million delayed records would hold up deliveries.
+    // The charts count periodically, and visiting each of a million delayed records would hold up deliveries.
     if (dueMs > this.wallMs && this.#keptUntilMs === Number.POSITIVE_INFINITY) {
       this.delayed += offsets.length;
       return;

@@ -51,18 +51,27 @@ import type { QueueTally } from './queue-tally.ts';
  * one that waits for its retry, or up to 1,024 that are delayed.
  */
 export const RUNS_MAX = 20_000;
-/** Above it delayed records stay in their runs. It is higher, because a full partition must split runs to get empty. */
+/**
+ * Number of runs above which due records are not split out of their delayed runs. It exceeds {@link RUNS_MAX}, because
+ * a full partition must split runs to get empty.
+ */
 const RUNS_WITH_WOKEN_MAX = 30_000;
-/** With fewer runs, none is joined if it would need a list of its waiting records. A few runs cost less than lists. */
+/**
+ * Number of runs from which runs are joined even if the result must be stored with a list of its waiting offsets. A few
+ * runs cost less than lists.
+ */
 const RUNS_WITH_LISTS_MIN = 100;
 /** Maximum number of records in those lists. Each takes up to about 4 bytes of the stored state. */
 const LISTED_MAX = 500_000;
-/** With so many, unread records get no new list. Reading them needs the rest. */
+/** Number of listed records from which unread records get no new list. The remaining room is needed when they are read. */
 const LISTED_UNREAD_MAX = 400_000;
 /** Share of the runs above which no job is cancelled, so that cancelling alone cannot stop a partition. */
 const ALTERED_RUNS_SHARE = 0.9;
 
-/** Fewer records are delivered at once after half of their attempts, but never before so many. As in Kafka. */
+/**
+ * Minimum number of attempts before a record's deliveries get smaller. Otherwise that begins at half of the delivery
+ * limit, as in Kafka.
+ */
 const FULL_DELIVERIES_MIN = 2;
 
 /** The outcome that a member reports for records. `gap`: they do not exist. */
@@ -75,7 +84,7 @@ export interface Acknowledgement {
   readonly type: AcknowledgeType;
   /** Released records wait until this Unix time in ms; 0: not at all. */
   readonly dueMs?: number;
-  /** The delivery that it is about. Default and 0: any. */
+  /** The number of the delivery that is acknowledged. Default and 0: any. */
   readonly deliveryCount?: number;
 }
 
@@ -134,11 +143,11 @@ export interface ShareNow {
 export interface UncountedRecords {
   readonly first: Offset;
   readonly end: Offset;
-  /** Those with an earlier time are done. */
+  /** The earliest due time of a record that counts. Records with an earlier time are done. */
   readonly dueMsMin: number;
-  /** If it is given, all others are done. */
+  /** The only offsets that are not done, if the run was stored with a list. */
   readonly listed?: readonly Offset[] | undefined;
-  /** Number of the others, as far as it is known without reading. */
+  /** Number of records that are not done, as far as it is known without reading. */
   readonly count: number;
 }
 
@@ -152,7 +161,7 @@ export class SharePartition {
   #times: ReadyTimes;
   readonly #runs: RecordRuns<RecordState>;
   readonly #onLocks: (memberId: string, count: number) => void;
-  /** Records below it were deleted from the log. They are not delivered, and no acknowledgement of them is rejected. */
+  /** The log start offset. Earlier records are not delivered, and no acknowledgement of them is rejected. */
   #logStart: Offset = 0;
   #change = 0;
   #storedChange = 0;
@@ -204,12 +213,12 @@ export class SharePartition {
     });
   }
 
-  /** All records below it are acknowledged or archived. */
+  /** The offset below which all records are acknowledged or archived. */
   get startOffset(): Offset {
     return this.#runs.startOffset;
   }
 
-  /** All records from it on are unread. */
+  /** The offset from which all records are unread. */
   get endOffset(): Offset {
     return this.#runs.endOffset;
   }
@@ -224,7 +233,7 @@ export class SharePartition {
     return this.#runs.count;
   }
 
-  /** About the memory of the records that wait for their time, a retry or their key. */
+  /** Estimated memory of the records that wait for their time, a retry or their key. */
   get delayBytes(): number {
     return this.#runs.sum(delayBytes) + (this.#order?.bytes ?? 0);
   }
@@ -315,7 +324,10 @@ export class SharePartition {
     this.#order?.read(range, records, this.#nextChange);
   }
 
-  /** Returns the records from an offset on that are not done, up to the end offset. It must not be continued after a change. */
+  /**
+   * Yields the records that are not done, from an offset up to the end offset. A change of the state invalidates the
+   * iterator.
+   */
   *unfinished(from: Offset): Iterable<UnfinishedRecords> {
     for (const run of this.#runs.within(from)) yield* unfinishedIn(run, from);
   }
@@ -333,7 +345,10 @@ export class SharePartition {
     return this.runs < RUNS_MAX * ALTERED_RUNS_SHARE;
   }
 
-  /** Cancels a record that {@link unfinished} has as `waiting`, or makes one due that is also not held. */
+  /**
+   * Cancels a record, or makes it due. It must be `waiting` in {@link unfinished}. To become due, it must not be held
+   * behind its key.
+   */
   alter(offset: Offset, action: JobAction): void {
     const run = present(this.#runs.at(offset), 'the run of a waiting record');
     const change = ++this.#change;
@@ -458,7 +473,7 @@ export class SharePartition {
   }
 
   /**
-   * The records below the offset were deleted from the log. Those that are acquired or given up stay, because they may
+   * Archives the records below the new start of the log. Those that are acquired or given up stay, because they may
    * need a dead letter.
    */
   logStartsAt(offset: Offset): void {
@@ -525,7 +540,7 @@ export class SharePartition {
     return { change: this.#change, startOffset: this.startOffset, batches, totals };
   }
 
-  /** The changes are stored. */
+  /** Notes that the coordinator has stored a result of {@link changes}. */
   stored({ change, startOffset }: StateChanges): void {
     assert(change >= this.#storedChange, 'changes are stored in order', { change });
     this.#storedChange = change;
@@ -618,7 +633,7 @@ export class SharePartition {
     this.#advance();
   }
 
-  /** The change that stores a run which needs no write of its own. */
+  /** The number of the next change. A run with this number is stored with the next write, but does not cause one. */
   get #nextChange(): number {
     return this.#change + 1;
   }
@@ -655,7 +670,10 @@ export class SharePartition {
     }
   }
 
-  /** Returns the first such run that overlaps `[first, end)`. A change may join runs, so a list of them would not last. */
+  /**
+   * Returns the first wanted run that overlaps `[first, end)`. Callers search again after each change, because it may
+   * join runs.
+   */
   #firstOf(first: Offset, end: Offset, isWanted: (state: RecordState) => boolean): Run<RecordState> | undefined {
     if (first < end) for (const run of this.#runs.within(first, end)) if (isWanted(run.state)) return run;
     return undefined;

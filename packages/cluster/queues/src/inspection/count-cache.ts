@@ -2,11 +2,11 @@ import type { Offset } from '@moldau/base';
 import type { QueueTally } from '../state/queue-tally.ts';
 import type { UncountedRecords } from '../state/share-partition.ts';
 
-/** Runs of records with the same delay that a broker remembers for the series of all queues: about 15 MB. */
+/** Maximum number of runs of records with the same delay that a broker caches, over all queues: about 15 MB. */
 const RUNS_MAX = 200_000;
-/** The same for one partition of a queue. Records behind them stay unread. */
+/** Maximum number of cached runs of one share partition. Later records are not read. */
 const PARTITION_RUNS_MAX = 20_000;
-/** Time after which the memory of a partition that is no longer counted here is dropped. */
+/** Time after which the cache of a share partition is dropped, if this broker no longer counts it. */
 const UNUSED_MS_MAX = 180_000;
 
 interface Run {
@@ -15,13 +15,16 @@ interface Run {
   readonly due: number | 'absent';
 }
 
-/** What the counts of a share partition have read of the log. The series count at each step, and read a record once. */
-export class CountMemory {
+/**
+ * The due times that earlier counts of a share partition have read from the log. The charts count periodically, and
+ * with this cache they read each record once.
+ */
+export class CountCache {
   /** The timestamps of the oldest records, by offset. */
   times: ReadonlyMap<Offset, number> = new Map();
   usedMs = 0;
   readonly #total: { runs: number };
-  /** Sorted, and without overlaps. */
+  /** The cached runs, sorted and without overlaps. */
   readonly #runs: Run[] = [];
 
   constructor(total: { runs: number }) {
@@ -32,7 +35,7 @@ export class CountMemory {
     return this.#runs.length >= PARTITION_RUNS_MAX || this.#total.runs >= RUNS_MAX;
   }
 
-  /** Adds the records at the start of the range that were read before. Returns the offset after them. */
+  /** Adds the records of the range to the tally, as far as they are cached. Returns the first offset that is not. */
   count({ first, end, dueMsMin }: UncountedRecords, tally: QueueTally): Offset {
     let from = first;
     for (let at = this.#indexAfter(from); from < end; at++) {
@@ -73,21 +76,22 @@ export class CountMemory {
   }
 }
 
-export class CountMemories {
+/** The caches of all share partitions that this broker counts. They share one limit. */
+export class CountCaches {
   readonly #total = { runs: 0 };
-  /** The least recently used first. */
-  readonly #all = new Map<string, CountMemory>();
+  /** The caches by share partition, the least recently used first. */
+  readonly #all = new Map<string, CountCache>();
 
-  of(key: string, nowMs: number): CountMemory {
-    const memory = this.#all.get(key) ?? new CountMemory(this.#total);
-    memory.usedMs = nowMs;
+  of(key: string, nowMs: number): CountCache {
+    const cache = this.#all.get(key) ?? new CountCache(this.#total);
+    cache.usedMs = nowMs;
     this.#all.delete(key);
-    this.#all.set(key, memory);
+    this.#all.set(key, cache);
     for (const [name, each] of this.#all) {
       if (nowMs - each.usedMs < UNUSED_MS_MAX) break;
       each.forgetBefore(Number.POSITIVE_INFINITY);
       this.#all.delete(name);
     }
-    return memory;
+    return cache;
   }
 }
