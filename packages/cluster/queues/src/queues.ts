@@ -223,7 +223,10 @@ export class Queues {
   #readyLeader(key: SharePartitionKey): LedPartition {
     const partition = this.#broker.ledPartition(key);
     if (partition.leader.reachedEpochStart) return partition;
-    throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'this broker has led the partition only for a moment; try again');
+    throw new RequestError(
+      'NOT_LEADER_OR_FOLLOWER',
+      'this broker has just become the leader of the partition; try again',
+    );
   }
 
   /** Returns the open state, or else a copy of the stored one. */
@@ -270,7 +273,8 @@ export class Queues {
     for (const led of [...this.#led.values()]) {
       led.tick(stalledMs);
       // The next member opens the state again, because it may have been reset since.
-      if (led.members.size === 0 && led.isIdle) led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'nobody reads' });
+      if (led.members.size === 0 && led.isIdle)
+        led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'no member of the group reads this partition any more' });
     }
     this.rates.sweep();
     this.storage.sweep(() => this.#undeclaredDelayBytes());

@@ -101,7 +101,7 @@ export class DeadLetterProducer {
     const { deadLetterTopic } = config;
     const fields = { groupId: this.#groupId, topic, partition, deadLetterTopic, offset: records[0]?.offset };
     if (deadLetterTopic === '') {
-      broker.logger.warn('records are given up without dead letters, because the group names no topic', {
+      broker.logger.warn('records are given up without dead letters, because the group has no dead-letter topic', {
         ...fields,
         records: records.length,
       });

@@ -193,7 +193,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       // This write is needed even if nothing has changed: the outcome may depend on an unsaved change, and this leader may
       // be deposed.
       const error = await this.#writer.confirm(this.#currentState());
-      if (error !== undefined) throw new RequestError(error, 'the change of the job may not be stored; try again');
+      if (error !== undefined) throw new RequestError(error, 'it is unknown whether the change was saved; try again');
       return outcome;
     } finally {
       this.#alterations--;

@@ -110,7 +110,8 @@ export class StateWriter {
         this.#lease.begin(sentMs, { leaderEpoch, hasStartOffset: startOffset >= 0 });
         if (startOffset < 0) {
           // The high watermark may be too low until it has reached the start of this epoch.
-          if (!this.#leader.reachedEpochStart) throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'not settled');
+          if (!this.#leader.reachedEpochStart)
+            throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'the high watermark is not known yet');
           startOffset = await this.#firstOffset();
           this.#skippedOffsets = Math.max(startOffset - (this.#owner.partition.history.startOffset ?? 0), 0);
           await states.write(this.#owner.key, this.#nextVersion(), { startOffset, batches: [] });

@@ -19,7 +19,7 @@ export async function storedQueue(
   if (stored.startOffset >= 0) return stored;
   if (config.queueGroups.includes(key.groupId)) return NO_STATE;
   if ((await states.list(key.groupId)).some(({ topicId }) => topicId === key.topicId)) return undefined;
-  const message = `${shortened(key.groupId)} is no declared queue of topic ${topic}, and no worker of it has read the topic; moldau group list shows the queues`;
+  const message = `${shortened(key.groupId)} is not a declared queue of topic ${topic}, and none of its workers has read the topic; moldau group list shows the queues`;
   throw new RequestError('GROUP_ID_NOT_FOUND', message);
 }
 

@@ -47,6 +47,6 @@ function* gaugesOf(partitions: readonly QueuePartition[], labels: MetricSample['
   yield of('waiting_jobs', 'Jobs that are due, and that no worker has', sum('waiting'));
   yield of('delayed_jobs', 'Jobs that wait for their time or a retry', sum('delayed'));
   yield of('running_jobs', 'Jobs that workers have', sum('running'));
-  yield of('unread_jobs', 'Waiting or delayed jobs whose delays the count has not read', sum('unread'));
+  yield of('unread_jobs', 'Waiting or delayed jobs whose due times the broker has not read yet', sum('unread'));
   yield of('oldest_waiting_seconds', 'Time for which the oldest waiting job has been due', oldestMs / 1000);
 }

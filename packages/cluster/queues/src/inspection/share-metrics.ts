@@ -31,7 +31,11 @@ export function* shareSamples(
   yield gauge(`${metrics}_delayed_bytes`, 'Estimated memory of delayed records', delayMemory.bytes);
   yield gauge(`${metrics}_delayed_max_bytes`, 'Limit of the memory of delayed records', delayMemory.bytesMax);
   yield gauge(`${metrics}_full_partitions`, 'Partitions whose group gets no newer records because too many wait', full);
-  yield gauge(`${metrics}_runs`, 'Runs of records with the same state, which the memory grows with', runs);
+  yield gauge(
+    `${metrics}_runs`,
+    'Runs of records with the same state; the memory of share groups grows with their number',
+    runs,
+  );
   yield counter(`${metrics}_deliveries_total`, 'Records delivered to members of share groups', counters.deliveries);
   yield counter(
     `${metrics}_acknowledgements_total`,
@@ -62,7 +66,7 @@ export function* shareSamples(
   );
   yield counter(
     `${metrics}_dead_letters_failed_total`,
-    'Records that waited for their dead letter when the group stopped naming a topic',
+    'Records that waited for their dead letter when the dead-letter topic of their group was unset',
     counters.deadLettersFailed,
   );
 }

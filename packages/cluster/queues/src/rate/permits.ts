@@ -131,7 +131,7 @@ export class Permits {
   #warn({ message: reason }: Error): void {
     if (this.#nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
     this.#warnedMs = this.#nowMs;
-    this.#context.broker.logger.warn('jobs wait for the leader of partition 0, which keeps their rate limit', {
+    this.#context.broker.logger.warn('jobs wait for the leader of partition 0, which enforces their rate limit', {
       ...this.#key,
       reason,
     });

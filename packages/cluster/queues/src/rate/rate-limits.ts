@@ -25,7 +25,7 @@ export class RateLimits {
   /** Asks the leader of partition 0 for permits. @throws RequestError, RpcError */
   async take(request: TakePermitsRequest): Promise<TakePermitsResponse> {
     // Permits that go back late must not open a connection.
-    if (this.#isClosed) throw new RequestError('BROKER_NOT_AVAILABLE', 'this broker stops');
+    if (this.#isClosed) throw new RequestError('BROKER_NOT_AVAILABLE', 'this broker is shutting down');
     const leader = partitionOf(this.#broker.image(), request.topicId, 0)?.leader ?? NO_LEADER;
     if (leader === this.#broker.nodeId) return await this.grant(request);
     const channel = this.#broker.channels.to(leader);
@@ -37,7 +37,7 @@ export class RateLimits {
   async grant(request: TakePermitsRequest): Promise<TakePermitsResponse> {
     const { groupId, topicId, partition, holder, usedAgoMs } = request;
     if (groupId.length > GROUP_ID_LENGTH_MAX || holder.length > HOLDER_LENGTH_MAX || usedAgoMs < 0)
-      throw new RequestError('INVALID_REQUEST', 'a name is too long, or a time is negative');
+      throw new RequestError('INVALID_REQUEST', 'the group id or the holder id is too long, or usedAgoMs is negative');
     this.#broker.ledPartition({ topicId, partition: 0 });
     if (partitionOf(this.#broker.image(), topicId, partition) === undefined)
       throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', 'this broker does not know the partition (yet)');
