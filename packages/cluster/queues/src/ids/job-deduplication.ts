@@ -7,7 +7,7 @@ import { IdWindow, type SentJob } from './id-window.ts';
 import { sentJobs } from './sent-jobs.ts';
 import { type OffsetRange, offsetSince, readJobs } from './stored-jobs.ts';
 
-// The duplicates are removed from a batch with ids before it is appended (docs/design/job-ids.md):
+// The duplicates are removed from a batch with ids before it is appended (docs/design/queues.md#ids):
 //
 //   read its ids ──> load the index, once for each leadership ──> decide ──> remove duplicates ──> append, enter the ids
 //

@@ -145,6 +145,11 @@ export class QueueLoad {
     );
   }
 
+  /**
+   * Estimates the size of a queue's unfinished jobs. A backlog without finished records counts with its size, to within
+   * 64 KiB and one batch. Jobs among finished records, in thinned segments or only in the bucket count with the mean size
+   * of the records there.
+   */
   async #measured(queue: StoredQueue): Promise<MeasuredQueue> {
     const { log, history } = this.partition;
     const { startOffset, endOffset } = log;

@@ -5,6 +5,10 @@ import { unfinishedOfAny } from './unfinished-jobs.ts';
 /**
  * Applies retention to a replica with declared queues, whose log deletes nothing by itself. The leader raises the log
  * start, and its followers follow. Each replica tells its log what is unfinished, for the cleaner and for the bucket.
+ *
+ * The cleaner thins when half of the expired bytes are dirty: finished since the last thinning, or in a later segment
+ * that has finished records. It makes one more pass after each restart. The marker of a transaction stays for
+ * `delete.retention.ms` after its records, and goes with a later thinning.
  */
 export async function retainUnfinished(broker: BrokerView, partition: Partition): Promise<void> {
   const { log, history } = partition;

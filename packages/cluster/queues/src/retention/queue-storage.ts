@@ -24,7 +24,7 @@ const NAMED_RECORDS_MAX = 100;
 /** Maximum number of problems of one broker. The metrics count all partitions. */
 const PROBLEMS_MAX = 100;
 
-/** The retention and the limits of the declared queues on one broker. See docs/design/queue-retention.md. */
+/** The retention and the limits of the declared queues on one broker. See docs/design/queues.md#retention. */
 export class QueueStorage {
   readonly #broker: BrokerView;
   readonly #loads = new Map<Partition, QueueLoad>();

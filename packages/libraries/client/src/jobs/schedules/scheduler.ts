@@ -23,7 +23,7 @@ const REFUSED_PAUSE_MS = 200;
 
 /**
  * Makes the jobs of a queue's schedules while its worker is elected. It learns what it has done only from the committed
- * records, as a successor would. docs/design/schedules.md explains why each tick makes one job.
+ * records, as a successor would. docs/design/queues.md#schedules explains why each tick makes one job.
  */
 export class Scheduler {
   readonly #client: BaseClient;
