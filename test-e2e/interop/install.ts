@@ -12,6 +12,10 @@ import type { Command } from './client-process.ts';
  * Installs third-party clients, each from its own registry with its ordinary tool, into the cache of downloads. A
  * client that cannot be installed is reported with the reason, and is not a failure: a machine need not have Python or
  * Debian's tools.
+ *
+ * In the workspace's lockfile, the npm clients would be installed by everyone who runs `npm start`. Container images
+ * need registries that not every machine reaches. The clients are pinned, but not their dependencies, and kcat has the
+ * version of the Debian release.
  */
 
 /** The programs that drive the clients. */

@@ -1,3 +1,8 @@
+/**
+ * The tests run real kubelets, because stand-ins hide faults in hooks, budgets, rollouts, DNS and volumes. The kubelets
+ * run in namespaces without a link to the outside. kind, k3s and minikube would need images from a registry, and change
+ * the network of the computer. Programs that come only as images, such as cert-manager, are therefore not tested.
+ */
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs';

@@ -1,6 +1,9 @@
 /**
  * Flavoured numbers and strings: a plain number can be assigned to an `Offset`, but an `Offset` cannot be passed as a
  * `LeaderEpoch`. All numbers are safe integers, which is checked once, where bytes or protobuf messages are decoded.
+ *
+ * A brand would be stricter, but arithmetic and literals would need casts. `bigint` is slower, and cannot be mixed with
+ * lengths and positions.
  */
 type Flavoured<T, Name extends string> = T & { readonly __flavour?: Name };
 

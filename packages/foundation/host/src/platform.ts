@@ -1,6 +1,10 @@
 /**
  * What differs between operating systems. No other shipped file asks which system it runs on. Code that depends on a fact
  * takes a {@link Platform} with {@link PLATFORM} as its default, so that tests can give it each system.
+ *
+ * An unknown system gets the careful choices of macOS. Whether case is ignored differs by volume, so code asks the file
+ * system for that. Directories are synced on Windows too, because the journal of NTFS may lose the latest names. We
+ * repeat blocked renames ourselves, because `graceful-fs` does not cover `fs/promises`.
  */
 import path from 'node:path';
 import process from 'node:process';

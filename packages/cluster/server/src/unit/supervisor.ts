@@ -1,3 +1,9 @@
+/**
+ * Shards are processes, because threads would share one thread pool, and a crash. Each has a broker id of its own, so
+ * clients send each partition to its shard. Behind one id, most requests would have to be split and joined. A process
+ * manager such as pm2 could restart shards, but neither derive their settings nor join their admin ports. The
+ * supervisor of `npm start` does not fit either: it gives each node a settings file, a log file and an admin port.
+ */
 import { setMaxListeners } from 'node:events';
 import { type NodeId, type Ports, present, RequestError, sleep } from '@moldau/base';
 import { EXIT_CODE_STOPPED } from '@moldau/host';

@@ -1,3 +1,8 @@
+/**
+ * A user's filter must not hold up other users, so it runs in a thread, which is ended when one record takes too long.
+ * In the main thread, every library that a filter calls would have to count its steps. The main thread still reads the
+ * records, so that no other thread needs the viewer's login. All scans of a server share one core for that.
+ */
 import { Worker } from 'node:worker_threads';
 import { assert, type Deferred, deferred } from '@moldau/base';
 import { HttpError } from '@moldau/http';

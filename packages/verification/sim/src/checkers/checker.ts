@@ -11,13 +11,11 @@ export class InvariantViolation extends Error {
   }
 }
 
-/**
- * One invariant of the table in docs/design/simulation.md. A checker may keep state; it lives as long as its world.
- */
+/** An invariant and its checker. A checker may keep state; it lives as long as its world. */
 export interface Invariant {
   /** File name in this folder, without the extension. */
   readonly name: string;
-  /** The sentence that the checker enforces, as in the docs. */
+  /** The sentence that the checker enforces, in Markdown. The site of the manual lists it. */
   readonly sentence: string;
   readonly create: () => (observation: Observation) => void;
 }
