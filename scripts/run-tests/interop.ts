@@ -7,7 +7,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { root } from '../check/check.ts';
 
-const PAGE = path.join(root, 'docs/reference/kafka-clients.md');
+const PAGE = path.join(root, 'docs/reference/tested-clients.md');
 const TESTS = ['test-e2e/interop', 'test-e2e/streams/kafka-streams'];
 const args = process.argv.slice(2).filter((arg) => arg !== '--table');
 const wantsTable = args.length < process.argv.length - 2;

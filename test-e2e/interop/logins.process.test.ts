@@ -32,7 +32,7 @@ const LACKING: Partial<Record<Login, readonly string[]>> = {
 };
 
 const installed = await installClients();
-const table = new Table(COLUMNS, '## Tested logins');
+const table = new Table(COLUMNS, 'Logins');
 let provider: IdentityProvider;
 let cluster: LockedCluster;
 let administrator: Client;

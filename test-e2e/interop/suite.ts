@@ -25,7 +25,7 @@ export const installed: InstalledClients = await installClients();
 /** The clients that are installed. */
 export const present: readonly ClientName[] = CLIENTS.filter((name) => whyMissing(name, installed) === undefined);
 const clients = new Map<ClientName, InteropClient>();
-const table = new Table(CLIENTS, '## Tested clients');
+const table = new Table(CLIENTS, 'Features');
 let running: InteropCluster | undefined;
 /** The clients, beginning with those that have waited longest for a feature. */
 let queue: readonly ClientName[] = CLIENTS;

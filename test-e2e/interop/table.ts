@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import { pageWith, type Section } from './results-page.ts';
 
 /** `lacks`: the client does not have the feature. `untested`: this suite does not test it with the client. */
 export type Outcome = 'passed' | 'failed' | 'lacks' | 'untested';
@@ -11,21 +12,17 @@ const MARKS: Readonly<Record<Outcome, string>> = {
 };
 /** Shown without an outcome: the client could not be installed, or the test did not run. */
 const NOT_TRIED = 'not tried';
-/** The table is between these lines of the page. */
-const BEGIN = '<!-- begin: npm run interop -- --table -->';
-const END = '<!-- end -->';
 
 /** Results of each feature with each client. */
 export class Table<ClientName extends string> {
   readonly #clients: readonly ClientName[];
-  readonly #heading: string;
+  readonly #section: Section;
   readonly #outcomes = new Map<string, Map<ClientName, Outcome>>();
   readonly #versions = new Map<ClientName, string>();
 
-  /** @param heading the line of the page after which the markers of this table are the first */
-  constructor(clients: readonly ClientName[], heading: string) {
+  constructor(clients: readonly ClientName[], section: Section) {
     this.#clients = clients;
-    this.#heading = heading;
+    this.#section = section;
   }
 
   version(client: ClientName, version: string): void {
@@ -67,11 +64,7 @@ export class Table<ClientName extends string> {
    */
   writeInto(file: string): void {
     if (!this.isWhole) throw new Error(`${file} was not changed: a feature failed or was not tested`);
-    const page = readFileSync(file, 'utf8');
-    const section = page.indexOf(`\n${this.#heading}\n`);
-    const [begin, end] = [page.indexOf(BEGIN, section), page.indexOf(END, section)];
-    if (section < 0 || begin < 0 || end < begin) throw new Error(`${file} has no markers for the table`);
-    writeFileSync(file, `${page.slice(0, begin + BEGIN.length)}\n\n${this}\n\n${page.slice(end)}`);
+    writeFileSync(file, pageWith(readFileSync(file, 'utf8'), { [this.#section]: this.toString() }));
   }
 }
 

@@ -1,6 +1,8 @@
 /**
  * A number of JSON without a schema whose digits a double does not hold, such as 99999999999999.99. It is what
  * `JSON.rawJSON` returns, so a plugin with its own copy of this package recognises it.
+ *
+ * A string would be written in quotes. Plugins expect a `number`, so only those that declare `exactNumbers` get this.
  */
 export type ExactNumber = { readonly rawJSON: string };
 

@@ -1,4 +1,11 @@
-/** QoS 2 is not offered: the library answers PUBREC while the message is only in memory, and the broker then forgets it. */
+/**
+ * QoS 2 is not offered: the library answers PUBREC while the message is only in memory, and the broker then forgets it.
+ *
+ * Messages are acknowledged after their commit, or a crash would lose them. In a burst that would fill the broker's
+ * queue, which drops messages silently. So with MQTT 5 the source announces a large Receive Maximum: messages in flight
+ * do not count for that queue. Mosquitto sends what overflowed its socket only to a new connection, so the source
+ * connects again after a burst. That packet ids show dropped messages is a habit of brokers, and no rule of MQTT.
+ */
 
 import {
   type ConfigOf,

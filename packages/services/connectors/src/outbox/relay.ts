@@ -8,6 +8,11 @@
  *
  * A task first repeats step 3 for the stored offset. So step 1 never finds a row that is published, even if a snapshot
  * after the loss of the slot names it again.
+ *
+ * A row that its own transaction deletes would exist only in the WAL: it would be lost with the slot, and could not be
+ * corrected. Polling alone would not see the order of commits. A row has the finished bytes of its record, so that no
+ * converter can change them. Brokers refuse a job with an id in a transaction, so it is sent before step 2, and its id
+ * drops a repetition. Such jobs take a commit each if they have the same key.
  */
 
 import { EventEmitter, once } from 'node:events';

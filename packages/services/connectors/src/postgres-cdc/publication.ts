@@ -1,4 +1,10 @@
-/** The changes that the connector makes to its publication. */
+/**
+ * The changes that the connector makes to its publication.
+ *
+ * A table that loses its replica identity is removed, because PostgreSQL would reject the application's updates.
+ * Setting REPLICA IDENTITY FULL would need an exclusive lock, and a task that fails would free no update. A comment
+ * marks the connector's own publication, since any other may have further subscribers.
+ */
 
 import { RetriableError } from '@moldau/connect';
 import type { Database } from '../sql/database.ts';

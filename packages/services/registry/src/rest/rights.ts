@@ -2,6 +2,8 @@
  * The brokers decide what a caller may do. Each right of the registry is an operation on its topic that can be tried
  * without an effect, on any Kafka cluster, and before the topic exists. No caller needs Write, with which it could
  * bypass the registry.
+ *
+ * There are no rights for single subjects, because only Moldau's brokers answer such questions about another principal.
  */
 import type { Logger } from '@moldau/base';
 import { type Admin, type InternalTopicSpec, MoldauError, type NewTopicSpec } from '@moldau/client';

@@ -1,7 +1,11 @@
 /**
  * Any instance may write. All use one transactional id, so an instance that begins to write fences the previous writer.
  * It then reads the topic to its end, decides, and commits. If another instance has begun meanwhile, the commit fails,
- * and it begins again. So each committed change was decided on the state after all earlier ones (decision 40).
+ * and it begins again. So each committed change was decided on the state after all earlier ones.
+ *
+ * With an elected leader, the instances would have to reach and trust each other, and a paused leader could still write.
+ * Records cannot simply compete in the log either: the loser has the winner's key, so compaction would keep the loser.
+ * The price is that instances which write at the same time slow each other down.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { counter, JobQueue, type MetricSample } from '@moldau/base';
