@@ -84,7 +84,7 @@ export function durationMs(
 }
 
 function parsedMs(given: number | string): number | undefined {
-  return typeof given === 'string' ? (parseDeliverAfter(given) ?? parseDurationMs(given)) : given;
+  return typeof given === 'string' ? parseDurationMs(given) : given;
 }
 
 function delayMsOf(topic: string, delay: number | string): number {
