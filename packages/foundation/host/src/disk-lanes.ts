@@ -7,11 +7,11 @@
  * The launcher sets UV_THREADPOOL_SIZE to 64: 56 for the lanes, and 8 for LevelDB, zlib, crypto and host names.
  */
 import { resolve, sep } from 'node:path';
-import { type DiskLane, getOrCreate, JobQueue } from '@moldau/base';
+import { type DiskLane, getOrCreate, Semaphore } from '@moldau/base';
 import { LaneThreads } from './lane-threads.ts';
 
 /** A queue of tasks for the thread pool. A task uses one thread at a time. */
-export type Lane = Pick<JobQueue, 'run'>;
+export type Lane = Pick<Semaphore, 'run'>;
 
 type LaneName = DiskLane | 'names';
 
@@ -82,7 +82,7 @@ export class DiskLanes {
   /** Returns a lane of one thread, for a store. Its tasks count for {@link hanging}. */
   watched(directory: string): Lane {
     const { running } = getOrCreate(this.#watched, directory, () => newDevice(directory));
-    const queue = new JobQueue(1);
+    const queue = new Semaphore(1);
     return { run: (task) => queue.run(() => timed(running, task)) };
   }
 

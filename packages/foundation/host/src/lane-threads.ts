@@ -1,4 +1,4 @@
-import type { JobQueue } from '@moldau/base';
+import type { Semaphore } from '@moldau/base';
 
 /** The tasks of one disk in a lane. */
 interface DiskTasks {
@@ -23,7 +23,7 @@ export class LaneThreads {
   }
 
   /** Returns the queue of one more disk. Callers limit the number of waiting tasks. */
-  addDisk(): Pick<JobQueue, 'run'> {
+  addDisk(): Pick<Semaphore, 'run'> {
     const disk: DiskTasks = { running: 0, waiting: [] };
     return { run: (task) => this.#run(disk, task) };
   }

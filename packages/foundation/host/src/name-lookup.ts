@@ -4,7 +4,7 @@
  */
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
-import { getOrCreate, JobQueue } from '@moldau/base';
+import { getOrCreate, Semaphore } from '@moldau/base';
 
 /** Threads that lookups take at most. Node would give them half of its pool, which the disks need. */
 const LOOKUPS_MAX = 6;
@@ -14,8 +14,8 @@ const SLOW_MS = 1_000;
 /** Slow names that are remembered. The oldest is forgotten first. */
 const SLOW_NAMES_MAX = 1_000;
 
-const threads = new JobQueue(LOOKUPS_MAX);
-const slowThreads = new JobQueue(SLOW_LOOKUPS_MAX);
+const threads = new Semaphore(LOOKUPS_MAX);
+const slowThreads = new Semaphore(SLOW_LOOKUPS_MAX);
 const slowNames = new Set<string>();
 const running = new Map<string, Promise<LookupAddress[]>>();
 

@@ -3,9 +3,9 @@ import {
   type Compression,
   ExpansionError,
   isError,
-  JobQueue,
   MalformedBytesError,
   type NativeCodec,
+  Semaphore,
 } from '@moldau/base';
 import { decodeLz4Block } from './lz4-block.ts';
 
@@ -33,7 +33,7 @@ const JOINED_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Tasks in the thread pool, where a flush would wait behind them. The checks of produced batches take five at most. */
 const TASKS_MAX = 8;
-const tasks = new JobQueue(TASKS_MAX);
+const tasks = new Semaphore(TASKS_MAX);
 
 /** Codecs of Node's zlib, and blocks of LZ4 in WebAssembly. */
 export const nodeCompression: Compression = {

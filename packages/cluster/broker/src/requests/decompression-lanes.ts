@@ -1,4 +1,4 @@
-import { ExpansionError, JobQueue, release, yieldToIo } from '@moldau/base';
+import { ExpansionError, release, Semaphore, yieldToIo } from '@moldau/base';
 import { type Codec, type CompressionPorts, DECOMPRESSED_BYTES_MAX, decompress } from '@moldau/records';
 
 /** Batches in the wide lane at the same time. More would not be faster, since all share the same threads. */
@@ -21,8 +21,8 @@ interface ClosedRecords {
  */
 export class DecompressionLanes {
   readonly #ports: CompressionPorts;
-  readonly #wide = new JobQueue(WORKING_MAX);
-  readonly #narrow = new JobQueue(1);
+  readonly #wide = new Semaphore(WORKING_MAX);
+  readonly #narrow = new Semaphore(1);
 
   constructor(ports: CompressionPorts) {
     this.#ports = ports;
@@ -34,7 +34,7 @@ export class DecompressionLanes {
     use: (plain: Uint8Array) => Promise<T>,
   ): Promise<T> {
     const inLane = async (bytesMax: number): Promise<T> => {
-      // Without a job for a thread, a long line of small batches would run within one turn.
+      // Without a task for a thread, a long line of small batches would run within one turn.
       if (codec !== 'gzip' && codec !== 'zstd') await yieldToIo(this.#ports.timers);
       if (codec === undefined) return use(records);
       const plain = await decompress(this.#ports, codec, records, { bytesMax, isStrict });

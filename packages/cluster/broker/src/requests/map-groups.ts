@@ -1,4 +1,4 @@
-import { checkCount, JobQueue } from '@moldau/base';
+import { checkCount, Semaphore } from '@moldau/base';
 
 /** Maximum number of groups in one request: as many as a broker coordinates by default. */
 const GROUPS_MAX = 20_000;
@@ -16,6 +16,6 @@ export function mapGroups<Group, Result>(
   work: (group: Group) => Promise<Result>,
 ): Promise<Result[]> {
   checkCount(groups.length, GROUPS_MAX, 'groups');
-  const queue = new JobQueue(RUNNING_MAX);
+  const queue = new Semaphore(RUNNING_MAX);
   return Promise.all(groups.map((group) => queue.run(() => work(group))));
 }

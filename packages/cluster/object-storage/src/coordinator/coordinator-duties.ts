@@ -4,7 +4,7 @@
  *
  *     loaded ──the controller confirms──> ready <──> reloading, while the log is behind the saved cluster manifest
  */
-import { JobQueue, type LeaderEpoch, ObjectStoreError, type Offset, RequestError, splitBySize } from '@moldau/base';
+import { type LeaderEpoch, ObjectStoreError, type Offset, RequestError, Semaphore, splitBySize } from '@moldau/base';
 import { type ClusterImage, configResourceKey } from '@moldau/metadata';
 import {
   ClusterManifestPart,
@@ -80,8 +80,8 @@ export class CoordinatorDuties implements ActiveCoordinator {
   readonly #watching: Duty;
   readonly #times: typeof TIMES_DEFAULT;
   /** Runs saves and reloads of the cluster manifest one at a time. */
-  readonly #turns = new JobQueue(1);
-  readonly #collectionTurns = new JobQueue(1);
+  readonly #turns = new Semaphore(1);
+  readonly #collectionTurns = new Semaphore(1);
   #waitingSave: Promise<unknown> | undefined;
   #tried: string[] = [];
   /** The ids of the restore points for which fallback copies were last written. */

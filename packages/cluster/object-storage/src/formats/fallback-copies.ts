@@ -5,7 +5,7 @@
  *
  * Garbage collection begins only after the fallback copies of all points that it will not keep have been deleted.
  */
-import { JobQueue, OBJECT_KEYS_MAX } from '@moldau/base';
+import { OBJECT_KEYS_MAX, Semaphore } from '@moldau/base';
 import { ClusterManifestPart } from '@moldau/proto';
 import { DamagedBlob, MissingSecret } from './bucket.ts';
 import type { ClusterManifest, FolderAccess } from './cluster-manifests.ts';
@@ -63,7 +63,7 @@ export function readFallbackCopies(
   { bucket }: FolderAccess,
   fallbacks: readonly FallbackCopy[],
 ): Promise<(ClusterManifestPart | Error)[]> {
-  const reads = new JobQueue(FALLBACK_READS_MAX);
+  const reads = new Semaphore(FALLBACK_READS_MAX);
   const read = async (key: string): Promise<ClusterManifestPart | Error> => {
     try {
       return ClusterManifestPart.decode(

@@ -1,4 +1,4 @@
-import { concatBytes, getOrCreate, JobQueue, type Ports, RecentlyUsed, release, type Timer } from '@moldau/base';
+import { concatBytes, getOrCreate, type Ports, RecentlyUsed, release, Semaphore, type Timer } from '@moldau/base';
 import type { MessageCodec } from '@moldau/proto';
 import type { BlobKind, Bucket } from '../formats/bucket.ts';
 import type { TierLimits } from '../formats/limits.ts';
@@ -51,7 +51,7 @@ export class BlobCache {
   readonly #recent: RecentlyUsed<string, Uint8Array>;
   readonly #decoded = new RecentlyUsed<Uint8Array, object>(DECODED);
   readonly #loading = new Map<string, Promise<Uint8Array>>();
-  readonly #downloads = new JobQueue(DOWNLOADS_MAX);
+  readonly #downloads = new Semaphore(DOWNLOADS_MAX);
   readonly #held = new Map<string, Loan & { readonly timer: Timer }>();
   readonly #loans = new Loans();
   /** The calls of {@link hold} that are waiting for room in the cache, or for the download of their extent. */

@@ -1,4 +1,4 @@
-import { JobQueue, present, RequestError } from '@moldau/base';
+import { present, RequestError, Semaphore } from '@moldau/base';
 import type { ManifestAnswers, StorageCoordinatorClient } from '../coordinator/coordinator-client.ts';
 import { type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
 import { hasSameRecords, type LedManifest } from './led-manifest.ts';
@@ -20,8 +20,8 @@ export class ManifestCommits {
   readonly #all: () => readonly LedManifest[];
   readonly #changed: (led: LedManifest) => void;
   readonly #keepsLogState: () => boolean;
-  readonly #queue = new JobQueue(1);
-  readonly #saves = new JobQueue(1);
+  readonly #queue = new Semaphore(1);
+  readonly #saves = new Semaphore(1);
   readonly #doubted = new Set<LedManifest>();
   #last: ManifestAnswers | undefined;
   #nextSync: Promise<void> | undefined;

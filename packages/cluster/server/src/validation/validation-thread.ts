@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { deferred, isError, JobQueue } from '@moldau/base';
+import { deferred, isError, Semaphore } from '@moldau/base';
 import { SERVER_ENTRY_FILE } from '../entry-file.ts';
 import { NO_FIELD, PROGRESS, type Turn, type TurnResult } from './turn.ts';
 
@@ -28,7 +28,7 @@ interface RunningThread {
  */
 export class ValidationThread {
   readonly #timeoutMs: number;
-  readonly #turns = new JobQueue(1);
+  readonly #turns = new Semaphore(1);
   #started: RunningThread | undefined;
   #onEnd: ((end: TurnResult | Error) => void) | undefined;
   #isClosed = false;

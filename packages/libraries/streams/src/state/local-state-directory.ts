@@ -1,4 +1,4 @@
-import { assert, type Clock, crc32c, JobQueue, type Logger, utf8Encode } from '@moldau/base';
+import { assert, type Clock, crc32c, type Logger, Semaphore, utf8Encode } from '@moldau/base';
 import type { Databases } from './databases.ts';
 import { LocalTaskState } from './local-task-state.ts';
 import { type Head, TaskDatabase } from './task-database.ts';
@@ -28,7 +28,7 @@ export class LocalStateDirectory implements StateDirectory {
   readonly #open = new Map<string, TaskState>();
   readonly #idle = new Map<string, { readonly checkpoint: Checkpoint; readonly sinceMs: number }>();
   /** Keeps `clean` from deleting a database that is being opened. */
-  readonly #queue = new JobQueue(1);
+  readonly #queue = new Semaphore(1);
 
   constructor(databases: Databases, ports: StatePorts) {
     this.#databases = databases;

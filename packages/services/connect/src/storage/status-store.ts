@@ -3,7 +3,7 @@
  * that has lost a task cannot overwrite what the new owner says. Readers count only the members of the group.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { getOrCreate, JobQueue, type Logger, type LogLevel } from '@moldau/base';
+import { getOrCreate, type Logger, type LogLevel, Semaphore } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import type { TaskId } from './connector-record.ts';
 import { type LogParts, TopicLog } from './topic-log.ts';
@@ -44,7 +44,7 @@ export class StatusStore {
   readonly #tasks = new Map<string, TaskStatus>();
   readonly #topics = new Map<string, Set<string>>();
   readonly #unwritten = new Map<string, Entry | null>();
-  readonly #syncs = new JobQueue(1);
+  readonly #syncs = new Semaphore(1);
   #isDirty = false;
   #wake: () => void = () => undefined;
 

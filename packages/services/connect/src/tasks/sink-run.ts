@@ -3,7 +3,7 @@
  * gathered there, or a slice of it. The loop and the callbacks of rebalances take turns in calling the connector.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { JobQueue } from '@moldau/base';
+import { Semaphore } from '@moldau/base';
 import {
   type Consumer,
   LogTruncatedError,
@@ -49,7 +49,7 @@ export class SinkRun {
   readonly #deadLetterProducer: Producer;
   readonly #queue = new BatchQueue<MessageBatch<Uint8Array, Uint8Array>>(QUEUE_BYTES_MAX);
   readonly #slices: PutSlices;
-  readonly #calls = new JobQueue(1);
+  readonly #calls = new Semaphore(1);
   readonly #owned = new Set<string>();
   /** The partitions for which the task has returned an offset of its own. */
   readonly #selfStored = new Set<string>();

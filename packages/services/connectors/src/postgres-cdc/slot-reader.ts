@@ -13,7 +13,7 @@
 
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { JobQueue } from '@moldau/base';
+import { Semaphore } from '@moldau/base';
 import { RetriableError } from '@moldau/connect';
 import type { Statement } from '../sql/database.ts';
 import { PostgresDatabase, postgresError } from '../sql/drivers/postgres.ts';
@@ -36,7 +36,7 @@ export class SlotReader {
   readonly #closed = new AbortController();
   readonly #events = new EventEmitter();
   /** The monitor and the advances take turns on the control connection. */
-  readonly #turns = new JobQueue(1);
+  readonly #turns = new Semaphore(1);
   #control: PostgresDatabase | undefined;
   /** The stream whose messages are taken. */
   #stream: ReplicationStream;

@@ -1,4 +1,4 @@
-import { JobQueue } from '@moldau/base';
+import { Semaphore } from '@moldau/base';
 import { Gaps, noteUnknownLag } from '@moldau/gateway';
 import { type HttpEnv, jsonResponse } from '@moldau/http';
 import { type ApplicationDescription, applicationLag, describeApplication, listApplicationIds } from '@moldau/streams';
@@ -16,7 +16,7 @@ export function streamsRoutes(viewers: Viewers): Hono<HttpEnv> {
     const { client } = await viewers.callerOf(c);
     const call = { timeoutMs: CALL_TIMEOUT_MS, signal: c.req.raw.signal };
     const gaps = new Gaps(call);
-    const queue = new JobQueue(DESCRIPTIONS_AT_ONCE);
+    const queue = new Semaphore(DESCRIPTIONS_AT_ONCE);
     const describe = (id: string): Promise<ApplicationDescription | undefined> =>
       queue.run(() => gaps.optional(`application ${id}`, describeApplication(client, id, call), ['data']));
     const found = await Promise.all((await listApplicationIds(client, call)).map(describe));

@@ -6,7 +6,7 @@
  * not have joins under that name, and takes the partitions over from the other gateway without a rebalance.
  */
 import { EventEmitter, once } from 'node:events';
-import { JobQueue } from '@moldau/base';
+import { Semaphore } from '@moldau/base';
 import {
   type Client,
   type Consumer,
@@ -41,7 +41,7 @@ export class Member {
   readonly #held = new Unacknowledged();
   readonly #events = new EventEmitter().setMaxListeners(0);
   /** Runs commits one at a time, so that none acts on committed offsets that another commit has made stale. */
-  readonly #commits = new JobQueue(1);
+  readonly #commits = new Semaphore(1);
   readonly #reading: Promise<void>;
   #isJoined = false;
   #end: { readonly error: unknown } | undefined;

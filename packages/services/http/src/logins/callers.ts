@@ -11,10 +11,10 @@ import {
   ConnectionCount,
   counter,
   gauge,
-  JobQueue,
   type Logger,
   type MetricSample,
   RecentlyUsed,
+  Semaphore,
 } from '@moldau/base';
 import { MoldauError, type NodeClientOptions } from '@moldau/client';
 import type { HttpContext } from '../env.ts';
@@ -74,7 +74,7 @@ export class Callers {
   /** The login of the last request of each connection, if it was accepted. */
   readonly #proven = new WeakMap<object, string>();
   readonly #guesses = new GuessLimit();
-  readonly #unknown = new JobQueue(CHECKS_MAX);
+  readonly #unknown = new Semaphore(CHECKS_MAX);
   readonly #waiting = new ConnectionCount(WAITING_LIMITS);
   readonly #closing = new AbortController();
   readonly #trust: ProxyTrust;

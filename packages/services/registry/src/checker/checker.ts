@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { boundedDelayMs, counter, JobQueue, type MetricSample, present } from '@moldau/base';
+import { boundedDelayMs, counter, type MetricSample, present, Semaphore } from '@moldau/base';
 import type { SchemaForms, SchemaSource } from '@moldau/schemas';
 import { CHECKER_ENTRY_FILE } from '../checker-entry-file.ts';
 import { Rejection } from '../core/rejection.ts';
@@ -15,7 +15,7 @@ const CHECK_MEMORY_MIB_MAX = 1_024;
  * its time or memory ends the thread, and the next task starts a new one. A task whose signal has aborted is not begun.
  */
 export class Checker {
-  readonly #queue = new JobQueue(1);
+  readonly #queue = new Semaphore(1);
   readonly #checkMsMax: number;
   #thread: Worker | undefined;
   #isClosed = false;

@@ -8,7 +8,7 @@
  * The price is that instances which write at the same time slow each other down.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { counter, JobQueue, type MetricSample } from '@moldau/base';
+import { counter, type MetricSample, Semaphore } from '@moldau/base';
 import {
   type Client,
   createInternalTopics,
@@ -60,7 +60,7 @@ export class TopicWriter {
   readonly #client: Client;
   readonly #reader: TopicReader;
   readonly #spec: InternalTopicSpec;
-  readonly #queue = new JobQueue(1);
+  readonly #queue = new Semaphore(1);
   /** The producer of this instance's last write, and the end of the topic after it. */
   #lead: { readonly producer: Producer<string, string>; readonly end: bigint } | undefined;
   readonly #counts = { committed: 0, fenced: 0, failed: 0 };

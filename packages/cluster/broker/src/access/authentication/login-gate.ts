@@ -2,11 +2,11 @@ import {
   ANONYMOUS_PRINCIPAL,
   ConnectionCount,
   counter,
-  JobQueue,
   MalformedBytesError,
   type MetricSample,
   type Ports,
   peerHost,
+  Semaphore,
   sleep,
 } from '@moldau/base';
 import type { AuditLog } from '../audit/audit-log.ts';
@@ -41,7 +41,7 @@ export class LoginGate {
   readonly #ports: Pick<Ports, 'clock' | 'timers'>;
   readonly #context: GateContext;
   readonly #lockout: Lockout;
-  readonly #hashing: JobQueue;
+  readonly #hashing: Semaphore;
   /** A check goes on when its client disconnects, so the limits of connections do not bound the checks. */
   readonly #pending: ConnectionCount;
   readonly #counts = { accepted: 0, refused: 0, postponed: 0, delayed: 0 };
@@ -51,7 +51,7 @@ export class LoginGate {
     this.#ports = ports;
     this.#context = context;
     this.#lockout = new Lockout(lockoutMs);
-    this.#hashing = new JobQueue(hashesMax);
+    this.#hashing = new Semaphore(hashesMax);
     this.#pending = new ConnectionCount({ connectionsMax: pendingMax, connectionsPerAddressMax: pendingPerAddressMax });
   }
 

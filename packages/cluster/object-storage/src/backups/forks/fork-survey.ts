@@ -2,7 +2,7 @@
  * Examines the partition manifests of a fork or an undelete before the new topic is created, to find what it would
  * lack.
  */
-import { JobQueue, type Offset, type PartitionId } from '@moldau/base';
+import { type Offset, type PartitionId, Semaphore } from '@moldau/base';
 import { type CoordinatorContext, folderAccess } from '../../coordinator/coordinator-context.ts';
 import { TIER_LIMITS_DEFAULT } from '../../formats/limits.ts';
 import type { PartitionManifest } from '../../formats/partition-manifest.ts';
@@ -57,7 +57,7 @@ export async function survey(
   const deadlineMs = context.clock.nowMs() + CHECKING_MS_MAX;
   const { roundBytes } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
   const isSmall = manifests.reduce((sum, { bytes }) => sum + bytes, 0) <= roundBytes;
-  const [blobs, queue] = [emptyCache(context), new JobQueue(SURVEYS_MAX)];
+  const [blobs, queue] = [emptyCache(context), new Semaphore(SURVEYS_MAX)];
   const task = {
     config: retention,
     wallMs: context.clock.wallMs(),

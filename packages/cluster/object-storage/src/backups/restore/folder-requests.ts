@@ -1,5 +1,5 @@
 /** Lists and retires the cluster folders under the prefix. */
-import { durationText, JobQueue, ObjectStoreError, RequestError } from '@moldau/base';
+import { durationText, ObjectStoreError, RequestError, Semaphore } from '@moldau/base';
 import { BackupStore, type ListBackupsRequest, type ListBackupsResponse, type RetireStoreRequest } from '@moldau/proto';
 import { type CoordinatorContext, folderAccess } from '../../coordinator/coordinator-context.ts';
 import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
@@ -42,7 +42,7 @@ export async function listBackups(
       'INVALID_REQUEST',
       `The prefix has more than ${FOLDERS_MAX} folders, too many to list. You can still name a cluster folder by its id, with --store.`,
     );
-  const reads = new JobQueue(FOLDER_READS_MAX);
+  const reads = new Semaphore(FOLDER_READS_MAX);
   const all = [...new Set([storeId, ...ids])];
   return { stores: await Promise.all(all.map((id) => reads.run(() => describeFolder(context, id)))) };
 }

@@ -3,7 +3,7 @@
  * restore's entry in the cluster manifest. A failure before that change leaves the cluster as it was. After it, each
  * storage coordinator does whatever is still missing.
  */
-import { counted, JobQueue, present, RequestError, splitBySize } from '@moldau/base';
+import { counted, present, RequestError, Semaphore, splitBySize } from '@moldau/base';
 import {
   aboutBroker,
   type ClusterImage,
@@ -57,7 +57,7 @@ export class Restore implements CoordinatorTask {
   readonly #maker: TopicMaker;
   readonly #duty: Duty;
   /** Runs requests for a restore one at a time, so that a retry waits for the first attempt. */
-  readonly #requests = new JobQueue(1);
+  readonly #requests = new Semaphore(1);
   #step = 'reading the point';
   #recovering = { count: 0, sinceMs: 0 };
 

@@ -2,7 +2,7 @@
  * Finds open transactions from both sides (KIP-664). It asks the partitions, then the coordinators, then the partitions again.
  * A transaction that is open in a partition both times, and that no coordinator has listed in between, is orphaned.
  */
-import { errorCodeFromNumber, getOrCreate, JobQueue, NO_ERROR } from '@moldau/base';
+import { errorCodeFromNumber, getOrCreate, NO_ERROR, Semaphore } from '@moldau/base';
 import { ApiService, type ProducerInfo } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../../core/base/errors.ts';
 import { type PartitionName, partitionKey } from '../../core/base/partition-name.ts';
@@ -170,7 +170,7 @@ async function knownTransactions(source: ClientParts, options: ListingOptions) {
       failure = error;
     }
   };
-  const queue = new JobQueue(DESCRIPTIONS_AT_ONCE);
+  const queue = new Semaphore(DESCRIPTIONS_AT_ONCE);
   await Promise.all(listings.map(({ transactionalId }) => queue.run(() => describe(transactionalId))));
   if (failure !== undefined) options.onPartial(failure);
   return { known, hasAll: failure === undefined && hasAll };

@@ -1,4 +1,4 @@
-import { type AbortSignalLike, JobQueue, type RpcChannel, RpcError, randomInteger, type Timer } from '@moldau/base';
+import { type AbortSignalLike, type RpcChannel, RpcError, randomInteger, Semaphore, type Timer } from '@moldau/base';
 import { ApiService, type BrokerInfo } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
 import { abortable, backoffMs, deferred, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
@@ -69,8 +69,8 @@ const HINTS: Readonly<Record<Bootstrap['protocol'], string>> = {
 export class BrokerCalls {
   readonly protocol: Bootstrap['protocol'];
   /** Runs the looks for the successors of silent coordinators. Each group and transactional id has one at most. */
-  readonly coordinatorLooks: JobQueue = new JobQueue(EXTRA_REQUESTS_MAX);
-  readonly #hedges = new JobQueue(EXTRA_REQUESTS_MAX);
+  readonly coordinatorLooks: Semaphore = new Semaphore(EXTRA_REQUESTS_MAX);
+  readonly #hedges = new Semaphore(EXTRA_REQUESTS_MAX);
   readonly #ports: ClientPorts;
   readonly #connections: Connections;
   readonly #standby: Standby | undefined;

@@ -1,13 +1,13 @@
 import { assert } from './assert.ts';
 
 /** Runs at most `runningMax` tasks at a time, in the order of the calls. Callers limit the number of waiting tasks. */
-export class JobQueue {
+export class Semaphore {
   readonly #runningMax: number;
   readonly #waiting: (() => void)[] = [];
   #running = 0;
 
   constructor(runningMax: number) {
-    assert(runningMax > 0, 'a queue runs at least one task', { runningMax });
+    assert(runningMax > 0, 'a semaphore runs at least one task', { runningMax });
     this.#runningMax = runningMax;
   }
 
