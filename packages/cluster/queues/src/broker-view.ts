@@ -152,6 +152,8 @@ export interface ProduceRejection extends Denial {
   readonly kind: 'rejected';
   /** The records that are the reason, if the others would be accepted. */
   readonly recordErrors?: readonly RecordError[];
+  /** Whether a declared queue is full. Kafka has no error code for that. */
+  readonly isQueueFull?: boolean;
 }
 
 /** The permissions of a client. Each method returns undefined if the action is allowed. */

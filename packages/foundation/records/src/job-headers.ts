@@ -30,5 +30,8 @@ export const JOB_TICK = '__job.tick';
 /** On the stored definition of a schedule: the topic of its jobs. A server that masks that topic hides the definition. */
 export const SCHEDULE_TOPIC = '__schedule.topic';
 
-/** Begins the message of a POLICY_VIOLATION with which a declared queue refuses records. Kafka has no code for that. */
+/**
+ * Begins the message of a POLICY_VIOLATION with which a declared queue refuses records. These words must stay: the Kafka
+ * protocol, and brokers and clients of 0.2.0, lack the field `queue_full`.
+ */
 export const QUEUE_FULL = 'queue is full: ';

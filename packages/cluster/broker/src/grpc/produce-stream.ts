@@ -232,6 +232,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
         baseOffset,
         currentLeader: leaderInstead(this.#context, rejection.code, item),
         recordErrors: rejection.recordErrors ?? [],
+        queueFull: rejection.isQueueFull ?? false,
       }),
     );
   }

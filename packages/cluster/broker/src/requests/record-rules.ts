@@ -31,6 +31,8 @@ export interface ProduceRejection {
   readonly message: string;
   /** The first invalid records, if single records are the reason. */
   readonly recordErrors?: readonly RecordError[];
+  /** Whether a declared queue is full. Kafka has no error code for that. */
+  readonly isQueueFull?: boolean;
 }
 
 /** What a check has learned of valid records. */

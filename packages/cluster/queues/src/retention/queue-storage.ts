@@ -63,7 +63,7 @@ export class QueueStorage {
     if (refusal === undefined || !isNew || !load.isCurrent) return undefined;
     this.#refusedBatches += records.batches.length;
     const message = `${QUEUE_FULL}${refusal.summary}, because ${refusal.cause}; ${refusal.nextStep}`;
-    const rejection: ProduceRejection = { kind: 'rejected', code: 'POLICY_VIOLATION', message };
+    const rejection: ProduceRejection = { kind: 'rejected', code: 'POLICY_VIOLATION', message, isQueueFull: true };
     if (delayed.length === 0 || delayed.length === count) return rejection;
     // The producer may send the other records again.
     return { ...rejection, recordErrors: delayed.slice(0, NAMED_RECORDS_MAX).map((index) => ({ index, message })) };

@@ -9,7 +9,8 @@ const REFUSED = errorNumber('POLICY_VIOLATION');
 /** Sends the batch until it is refused. Returns the number of accepted jobs. */
 async function fill(world: QueueWorld, jobs: readonly Job[]): Promise<number> {
   for (let batches = 0; batches < 100; batches++) {
-    const { errorCode } = await world.send(jobs);
+    const { errorCode, queueFull } = await world.send(jobs);
+    expect(queueFull).toBe(errorCode === REFUSED);
     if (errorCode === REFUSED) return batches * jobs.length;
     expect(errorCode).toBe(0);
   }

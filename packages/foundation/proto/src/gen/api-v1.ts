@@ -181,9 +181,11 @@ export interface ProduceResult {
   readonly recordErrors: readonly RecordError[];
   /** Present if the broker has checked the ids of jobs in the batch (header `__job.id`), and knows the result. */
   readonly jobIds: JobIdCheck | undefined;
+  /** With POLICY_VIOLATION: a declared queue is full, and takes the records once its workers have caught up. */
+  readonly queueFull: boolean;
 }
 export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceResult>({
-  empty: () => ({ correlation: 0, errorCode: 0, message: '', baseOffset: 0, logStartOffset: 0, acknowledged: acknowledgedCodec.empty, currentLeader: undefined, recordErrors: [], jobIds: undefined }),
+  empty: () => ({ correlation: 0, errorCode: 0, message: '', baseOffset: 0, logStartOffset: 0, acknowledged: acknowledgedCodec.empty, currentLeader: undefined, recordErrors: [], jobIds: undefined, queueFull: false }),
   write(w, m) {
     if (m.correlation !== 0) w.uint32(8).uint32(m.correlation);
     if (m.errorCode !== 0) w.uint32(16).int32(m.errorCode);
@@ -194,6 +196,7 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
     if (m.currentLeader !== undefined) writeNested(w, 58, CurrentLeader, m.currentLeader);
     for (const item of m.recordErrors) writeNested(w, 66, RecordError, item);
     if (m.jobIds !== undefined) writeNested(w, 74, JobIdCheck, m.jobIds);
+    if (m.queueFull !== false) w.uint32(80).bool(m.queueFull);
   },
   read(r, end) {
     let correlation: number = 0;
@@ -205,6 +208,7 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
     let currentLeader: CurrentLeader | undefined = undefined;
     const recordErrors: RecordError[] = [];
     let jobIds: JobIdCheck | undefined = undefined;
+    let queueFull: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -235,11 +239,14 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
         case 74:
           jobIds = readNested(r, JobIdCheck);
           break;
+        case 80:
+          queueFull = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { correlation, errorCode, message, baseOffset, logStartOffset, acknowledged, currentLeader, recordErrors, jobIds };
+    return { correlation, errorCode, message, baseOffset, logStartOffset, acknowledged, currentLeader, recordErrors, jobIds, queueFull };
   },
 });
 

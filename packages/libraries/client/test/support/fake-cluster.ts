@@ -480,6 +480,7 @@ export class FakeCluster {
         logStartOffset: 0,
         acknowledged: 'flushed',
         jobIds: undefined,
+        queueFull: false,
         currentLeader,
         recordErrors,
       };

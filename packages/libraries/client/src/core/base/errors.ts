@@ -1,5 +1,4 @@
 import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcError } from '@moldau/base';
-import { QUEUE_FULL } from '@moldau/records';
 
 /**
  * Kafka's error codes as a broker returns them, and codes of the client:
@@ -136,8 +135,6 @@ function isCodeRetriable(code: ClientErrorCode): boolean {
 /** Returns the error for an error code of a response. */
 export function errorFromWire(code: number, message: string, details: MoldauErrorDetails = {}): MoldauError {
   const name = errorCodeFromNumber(code);
-  if (name === 'POLICY_VIOLATION' && message.startsWith(QUEUE_FULL))
-    return new MoldauError('QUEUE_FULL', message, details);
   return new MoldauError(name, message === '' ? `the broker answered ${name}` : message, details);
 }
 

@@ -181,6 +181,7 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
           logStartOffset: each.logStartOffset,
           acknowledged: 'unspecified',
           jobIds: undefined,
+          queueFull: false,
           currentLeader: this.#facts.leaderOf(each.currentLeader, nodeEndpoints),
           recordErrors: each.recordErrors.map(({ batchIndex, batchIndexErrorMessage }) => ({
             index: batchIndex,
@@ -223,6 +224,7 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
       currentLeader: undefined,
       recordErrors: [],
       jobIds: undefined,
+      queueFull: false,
     };
     const results = items.map(({ correlation }) => ({ ...result, correlation, acknowledged: 'unspecified' as const }));
     queueMicrotask(() => this.#events.onMessage({ results, throttleTimeMs: 0 }, NO_MEMORY));

@@ -1,6 +1,7 @@
 import { NO_ERROR, type RpcCloseReason, RpcError } from '@moldau/base';
 import type { ProduceResult } from '@moldau/proto';
-import { errorFromCall, errorFromWire, MoldauError } from '../base/errors.ts';
+import { QUEUE_FULL } from '@moldau/records';
+import { errorFromCall, errorFromWire, MoldauError, type MoldauErrorDetails } from '../base/errors.ts';
 import type { AttemptOutcome } from './in-flight-batches.ts';
 
 /** Result of an attempt, as the {@link InFlightBatches} needs it. */
@@ -32,7 +33,7 @@ export function attemptEnd(
   if (end.errorCode === NO_ERROR) {
     return { outcome: 'delivered', baseOffset: end.baseOffset, error: undefined, refresh: false, identityLost: false };
   }
-  const error = errorFromWire(end.errorCode, end.message, where);
+  const error = errorOf(end, end.message, where);
   const outcome = outcomeOf(error, { recordCount, wasAppended: end.baseOffset >= 0 });
   return {
     outcome,
@@ -41,6 +42,12 @@ export function attemptEnd(
     refresh: outcome !== 'delivered' && error.retriable,
     identityLost: error.code === 'INVALID_PRODUCER_EPOCH',
   };
+}
+
+function errorOf(result: ProduceResult, message: string, where: MoldauErrorDetails): MoldauError {
+  const error = errorFromWire(result.errorCode, message, where);
+  const isQueueFull = result.queueFull || (error.code === 'POLICY_VIOLATION' && message.startsWith(QUEUE_FULL));
+  return isQueueFull ? new MoldauError('QUEUE_FULL', error.message, where) : error;
 }
 
 /**
@@ -92,7 +99,5 @@ export function rejectedRecords(
 ): ReadonlyMap<number, MoldauError> {
   if (!('correlation' in end)) return new Map();
   const named = end.recordErrors.filter(({ index }) => index >= 0 && index < recordCount);
-  return new Map(
-    named.map(({ index, message }) => [index, errorFromWire(end.errorCode, message || end.message, where)]),
-  );
+  return new Map(named.map(({ index, message }) => [index, errorOf(end, message || end.message, where)]));
 }
