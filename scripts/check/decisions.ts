@@ -11,7 +11,7 @@ export class Decisions {
   readonly #libraries: readonly string[];
 
   constructor({ index, table }: { readonly index: string; readonly table: string }) {
-    const items = [...index.matchAll(/^- \[(\d+)?.+?\]\(([^)#]+)\)/gm)];
+    const items = [...index.matchAll(/^- \[(\d+)?.+?\]\(([^)#]+)(?:#[^)]*)?\)/gm)];
     const rows = [...table.matchAll(/^\| \[?(\d+)[^|]*\|([^|]+)\|/gm)];
     this.#pages = items.map(([, , link = '']) => path.posix.join(DECISIONS_INDEX, '..', link));
     this.#numbers = [...items, ...rows].flatMap(([, number]) => (number === undefined ? [] : Number(number)));

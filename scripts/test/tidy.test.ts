@@ -29,7 +29,7 @@ const architecture = (...rows: string[]): string =>
 const TIDY: Readonly<Record<string, string>> = {
   'README.md': '# Title\n\n```sh\n# no title\n```\n',
   'docs/decisions/0001-tools.md': '# 1. Tools\n\nDecision 1 rests on decision 2.\n',
-  'docs/decisions/README.md': '# Decisions\n\n- [Libraries](libraries.md)\n- [1. Tools](0001-tools.md)\n',
+  'docs/decisions/README.md': '# Decisions\n\n- [Libraries](libraries.md)\n- [1. Tools](0001-tools.md#1-tools)\n',
   'docs/decisions/libraries.md': '# Libraries\n\n| 2 | `vitest`, `lodash` | tests | speed | `fast-check` |\n',
   'tsconfig.json': references('packages/foundation/base', 'packages/cluster/raft', './tsconfig.tests.json'),
   'packages/foundation/base/package.json': manifest(),
