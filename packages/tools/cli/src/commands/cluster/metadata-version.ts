@@ -96,7 +96,7 @@ async function describeLevels(context: Context): Promise<Levels> {
 
 function noteEnabled(context: Context, { level, wanted }: { readonly level: number; readonly wanted: number }): void {
   for (let next = level + 1; next <= wanted; next++)
-    context.note(`level ${next}: ${LEVELS.get(next) ?? 'see the upgrade notes of the version that the nodes run'}`);
+    context.note(`level ${next}: ${LEVELS.get(next) ?? 'see the changelog of the version that the nodes run'}`);
 }
 
 function noteOldNodes(context: Context, { nodes, newest }: Levels): void {
