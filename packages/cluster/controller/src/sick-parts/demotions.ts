@@ -29,6 +29,8 @@ const SUSPECTS_MAX = 32;
 const CLEARED_FACTOR = 1.5;
 /** Above the interval of heartbeats, whatever the limit is. */
 const LATE_MS_MIN = 750;
+/** Time for which a stall of a link counts against its ends, when one end of another link must be chosen. */
+const LINK_MEMORY_MS = 60_000;
 const NO_STALLS = Stalls.create({});
 
 /** A demotion, or without one the end of a demotion. */
@@ -44,6 +46,8 @@ interface Observed {
   /** Undefined before its first heartbeat in this term. */
   heardMs: number | undefined;
   stalls: Stalls;
+  /** When its link with each other broker was last reported to stall. */
+  readonly linkStalledMs: Map<NodeId, number>;
   /** Since when its heartbeats have said that they get no response. */
   unansweredSinceMs?: number | undefined;
   suspectedUntilMs: number;
@@ -109,6 +113,10 @@ export class Demotions {
     const observed = this.#of({ brokerId, brokerEpoch });
     observed.heardMs = this.#nowMs;
     observed.stalls = stalls;
+    for (const peer of stalls.peers) {
+      observed.linkStalledMs.set(peer.brokerId, this.#nowMs);
+      this.#observed.get(peer.brokerId)?.linkStalledMs.set(brokerId, this.#nowMs);
+    }
     observed.unansweredSinceMs = unanswered ? (observed.unansweredSinceMs ?? this.#nowMs) : undefined;
   }
 
@@ -139,11 +147,14 @@ export class Demotions {
     const witnesses: Witness[] = [];
     for (const broker of image.brokers.values()) {
       const observed = this.#of(broker);
+      for (const [peerId, atMs] of observed.linkStalledMs)
+        if (this.#nowMs - atMs >= LINK_MEMORY_MS) observed.linkStalledMs.delete(peerId);
       if (isActive(broker))
         witnesses.push({
           brokerId: broker.brokerId,
           stalls: this.#isLate(observed) ? undefined : this.#stallsOf(observed),
           isDemoted: broker.demotion !== undefined,
+          latelyStalledIds: [...observed.linkStalledMs.keys()],
         });
       else Object.assign(observed, { suspectedUntilMs: 0, trustedMs: this.#nowMs, unwellMs: this.#nowMs });
     }
@@ -238,6 +249,7 @@ export class Demotions {
     const observed = {
       brokerEpoch,
       stalls: NO_STALLS,
+      linkStalledMs: new Map<NodeId, number>(),
       suspectedUntilMs: 0,
       trustedMs: this.#nowMs,
       alone: undefined,

@@ -6,7 +6,8 @@
  * against anybody. This repeats until no link is left. No broker is found sick on the word of one other.
  *
  * Leaders and coordinators must reach each other, so one end of a single bad link has to give up leading too. That is an
- * end which itself reports the link.
+ * end which itself reports the link, unless the other end has lately had more bad links: where connections break now
+ * and then, one link reaches the limit first by chance.
  *
  * Any stall is enough to count a broker as troubled, but it takes nearly the whole limit to find it sick. Reports of a
  * fault that strikes all brokers arrive at slightly different times, and the first must not be taken for the only one.
@@ -23,6 +24,8 @@ export interface Witness {
   /** Its last report. Undefined if its heartbeats are late, which makes the active controller a witness against it. */
   readonly stalls: Stalls | undefined;
   readonly isDemoted: boolean;
+  /** The brokers with which its pings have lately stalled, in either direction. */
+  readonly latelyStalledIds?: readonly NodeId[];
 }
 
 export type Sickness = Pick<Demotion, 'part' | 'evidence'> & Partial<Pick<Demotion, 'peerIds'>>;
@@ -94,6 +97,15 @@ function weigh(witnesses: readonly Witness[], { floorMs, limitMs, nearLimitMs }:
     lostPeers(witness).length === 0 || countDomains(witnesses, domainOf) < LINK_DOMAINS_MIN
       ? undefined
       : { part: 'link', evidence: linkEvidence(lostPeers(witness), limitMs), peerIds: lostPeers(witness) };
+  const pastWeightOf = ({ latelyStalledIds = [] }: Witness): number => countCopies(latelyStalledIds, domainOf);
+  const verdictOn = (witness: Witness): [NodeId, Sickness | undefined] => {
+    const sickness = contactSickness(witness) ?? linkSickness(witness);
+    const peerId = sickness?.peerIds?.length === 1 && !witness.isDemoted ? sickness.peerIds[0] : undefined;
+    const peer = witnesses.find(({ brokerId }) => brokerId === peerId);
+    if (peer === undefined || pastWeightOf(peer) <= pastWeightOf(witness)) return [witness.brokerId, sickness];
+    const evidence = `pings of broker ${witness.brokerId} to it went unanswered for ${secondsText(limitMs)}, and its other links have lately stalled too`;
+    return [peer.brokerId, { part: 'link', evidence, peerIds: [witness.brokerId] }];
+  };
   // Of two ends with the same weight, the demoted one keeps the blame. Otherwise the choice should settle most links.
   const byBlame = (left: Witness, right: Witness): number =>
     weightOf(left) - weightOf(right) ||
@@ -113,9 +125,10 @@ function weigh(witnesses: readonly Witness[], { floorMs, limitMs, nearLimitMs }:
   while (countCopies(troubled, domainOf) <= domainsMax) {
     if (open.length === 0) return { sick, unwell };
     const worst = open.reduce((found, witness) => (byBlame(witness, found) > 0 ? witness : found));
-    unwell.add(worst.brokerId);
-    blame(worst.brokerId, contactSickness(worst) ?? linkSickness(worst));
-    open = open.filter((witness) => witness !== worst && weightOf(witness) > 0);
+    const [blamedId, sickness] = verdictOn(worst);
+    unwell.add(blamedId);
+    blame(blamedId, sickness);
+    open = open.filter((witness) => witness.brokerId !== blamedId && weightOf(witness) > 0);
   }
   for (const { brokerId } of open) unwell.add(brokerId);
   return { sick: new Map(), unwell };

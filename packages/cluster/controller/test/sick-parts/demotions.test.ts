@@ -118,3 +118,13 @@ test('demotions: a demoted broker that was itself down waits for its delay', () 
   expect(watched.run(1900)).toEqual([]);
   expect(watched.run(100)).toEqual(['+2']);
 });
+
+test.for([
+  { pauseMs: 10_000, change: '-1 2000' },
+  { pauseMs: 60_000, change: '-2 2000' },
+])('demotions: of a bad link, the end whose other link stalled $pauseMs ms ago: $change', ({ pauseMs, change }) => {
+  const watched = new Watched();
+  watched.run(100, { 3: { peers: [{ brokerId: 1, stalledMs: 500 }] } });
+  watched.run(pauseMs);
+  expect(watched.run(120_000, { 2: lost(1) })).toEqual([change]);
+});

@@ -27,7 +27,7 @@ const ONCE_FAILED: readonly Seed[] = [
   // and of one, and markers that waited for a demoted leader. Then a single cut link, metadata from a controller with a slow
   // disk, a demoted follower whose slowness had become usual, a stutter that the pauses of pings hid, sparse stalls, and
   // a new controller that took a dead broker for a bad link.
-  ...[3, 7, 13, 22, 33, 70, 159, 163, 516, 687, 689].map((seed) => ({ seed, isLasting: true })),
+  ...[3, 7, 13, 22, 33, 70, 159, 163, 324, 516, 687, 689].map((seed) => ({ seed, isLasting: true })),
 ];
 
 /** The fixed seeds that follow the ordinary ones. */
