@@ -21,7 +21,7 @@ import {
   recordCountMax,
 } from '@moldau/records';
 
-// Checks of a topic for produced batches: first of their headers, then of their records. docs/design/listener.md says
+// Checks of a topic for produced batches: first of their headers, then of their records. docs/reference/kafka-apis.md says
 // where they differ from Kafka's.
 
 /** The reason why batches are rejected. */
