@@ -10,7 +10,7 @@ const SEND_EVERY_MS = 5_000;
 /** Pause after the brokers have refused a report. They may be upgraded, or get an ACL. */
 const REFUSED_PAUSE_MS = 60_000;
 const CALL_MS = 2_000;
-/** Time for which the last report delays the end of one running application to the brokers. */
+/** Longest time that a closing application waits for its last report to be sent. */
 const LAST_MS_MAX = 500;
 /** Length of the reason of a task in a report. */
 const REASON_LENGTH_MAX = 500;
@@ -21,7 +21,10 @@ interface SenderParts extends ClientParts {
   readonly onClosed: () => void;
 }
 
-/** Sends the reports of an instance. Its failures are only logged, and do not change which broker other calls use. */
+/**
+ * Sends the reports of one running application to the brokers. Its failures are only logged, and do not change which
+ * broker other calls use.
+ */
 export class ReportSender implements Reporter {
   readonly #parts: SenderParts;
   readonly #source: ReportSource;
