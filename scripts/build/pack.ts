@@ -4,7 +4,7 @@
  * default the checkout.
  */
 import { execSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -29,6 +29,7 @@ import { packedReadme } from './packed-readme.ts';
 const OF_THE_CHECKOUT = new Set(['private', 'scripts']);
 
 const target = path.resolve(process.argv[2] ?? root);
+mkdirSync(target, { recursive: true });
 const folder = mkdtempSync(path.join(tmpdir(), 'moldau-pack-'));
 try {
   pack(command(await buildLib({ withMaps: true })));

@@ -1,5 +1,5 @@
 /** The current state of the checkout, committed or not, in the forms in which users get it. */
-import { mkdirSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { run } from './user-program.ts';
@@ -8,7 +8,6 @@ const ROOT = path.join(import.meta.dirname, '../..');
 
 /** Writes the files of `npm run pack` into a new folder. Returns their paths. */
 export async function packCheckout(folder: string): Promise<string[]> {
-  mkdirSync(folder);
   await run(process.execPath, [path.join(ROOT, 'scripts/build/pack.ts'), folder]);
   return readdirSync(folder).map((file) => path.join(folder, file));
 }
