@@ -56,6 +56,7 @@ export {
   parseJson,
   parsePlainJson,
 } from './json/parse-json.ts';
+export { bigintsAsText, deeplyStringifiable, isStringifiable, stringifiable } from './json/stringifiable.ts';
 export { classOf, kindOf, numberOrKind } from './kind-of.ts';
 export { LogThrottle } from './log-throttle.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';

@@ -1,7 +1,14 @@
 // The public methods of `Admin`, with their documentation and the checks of their options. The files beside this one have
 // the requests and responses, one subject each.
 
-import { type KnownOptions, type OptionName, present, type SeriesFilter, type SeriesSet } from '@moldau/base';
+import {
+  deeplyStringifiable,
+  type KnownOptions,
+  type OptionName,
+  present,
+  type SeriesFilter,
+  type SeriesSet,
+} from '@moldau/base';
 import { CALL_OPTIONS } from '../core/base/call-options.ts';
 import {
   checkList,
@@ -257,7 +264,7 @@ export class Admin {
     options: AdminOptions & { readonly isolation?: Isolation | undefined } = {},
   ): Promise<readonly PartitionOffset[]> {
     this.#warn('listOffsets', options, { names: { ...CALL_OPTIONS.names, isolation: true } });
-    return await listPartitionOffsets(this.#source, specs, options);
+    return deeplyStringifiable(await listPartitionOffsets(this.#source, specs, options));
   }
 
   /**
@@ -276,7 +283,7 @@ export class Admin {
     options: AdminOptions & { readonly waitForBucket?: boolean | undefined } = {},
   ): Promise<readonly bigint[]> {
     this.#checkChange('deleteRecords', options, { names: { ...CALL_OPTIONS.names, waitForBucket: true } });
-    return await deleteRecordsBefore(this.#source, deletions, options);
+    return deeplyStringifiable(await deleteRecordsBefore(this.#source, deletions, options));
   }
 
   /**
@@ -322,7 +329,7 @@ export class Admin {
     options: AdminOptions & { readonly withRecords?: boolean | undefined } = {},
   ): Promise<readonly TopicUsage[]> {
     this.#warn('describeTopicUsage', options, { names: { ...CALL_OPTIONS.names, withRecords: true } });
-    return await describeTopicUsage(this.#source, names, options);
+    return deeplyStringifiable(await describeTopicUsage(this.#source, names, options));
   }
 
   /**
@@ -336,7 +343,7 @@ export class Admin {
     checkList('names', names);
     checkTopicNames(names);
     const { brokers } = await this.describeCluster(callOptions(options));
-    return await describeStorage(this.#source, brokers, names, callOptions(options));
+    return deeplyStringifiable(await describeStorage(this.#source, brokers, names, callOptions(options)));
   }
 
   /** Says for each partition why the records of producers do not reach consumers now, if so. A leader that fails is a reason too. */
@@ -401,7 +408,7 @@ export class Admin {
     options: AdminOptions & { readonly onProgress?: ((soFar: BackupVerification) => void) | undefined } = {},
   ): Promise<BackupVerification> {
     this.#warn('verifyBackup', options, { names: { ...CALL_OPTIONS.names, onProgress: true } });
-    return await verifyBackup(this.#source, choice, options);
+    return deeplyStringifiable(await verifyBackup(this.#source, choice, options));
   }
 
   /** Begins to fill this empty cluster from a point. It goes on without the client; {@link describeRestore} follows it. */
@@ -514,7 +521,7 @@ export class Admin {
   ): Promise<Diagnosis> {
     this.#warn(method, options, CALL_OPTIONS);
     this.#warn(method, filter, PROBLEM_OPTIONS);
-    return await diagnose(this.#source, filter, options);
+    return deeplyStringifiable(await diagnose(this.#source, filter, options));
   }
 
   /** Returns the quotas of the entities that have all parts of the filter, or of all, sorted. @throws MoldauError */
@@ -599,7 +606,7 @@ export class Admin {
   /** Describes the quorum of controllers. */
   async describeQuorum(options: AdminOptions = {}): Promise<QuorumDescription> {
     this.#warn('describeQuorum', options, CALL_OPTIONS);
-    return await describeQuorum(this.#source, options);
+    return deeplyStringifiable(await describeQuorum(this.#source, options));
   }
 
   /**
@@ -648,7 +655,7 @@ export class Admin {
     options: CompareOptions = {},
   ): Promise<ReplicaComparison> {
     this.#warn('compareReplicas', options, { names: { ...CALL_OPTIONS.names, description: true } });
-    return await compareReplicas(this.#source, partition, options);
+    return deeplyStringifiable(await compareReplicas(this.#source, partition, options));
   }
 
   /**
@@ -773,7 +780,7 @@ export class Admin {
     checkText('groupId', groupId);
     const found = await findGroup(this.#source, groupId, callOptions(options));
     const [group] = await withLags(this.#source, [found], this.#lagOptions(options));
-    return present(group, 'the described group');
+    return deeplyStringifiable(present(group, 'the described group'));
   }
 
   /**
@@ -790,7 +797,7 @@ export class Admin {
     const named = groupIds === 'all' ? undefined : groupIds;
     if (groupIds !== 'all') checkList('groupIds', groupIds);
     for (const [index, groupId] of (named ?? []).entries()) checkText(`groupIds[${index}]`, groupId);
-    return await describeGroups(this.#source, named, this.#lagOptions(options));
+    return deeplyStringifiable(await describeGroups(this.#source, named, this.#lagOptions(options)));
   }
 
   /**
@@ -820,7 +827,7 @@ export class Admin {
     checkObject('filter', filter);
     this.#warn('listJobs', filter, JOB_FILTER_OPTIONS);
     this.#warn('listJobs', options, CALL_OPTIONS);
-    return await listJobs(this.#source, filter, callOptions(options));
+    return deeplyStringifiable(await listJobs(this.#source, filter, callOptions(options)));
   }
 
   /**
@@ -896,7 +903,7 @@ export class Admin {
    */
   async describeOpenTransactions(options: ListOptions = {}): Promise<readonly OpenTransaction[]> {
     this.#warn('describeOpenTransactions', options, LIST_OPTIONS);
-    return await describeOpenTransactions(this.#source, this.#listingOptions(options));
+    return deeplyStringifiable(await describeOpenTransactions(this.#source, this.#listingOptions(options)));
   }
 
   /**
@@ -914,7 +921,7 @@ export class Admin {
   async describeTransaction(transactionalId: string, options: AdminOptions = {}): Promise<TransactionDescription> {
     this.#warn('describeTransaction', options, CALL_OPTIONS);
     checkText('transactionalId', transactionalId);
-    return await describeTransaction(this.#source, transactionalId, callOptions(options));
+    return deeplyStringifiable(await describeTransaction(this.#source, transactionalId, callOptions(options)));
   }
 
   /**

@@ -1,3 +1,5 @@
+import { isStringifiable } from '@moldau/base';
+
 /** Valid JSON that {@link stringifyJson} writes as it is, so that its numbers keep all their digits. */
 export class JsonText {
   readonly text: string;
@@ -18,7 +20,8 @@ function writeValue(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (value instanceof JsonText) return value.text;
   if (Array.isArray(value)) return `[${value.map(stringifyJson).join(',')}]`;
-  if ('toJSON' in value && typeof value.toJSON === 'function') return writeValue(value.toJSON());
+  if ('toJSON' in value && typeof value.toJSON === 'function' && !isStringifiable(value))
+    return writeValue(value.toJSON());
   let members = '';
   for (const [name, each] of Object.entries(value)) {
     const text = writeValue(each);

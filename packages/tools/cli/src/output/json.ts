@@ -1,4 +1,4 @@
-import { printableLines } from '@moldau/base';
+import { isStringifiable, printableLines } from '@moldau/base';
 
 /** One failure, in JSON output. */
 export interface JsonError {
@@ -14,11 +14,7 @@ export interface JsonError {
  * that.
  */
 export function toJson(value: unknown, indent?: number): string {
-  const json = JSON.stringify(
-    value,
-    (_, each: unknown) => (typeof each === 'bigint' ? bigintJson(each) : each),
-    indent,
-  );
+  const json = JSON.stringify(value, withBigints, indent);
   // JSON itself escapes only the control characters of ASCII.
   return printableLines(json);
 }
@@ -58,6 +54,12 @@ export class EnvelopeParts {
 /** Returns JSON with each line indented. That changes no string, because JSON escapes their line ends. */
 function indentJson(value: unknown, indent: string): string {
   return toJson(value, 2).replaceAll('\n', `\n${indent}`);
+}
+
+function withBigints(this: Readonly<Record<string, unknown>>, name: string, converted: unknown): unknown {
+  if (typeof converted === 'bigint') return bigintJson(converted);
+  // The `toJSON` of the client's results has made strings of their offsets.
+  return isStringifiable(this[name]) ? this[name] : converted;
 }
 
 function bigintJson(value: bigint): number | string {

@@ -1,3 +1,4 @@
+import { stringifiable } from '@moldau/base';
 import type { Message } from '../../core/records/record.ts';
 
 /** The last record of each key, in the order of the log: what a complete compaction would leave. */
@@ -9,12 +10,15 @@ export class LatestRecords {
     const id = key?.join() ?? offset;
     this.#records.delete(id);
     // The bytes are views, which would keep their whole fetch in memory.
-    this.#records.set(id, {
-      ...message,
-      key: copyOf(key),
-      value: copyOf(value),
-      headers: headers.map((header) => ({ ...header, value: copyOf(header.value) })),
-    });
+    this.#records.set(
+      id,
+      stringifiable({
+        ...message,
+        key: copyOf(key),
+        value: copyOf(value),
+        headers: headers.map((header) => ({ ...header, value: copyOf(header.value) })),
+      }),
+    );
   }
 
   values(): Iterable<Message> {

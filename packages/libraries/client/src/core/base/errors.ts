@@ -1,4 +1,4 @@
-import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcError } from '@moldau/base';
+import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcError, stringifiable } from '@moldau/base';
 
 /**
  * Kafka's error codes as a broker returns them, and codes of the client:
@@ -81,6 +81,7 @@ export class LogTruncatedError extends MoldauError {
     super('LOG_TRUNCATED', message, details);
     this.divergentOffset = details.divergentOffset;
     this.isUpperBound = details.isUpperBound ?? false;
+    stringifiable(this);
   }
 }
 

@@ -1,4 +1,11 @@
-import { type AbortSignalLike, assert, present, warnOfUnknownOptions } from '@moldau/base';
+import {
+  type AbortSignalLike,
+  assert,
+  deeplyStringifiable,
+  present,
+  stringifiable,
+  warnOfUnknownOptions,
+} from '@moldau/base';
 import type { BatchRecord, RecordData } from '@moldau/records';
 import { CALL_OPTIONS, CLOSE_OPTIONS, SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { errorText, MoldauError } from '../base/errors.ts';
@@ -389,7 +396,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     try {
       await abortable(this.start(), signal);
       const { isolation = ISOLATION } = this.#options;
-      return await currentEnds(this.#source, this.assignments(), { isolation, signal });
+      return deeplyStringifiable(await currentEnds(this.#source, this.assignments(), { isolation, signal }));
     } finally {
       signal.unlink();
     }
@@ -399,7 +406,11 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   lag(): readonly (PartitionName & { readonly lag: bigint | undefined })[] {
     return this.#readers.all.map(({ topic, partition, start, highWatermark, position }) => {
       const known = start === undefined && highWatermark >= 0;
-      return { topic, partition, lag: known ? BigInt(Math.max(highWatermark - position, 0)) : undefined };
+      return stringifiable({
+        topic,
+        partition,
+        lag: known ? BigInt(Math.max(highWatermark - position, 0)) : undefined,
+      });
     });
   }
 
@@ -684,7 +695,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       if (message !== undefined) messages.push(message);
     }
     const { topic, partition, positionEpoch: leaderEpoch } = reader;
-    return { topic, partition, messages, leaderEpoch, highWatermark: BigInt(reader.highWatermark) };
+    return stringifiable({ topic, partition, messages, leaderEpoch, highWatermark: BigInt(reader.highWatermark) });
   }
 
   #takeProgress(tracker: ProgressTracker): ReadProgress<K, V> | undefined {
@@ -695,14 +706,14 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     tracker.markReported(reader);
     const { topic, partition, position, positionEpoch: leaderEpoch, highWatermark } = reader;
     const messages = batch?.messages ?? [];
-    return {
+    return stringifiable({
       topic,
       partition,
       messages,
       leaderEpoch,
       nextOffset: BigInt(position),
       highWatermark: BigInt(highWatermark),
-    };
+    });
   }
 
   /**

@@ -1,4 +1,4 @@
-import type { Codec } from '@moldau/base';
+import { type Codec, stringifiable } from '@moldau/base';
 import type { BatchRecord } from '@moldau/records';
 import { MoldauError } from '../base/errors.ts';
 import type { PartitionName } from '../base/partition-name.ts';
@@ -44,7 +44,7 @@ export function decodeMessage<K, V>(
     const decodedValue = fields === undefined ? (value === null ? null : values.decode(value)) : fields.value;
     warnOfFrame(topic, 'key', key, decodedKey);
     warnOfFrame(topic, 'value', value, decodedValue);
-    return { topic, partition, offset, timestamp, key: decodedKey, value: decodedValue, headers };
+    return stringifiable({ topic, partition, offset, timestamp, key: decodedKey, value: decodedValue, headers });
   } catch (cause) {
     const message = `a codec rejected the record at offset ${record.offset} of ${topic}/${partition}: ${String(cause)}`;
     return badMessage(onBadRecord, from, record, new MoldauError('BAD_RECORD', message, { topic, partition, cause }));
@@ -64,7 +64,16 @@ function badMessage(
       return undefined;
     case 'raw': {
       const bad = { error, key, value };
-      return { topic, partition, offset: BigInt(offset), timestamp, key: null, value: null, headers, bad };
+      return stringifiable({
+        topic,
+        partition,
+        offset: BigInt(offset),
+        timestamp,
+        key: null,
+        value: null,
+        headers,
+        bad,
+      });
     }
   }
 }

@@ -1,4 +1,4 @@
-import { assert, type Checksum } from '@moldau/base';
+import { assert, type Checksum, stringifiable } from '@moldau/base';
 import type { JobIdCheck } from '@moldau/proto';
 import {
   assignProducer,
@@ -278,8 +278,8 @@ export class ProducerBatch implements InFlightBatch {
       const { partition } = this;
       const timestamp = this.#timestamps[index] ?? 0;
       if (firsts !== undefined && this.#withIds?.has(index))
-        settlement.resolve({ partition, offset, timestamp, duplicate: first !== undefined });
-      else settlement.resolve({ partition, offset, timestamp });
+        settlement.resolve(stringifiable({ partition, offset, timestamp, duplicate: first !== undefined }));
+      else settlement.resolve(stringifiable({ partition, offset, timestamp }));
     }
     this.#onSettled(this, BigInt(baseOffset), undefined);
   }

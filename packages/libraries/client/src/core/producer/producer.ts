@@ -3,6 +3,7 @@ import {
   assert,
   type Codec,
   LogThrottle,
+  stringifiable,
   type Timer,
   unixMsProblem,
   warnOfUnknownOptions,
@@ -649,7 +650,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       if (this.#onDelivery !== undefined) {
         const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;
         const dropped = batch.jobIds && { duplicateCount: batch.jobIds.duplicates.length };
-        this.#onDelivery({ topic, partition, recordCount, baseOffset, leaderEpoch, error, ...dropped });
+        this.#onDelivery(stringifiable({ topic, partition, recordCount, baseOffset, leaderEpoch, error, ...dropped }));
       }
       for (const listener of this.#settledListeners) listener();
     });

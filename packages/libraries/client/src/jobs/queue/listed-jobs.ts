@@ -1,3 +1,4 @@
+import { stringifiable } from '@moldau/base';
 import type { JobPage, ListedJob } from '../../admin/queues/job-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { readField } from '../../core/consumer/typed-fields.ts';
@@ -21,7 +22,8 @@ export async function queuedJob<K, V>(
   job: ListedJob,
 ): Promise<QueuedJob<K, V>> {
   const at = { topic: topic.name, partition: job.partition, offset: Number(job.offset) };
-  const unreadable = (error: MoldauError): QueuedJob<K, V> => ({ ...job, key: undefined, value: undefined, error });
+  const unreadable = (error: MoldauError): QueuedJob<K, V> =>
+    stringifiable({ ...job, key: undefined, value: undefined, error });
   if (job.value === null) return unreadable(new MoldauError('BAD_RECORD', `job ${job.id} has no value`, at));
   if (job.value.length < job.valueBytes) {
     const message = `the value of job ${job.id} has ${job.valueBytes} bytes, which is too many for a list: read it with a consumer`;
@@ -31,5 +33,5 @@ export async function queuedJob<K, V>(
   if (key instanceof MoldauError) return unreadable(key);
   const value = await readField(topic.value, job.value, { ...at, part: 'value' });
   if (value instanceof MoldauError) return unreadable(value);
-  return { ...job, key: key.output as K | null, value: value.output as V };
+  return stringifiable({ ...job, key: key.output as K | null, value: value.output as V });
 }

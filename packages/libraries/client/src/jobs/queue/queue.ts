@@ -1,4 +1,4 @@
-import type { Clock } from '@moldau/base';
+import { type Clock, stringifiable } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import { type AdminOptions, callOptions } from '../../admin/calls/admin-options.ts';
 import { topicConfigsReader } from '../../admin/cluster/config-admin.ts';
@@ -70,12 +70,12 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     const record = jobRecord(this.#declared, value, options);
     const sent = await this.#producer.send(topic, record, signal ? { delay, at, signal } : { delay, at });
     const { partition, offset } = sent;
-    return {
+    return stringifiable({
       id: id ?? `@${partition}:${offset}`,
       partition,
       offset,
       duplicate: id === undefined ? false : sent.duplicate,
-    };
+    });
   }
 
   /** Cancels a job that no worker has. @throws MoldauError like `admin.cancelJob` */

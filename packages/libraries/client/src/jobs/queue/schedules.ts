@@ -1,4 +1,4 @@
-import type { Clock } from '@moldau/base';
+import { type Clock, stringifiable } from '@moldau/base';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
@@ -92,7 +92,7 @@ export class Schedules {
     const producer = client.producer({ deliveryTimeoutMs: RUN_TIMEOUT_MS });
     try {
       const { partition, offset } = await producer.send(topic, { ...job, timestamp: tickMs });
-      return { id: jobIdOf({ partition, offset, headers: [] }), partition, offset, duplicate: false };
+      return stringifiable({ id: jobIdOf({ partition, offset, headers: [] }), partition, offset, duplicate: false });
     } finally {
       await producer.close();
     }

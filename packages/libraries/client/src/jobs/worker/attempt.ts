@@ -1,4 +1,4 @@
-import type { Timer } from '@moldau/base';
+import { bigintsAsText, type Timer } from '@moldau/base';
 import type { RecordHeader } from '@moldau/records';
 import { MoldauError } from '../../core/base/errors.ts';
 import { jobIdOf } from '../../core/cluster/job-ids.ts';
@@ -127,5 +127,9 @@ export class AttemptedJob<K, V> implements RunningJob<K, V> {
 
   get signal(): JobSignal {
     return this.#of.signal;
+  }
+
+  toJSON(): object {
+    return bigintsAsText({ ...this, id: this.id, schedule: this.schedule });
   }
 }

@@ -1,4 +1,4 @@
-import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
+import { errorCodeFromNumber, NO_ERROR, stringifiable } from '@moldau/base';
 import { ApiService, type CommittedOffset as CommittedOnWire } from '@moldau/proto';
 import { byTopic, type PartitionName } from '../../base/partition-name.ts';
 import type { CommittedOffset } from './committed-offset.ts';
@@ -36,5 +36,5 @@ async function fetchOnce(
 
 /** Converts an offset of a response. */
 export function committedOf({ topic, partition, offset, leaderEpoch, metadata }: CommittedOnWire): CommittedOffset {
-  return { topic, partition, offset: offset < 0 ? undefined : BigInt(offset), leaderEpoch, metadata };
+  return stringifiable({ topic, partition, offset: offset < 0 ? undefined : BigInt(offset), leaderEpoch, metadata });
 }
