@@ -201,7 +201,10 @@ function withCertificateHint(socket: TLSSocket, reason: RpcCloseReason): RpcClos
 
 function reasonOf(socket: Socket, error: NodeJS.ErrnoException): RpcCloseReason {
   const rejection = socket instanceof TLSSocket ? tlsRejection(socket, error) : undefined;
-  return rejection ?? { code: error.code === 'ECONNREFUSED' ? 'refused' : 'broken', message: error.message };
+  if (error.syscall === 'getaddrinfo' || error.code === 'ENOTFOUND' || error.code === 'EAI_AGAIN')
+    return { code: 'broken', message: `its host name cannot be resolved (${error.code})`, isUnconnected: true };
+  const code = error.code === 'ECONNREFUSED' ? 'refused' : 'broken';
+  return rejection ?? { code, message: error.message, ...(error.syscall === 'connect' && { isUnconnected: true }) };
 }
 
 function bind(server: Server, address: string, to: { readonly host: string; readonly port: number }): Promise<number> {

@@ -51,16 +51,30 @@ export type RpcCloseCode =
 export interface RpcCloseReason {
   readonly code: RpcCloseCode;
   readonly message: string;
+  /** Whether it ended while it waited for a connection. The code says how. Ask {@link isUnsent}. */
+  readonly isUnconnected?: boolean | undefined;
 }
 
-/** A call without a response. Whether the peer acted on the request is unknown, unless the code is `refused`. */
+/** Whether the peer has certainly read no message of the call or stream. It may be running all the same. */
+export function isUnsent({ code, isUnconnected }: RpcCloseReason): boolean {
+  return isUnconnected === true || code === 'refused';
+}
+
+/** Returns the reason of a call or stream that never had a connection to this address. */
+export function unconnected({ code, message }: RpcCloseReason, address: string): RpcCloseReason {
+  return { code, message: message.includes(address) ? message : `${address}: ${message}`, isUnconnected: true };
+}
+
+/** A call without a response. Whether the peer acted on the request is unknown, unless it {@link isUnsent}. */
 export class RpcError extends Error {
   override readonly name = 'RpcError';
   readonly code: RpcCloseCode;
+  readonly isUnconnected: boolean;
 
   constructor(reason: RpcCloseReason) {
     super(reason.message);
     this.code = reason.code;
+    this.isUnconnected = reason.isUnconnected === true;
   }
 }
 

@@ -92,6 +92,7 @@ export class ClientStream<Request, Response> implements RpcStream<Request> {
     this.#closed = true;
     clearTimeout(this.#closeTimer);
     this.#onClosed();
-    this.#events.onClose(this.#closing ?? reason);
+    const told = this.#closing ?? reason;
+    this.#events.onClose(reason.isUnconnected ? { ...told, isUnconnected: true } : told);
   }
 }

@@ -27,6 +27,7 @@ import type { ClientCall, ClientCallEvents } from './call.ts';
 import { callCredentials } from './call-credentials.ts';
 import { ClientStream } from './client-stream.ts';
 import { CANCELLED, reasonOf, requestErrorOf } from './close-reason.ts';
+import { Departure } from './departure.ts';
 import { DialCredentials } from './dial-credentials.ts';
 import { dialDeadline } from './dial-deadline.ts';
 import { dialTarget } from './dial-resolver.ts';
@@ -91,14 +92,14 @@ export class GrpcChannel implements RpcChannel {
   ): Promise<Response> {
     if (this.#closed || options.signal?.aborted) return Promise.reject(new RpcError(CANCELLED));
     const bytes = asBuffer(method.request.encode(request));
-    this.#watchDial();
+    const departure = this.#depart();
     return new Promise((resolve, reject) => {
       let cancelled = false;
       const settle = (error: ServiceError | null, response: Buffer | undefined): void => {
         this.#open.delete(cancel);
         options.signal?.removeEventListener('abort', cancel);
         if (cancelled) reject(new RpcError({ code: 'cancelled', message: `${method.path} was cancelled` }));
-        else if (error !== null) reject(callError(error));
+        else if (error !== null) reject(callError(error, departure));
         else settleResponse(method, response, resolve, reject);
       };
       const deadline = Date.now() + boundedDelayMs(options.timeoutMs);
@@ -108,7 +109,7 @@ export class GrpcChannel implements RpcChannel {
         same,
         bytes,
         this.#metadata(),
-        { ...this.#callOptions, deadline },
+        { ...(departure?.callOptions ?? this.#callOptions), deadline },
         settle,
       );
       const cancel = (): void => {
@@ -145,10 +146,10 @@ export class GrpcChannel implements RpcChannel {
   }
 
   #grpcJsCall(path: string, events: ClientCallEvents): ClientCall {
-    this.#watchDial();
-    const metadata = this.#metadata();
-    const stream = this.#client.makeBidiStreamRequest(path, same<Buffer>, same<Buffer>, metadata, this.#callOptions);
-    return grpcJsClientCall(stream, events);
+    const departure = this.#depart();
+    const options = departure?.callOptions ?? this.#callOptions;
+    const stream = this.#client.makeBidiStreamRequest(path, same<Buffer>, same<Buffer>, this.#metadata(), options);
+    return grpcJsClientCall(stream, { ...events, onEnd: (reason) => events.onEnd(departure?.end(reason) ?? reason) });
   }
 
   #leanCall(path: string, events: ClientCallEvents): ClientCall {
@@ -166,8 +167,15 @@ export class GrpcChannel implements RpcChannel {
     return new Client(target, this.#credentials, { ...CLIENT_OPTIONS, ...options });
   }
 
+  /** Returns undefined if the channel has a connection. */
+  #depart(): Departure | undefined {
+    if (isConnected(this.#client)) return undefined;
+    this.#watchDial();
+    return new Departure(this.address, this.#callOptions);
+  }
+
   #watchDial(): void {
-    if (this.#dialTimer !== undefined || isConnected(this.#client)) return;
+    if (this.#dialTimer !== undefined) return;
     const client = this.#client;
     // `waitForReady` of grpc-js would make a closed client dial again, without end.
     const watch = (): void => {
@@ -225,8 +233,9 @@ function closeClient(client: Client, sockets: AbortController): void {
   else sockets.abort();
 }
 
-function callError(error: StatusObject): Error {
-  return requestErrorOf(error) ?? new RpcError(reasonOf(error));
+function callError(error: StatusObject, departure: Departure | undefined): Error {
+  const reason = reasonOf(error);
+  return requestErrorOf(error) ?? new RpcError(departure?.end(reason) ?? reason);
 }
 
 function settleResponse<Response>(

@@ -265,7 +265,11 @@ test('lean connections: a peer that stays silent is given up, and one that answe
     // Real time, in which the pings and their responses travel.
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
-  expect(await lost.closed).toEqual({ code: 'broken', message: 'it does not answer' });
+  expect(await lost.closed).toEqual({
+    code: 'broken',
+    message: expect.stringMatching(/:\d+: it does not answer$/),
+    isUnconnected: true,
+  });
   kept.stream.send(Buffer.from('a'));
   await expect.poll(() => kept.heard.map(String)).toEqual(['a']);
 });
@@ -282,7 +286,11 @@ test('lean connections: an unanswered dial ends, and leaves no connection open',
   const reason = await new Promise((onClose) =>
     channel.open(ECHO, { onMessage: () => undefined, onReady: () => undefined, onClose }),
   );
-  expect(reason).toEqual({ code: 'broken', message: 'it does not answer' });
+  expect(reason).toEqual({
+    code: 'broken',
+    message: expect.stringMatching(/:\d+: it does not answer$/),
+    isUnconnected: true,
+  });
   await ended.promise;
   channel.close();
 });

@@ -128,15 +128,19 @@ test('grpc: errors of a connection do not name parts of the transport', async ()
   const slow = unaryHandler(ASK, () => new Promise<never>(() => undefined));
   const listener = await rpc().listen({ address: '127.0.0.1:0', listener: 'test', handlers: [slow] });
   const expected: readonly (readonly [string, number, string, RegExp])[] = [
-    ['127.0.0.1:1', 30_000, 'refused', /^nobody listens there \(ECONNREFUSED\)$/],
-    [`127.0.0.1:${port}`, 30_000, 'broken', /^the process that listens there is not a Moldau node$/],
+    ['127.0.0.1:1', 30_000, 'refused', /^127.0.0.1:1: nobody listens there \(ECONNREFUSED\)$/],
+    [`127.0.0.1:${port}`, 30_000, 'broken', /^127.0.0.1:\d+: the process that listens there is not a Moldau node$/],
     // Either end may report it first.
     [listener.address, 1_000, 'deadline', /^Deadline exceeded( after [\d.]+s)?$/],
   ];
   for (const [address, timeoutMs, code, message] of expected) {
     const channel = rpc().connect(address, { purpose: 'test', clientId: 'test' });
     const asked = channel.call(ASK, 'a', { timeoutMs });
-    await expect(asked).rejects.toMatchObject({ code, message: expect.stringMatching(message) });
+    await expect(asked).rejects.toMatchObject({
+      code,
+      message: expect.stringMatching(message),
+      isUnconnected: code !== 'deadline',
+    });
     channel.close();
   }
   await listener.close({ graceMs: 0 });
@@ -247,7 +251,7 @@ test('grpc: an unanswered dial is repeated, and leaves no connection open', asyn
   const closed = deferred<RpcCloseReason>();
   channel.open(TALK, { onMessage: () => undefined, onReady: () => undefined, onClose: closed.resolve }).send('a');
   const asked = channel.call(ASK, 'a', { timeoutMs: 60_000 });
-  const reason = { code: 'broken', message: 'it does not answer' };
+  const reason = { code: 'broken', message: `${address}: it does not answer`, isUnconnected: true };
   await expect(asked).rejects.toMatchObject(reason);
   expect(await closed.promise).toEqual(reason);
   expect(silenced).toHaveLength(1);

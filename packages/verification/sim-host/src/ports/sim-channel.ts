@@ -11,6 +11,7 @@ import {
   type RpcStreamEvents,
   type StreamMethod,
   type UnaryMethod,
+  unconnected,
 } from '@moldau/base';
 import { type Endpoint, Wire } from './sim-connection.ts';
 import { dialChannel } from './sim-handshake.ts';
@@ -81,7 +82,11 @@ export class SimChannel implements RpcChannel {
       const cancel = (): void => giveUp(CLOSED);
       const abort = (): void => giveUp({ code: 'cancelled', message: `${method.path} was cancelled` });
       const timer = life.after(options.timeoutMs, 'timer', () => {
-        giveUp({ code: 'deadline', message: `no response to ${method.path} within ${options.timeoutMs} ms` });
+        const late = {
+          code: 'deadline',
+          message: `no response to ${method.path} within ${options.timeoutMs} ms`,
+        } as const;
+        giveUp(this.#withdraw(wire) ? unconnected(late, this.address) : late);
       });
       this.#open.add(cancel);
       options.signal?.addEventListener('abort', abort, { once: true });
@@ -175,6 +180,13 @@ export class SimChannel implements RpcChannel {
     dialChannel(this.#network, this.#end, this.address, (result) => this.#dialled(result));
   }
 
+  /** Returns whether the wire still waited for the connection. Its frames are then never sent. */
+  #withdraw(wire: Wire): boolean {
+    const index = this.#waiting?.findIndex((each) => each.wire === wire) ?? -1;
+    if (index >= 0) this.#waiting?.splice(index, 1);
+    return index >= 0;
+  }
+
   #dialled(result: DialResult): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = undefined;
@@ -194,7 +206,7 @@ export class SimChannel implements RpcChannel {
             code: 'broken',
             message: `${this.address} ${result === 'lost' ? 'closed the connection' : 'does not answer'}`,
           };
-    for (const { wire } of waiting) wire.receive({ kind: 'lost', reason });
+    for (const { wire } of waiting) wire.receive({ kind: 'lost', reason: unconnected(reason, this.address) });
   }
 }
 

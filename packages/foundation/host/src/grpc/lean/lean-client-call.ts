@@ -6,7 +6,7 @@
  */
 import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { dialAddress, parseAddress, type RpcCloseReason, type Timer } from '@moldau/base';
+import { dialAddress, parseAddress, type RpcCloseReason, type Timer, unconnected } from '@moldau/base';
 import { borrowReads } from '../../borrowed-reads.ts';
 import { lookup } from '../../name-lookup.ts';
 import { type TlsDialer, tlsRejection } from '../../tls/tls-dialer.ts';
@@ -150,7 +150,7 @@ export class LeanClientCall implements ClientCall {
     this.#endDial();
     this.#waiting = [];
     this.#socket.destroy();
-    process.nextTick(() => this.#events.onEnd(reason));
+    process.nextTick(() => this.#events.onEnd(unconnected(reason, this.#dial.address)));
   }
 
   #endDial(): void {

@@ -1,13 +1,26 @@
-import type { Rpc, RpcChannel } from '@moldau/base';
+import { getOrCreate, type Rpc, type RpcChannel } from '@moldau/base';
 import { MoldauError } from '../base/errors.ts';
 import type { ClientPorts } from '../ports/ports.ts';
+import { ChannelPool } from './channel-pool.ts';
 import { ConnectionLog } from './connection-log.ts';
 import type { Credentials } from './security/credentials.ts';
 
 /**
- * Channels to brokers, one for each address. Their number is limited by the number of brokers that the cluster has or
- * had.
+ * The kinds of traffic that never share a connection, with the number of connections that each may have to one broker. A
+ * connection delivers in order, so a heartbeat would wait for the megabytes of records before it.
  */
+const CHANNELS_MAX: Readonly<Record<Purpose, number>> = {
+  /** Calls about the broker or its partitions. */
+  calls: 1,
+  /** A member that joins its group holds a call until all others have joined. */
+  coordinator: 16,
+  /** Streams, which carry the records. The open producers, consumers and workers limit their number. */
+  records: Infinity,
+};
+
+type Purpose = 'calls' | 'coordinator' | 'records';
+
+/** Channels to the brokers that the cluster has or had. Each connects when it is first used. */
 export class Connections {
   readonly #rpc: Pick<Rpc, 'connect'>;
   readonly clientId: string;
@@ -30,20 +43,38 @@ export class Connections {
     this.#log = new ConnectionLog(logger, () => credentials?.onRefused());
   }
 
-  /** @throws MoldauError CLOSED, so that work that still runs when the client closes opens no new connection */
-  channel(address: string): RpcChannel {
+  /**
+   * Returns a channel whose calls have this purpose. Its streams use other connections.
+   *
+   * @throws MoldauError CLOSED, so that work that still runs when the client closes opens no new connection
+   */
+  channel(address: string, purpose: Exclude<Purpose, 'records'> = 'calls'): RpcChannel {
     if (this.#closed) throw new MoldauError('CLOSED', 'the client is closed');
-    const open = this.#channels.get(address);
-    if (open !== undefined) return open;
-    const credentials = this.#credentials;
-    const channel = this.#log.connect(this.#rpc, address, {
-      purpose: 'client',
-      clientId: this.clientId,
-      forwardedFor: this.#forwardedFor,
-      ...(credentials && { authorization: () => credentials.authorization() }),
+    return getOrCreate(this.#channels, `${purpose} ${address}`, (): RpcChannel => {
+      const calls = this.#pool(address, purpose);
+      const streams = this.#pool(address, 'records');
+      return {
+        address,
+        call: (method, request, limits) => calls.call(method, request, limits),
+        open: (method, events) => streams.open(method, events),
+        close: () => {
+          calls.close();
+          streams.close();
+        },
+      };
     });
-    this.#channels.set(address, channel);
-    return channel;
+  }
+
+  #pool(address: string, purpose: Purpose): RpcChannel {
+    const credentials = this.#credentials;
+    return new ChannelPool(address, CHANNELS_MAX[purpose], () =>
+      this.#log.connect(this.#rpc, address, {
+        purpose,
+        clientId: this.clientId,
+        forwardedFor: this.#forwardedFor,
+        ...(credentials && { authorization: () => credentials.authorization() }),
+      }),
+    );
   }
 
   /** Cancels all calls and streams. Later ones get new channels. */

@@ -1,4 +1,4 @@
-import { NO_ERROR, type RpcCloseReason, RpcError } from '@moldau/base';
+import { isUnsent, NO_ERROR, type RpcCloseReason, RpcError } from '@moldau/base';
 import type { ProduceResult } from '@moldau/proto';
 import { QUEUE_FULL } from '@moldau/records';
 import { errorFromCall, errorFromWire, MoldauError, type MoldauErrorDetails } from '../base/errors.ts';
@@ -27,7 +27,7 @@ export function attemptEnd(
     // The broker has read no batch of a stream whose login it rejects.
     if (end.code === 'unauthenticated')
       return { outcome: 'rejected', baseOffset: -1, error, refresh: false, identityLost: false };
-    const outcome = end.code === 'refused' ? 'notAppended' : 'unknown';
+    const outcome = isUnsent(end) ? 'notAppended' : 'unknown';
     return { outcome, baseOffset: -1, error, refresh: true, identityLost: false };
   }
   if (end.errorCode === NO_ERROR) {

@@ -15,7 +15,7 @@ export interface ProduceAttempt {
   readonly item: Omit<ProduceItem, 'correlation'>;
   /**
    * Receives the response, or the reason why there is none. Without a response the outcome is unknown, unless the
-   * reason is `refused`.
+   * reason says that nothing was sent.
    */
   readonly onEnd: (result: ProduceResult | RpcCloseReason) => void;
 }

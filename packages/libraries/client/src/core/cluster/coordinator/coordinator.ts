@@ -160,7 +160,10 @@ export class Coordinator {
     this.#lookout.watch(suspects);
     try {
       const limits = { timeoutMs: options.timeoutMs, signal };
-      const response = await abortable(connections.channel(address).call(method, request, limits), signal);
+      const response = await abortable(
+        connections.channel(address, 'coordinator').call(method, request, limits),
+        signal,
+      );
       if (!isHeld) this.#responseMs = ports.clock.nowMs() - sentMs;
       return response;
     } catch (error) {

@@ -7,6 +7,7 @@ import {
   type RpcCloseReason,
   RpcError,
   type Timer,
+  unconnected,
   WrappingNumbers,
 } from '@moldau/base';
 import {
@@ -88,6 +89,7 @@ export class KafkaConnection {
   /** Whether the broker answered a request other than ApiVersions. */
   #isAnswered = false;
   #hasLoggedIn = false;
+  #hasOpened = false;
   #isEnding = false;
   #closed: RpcCloseReason | undefined;
 
@@ -140,7 +142,7 @@ export class KafkaConnection {
           : this.#ports.timers.after(timeoutMs, () => {
               isLate = true;
               const message = `${this.address} did not answer ${api.name} within ${Math.round(timeoutMs)} ms`;
-              reject(new RpcError({ code: 'deadline', message }));
+              reject(new RpcError({ code: 'deadline', message, isUnconnected: !this.#hasOpened }));
             });
       const fail = (error: unknown): void => {
         timer?.cancel();
@@ -308,6 +310,7 @@ export class KafkaConnection {
 
   #open(): void {
     this.#state = 'open';
+    this.#hasOpened = true;
     for (const { send, fail } of this.#waiting.splice(0)) trySend(send, fail);
     if (this.#isEnding) this.#stream.end();
     else this.#events.onReady();
@@ -351,8 +354,9 @@ export class KafkaConnection {
    * Returns the reason of a lost connection. Before the versions are known and during a login no request is pending, so
    * `refused` means that nothing was changed.
    */
-  #lossOf({ code, message }: RpcCloseReason): RpcCloseReason {
+  #lossOf({ code, message, isUnconnected }: RpcCloseReason): RpcCloseReason {
     if (this.#isEnding || code === 'unauthenticated') return { code, message };
+    if (isUnconnected) return { code: 'refused', message };
     if (this.#state === 'loggingIn')
       return { code: 'refused', message: `${this.address} closed the connection during the login (${message})` };
     if (this.#versions === undefined && code !== 'refused') {
@@ -367,8 +371,9 @@ export class KafkaConnection {
     return { code: 'broken', message: `${this.address} closed the connection${hint}` };
   }
 
-  #fail(reason: RpcCloseReason): void {
+  #fail(cause: RpcCloseReason): void {
     if (this.#closed !== undefined) return;
+    const reason = this.#hasOpened ? cause : unconnected(cause, this.address);
     this.#closed = reason;
     this.#openTimer.cancel();
     this.#loginTimer?.cancel();
