@@ -24,6 +24,7 @@ import { BrokerCalls } from './core/cluster/broker-calls.ts';
 import type { ClientParts } from './core/cluster/client-parts.ts';
 import { ClusterMetadata } from './core/cluster/cluster-metadata.ts';
 import { Connections } from './core/cluster/connections.ts';
+import { OwnCommits } from './core/cluster/own-commits.ts';
 import { registerParts } from './core/cluster/parts-of.ts';
 import { Credentials } from './core/cluster/security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './core/cluster/security/security-options.ts';
@@ -44,9 +45,13 @@ import {
 import { kafkaPorts } from './core/kafka/connection/kafka-ports.ts';
 import { KafkaRpc } from './core/kafka/kafka-rpc.ts';
 import type { ClientPorts, LibraryPorts } from './core/ports/ports.ts';
+import { BusyProducers } from './core/producer/busy-producers.ts';
 import { Producer } from './core/producer/producer.ts';
 import type { ProducerOptions } from './core/producer/producer-options.ts';
+import type { SenderPools } from './core/producer/sender.ts';
+import { SequencePool } from './core/producer/sequence-pool.ts';
 import { StartingWorkers } from './core/producer/starting-workers.ts';
+import { StreamPool } from './core/producer/stream-pool.ts';
 import { registeredCodecs } from './core/typed/registered-codecs.ts';
 import { Registrations } from './core/typed/registrations.ts';
 import {
@@ -134,6 +139,8 @@ export class Client {
   readonly #queues = new Map<DeclaredQueue, Queue<unknown, unknown>>();
   readonly #scheduleStores = new Map<string, ScheduleStore>();
   readonly #outboxes = new Map<string, Outbox>();
+  readonly #producers = new BusyProducers();
+  readonly #pools: SenderPools;
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #startingWorkers: StartingWorkers;
@@ -195,7 +202,15 @@ export class Client {
       attemptTimeoutMs: options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS,
     });
     this.#metadata = new ClusterMetadata(ports, this.#calls);
-    this.#source = { ports, connections: this.#connections, metadata: this.#metadata, calls: this.#calls, standby };
+    this.#source = {
+      ports,
+      connections: this.#connections,
+      metadata: this.#metadata,
+      calls: this.#calls,
+      standby,
+      ownCommits: new OwnCommits(ports),
+    };
+    this.#pools = { streams: new StreamPool(ports, this.#connections), sequences: new SequencePool() };
     if (options.onFailover !== undefined) this.onFailover(options.onFailover);
     registerParts(this, this.#source);
     this.#admin = new Admin(this.#source);
@@ -206,26 +221,25 @@ export class Client {
   }
 
   /**
-   * Creates a producer. `K` and `V` are the types of the codecs; without a codec, bytes.
+   * Creates a producer, which is cheap and needs no closing. `K` and `V` are the types of the codecs; without a codec, bytes.
    *
    * @throws MoldauError INVALID_ARGUMENT, CLOSED
    */
   producer<K = Uint8Array, V = Uint8Array>(options: ProducerOptions<K, V> = {}): Producer<K, V> {
     this.#throwIfClosed();
     checkObject('options', options);
-    const producer: Producer<K, V> = new Producer<K, V>(
+    return new Producer<K, V>(
       {
         ...this.#source,
         registrations: this.#registrations,
         startingWorkers: this.#startingWorkers,
         readTopicConfigs: topicConfigsReader(this.#source),
         isKafka: this.#isKafka,
-        onClosed: () => this.#open.delete(producer),
+        pools: this.#pools,
+        busyProducers: this.#producers,
       },
       options,
     );
-    this.#open.add(producer);
-    return producer;
   }
 
   /**
@@ -363,6 +377,7 @@ export class Client {
       {
         ...this.#partsFor(declared),
         schedules: this.#schedulesContext(declared.name),
+        pools: this.#pools,
         startingWorkers: this.#startingWorkers,
         onClosed,
       },
@@ -510,11 +525,14 @@ export class Client {
 
   async #close({ drain = true }: { readonly drain?: boolean }): Promise<void> {
     this.#signal?.removeEventListener('abort', this.#onAbort);
-    await Promise.all([...this.#open, ...this.#scheduleStores.values()].map((each) => each.close({ drain })));
+    await Promise.all(
+      [...this.#open, this.#producers, ...this.#scheduleStores.values()].map((each) => each.close({ drain })),
+    );
     this.#areQueuesClosed = true;
     if (this.#queues.size > 0) await Promise.all([...this.#queues.values()].map((queue) => queue.close({ drain })));
     for (const outbox of this.#outboxes.values()) outbox.close();
     this.#registrations?.close();
+    this.#pools.streams.close();
     this.#calls.close();
     this.#source.standby?.close();
     this.#connections.close();

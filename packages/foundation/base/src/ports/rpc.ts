@@ -90,6 +90,11 @@ export interface RpcStream<Outgoing> {
   send(message: Outgoing, sent?: () => void): boolean;
   /** Whether the transport accepts more now. */
   ready(): boolean;
+  /**
+   * Calls the function when the stream has its connection, at once if it has it already. Until then a caller may hold its
+   * messages back, so that it can still withdraw them. For one call only. A stream that cannot tell lacks this method.
+   */
+  whenConnected?(run: () => void): void;
   /** Stops `onMessage` until {@link resume}. Flow control then stops the peer, too. */
   pause(): void;
   resume(): void;

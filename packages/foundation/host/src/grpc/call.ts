@@ -9,6 +9,8 @@ export interface Call {
 }
 
 export interface ClientCall extends Call {
+  /** Only a call that began without a connection has it. */
+  readonly whenConnected?: (run: () => void) => void;
   /** Ends the caller's half after the written messages. */
   end(): void;
   /** Drops the call and its unsent messages. `onEnd` follows in a later tick. */

@@ -50,6 +50,11 @@ export class ClientStream<Request, Response> implements RpcStream<Request> {
     return this.#live && this.#buffer.ready;
   }
 
+  whenConnected(run: () => void): void {
+    if (this.#call.whenConnected === undefined) run();
+    else this.#call.whenConnected(run);
+  }
+
   pause(): void {
     if (this.#live) this.#call.pause();
   }

@@ -12,6 +12,7 @@ export class Departure {
   readonly callOptions: CallOptions;
   readonly #address: string;
   #state: 'waiting' | 'departed' | 'withdrawn' = 'waiting';
+  #onDeparted: (() => void) | undefined;
 
   constructor(address: string, { credentials }: CallOptions) {
     this.#address = address;
@@ -19,8 +20,16 @@ export class Departure {
       if (this.#state === 'withdrawn') return done(new Error('the call has ended'));
       this.#state = 'departed';
       done(null, new Metadata());
+      // grpc-js would turn an exception into a status of the call.
+      if (this.#onDeparted !== undefined) queueMicrotask(this.#onDeparted);
+      this.#onDeparted = undefined;
     });
     this.callOptions = { credentials: credentials?.compose(gate) ?? gate };
+  }
+
+  whenDeparted(run: () => void): void {
+    if (this.#state === 'departed') run();
+    else this.#onDeparted = run;
   }
 
   /** Returns the reason to report for the end of the call. If it has not left yet, it never will. */

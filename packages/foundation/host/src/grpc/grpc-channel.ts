@@ -149,7 +149,11 @@ export class GrpcChannel implements RpcChannel {
     const departure = this.#depart();
     const options = departure?.callOptions ?? this.#callOptions;
     const stream = this.#client.makeBidiStreamRequest(path, same<Buffer>, same<Buffer>, this.#metadata(), options);
-    return grpcJsClientCall(stream, { ...events, onEnd: (reason) => events.onEnd(departure?.end(reason) ?? reason) });
+    const call = grpcJsClientCall(stream, {
+      ...events,
+      onEnd: (reason) => events.onEnd(departure?.end(reason) ?? reason),
+    });
+    return departure ? { ...call, whenConnected: (run) => departure.whenDeparted(run) } : call;
   }
 
   #leanCall(path: string, events: ClientCallEvents): ClientCall {

@@ -24,7 +24,7 @@ import { checkTopicNames } from '../core/base/topic-name.ts';
 import type { ClientParts } from '../core/cluster/client-parts.ts';
 import type { CommittedOffset } from '../core/cluster/coordinator/committed-offset.ts';
 import { Coordinator } from '../core/cluster/coordinator/coordinator.ts';
-import { fetchCommitted } from '../core/cluster/coordinator/group-offsets.ts';
+import { fetchAfterOwnCommits } from '../core/cluster/coordinator/group-offsets.ts';
 import { describedMetadata } from '../core/cluster/described-metadata.ts';
 import type { Isolation } from '../core/cluster/isolation.ts';
 import {
@@ -944,7 +944,11 @@ export class Admin {
   async listGroupOffsets(groupId: string, options: AdminOptions = {}): Promise<readonly CommittedOffset[]> {
     this.#warn('listGroupOffsets', options, CALL_OPTIONS);
     checkText('groupId', groupId);
-    return await fetchCommitted(new Coordinator(this.#source, groupId), undefined, callOptions(options));
+    return await fetchAfterOwnCommits(
+      this.#source.ownCommits,
+      new Coordinator(this.#source, groupId),
+      callOptions(options),
+    );
   }
 
   /**

@@ -210,6 +210,11 @@ export class FakeCluster {
     this.#brokerCount = options.brokers ?? 3;
   }
 
+  /** Number of open streams. */
+  get streamCount(): number {
+    return this.#streams.size;
+  }
+
   addTopic(name: string, partitions: number): FakeTopic {
     const topic = {
       topicId: uuidFromBytes(new Uint8Array(16).fill(++this.#topicCount)),

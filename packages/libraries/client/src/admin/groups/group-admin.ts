@@ -13,7 +13,7 @@ import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { type CommittedOffset, checkedMetadata } from '../../core/cluster/coordinator/committed-offset.ts';
 import { Coordinator, type CoordinatorOptions } from '../../core/cluster/coordinator/coordinator.ts';
 import { groupError, throwGroupError } from '../../core/cluster/coordinator/group-errors.ts';
-import { fetchCommitted, OFFSETS_PER_REQUEST } from '../../core/cluster/coordinator/group-offsets.ts';
+import { fetchAfterOwnCommits, OFFSETS_PER_REQUEST } from '../../core/cluster/coordinator/group-offsets.ts';
 import { shareIn, viewsOf } from '../../core/consumer/group/member-messages.ts';
 import type { OffsetCommitter } from '../../core/transactions/transaction.ts';
 import { type Answer, type ListingOptions, listEverywhere, onceEach } from '../calls/list-everywhere.ts';
@@ -59,7 +59,8 @@ export async function findGroup(
   const found = await coordinator.askUntil(ApiService.describeGroup, { groupId }, codeOf, options);
   throwGroupError(found.errorCode, groupId);
   const coordinatorId = await coordinator.brokerId(options);
-  return foundGroupOf(source, { groupId, coordinatorId }, found, await fetchCommitted(coordinator, undefined, options));
+  const committed = await fetchAfterOwnCommits(source.ownCommits, coordinator, options);
+  return foundGroupOf(source, { groupId, coordinatorId }, found, committed);
 }
 
 export function foundGroupOf(
@@ -173,8 +174,11 @@ export function groupCommitter(source: ClientParts, groupId: string, timeoutMs: 
   const firstOf = ({ errorCode, offsetErrorCodes }: CommitTransactionOffsetsResponse): number =>
     [errorCode, ...offsetErrorCodes].find((code) => code !== NO_ERROR) ?? NO_ERROR;
   return {
-    async commitInTransaction({ identity }, offsets, { signal }) {
+    async commitInTransaction({ identity, onEnded }, offsets, { signal }) {
       const request = { ...commitRequest(groupId, offsets ?? []), ...identity };
+      onEnded((outcome) => {
+        if (outcome === 'committed') source.ownCommits.addOffsets(groupId, request.offsets);
+      });
       const response = await coordinator.askUntil(ApiService.commitTransactionOffsets, request, firstOf, {
         timeoutMs,
         signal,

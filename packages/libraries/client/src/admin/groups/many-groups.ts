@@ -42,7 +42,8 @@ export async function describeGroups(
   });
   for (const groupId of listings.flatMap(({ ids }) => ids)) open.add(groupId);
   const together = await Promise.all(listings.map(({ broker, ids }) => describeAt(source, broker, ids, options)));
-  const found = together.flat().filter(({ groupId }) => open.delete(groupId));
+  // A group with a new transaction of this client is described alone, which waits for its offsets.
+  const found = together.flat().filter(({ groupId }) => !source.ownCommits.offsetsOf(groupId) && open.delete(groupId));
 
   const failures: GroupDescriptions['failures'][number][] = [];
   const queue = open.values();

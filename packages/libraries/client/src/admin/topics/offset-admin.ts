@@ -7,7 +7,7 @@ import { checkTopicNames } from '../../core/base/topic-name.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { deleteRecords } from '../../core/cluster/delete-records.ts';
 import { checkIsolation, ISOLATION, type Isolation } from '../../core/cluster/isolation.ts';
-import { EARLIEST, LATEST, listOffsets } from '../../core/cluster/list-offsets.ts';
+import { EARLIEST, LATEST, listOffsetsAfterOwnCommits } from '../../core/cluster/list-offsets.ts';
 import { type AdminOptions, callOptions } from '../calls/admin-options.ts';
 import type { OffsetSpec, PartitionOffset, RecordDeletion } from '../calls/admin-types.ts';
 
@@ -26,7 +26,7 @@ export async function listPartitionOffsets(
     partition,
     timestamp: wireTimestamp(at),
   }));
-  const found = await listOffsets(source, queries, { ...callOptions(options), isolation });
+  const found = await listOffsetsAfterOwnCommits(source, queries, { ...callOptions(options), isolation });
   return specs.map(({ topic, partition }, index) => ({
     topic,
     partition,

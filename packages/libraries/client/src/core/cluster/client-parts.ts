@@ -1,7 +1,9 @@
 import type { BrokerCalls } from './broker-calls.ts';
 import type { LeaderSource } from './leader-calls.ts';
+import type { OwnCommits } from './own-commits.ts';
 
 /** The ports, connections and metadata of a client, which its producers, consumers and admin share. */
 export interface ClientParts extends LeaderSource {
   readonly calls: BrokerCalls;
+  readonly ownCommits: OwnCommits;
 }

@@ -9,7 +9,7 @@ import type { ClusterMetadata } from './cluster-metadata.ts';
  */
 export type HealthState = 'starting' | 'running' | 'disconnected' | 'stalled' | 'failed' | 'closed';
 
-/** The state of a consumer or a worker. It can be written as JSON. */
+/** The state of a producer, a consumer or a worker. It can be written as JSON. */
 export interface Health {
   readonly state: HealthState;
   /** For a readiness probe: whether it is `running`. */

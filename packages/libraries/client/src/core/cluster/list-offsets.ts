@@ -1,6 +1,7 @@
 import type { AbortSignalLike, Offset, UnaryMethod } from '@moldau/base';
 import { ApiService, type ListOffsetsRequest, type ListOffsetsResponse } from '@moldau/proto';
 import type { PurgeState } from '@moldau/records';
+import type { ClientParts } from './client-parts.ts';
 import type { Isolation } from './isolation.ts';
 import { askLeaders, type LeaderSource } from './leader-calls.ts';
 
@@ -63,4 +64,26 @@ export async function listOffsets(
     },
   });
   return queries.map((query) => found.get(query) ?? { offset: -1, timestamp: -1, leaderEpoch: -1 });
+}
+
+/** Like {@link listOffsets}. The ends include the transactions that this client has committed before the call. */
+export async function listOffsetsAfterOwnCommits(
+  source: ClientParts,
+  queries: readonly OffsetQuery[],
+  options: Parameters<typeof listOffsets>[2],
+): Promise<readonly FoundOffset[]> {
+  const { ownCommits, metadata } = source;
+  const ends = queries.map((query) => (query.timestamp === LATEST ? ownCommits.endOf(query) : undefined));
+  if (options.isolation === 'read-uncommitted' || !ends.some(Boolean))
+    return await listOffsets(source, queries, options);
+  const found = await ownCommits.readUntilVisible(async (timeoutMs) => {
+    const result = await listOffsets(source, queries, { ...options, timeoutMs });
+    const hidden = ends.find(
+      (end, index) =>
+        end && end.topicId === metadata.topic(end.topic)?.topicId && (result[index]?.offset ?? -1) < end.offset,
+    );
+    return { result, hidden };
+  }, options);
+  for (const end of ends) if (end !== undefined) ownCommits.forgetEnd(end);
+  return found;
 }

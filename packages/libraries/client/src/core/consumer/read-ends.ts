@@ -5,7 +5,7 @@ import { MoldauError } from '../base/errors.ts';
 import { type PartitionName, partitionKey } from '../base/partition-name.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { Isolation } from '../cluster/isolation.ts';
-import { LATEST, listOffsets } from '../cluster/list-offsets.ts';
+import { LATEST, listOffsetsAfterOwnCommits } from '../cluster/list-offsets.ts';
 import { type ConsumerOptions, type EndOffset, isOfGroup, type ReadUntil } from './consumer-options.ts';
 import type { PartitionReader } from './fetch/partition-reader.ts';
 
@@ -59,7 +59,7 @@ export async function currentEnds(
   lookup: Lookup,
 ): Promise<readonly EndOffset[]> {
   const queries = partitions.map(({ topic, partition }) => ({ topic, partition, timestamp: LATEST }));
-  const found = await listOffsets(source, queries, { ...lookup, timeoutMs: OFFSETS_TIMEOUT_MS });
+  const found = await listOffsetsAfterOwnCommits(source, queries, { ...lookup, timeoutMs: OFFSETS_TIMEOUT_MS });
   return queries.map(({ topic, partition }, index) => ({
     topic,
     partition,

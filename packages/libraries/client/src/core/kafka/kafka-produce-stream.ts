@@ -47,8 +47,10 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
   readonly #connection: KafkaConnection;
   readonly #ports: KafkaPorts;
   readonly #clientId: string;
+  #isConnected = false;
+  #onConnected: (() => void) | undefined;
   #inFlight = 0;
-  #emptyRequestBytes: number | undefined;
+  #emptyRequest: { readonly transactionalId: string; readonly bytes: number } | undefined;
   /** Size of the records in the largest request, and in the largest one that was answered. */
   #sentBytesMax = 0;
   #answeredBytesMax = 0;
@@ -63,7 +65,7 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
     this.#facts = of.facts;
     this.#events = events;
     this.#connection = new KafkaConnection(ports, of.address, of.clientId, {
-      onReady: () => this.ready() && events.onReady(),
+      onReady: () => this.#onReady(),
       onClose: (reason) => events.onClose(this.#withSizeHint(reason)),
     });
   }
@@ -75,13 +77,12 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
       if (topic !== undefined) named.push({ ...item, topic });
       else this.#reject([item], new RequestError('UNKNOWN_TOPIC_ID', 'the topic no longer exists'));
     }
-    this.#emptyRequestBytes ??= emptyRequestBytes({
-      clientId: this.#clientId,
-      transactionalId: items[0]?.transactionalId ?? '',
-    });
+    const transactionalId = items[0]?.transactionalId ?? '';
+    if (this.#emptyRequest?.transactionalId !== transactionalId)
+      this.#emptyRequest = { transactionalId, bytes: emptyRequestBytes({ clientId: this.#clientId, transactionalId }) };
     const limits = {
       recordBytesMax: this.#dividedBytes(named),
-      framedBytesMax: requestBytesMax - this.#emptyRequestBytes,
+      framedBytesMax: requestBytesMax - this.#emptyRequest.bytes,
     };
     for (const request of inRequests(named, ({ topicId, partition }) => `${topicId} ${partition}`)) {
       for (const part of bySize(request, limits)) this.#send(part);
@@ -91,6 +92,19 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
 
   ready(): boolean {
     return this.#inFlight < REQUESTS_IN_FLIGHT_MAX && this.#connection.ready();
+  }
+
+  whenConnected(run: () => void): void {
+    if (this.#isConnected) run();
+    else this.#onConnected = run;
+  }
+
+  #onReady(): void {
+    if (!this.#isConnected) {
+      this.#isConnected = true;
+      this.#onConnected?.();
+    }
+    if (this.ready()) this.#events.onReady();
   }
 
   pause(): void {
@@ -135,7 +149,7 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
       topicId,
       partitionData: batches.map(({ partition, records }) => ({ index: partition, records })),
     }));
-    // All items of a stream belong to one producer.
+    // All items of a message belong to one producer.
     const request = { transactionalId: first.transactionalId || null, acks, timeoutMs, topicData };
     const isExplicit = first.transactionalId !== '' && this.#facts.transactionVersion < 2;
     const versionMax = isExplicit ? EXPLICIT_VERSION_MAX : asked.haveIds ? undefined : NAMED_VERSION_MAX;

@@ -1,4 +1,5 @@
 import type { AbortSignalLike } from '@moldau/base';
+import type { MoldauError } from '../base/errors.ts';
 import { InFlightBatches } from './in-flight-batches.ts';
 import type { ProducerBatch, ProducerIdentity } from './producer-batch.ts';
 import type { ProducerLimits } from './producer-options.ts';
@@ -28,6 +29,8 @@ export class PartitionQueue {
   /** Address of the broker that received the batches in flight. */
   sentTo = '';
   sentEpoch = -1;
+  /** Why the leader could not be reached, until a broker answers or the queue is empty. */
+  unreached: MoldauError | undefined;
   failedAttempts = 0;
   retryAtMs = 0;
   /** Largest batch that the topic accepts, as far as its rejections have shown. */

@@ -1,4 +1,11 @@
-import { type RpcChannel, type RpcCloseReason, type RpcStream, type Timer, WrappingNumbers } from '@moldau/base';
+import {
+  type RpcChannel,
+  type RpcCloseReason,
+  type RpcStream,
+  type Timer,
+  unconnected,
+  WrappingNumbers,
+} from '@moldau/base';
 import { ApiService, type ProduceItem, type ProduceResult } from '@moldau/proto';
 import { OVERDUE_LOOK_MS, patienceMs, QUIET_LOOK_MS, type Suspect } from '../cluster/lookout.ts';
 import type { BoundedProduceRequest } from '../cluster/request-size.ts';
@@ -8,6 +15,8 @@ import type { ProducerLimits } from './producer-options.ts';
 
 /** Time between checks of the request timeout. */
 const CHECK_MS = 500;
+/** Number of messages that wait for the connection. Further records gather in larger batches meanwhile. */
+const HELD_MAX = 5;
 
 /** One attempt to send a batch. */
 export interface ProduceAttempt {
@@ -20,32 +29,34 @@ export interface ProduceAttempt {
   readonly onEnd: (result: ProduceResult | RpcCloseReason) => void;
 }
 
-interface ProduceStreamEvents {
+/** A producer that sends on a stream. */
+export interface StreamUser {
+  readonly limits: Pick<ProducerLimits, 'acks' | 'requestTimeoutMs' | 'requestBytesMax'>;
   readonly onReady: () => void;
   /** With each response: for how many ms the broker reads nothing, because of a quota. */
-  readonly onThrottle: (leftMs: number) => void;
-  readonly onClose: () => void;
+  readonly onThrottle: (address: string, leftMs: number) => void;
+  readonly onClose: (address: string, reason: RpcCloseReason) => void;
 }
 
 interface Pending {
   readonly attempt: ProduceAttempt;
   readonly sentMs: number;
+  readonly timeoutMs: number;
 }
 
 /**
- * Stream of batches to one broker, with the attempts that wait for a response. It closes once; its owner then opens
+ * Stream of batches to one broker, with the attempts that wait for a response. It closes once; its users then join
  * another.
  */
 export class ProduceStream {
   readonly #ports: ClientPorts;
-  readonly #requestTimeoutMs: number;
-  readonly #requestBytesMax: number;
-  readonly #events: ProduceStreamEvents;
+  /** The user that has sent last comes last, so that all get their turn on a full stream. */
+  readonly #users = new Set<StreamUser>();
+  readonly #onClosing: () => void;
   readonly #stream: RpcStream<BoundedProduceRequest>;
   readonly #pending = new Map<number, Pending>();
   readonly #correlations = new WrappingNumbers();
   #timer: Timer | undefined;
-  #closed = false;
   /** End of the last throttle. The time for a response begins only then. */
   #throttledUntilMs = 0;
   readonly #address: string;
@@ -55,29 +66,70 @@ export class ProduceStream {
   #blockedSinceMs = Infinity;
   /** Time of the last batch with acks 0. */
   #unconfirmedMs = -Infinity;
+  /** The messages that wait for the connection; undefined when it is there. */
+  #held: BoundedProduceRequest[] | undefined = [];
+  #isClosing = false;
+  #unusedSinceMs = Infinity;
+  /** Whether an attempt was given up, and the broker has been silent since. */
+  #isInDoubt = false;
 
-  constructor(ports: ClientPorts, channel: RpcChannel, limits: ProducerLimits, events: ProduceStreamEvents) {
+  /** @param onClosing called once, as soon as no further user may join */
+  constructor(ports: ClientPorts, channel: RpcChannel, onClosing: () => void) {
     this.#ports = ports;
-    this.#requestTimeoutMs = limits.requestTimeoutMs;
-    this.#requestBytesMax = limits.requestBytesMax;
-    this.#events = events;
+    this.#onClosing = onClosing;
     this.#address = channel.address;
     this.#stream = channel.open(ApiService.produce, {
       onMessage: (response) => {
+        this.#isInDoubt = false;
         this.#onThrottle(response.throttleTimeMs);
         for (const result of response.results) this.#onResult(result);
       },
-      onReady: () => {
-        this.#blockedSinceMs = Infinity;
-        events.onReady();
-      },
-      onClose: (reason) => this.#onClose(reason),
+      onReady: () => this.#onReady(),
+      onClose: (reason) => this.#onClose(this.#explained(reason)),
     });
+    if (this.#stream.whenConnected === undefined) this.#held = undefined;
+    else this.#stream.whenConnected(() => this.#onConnected());
+  }
+
+  /** If not, no attempt has left, and one that is forgotten never will. */
+  get isConnected(): boolean {
+    return this.#held === undefined;
+  }
+
+  get userCount(): number {
+    return this.#users.size;
+  }
+
+  get isClosing(): boolean {
+    return this.#isClosing;
+  }
+
+  /** Time at which the last user has left; Infinity while it has users. */
+  get unusedSinceMs(): number {
+    return this.#unusedSinceMs;
+  }
+
+  join(user: StreamUser): void {
+    this.#users.add(user);
+    this.#unusedSinceMs = Infinity;
+    user.onThrottle(this.#address, Math.max(this.#throttledUntilMs - this.#ports.clock.nowMs(), 0));
+  }
+
+  /** Removes a user that waits for no response. A stream that may be stuck is not left to the next one. */
+  leave(user: StreamUser): void {
+    this.#users.delete(user);
+    if (this.#users.size > 0) return;
+    this.#unusedSinceMs = this.#ports.clock.nowMs();
+    this.#blockedSinceMs = Infinity;
+    if (this.#isInDoubt && this.#unusedSinceMs >= this.#throttledUntilMs)
+      this.close({ code: 'cancelled', message: 'its batches were given up' });
   }
 
   /** Whether the stream accepts batches now. If not, the caller counts as waiting until `onReady`. */
-  ready(): boolean {
-    const isReady = !this.#closed && this.#stream.ready();
+  ready({ limits }: StreamUser): boolean {
+    // A batch with acks 0 counts as delivered when it is accepted.
+    const hasRoom = this.#held === undefined ? this.#stream.ready() : limits.acks !== 0 && this.#held.length < HELD_MAX;
+    const isReady = !this.#isClosing && hasRoom;
     this.#blockedSinceMs = isReady ? Infinity : Math.min(this.#blockedSinceMs, this.#ports.clock.nowMs());
     return isReady;
   }
@@ -85,42 +137,67 @@ export class ProduceStream {
   /** Returns the broker if it is overdue, or gets batches with acks 0, whose loss nothing else would show. */
   suspect(nowMs: number): Suspect | undefined {
     const address = this.#address;
-    if (this.#isOverdue(nowMs)) return { address, everyMs: OVERDUE_LOOK_MS };
+    if (this.isOverdue(nowMs)) return { address, everyMs: OVERDUE_LOOK_MS };
     return nowMs - this.#unconfirmedMs < QUIET_LOOK_MS ? { address, everyMs: QUIET_LOOK_MS } : undefined;
   }
 
-  #isOverdue(nowMs: number): boolean {
+  isOverdue(nowMs: number): boolean {
     const [oldest] = this.#pending.values();
     const sinceMs = Math.max(Math.min(oldest?.sentMs ?? Infinity, this.#blockedSinceMs), this.#throttledUntilMs);
     return nowMs - sinceMs >= patienceMs(this.#responseMs);
   }
 
   /** Sends the attempts in order. With acks 0 there is no response, and `onEnd` is not called. */
-  send(attempts: readonly ProduceAttempt[]): void {
+  send(user: StreamUser, attempts: readonly ProduceAttempt[]): void {
     const sentMs = this.#ports.clock.nowMs();
-    const requestBytesMax = this.#requestBytesMax;
+    const { requestBytesMax, requestTimeoutMs: timeoutMs } = user.limits;
+    if (this.#users.size > 1 && this.#users.delete(user)) this.#users.add(user);
+    const items = attempts.map((attempt) => {
+      const correlation = this.#correlations.next(this.#pending);
+      if (attempt.item.acks !== 0) this.#pending.set(correlation, { attempt, sentMs, timeoutMs });
+      else this.#unconfirmedMs = sentMs;
+      return { ...attempt.item, correlation };
+    });
+    if (this.#held === undefined) this.#write({ items, requestBytesMax });
+    else this.#held.push({ items, requestBytesMax });
+    this.#watch();
+  }
+
+  #write({ items: all, requestBytesMax }: BoundedProduceRequest): void {
     let items: ProduceItem[] = [];
     let messageBytes = 0;
-    for (const attempt of attempts) {
-      const correlation = this.#correlations.next(this.#pending);
-      if (attempt.item.acks !== 0) this.#pending.set(correlation, { attempt, sentMs });
-      else this.#unconfirmedMs = sentMs;
-      if (items.length > 0 && messageBytes + attempt.item.records.length > requestBytesMax) {
+    for (const item of all) {
+      if (items.length > 0 && messageBytes + item.records.length > requestBytesMax) {
         this.#stream.send({ items, requestBytesMax });
         items = [];
         messageBytes = 0;
       }
-      items.push({ ...attempt.item, correlation });
-      messageBytes += attempt.item.records.length;
+      items.push(item);
+      messageBytes += item.records.length;
     }
     if (items.length > 0) this.#stream.send({ items, requestBytesMax });
-    this.#watch();
+  }
+
+  #onConnected(): void {
+    if (this.#isClosing) return;
+    const held = this.#held ?? [];
+    this.#held = undefined;
+    for (const { items, requestBytesMax } of held)
+      this.#write({ items: items.filter(({ correlation }) => this.#pending.has(correlation)), requestBytesMax });
+    this.#onReady();
+  }
+
+  #onReady(): void {
+    this.#blockedSinceMs = Infinity;
+    for (const user of this.#users) user.onReady();
   }
 
   /** Ignores future responses for these batches. */
   forget(batches: ReadonlySet<ProducerBatch>): void {
     for (const [correlation, { attempt }] of this.#pending) {
-      if (batches.has(attempt.batch)) this.#pending.delete(correlation);
+      if (!batches.has(attempt.batch)) continue;
+      this.#pending.delete(correlation);
+      this.#isInDoubt = this.isConnected;
     }
   }
 
@@ -129,19 +206,27 @@ export class ProduceStream {
    * the broker may lead again later.
    */
   takeBack(batches: ReadonlySet<ProducerBatch>): void {
-    const wasOverdue = this.#isOverdue(this.#ports.clock.nowMs());
+    const wasOverdue = this.isOverdue(this.#ports.clock.nowMs());
     this.forget(batches);
     if (wasOverdue && this.#pending.size === 0) this.close({ code: 'cancelled', message: 'another broker leads now' });
   }
 
   close(reason?: RpcCloseReason): void {
-    if (!this.#closed) this.#stream.close(reason);
+    if (this.#isClosing) return;
+    this.#beginClosing();
+    this.#stream.close(reason);
+  }
+
+  #beginClosing(): void {
+    this.#isClosing = true;
+    this.#timer?.cancel();
+    this.#onClosing();
   }
 
   #onThrottle(leftMs: number): void {
     const nowMs = this.#ports.clock.nowMs();
     this.#throttledUntilMs = leftMs > 0 ? nowMs + leftMs : Math.min(this.#throttledUntilMs, nowMs);
-    this.#events.onThrottle(leftMs);
+    for (const user of this.#users) user.onThrottle(this.#address, leftMs);
   }
 
   #onResult(result: ProduceResult): void {
@@ -152,18 +237,24 @@ export class ProduceStream {
     pending.attempt.onEnd(result);
   }
 
-  #onClose(reason: RpcCloseReason): void {
-    this.#closed = true;
-    this.#timer?.cancel();
-    const unanswered = [...this.#pending.values()];
-    this.#pending.clear();
-    this.#events.onClose();
-    for (const { attempt } of unanswered) attempt.onEnd(reason);
+  #explained(reason: RpcCloseReason): RpcCloseReason {
+    const address = this.#address;
+    if (!this.isConnected) return unconnected(reason, address);
+    return reason.message.includes(address) ? reason : { ...reason, message: `${reason.message} (at ${address})` };
   }
 
-  /** One timer is enough: the attempt that was sent first is late first. */
+  #onClose(reason: RpcCloseReason): void {
+    if (!this.#isClosing) this.#beginClosing();
+    const unanswered = [...this.#pending.values()];
+    this.#pending.clear();
+    for (const user of this.#users) user.onClose(this.#address, reason);
+    this.#users.clear();
+    // The `onDelivery` of one batch may close the producer of another.
+    for (const { attempt } of unanswered) if (attempt.batch.inFlight) attempt.onEnd(reason);
+  }
+
   #watch(): void {
-    if (this.#timer !== undefined || this.#closed || this.#pending.size === 0) return;
+    if (this.#timer !== undefined || this.#isClosing || this.#pending.size === 0) return;
     this.#timer = this.#ports.timers.after(CHECK_MS, () => {
       // After a stall of this process, responses may be waiting in the socket. Those are read first.
       this.#ports.timers.afterPoll(() => this.#judge());
@@ -172,11 +263,10 @@ export class ProduceStream {
 
   #judge(): void {
     this.#timer = undefined;
-    const [oldest] = this.#pending.values();
-    if (this.#closed || oldest === undefined) return;
     const nowMs = this.#ports.clock.nowMs();
-    if (nowMs - Math.max(oldest.sentMs, this.#throttledUntilMs) >= this.#requestTimeoutMs) {
-      this.close({ code: 'deadline', message: `no response within ${this.#requestTimeoutMs} ms` });
+    for (const { sentMs, timeoutMs } of this.#pending.values()) {
+      if (nowMs - Math.max(sentMs, this.#throttledUntilMs) < timeoutMs) continue;
+      this.close({ code: 'deadline', message: `no response from ${this.#address} within ${timeoutMs} ms` });
       return;
     }
     this.#watch();

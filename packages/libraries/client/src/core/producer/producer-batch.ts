@@ -58,6 +58,8 @@ export class ProducerBatch implements InFlightBatch {
   maybeAppended = false;
   inFlight = false;
   attempts = 0;
+  /** Number of those attempts that got no connection. */
+  unsentAttempts = 0;
   lastError: MoldauError | undefined;
   /** The reasons of the records that the broker has rejected, by their index. */
   recordErrors: ReadonlyMap<number, MoldauError> | undefined;
@@ -65,7 +67,7 @@ export class ProducerBatch implements InFlightBatch {
   jobIds: JobIdCheck | undefined;
   /** Whether a flush waits for this batch: it is then sent without linger. */
   urgent = false;
-  readonly #pool: BufferPool;
+  readonly #pool: BufferPool | undefined;
   readonly #pooled: Uint8Array<ArrayBuffer> | undefined;
   readonly #builder: BatchBuilder;
   readonly #timestamps: number[] = [];
@@ -87,7 +89,7 @@ export class ProducerBatch implements InFlightBatch {
   constructor(
     partition: number,
     times: { readonly createdMs: number; readonly deadlineMs: number; readonly isTransactional: boolean },
-    pool: BufferPool,
+    pool: BufferPool | undefined,
     onSettled: (batch: ProducerBatch, baseOffset: bigint, error: MoldauError | undefined) => void,
   ) {
     this.partition = partition;
@@ -95,7 +97,7 @@ export class ProducerBatch implements InFlightBatch {
     this.deadlineMs = times.deadlineMs;
     this.isTransactional = times.isTransactional;
     this.#pool = pool;
-    this.#pooled = pool.take();
+    this.#pooled = pool?.take();
     this.#builder = new BatchBuilder({ transactional: times.isTransactional, buffer: this.#pooled });
     this.#onSettled = onSettled;
   }
@@ -247,6 +249,7 @@ export class ProducerBatch implements InFlightBatch {
   #part(): ProducerBatch {
     const part = new ProducerBatch(this.partition, this, this.#pool, this.#onSettled);
     part.attempts = this.attempts;
+    part.unsentAttempts = this.unsentAttempts;
     part.lastError = this.lastError;
     return part;
   }
@@ -258,8 +261,8 @@ export class ProducerBatch implements InFlightBatch {
 
   #leavePool({ isReusable }: { readonly isReusable: boolean }): void {
     if (this.#pooled === undefined) return;
-    if (isReusable) this.#pool.reuse(this.#pooled);
-    else this.#pool.abandon();
+    if (isReusable) this.#pool?.reuse(this.#pooled);
+    else this.#pool?.abandon();
   }
 
   /** @param baseOffset offset of the first record, -1 if unknown */

@@ -13,11 +13,9 @@ import { SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
 import { checkTopicName } from '../base/topic-name.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
-import type { BrokerCalls } from '../cluster/broker-calls.ts';
-import type { ClusterMetadata, KnownTopic } from '../cluster/cluster-metadata.ts';
-import type { Connections } from '../cluster/connections.ts';
-import type { Standby } from '../cluster/standby.ts';
-import type { ClientPorts } from '../ports/ports.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { KnownTopic } from '../cluster/cluster-metadata.ts';
+import { connectionHealth, type Health, health } from '../cluster/health.ts';
 import { codecOrBytes } from '../records/codec.ts';
 import { checkDelayHeaders, type DelayOptions, delayHeader, delayOf, isDelayHeader } from '../records/delays.ts';
 import {
@@ -36,6 +34,7 @@ import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
 import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { BufferPool } from './buffer-pool.ts';
+import type { BusyProducers } from './busy-producers.ts';
 import { DelayRetention, type TopicConfigsReader } from './delay-retention.ts';
 import { DeliveryClock } from './delivery-clock.ts';
 import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
@@ -53,17 +52,13 @@ import {
   type SendOptions,
   transactionOptions,
 } from './producer-options.ts';
-import { Sender } from './sender.ts';
+import { Sender, type SenderPools } from './sender.ts';
+import type { TopicQueues } from './sequence-pool.ts';
 import type { StartingWorkers } from './starting-workers.ts';
 import { acceptTraced } from './traced-record.ts';
 
 /** Objects that a producer shares with its client. */
-export interface ProducerContext {
-  readonly ports: ClientPorts;
-  readonly connections: Connections;
-  readonly calls: BrokerCalls;
-  readonly metadata: ClusterMetadata;
-  readonly standby?: Standby | undefined;
+export interface ProducerContext extends ClientParts {
   /** Undefined without a registry. */
   readonly registrations: Registrations | undefined;
   readonly startingWorkers: StartingWorkers;
@@ -71,7 +66,10 @@ export interface ProducerContext {
   readonly isKafka: boolean;
   /** Only for the producer of a declared queue: returns the record as it is sent. */
   readonly asJob?: (record: EncodedRecord) => EncodedRecord;
-  readonly onClosed: () => void;
+  readonly pools: SenderPools;
+  /** Undefined for the producer of a declared queue, which the queue closes. */
+  readonly busyProducers?: BusyProducers;
+  readonly onClosed?: () => void;
 }
 
 /** Records that wait for the metadata of their topic or for its workers, in order. */
@@ -88,17 +86,15 @@ interface WaitingForRoom {
   readonly room: Deferred<void>;
 }
 
-/** Queues of one topic. */
-interface TopicQueues {
-  readonly queues: PartitionQueue[];
-  readonly sticky: StickyPartition;
-}
+/** Number of first batches that take only the memory that they need. A producer for one request never reuses a buffer. */
+const UNPOOLED_BATCHES = 4;
 
 /** Default time that `close` waits for the delivery of records, in ms. */
 const CLOSE_TIMEOUT_MS = 30_000;
 
 /**
- * Sends records. Created by `client.producer(...)`. Close it with `close()` or `await using`.
+ * Sends records. Created by `client.producer(...)`. It needs no closing: an idle producer holds no resources, and
+ * `client.close()` delivers the records of the others.
  *
  * Its memory is limited by `bufferBytesMax`. When the buffer is full, `send` waits for free space, in order, and
  * `enqueue` rejects records.
@@ -119,7 +115,6 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #delayRetention: DelayRetention;
   readonly #sender: Sender;
   readonly #transactions: Transactions<K, V> | undefined;
-  readonly #topics = new Map<string, TopicQueues>();
   readonly #unknown = new Map<string, UnknownTopic>();
   readonly #pending: PendingRecords;
   readonly #waiting: WaitingForRoom[] = [];
@@ -129,6 +124,9 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #aborter = new LinkedAbortController();
   #waitTimer: Timer | undefined;
   #bufferedBytes = 0;
+  #batchCount = 0;
+  /** Whether the timer of the failure log runs. */
+  #isLogging = false;
   #rejectedBytes = 0;
   #enqueueFailure: MoldauError | undefined;
   #closing: Promise<void> | undefined;
@@ -154,7 +152,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
     this.#checksDelays = options.onBadDelay !== 'send';
-    this.#failureLog = new LogThrottle(context.ports.timers);
+    this.#failureLog = new LogThrottle({ after: (delayMs, run) => this.#logLater(delayMs, run) });
     this.#pending = new PendingRecords(context.ports, this.#limits.deliveryTimeoutMs, {
       onReady: (topic, unplaced) => this.#route(topic, unplaced),
       onFailed: (topic, unplaced, error) => this.#failUnplaced(topic, [unplaced], error),
@@ -184,13 +182,24 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       limits: this.#limits,
       deliveryClock: this.#deliveryClock,
       transactions: this.#transactions,
-      onClosed: (queue) => this.#topics.get(queue.topic)?.sticky.batchClosed(queue.partition),
+      onIdle: () => this.#leaveIfIdle(),
     });
   }
 
   /** Size of all records that are neither acknowledged nor failed. */
   get bufferedBytes(): number {
     return this.#bufferedBytes;
+  }
+
+  /** Returns at once whether the cluster, and the leaders for which it has records, can be reached. `failed`: it is fenced. */
+  health(): Health {
+    if (this.#isClosed) return health('closed', 'the producer is closed');
+    const fatal = this.#transactions?.fatalError;
+    if (fatal !== undefined) return health('failed', fatal.message);
+    const obstacle = this.#sender.obstacle();
+    return obstacle === undefined
+      ? connectionHealth(this.#context.metadata, undefined)
+      : health('disconnected', obstacle);
   }
 
   /**
@@ -262,8 +271,14 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   ): Promise<T> {
     warnOfUnknownOptions(this.#context.ports.logger, 'producer.transaction', options, SIGNAL_OPTIONS);
     this.#throwIfClosed();
-    if (this.#transactions !== undefined) return await this.#transactions.run(work, options);
-    throw new MoldauError('INVALID_ARGUMENT', 'a producer needs a transactionalId for transactions');
+    if (this.#transactions === undefined)
+      throw new MoldauError('INVALID_ARGUMENT', 'a producer needs a transactionalId for transactions');
+    this.#context.busyProducers?.add(this);
+    try {
+      return await this.#transactions.run(work, options);
+    } finally {
+      this.#leaveIfIdle();
+    }
   }
 
   /**
@@ -365,7 +380,26 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#aborter.abort(error);
     this.#sender.end();
     this.#failureLog.close();
-    this.#context.onClosed();
+    this.#context.busyProducers?.delete(this);
+    this.#context.onClosed?.();
+  }
+
+  /** Lets the client forget this producer, if `close` would have nothing to do. */
+  #leaveIfIdle(): void {
+    const isBusy = this.#bufferedBytes > 0 || !this.#sender.isIdle || this.#transactions?.isOpen || this.#isLogging;
+    if (isBusy || this.#closed) return;
+    this.#waitTimer?.cancel();
+    this.#waitTimer = undefined;
+    this.#context.busyProducers?.delete(this);
+  }
+
+  #logLater(delayMs: number, log: () => void): Timer {
+    this.#isLogging = true;
+    return this.#context.ports.timers.after(delayMs, () => {
+      this.#isLogging = false;
+      log();
+      this.#leaveIfIdle();
+    });
   }
 
   /** Fails the records that are in no batch. Those that wait for room go first, or they would enter the freed space. */
@@ -483,8 +517,12 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     return new MoldauError('INVALID_ARGUMENT', message);
   }
 
+  get #isClosed(): boolean {
+    return this.#closed || this.#context.busyProducers?.isClosed === true;
+  }
+
   #throwIfClosed(): void {
-    if (this.#closed) throw new MoldauError('CLOSED', 'the producer is closed');
+    if (this.#isClosed) throw new MoldauError('CLOSED', 'the producer is closed');
   }
 
   /**
@@ -525,6 +563,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   #accept(topic: string, record: EncodedRecord, settlement: RecordSettlement): void {
+    if (this.#bufferedBytes === 0) this.#context.busyProducers?.add(this);
     this.#bufferedBytes += record.bytesMax;
     if (record.pending !== undefined || this.#pending.holds(topic))
       this.#pending.add(topic, { record: withOwnBytes(record), settlement });
@@ -581,6 +620,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       const isKnown = failure instanceof MoldauError;
       const told = isKnown ? failure : new MoldauError('BAD_RECORD', message, { topic: topic.name, cause: error });
       this.#failUnplaced(topic.name, [unplaced], told);
+      this.#sender.drainSoon();
     }
   }
 
@@ -597,40 +637,42 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    * without a key then goes to the next partition with its successors: in the old one it would be a batch by itself.
    */
   #queueFor(topic: KnownTopic, record: EncodedRecord): PartitionQueue {
-    const queues = this.#queuesOf(topic);
+    const { queues, sticky } = this.#queuesOf(topic);
     for (;;) {
-      const partition = this.#partitionOf(topic, queues, record);
-      const queue = partition < topic.partitionCount ? queues.queues[partition] : undefined;
-      if (queue === undefined) {
+      const partition = this.#partitionOf(topic, sticky, record);
+      if (partition >= topic.partitionCount) {
         const range = `topic ${topic.name} has partitions 0 to ${topic.partitionCount - 1}, not ${partition}`;
         throw new MoldauError('INVALID_ARGUMENT', range, { topic: topic.name, partition });
       }
+      let queue = queues.get(partition);
+      if (queue === undefined) {
+        queue = new PartitionQueue(topic.name, partition, this.#limits);
+        queues.set(partition, queue);
+      }
       if (queue.gathering === undefined || queue.gathering.fits(record, queue.batchBytesMax)) return queue;
       queue.close();
-      queues.sticky.batchClosed(partition);
+      sticky.batchClosed(partition);
     }
   }
 
-  #queuesOf(topic: KnownTopic): TopicQueues {
-    const found = this.#topics.get(topic.name) ?? {
-      queues: [],
-      sticky: new StickyPartition(this.#context.ports.random),
-    };
-    this.#topics.set(topic.name, found);
-    for (let partition = found.queues.length; partition < topic.partitionCount; partition++) {
-      found.queues.push(new PartitionQueue(topic.name, partition, this.#limits));
+  #queuesOf({ name }: KnownTopic): TopicQueues {
+    const topics = this.#sender.activate();
+    let found = topics.get(name);
+    if (found === undefined) {
+      found = { queues: new Map(), sticky: new StickyPartition(this.#context.ports.random) };
+      topics.set(name, found);
     }
     return found;
   }
 
-  #partitionOf(topic: KnownTopic, { queues, sticky }: TopicQueues, record: EncodedRecord): number {
+  #partitionOf(topic: KnownTopic, sticky: StickyPartition, record: EncodedRecord): number {
     if (record.partition !== undefined) return record.partition;
     const key = record.partitionKey ?? record.data.key;
     if (key !== null) return partitionOfKey(key, topic.partitionCount);
     return sticky.choose(topic.partitionCount, () =>
-      queues
-        .map(({ partition }) => partition)
-        .filter((p) => this.#context.metadata.leader(topic.name, p) !== undefined),
+      Array.from({ length: topic.partitionCount }, (_, partition) => partition).filter(
+        (p) => this.#context.metadata.leader(topic.name, p) !== undefined,
+      ),
     );
   }
 
@@ -638,7 +680,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const createdMs = this.#context.ports.clock.nowMs();
     const deadlineMs = this.#deliveryClock.nowMs() + this.#limits.deliveryTimeoutMs;
     const times = { createdMs, deadlineMs, isTransactional: this.#transactions !== undefined };
-    return new ProducerBatch(queue.partition, times, this.#pool, (batch, baseOffset, error) => {
+    const pool = ++this.#batchCount > UNPOOLED_BATCHES ? this.#pool : undefined;
+    return new ProducerBatch(queue.partition, times, pool, (batch, baseOffset, error) => {
       const { topic, partition } = queue;
       const { recordCount } = batch;
       if (error !== undefined && batch.unawaitedCount > 0) this.#enqueuedFailed(error, batch.unawaitedCount);
@@ -646,6 +689,13 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
         const reason = unconfirmedIdReason({ isKafka: this.#context.isKafka, acks: this.#limits.acks });
         this.#warnOnce('producer.job_id_unconfirmed', topic, reason);
       }
+      if (this.#transactions !== undefined && baseOffset >= 0n)
+        this.#transactions.written({
+          topic,
+          partition,
+          topicId: queue.topicId,
+          offset: Number(baseOffset) + recordCount,
+        });
       this.#release(batch.reservedBytes);
       if (this.#onDelivery !== undefined) {
         const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;
@@ -670,6 +720,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#release(bytes);
     const partition = error.partition ?? -1;
     this.#onDelivery?.({ topic, partition, recordCount: unplaced.length, baseOffset: -1n, leaderEpoch: -1, error });
+    this.#leaveIfIdle();
   }
 
   #enqueuedFailed(error: MoldauError, recordCount: number): void {

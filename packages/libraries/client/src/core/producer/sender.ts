@@ -1,23 +1,26 @@
-import { assert, boundedDelayMs, present, type RpcCloseReason, type Timer } from '@moldau/base';
+import { assert, boundedDelayMs, isUnsent, present, type RpcCloseReason, type Timer } from '@moldau/base';
 import { ApiService, InitProducerIdRequest, type ProduceResult } from '@moldau/proto';
 import { MoldauError } from '../base/errors.ts';
 import { backoffMs } from '../base/waiting.ts';
 import type { BrokerCalls } from '../cluster/broker-calls.ts';
 import type { ClusterMetadata, Leader } from '../cluster/cluster-metadata.ts';
-import type { Connections } from '../cluster/connections.ts';
-import type { Suspect, Suspects } from '../cluster/lookout.ts';
+import { QUIET_LOOK_MS, type Suspect, type Suspects } from '../cluster/lookout.ts';
 import { awaitsTakeover, type Standby } from '../cluster/standby.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import { attemptEnd, rejectedRecords } from './attempt-outcome.ts';
 import type { DeliveryClock } from './delivery-clock.ts';
 import type { AttemptOutcome, BatchVerdict } from './in-flight-batches.ts';
 import type { PartitionQueue } from './partition-queue.ts';
-import { type ProduceAttempt, ProduceStream } from './produce-stream.ts';
+import type { ProduceAttempt, ProduceStream, StreamUser } from './produce-stream.ts';
 import type { ProducerBatch, ProducerIdentity } from './producer-batch.ts';
 import type { ProducerLimits } from './producer-options.ts';
+import { newSequences, type SequencePool, type Sequences, type TopicQueues } from './sequence-pool.ts';
+import type { StreamPool } from './stream-pool.ts';
 
 /** Largest producer epoch: the protocol has signed 16-bit epochs. */
 const PRODUCER_EPOCH_MAX = 2 ** 15 - 1;
+/** Time for which the health shows why records have expired. A service that is not ready gets no next record to try. */
+const EXPIRY_SHOWN_MS = 10_000;
 
 /** Identity and partitions of the open transaction. */
 interface SenderTransactions {
@@ -27,10 +30,16 @@ interface SenderTransactions {
   mayWrite(topicId: string, partition: number): boolean;
 }
 
+/** What a client lends to its producers while they are busy. */
+export interface SenderPools {
+  readonly streams: StreamPool;
+  readonly sequences: SequencePool;
+}
+
 /** Objects that the sender shares with the rest of its client. */
 export interface SenderContext {
   readonly ports: ClientPorts;
-  readonly connections: Connections;
+  readonly pools: SenderPools;
   readonly calls: BrokerCalls;
   readonly metadata: ClusterMetadata;
   readonly standby?: Standby | undefined;
@@ -39,23 +48,36 @@ export interface SenderContext {
   readonly deliveryClock: DeliveryClock;
   /** Transactions that the records belong to; undefined without a transactional id. */
   readonly transactions: SenderTransactions | undefined;
-  /** Called when a batch was closed: the sticky partition may then change. */
-  readonly onClosed: (queue: PartitionQueue) => void;
+  readonly onIdle: () => void;
 }
 
 /**
  * Sends batches from the partition queues to the partition leaders. All work is done once per turn of the event loop,
  * in `#drain`: batches that were queued in one turn leave in one message per broker. A producer without unsettled
  * batches does not wait for the rest of the turn: it sends as soon as the calling code has returned.
+ *
+ * States: idle <-> active, and either -> ended. An idle sender has no batch, stream, timer or listener, so nothing of
+ * the client refers to it.
  */
 export class Sender {
   readonly #context: SenderContext;
   /** Queues that contain batches. */
   readonly #busy = new Set<PartitionQueue>();
+  /** The streams that it has joined, by address. */
   readonly #streams = new Map<string, ProduceStream>();
-  readonly #unsubscribe: () => void;
-  readonly #stopListening: (() => void) | undefined;
-  #identity: ProducerIdentity | undefined;
+  /** The streams that it has left last. Other producers may use them now, and the pool may have closed them. */
+  readonly #lastStreams = new Map<string, ProduceStream>();
+  readonly #user: StreamUser;
+  /** Removes its listeners; undefined while it is idle. */
+  #stopListening: (() => void) | undefined;
+  #sequences: Sequences | undefined;
+  #lastSequences: Sequences | undefined;
+  /** Whether the sequences come from the pool, and go back there. */
+  #isBorrowing: boolean;
+  /** Batches with acks 0 keep it active until then: no response shows that they have left, or where the leader is. */
+  #activeUntilMs = 0;
+  /** The last expiry of records that did not reach their leader. */
+  #expiry: { readonly queue: PartitionQueue; readonly obstacle: string; readonly atMs: number } | undefined;
   #identityAsked = false;
   #draining = false;
   #wakeAtMs = Infinity;
@@ -65,11 +87,75 @@ export class Sender {
 
   constructor(context: SenderContext) {
     this.#context = context;
-    this.#unsubscribe = context.metadata.onChange(() => this.#onMetadata());
-    this.#stopListening = context.standby?.listen({
+    const { limits, deliveryClock, transactions } = context;
+    this.#isBorrowing = limits.idempotent && transactions === undefined;
+    this.#user = {
+      limits,
+      onReady: () => this.drainSoon(),
+      onThrottle: (address, leftMs) => deliveryClock.throttled(address, limits.waitsForQuota ? leftMs : 0),
+      onClose: (address, reason) => {
+        deliveryClock.throttled(address, 0);
+        this.#streams.delete(address);
+        if (isUnsent(reason)) this.#onUnconnected(address, reason);
+        this.drainSoon();
+      },
+    };
+  }
+
+  get isIdle(): boolean {
+    return this.#stopListening === undefined;
+  }
+
+  /** Makes the sender active, and returns its queues by topic. {@link queued} or {@link drainSoon} must follow. */
+  activate(): Map<string, TopicQueues> {
+    if (this.#sequences !== undefined && !this.isIdle) return this.#sequences.topics;
+    const { metadata, standby, limits, pools } = this.#context;
+    const unsubscribe = metadata.onChange(() => this.#onMetadata());
+    const leaveStandby = standby?.listen({
       isBusy: () => [...this.#busy].some(({ sent }) => sent.inFlightCount > 0),
       onMoved: () => this.#onMoved(),
     });
+    this.#stopListening = () => {
+      unsubscribe();
+      leaveStandby?.();
+    };
+    this.#sequences ??= this.#isBorrowing
+      ? pools.sequences.take(limits.batchBytesMax, this.#lastSequences)
+      : newSequences(limits.batchBytesMax);
+    return this.#sequences.topics;
+  }
+
+  #becomeIdle(): void {
+    if (this.#stopListening === undefined) return;
+    const { metadata, pools, onIdle } = this.#context;
+    this.#stopListening();
+    this.#stopListening = undefined;
+    metadata.lookout.unwatch(this.#suspects);
+    this.#wakeTimer?.cancel();
+    this.#wakeAtMs = Infinity;
+    for (const [address, stream] of this.#streams) {
+      stream.leave(this.#user);
+      this.#lastStreams.set(address, stream);
+    }
+    this.#streams.clear();
+    if (this.#isBorrowing) {
+      this.#lastSequences = present(this.#sequences, 'the sequences of an active sender');
+      this.#sequences = undefined;
+      pools.sequences.giveBack(this.#lastSequences);
+    }
+    onIdle();
+  }
+
+  /** The producer id for queues that have none. An id is valid only in the cluster that gave it. */
+  get #identity(): ProducerIdentity | undefined {
+    return this.#sequences?.stay === this.#context.standby?.stay ? this.#sequences?.identity : undefined;
+  }
+
+  set #identity(identity: ProducerIdentity | undefined) {
+    // An id may arrive after the batches that needed it have failed.
+    if (this.#sequences === undefined) return;
+    this.#sequences.identity = identity;
+    this.#sequences.stay = this.#context.standby?.stay;
   }
 
   /** Must be called after a record was added to this queue. */
@@ -98,17 +184,14 @@ export class Sender {
     for (const queue of this.#busy) yield* queue.batches();
   }
 
-  /** Fails the remaining batches and closes the streams. */
+  /** Fails the remaining batches and closes its streams, unless other producers use them. */
   end(): void {
     this.#ended = true;
-    this.#unsubscribe();
-    this.#context.metadata.lookout.unwatch(this.#suspects);
-    this.#stopListening?.();
-    this.#wakeTimer?.cancel();
-    this.drop(new MoldauError('CLOSED', 'the producer was closed before the record was delivered'));
+    this.drop(closedError());
     this.#busy.clear();
-    for (const stream of this.#streams.values()) stream.close();
-    this.#streams.clear();
+    this.#becomeIdle();
+    for (const stream of this.#lastStreams.values()) if (stream.userCount === 0) stream.close();
+    this.#lastStreams.clear();
   }
 
   /** Fails all batches that are not settled. */
@@ -127,16 +210,25 @@ export class Sender {
     for (const queue of this.#busy) {
       this.#expire(queue, deliveryMs);
       if (queue.isEmpty) {
+        queue.unreached = undefined;
         this.#busy.delete(queue);
-        continue;
-      }
-      this.#advance(queue, nowMs, outgoing);
+      } else this.#advance(queue, nowMs, outgoing);
+    }
+    if (this.#ended) {
+      // An `onDelivery` has closed the producer. Batches with acks 0 had left their queues by then.
+      for (const { batch } of [...outgoing.values()].flat()) if (!batch.isSettled) batch.fail(closedError());
+      return;
     }
     if (this.#busy.size > 0) this.#context.metadata.lookout.watch(this.#suspects);
     for (const [address, attempts] of outgoing) {
-      this.#stream(address).send(attempts);
-      if (this.#context.limits.acks === 0) for (const { batch } of attempts) batch.succeed(-1);
+      this.#stream(address).send(this.#user, attempts);
     }
+    if (this.#context.limits.acks === 0 && outgoing.size > 0) {
+      this.#activeUntilMs = nowMs + QUIET_LOOK_MS;
+      for (const attempts of outgoing.values()) for (const { batch } of attempts) batch.succeed(-1);
+    }
+    if (nowMs < this.#activeUntilMs) this.#wake(this.#activeUntilMs);
+    else if (this.#busy.size === 0) this.#becomeIdle();
   }
 
   /** Collects the batches that this queue may send now, or schedules the next attempt. */
@@ -168,7 +260,7 @@ export class Sender {
       this.#wake(queue.retryAtMs);
       return;
     }
-    if (!this.#stream(leader.address).ready()) return;
+    if (!this.#stream(leader.address).ready(this.#user)) return;
     // Parts of a batch that was too large are in `sent` already, and are compressed before they are sent.
     if (!sent.batches.every((batch) => this.#isPacked(batch))) return;
     const batches = [...sent.takeResends()];
@@ -180,6 +272,7 @@ export class Sender {
       batches.push(batch);
     }
     if (batches.length === 0) return;
+    if (unanswered) this.#reached(queue);
     queue.sentTo = leader.address;
     queue.sentEpoch = leader.leaderEpoch;
     const attempts = outgoing.get(leader.address) ?? [];
@@ -195,7 +288,7 @@ export class Sender {
         this.#wake(lingerEndMs);
         return undefined;
       }
-      if (queue.close() !== undefined) this.#context.onClosed(queue);
+      if (queue.close() !== undefined) this.#sequences?.topics.get(queue.topic)?.sticky.batchClosed(queue.partition);
     }
     const batch = queue.nextClosed();
     if (batch === undefined || !this.#isPacked(batch)) return undefined;
@@ -279,7 +372,7 @@ export class Sender {
     });
     queue.hasRejectedRecords = false;
     for (const batch of rejections) batch.fail(present(batch.lastError, 'the reason of a rejection'));
-    for (const batch of lost) batch.fail(outcomeUnknown(queue, batch, 'its sequence number is no longer valid'));
+    for (const batch of lost) this.#failUnknown(queue, batch, 'its sequence number is no longer valid');
     if (queue.identityVoid) this.#loseIdentity(queue);
     else this.#raiseEpoch(queue);
   }
@@ -332,6 +425,11 @@ export class Sender {
     assert(outcome === 'delivered' || error !== undefined, 'a failed attempt has an error');
     batch.jobIds = 'jobIds' in end ? end.jobIds : undefined;
     batch.lastError = error;
+    if ('correlation' in end) this.#reached(queue);
+    else {
+      queue.unreached = error;
+      if (isUnsent(end)) batch.unsentAttempts++;
+    }
     if (error !== undefined && outcome !== 'delivered') this.#logFailure(batch, error, outcome);
     if (outcome === 'tooLarge') queue.rejectedSize(batch.sizeBytes);
     this.#answered(queue, batch, outcome, baseOffset);
@@ -374,6 +472,11 @@ export class Sender {
     return isPartly ? 'partlyRejected' : 'rejected';
   }
 
+  #reached(queue: PartitionQueue): void {
+    queue.unreached = undefined;
+    if (this.#expiry?.queue === queue) this.#expiry = undefined;
+  }
+
   #logFailure({ attempts }: ProducerBatch, error: MoldauError, outcome: AttemptOutcome): void {
     const { topic, partition, code, message: reason } = error;
     const fields = { topic, partition, code, reason, outcome, attempts };
@@ -401,7 +504,8 @@ export class Sender {
         return;
       case 'rejected':
         assert(cause !== undefined, 'a rejection has a reason');
-        batch.fail(batch.maybeAppended ? outcomeUnknown(queue, batch, cause.message) : cause);
+        if (batch.maybeAppended) this.#failUnknown(queue, batch, cause.message);
+        else batch.fail(cause);
         return;
       case 'overtaken':
         batch.fail(
@@ -416,42 +520,89 @@ export class Sender {
 
   #expire(queue: PartitionQueue, nowMs: number): void {
     if (queue.firstDeadlineMs > nowMs) return;
+    const { limits, ports } = this.#context;
+    const { topic, partition } = queue;
+    const obstacle = this.#obstacleOf(queue, Infinity);
+    if (obstacle !== undefined) this.#expiry = { queue, obstacle, atMs: ports.clock.nowMs() };
     for (const batch of [...queue.batches()]) {
       if (batch.deadlineMs > nowMs) continue;
-      const timeout = `not delivered within ${this.#context.limits.deliveryTimeoutMs} ms`;
+      const cause = batch.lastError ?? queue.unreached;
+      const why = obstacle ?? (cause && `last attempt: ${cause.message}`);
+      const message = `not delivered within ${limits.deliveryTimeoutMs} ms${why === undefined ? '' : `; ${why}`}`;
       this.#giveUp(
         queue,
         batch,
-        new MoldauError('TIMED_OUT', `${timeout}${lastErrorText(batch)}`, {
-          topic: queue.topic,
-          partition: queue.partition,
-          attempts: batch.attempts,
-          cause: batch.lastError,
-        }),
+        new MoldauError('TIMED_OUT', message, { topic, partition, attempts: batch.attempts, cause }),
       );
     }
   }
 
+  /** Returns why records do not reach a leader now, or have just failed to. */
+  obstacle(): string | undefined {
+    const nowMs = this.#context.ports.clock.nowMs();
+    for (const queue of this.#busy) {
+      const obstacle = this.#obstacleOf(queue, nowMs);
+      if (obstacle !== undefined) return obstacle;
+    }
+    return this.#expiry !== undefined && nowMs - this.#expiry.atMs < EXPIRY_SHOWN_MS
+      ? this.#expiry.obstacle
+      : undefined;
+  }
+
+  /** @param atMs a connection that is being opened counts only if it is overdue at this time */
+  #obstacleOf({ topic, partition, unreached }: PartitionQueue, atMs: number): string | undefined {
+    const name = `partition ${partition} of ${topic}`;
+    const address = this.#context.metadata.leader(topic, partition)?.address;
+    if (address === undefined) return `${name} has no leader${unreached ? `; before, ${unreached.message}` : ''}`;
+    if (unreached !== undefined) return `${name}: ${unreached.message}`;
+    const stream = this.#streams.get(address);
+    if (stream === undefined || stream.isConnected || !stream.isOverdue(atMs)) return undefined;
+    return `${name}: its leader at ${address} does not answer the attempt to connect`;
+  }
+
+  /** Tells the queues that waited for a connection without an attempt, as all with acks 0 do. */
+  #onUnconnected(address: string, reason: RpcCloseReason): void {
+    const { metadata, ports } = this.#context;
+    for (const queue of this.#busy) {
+      const { topic, partition } = queue;
+      const leader = metadata.leader(topic, partition);
+      if (leader?.address !== address || queue.sent.batches.length > 0) continue;
+      const { outcome, error } = attemptEnd(reason, { topic, partition, recordCount: 0 });
+      if (outcome === 'rejected') this.#dropAll(queue, present(error, 'the reason of a rejection'));
+      queue.unreached = error;
+      queue.sentEpoch = leader.leaderEpoch;
+      queue.retryAtMs = ports.clock.nowMs() + backoffMs(ports.random, ++queue.failedAttempts);
+      metadata.refreshSoon();
+    }
+  }
+
   #giveUp(queue: PartitionQueue, batch: ProducerBatch, error: MoldauError): void {
-    const sent = batch.inFlight || batch.maybeAppended;
+    const isHeld = batch.inFlight && this.#streams.get(queue.sentTo)?.isConnected === false;
+    if (isHeld) batch.unsentAttempts++;
+    const sent = (batch.inFlight && !isHeld) || batch.maybeAppended;
     queue.remove(batch);
     this.#streams.get(queue.sentTo)?.forget(new Set([batch]));
-    batch.fail(sent ? outcomeUnknown(queue, batch, error.message) : error);
+    if (sent) this.#failUnknown(queue, batch, error.message);
+    else batch.fail(error);
+    this.drainSoon();
+  }
+
+  #failUnknown(queue: PartitionQueue, batch: ProducerBatch, why: string): void {
+    // The batch may still arrive. Only a higher epoch of the same id keeps it from following this producer's next ones.
+    this.#isBorrowing = false;
+    batch.fail(outcomeUnknown(queue, batch, why));
+    this.drainSoon();
   }
 
   #stream(address: string): ProduceStream {
     const open = this.#streams.get(address);
     if (open !== undefined) return open;
-    const { ports, connections, limits, deliveryClock } = this.#context;
-    const stream = new ProduceStream(ports, connections.channel(address), limits, {
-      onReady: () => this.drainSoon(),
-      onThrottle: (leftMs) => deliveryClock.throttled(address, limits.waitsForQuota ? leftMs : 0),
-      onClose: () => {
-        deliveryClock.throttled(address, 0);
-        if (this.#streams.get(address) === stream) this.#streams.delete(address);
-        this.drainSoon();
-      },
-    });
+    const { pools, limits } = this.#context;
+    let stream = this.#lastStreams.get(address);
+    this.#lastStreams.delete(address);
+    // Earlier batches with acks 0 may still wait in their stream, and must not be overtaken.
+    if (stream?.isClosing === false && (stream.userCount === 0 || limits.acks === 0)) stream.join(this.#user);
+    else stream = pools.streams.join(address, this.#user);
     this.#streams.set(address, stream);
     return stream;
   }
@@ -475,8 +626,13 @@ export class Sender {
       const leader = this.#context.metadata.leader(queue.topic, queue.partition);
       if (leader === undefined || leader.address === queue.sentTo || queue.sent.inFlightCount === 0) continue;
       const inFlight = new Set(queue.sent.batches.filter((batch) => batch.inFlight));
-      this.#streams.get(queue.sentTo)?.takeBack(inFlight);
-      for (const batch of inFlight) this.#answered(queue, batch, 'unknown', -1);
+      const stream = this.#streams.get(queue.sentTo);
+      const isHeld = stream?.isConnected === false;
+      stream?.takeBack(inFlight);
+      for (const batch of inFlight) {
+        if (isHeld) batch.unsentAttempts++;
+        this.#answered(queue, batch, isHeld ? 'notAppended' : 'unknown', -1);
+      }
     }
     this.drainSoon();
   }
@@ -564,6 +720,10 @@ export class Sender {
   }
 }
 
+function closedError(): MoldauError {
+  return new MoldauError('CLOSED', 'the producer was closed before the record was delivered');
+}
+
 function isSameIdentity(one: ProducerIdentity | undefined, other: ProducerIdentity): boolean {
   return one?.producerId === other.producerId && one.producerEpoch === other.producerEpoch;
 }
@@ -571,11 +731,7 @@ function isSameIdentity(one: ProducerIdentity | undefined, other: ProducerIdenti
 function outcomeUnknown(queue: PartitionQueue, batch: ProducerBatch, why: string): MoldauError {
   return new MoldauError(
     'OUTCOME_UNKNOWN',
-    `sent ${batch.attempts} times without an acknowledgement, so the log may contain the record: check before sending it again (${why})`,
+    `sent ${batch.attempts - batch.unsentAttempts} times without an acknowledgement, so the log may contain the record: check before sending it again (${why})`,
     { topic: queue.topic, partition: queue.partition, attempts: batch.attempts, cause: batch.lastError },
   );
-}
-
-function lastErrorText(batch: ProducerBatch): string {
-  return batch.lastError === undefined ? '' : `; last attempt: ${batch.lastError.message}`;
 }

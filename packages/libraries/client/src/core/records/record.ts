@@ -112,7 +112,7 @@ export function encodeRecord<K, V>(
   codecs: { readonly key: Codec<K>; readonly value: Codec<V> },
   nowMs: number,
 ): EncodedRecord {
-  checkObject('record', record);
+  checkRecord(topic, record);
   const { timestamp = nowMs, partition } = record;
   if (!isValidTimestamp(timestamp)) {
     const message = `a timestamp must be in whole ms since 1970, at most ${TIMESTAMP_END_MS - 1}, not ${numberOrKind(timestamp)}`;
@@ -138,6 +138,15 @@ export function encodeRecord<K, V>(
     partition,
     bytesMax: recordBytesMax(data),
   };
+}
+
+/** Rejects a value that was passed in place of its record. @throws MoldauError INVALID_ARGUMENT, BAD_RECORD */
+export function checkRecord(topic: string, record: ProducerRecord<unknown, unknown>): void {
+  checkObject('record', record);
+  if (record.value !== undefined || 'value' in (record as object)) return;
+  const message =
+    'the record has no field "value": write send(topic, { value: ... }), or { key, value: null } to delete a key';
+  throw new MoldauError('BAD_RECORD', message, { topic });
 }
 
 /** Returns the record with other headers. @throws MoldauError BAD_RECORD */

@@ -63,6 +63,16 @@ export class TransactionalId {
     return this.#stay?.aborted === true;
   }
 
+  /** Whether the cluster may have a transaction that this producer can abort. */
+  get mayAbort(): boolean {
+    return this.#state === 'begun' && this.#fenced === undefined && !this.hasMoved;
+  }
+
+  /** The error after which no transaction can follow. */
+  get fatalError(): MoldauError | undefined {
+    return this.#fenced;
+  }
+
   /** Prepares the next transaction. @throws MoldauError */
   async prepare(limits: CoordinatorOptions): Promise<void> {
     if (this.hasMoved) this.#enterCluster();
@@ -114,7 +124,7 @@ export class TransactionalId {
 
   /** Aborts the transaction, unless its outcome is chosen already. @throws MoldauError */
   async abort(limits: CoordinatorOptions): Promise<void> {
-    if (this.#state === 'begun' && this.#fenced === undefined && !this.hasMoved) await this.end(false, limits);
+    if (this.mayAbort) await this.end(false, limits);
   }
 
   /**

@@ -1,9 +1,11 @@
 import { type AbortSignalLike, assert } from '@moldau/base';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
+import { partitionKey } from '../base/partition-name.ts';
 import { abortable, LinkedAbortController, throwIfAborted, within } from '../base/waiting.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { OffsetAndMetadata } from '../cluster/coordinator/committed-offset.ts';
 import { isFencing, transactionError } from '../cluster/coordinator/transaction-errors.ts';
+import type { OwnEnd } from '../cluster/own-commits.ts';
 import { awaitsTakeover } from '../cluster/standby.ts';
 import type { DelayOptions } from '../records/delays.ts';
 import type { ProducerRecord, RecordMetadata } from '../records/record.ts';
@@ -66,6 +68,8 @@ export class Transactions<K, V> {
   #open: LinkedAbortController | undefined;
   /** Partitions of the open transaction. Only with `addsPartitions`. */
   readonly #partitions = new Map<string, AddedPartition>();
+  /** The ends of the records of the open transaction, by partition. */
+  readonly #ends = new Map<string, OwnEnd>();
   #isAdding = false;
   /** Consumers with offsets in the open transaction, or in the last one if that has failed. */
   #listeners: ((outcome: TransactionOutcome) => void)[] = [];
@@ -81,6 +85,15 @@ export class Transactions<K, V> {
 
   get transactionalId(): string {
     return this.#settings.transactionalId;
+  }
+
+  get fatalError(): MoldauError | undefined {
+    return this.#id.fatalError;
+  }
+
+  /** Whether a transaction runs, or the last one must still be aborted. */
+  get isOpen(): boolean {
+    return this.#open !== undefined || this.#id.mayAbort;
   }
 
   /** Identity for the records of the open transaction. */
@@ -109,6 +122,7 @@ export class Transactions<K, V> {
     } finally {
       open.unlink();
       this.#partitions.clear();
+      this.#ends.clear();
       this.#open = undefined;
     }
   }
@@ -123,6 +137,12 @@ export class Transactions<K, V> {
     if (found === undefined) this.#partitions.set(key, { topicId, partition, isAdded: false });
     this.#addSoon();
     return false;
+  }
+
+  /** Must be called when a batch is acknowledged. */
+  written(end: OwnEnd): void {
+    const key = partitionKey(end);
+    if (end.offset > (this.#ends.get(key)?.offset ?? -1)) this.#ends.set(key, end);
   }
 
   /** Must be called when an enqueued record has failed. */
@@ -177,6 +197,7 @@ export class Transactions<K, V> {
       outcome = 'unknown';
       await this.#id.end(true, { timeoutMs: this.#settings.timeoutMs, signal: open });
       outcome = 'committed';
+      for (const end of this.#ends.values()) this.#source.ownCommits.addEnd(end);
       return result;
     } catch (error) {
       open.abort(new MoldauError('CLOSED', 'the transaction has failed'));

@@ -1,7 +1,6 @@
-import { checkObject } from '../base/checks.ts';
 import { MoldauError } from '../base/errors.ts';
 import { bytes } from '../records/codec.ts';
-import { type EncodedRecord, encodeRecord, type ProducerRecord, withOwnBytes } from '../records/record.ts';
+import { checkRecord, type EncodedRecord, encodeRecord, type ProducerRecord, withOwnBytes } from '../records/record.ts';
 import type { Registrations } from './registrations.ts';
 import { type Written, writeJson } from './schema-codec.ts';
 import { isSchemaPart } from './topic-part.ts';
@@ -19,7 +18,7 @@ export function encodeTypedRecord(
   record: ProducerRecord<unknown, unknown>,
   of: { readonly registrations: Registrations | undefined; readonly nowMs: number },
 ): EncodedRecord {
-  checkObject('record', record);
+  checkRecord(topic.name, record);
   const write = (name: 'key' | 'value'): Written | undefined => {
     const [part, field] = [topic[name], { topic: topic.name, part: name }];
     if (!isSchemaPart(part) || record[name] === null) return undefined;

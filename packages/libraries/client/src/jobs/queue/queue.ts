@@ -8,6 +8,7 @@ import { MoldauError } from '../../core/base/errors.ts';
 import { within } from '../../core/base/waiting.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
 import { Producer } from '../../core/producer/producer.ts';
+import type { SenderPools } from '../../core/producer/sender.ts';
 import type { StartingWorkers } from '../../core/producer/starting-workers.ts';
 import { type EncodedRecord, withOwnBytes } from '../../core/records/record.ts';
 import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
@@ -21,6 +22,7 @@ import { QueueSchedules, type SchedulesContext } from './schedules.ts';
 /** Objects that a queue shares with its client. */
 export interface QueueContext extends QueueParts {
   readonly startingWorkers: StartingWorkers;
+  readonly pools: SenderPools;
   readonly schedules: SchedulesContext;
   readonly onClosed: () => void;
 }
@@ -40,7 +42,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
 
   /** @internal Programs call `client.queue()`. */
   constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
-    const { source, registrations, startingWorkers } = context;
+    const { source, registrations, startingWorkers, pools } = context;
     this.#context = context;
     this.#declared = declared;
     this.#presence = new QueuePresence(context, declared);
@@ -51,7 +53,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     const onClosed = (): void => this.#presence.close();
     const readTopicConfigs = topicConfigsReader(source);
     this.#producer = new Producer(
-      { ...source, registrations, startingWorkers, readTopicConfigs, isKafka: false, asJob, onClosed },
+      { ...source, registrations, startingWorkers, pools, readTopicConfigs, isKafka: false, asJob, onClosed },
       {},
     );
   }

@@ -133,7 +133,14 @@ export class ApplicationCommits {
 
   #ended(commits: readonly Commit[], outcome: TransactionOutcome): void {
     this.#readers.uncommitted.transactionEnded(outcome === 'committed');
-    if (outcome === 'committed') for (const commit of commits) this.#committed(commit);
+    if (outcome !== 'committed') return;
+    for (const commit of commits) this.#committed(commit);
+    const offsets = commits.map(({ reader: { topic, partition }, place: { offset } }) => ({
+      topic,
+      partition,
+      offset,
+    }));
+    this.#source.ownCommits.addOffsets(this.#coordinator.groupId, offsets);
   }
 
   #committed({ reader, place }: Commit): void {
