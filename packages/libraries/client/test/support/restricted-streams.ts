@@ -44,6 +44,8 @@ export interface Restrictions {
   readonly login?: (of: { readonly address: string; readonly isFirst: boolean }) => string | undefined;
   /** Returns a response in place of the broker's, or closes the connection. */
   readonly intercept?: (request: SeenRequest) => object | 'close' | undefined;
+  /** Returns what the client gets for a response of the broker. */
+  readonly rewrite?: (api: Api, response: unknown) => unknown;
 }
 
 /** Returns a client's connections with these restrictions. */
@@ -79,7 +81,10 @@ export function restrictedStreams(
         events.onBytes(concatBytes(encodeResponse(api, header, response as ResponseInput<Api>)).slice());
       const own = ownResponse({ api, bytes: whole.length, read: (of) => decodeRequest(of, header.apiVersion, body) });
       if (own === undefined) {
-        forwarded.set(header.correlationId, (frame) => respond(restricted(rules, api, header.apiVersion, frame)));
+        forwarded.set(header.correlationId, (frame) => {
+          const response = restricted(rules, api, header.apiVersion, frame);
+          respond(rules.rewrite?.(api, response) ?? response);
+        });
         return inner.write(parts);
       }
       ports.timers.after(1, () =>

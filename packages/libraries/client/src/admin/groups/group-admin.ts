@@ -174,7 +174,8 @@ export function groupCommitter(source: ClientParts, groupId: string, timeoutMs: 
   const firstOf = ({ errorCode, offsetErrorCodes }: CommitTransactionOffsetsResponse): number =>
     [errorCode, ...offsetErrorCodes].find((code) => code !== NO_ERROR) ?? NO_ERROR;
   return {
-    async commitInTransaction({ identity, onEnded }, offsets, { signal }) {
+    async commitInTransaction({ identity, begin, onEnded }, offsets, { signal }) {
+      begin();
       const request = { ...commitRequest(groupId, offsets ?? []), ...identity };
       onEnded((outcome) => {
         if (outcome === 'committed') source.ownCommits.addOffsets(groupId, request.offsets);

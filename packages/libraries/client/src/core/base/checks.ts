@@ -1,4 +1,4 @@
-import { kindOf, numberOrKind, textProblem } from '@moldau/base';
+import { kindOf, numberOrKind, quoted, textProblem } from '@moldau/base';
 import { MoldauError } from './errors.ts';
 import { type PartitionName, partitionKey } from './partition-name.ts';
 
@@ -31,6 +31,13 @@ export function checkNumber(name: string, given: unknown): void {
 export function checkText(name: string, given: unknown): void {
   const problem = textProblem(given);
   if (problem !== undefined) throw invalid(`${name} ${problem}`);
+}
+
+/** Checks an option with a closed set of values. It may be undefined. @throws MoldauError INVALID_ARGUMENT */
+export function checkChoice(name: string, given: unknown, choices: readonly unknown[]): void {
+  if (given === undefined || choices.includes(given)) return;
+  const shown = (value: unknown): string => (typeof value === 'string' ? quoted(value) : String(value));
+  throw invalid(`${name} must be one of ${choices.map(shown).join(', ')}, not ${shown(given)}`);
 }
 
 /**

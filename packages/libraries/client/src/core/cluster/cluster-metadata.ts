@@ -82,6 +82,8 @@ const MISSING_RESPONSES_MIN = 3;
 
 /** Age of the last response from which a health probe asks the cluster again. */
 const PROBE_AGE_MS = 1_000;
+/** Age from which a producer asks again. No error tells it that a topic has more partitions. */
+const OLD_MS = 30_000;
 
 const UNKNOWN_LEADER: Leader = { leaderId: NO_LEADER, leaderEpoch: -1, address: '' };
 
@@ -108,6 +110,7 @@ export class ClusterMetadata {
   #clusterId = '';
   #refreshing: Promise<void> | undefined;
   #answeredMs = Number.NEGATIVE_INFINITY;
+  #askedMs = Number.NEGATIVE_INFINITY;
   /** Error of the last refresh, if it has failed. */
   #failure: MoldauError | undefined;
 
@@ -310,6 +313,11 @@ export class ClusterMetadata {
     });
   }
 
+  /** Like {@link refreshSoon}, unless there was a recent refresh. */
+  refreshIfOld(nowMs: number): void {
+    if (nowMs - this.#askedMs >= OLD_MS) this.refreshSoon();
+  }
+
   /** Like {@link refreshSoon}, and makes sure that this topic is requested. */
   lookAgain(topic: string): void {
     this.#want(topic);
@@ -335,6 +343,7 @@ export class ClusterMetadata {
   }
 
   async #ask(avoided: Avoided): Promise<void> {
+    this.#askedMs = this.#ports.clock.nowMs();
     try {
       this.#merge(await this.#request(avoided));
       this.#answeredMs = this.#ports.clock.nowMs();
@@ -390,7 +399,7 @@ export class ClusterMetadata {
 
   #mergeTopic(topic: TopicInfo, addresses: ReadonlyMap<NodeId, string>): void {
     const { name, topicId } = topic;
-    if (topic.errorCode !== 0) {
+    if (topic.errorCode !== 0 || topic.partitions.length === 0) {
       const sinceMs = this.#missing.get(name)?.sinceMs ?? this.#ports.clock.nowMs();
       this.#missing.set(name, { error: errorOfTopic(topic), sinceMs });
       const [oldest] = this.#missing.keys();
@@ -402,7 +411,9 @@ export class ClusterMetadata {
     // Its lookup may have been given up meanwhile. A cached topic that no refresh requests would keep its leaders forever.
     this.#wanted.add(name);
     const before = this.#topics.get(name);
-    const leaders: Leader[] = [];
+    // A topic never shrinks, but a broker of Kafka may not know yet that it has grown. Where the name serves as id, it
+    // may be another topic.
+    const leaders: Leader[] = before?.topicId === topicId && topicId !== name ? [...before.leaders] : [];
     for (const info of topic.partitions) leaders[info.partition] = leaderOf(info, addresses);
     for (let partition = 0; partition < leaders.length; partition++) {
       const known = before?.topicId === topicId ? before.leaders[partition] : undefined;
@@ -427,6 +438,8 @@ function leaderOf(info: PartitionInfo, addresses: ReadonlyMap<NodeId, string>): 
 
 function errorOfTopic(topic: TopicInfo): MoldauError {
   const { name } = topic;
+  if (topic.errorCode === 0)
+    return new MoldauError('LEADER_NOT_AVAILABLE', `the brokers list no partition of topic ${name}`, { topic: name });
   const message = `topic ${name} does not exist: create it, or check its name`;
   if (errorCodeFromNumber(topic.errorCode) === 'UNKNOWN_TOPIC_OR_PARTITION') {
     // Kafka calls this error retriable, because the topic may have just been created. Callers use this error only after

@@ -1,4 +1,4 @@
-import type { AbortSignalLike, Offset, UnaryMethod } from '@moldau/base';
+import { type AbortSignalLike, errorNumber, NO_ERROR, type Offset, type UnaryMethod } from '@moldau/base';
 import { ApiService, type ListOffsetsRequest, type ListOffsetsResponse } from '@moldau/proto';
 import type { PurgeState } from '@moldau/records';
 import type { ClientParts } from './client-parts.ts';
@@ -60,7 +60,16 @@ export async function listOffsets(
         leaderEpoch: metadata.leader(topic, partition)?.leaderEpoch ?? -1,
         timestamp,
       }));
-      return (await channel.call(method, { items, readCommitted }, { timeoutMs })).results;
+      const { results } = await channel.call(method, { items, readCommitted }, { timeoutMs });
+      return results.map((result, index) => {
+        // Only a time can be without an offset: every log has both ends.
+        const timestamp = items[index]?.timestamp;
+        const isVoid =
+          result.errorCode === NO_ERROR && result.offset < 0 && (timestamp === EARLIEST || timestamp === LATEST);
+        return isVoid
+          ? { ...result, errorCode: errorNumber('LEADER_NOT_AVAILABLE'), message: 'the leader has named no offset' }
+          : result;
+      });
     },
   });
   return queries.map((query) => found.get(query) ?? { offset: -1, timestamp: -1, leaderEpoch: -1 });

@@ -1,5 +1,5 @@
 import type { AbortSignalLike, Codec } from '@moldau/base';
-import { checkText } from '../base/checks.ts';
+import { checkChoice, checkText } from '../base/checks.ts';
 import { MoldauError } from '../base/errors.ts';
 import type { PartitionName } from '../base/partition-name.ts';
 import type { Isolation } from '../cluster/isolation.ts';
@@ -98,6 +98,16 @@ export function isOfGroup<K, V>(options: ConsumerOptions<K, V>): options is Grou
 }
 
 export const PREFETCH_BYTES: number = 16 * 1024 * 1024;
+
+/** A misspelt choice would act as another one, and skip records. @throws MoldauError INVALID_ARGUMENT */
+export function checkReadOptions<K, V>(options: ConsumerOptions<K, V>): void {
+  const { onBadRecord, prefetchBytes = PREFETCH_BYTES } = options;
+  checkChoice('onBadRecord', onBadRecord, ['fail', 'skip', 'raw']);
+  if (!isOfGroup(options))
+    checkChoice('onOffsetOutOfRange', options.onOffsetOutOfRange, ['fail', 'earliest', 'latest']);
+  if (!(prefetchBytes >= 0))
+    throw new MoldauError('INVALID_ARGUMENT', `prefetchBytes must be at least 0, not ${prefetchBytes}`);
+}
 
 /** Maximum length of `rack`, as for the rack of a broker. */
 const RACK_LENGTH_MAX = 255;

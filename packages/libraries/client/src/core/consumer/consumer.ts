@@ -22,7 +22,14 @@ import type { Message } from '../records/record.ts';
 import type { OffsetCommitter, OffsetTransaction, Transaction } from '../transactions/transaction.ts';
 import { AwaitedFields } from './awaited-fields.ts';
 import { warnOfConsumerOptions } from './consumer-option-names.ts';
-import { type ConsumerOptions, checkRack, type EndOffset, isOfGroup, PREFETCH_BYTES } from './consumer-options.ts';
+import {
+  type ConsumerOptions,
+  checkRack,
+  checkReadOptions,
+  type EndOffset,
+  isOfGroup,
+  PREFETCH_BYTES,
+} from './consumer-options.ts';
 import { DeadLetters, type LetterClient } from './dead-letters.ts';
 import { runInTransactions } from './exactly-once.ts';
 import { Fetcher } from './fetch/fetcher.ts';
@@ -60,6 +67,12 @@ export interface ReadProgress<K, V> extends MessageBatch<K, V> {
   readonly nextOffset: bigint;
   /** Offset after the last record that consumers can read; -1 until the broker has named it. */
   readonly highWatermark: bigint;
+}
+
+/** State of one iterator. A stream or an operator calls it again while `next` waits, which `for await` never does. */
+interface Loop {
+  isWaiting: boolean;
+  isReturned: boolean;
 }
 
 const TOPIC_TIMEOUT_MS = 5_000;
@@ -110,6 +123,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   ) {
     warnOfConsumerOptions(source.ports.logger, options);
     checkUntil(options);
+    checkReadOptions(options);
     const membership = isOfGroup(options) ? groupSettings(options) : undefined;
     if (!isOfGroup(options)) checkAssignments(options.assignments);
     const { key, value, onBadRecord = 'fail', prefetchBytes = PREFETCH_BYTES, isolation = ISOLATION } = options;
@@ -329,14 +343,24 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#readers.restart(reader);
   }
 
-  /** Stops the delivery of these partitions (default: all) until {@link resume}. */
-  pause(partitions: readonly PartitionName[] = this.#readers.all): void {
-    for (const { topic, partition } of partitions) this.#reader(topic, partition).paused = true;
+  /**
+   * Stops the delivery of these partitions until {@link resume}, or until the group takes them away. Without a list it
+   * pauses all, also those that are assigned before the next `resume`.
+   */
+  pause(partitions?: readonly PartitionName[]): void {
+    const { pauses, all } = this.#readers;
+    if (partitions === undefined) pauses.coversNew = true;
+    for (const { topic, partition } of partitions ?? all) pauses.pause(this.#reader(topic, partition));
   }
 
   /** Delivers these partitions (default: all) again after {@link pause}. */
   resume(partitions: readonly PartitionName[] = this.#readers.all): void {
-    for (const { topic, partition } of partitions) this.#reader(topic, partition).paused = false;
+    const { pauses } = this.#readers;
+    pauses.coversNew = false;
+    for (const each of partitions) {
+      const reader = pauses.wasPaused(each) ? this.#readers.find(each) : this.#reader(each.topic, each.partition);
+      if (reader !== undefined) reader.paused = false;
+    }
     this.#arrival.resolve();
   }
 
@@ -528,13 +552,27 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       await channel?.tracePromise(() => Promise.resolve(), { group: this.#group, messages: messagesOf(result.value) });
       return result;
     };
+    const loop: Loop = { isWaiting: false, isReturned: false };
+    let last: Promise<IteratorResult<T>>;
+    const next = (): Promise<IteratorResult<T>> => {
+      if (loop.isReturned) return end();
+      if (loop.isWaiting) return last.then(next, end);
+      last = this.#next(take, loop);
+      return channel?.hasSubscribers ? received(last) : last;
+    };
     const end = (): Promise<IteratorResult<T>> => {
+      if (loop.isReturned) return Promise.resolve({ done: true, value: undefined });
+      loop.isReturned = true;
+      if (loop.isWaiting) {
+        this.#endReading();
+        this.#arrival.resolve();
+      }
       this.#iterating = false;
       return Promise.resolve({ done: true, value: undefined });
     };
     const iterator: AsyncIterableIterator<T> = {
       [Symbol.asyncIterator]: () => iterator,
-      next: () => (channel?.hasSubscribers ? received(this.#next(take)) : this.#next(take)),
+      next,
       return: end,
       throw: end,
     };
@@ -545,36 +583,41 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    * Returns the next item. Most items belong to a batch that was already read. An async function for each would take
    * more time than decoding it.
    */
-  #next<T>(take: () => T | undefined): Promise<IteratorResult<T>> {
+  #next<T>(take: () => T | undefined, loop: Loop): Promise<IteratorResult<T>> {
     try {
       this.#isLoopWaiting = true;
       this.#readers.takeBack();
       this.#membership?.polled();
       const mustRecover = this.#membership?.commits.askedForMore() === true;
       const value = this.#isStarted && !mustRecover ? this.#deliver(take) : undefined;
-      return value === undefined ? this.#nextLater(take, mustRecover) : Promise.resolve({ done: false, value });
+      return value === undefined ? this.#nextLater(take, loop, mustRecover) : Promise.resolve({ done: false, value });
     } catch (error) {
       return this.#endOfLoop(error);
     }
   }
 
-  async #nextLater<T>(take: () => T | undefined, mustRecover: boolean): Promise<IteratorResult<T>> {
+  async #nextLater<T>(take: () => T | undefined, loop: Loop, mustRecover: boolean): Promise<IteratorResult<T>> {
+    loop.isWaiting = true;
     try {
       if (!this.#isStarted) await this.start();
       if (mustRecover) await this.#recover(this.#aborter);
-      while (!this.#readers.isAtEnd) {
+      while (!loop.isReturned && !this.#readers.isAtEnd) {
         const isIdle = !this.#readers.selectReady();
         if (isIdle) await this.#nextArrival();
         // A loop over prefetched records runs in microtasks alone. The sockets need the event loop between batches.
         // Records that the loop has waited for are delivered at once.
         if (!(isIdle && this.#readers.selectReady())) await this.#endOfTurn();
-        const value = this.#deliver(take);
+        const value = loop.isReturned ? undefined : this.#deliver(take);
         if (value !== undefined) return { done: false, value };
       }
-      this.#endReading();
+      // Another loop may have begun since this one has returned.
+      if (!loop.isReturned) this.#endReading();
       return { done: true, value: undefined };
     } catch (error) {
+      if (loop.isReturned && !this.#aborter.aborted) throw error;
       return await this.#endOfLoop(error);
+    } finally {
+      loop.isWaiting = false;
     }
   }
 
@@ -629,7 +672,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   async #nextArrival(): Promise<void> {
     this.#arrival = deferred();
     // Records may have arrived since the last check.
-    const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.failure !== undefined);
+    const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.isFailureDue);
     if (this.#readers.selectReady() || hasFailed || this.#aborter.aborted) return;
     await this.#arrival.promise;
   }
@@ -744,7 +787,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   /** Throws the failure of a partition when all its records before it are delivered. */
   #throwFailure(): void {
     for (const reader of this.#readers.all) {
-      if (reader.failure !== undefined && !reader.hasWaiting && !reader.isHeld) throw reader.failure;
+      if (reader.isFailureDue) throw reader.failure;
     }
   }
 }

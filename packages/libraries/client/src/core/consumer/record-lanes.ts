@@ -8,6 +8,8 @@ export class RecordLanes<Item> {
   readonly #lanes = new Map<string, Item[]>();
   /** Items that can start as soon as fewer run. */
   readonly #ready: Item[] = [];
+  /** Items that keep their turn in their lanes, and leave the room to others. */
+  #parked: Item[] = [];
   #runningCount = 0;
 
   constructor(concurrency: number) {
@@ -45,6 +47,24 @@ export class RecordLanes<Item> {
     const item = this.#ready.shift();
     if (item !== undefined) this.#runningCount++;
     return item;
+  }
+
+  get hasParked(): boolean {
+    return this.#parked.length > 0;
+  }
+
+  /** Sets aside an item that {@link start} has returned. */
+  park(item: Item): void {
+    this.#runningCount--;
+    this.#parked.push(item);
+  }
+
+  /** Makes the parked items ready, except those that must stay. Returns whether there were any. */
+  unpark(stays: (item: Item) => boolean): boolean {
+    if (this.#parked.every(stays)) return false;
+    for (const item of this.#parked) if (!stays(item)) this.#ready.push(item);
+    this.#parked = this.#parked.filter(stays);
+    return true;
   }
 
   /** An item of this lane has ended, so the next one is ready. */

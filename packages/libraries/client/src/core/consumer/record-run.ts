@@ -161,7 +161,7 @@ export class RecordRun<K, V> {
       const taken = this.#takeSome();
       if (taken.length > 0 && this.#settings.delivery === 'at-most-once') await this.#commitFirst(taken);
       this.#start();
-      const isIdle = taken.length === 0 && this.#lanes.runningCount === 0;
+      const isIdle = taken.length === 0 && this.#lanes.runningCount === 0 && !this.#lanes.hasParked;
       if (isIdle && (this.#heldSinceMs < Infinity || this.#parts.readers.isAtEnd)) return;
       if (taken.length === 0) await event;
       count += taken.length;
@@ -221,11 +221,24 @@ export class RecordRun<K, V> {
 
   /** Starts the handlers of the records that are next in their lanes. */
   #start(): void {
+    // A record that was dropped meanwhile frees its lane without a handler, whose end would wake the run.
+    if (this.#lanes.hasParked && this.#lanes.unpark(({ record }) => this.#isPaused(record))) this.#parts.wake();
     for (let job = this.#lanes.start(); job !== undefined; job = this.#lanes.start()) {
-      if (this.#mayHandle(job.record)) this.#handle(job).catch((error: unknown) => this.#fail(error));
+      if (this.#isPaused(job.record)) this.#lanes.park(job);
+      else if (this.#mayHandle(job.record)) this.#handle(job).catch((error: unknown) => this.#fail(error));
       else this.#lanes.ended(job.lane);
     }
     this.#parts.membership?.polled(this.#busySinceMs);
+  }
+
+  /** A pause does not hold back a record that is committed already, or that belongs to an open transaction. */
+  #isPaused(record: TakenRecord): boolean {
+    return (
+      record.reader.paused &&
+      this.#settings.delivery === 'at-least-once' &&
+      this.#mayHandle(record) &&
+      !record.isProcessed
+    );
   }
 
   /** With `at-most-once`, nobody else handles a record whose offset is committed. */

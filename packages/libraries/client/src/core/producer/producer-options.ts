@@ -1,6 +1,6 @@
 import type { AbortSignalLike, Codec, KnownOptions } from '@moldau/base';
 import { BATCH_HEADER_BYTES } from '@moldau/records';
-import { checkText } from '../base/checks.ts';
+import { checkChoice, checkText } from '../base/checks.ts';
 import { MoldauError } from '../base/errors.ts';
 import { BATCH_FRAMING_BYTES_MAX, emptyRequestBytes, REQUEST_BYTES_DEFAULTS } from '../cluster/request-size.ts';
 import type { DelayOptions } from '../records/delays.ts';
@@ -213,7 +213,9 @@ export function producerLimits(
   options: Partial<ProducerLimits> & Pick<ProducerOptions, 'transactionalId'>,
   { protocol, clientId }: { readonly protocol: 'grpc' | 'kafka'; readonly clientId: string },
 ): ResolvedLimits {
-  const acks = options.acks ?? 'all';
+  // Programs in JavaScript also pass -1, which is 'all' for other clients.
+  const acks = Number(options.acks) === -1 ? 'all' : (options.acks ?? 'all');
+  checkChoice('acks', acks, [0, 1, 'all']);
   const limits: ProducerLimits = {
     acks,
     idempotent: options.idempotent ?? acks === 'all',

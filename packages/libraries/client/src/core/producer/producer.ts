@@ -128,6 +128,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   /** Whether the timer of the failure log runs. */
   #isLogging = false;
   #rejectedBytes = 0;
+  /** Number of flushes that wait for records to get room. Meanwhile no batch lingers, because it holds that room. */
+  #roomFlushCount = 0;
   #enqueueFailure: MoldauError | undefined;
   #closing: Promise<void> | undefined;
   #closed = false;
@@ -417,13 +419,25 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     timer.cancel();
   }
 
+  /** Ends the lingering of the batches that are not settled, and returns them. */
+  #hurry(): Set<ProducerBatch> {
+    const batches = new Set(this.#sender.unsettled());
+    for (const batch of batches) batch.urgent = true;
+    this.#sender.drainSoon();
+    return batches;
+  }
+
   async #flushed(): Promise<void> {
+    const needsRoom = this.#waiting.length > 0;
+    if (needsRoom) {
+      this.#roomFlushCount++;
+      this.#hurry();
+    }
     await Promise.allSettled(this.#waiting.map(({ room }) => room.promise));
+    if (needsRoom) this.#roomFlushCount--;
     if (!this.#pending.isEmpty) await this.#pending.flushed();
     await Promise.all([...this.#unknown.values()].map(({ placed }) => placed));
-    const left = new Set(this.#sender.unsettled());
-    for (const batch of left) batch.urgent = true;
-    this.#sender.drainSoon();
+    const left = this.#hurry();
     const isDone = (): boolean => {
       for (const batch of left) if (batch.isSettled) left.delete(batch);
       return left.size === 0;
@@ -628,6 +642,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const queue = this.#queueFor(topic, record);
     const batch = queue.gathering ?? this.#newBatch(queue);
     batch.append(record, settlement);
+    if (this.#roomFlushCount > 0) batch.urgent = true;
     queue.gathering = batch;
     this.#sender.queued(queue);
   }
@@ -678,6 +693,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   #newBatch(queue: PartitionQueue): ProducerBatch {
     const createdMs = this.#context.ports.clock.nowMs();
+    this.#context.metadata.refreshIfOld(createdMs);
     const deadlineMs = this.#deliveryClock.nowMs() + this.#limits.deliveryTimeoutMs;
     const times = { createdMs, deadlineMs, isTransactional: this.#transactions !== undefined };
     const pool = ++this.#batchCount > UNPOOLED_BATCHES ? this.#pool : undefined;

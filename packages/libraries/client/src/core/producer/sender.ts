@@ -203,6 +203,18 @@ export class Sender {
     for (const batch of [...queue.batches()]) this.#giveUp(queue, batch, error);
   }
 
+  /** The topic was created again with fewer partitions. Batches wait for theirs as long as for a missing topic. */
+  #dropStranded(queue: PartitionQueue, partitionCount: number, nowMs: number): void {
+    const [first] = queue.batches();
+    if (first === undefined || nowMs - first.createdMs < this.#context.limits.topicTimeoutMs) return;
+    const { topic, partition } = queue;
+    const message = `topic ${topic} now has partitions 0 to ${partitionCount - 1}, not ${partition}`;
+    this.#dropAll(
+      queue,
+      new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', message, { topic, partition, retriable: false }),
+    );
+  }
+
   #drain(): void {
     const nowMs = this.#context.ports.clock.nowMs();
     const deliveryMs = this.#context.deliveryClock.nowMs();
@@ -246,6 +258,8 @@ export class Sender {
       return;
     }
     if (topic === undefined || leader === undefined) {
+      if (topic !== undefined && queue.partition >= topic.partitionCount)
+        this.#dropStranded(queue, topic.partitionCount, nowMs);
       this.#awaitLeader(queue, nowMs);
       return;
     }

@@ -12,6 +12,8 @@ export type TransactionOutcome = 'committed' | 'aborted' | 'unknown';
 /** The view of a transaction that a consumer needs to commit offsets in it. */
 export interface OffsetTransaction {
   readonly identity: TransactionalIdentity;
+  /** Must be called before an offset is sent. The coordinator rejects the commit of a transaction that has sent nothing. */
+  readonly begin: () => void;
   /**
    * The listener is called before `producer.transaction(...)` returns or throws. After a failure it is called again, with
    * `aborted`, for each next transaction that cannot begin.

@@ -139,6 +139,11 @@ export class TransactionalId {
     this.#committed = committed;
     const response = await this.#askToEnd({ ...before, committed }, limits);
     const code = response.errorCode === NO_ERROR ? undefined : errorCodeFromNumber(response.errorCode);
+    if (committed && code === 'UNKNOWN_SERVER_ERROR') {
+      // This is no rejection: the coordinator may have failed after it has stored the commit.
+      const message = `transactional id ${this.name}: the coordinator has failed during the commit, so the transaction may be committed or not; the next transaction of this producer waits until that is decided`;
+      throw new MoldauError('OUTCOME_UNKNOWN', message, { cause: transactionError(code, this.name) });
+    }
     if (code !== undefined) {
       this.#mustRaiseEpoch = true;
       // The coordinator may not have heard of a transaction whose requests all failed. After a rejected commit, the

@@ -260,12 +260,14 @@ export class Transactions<K, V> {
     open: LinkedAbortController,
   ): Promise<void> {
     // The consumer also hears of a transaction that has failed already, because it must read the records again.
-    if (!open.aborted) this.#id.begin();
     const { identity } = this.#id;
     assert(identity !== undefined, 'an open transaction has an identity');
     try {
       const transaction: OffsetTransaction = {
         identity,
+        begin: () => {
+          if (!open.aborted) this.#id.begin();
+        },
         onEnded: (listener) => this.#listeners.push(listener),
         settle: (signal) => this.#settle(signal),
       };

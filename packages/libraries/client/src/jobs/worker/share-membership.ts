@@ -92,7 +92,8 @@ export class ShareMembership {
   async #ask(memberEpoch: number, options: CoordinatorOptions): Promise<ShareHeartbeatResponse> {
     const { groupId } = this.#coordinator;
     const request = { groupId, memberId: this.memberId, memberEpoch, subscribedTopicNames: [this.#topic] };
-    const response = await this.#coordinator.ask(SHARE_HEARTBEAT, request, ({ errorCode }) => errorCode, options);
+    const ask = memberEpoch === LEAVE_EPOCH ? 'askLast' : 'ask';
+    const response = await this.#coordinator[ask](SHARE_HEARTBEAT, request, ({ errorCode }) => errorCode, options);
     if (response.errorCode === NO_ERROR) return response;
     const code = errorCodeFromNumber(response.errorCode);
     const { errorMessage } = response;

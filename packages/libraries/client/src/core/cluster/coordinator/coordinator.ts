@@ -139,6 +139,26 @@ export class Coordinator {
     }
   }
 
+  /**
+   * For the last request of a member that closes. It is repeated if the coordinator has moved or is loading, but a
+   * cluster that is down does not delay the close.
+   *
+   * @throws MoldauError
+   */
+  async askLast<Request, Response>(
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+    codeOf: (response: Response) => number | undefined,
+    { timeoutMs, signal }: CoordinatorOptions,
+  ): Promise<Response> {
+    const { clock } = this.#source.ports;
+    const deadlineMs = clock.nowMs() + timeoutMs;
+    const response = await this.ask(method, request, codeOf, { timeoutMs, signal });
+    const number = codeOf(response) ?? NO_ERROR;
+    if (number === NO_ERROR || !isRetriable(errorCodeFromNumber(number))) return response;
+    return await this.askUntil(method, request, codeOf, { timeoutMs: deadlineMs - clock.nowMs(), signal });
+  }
+
   /** Returns the id of the coordinating broker. @throws MoldauError */
   async brokerId(options: CoordinatorOptions): Promise<number> {
     return (await this.#find(options)).brokerId;

@@ -365,7 +365,7 @@ export class Fetcher {
   #isAdmitted(state: FetchState, push: FetchPush, topicId: string): boolean {
     const { reader } = state;
     const history = this.#options.history?.(reader);
-    if (history === undefined) return true;
+    if (history === undefined) return push.records.length === 0 || this.#isSameLog(state, topicId);
     const batches = splitOrNothing(push.records)?.map(({ header }) => header) ?? [];
     const verdict = history.admit({
       topicId,
@@ -377,6 +377,22 @@ export class Fetcher {
     if (verdict === 'later') this.#retry(state, false);
     else if (verdict !== 'take') this.#fail(state, verdict);
     return verdict === 'take';
+  }
+
+  /** Fails a reader whose topic was created again and has grown past its position, which the leader cannot notice. */
+  #isSameLog(state: FetchState, topicId: string): boolean {
+    const { reader } = state;
+    const { topic, partition, receivedTopicId = topicId } = reader;
+    // On a cluster without ids, the name serves as id.
+    if (topicId === topic) return true;
+    reader.receivedTopicId = topicId;
+    // A group member knows the id of its topic, and starts over by itself.
+    if (receivedTopicId === topicId || reader.topicId !== '') return true;
+    // An undeleted topic has another id too, but the same records, and a leader epoch above theirs.
+    if (this.#leaderEpoch(state) > reader.receiveEpoch) return true;
+    const message = `the topic ${topic} was deleted and created again, so offset ${reader.receiveOffset} means another record; seek to continue`;
+    this.#fail(state, new LogTruncatedError(message, { topic, partition, divergentOffset: 0n }));
+    return false;
   }
 
   #onRedirected(state: FetchState, { brokerId, grpcAddress }: ReadReplica): void {

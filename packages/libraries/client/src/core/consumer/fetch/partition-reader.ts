@@ -75,6 +75,8 @@ export class PartitionReader {
   withheld = false;
   /** Id of the topic. A topic that was created again under the same name has another id. */
   topicId = '';
+  /** Id of the topic from which records were received since the position was set. */
+  receivedTopicId: string | undefined;
   /** Error that ended the fetching. It is thrown when all received records are delivered. A seek clears it. */
   failure: MoldauError | undefined;
   /** Whether the broker has yet to compare the epoch of the start with its log. Even a reader at its end waits for that. */
@@ -167,6 +169,11 @@ export class PartitionReader {
     return this.paused || this.withheld || this.isAtEnd;
   }
 
+  /** Whether {@link failure} is the next thing to deliver. */
+  get isFailureDue(): boolean {
+    return this.failure !== undefined && !this.hasWaiting && !this.isHeld;
+  }
+
   /** Continues at another position. Received records are dropped. */
   seek(to: StartFrom, leaderEpoch: LeaderEpoch = -1): void {
     this.start = to;
@@ -204,6 +211,7 @@ export class PartitionReader {
    */
   startAt(offset: Offset, leaderEpoch: LeaderEpoch = -1): void {
     this.start = undefined;
+    this.receivedTopicId = undefined;
     this.#receiveOffset = offset;
     this.#receiveEpoch = leaderEpoch;
     this.isUnchecked = leaderEpoch >= 0;
@@ -298,7 +306,7 @@ export class PartitionReader {
         ready();
       };
       decompressedRecords(ports, batch.bytes, batch.header).then(
-        (bytes) => done({ kind: 'records', bytes }),
+        (bytes) => done({ kind: 'records', bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) }),
         (reason: unknown) => done({ kind: 'unreadable', reason }),
       );
     }

@@ -2,6 +2,7 @@ import type { LeaderEpoch, Offset } from '@moldau/base';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
 import type { Fetcher } from './fetcher.ts';
 import type { PartitionReader, Place } from './partition-reader.ts';
+import { Pauses } from './pauses.ts';
 import { type TakenRecord, TakenRecords } from './taken-records.ts';
 import { UncommittedRecords } from './uncommitted-records.ts';
 
@@ -16,6 +17,7 @@ export class ReaderSet {
   readonly uncommitted: UncommittedRecords = new UncommittedRecords();
   /** The records in the handlers of a run, or between their retries. The oldest one is first. */
   readonly handled: Set<HandledRecord> = new Set();
+  readonly pauses: Pauses = new Pauses();
   readonly #fetcher: Fetcher;
   readonly #prepare: (reader: PartitionReader) => void;
   #readers: readonly PartitionReader[] = [];
@@ -90,6 +92,7 @@ export class ReaderSet {
 
   add(readers: readonly PartitionReader[]): void {
     this.#readers = [...this.#readers, ...readers];
+    if (this.pauses.coversNew) for (const reader of readers) this.pauses.pause(reader);
     this.#fetcher.add(readers);
   }
 

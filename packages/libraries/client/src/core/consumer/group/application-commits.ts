@@ -93,6 +93,7 @@ export class ApplicationCommits {
     this.#reject([...readers.lostWhileProcessing, ...orphans], offsets, limits.signal);
     commits = offsets?.map((each) => this.#commitOf(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
     for (const { reader, place } of commits) readers.uncommitted.staged(reader, place);
+    if (commits.length > 0) transaction.begin();
     await this.#committer.commit(commits, { ...limits, transaction: transaction.identity });
   }
 

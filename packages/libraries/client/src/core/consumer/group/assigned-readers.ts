@@ -1,10 +1,14 @@
 import { MoldauError } from '../../base/errors.ts';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
 import type { ClientParts } from '../../cluster/client-parts.ts';
+import type { CommittedOffset } from '../../cluster/coordinator/committed-offset.ts';
 import type { Coordinator, CoordinatorOptions } from '../../cluster/coordinator/coordinator.ts';
 import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
 import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import { type OffsetReset, startAfterReset } from '../fetch/start-position.ts';
+
+/** Requests for an offset that the responses leave out. After them, the omission is taken to mean that there is none. */
+const OMITTED_ATTEMPTS_MAX = 3;
 
 /** Reader of an assigned partition, and the group's committed offset. */
 export interface AssignedReader {
@@ -24,8 +28,20 @@ export async function assignedReaders(
 ): Promise<readonly AssignedReader[]> {
   const { metadata, ports } = source;
   await metadata.ask([...new Set(partitions.map(({ topic }) => topic))]);
-  const found = await fetchCommitted(coordinator, partitions, options);
-  const committed = new Map(found.map((each) => [partitionKey(each), each]));
+  const committed = new Map<string, CommittedOffset>();
+  let omitted = partitions;
+  for (let attempts = 0; attempts < OMITTED_ATTEMPTS_MAX && omitted.length > 0; attempts++) {
+    for (const each of await fetchCommitted(coordinator, omitted, options)) committed.set(partitionKey(each), each);
+    omitted = omitted.filter((each) => !committed.has(partitionKey(each)));
+  }
+  if (omitted.length > 0) {
+    const reason = 'the coordinator does not say whether they have committed offsets, so autoOffsetReset applies';
+    ports.logger.warn('consumer.offsets_omitted', {
+      group: coordinator.groupId,
+      partitions: omitted.map(partitionKey),
+      reason,
+    });
+  }
   return partitions.map((name) => {
     const { topic, partition } = name;
     const { offset, leaderEpoch = -1 } = committed.get(partitionKey(name)) ?? {};

@@ -187,7 +187,9 @@ export class ClassicProtocol implements MemberProtocol {
     const { groupId, instanceId } = settings;
     const request = { groupId, members: [{ memberId, instanceId }] };
     try {
-      await coordinator.ask(ApiService.leaveGroup, request, codeOf, { timeoutMs: LEAVE_TIMEOUT_MS, signal });
+      // A member that has only stalled may join again, and a repeated request could then remove it.
+      const ask = this.member.state === 'left' ? 'askLast' : 'ask';
+      await coordinator[ask](ApiService.leaveGroup, request, codeOf, { timeoutMs: LEAVE_TIMEOUT_MS, signal });
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
       // The coordinator removes the member at the session timeout.

@@ -93,6 +93,11 @@ export class Committer {
     this.#readers.uncommitted.committed(reader, place);
   }
 
+  /** The committed offset of a partition was deleted with its topic. */
+  forget(reader: PartitionReader): void {
+    this.#committed.delete(reader);
+  }
+
   /** Returns the positions that are processed and not committed, or that a later commit may replace. */
   processed(readers: readonly PartitionReader[]): readonly Commit[] {
     return readers.flatMap((reader) => {

@@ -112,7 +112,9 @@ export class ConsumerProtocol implements MemberProtocol {
     const request = ConsumerGroupHeartbeatRequest.create({ groupId, memberId, instanceId, memberEpoch });
     try {
       const limits = { timeoutMs: LEAVE_TIMEOUT_MS, signal };
-      await coordinator.ask(ApiService.consumerGroupHeartbeat, request, codeOf, limits);
+      // A member that has only stalled may join again, and a repeated request could then remove it.
+      const ask = this.member.state === 'left' ? 'askLast' : 'ask';
+      await coordinator[ask](ApiService.consumerGroupHeartbeat, request, codeOf, limits);
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
       source.ports.logger.debug('consumer.leave_unanswered', { group: groupId, code: error.code });

@@ -354,6 +354,8 @@ export class GroupMembership {
       reader.seek('earliest');
       // A commit must not store a position in the deleted topic.
       reader.position = 0;
+      reader.highWatermark = -1;
+      this.#committer.forget(reader);
       readers.restart(reader);
     }
   }

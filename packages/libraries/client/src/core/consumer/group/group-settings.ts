@@ -1,5 +1,5 @@
 import { INT32_MAX } from '@moldau/base';
-import { checkList, checkText } from '../../base/checks.ts';
+import { checkChoice, checkList, checkText } from '../../base/checks.ts';
 import { MoldauError } from '../../base/errors.ts';
 import { checkTopicName } from '../../base/topic-name.ts';
 import type { OffsetReset } from '../fetch/start-position.ts';
@@ -76,6 +76,8 @@ export function groupSettings(options: MembershipOptions): ClientGroupSettings {
   const ways = assignors.map(assignorOf);
   if (typeof autoOffsetReset === 'object')
     checkTime('autoOffsetReset.durationMs', autoOffsetReset.durationMs, Infinity);
+  else checkChoice('autoOffsetReset', autoOffsetReset, ['earliest', 'latest', 'none']);
+  checkChoice('autoCommit', options.autoCommit, [true, false]);
   const settings = {
     groupProtocol,
     groupId: group,
