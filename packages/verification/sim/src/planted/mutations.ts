@@ -935,7 +935,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'bad-link-is-ignored': [
     {
       file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',
-      find: ' ?? linkSickness(worst)',
+      find: ' ?? linkSickness(witness)',
       replace: '',
     },
   ],
