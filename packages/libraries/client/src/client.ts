@@ -14,8 +14,8 @@ import type { Reporter, ReportSource } from './admin/reports/report-types.ts';
 import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/setup/ensure-topic.ts';
 import { createTopicIfMissing } from './admin/setup/internal-topics.ts';
 import { warnOfDifferences } from './admin/setup/topic-differences.ts';
-import { CLOSE_OPTIONS } from './core/base/call-options.ts';
 import { checkObject, checkText } from './core/base/checks.ts';
+import { type CloseOptions, checkCloseOptions } from './core/base/closing.ts';
 import { MoldauError } from './core/base/errors.ts';
 import { checkTopicName } from './core/base/topic-name.ts';
 import { abortable, throwIfAborted } from './core/base/waiting.ts';
@@ -32,6 +32,7 @@ import { Standby } from './core/cluster/standby.ts';
 import { type Failover, type StandbyOptions, standbyAddresses } from './core/cluster/standby-options.ts';
 import { Consumer } from './core/consumer/consumer.ts';
 import type { ConsumerOptions } from './core/consumer/consumer-options.ts';
+import type { ConsumerOwner } from './core/consumer/consumer-ties.ts';
 import { typedFields } from './core/consumer/typed-fields.ts';
 import {
   checkNoCodecs,
@@ -73,6 +74,7 @@ import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
 import { SchedulerElection } from './jobs/schedules/scheduler-election.ts';
 import { Worker } from './jobs/worker/worker.ts';
 import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions } from './jobs/worker/worker-options.ts';
+import { Shutdown } from './shutdown.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
   /**
@@ -152,9 +154,7 @@ export class Client {
       this.#ports.logger.error('client.close_failed', { err: error });
     });
   };
-  #closing: Promise<void> | undefined;
-  /** Queues close after the workers, whose last handlers may still send jobs. */
-  #areQueuesClosed = false;
+  readonly #shutdown: Shutdown;
 
   /** @throws MoldauError INVALID_ARGUMENT, ABORTED */
   constructor(ports: ClientPorts, options: ClientOptions) {
@@ -171,6 +171,7 @@ export class Client {
     const addresses = standbyAddresses(bootstrap, options);
     throwIfAborted(options.signal);
     this.#ports = ports;
+    this.#shutdown = new Shutdown(ports);
     const { clientId = CLIENT_ID_DEFAULT, forwardedFor } = options;
     this.#clientId = clientId;
     this.#isKafka = bootstrap.protocol === 'kafka';
@@ -255,17 +256,20 @@ export class Client {
     options: ByTopic<Value, ConsumerOptions<K, V>, TypedOptions<DeclaredTopic<unknown, unknown, unknown, Value>>>,
   ): ByTopic<Value, Consumer<K, V>, Consumer<unknown, Value>>;
   consumer(given: ConsumerOptions<unknown, unknown> | TypedOptions): Consumer<unknown, unknown> {
-    this.#throwIfClosed();
+    if (!this.#mayRead) throw closedError();
     checkObject('options', given);
     const { options, topics } = hasTypedTopics(given) ? withNames(given) : { options: given, topics: undefined };
     for (const topic of topics ?? []) warnOfDefinition(this.#ports.logger, topic);
-    const onClosed = (): void => void this.#open.delete(consumer);
-    const consumer = new Consumer<unknown, unknown>(this.#source, options, onClosed, topics && typedFields(topics), {
+    const owner: ConsumerOwner = {
+      isClosed: () => !this.#mayRead,
+      onBusy: (hasHandlers) => this.#shutdown.consumers.set(consumer, hasHandlers),
+      onIdle: () => this.#shutdown.consumers.delete(consumer),
+    };
+    const consumer = new Consumer<unknown, unknown>(this.#source, options, owner, topics && typedFields(topics), {
       ports: this.ports,
       producer: () => this.producer(),
       createTopicIfMissing: (name) => createTopicIfMissing(this, { name }),
     });
-    this.#open.add(consumer);
     return consumer;
   }
 
@@ -309,13 +313,13 @@ export class Client {
     given: WorkerOptions<unknown, unknown> | QueueWorkerOptions,
     handler: (job: RunningJob<unknown, unknown>) => unknown,
   ): Worker<unknown, unknown> {
-    this.#throwIfClosed();
+    if (this.#shutdown.stage !== 'open') throw closedError();
     if (isDeclaredQueue(topic)) return this.#queueWorker(topic, given, handler);
     const options = given as WorkerOptions<unknown, unknown>;
     const isTyped = isDeclaredTopic(topic);
     if (isTyped) checkNoCodecs(options);
     if (isTyped) warnOfDefinition(this.#ports.logger, topic);
-    const onClosed = (): void => void this.#open.delete(worker);
+    const onClosed = (): void => void this.#shutdown.workers.delete(worker);
     const name = isTyped ? topic.name : topic;
     const worker = new Worker<unknown, unknown>(this.#source, name, options, {
       readFields: isTyped ? typedFields([topic]) : undefined,
@@ -323,7 +327,7 @@ export class Client {
       onClosed,
       isKafka: this.#isKafka,
     });
-    this.#open.add(worker);
+    this.#shutdown.workers.add(worker);
     this.#startingWorkers.add(name, {
       group: options.group,
       ready: worker.ready,
@@ -349,12 +353,12 @@ export class Client {
     const worker: Worker<unknown, unknown> = new Worker(this.#source, queue.topic.name, options, {
       readFields: typedFields([queue.topic]),
       handler,
-      onClosed: () => this.#open.delete(worker),
+      onClosed: () => this.#shutdown.workers.delete(worker),
       isKafka: false,
       election: new SchedulerElection(this, { queue: queue.name, topic: queue.topic.name }),
       setUpQueue: (signal) => new QueueSetup(parts, queue, signal).attempt(),
     });
-    this.#open.add(worker);
+    this.#shutdown.workers.add(worker);
     return worker;
   }
 
@@ -367,7 +371,7 @@ export class Client {
     declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>,
   ): Queue<Key, Value, ReadKey, ReadValue>;
   queue(declared: DeclaredQueue): Queue<unknown, unknown> {
-    if (this.#areQueuesClosed) this.#throwIfClosed();
+    this.#throwIfClosed();
     const open = this.#queues.get(declared);
     if (open !== undefined) return open;
     const onClosed = (): void => {
@@ -466,7 +470,7 @@ export class Client {
    * @throws MoldauError INVALID_ARGUMENT, CLOSED
    */
   outbox(options: OutboxOptions = {}): Outbox {
-    if (this.#areQueuesClosed) this.#throwIfClosed();
+    this.#throwIfClosed();
     checkOptionNames('client.outbox', options, { names: { table: true } });
     const table = outboxTable(options.table);
     const checkQueue = (queue: DeclaredQueue): void => void this.#partsFor(queue);
@@ -486,7 +490,8 @@ export class Client {
    */
   reporter(source: ReportSource): Reporter {
     const timers = this.#ports.backgroundTimers;
-    if (timers === undefined || this.#isKafka || this.#closing !== undefined) return { end: () => Promise.resolve() };
+    if (timers === undefined || this.#isKafka || this.#shutdown.stage !== 'open')
+      return { end: () => Promise.resolve() };
     const onClosed = (): void => void this.#open.delete(sender);
     const sender = new ReportSender({ ...this.#source, timers, clientId: this.#clientId, onClosed }, source);
     this.#open.add(sender);
@@ -504,18 +509,31 @@ export class Client {
     return this.#source.standby?.listen({ onMoved }) ?? (() => undefined);
   }
 
+  /**
+   * For libraries that are built on this client: {@link close} calls `stop`, and waits for it as for a handler. Returns a
+   * function that removes it.
+   */
+  beforeClose(stop: () => Promise<void>): () => void {
+    this.#shutdown.libraries.add(stop);
+    return () => void this.#shutdown.libraries.delete(stop);
+  }
+
   /** Returns the methods that manage the cluster. They use the connections of this client, and need no closing. */
   admin(): Admin {
     return this.#admin;
   }
 
   /**
-   * Closes all producers, consumers and connections. Producers first deliver their records, unless `drain` is false.
+   * Closes all that this client has created, in this order: workers, runs and stream applications take no more records;
+   * their handlers get `timeoutMs` to end, and can still send; consumers commit and leave; producers deliver their
+   * records; the connections end. With `drain: false` it waits for none of that.
+   *
+   * @throws MoldauError INVALID_ARGUMENT
    */
-  close(options: { readonly drain?: boolean } = {}): Promise<void> {
-    warnOfUnknownOptions(this.#ports.logger, 'client.close', options, CLOSE_OPTIONS);
-    this.#closing ??= this.#close(options);
-    return this.#closing;
+  close(options: CloseOptions = {}): Promise<void> {
+    checkCloseOptions(this.#ports.logger, 'client.close', options);
+    const { drain = true, timeoutMs } = options;
+    return this.#shutdown.close({ drain, timeoutMs }, (last) => this.#flushAndDisconnect(last));
   }
 
   /** Calls {@link close} at the end of the block of `await using`. */
@@ -523,12 +541,11 @@ export class Client {
     await this.close();
   }
 
-  async #close({ drain = true }: { readonly drain?: boolean }): Promise<void> {
+  async #flushAndDisconnect({ drain }: { readonly drain: boolean }): Promise<void> {
     this.#signal?.removeEventListener('abort', this.#onAbort);
     await Promise.all(
       [...this.#open, this.#producers, ...this.#scheduleStores.values()].map((each) => each.close({ drain })),
     );
-    this.#areQueuesClosed = true;
     if (this.#queues.size > 0) await Promise.all([...this.#queues.values()].map((queue) => queue.close({ drain })));
     for (const outbox of this.#outboxes.values()) outbox.close();
     this.#registrations?.close();
@@ -539,8 +556,16 @@ export class Client {
   }
 
   #throwIfClosed(): void {
-    if (this.#closing !== undefined) throw new MoldauError('CLOSED', 'the client is closed');
+    if (this.#shutdown.stage === 'closed') throw closedError();
   }
+
+  get #mayRead(): boolean {
+    return this.#shutdown.stage === 'open' || this.#shutdown.stage === 'handlers';
+  }
+}
+
+function closedError(): MoldauError {
+  return new MoldauError('CLOSED', 'the client is closed');
 }
 
 /** Maximum size of the client id, which is part of every request. */

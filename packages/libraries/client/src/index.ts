@@ -39,6 +39,7 @@ export { CopyHistory, type CopyHistoryOptions, type HistoryMark } from './admin/
 export type { Writability } from './admin/topics/writability.ts';
 export type * from './admin/transactions/transaction-types.ts';
 export { Client, type ClientOptions } from './client.ts';
+export type { CloseOptions } from './core/base/closing.ts';
 export {
   type ClientErrorCode,
   type ItemOutcome,

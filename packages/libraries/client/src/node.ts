@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { tracingChannel } from 'node:diagnostics_channel';
 import {
   isError,
@@ -61,6 +62,9 @@ const NODE_CLIENT_OPTIONS: KnownOptions<keyof NodeClientOptions> = {
   },
 };
 
+/** One for all clients: before Node 24, each one that was used slows every promise down, and is never collected. */
+const HANDLER_CONTEXT = new AsyncLocalStorage<object>();
+
 const REGISTRY_OPTIONS: KnownOptions<keyof RegistryOptions> = {
   names: { url: true, login: true, tls: true, timeoutMs: true, register: true },
   renamed: { host: 'url', baseUrls: 'url', auth: 'login', ssl: 'tls', autoRegisterSchemas: 'register' },
@@ -98,6 +102,7 @@ export function createClient(options: NodeClientOptions): Client {
     crypto: nodeCrypto,
     logger,
     jobTime,
+    handlerContext: HANDLER_CONTEXT,
     abortController: () => new AbortController(),
     tracing: tracing(options),
     registry: registry === undefined ? undefined : schemaRegistry(registry, logger),

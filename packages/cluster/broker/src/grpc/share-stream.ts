@@ -252,7 +252,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     const { lockMs, deliveriesMax: deliveryLimit } = led.config;
     const records = concatBytes(parts.map((batch) => trimmedBatch(batch, acquired, this.#context.checksum)));
     led.partition.counters.bytesOut += records.length;
-    const push = { subscription: number, records, acquired: shared, lockMs, deliveryLimit };
+    const push = { subscription: number, records, acquired: shared, lockMs, deliveryLimit, mayHandBack: true };
     this.#stream.send({ pushes: [SharePush.create(push)], results: [] });
     this.#throttle.charge('consumer_byte_rate', this.#call, records.length);
   }
@@ -305,7 +305,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   #acknowledge(request: ShareAcknowledgement): void {
     const { correlation, subscription: number, firstOffset: first, endOffset: end, outcome, delayMs } = request;
     const subscription = this.#subscriptions.get(number);
-    const type: AcknowledgeType | 'unspecified' = outcome;
+    const type: AcknowledgeType | 'unspecified' = outcome === 'release' && request.isHandedBack ? 'handBack' : outcome;
     if (subscription === undefined || type === 'unspecified' || delayMs < 0 || delayMs > DELAY_MS_MAX) {
       this.#answer(correlation, 'INVALID_REQUEST');
       return;

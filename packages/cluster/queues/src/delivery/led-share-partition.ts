@@ -42,6 +42,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
   /** Number of calls of {@link alter} that have not ended. */
   #alterations = 0;
+  /** Jobs below this offset may have started and been handed back, which their delivery counts do not show. */
+  #handedBackEnd: Offset = 0;
   readonly #alterationQueue = new WorkQueues<this>();
   #hasEnded = false;
 
@@ -170,7 +172,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#context.broker.turn.send(this);
     if (result.change === 0) return Promise.resolve(undefined);
     for (const { type, first, end } of acknowledgements)
-      if (type === 'accept') this.#context.counters.done.add(this.key.topicId, this.key.groupId, end - first);
+      if (type === 'handBack') this.#handedBackEnd = Math.max(this.#handedBackEnd, end);
+      else if (type === 'accept') this.#context.counters.done.add(this.key.topicId, this.key.groupId, end - first);
     const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
     return this.#writer.awaitStored(result.change, count);
   }
@@ -207,7 +210,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       if (!state.mayAlter && state.isNew(offset)) break;
       await this.#reader.readIntoState(state, range);
     }
-    const deliveredUntilMs = offset < this.#leader.epochStart ? this.#lease.predecessorEndWallMs : -1;
+    const predecessorMs = offset < this.#leader.epochStart ? this.#lease.predecessorEndWallMs : -1;
+    const deliveredUntilMs = Math.max(
+      predecessorMs,
+      offset < this.#handedBackEnd ? shareNow(this.#context).wallMs : -1,
+    );
     return alterJob(state, { offset, action, deliveredUntilMs });
   }
 

@@ -74,8 +74,8 @@ const ALTERED_RUNS_SHARE = 0.9;
  */
 const FULL_DELIVERIES_MIN = 2;
 
-/** The outcome that a member reports for records. `gap`: they do not exist. */
-export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
+/** The outcome that a member reports for records. `gap`: they do not exist. `handBack`: a release that is no attempt. */
+export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'handBack' | 'reject' | 'renew';
 
 /** An acknowledgement of the records `[first, end)`. */
 export interface Acknowledgement {
@@ -607,8 +607,8 @@ export class SharePartition {
 
   /** Ends the lock of acquired records. */
   #unlock(
-    { first, end, state: { deliveryCount, passedMs, memberId } }: Run<RecordState>,
-    type: 'gap' | 'accept' | 'release' | 'reject',
+    { first, end, state: { deliveryCount, passedMs, memberId, dueMs: dueBeforeMs } }: Run<RecordState>,
+    type: Exclude<AcknowledgeType, 'renew'>,
     { dueMs, change }: { readonly dueMs: number; readonly change: number },
   ): void {
     const isGivenUp = type === 'reject' || (type === 'release' && deliveryCount >= this.rules.deliveriesMax);
@@ -617,6 +617,8 @@ export class SharePartition {
       this.#givenUp += end - first;
       if (this.rules.hasDeadLetters) state = { ...state, kind: 'archiving' };
     } else if (type === 'release') state = { ...state, kind: 'available', dueMs };
+    else if (type === 'handBack')
+      state = { ...state, kind: 'available', deliveryCount: deliveryCount - 1, dueMs: dueBeforeMs };
     else if (type === 'accept') state = { ...state, kind: 'acknowledged' };
     this.#locks -= end - first;
     this.#onLocks(memberId, first - end);

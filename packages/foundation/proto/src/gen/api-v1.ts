@@ -9719,9 +9719,11 @@ export interface ShareAcknowledgement {
    * 0: any delivery.
    */
   readonly deliveryCount: number;
+  /** With RELEASE: the member shuts down, and the records have not failed. This delivery is not counted, and delay_ms is ignored. */
+  readonly isHandedBack: boolean;
 }
 export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageCodec<ShareAcknowledgement>({
-  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '', deliveryCount: 0 }),
+  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '', deliveryCount: 0, isHandedBack: false }),
   write(w, m) {
     if (m.correlation !== 0) w.uint32(8).uint32(m.correlation);
     if (m.subscription !== 0) w.uint32(16).uint32(m.subscription);
@@ -9731,6 +9733,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     if (m.delayMs !== 0) int64Write(w.uint32(48), m.delayMs);
     if (m.error !== '') w.uint32(58).string(m.error);
     if (m.deliveryCount !== 0) w.uint32(64).int32(m.deliveryCount);
+    if (m.isHandedBack !== false) w.uint32(72).bool(m.isHandedBack);
   },
   read(r, end) {
     let correlation: number = 0;
@@ -9741,6 +9744,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     let delayMs: number = 0;
     let error: string = '';
     let deliveryCount: number = 0;
+    let isHandedBack: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9768,11 +9772,14 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
         case 64:
           deliveryCount = r.int32();
           break;
+        case 72:
+          isHandedBack = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error, deliveryCount };
+    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error, deliveryCount, isHandedBack };
   },
 });
 
@@ -9829,9 +9836,11 @@ export interface SharePush {
    * offer needs credit and a limit for one record.
    */
   readonly offer: number | undefined;
+  /** With records: the broker knows is_handed_back. False from older brokers. */
+  readonly mayHandBack: boolean;
 }
 export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
-  empty: () => ({ subscription: 0, records: NO_BYTES, acquired: [], lockMs: 0, errorCode: 0, message: '', currentLeader: undefined, deliveryLimit: 0, offer: undefined }),
+  empty: () => ({ subscription: 0, records: NO_BYTES, acquired: [], lockMs: 0, errorCode: 0, message: '', currentLeader: undefined, deliveryLimit: 0, offer: undefined, mayHandBack: false }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.records.length > 0) w.uint32(18).bytes(m.records);
@@ -9842,6 +9851,7 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
     if (m.currentLeader !== undefined) writeNested(w, 58, CurrentLeader, m.currentLeader);
     if (m.deliveryLimit !== 0) w.uint32(64).int32(m.deliveryLimit);
     if (m.offer !== undefined) int64Write(w.uint32(72), m.offer);
+    if (m.mayHandBack !== false) w.uint32(80).bool(m.mayHandBack);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -9853,6 +9863,7 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
     let currentLeader: CurrentLeader | undefined = undefined;
     let deliveryLimit: number = 0;
     let offer: number | undefined = undefined;
+    let mayHandBack: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9883,11 +9894,14 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
         case 72:
           offer = int64Read(r);
           break;
+        case 80:
+          mayHandBack = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, records, acquired, lockMs, errorCode, message, currentLeader, deliveryLimit, offer };
+    return { subscription, records, acquired, lockMs, errorCode, message, currentLeader, deliveryLimit, offer, mayHandBack };
   },
 });
 

@@ -60,7 +60,10 @@ test.each<readonly [string, (client: Client) => unknown]>([
     (client) => client.consumer(GROUP).run(handle, any({ producer: client.producer() })),
   ],
   ['consumer.commit timeout: use timeoutMs', (client) => client.consumer(ASSIGNED).commit([], any({ timeout: 1 }))],
-  ['consumer.close drian: the options are drain', (client) => client.consumer(GROUP).close(any({ drian: false }))],
+  [
+    'consumer.close drian: the options are drain, timeoutMs',
+    (client) => client.consumer(GROUP).close(any({ drian: false })),
+  ],
   ['producer linger_ms: use lingerMs', (client) => client.producer(any({ linger_ms: 5 }))],
   [
     'producer.send acks: it is an option of client.producer',
@@ -81,7 +84,7 @@ test.each<readonly [string, (client: Client) => unknown]>([
     'admin.deleteTopics validateOnly: the options are signal, timeoutMs',
     (client) => client.admin().deleteTopics(['t'], any({ validateOnly: false })),
   ],
-  ['client.close timeoutMs: the options are drain', (client) => client.close(any({ timeoutMs: 1 }))],
+  ['client.close force: the options are drain, timeoutMs', (client) => client.close(any({ force: 1 }))],
 ])('unknown option: %s', async (warning, use) => {
   expect(await warningsOf(use)).toEqual([warning]);
 });

@@ -53,7 +53,7 @@ export async function startApplication(
   }
 }
 
-/** One instance of an application. Close it with `close()` or `await using`. */
+/** One instance of an application. Close it with `close()` or `await using`, or close its client. */
 export class Application implements HostedStores, MetricsSource {
   /** Resolves after `close()`. Rejects with the error that has stopped the instance, which is also logged. */
   readonly closed: Promise<void>;
@@ -187,6 +187,7 @@ export class Application implements HostedStores, MetricsSource {
     const { directory, fail, settings } = this.#context;
     const reports = () => [reportOf(this.#context, activeTasks(this.state, this.tasks()))];
     const reporter = settings.client.reporter({ kind: 'application', owner: settings.applicationId, reports });
+    const forgetClient = settings.client.beforeClose(() => this.close());
     await this.#workInEachCluster().catch(fail);
     await reporter.end(this.#failure && [reportOf(this.#context, failedTasks(this.#failure.error))]);
     await this.#queryServer?.close().catch(fail);
@@ -194,6 +195,7 @@ export class Application implements HostedStores, MetricsSource {
     await directory.close().catch(fail);
     this.#context.throttle.close();
     this.#isClosed = true;
+    forgetClient();
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 

@@ -4,4 +4,3 @@ import type { KnownOptions } from '@moldau/base';
 
 export const SIGNAL_OPTIONS: KnownOptions<'signal'> = { names: { signal: true } };
 export const CALL_OPTIONS: KnownOptions<'signal' | 'timeoutMs'> = { names: { signal: true, timeoutMs: true } };
-export const CLOSE_OPTIONS: KnownOptions<'drain'> = { names: { drain: true } };

@@ -27,6 +27,11 @@ export interface MoveListener {
   readonly onMoved: (failover: Failover, pointOf: (partition: PartitionName) => Offset) => void;
 }
 
+/** A place in the chain of moves. Earlier ones are kept only by those who have yet to learn of them. */
+interface MoveChain {
+  next?: MoveChain & { readonly tell: (listener: MoveListener) => void };
+}
+
 interface StandbyParts extends Readonly<Record<Side, readonly string[]>> {
   readonly ports: ClientPorts;
   /** Only for the questions. A move closes the other connections of the client. */
@@ -55,6 +60,7 @@ export class Standby {
   #startFailure: MoldauError | undefined;
   #isMoving = false;
   #isLeaving = false;
+  #lastMove: MoveChain = {};
 
   constructor(parts: StandbyParts) {
     const { connections, bootstrap, standby } = parts;
@@ -84,6 +90,14 @@ export class Standby {
   listen(listener: MoveListener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  /** Returns a function that tells a listener of all moves since now. The standby keeps no reference to either. */
+  recordMoves(): (listener: MoveListener) => void {
+    const since = this.#lastMove;
+    return (listener) => {
+      for (let move = since.next; move !== undefined; move = move.next) move.tell(listener);
+    };
   }
 
   /** Resolves when the client knows its first cluster. @throws MoldauError */
@@ -192,8 +206,11 @@ export class Standby {
       new MoldauError('FAILOVER', `cluster ${entered.clusterId} has taken over, and this client has moved there`),
     );
     const points = new Map(entered.points.map(({ topic, endOffsets }) => [topic, endOffsets]));
-    for (const { onMoved } of listeners)
+    const tell = ({ onMoved }: MoveListener): void =>
       onMoved(failover, ({ topic, partition }) => points.get(topic)?.[partition] ?? 0);
+    this.#lastMove.next = { tell };
+    this.#lastMove = this.#lastMove.next;
+    for (const listener of listeners) tell(listener);
   }
 }
 

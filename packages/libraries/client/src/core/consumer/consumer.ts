@@ -7,7 +7,8 @@ import {
   warnOfUnknownOptions,
 } from '@moldau/base';
 import type { BatchRecord, RecordData } from '@moldau/records';
-import { CALL_OPTIONS, CLOSE_OPTIONS, SIGNAL_OPTIONS } from '../base/call-options.ts';
+import { CALL_OPTIONS, SIGNAL_OPTIONS } from '../base/call-options.ts';
+import { type CloseOptions, checkCloseOptions } from '../base/closing.ts';
 import { errorText, MoldauError } from '../base/errors.ts';
 import { type PartitionName, partitionKey } from '../base/partition-name.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
@@ -30,6 +31,7 @@ import {
   isOfGroup,
   PREFETCH_BYTES,
 } from './consumer-options.ts';
+import { type ConsumerOwner, ConsumerTies } from './consumer-ties.ts';
 import { DeadLetters, type LetterClient } from './dead-letters.ts';
 import { runInTransactions } from './exactly-once.ts';
 import { Fetcher } from './fetch/fetcher.ts';
@@ -44,6 +46,7 @@ import { decodeMessage, type FieldsReader, type MessageDecoder } from './message
 import { ProgressTracker } from './progress-tracker.ts';
 import { checkUntil, currentEnds, setEnds } from './read-ends.ts';
 import { type KeyedMessage, RecordRun } from './record-run.ts';
+import { RunEnding } from './run-ending.ts';
 import {
   type ExactlyOnceOptions,
   isExactlyOnce,
@@ -80,7 +83,7 @@ const TOPIC_TIMEOUT_MS = 5_000;
 /**
  * Reads fixed partitions, or those that its group assigns to it. Created by `client.consumer(...)`. Iterate over it,
  * and close it with `close()` or `await using`. Leaving the loop keeps the position, so the next loop continues there.
- * Only one loop at a time can read.
+ * Only one loop at a time can read. Between loops it fetches nothing, and without a group it then needs no closing.
  */
 export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter {
   readonly #source: ClientParts;
@@ -88,14 +91,19 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   readonly #decoder: MessageDecoder<K, V>;
   /** Validates the keys and values of typed topics; undefined with codecs. */
   readonly #fields: AwaitedFields<K, V> | undefined;
-  readonly #onClosed: () => void;
+  readonly #owner: ConsumerOwner;
   readonly #client: LetterClient;
   readonly #fetcher: Fetcher;
   /** Ends all waiting operations when the caller's signal aborts or the consumer is closed. */
   readonly #aborter: LinkedAbortController;
   readonly #readers: ReaderSet;
   readonly #membership: GroupMembership | undefined;
-  readonly #stopListening: (() => void) | undefined;
+  readonly #ties: ConsumerTies;
+  /** Whether records are wanted: from `start()` or a read until the end of a loop or run. */
+  #isWanted = false;
+  /** Number of lookups that are under way, which a signal or the client must be able to end. */
+  #lookupCount = 0;
+  #runEnding: RunEnding | undefined;
   #starting: Promise<void> | undefined;
   #isStarted = false;
   /** Whether a loop waits for the next item. */
@@ -117,7 +125,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   constructor(
     source: ClientParts,
     options: ConsumerOptions<K, V>,
-    onClosed: () => void,
+    owner: ConsumerOwner,
     readFields: FieldsReader<K, V> | undefined,
     client: LetterClient,
   ) {
@@ -140,9 +148,9 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     const warnOfFrame = frameWarning(source.ports.logger);
     this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord, warnOfFrame };
     this.#fields = readFields && new AwaitedFields(readFields, arrived);
-    this.#onClosed = onClosed;
+    this.#owner = owner;
     this.#client = client;
-    this.#aborter = new LinkedAbortController(options.signal);
+    this.#aborter = new LinkedAbortController();
     this.#aborter.addEventListener('abort', arrived);
     this.#fetcher = new Fetcher(
       source,
@@ -158,9 +166,19 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       { onArrival: arrived, onMoved: () => this.#watchesPositions && arrived() },
     );
     this.#readers = new ReaderSet(this.#fetcher, (reader) => reader.prepare(source.ports, arrived));
-    const hooks = { readers: this.#readers, onUnreadable: this.#onUnreadable, changed: arrived };
+    const hooks = {
+      readers: this.#readers,
+      onUnreadable: this.#onUnreadable,
+      changed: arrived,
+      mayRest: () => this.#restSoon(),
+    };
     this.#membership = membership && new GroupMembership(source, membership, hooks);
-    this.#stopListening = source.standby?.listen({
+    this.#ties = new ConsumerTies({
+      owner,
+      hasHandlers: () => this.#runEnding?.isNested === false,
+      signal: options.signal,
+      onAbort: (reason) => this.#aborter.abort(reason),
+      standby: source.standby,
       onMoved: ({ fromClusterId, toClusterId }, pointOf) => {
         for (const reader of this.#readers.all) options.history?.(reader)?.failedOver();
         if (this.#membership !== undefined) this.#membership.failedOver();
@@ -179,7 +197,13 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    *   group
    */
   start(): Promise<void> {
-    this.#starting ??= this.#start().catch((error: unknown) => {
+    this.#want();
+    return this.#started();
+  }
+
+  #started(): Promise<void> {
+    this.#starting ??= this.#whileTied(() => this.#start()).catch((error: unknown) => {
+      if (!this.#iterating) this.#wantNoMore();
       // The caller may correct the reason, so the next start tries again.
       this.#starting = undefined;
       this.#failure = errorText(error);
@@ -245,14 +269,18 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     handler: (message: Message<K, V>, transaction: Transaction<ProducedK, ProducedV>) => unknown,
     options: RunOptions | ExactlyOnceOptions<ProducedK, ProducedV> = {},
   ): Promise<void> {
-    const settings = runSettings(handler, options);
+    const given = runSettings(handler, options);
     warnOfRunOptions(this.#source.ports.logger, options);
-    if (settings.delivery !== 'at-least-once') this.#member();
-    const letters = this.#deadLetters(settings.deadLetterTopic);
+    if (given.delivery !== 'at-least-once') this.#member();
+    const letters = this.#deadLetters(given.deadLetterTopic);
     // A record that would end the run becomes a letter.
     const buriesBad = letters !== undefined && this.#decoder.onBadRecord === 'fail';
     this.#beginReading();
+    const ending = new RunEnding(this.#source.ports, this.#group, given.signal);
+    const settings = { ...given, signal: ending.signal };
+    this.#runEnding = ending;
     try {
+      this.#want();
       this.#isLoopWaiting = true;
       this.#readers.takeBack();
       this.#membership?.polled();
@@ -273,6 +301,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         readers: this.#readers,
         membership: this.#membership,
         letters,
+        ending,
         aborter: this.#aborter,
         take: (isWanted: (reader: PartitionReader) => boolean) => this.#takeWanted(isWanted, decoder),
         nextEvent: () => {
@@ -295,15 +324,20 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       throwIfAborted(this.#aborter);
       this.#endReading();
     } catch (error) {
+      if (this.#closing !== undefined && !(error instanceof MoldauError && error.code === 'CLOSED'))
+        this.#source.ports.logger.warn('consumer.handler_failed', { group: this.#group, err: error });
       await this.#endOfLoop(error);
     } finally {
+      ending.end();
+      if (this.#runEnding === ending) this.#runEnding = undefined;
       await letters?.close();
     }
   }
 
   /** Returns the state for a probe, at once. A consumer whose loop or run has thrown is `failed` until it reads again. */
   health(): Health {
-    if (this.#aborter.aborted) return health('closed', 'the consumer is closed');
+    if (this.#closing !== undefined || this.#options.signal?.aborted || this.#owner.isClosed())
+      return health('closed', 'the consumer is closed');
     const failure = this.#failure ?? this.#membership?.failureText;
     if (failure !== undefined) return health('failed', failure);
     if (!this.#isStarted) {
@@ -339,6 +373,9 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     checkStart(to);
     if (leaderEpoch !== undefined) checkStartEpoch('leaderEpoch', leaderEpoch, to);
     const reader = this.#reader(topic, partition);
+    // A failover that the consumer has missed concerns the position before this one.
+    this.#tie();
+    this.#restSoon();
     reader.seek(to, leaderEpoch);
     this.#readers.restart(reader);
   }
@@ -418,15 +455,17 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     warnOfUnknownOptions(this.#source.ports.logger, 'consumer.endOffsets', options, SIGNAL_OPTIONS);
     const signal = new LinkedAbortController(this.#aborter, options.signal);
     try {
-      await abortable(this.start(), signal);
-      const { isolation = ISOLATION } = this.#options;
-      return deeplyStringifiable(await currentEnds(this.#source, this.assignments(), { isolation, signal }));
+      return await this.#whileTied(async () => {
+        await abortable(this.#started(), signal);
+        const { isolation = ISOLATION } = this.#options;
+        return deeplyStringifiable(await currentEnds(this.#source, this.assignments(), { isolation, signal }));
+      });
     } finally {
       signal.unlink();
     }
   }
 
-  /** Returns the number of records that were not delivered yet; undefined while it is unknown. */
+  /** Returns the number of records that were not delivered yet, as of the last fetch; undefined while it is unknown. */
   lag(): readonly (PartitionName & { readonly lag: bigint | undefined })[] {
     return this.#readers.all.map(({ topic, partition, start, highWatermark, position }) => {
       const known = start === undefined && highWatermark >= 0;
@@ -439,14 +478,17 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   /**
-   * Closes the consumer and ends a loop that waits. A group member commits its processed records (with `autoCommit`)
-   * and leaves the group, within 5 s; with `drain: false` it does neither. Can be called repeatedly, also inside the
-   * loop.
+   * Takes no more records, ends a loop that waits, and gives the handlers of `run` `timeoutMs` to end. A group member
+   * then commits its processed records (with `autoCommit`) and leaves the group, within 5 s. With `drain: false` it
+   * neither waits, commits nor leaves. Can be called repeatedly. It does not wait for the body of a loop, nor for a
+   * handler that calls it.
+   *
+   * @throws MoldauError INVALID_ARGUMENT
    */
-  close(options: { readonly drain?: boolean } = {}): Promise<void> {
-    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.close', options, CLOSE_OPTIONS);
-    const { drain = true } = options;
-    this.#closing ??= this.#close(drain);
+  close(options: CloseOptions = {}): Promise<void> {
+    checkCloseOptions(this.#source.ports.logger, 'consumer.close', options);
+    this.#runEnding?.stop(options);
+    this.#closing ??= this.#close(options.drain ?? true);
     return this.#closing;
   }
 
@@ -456,11 +498,52 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   async #close(drain: boolean): Promise<void> {
+    if (drain && this.#runEnding !== undefined) await this.#runEnding.stopped();
     this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
     await this.#membership?.close({ drain });
-    this.#stopListening?.();
     this.#readers.end();
-    this.#onClosed();
+    this.#ties.untie();
+  }
+
+  #tie(): void {
+    // The client has closed only the consumers that were tied to it.
+    if (this.#owner.isClosed()) this.#closing ??= this.#close(false);
+    if (this.#closing === undefined) this.#ties.tie();
+  }
+
+  async #whileTied<T>(lookUp: () => Promise<T>): Promise<T> {
+    this.#tie();
+    this.#lookupCount++;
+    try {
+      return await lookUp();
+    } finally {
+      this.#lookupCount--;
+      this.#restSoon();
+    }
+  }
+
+  #want(): void {
+    if (this.#isWanted) return;
+    this.#isWanted = true;
+    this.#tie();
+    this.#fetcher.resume();
+  }
+
+  #wantNoMore(): void {
+    // Brokers keep the tombstones for a reader with a history only while it is subscribed.
+    if (this.#options.history !== undefined && this.#isStarted && !this.#readers.isAtEnd) return;
+    this.#isWanted = false;
+    this.#restSoon();
+  }
+
+  /** Gives up what only reading needs. A loop that follows in the same turn keeps the streams. */
+  #restSoon(): void {
+    if (this.#isWanted || this.#closing !== undefined) return;
+    this.#source.ports.timers.endOfTurn(() => {
+      if (this.#isWanted || this.#closing !== undefined) return;
+      this.#fetcher.rest();
+      if (this.#lookupCount === 0 && (this.#membership?.rest() ?? true)) this.#ties.untie();
+    });
   }
 
   async #start(): Promise<void> {
@@ -535,6 +618,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #endReading(): void {
     this.#iterating = false;
     this.#isLoopWaiting = false;
+    this.#wantNoMore();
     // A member that stalled before its first assignment would never finish its start.
     if (this.#isStarted) this.#membership?.handedOut();
   }
@@ -568,6 +652,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         this.#arrival.resolve();
       }
       this.#iterating = false;
+      if (!this.#isLoopWaiting) this.#wantNoMore();
       return Promise.resolve({ done: true, value: undefined });
     };
     const iterator: AsyncIterableIterator<T> = {
@@ -585,6 +670,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    */
   #next<T>(take: () => T | undefined, loop: Loop): Promise<IteratorResult<T>> {
     try {
+      this.#want();
       this.#isLoopWaiting = true;
       this.#readers.takeBack();
       this.#membership?.polled();
@@ -664,7 +750,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #endOfLoop(error: unknown): Promise<IteratorResult<never>> {
     this.#endReading();
     const { reason } = this.#aborter;
-    if (reason?.code === 'CLOSED') return Promise.resolve({ done: true, value: undefined });
+    const isClosed = reason === undefined ? this.#closing !== undefined : reason.code === 'CLOSED';
+    if (isClosed) return Promise.resolve({ done: true, value: undefined });
     this.#failure = errorText(error);
     return Promise.reject(reason ?? error);
   }

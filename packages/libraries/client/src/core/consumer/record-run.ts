@@ -1,5 +1,6 @@
 import { type AbortSignalLike, LogThrottle } from '@moldau/base';
 import type { RecordData } from '@moldau/records';
+import type { HandlerCall } from '../base/closing.ts';
 import { MoldauError } from '../base/errors.ts';
 import { partitionKey } from '../base/partition-name.ts';
 import { abortable, deferred, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
@@ -13,6 +14,7 @@ import type { ReaderSet } from './fetch/reader-set.ts';
 import type { TakenRecord } from './fetch/taken-records.ts';
 import type { GroupMembership } from './group/group-membership.ts';
 import { RecordLanes } from './record-lanes.ts';
+import type { RunEnding } from './run-ending.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
 
 /** A message with its bytes. */
@@ -32,6 +34,7 @@ export interface RunParts<K, V> {
   readonly membership: GroupMembership | undefined;
   /** Undefined without a dead-letter topic. */
   readonly letters: DeadLetters | undefined;
+  readonly ending: RunEnding;
   /** Aborts when the consumer ends. */
   readonly aborter: AbortSignalLike;
   /** Takes the next record of a wanted partition; undefined if none has arrived. @throws MoldauError */
@@ -105,6 +108,8 @@ export class RecordRun<K, V> {
     this.#aborter.unlink();
     const { readers, membership } = this.#parts;
     readers.rewindTaken();
+    // A close commits too, and within its own time.
+    this.#parts.ending.end();
     await membership?.autoCommit();
     if (this.#failure !== undefined) throw this.#failure.error;
   }
@@ -250,14 +255,15 @@ export class RecordRun<K, V> {
 
   async #handle(job: Job<K, V>): Promise<void> {
     const { message, record, lane } = job;
-    const { ports, readers, membership, wake } = this.#parts;
+    const { ports, readers, membership, wake, ending } = this.#parts;
+    const call = ending.handlers.begin();
     // A transaction is repeated as a whole.
     const retries = this.#held === undefined ? this.#settings.retries : 0;
     readers.handled.add(message);
     for (let attempts = 1; this.#mayHandle(record); attempts++) {
       record.isBusy = true;
       this.#busy.set(record, ports.clock.nowMs());
-      const failure = await this.#attempt(job);
+      const failure = await this.#attempt(job, call);
       this.#busy.delete(record);
       record.isBusy = this.#held !== undefined;
       if (failure === undefined) {
@@ -286,6 +292,7 @@ export class RecordRun<K, V> {
     readers.handled.delete(message);
     readers.settled(record.reader);
     this.#lanes.ended(lane);
+    ending.handlers.end(call);
     membership?.polled(this.#busySinceMs);
     wake();
   }
@@ -313,9 +320,9 @@ export class RecordRun<K, V> {
     record.isBusy = false;
   }
 
-  async #attempt(job: Job<K, V>): Promise<{ readonly error: unknown } | undefined> {
+  async #attempt(job: Job<K, V>, call: HandlerCall): Promise<{ readonly error: unknown } | undefined> {
     try {
-      await this.#handler(job);
+      await call.run(() => this.#handler(job));
       return undefined;
     } catch (error) {
       return { error };

@@ -56,6 +56,8 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
   /** The partitions that the broker has in the session. */
   #session: ReadonlyMap<string, MemberSubscribe> = new Map();
   readonly #acknowledgements: Unsent[] = [];
+  /** Correlations of the acknowledgements without an outcome. They are answered here, when no fetch is under way. */
+  readonly #roundTrips: number[] = [];
   #epoch = 0;
   /** Number of acquired records, and its limit. */
   #records = 0;
@@ -81,6 +83,10 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
     for (const each of request.subscribe) this.#subscriptions.set(each.subscription, each);
     for (const number of request.unsubscribe) this.#subscriptions.delete(number);
     for (const each of request.acknowledgements) {
+      if (each.outcome === 'unspecified') {
+        this.#roundTrips.push(each.correlation);
+        continue;
+      }
       const holder = present(this.#holders.get(each.subscription), 'the subscription of an acquired record');
       if (each.outcome !== 'renew') holder.records -= each.endOffset - each.firstOffset;
       if (holder.records === 0) this.#holders.delete(each.subscription);
@@ -125,6 +131,9 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
       else if (this.#wantsRecords) await this.#fetch(this.#recordsMax - this.#records);
     }
     this.#isRunning = false;
+    const errorCode = errorNumber('INVALID_REQUEST');
+    const results = this.#roundTrips.splice(0).map((correlation) => ({ correlation, errorCode }));
+    if (results.length > 0) this.#emit({ pushes: [], results });
   }
 
   async #fetchOne(): Promise<void> {

@@ -1,4 +1,5 @@
 import { type AbortSignalLike, type LoginCrypto, type Ports, PureAbortController } from '@moldau/base';
+import type { HandlerContext } from '../base/closing.ts';
 import { MoldauError } from '../base/errors.ts';
 import type { Tracing } from './tracing.ts';
 
@@ -19,6 +20,8 @@ export type ClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'rpc' | 'c
   readonly registry?: SchemaRegistry | undefined;
   /** Creates the platform's `AbortController`. Without it, as in a simulation, `job.signal` is only an `AbortSignalLike`. */
   readonly abortController?: () => JobAborter;
+  /** Without it, as in a simulation, a handler that waits for its own `close` does so until the limit of that close. */
+  readonly handlerContext?: HandlerContext;
   /** Default: `clock` and `timers`. */
   readonly jobTime?: JobTime | undefined;
 };

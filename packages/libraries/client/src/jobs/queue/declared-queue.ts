@@ -1,4 +1,4 @@
-import { type Codec, findUnknownOption, type KnownOptions } from '@moldau/base';
+import { type Codec, findUnknownOption, type KnownOptions, topicNameProblem } from '@moldau/base';
 import { checkObject } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { checkTopicName } from '../../core/base/topic-name.ts';
@@ -98,6 +98,7 @@ export function defineQueue(name: string, definition: AnyDefinition): DeclaredQu
   checkOptionNames('defineQueue', definition, DEFINITION_OPTIONS);
   const { value, key, jsonSchema, partitions, replicationFactor, configs, topic: shared, ...ofJobs } = definition;
   const { rateLimit, idWindow, maxBytes, deadLetterTopic = `dlq.${name}`, ...ofWorkers } = ofJobs;
+  checkQueueName(name, definition);
   const topic = topicOf(name, shared, { value, key, jsonSchema, partitions, replicationFactor, configs });
   if (topic.configs?.['queue.groups'] !== undefined)
     throw invalid(`queue ${name} adds itself to queue.groups: leave that out of the configs of its topic`);
@@ -130,6 +131,15 @@ export function checkOptionNames(of: string, given: object, known: KnownOptions<
   checkObject(`the options of ${of}`, given);
   const unknown = findUnknownOption(given as Record<string, unknown>, known);
   if (unknown !== undefined) throw invalid(`${of} has no option ${unknown.option}: ${unknown.advice}`);
+}
+
+/** Checks the names of the topics that are named after the queue. */
+function checkQueueName(name: string, { topic, deadLetterTopic }: AnyDefinition): void {
+  if (topic !== undefined && deadLetterTopic !== undefined) return;
+  const problem =
+    topicNameProblem(name) ?? (deadLetterTopic === undefined ? topicNameProblem(`dlq.${name}`) : undefined);
+  if (problem !== undefined)
+    throw invalid(`a queue cannot be named ${JSON.stringify(name)}, because its topics are named after it. ${problem}`);
 }
 
 function topicOf(

@@ -11,7 +11,7 @@ import {
   WrappingNumbers,
 } from '@moldau/base';
 import {
-  type ShareAcknowledgement,
+  ShareAcknowledgement,
   ShareApiService,
   type ShareCredit,
   type SharePush,
@@ -151,6 +151,11 @@ export class ShareStream {
     this.#acknowledgements.push({ ...of, correlation });
     this.#flushSoon();
     return new Promise((resolve) => this.#unanswered.set(correlation, resolve));
+  }
+
+  /** Resolves when the broker has handled all earlier requests, or the stream has ended. */
+  async roundTrip(): Promise<void> {
+    await this.acknowledge(ShareAcknowledgement.create({ outcome: 'unspecified' }));
   }
 
   /** Closes the stream without waiting for the broker, which is silent. */

@@ -2,7 +2,7 @@ import { errorCodeFromNumber, NO_ERROR, type Timer } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import { errorFromWire, MoldauError } from '../../core/base/errors.ts';
 import { partitionKey } from '../../core/base/partition-name.ts';
-import { backoffMs } from '../../core/base/waiting.ts';
+import { backoffMs, deferred } from '../../core/base/waiting.ts';
 import type { KnownTopic, Leader } from '../../core/cluster/cluster-metadata.ts';
 import { isRetrying } from '../../core/cluster/health.ts';
 import type { LeaderSource } from '../../core/cluster/leader-calls.ts';
@@ -53,6 +53,9 @@ const REFRESH_MS = 5_000;
 const QUIET_MS = 10;
 /** Time after which another broker is preferred, so that the records of all brokers are handled. */
 const TURN_MS = 1_000;
+
+/** Time for which a closing worker waits for records that may be on their way. A broker that takes longer is silent. */
+const LAST_PUSHES_MS_MAX = 2_000;
 
 /** Keeps a member of a share group subscribed to its partitions of a topic, at their leaders. */
 export class SharedPartitions {
@@ -146,9 +149,19 @@ export class SharedPartitions {
     for (const lane of this.#lanes.values()) this.#leave(lane);
   }
 
+  /** Resolves when all records have arrived that the brokers pushed before they learned of {@link unsubscribe}. */
+  async lastPushes(): Promise<void> {
+    if (this.#streams.size === 0) return;
+    const late = deferred<void>();
+    const timer = this.#source.ports.timers.after(LAST_PUSHES_MS_MAX, () => late.resolve());
+    await Promise.race([Promise.all([...this.#streams.values()].map((stream) => stream.roundTrip())), late.promise]);
+    timer.cancel();
+  }
+
   close(): void {
     if (!this.#isEnded) this.unsubscribe();
     for (const stream of [...this.#streams.values()]) stream.close();
+    this.#streams.clear();
   }
 
   #refresh(): void {

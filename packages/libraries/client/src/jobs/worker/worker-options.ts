@@ -19,7 +19,7 @@ import { BULLMQ_ADVICE } from './bullmq-advice.ts';
 
 /** A record that a worker handles. */
 export interface Job<K = Uint8Array, V = Uint8Array> extends Omit<Message<K, V>, 'bad'> {
-  /** Number of deliveries to workers, including this one. Those to workers that failed or were closed count, too. */
+  /** Number of deliveries to workers, including this one. Those to workers that crashed count, too. */
   readonly attempt: number;
 }
 
@@ -29,7 +29,7 @@ export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
   readonly id: string;
   /** The schedule and the tick that made the job; undefined for a job that was sent. */
   readonly schedule?: JobSchedule | undefined;
-  /** Aborts after `timeout`, when the worker loses the job, and at `close({ drain: false })`. Its reason is a MoldauError. */
+  /** Aborts after `timeout`, when the worker loses the job, and when `close` waits no longer. Its reason is a MoldauError. */
   readonly signal: JobSignal;
 }
 

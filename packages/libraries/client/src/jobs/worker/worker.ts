@@ -1,7 +1,13 @@
-import { type ErrorCode, type LogFields, LogThrottle, type Timer, warnOfUnknownOptions } from '@moldau/base';
+import { type ErrorCode, type LogFields, LogThrottle, type Timer } from '@moldau/base';
 import type { ShareOutcome, SharePush } from '@moldau/proto';
 import { cutError } from '@moldau/records';
-import { CLOSE_OPTIONS } from '../../core/base/call-options.ts';
+import {
+  CloseLimit,
+  type CloseOptions,
+  checkCloseOptions,
+  type HandlerCall,
+  RunningHandlers,
+} from '../../core/base/closing.ts';
 import { errorText, MoldauError } from '../../core/base/errors.ts';
 import { type Deferred, deferred, within } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
@@ -38,6 +44,8 @@ import {
 interface HeldRecord extends SharedRecord {
   readonly from: PushSource;
   readonly lockMs: number;
+  /** Whether its broker can take it back without counting the delivery. */
+  readonly mayHandBack: boolean;
   /** Whether the broker gives the record up if this attempt fails. It then runs alone. */
   readonly isLastAttempt: boolean;
   /** Time at which the lock began or was renewed. */
@@ -68,7 +76,8 @@ const UNCONFIRMED_MAX = 10_000;
 const CONFIRM_MS_MAX = 5_000;
 /** How often the locks are checked within their duration. */
 const CHECKS_PER_LOCK = 6;
-const NO_FAILURE = { delayMs: 0, error: '' };
+const NO_FAILURE = { delayMs: 0, error: '', isHandedBack: false };
+const HANDED_BACK = { ...NO_FAILURE, isHandedBack: true };
 
 /**
  * Handles the records of a topic together with the other workers of its group. Created by `client.worker(...)`, and
@@ -108,7 +117,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #held = new Set<HeldRecord>();
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
   readonly #waiting: HeldRecord[] = [];
-  /** Last attempts that wait for the running jobs. They come first, and are never released: that would give them up. */
+  /** Last attempts that wait for the running jobs. They come first. */
   readonly #lastAttempts: HeldRecord[] = [];
   /** Number of records whose batches are being decompressed. */
   #arriving = 0;
@@ -122,7 +131,11 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Resolved when the last handler has ended, and when the last acknowledgement is answered. */
   #settled: Deferred<void> = deferred();
   #renewTimer: Timer | undefined;
+  readonly #handlers: RunningHandlers;
+  readonly #closeLimit: CloseLimit;
   #isClosing = false;
+  /** Whether the close waits for handlers no longer. No job starts then, and the outcomes of handlers are void. */
+  #isCutOff = false;
   /** Whether the first record of a transaction is still to be checked against the isolation of the group. */
   #checksIsolation: boolean;
   #failure: MoldauError | undefined;
@@ -155,6 +168,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#settings = workerSettings(topic, options, handler, isKafka);
     const { key, value, signal } = options;
     this.#source = source;
+    this.#handlers = new RunningHandlers(source.ports, 'worker');
+    this.#closeLimit = new CloseLimit(source.ports.timers, (timeoutMs) => this.#cutOff(timeoutMs));
     this.#throttle = new LogThrottle(source.ports.timers);
     this.#of = { group: this.#settings.group, topic };
     const warnOfFrame = frameWarning(source.ports.logger);
@@ -195,7 +210,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       ?.run(() => this.#partitions.assignmentChanged())
       .catch((error: unknown) => this.#fail(asFailure(error)));
     this.#groupStart.run({ isKafka }).catch((error: unknown) => this.#fail(asFailure(error)));
-    const onAbort = (): void => this.#closeSoon();
+    const onAbort = (): void => this.#beginClose();
     signal?.addEventListener('abort', onAbort, { once: true });
     this.#removeSignal = () => signal?.removeEventListener('abort', onAbort);
     if (signal?.aborted) onAbort();
@@ -203,19 +218,25 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   }
 
   /**
-   * Takes no more records, releases those that wait, and resolves when the running handlers have ended and their records
-   * are acknowledged. With `drain: false` it aborts their signals and waits for nothing, and other workers handle these
-   * records again. A handler must not wait for it.
+   * Takes no more records, and resolves when the running handlers have ended and their records are acknowledged. After
+   * `timeoutMs` it aborts their signals, and hands their jobs back. With `drain: false` it aborts them at once, and their
+   * attempts count. For a handler that waits for it, it resolves when the other handlers have ended.
+   *
+   * @throws MoldauError INVALID_ARGUMENT
    */
-  close(options: { readonly drain?: boolean } = {}): Promise<void> {
-    warnOfUnknownOptions(this.#source.ports.logger, 'worker.close', options, CLOSE_OPTIONS);
-    const { drain = true } = options;
+  close(options: CloseOptions = {}): Promise<void> {
+    checkCloseOptions(this.#source.ports.logger, 'worker.close', options);
+    this.#beginClose(options);
+    return this.#handlers.awaitable(this.#finished.promise);
+  }
+
+  #beginClose({ drain = true, timeoutMs }: CloseOptions = {}): void {
+    this.#closeLimit.set(timeoutMs);
+    if (!drain) this.#finish();
     if (!this.#isClosing) {
       this.#isClosing = true;
       this.#drain().catch((error: unknown) => this.#fail(asFailure(error)));
     }
-    if (!drain) this.#finish();
-    return this.#finished.promise;
   }
 
   /** Calls {@link close} at the end of the block of `await using`. */
@@ -269,11 +290,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#groupStart.end();
     this.#ready.reject(this.#failure ?? new MoldauError('CLOSED', 'the worker was closed before it was ready'));
     this.#partitions.unsubscribe();
-    for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
-    if (this.#election !== undefined) await this.#election.close();
-    await this.#membership?.leave();
+    this.#startJobs();
+    // A record that is on its way when the stream ends would lose an attempt.
+    await Promise.all([this.#partitions.lastPushes(), this.#election?.close(), this.#membership?.leave()]);
     const { timers } = this.#source.ports;
-    while (this.#running + this.#arriving + this.#lastAttempts.length > 0) await this.#nextSettled();
+    while (this.#arriving > 0 || (this.#jobCount > 0 && !this.#isCutOff)) await this.#nextSettled();
+    this.#closeLimit.end();
     const late = (): MoldauError => new MoldauError('TIMED_OUT', 'the last acknowledgements were not answered');
     const untilMs = this.#source.ports.clock.nowMs() + CONFIRM_MS_MAX;
     while (this.#unconfirmed > 0) {
@@ -288,7 +310,53 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#finish();
   }
 
+  get #jobCount(): number {
+    return this.#running + this.#waiting.length + this.#lastAttempts.length;
+  }
+
+  /** Hands back the jobs that have not started. If the broker would count that as an attempt, they run while there is time. */
+  #handBackWaiting(): void {
+    for (const jobs of [this.#waiting, this.#lastAttempts]) {
+      for (const held of jobs.splice(0)) {
+        if (held.mayHandBack || this.#isCutOff) this.#handBack(held);
+        else jobs.push(held);
+      }
+    }
+  }
+
+  #handBack(held: HeldRecord): void {
+    if (held.attempt.isLost) {
+      this.#held.delete(held);
+      return;
+    }
+    if (!held.mayHandBack) {
+      const reason = 'the job was interrupted by the close, and its broker or the Kafka protocol counts every delivery';
+      this.#warnThrottled('worker.attempt_used_up', { ...this.#fieldsOf(held), reason });
+    }
+    this.#acknowledge(held, 'release', HANDED_BACK);
+  }
+
+  #cutOff(timeoutMs: number): void {
+    this.#isCutOff = true;
+    if (this.#running > 0) {
+      const reason = 'handlers have not ended, so their jobs run again: raise timeoutMs of close';
+      this.#source.ports.logger.warn('worker.close_timed_out', {
+        ...this.#of,
+        timeoutMs,
+        running: this.#running,
+        reason,
+      });
+    }
+    this.#startJobs();
+    for (const held of [...this.#held]) {
+      this.#handBack(held);
+      held.attempt.close();
+    }
+  }
+
   #finish(): void {
+    this.#isCutOff = true;
+    this.#closeLimit.end();
     this.#renewTimer?.cancel();
     for (const { attempt } of this.#held) attempt.close();
     this.#partitions.close();
@@ -297,16 +365,10 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#finished.resolve(undefined);
   }
 
-  #closeSoon(): void {
-    this.close().catch((error: unknown) => {
-      this.#source.ports.logger.error('worker.close_failed', { ...this.#of, err: error });
-    });
-  }
-
   #fail(error: MoldauError): void {
     this.#source.ports.logger.error('worker.failed', { ...this.#of, err: error });
     this.#failure ??= error;
-    this.#closeSoon();
+    this.#beginClose();
   }
 
   #warnThrottled(event: string, fields: LogFields): void {
@@ -348,6 +410,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
             record,
             from,
             lockMs: push.lockMs,
+            mayHandBack: push.mayHandBack,
             lockedMs,
             confirmedMs: lockedMs,
             isLastAttempt: isLast,
@@ -357,8 +420,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
           if (held.record === 'absent') this.#acknowledge(held, 'accept');
           else (isLast ? this.#lastAttempts : this.#waiting).push(held);
         }
-        this.#renewLater(push.lockMs);
-        if (this.#isClosing) for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
+        if (!this.#isCutOff) this.#renewLater(push.lockMs);
         this.#startJobs();
       })
       .catch((error: unknown) => this.#fail(asFailure(error)));
@@ -366,6 +428,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
 
   /** Starts as many handlers as may run. */
   #startJobs(): void {
+    if (this.#isClosing) this.#handBackWaiting();
     for (let held = this.#nextJob(); held !== undefined; held = this.#nextJob()) {
       this.#noticeLoss(held, this.#source.ports.clock.nowMs());
       if (held.attempt.isLost) {
@@ -377,10 +440,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         this.#exclusive++;
         this.#partitions.lastAttemptFrom(held.from);
       }
-      this.#handle(held)
+      const call = this.#handlers.begin();
+      this.#handle(held, call)
         .catch((error: unknown) => this.#fail(asFailure(error)))
         .finally(() => {
           this.#running--;
+          this.#handlers.end(call);
           this.#startJobs();
         });
     }
@@ -406,7 +471,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     });
   }
 
-  async #handle(held: HeldRecord): Promise<void> {
+  async #handle(held: HeldRecord, call: HandlerCall): Promise<void> {
     const { logger } = this.#source.ports;
     const { attemptsMax, backoff } = this.#settings;
     const attempt = held.deliveryCount;
@@ -417,25 +482,35 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       const read = typeof held.record === 'string' ? undefined : this.#readFields?.(at, held.record);
       message = this.#decode(held, read instanceof Promise ? await read : read);
     } catch (err) {
+      if (this.#isCutOff) return this.#forget(held);
       logger.error('worker.bad_record', { ...this.#fieldsOf(held), err });
-      this.#acknowledge(held, 'reject', { delayMs: 0, error: cutError(errorText(err)) });
+      this.#acknowledge(held, 'reject', { ...NO_FAILURE, error: cutError(errorText(err)) });
       return;
     }
     // The job may have been lost while an asynchronous schema validated it.
     if (held.attempt.isLost) return this.#forget(held);
     try {
-      await this.#run(held, new AttemptedJob(message, attempt, held.attempt));
+      await call.run(() => this.#run(held, new AttemptedJob(message, attempt, held.attempt)));
       if (this.#isOutcomeVoid(held)) this.#forget(held);
       else this.#acknowledge(held, 'accept');
     } catch (err) {
       if (this.#isOutcomeVoid(held)) return this.#forget(held);
       const fields = this.#fieldsOf(held);
+      if (this.#isClosing && !held.attempt.isLost && err instanceof MoldauError && err.code === 'CLOSED') {
+        // The program has closed a producer or another client before this worker had ended.
+        this.#warnThrottled('worker.job_interrupted', { ...fields, err });
+        return this.#handBack(held);
+      }
       const isLast = attempt >= attemptsMax;
       const delayMs = isLast ? 0 : workerBackoffMs(backoff, attempt);
       // Without a dead letter, this line is the only trace of the job.
       if (isLast) logger.error('worker.gave_up', { ...fields, err });
       else this.#warnThrottled('worker.handler_failed', { ...fields, delayMs, err });
-      this.#acknowledge(held, isLast ? 'reject' : 'release', { delayMs, error: cutError(errorText(err)) });
+      this.#acknowledge(held, isLast ? 'reject' : 'release', {
+        ...NO_FAILURE,
+        delayMs,
+        error: cutError(errorText(err)),
+      });
     }
   }
 
@@ -457,6 +532,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
    * if the job runs here again, the broker would take the outcome for that of the new attempt, and start the next job of its key.
    */
   #isOutcomeVoid({ attempt }: HeldRecord): boolean {
+    if (this.#isCutOff) return true;
     return attempt.isLost && (attempt.isSignalRead || this.#settings.orderBy !== undefined);
   }
 

@@ -299,3 +299,10 @@ test('queue: a prepared queue needs exactly the listed rights', async () => {
     expect(await withRights(rights, use)).toBe('no error');
   }
 });
+
+test('queue: a name that no topic can have is refused in the declaration', () => {
+  expect(() => defineQueue('mail:send', { value: string() })).toThrow(
+    /^a queue cannot be named "mail:send", .* Use a-z/,
+  );
+  expect(() => defineQueue('m'.repeat(247), { value: string() })).toThrow(/^a queue cannot be named .* shorter name/);
+});

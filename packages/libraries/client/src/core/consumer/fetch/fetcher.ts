@@ -87,7 +87,8 @@ export class Fetcher {
   readonly #events: FetcherEvents;
   readonly #states = new Map<PartitionReader, FetchState>();
   readonly #streams = new Map<string, FetchStream>();
-  readonly #unsubscribe: () => void;
+  /** Undefined while the fetcher rests. */
+  #unsubscribe: (() => void) | undefined;
   #working = false;
   #wakeTimer: Timer | undefined;
   #wakeAtMs = Infinity;
@@ -106,7 +107,6 @@ export class Fetcher {
     this.#source = source;
     this.#options = options;
     this.#events = events;
-    this.#unsubscribe = source.metadata.onChange(() => this.#workSoon());
   }
 
   /** A partition that cannot be read now. */
@@ -175,9 +175,29 @@ export class Fetcher {
     return Math.max(Math.floor(this.#options.prefetchBytes / this.#states.size), PARTITION_CREDIT_BYTES_MIN);
   }
 
+  /** Begins to fetch, or goes on after {@link rest}. */
+  resume(): void {
+    if (this.#ended || this.#unsubscribe !== undefined) return;
+    this.#unsubscribe = this.#source.metadata.onChange(() => this.#workSoon());
+    if (this.#states.size > 0) this.#workSoon();
+  }
+
+  /** Gives up all streams. Readers keep their records, and those without a position still get one. */
+  rest(): void {
+    if (this.#unsubscribe === undefined) return;
+    this.#disconnect();
+    for (const { reader, phase } of this.#states.values()) if (phase !== 'lookingUp') this.restart(reader);
+  }
+
   end(): void {
     this.#ended = true;
-    this.#unsubscribe();
+    this.#disconnect();
+  }
+
+  #disconnect(): void {
+    this.#unsubscribe?.();
+    this.#unsubscribe = undefined;
+    this.#wakeAtMs = Infinity;
     this.#source.metadata.lookout.unwatch(this.#suspects);
     this.#wakeTimer?.cancel();
     for (const stream of this.#streams.values()) stream.close();
@@ -206,6 +226,7 @@ export class Fetcher {
 
   #work(): void {
     const nowMs = this.#source.ports.clock.nowMs();
+    const isResting = this.#unsubscribe === undefined;
     const lookups: FetchState[] = [];
     const silent = new Set<FetchState>();
     const isCheckDue = nowMs >= this.#followerCheckAtMs;
@@ -215,13 +236,14 @@ export class Fetcher {
       if (state.phase === 'subscribed') this.#checkFollower(state);
       if (isCheckDue && awaitsQuietFollower(state, nowMs)) silent.add(state);
       if (state.phase !== 'idle' || state.reader.failure !== undefined || state.reader.hasReceivedAll) continue;
+      if (isResting && state.reader.start === undefined) continue;
       if (nowMs < state.retryAtMs && this.#leaderEpoch(state) <= state.retryEpoch) this.#wake(state.retryAtMs);
       else if (this.#source.metadata.topic(state.reader.topic) === undefined) this.#awaitTopic(state, nowMs);
       else if (state.reader.start === undefined) this.#subscribe(state, nowMs);
       else if (typeof state.reader.start === 'bigint') {
         state.reader.startAt(Number(state.reader.start), state.reader.startEpoch);
         this.#events.onMoved();
-        if (!state.reader.hasReceivedAll) this.#subscribe(state, nowMs);
+        if (!(isResting || state.reader.hasReceivedAll)) this.#subscribe(state, nowMs);
       } else lookups.push(state);
     }
     if (lookups.length > 0) this.#lookUp(lookups);

@@ -27,6 +27,8 @@ export interface MembershipHooks {
   readonly onUnreadable: OnUnreadable | undefined;
   /** Wakes a waiting loop, which then checks its state again. */
   readonly changed: () => void;
+  /** {@link GroupMembership.rest} would succeed now. */
+  readonly mayRest: () => void;
 }
 
 const COMMIT_TIMEOUT_MS = 30_000;
@@ -50,7 +52,7 @@ export class GroupMembership {
   readonly #partitions: PartitionChanges;
   readonly #topics: SubscribedTopics;
   readonly #aborter = new LinkedAbortController();
-  readonly #unsubscribe: () => void;
+  #unsubscribe: (() => void) | undefined;
   readonly #started = deferred<void>();
   readonly #left = deferred<void>();
   /** Resolves when the coordinator was informed that this member leaves. */
@@ -59,6 +61,8 @@ export class GroupMembership {
   /** Time at which the application got its current records; Infinity while it waits for more. */
   #busySinceMs = Infinity;
   #isClosing = false;
+  /** Number of requests and changes that are under way. */
+  #backgroundCount = 0;
   #commitAtMs: number;
   #lookAtMs: number;
   /** Time at which the current wait is logged; Infinity after that, and undefined without a wait. */
@@ -103,7 +107,6 @@ export class GroupMembership {
     const nowMs = this.#nowMs();
     this.#commitAtMs = settings.autoCommit ? nowMs + settings.autoCommitIntervalMs : Infinity;
     this.#lookAtMs = nowMs + settings.metadataMaxAgeMs;
-    this.#unsubscribe = source.metadata.onChange(() => this.#checkTopics());
   }
 
   /**
@@ -245,7 +248,24 @@ export class GroupMembership {
     // end of the session.
     if (drain) await Promise.allSettled([this.#leaving]);
     this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
-    this.#unsubscribe();
+    this.#stopWatching();
+  }
+
+  /** Gives up the timer and the listener, if only the application can bring the member into its group. Returns whether it did. */
+  rest(): boolean {
+    if (!this.#mayRest) return false;
+    this.#stopWatching();
+    return true;
+  }
+
+  get #mayRest(): boolean {
+    if (this.#backgroundCount > 0) return false;
+    return this.hasFailed || (this.#member.state === 'out' && (this.isStalled || !this.#protocol.hasJoined));
+  }
+
+  #stopWatching(): void {
+    this.#unsubscribe?.();
+    this.#unsubscribe = undefined;
     this.#timer?.cancel();
   }
 
@@ -284,8 +304,14 @@ export class GroupMembership {
 
   /** Runs work whose errors end the membership, unless that has ended already. */
   #runInBackground(work: Promise<void>): void {
-    work.catch((error: unknown) => {
+    this.#backgroundCount++;
+    const ended = (): void => {
+      this.#backgroundCount--;
+      if (this.#mayRest) this.#hooks.mayRest();
+    };
+    work.then(ended, (error: unknown) => {
       if (!this.#aborter.aborted) this.#fail(error);
+      ended();
     });
   }
 
@@ -373,6 +399,7 @@ export class GroupMembership {
   #arm(): void {
     this.#timer?.cancel();
     if (this.#aborter.aborted || this.hasFailed) return;
+    this.#unsubscribe ??= this.#source.metadata.onChange(() => this.#checkTopics());
     if (this.waitReason === undefined) this.#logWaitAtMs = undefined;
     else this.#logWaitAtMs ??= this.#nowMs() + WAIT_LOG_MS;
     const dueMs = Math.min(

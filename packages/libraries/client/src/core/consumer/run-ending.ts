@@ -1,0 +1,52 @@
+import type { AbortSignalLike } from '@moldau/base';
+import { CloseLimit, type CloseOptions, callingHandler, type HandlerCall, RunningHandlers } from '../base/closing.ts';
+import { MoldauError } from '../base/errors.ts';
+import { deferred, LinkedAbortController } from '../base/waiting.ts';
+import type { ClientPorts } from '../ports/ports.ts';
+
+/** Lets the close of a consumer end its `run` as the signal of that run would, within a limit. */
+export class RunEnding {
+  readonly handlers: RunningHandlers;
+  /** Aborts when the run must take no more records. */
+  readonly signal: LinkedAbortController;
+  readonly #startedBy: HandlerCall | undefined;
+  readonly #limit: CloseLimit;
+  readonly #ended = deferred<void>();
+
+  constructor(ports: ClientPorts, group: string | undefined, signal: AbortSignalLike | undefined) {
+    this.handlers = new RunningHandlers(ports, 'run');
+    this.signal = new LinkedAbortController(signal);
+    this.#startedBy = callingHandler(ports);
+    this.#limit = new CloseLimit(ports.timers, (timeoutMs) => {
+      const reason =
+        'handlers or their transaction have not ended, so their records are read again: raise timeoutMs of close';
+      ports.logger.warn('consumer.close_timed_out', { group, timeoutMs, running: this.handlers.count, reason });
+      this.end();
+    });
+  }
+
+  /** Whether the run is part of the work of another handler, which a closing client lets finish. */
+  get isNested(): boolean {
+    return this.#startedBy !== undefined && this.#startedBy.state !== 'ended';
+  }
+
+  stop({ drain = true, timeoutMs }: CloseOptions): void {
+    this.signal.abort(new MoldauError('CLOSED', 'the consumer is closed'));
+    this.handlers.noteClose();
+    if (drain) this.#limit.set(timeoutMs);
+    else this.end();
+  }
+
+  /** Resolves when the close may go on. It does not wait for handlers that have called it. */
+  async stopped(): Promise<void> {
+    await Promise.race([this.#ended.promise, this.handlers.onlyClosing]);
+    this.end();
+  }
+
+  /** There is nothing more to wait for. */
+  end(): void {
+    this.#limit.end();
+    this.signal.unlink();
+    this.#ended.resolve();
+  }
+}

@@ -1,0 +1,90 @@
+import { CloseLimit, type CloseOptions, callingHandler } from './core/base/closing.ts';
+import { deferred } from './core/base/waiting.ts';
+import type { ClientPorts } from './core/ports/ports.ts';
+
+interface Closable {
+  close(options: CloseOptions): Promise<void>;
+}
+
+/**
+ * Closes what takes records, before the client closes what sends them. Stages:
+ *
+ *     open -> handlers -> readers -> closed
+ *
+ *     handlers   Workers, runs and libraries take nothing new, and finish their work. They can still read and send.
+ *     readers    The other consumers commit and leave. Their listeners can still send.
+ *     closed     Nothing new is accepted. The client flushes and disconnects.
+ */
+export class Shutdown {
+  readonly workers: Set<Closable & { readonly closed: Promise<void> }> = new Set();
+  /** The busy consumers, each with a function that tells whether it runs handlers. */
+  readonly consumers: Map<Closable, () => boolean> = new Map();
+  readonly libraries: Set<() => Promise<void>> = new Set();
+  readonly #ports: ClientPorts;
+  readonly #libraryLimit: CloseLimit;
+  readonly #librariesLate = deferred<void>();
+  #stage: 'open' | 'handlers' | 'readers' | 'closed' = 'open';
+  #options: CloseOptions = {};
+  #closing: Promise<void> | undefined;
+
+  constructor(ports: ClientPorts) {
+    this.#ports = ports;
+    this.#libraryLimit = new CloseLimit(ports.timers, (timeoutMs) => {
+      const reason = 'a stream application or another library has not stopped: raise timeoutMs of close';
+      ports.logger.warn('client.close_timed_out', { timeoutMs, reason });
+      this.#librariesLate.resolve();
+    });
+  }
+
+  get stage(): 'open' | 'handlers' | 'readers' | 'closed' {
+    return this.#stage;
+  }
+
+  /** Can be called repeatedly. Only the first `closeRest` is called, in the last stage. */
+  close(options: CloseOptions, closeRest: (options: { readonly drain: boolean }) => Promise<void>): Promise<void> {
+    if (this.#stage === 'open') this.#stage = 'handlers';
+    if (this.#options.drain !== false) this.#options = options;
+    // Each call reaches the workers and runs, because it may come from one of their handlers, or shorten their time.
+    const ending = this.#endHandlers(options);
+    this.#closing ??= this.#close(ending, closeRest);
+    const handlers = callingHandler(this.#ports)?.of;
+    return handlers?.kind === 'worker' ? handlers.awaitable(this.#closing) : this.#closing;
+  }
+
+  #endHandlers(options: CloseOptions): Promise<unknown>[] {
+    if (options.drain === false) this.#librariesLate.resolve();
+    else if (this.libraries.size > 0) this.#libraryLimit.set(options.timeoutMs);
+    // `close` of a worker may resolve early for its own handler. A worker logs its failure itself.
+    const workers = [...this.workers].map((worker) => Promise.allSettled([worker.close(options), worker.closed]));
+    const runs = [...this.consumers].filter(([, hasHandlers]) => hasHandlers());
+    return [...workers, ...runs.map(([consumer]) => consumer.close(options))];
+  }
+
+  get #drains(): boolean {
+    return this.#options.drain !== false;
+  }
+
+  async #close(
+    ending: Promise<unknown>[],
+    closeRest: (options: { readonly drain: boolean }) => Promise<void>,
+  ): Promise<void> {
+    if (this.#drains && this.libraries.size > 0) ending.push(this.#stopLibraries());
+    if (this.#drains && ending.length > 0) await Promise.all(ending);
+    this.#libraryLimit.end();
+    this.#stage = 'readers';
+    const leaving = [...this.consumers].map(([consumer, hasHandlers]) =>
+      // A run that is still part of a handler has had its time.
+      consumer.close(hasHandlers() ? this.#options : { ...this.#options, timeoutMs: 0 }),
+    );
+    if (this.#drains && leaving.length > 0) await Promise.all(leaving);
+    this.#stage = 'closed';
+    await Promise.all([...ending, ...leaving, closeRest({ drain: this.#drains })]);
+  }
+
+  async #stopLibraries(): Promise<void> {
+    const failed = (err: unknown): void => this.#ports.logger.error('client.close_failed', { err });
+    const stopped = [...this.libraries].map((stop) => Promise.resolve().then(stop).catch(failed));
+    await Promise.race([Promise.all(stopped), this.#librariesLate.promise]);
+    this.#libraryLimit.end();
+  }
+}

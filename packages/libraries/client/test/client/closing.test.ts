@@ -1,0 +1,219 @@
+import { deferred, type Logger } from '@moldau/base';
+import { startCluster } from '@moldau/testing';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { type Client, createClient, defineQueue, string } from '../../src/index.ts';
+import { take } from '../support/outcomes.ts';
+
+const cluster = await startCluster();
+afterAll(() => cluster.close());
+const observer = cluster.client();
+const TEXT = { value: string() };
+const WAIT = { timeout: 20_000, interval: 10 };
+const ADDRESSES = { gRPC: cluster.bootstrap, Kafka: cluster.kafka.map((address) => `kafka://${address}`) };
+let count = 0;
+
+/** Returns a client with its warnings, a topic with these values, and an empty one. The group has the name of the first. */
+async function prepare(protocol: keyof typeof ADDRESSES, values: readonly string[]) {
+  const warnings: string[] = [];
+  const note = (event: string): void => void warnings.push(event);
+  const logger: Logger = {
+    debug: () => undefined,
+    info: () => undefined,
+    warn: note,
+    error: note,
+    child: () => logger,
+  };
+  const client = createClient({ bootstrap: ADDRESSES[protocol], logger });
+  onTestFinished(() => client.close({ drain: false }));
+  const [topic, out] = [`in-${++count}`, `out-${count}`];
+  for (const name of [topic, out]) await cluster.createTopic(name, { partitions: 1 });
+  await using producer = observer.producer(TEXT);
+  await Promise.all(values.map((value) => producer.send(topic, { value })));
+  const member = { ...TEXT, group: topic, topics: [topic], autoOffsetReset: 'earliest' } as const;
+  const sharer = { ...TEXT, group: topic, from: 'earliest', retries: 0 } as const;
+  return { client, warnings, topic, out, member, sharer };
+}
+
+async function valuesOf(topic: string, client: Client = observer): Promise<(string | null)[]> {
+  const consumer = client.consumer({ ...TEXT, assignments: [{ topic, from: 'earliest' }], until: 'end' });
+  return (await take(consumer, Infinity)).map(({ value }) => value);
+}
+
+async function committed(topic: string): Promise<bigint | undefined> {
+  return (await observer.consumer({ group: topic, topics: [topic] }).committed([{ topic, partition: 0 }]))[0]?.offset;
+}
+
+/** Returns the jobs that the next worker of the group gets, as `VALUE ATTEMPT`. */
+async function jobsLeft(topic: string): Promise<string[]> {
+  const jobs: string[] = [];
+  await observer.producer(TEXT).send(topic, { value: 'end' });
+  await using _ = observer.worker(topic, { ...TEXT, group: topic }, (job) => jobs.push(`${job.value} ${job.attempt}`));
+  await vi.waitFor(() => expect(jobs).toContain('end 1'), WAIT);
+  return jobs.filter((job) => job !== 'end 1');
+}
+
+/** Holds a handler until a close has begun. */
+class Gate {
+  readonly #reached = deferred<void>();
+  readonly #opened = deferred<void>();
+
+  async pass(): Promise<void> {
+    this.#reached.resolve();
+    await this.#opened.promise;
+  }
+
+  async openDuring(close: () => Promise<unknown>): Promise<void> {
+    await this.#reached.promise;
+    const closing = close();
+    this.#opened.resolve();
+    await closing;
+  }
+}
+
+describe.each(['gRPC', 'Kafka'] as const)('closing over %s', { timeout: 30_000 }, (protocol) => {
+  test.each(['client', 'consumer'] as const)('%s.close lets a handler read and send, and commits', async (closed) => {
+    const { client, warnings, topic, out, member } = await prepare(protocol, ['a', 'b']);
+    const [consumer, early, gate] = [client.consumer(member), client.producer(TEXT), new Gate()];
+    const run = consumer.run(async ({ value }) => {
+      await gate.pass();
+      await early.send(out, { value });
+      await client.producer(TEXT).send(out, { value: (await valuesOf(topic, client)).join() });
+      await client.producer({ ...TEXT, transactionalId: out }).transaction((each) => each.send(out, { value: 'c' }));
+    });
+    await gate.openDuring(() => ({ client, consumer })[closed].close());
+    expect(await committed(topic)).toBe(1n);
+    await run;
+    await vi.waitFor(async () => expect(await valuesOf(out)).toEqual(['a', 'a,b', 'c']), WAIT);
+    expect(warnings).toEqual([]);
+  });
+
+  test('the open transaction of an exactly-once run commits', async () => {
+    const { client, topic, out, member } = await prepare(protocol, ['a', 'b']);
+    const [producer, gate] = [client.producer({ ...TEXT, transactionalId: out }), new Gate()];
+    const run = client.consumer({ ...member, autoCommit: false }).run(
+      async ({ value }, transaction) => {
+        await gate.pass();
+        await transaction.send(out, { value });
+      },
+      { delivery: 'exactly-once', producer },
+    );
+    await gate.openDuring(() => client.close());
+    await run;
+    expect(await committed(topic)).toBe(1n);
+    await vi.waitFor(async () => expect(await valuesOf(out)).toEqual(['a']), WAIT);
+  });
+
+  test('at the limit, the record of a handler is neither committed nor a dead letter', async () => {
+    const { client, warnings, topic, out, member } = await prepare(protocol, ['a', 'b']);
+    const [gate, late] = [new Gate(), deferred<void>()];
+    const handler = async ({ value }: { readonly value: string | null }): Promise<void> => {
+      if (value === 'a') return;
+      await gate.pass();
+      await late.promise;
+      await client.producer(TEXT).send(out, { value });
+    };
+    const run = client.consumer(member).run(handler, { deadLetterTopic: out });
+    await gate.openDuring(() => client.close({ timeoutMs: 20 }));
+    expect(warnings).toEqual(['consumer.close_timed_out']);
+    late.resolve();
+    await run;
+    expect([await committed(topic), await valuesOf(out)]).toEqual([1n, []]);
+  });
+
+  test.each(['client', 'consumer'] as const)('%s.close inside a handler waits only for the others', async (closed) => {
+    const { client, warnings, topic, out, member } = await prepare(protocol, ['a', 'b']);
+    const [consumer, gate] = [client.consumer(member), new Gate()];
+    await consumer.run(
+      async ({ value }) => {
+        if (value === 'b') return await gate.openDuring(() => ({ client, consumer })[closed].close());
+        await gate.pass();
+        await client.producer(TEXT).send(out, { value });
+      },
+      { concurrency: 2, orderBy: 'key' },
+    );
+    expect([await committed(topic), await valuesOf(out), warnings]).toEqual([1n, ['a'], []]);
+  });
+
+  test('a job without retries sends while its client closes', async () => {
+    const { client, warnings, topic, out, sharer } = await prepare(protocol, ['a', 'b']);
+    const gate = new Gate();
+    client.worker(topic, sharer, async ({ value }) => {
+      await gate.pass();
+      await client.producer(TEXT).send(out, { value });
+    });
+    await gate.openDuring(() => client.close());
+    expect([await valuesOf(out), await jobsLeft(topic), warnings]).toEqual([['a'], ['b 1'], []]);
+    expect(() => client.producer()).toThrow('the client is closed');
+  });
+
+  test('a job that waits for the close of its own client is done', async () => {
+    const { client, warnings, topic, sharer } = await prepare(protocol, ['a']);
+    await client.worker(topic, sharer, () => client.close()).closed;
+    expect([await jobsLeft(topic), warnings]).toEqual([[], []]);
+  });
+
+  // The Kafka protocol has no release that is not counted.
+  const [again, usedUp] = protocol === 'gRPC' ? ['a 1', []] : ['a 2', ['worker.attempt_used_up']];
+
+  test('at the limit, a job without retries is aborted and runs again', async () => {
+    const { client, warnings, topic, sharer } = await prepare(protocol, ['a']);
+    const gate = new Gate();
+    const worker = client.worker(topic, sharer, async ({ signal }) => {
+      await gate.pass();
+      await new Promise((_, reject) => signal.addEventListener('abort', () => reject(new Error('aborted'))));
+    });
+    await gate.openDuring(() => worker.close({ timeoutMs: 20 }));
+    expect([await jobsLeft(topic), warnings]).toEqual([[again], ['worker.close_timed_out', ...usedUp]]);
+  });
+
+  test('a job whose producer was closed too early runs again', async () => {
+    const { client, warnings, topic, out, sharer } = await prepare(protocol, ['a']);
+    const [producer, gate] = [client.producer(TEXT), new Gate()];
+    const worker = client.worker(topic, sharer, ({ value }) => gate.pass().then(() => producer.send(out, { value })));
+    await gate.openDuring(() => Promise.all([worker.close(), producer.close()]));
+    expect([await jobsLeft(topic), warnings]).toEqual([[again], ['worker.job_interrupted', ...usedUp]]);
+  });
+
+  test('jobs that are on their way to a closing worker lose no attempt', async () => {
+    const values = Array.from({ length: 200 }, (_, index) => `${index}`);
+    const { client, topic, sharer } = await prepare(protocol, values);
+    const jobs: string[] = [];
+    for (let turns = 0; turns < 4; turns++) {
+      const first = deferred<void>();
+      await using _ = client.worker(topic, { ...sharer, concurrency: 3 }, ({ value, attempt }) => {
+        jobs.push(`${value} ${attempt}`);
+        first.resolve();
+      });
+      await first.promise;
+      for (let turn = 0; turn <= turns; turn++)
+        await new Promise<void>((resolve) => client.ports.timers.endOfTurn(resolve));
+    }
+    expect([...jobs, ...(await jobsLeft(topic))].sort()).toEqual(values.map((value) => `${value} 1`).sort());
+  });
+});
+
+test('closing: a job of an ordered queue outlasts more shutdowns than its group allows deliveries', async () => {
+  const { client, topic } = await prepare('gRPC', []);
+  const declared = defineQueue(`${topic}-jobs`, { ...TEXT, retries: 0, orderBy: 'key' });
+  for (const id of ['a', 'b']) await client.queue(declared).send(id, { key: 'k', id });
+  const jobs: string[] = [];
+  for (let round = 0; round < 6; round++) {
+    const gate = new Gate();
+    const worker = client.worker(declared, { concurrency: 2 }, async ({ value, attempt }) => {
+      jobs.push(`${value} ${attempt}`);
+      await gate.pass();
+      await deferred().promise;
+    });
+    await gate.openDuring(() => worker.close({ timeoutMs: 0 }));
+  }
+  expect([jobs, await valuesOf(declared.rules.deadLetterTopic)]).toEqual([Array(6).fill('a 1'), []]);
+  expect(await client.queue(declared).cancel('a')).toMatchObject({ mayHaveStarted: true });
+}, 30_000);
+
+test('closing: a library that does not stop is reported, and a bad limit is refused', async () => {
+  const { client, warnings } = await prepare('gRPC', []);
+  client.beforeClose(() => deferred<void>().promise);
+  expect(() => client.close({ timeoutMs: -1 })).toThrow('timeoutMs of client.close must be from 0');
+  await client.close({ timeoutMs: 10 });
+  expect(warnings).toEqual(['client.close_timed_out']);
+});
