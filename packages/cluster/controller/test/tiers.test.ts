@@ -78,6 +78,12 @@ class Cluster {
 }
 
 describe('configs of tiering', () => {
+  test('backups without a bucket name its settings, and advise no upgrade', () => {
+    const message = new Cluster(16, [undefined]).alter({ 'backup.enable': 'true' }, { resourceName: '' });
+    expect(message).toContain('remote.log.storage.system.enable=true, remote.log.storage.url');
+    expect(message).not.toMatch(/upgrade/i);
+  });
+
   test('a cluster without brokers names that, and not their secrets', () => {
     expect(new Cluster(15, []).create(ON)).toContain('3 replicas need 3 brokers');
     expect(new Cluster(16, []).alter({ 'backup.enable': 'true' }, { resourceName: '' })).toContain('no broker has');
@@ -148,7 +154,7 @@ describe('configs of tiering', () => {
     expect(each.alter(ON)).toContain('needs level 15');
     expect(each.alter({ 'log.local.retention.ms': '5' }, { resourceName: '' })).toContain('needs level 15');
     each.setLevel(15);
-    expect(each.alter(ON)).toContain('must be restarted after the cluster got level 15');
+    expect(each.alter(ON)).toContain('started before metadata.version allowed tiering');
     expect([each.image.storeId, each.tierId]).toEqual(['', '']);
   });
 

@@ -1,10 +1,11 @@
 /** Checks of tiering that concern several configs, or the brokers. Unlike in Kafka, a compacted topic may be tiered. */
-import { listValue, requiredLevel } from '@moldau/base';
+import { listValue } from '@moldau/base';
 import { integerValue, TIERING } from '@moldau/settings';
 import type { ClusterImage } from '../image/cluster-image.ts';
 
 /** The value of `local.retention.*` that stands for the total retention. */
 const AS_TOTAL = -2;
+const STORE_SETTINGS = 'remote.log.storage.system.enable=true, remote.log.storage.url and remote.log.storage.secrets';
 
 /**
  * Returns why the retention of a tiered topic is not valid, by Kafka's rules.
@@ -35,7 +36,7 @@ export function storeMismatch(image: ClusterImage): string | undefined {
   if (first === undefined) return 'no broker has registered yet';
   for (const { brokerId, objectStore } of image.brokers.values()) {
     if (objectStore === undefined)
-      return `broker ${brokerId} has no object store, or must be restarted after the cluster got ${requiredLevel(15)}`;
+      return `broker ${brokerId} has no object store (it needs ${STORE_SETTINGS}; if it has them, it was started before metadata.version allowed tiering)`;
     if (objectStore.location !== first.objectStore?.location)
       return `broker ${first.brokerId} uses ${first.objectStore?.location}, but broker ${brokerId} uses ${objectStore.location}`;
   }

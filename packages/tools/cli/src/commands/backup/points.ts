@@ -24,7 +24,10 @@ export async function listPoints(context: Context, { all = false }: { readonly a
   else if (newest !== undefined) noteLeftOut(context, newest);
   else {
     context.note('this cluster has no restore point; --all shows those of other clusters');
-    context.note('if backups are off, start them: npx moldau cluster config set backup.enable=true');
+    context.note(
+      'backups need brokers with a bucket: remote.log.storage.system.enable=true, remote.log.storage.url and remote.log.storage.secrets',
+    );
+    context.note('if they have one and backups are off, start them: npx moldau cluster config set backup.enable=true');
   }
   return await context.show<(typeof items)[number]>({
     kind: 'RestorePointList',
