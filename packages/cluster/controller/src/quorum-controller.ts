@@ -27,6 +27,7 @@ import type {
 import type { BalanceStep } from './balance/balance-step.ts';
 import { Balancer } from './balance/balancer.ts';
 import { BrokerWatch, rejection, type WatchedCluster } from './brokers/broker-watch.ts';
+import { StartingBrokers } from './brokers/starting-brokers.ts';
 import type { ControllerConfig, ControllerTimes } from './config.ts';
 import { beginShutdown, fenceBroker, setDemotion, unfenceBroker } from './managers/brokers.ts';
 import type { Decision, DecisionContext } from './managers/decision.ts';
@@ -65,6 +66,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   readonly context: DecisionContext;
   readonly controllerId: NodeId;
   readonly visitors: Visitors = new Visitors();
+  readonly starting: StartingBrokers = new StartingBrokers();
   readonly handover: Handover;
   readonly #ports: Ports;
   readonly #config: ControllerConfig;
@@ -191,6 +193,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     }
     for (const { before, after } of delta.brokers)
       if (before?.fenced === false && after?.fenced === true) this.#counts.fencings++;
+    for (const { after } of delta.brokers) if (after?.fenced === false) this.starting.unfenced(after.brokerId);
     this.#counts.batchesApplied++;
     this.#counts.imageCopies += delta.copies.images;
     this.#watch?.applied(delta);
@@ -209,6 +212,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#ports.logger.info('active controller', { term, offset: this.committed.offset });
     if (this.committed.clusterId === '') {
       assert(this.writer.clusterId !== undefined, 'a leader belongs to a cluster');
+      this.starting.founded(this.#ports.clock.nowMs());
       this.#write(foundCluster(this.writer.clusterId, this.#config.initialConfigs ?? new Map<string, string>()));
     }
     this.#watch = new BrokerWatch(this.#ports, this.#times, this);

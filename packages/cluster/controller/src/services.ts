@@ -2,6 +2,7 @@ import { NO_LEADER, type Ports, type RpcHandler, streamHandler, type UnaryMethod
 import type { ClusterImage } from '@moldau/metadata';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
+import { createWhenStarted } from './brokers/create-when-started.ts';
 import { createAcls, deleteAcls } from './managers/acls.ts';
 import { registerBroker, unregisterBroker } from './managers/brokers.ts';
 import { beginAdoption, finishAdoption } from './managers/bucket-recoveries.ts';
@@ -21,7 +22,7 @@ import { alterScramCredentials } from './managers/scram-credentials.ts';
 import { removeTail } from './managers/tail-removals.ts';
 import { alterTeams } from './managers/teams.ts';
 import { confirmKeeper, resetStore } from './managers/tiers.ts';
-import { createPartitions, createTopics, deleteTopics } from './managers/topics.ts';
+import { createPartitions, deleteTopics } from './managers/topics.ts';
 import { importUsers } from './managers/user-imports.ts';
 import type { QuorumController } from './quorum-controller.ts';
 import type { QuorumNode } from './quorum-node.ts';
@@ -30,7 +31,7 @@ import type { BatchCause } from './timeline/batch-events.ts';
 
 /** Returns the handlers of one controller. Only the active controller answers requests that change metadata. */
 export function controllerHandlers(
-  ports: Pick<Ports, 'crypto' | 'clock'>,
+  ports: Pick<Ports, 'crypto' | 'clock' | 'timers'>,
   controller: QuorumController,
   quorum: QuorumNode,
 ): readonly RpcHandler[] {
@@ -47,7 +48,12 @@ export function controllerHandlers(
 
   const service = ControllerService;
   return [
-    decided(service.registerBroker, (image, request) => registerBroker(image, request, quorum.state.voters)),
+    decided(service.registerBroker, (image, request) => {
+      const decision = registerBroker(image, request, quorum.state.voters);
+      if (request.registration !== undefined)
+        controller.starting.heard(request.registration.brokerId, ports.clock.nowMs());
+      return decision;
+    }),
     decided(
       service.alterPartition,
       (image, request) => alterPartition(image, request, () => controller.clears(request.brokerId)),
@@ -60,7 +66,9 @@ export function controllerHandlers(
       return { text: `broker ${brokerId} reported that its replica is ${faults.sort().join(' or ')}`, brokerId };
     }),
     decided(service.allocateProducerIds, allocateProducerIds),
-    decided(service.createTopics, createTopics),
+    unaryHandler(service.createTopics, (request, { deadlineMs }) =>
+      createWhenStarted(ports, controller, request, deadlineMs),
+    ),
     decided(service.deleteTopics, deleteTopics),
     decided(service.deleteKeptTopics, deleteTopics),
     decided(service.createPartitions, createPartitions),
@@ -116,6 +124,7 @@ export function controllerHandlers(
     unaryHandler(service.describeQuorum, async (_, { clientId }) => {
       const brokerId = Number(/^broker-(\d+)$/.exec(clientId)?.[1]);
       if (controller.committed.brokers.has(brokerId)) controller.visitors.visited(brokerId, ports.clock.nowMs());
+      else if (!Number.isNaN(brokerId)) controller.starting.heard(brokerId, ports.clock.nowMs());
       return describeQuorum(controller, quorum);
     }),
     unaryHandler(service.listVisitors, async () => ({ brokerIds: controller.visitors.list(ports.clock.nowMs()) })),

@@ -16,11 +16,13 @@ import { shareHandler } from '../grpc/share-stream.ts';
 import { trafficHandler } from '../grpc/traffic-requests.ts';
 import { transactionJoinHandler } from '../grpc/transaction-requests.ts';
 import { KafkaCounters } from '../kafka/kafka-counters.ts';
+import type { KafkaInterceptor } from '../kafka/kafka-handler.ts';
 import type { KafkaListeners } from '../kafka/kafka-listeners.ts';
 import { openKafkaListeners } from '../kafka/open-kafka-listeners.ts';
 import type { Services } from '../requests/services.ts';
 import type { BrokerParts } from './broker-parts.ts';
 import type { DirectoryUpkeep } from './directory-upkeep.ts';
+import { FirstRequests } from './first-requests.ts';
 
 /** Time for responses that are already on their way when the broker stops. */
 const LISTENER_GRACE_MS = 500;
@@ -56,7 +58,8 @@ export class Listeners {
     const { audit, config, cordons, directories, logger, moves, ports, share } = this.#parts;
     const { listenAddress, listenerName = 'grpc', advertisedAddress, sasl, kafka } = config;
     const proxies = new TrustedProxies(config.authorizer?.trustedProxies ?? [], logger);
-    const handlers = this.#handlers(services, upkeep).map((each) => proxies.withOrigin(each));
+    const first = new FirstRequests(this.#parts, services.requests.isCurrent);
+    const handlers = this.#handlers(services, upkeep).map((each) => proxies.withOrigin(first.grpc(each)));
     this.#grpc = await ports.rpc.listen({
       address: listenAddress,
       listener: listenerName,
@@ -68,7 +71,8 @@ export class Listeners {
     this.#address = advertisedAddress ?? this.#grpc.address;
     logger.info('listening', { address: this.#grpc.address, advertised: this.#address });
     if (kafka === undefined) return;
-    this.#kafka = await openKafkaListeners(ports, logger, kafka, this.kafkaCounters, {
+    const interceptor: KafkaInterceptor = (handler) => first.kafka(kafka.interceptor?.(handler) ?? handler);
+    this.#kafka = await openKafkaListeners(ports, logger, { ...kafka, interceptor }, this.kafkaCounters, {
       ...services,
       directories,
       moves,

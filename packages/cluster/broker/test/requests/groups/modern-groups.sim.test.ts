@@ -389,3 +389,18 @@ test('server-side assignment: a member that joins a large group gets its partiti
     assignment: { topicPartitions: [{ topicId: world.topicId }] },
   });
 });
+
+test('server-side assignment: a pattern gets a topic that the coordinator learns of after the join with the next heartbeat', async () => {
+  const world = new World('late topic');
+  await world.start(1);
+  world.controller.createTopic('t2', [[1]]);
+  // The topic exists, but no time has passed in which the broker could hear of it.
+  const sender = { memberId: 'a', epoch: 0, instanceId: null, rackId: null, clientId: 'test', clientHost: '/client' };
+  const join = { ...sender, rebalanceTimeoutMs: 60_000, topics: [], pattern: 't.*', assignor: null, owned: new Map() };
+  const joined = await world.settle(
+    world.broker(1).groups.modernHeartbeat('consumer', 'g', join, { needsMemberId: true }),
+  );
+  expect(joined).toMatchObject({ epoch: 1, assignment: new Map([[world.topicId, [0, 1, 2, 3]]]) });
+  await world.run(500);
+  expect((await world.beat({ memberEpoch: 1 })).assignment?.topicPartitions).toHaveLength(2);
+});
