@@ -19,7 +19,7 @@ export type { GroupProgress } from './groups/group-progress.ts';
 export { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
 export {
   type JoinResponse,
-  type MemberIdentity,
+  type LeavingMember,
   NO_BYTES,
   rejectedJoin,
   rejectedSync,

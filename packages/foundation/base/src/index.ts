@@ -89,6 +89,7 @@ export { ListenError } from './ports/listen-error.ts';
 export type { LogFields, Logger, LogLevel, LogThreshold } from './ports/logger.ts';
 export * from './ports/object-store.ts';
 export type { Ports } from './ports/ports.ts';
+export type { ProcessNote, ProcessNotes } from './ports/process-notes.ts';
 export { type Random, randomFraction, randomInteger } from './ports/random.ts';
 export type * from './ports/record-validator.ts';
 export * from './ports/rpc.ts';

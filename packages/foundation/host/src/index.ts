@@ -13,6 +13,7 @@ export { NodeByteStreams } from './node-byte-streams.ts';
 export { nodeCompression, zstdMissing } from './node-compression.ts';
 export { nodeCrypto } from './node-crypto.ts';
 export { NodeDisk } from './node-disk.ts';
+export { NodeProcessNotes } from './node-process-notes.ts';
 export { NodeRandom } from './node-random.ts';
 export { NodeTimers } from './node-timers.ts';
 export { describeProcess } from './other-process.ts';

@@ -12,7 +12,7 @@ export { offsetFetch } from './definitions/09-offset-fetch.ts';
 export { findCoordinator } from './definitions/10-find-coordinator.ts';
 export { joinGroup } from './definitions/11-join-group.ts';
 export { heartbeat } from './definitions/12-heartbeat.ts';
-export { leaveGroup } from './definitions/13-leave-group.ts';
+export { leaveGroup, PROCESS_ENDED_REASON } from './definitions/13-leave-group.ts';
 export { syncGroup } from './definitions/14-sync-group.ts';
 export { describeGroups } from './definitions/15-describe-groups.ts';
 export { listGroups } from './definitions/16-list-groups.ts';

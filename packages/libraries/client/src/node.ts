@@ -11,6 +11,7 @@ import {
 } from '@moldau/base';
 import {
   NodeByteStreams,
+  NodeProcessNotes,
   NodeRandom,
   NodeTimers,
   nativeChecksum,
@@ -100,6 +101,7 @@ export function createClient(options: NodeClientOptions): Client {
     checksum: checksumFor(logger),
     compression: nodeCompression,
     crypto: nodeCrypto,
+    processNotes: new NodeProcessNotes(logger),
     logger,
     jobTime,
     handlerContext: HANDLER_CONTEXT,

@@ -93,7 +93,7 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
     }),
     unaryHandler(ApiService.leaveGroup, ({ groupId, members }, call) => {
       checkCount(members.length, LEAVING_MAX, 'members');
-      const leaving = members.map((each) => ({ memberId: each.memberId, instanceId: orNull(each.instanceId) }));
+      const leaving = members.map((each) => ({ ...each, instanceId: orNull(each.instanceId) }));
       const left = groups(call).leave(groupId, leaving);
       const memberErrorCodes = left.error === undefined ? left.outcomes.map(outcomeNumber) : [];
       return Promise.resolve(LeaveGroupResponse.create({ errorCode: outcomeNumber(left.error), memberErrorCodes }));

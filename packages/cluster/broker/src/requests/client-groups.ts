@@ -5,7 +5,7 @@ import {
   type GroupCoordinator,
   type JoinGroup,
   type JoinResponse,
-  type MemberIdentity,
+  type LeavingMember,
   type MemberInGeneration,
   type ModernGroupType,
   type ModernHeartbeat,
@@ -76,7 +76,7 @@ export class ClientGroups {
     this.#groups.stuckRecords.report(groupId, memberId, record);
   }
 
-  leave(groupId: string, members: readonly MemberIdentity[]): Response<'leave'> {
+  leave(groupId: string, members: readonly LeavingMember[]): Response<'leave'> {
     const error = this.#denied('joinGroup', groupId);
     return error === undefined ? this.#groups.leave(groupId, members) : { error };
   }

@@ -68,7 +68,11 @@ test('groups over gRPC: a member joins in two steps and is visible to the Kafka 
     members: [{ memberId, clientId: 'test', clientHost: '/client' }],
   });
   expect((await world.coordinator('g')).describe('g')).toMatchObject({ group: { members: [{ memberId }] } });
-  const left = here.call(ApiService.leaveGroup, { groupId: 'g', members: [{ memberId, instanceId: '' }] }, LIMITS);
+  const left = here.call(
+    ApiService.leaveGroup,
+    { groupId: 'g', members: [{ memberId, instanceId: '', hasEnded: false }] },
+    LIMITS,
+  );
   expect(await world.settle(left)).toEqual({ errorCode: 0, memberErrorCodes: [0] });
 });
 
@@ -123,7 +127,7 @@ test('groups over gRPC: requests with too many items are rejected', async () => 
   const topics = [{ topic: 't', partitions: Array.from({ length: 10_001 }, (_, index) => index) }];
   const rejected = here.call(ApiService.fetchOffsets, { groupId: 'g', all: false, topics }, LIMITS);
   await expect(world.settle(rejected)).rejects.toThrow(RequestError);
-  const members = Array.from({ length: 1001 }, () => ({ memberId: 'm', instanceId: '' }));
+  const members = Array.from({ length: 1001 }, () => ({ memberId: 'm', instanceId: '', hasEnded: false }));
   await expect(world.settle(here.call(ApiService.leaveGroup, { groupId: 'g', members }, LIMITS))).rejects.toThrow(
     /at most 1000 members/,
   );

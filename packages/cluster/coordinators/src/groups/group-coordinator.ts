@@ -41,7 +41,7 @@ import {
   type GroupSnapshot,
   type JoinRequest,
   type JoinResponse,
-  type MemberIdentity,
+  type LeavingMember,
   rejectedJoin,
   rejectedSync,
   type SyncRequest,
@@ -286,7 +286,7 @@ export class GroupCoordinator {
 
   leave(
     groupId: string,
-    members: readonly MemberIdentity[],
+    members: readonly LeavingMember[],
   ): OrFault<{ readonly outcomes: readonly (ErrorCode | undefined)[] }> {
     const shard = this.#shardOf(groupId);
     if (typeof shard === 'string') return { error: shard };

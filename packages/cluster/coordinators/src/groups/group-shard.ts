@@ -11,7 +11,7 @@ import {
   type GroupSnapshot,
   type JoinRequest,
   type JoinResponse,
-  type MemberIdentity,
+  type LeavingMember,
   rejectedJoin,
   rejectedSync,
   type SyncRequest,
@@ -116,7 +116,7 @@ export class GroupShard extends Shard<GroupRecord> {
     return group === undefined ? 'UNKNOWN_MEMBER_ID' : group.heartbeat(from, this.#now());
   }
 
-  leave(groupId: string, leaving: readonly MemberIdentity[]): readonly (ErrorCode | undefined)[] {
+  leave(groupId: string, leaving: readonly LeavingMember[]): readonly (ErrorCode | undefined)[] {
     const modern = this.modern.groups.get(groupId);
     if (modern !== undefined) return this.modern.leave(groupId, modern, leaving);
     const group = this.groups.get(groupId);

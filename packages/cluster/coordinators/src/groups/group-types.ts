@@ -40,6 +40,14 @@ export interface GroupSnapshot {
   readonly members: readonly MemberSnapshot[];
 }
 
+export interface LeavingMember extends MemberIdentity {
+  /** Whether another member reports that the process of this one has ended. */
+  readonly hasEnded?: boolean;
+}
+
+/** What the timeline says of such a member. */
+export const ENDED_TEXT = 'ended without leaving: a member on the same machine found that the process is gone';
+
 /** The sender of a request. */
 export interface MemberIdentity {
   /** Empty if the member has no id yet. */

@@ -5,11 +5,13 @@ import { GroupJoining } from './group-joining.ts';
 import { GroupRebalance } from './group-rebalance.ts';
 import type { Member } from './group-roster.ts';
 import {
+  ENDED_TEXT,
   type GroupEffect,
   type GroupNow,
   type GroupSnapshot,
   type GroupState,
   type JoinRequest,
+  type LeavingMember,
   type MemberIdentity,
   rejectedJoin,
   rejectedSync,
@@ -170,7 +172,7 @@ export class Group {
    * given instance id.
    */
   leave(
-    leaving: readonly MemberIdentity[],
+    leaving: readonly LeavingMember[],
     now: GroupNow,
   ): { readonly outcomes: readonly (ErrorCode | undefined)[]; readonly effects: readonly GroupEffect[] } {
     const outcomes = leaving.map((each) => this.#leave(each, now));
@@ -229,7 +231,7 @@ export class Group {
     return body.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : undefined;
   }
 
-  #leave(leaving: MemberIdentity, now: GroupNow): ErrorCode | undefined {
+  #leave(leaving: LeavingMember, now: GroupNow): ErrorCode | undefined {
     const body = this.#body;
     if (body.state === 'Dead') return 'COORDINATOR_NOT_AVAILABLE';
     const { memberId, instanceId } = leaving;
@@ -239,6 +241,10 @@ export class Group {
     const byName = instanceId === null ? undefined : body.roster.staticMember(instanceId);
     const member = memberId === '' ? byName : body.roster.get(memberId);
     if (member === undefined) return 'UNKNOWN_MEMBER_ID';
+    if (leaving.hasEnded) {
+      this.#rebalance.expel([member], now, ENDED_TEXT);
+      return undefined;
+    }
     body.remove(member);
     this.#rebalance.prepare(
       now,

@@ -47,3 +47,6 @@ export const leaveGroup = defineApi({
     },
   },
 });
+
+/** The `reason` with which Moldau's client removes another member. */
+export const PROCESS_ENDED_REASON = 'the process of the member has ended';

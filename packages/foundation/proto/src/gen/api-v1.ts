@@ -3310,16 +3310,20 @@ export interface LeavingMember {
   /** Empty: selects the static member with this instance id. */
   readonly memberId: string;
   readonly instanceId: string;
+  /** The sender knows that the process of this member has ended. The member may then have either group protocol. */
+  readonly hasEnded: boolean;
 }
 export const LeavingMember: MessageCodec<LeavingMember> = messageCodec<LeavingMember>({
-  empty: () => ({ memberId: '', instanceId: '' }),
+  empty: () => ({ memberId: '', instanceId: '', hasEnded: false }),
   write(w, m) {
     if (m.memberId !== '') w.uint32(10).string(m.memberId);
     if (m.instanceId !== '') w.uint32(18).string(m.instanceId);
+    if (m.hasEnded !== false) w.uint32(24).bool(m.hasEnded);
   },
   read(r, end) {
     let memberId: string = '';
     let instanceId: string = '';
+    let hasEnded: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3329,11 +3333,14 @@ export const LeavingMember: MessageCodec<LeavingMember> = messageCodec<LeavingMe
         case 18:
           instanceId = r.string();
           break;
+        case 24:
+          hasEnded = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { memberId, instanceId };
+    return { memberId, instanceId, hasEnded };
   },
 });
 

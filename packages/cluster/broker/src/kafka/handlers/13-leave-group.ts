@@ -1,5 +1,5 @@
 import { outcomeNumber } from '@moldau/base';
-import { leaveGroup } from '@moldau/kafka-protocol';
+import { leaveGroup, PROCESS_ENDED_REASON } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../requests/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -11,7 +11,11 @@ export function leaveGroupHandler(groups: GroupsOf): KafkaHandler {
     const { apiVersion } = call;
     const isBatched = apiVersion >= BATCHED_FROM;
     const leaving = isBatched
-      ? members.map((each) => ({ memberId: each.memberId, instanceId: each.groupInstanceId }))
+      ? members.map((each) => ({
+          memberId: each.memberId,
+          instanceId: each.groupInstanceId,
+          hasEnded: each.reason === PROCESS_ENDED_REASON,
+        }))
       : [{ memberId, instanceId: null }];
     const left = groups(call).leave(groupId, leaving);
     if (left.error !== undefined) return { errorCode: outcomeNumber(left.error), members: [] };

@@ -248,7 +248,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   [
     'LeaveGroup',
     ({ world, groupId }) =>
-      world.call(ApiService.leaveGroup, { groupId, members: [{ memberId: 'm', instanceId: '' }] }),
+      world.call(ApiService.leaveGroup, { groupId, members: [{ memberId: 'm', instanceId: '', hasEnded: false }] }),
     { gets: 'UNKNOWN_MEMBER_ID' },
   ],
   [

@@ -10,7 +10,7 @@ import {
   type GroupProtocol,
   type JoinRequest,
   type JoinResponse,
-  type MemberIdentity,
+  type LeavingMember,
   rejectedJoin,
   rejectedSync,
   type SyncRequest,
@@ -140,11 +140,12 @@ export function heartbeatClassic(group: ModernGroup, from: MemberInGeneration, n
 /** Returns the member that leaves, or why it cannot. */
 export function leavingClassic(
   { stored }: ModernGroup,
-  { memberId, instanceId }: MemberIdentity,
+  { memberId, instanceId, hasEnded }: LeavingMember,
 ): { readonly error: ErrorCode } | { readonly error: undefined; readonly memberId: string } {
   const found = instanceId === null ? memberId : stored.staticMember(instanceId);
   const member = found === undefined ? undefined : stored.members.get(found);
-  if (found === undefined || member === undefined || member.classic === null) return { error: 'UNKNOWN_MEMBER_ID' };
+  if (found === undefined || member === undefined || (member.classic === null && !hasEnded))
+    return { error: 'UNKNOWN_MEMBER_ID' };
   if (memberId !== '' && memberId !== found) return { error: 'FENCED_INSTANCE_ID' };
   return { error: undefined, memberId: found };
 }

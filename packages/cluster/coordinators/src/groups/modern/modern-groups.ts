@@ -6,9 +6,11 @@ import { bytesOf, protocolsFault } from '../group-joining.ts';
 import type { ExpiryRule } from '../group-offsets.ts';
 import type { GroupShard } from '../group-shard.ts';
 import {
+  ENDED_TEXT,
   type GroupNow,
   type JoinRequest,
   type JoinResponse,
+  type LeavingMember,
   type MemberIdentity,
   membersText,
   rejectedJoin,
@@ -151,7 +153,7 @@ export class ModernGroups {
     return heartbeatClassic(group, from, this.#now());
   }
 
-  leave(groupId: string, group: ModernGroup, leaving: readonly MemberIdentity[]): readonly (ErrorCode | undefined)[] {
+  leave(groupId: string, group: ModernGroup, leaving: readonly LeavingMember[]): readonly (ErrorCode | undefined)[] {
     const found = leaving.map((each) => leavingClassic(group, each));
     const memberIds = new Set(found.flatMap((each) => (each.error === undefined ? [each.memberId] : [])));
     let rejected: ErrorCode | undefined;
@@ -160,7 +162,8 @@ export class ModernGroups {
       const done: Outcome = (error) => {
         rejected = error;
       };
-      this.#write(groupId, group.remove([...memberIds]), done, `${membersText([...memberIds])} left`);
+      const how = leaving.every(({ hasEnded }) => hasEnded) ? ENDED_TEXT : 'left';
+      this.#write(groupId, group.remove([...memberIds]), done, `${membersText([...memberIds])} ${how}`);
     }
     return found.map(({ error }) => error ?? rejected);
   }

@@ -124,6 +124,11 @@ export class ClusterMetadata {
     return this.#metadataOffset;
   }
 
+  /** Empty until a broker has answered. */
+  get clusterId(): string {
+    return this.#clusterId;
+  }
+
   /** Records the metadata offset of a response. Metadata older than this is no longer accepted. */
   saw(metadataOffset: MetadataOffset): void {
     this.#metadataOffset = Math.max(this.#metadataOffset, metadataOffset);

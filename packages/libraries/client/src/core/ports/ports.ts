@@ -1,4 +1,10 @@
-import { type AbortSignalLike, type LoginCrypto, type Ports, PureAbortController } from '@moldau/base';
+import {
+  type AbortSignalLike,
+  type LoginCrypto,
+  type Ports,
+  type ProcessNotes,
+  PureAbortController,
+} from '@moldau/base';
 import type { HandlerContext } from '../base/closing.ts';
 import { MoldauError } from '../base/errors.ts';
 import type { Tracing } from './tracing.ts';
@@ -16,6 +22,8 @@ export type ClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'rpc' | 'c
   readonly tracing?: Tracing;
   /** Timers that keep no process alive. Without them, as in a simulation, the client sends no reports. */
   readonly backgroundTimers?: Pick<Ports['timers'], 'after'>;
+  /** Without them, as in a simulation, a member whose process has ended stays in its group until its session ends. */
+  readonly processNotes?: ProcessNotes;
   /** Without it, typed topics write plain JSON. */
   readonly registry?: SchemaRegistry | undefined;
   /** Creates the platform's `AbortController`. Without it, as in a simulation, `job.signal` is only an `AbortSignalLike`. */

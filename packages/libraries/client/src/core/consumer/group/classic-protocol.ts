@@ -185,7 +185,7 @@ export class ClassicProtocol implements MemberProtocol {
   async #leave(memberId: string): Promise<void> {
     const { settings, coordinator, source, signal } = this.#parts;
     const { groupId, instanceId } = settings;
-    const request = { groupId, members: [{ memberId, instanceId }] };
+    const request = { groupId, members: [{ memberId, instanceId, hasEnded: false }] };
     try {
       // A member that has only stalled may join again, and a repeated request could then remove it.
       const ask = this.member.state === 'left' ? 'askLast' : 'ask';

@@ -13,7 +13,7 @@ import {
   type ProtocolParts,
 } from './member-protocol.ts';
 
-const LEAVE_EPOCH = -1;
+export const LEAVE_EPOCH = -1;
 /** Epoch with which a static member leaves. It keeps its partitions until its session ends. */
 const STATIC_LEAVE_EPOCH = -2;
 const HEARTBEAT_TIMEOUT_MS = 10_000;

@@ -14,6 +14,7 @@ import { ApplicationCommits } from './application-commits.ts';
 import { ClassicProtocol } from './classic-protocol.ts';
 import { Committer } from './committer.ts';
 import { ConsumerProtocol } from './consumer-protocol.ts';
+import { EndedMembers } from './ended-members.ts';
 import type { MemberChange, MemberEffect } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
 import type { Member, MemberProtocol, MemberRequest } from './member-protocol.ts';
@@ -35,7 +36,7 @@ const COMMIT_TIMEOUT_MS = 30_000;
 const CLOSE_TIMEOUT_MS = 5_000;
 /** A wait for the group is logged after this time. Members that are alive hand over within two heartbeats. */
 const WAIT_LOG_MS = 10_000;
-const KILLED = 'a member that was killed stays in the group until its session ends, by default after 45 s';
+const KILLED = 'a member that was killed may stay in the group until its session ends, by default after 45 s';
 
 /**
  * Carries out the decisions of {@link GroupMember}: calls the coordinator, adds and removes partitions, calls the
@@ -50,6 +51,7 @@ export class GroupMembership {
   readonly #coordinator: Coordinator;
   readonly #committer: Committer;
   readonly #partitions: PartitionChanges;
+  readonly #ended: EndedMembers;
   readonly #topics: SubscribedTopics;
   readonly #aborter = new LinkedAbortController();
   #unsubscribe: (() => void) | undefined;
@@ -75,6 +77,7 @@ export class GroupMembership {
     this.#hooks = hooks;
     this.#coordinator = new Coordinator(source, settings.groupId);
     this.#topics = new SubscribedTopics(source, settings.topics);
+    this.#ended = new EndedMembers(source, settings, this.#aborter);
     const stuckAt = watchStuckRecord(source.ports.clock, hooks.readers);
     const parts = {
       source,
@@ -117,6 +120,7 @@ export class GroupMembership {
   async start(): Promise<void> {
     await this.#source.metadata.patiently(() => this.#topics.look(this.#aborter), { signal: this.#aborter });
     this.#run(this.#member.start(this.#nowMs()));
+    this.#runInBackground(this.#ended.watch(() => this.hasFailed));
     await abortable(this.#started.promise, this.#aborter);
     this.throwFailure();
   }
@@ -278,6 +282,7 @@ export class GroupMembership {
   }
 
   #run(effects: readonly MemberEffect[]): void {
+    this.#ended.note(this.#member.memberId);
     for (const effect of effects) {
       switch (effect.kind) {
         case 'leave':

@@ -11,6 +11,7 @@ import {
   offsetCommit,
   offsetDelete,
   offsetFetch,
+  PROCESS_ENDED_REASON,
   type ResponseOf,
   syncGroup,
 } from '@moldau/kafka-protocol';
@@ -132,7 +133,11 @@ export const GROUP_CALLS: readonly KafkaCall[] = [
   }),
 
   kafkaCall(ApiService.leaveGroup, async ({ groupId, members }, context) => {
-    const leaving = members.map(({ memberId, instanceId }) => ({ memberId, groupInstanceId: orNull(instanceId) }));
+    const leaving = members.map(({ memberId, instanceId, hasEnded }) => ({
+      memberId,
+      groupInstanceId: orNull(instanceId),
+      reason: hasEnded ? PROCESS_ENDED_REASON : null,
+    }));
     const response = await context.ask(leaveGroup, (version) =>
       version > ONE_LEAVING_VERSION_MAX
         ? { groupId, members: leaving }
