@@ -19,6 +19,7 @@ import {
   nodes,
   runTool,
 } from '../support/user-tools.ts';
+import { checkRestarts } from './restarts.ts';
 import { checkShop } from './shop.ts';
 
 /*
@@ -70,6 +71,8 @@ const PINNED_NODES = { cluster: '24', client: '24' } as const;
 
 /** A slow program, so only one installation has it. npm puts the zod of Moldau where the program finds it. */
 const WITH_SCHEMAS = { program: 'schemas.mts', installed: 'npm-packed' };
+const FASTIFY = 'fastify@5.12.10';
+const SIGTERMS = sized({ usual: 4, nightly: 50 });
 const TOO_OLD = 'Warning: the libraries of Moldau need Node 22.12 or newer, and this is 20.20.2';
 const COMMAND = path.join('node_modules', '.bin', 'moldau');
 
@@ -285,6 +288,19 @@ describe.each(sized<Installation[]>({ usual: ['npm-packed'], nightly: ['npm-pack
 // npm puts the pg and the zod of Moldau where the shop finds them.
 test('the shop runs from packed files', { timeout: RUN_TIMEOUT_MS }, async () => {
   await checkShop(required(postgres), { cwd: path.join(scratch, 'npm-packed'), node: nodes['24'] });
+});
+
+test('a busy Fastify service handles each record once through SIGTERMs', {
+  timeout: 2 * INSTALL_TIMEOUT_MS,
+}, async () => {
+  const cwd = path.join(scratch, 'service');
+  mkdirSync(cwd);
+  writeFileSync(path.join(cwd, 'package.json'), '{}');
+  const client = sources.packed.filter((file) => path.basename(file).startsWith('moldau-client-'));
+  const [npm, ...args] = INSTALLERS['npm 12'].command;
+  const installer = required(await installInstaller('npm 12'));
+  await run(npm, [...args, ...client, FASTIFY], { cwd, node: nodes['24'], installer });
+  await checkRestarts(cwd, SIGTERMS);
 });
 
 describe('an outdated Node', () => {
