@@ -50,7 +50,9 @@ test('sending: acks that the producer does not have are rejected', async (scene)
 test('sending: repeated, empty and null headers keep their order in a compressed tombstone', async (scene) => {
   const headers = [new Uint8Array(300), null, new Uint8Array()].map((value) => ({ name: 'ü', value }));
   await scene.client.producer({ value: string(), compression: 'gzip' }).send(scene.topic, { value: null, headers });
-  expect(await take(scene.reader(), 1)).toMatchObject([{ key: null, value: null, headers }]);
+  const [read] = await take(scene.reader(), 1);
+  expect(read).toMatchObject({ key: null, value: null });
+  expect(read?.headers.map(({ name, value }) => ({ name, value: value && Uint8Array.from(value) }))).toEqual(headers);
 });
 
 // franz-go, TestAuditTxnV2AbortAfterFailedProduces

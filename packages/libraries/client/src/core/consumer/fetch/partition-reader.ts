@@ -306,7 +306,7 @@ export class PartitionReader {
         ready();
       };
       decompressedRecords(ports, batch.bytes, batch.header).then(
-        (bytes) => done({ kind: 'records', bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) }),
+        (bytes) => done({ kind: 'records', bytes }),
         (reason: unknown) => done({ kind: 'unreadable', reason }),
       );
     }
