@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
+import path from 'node:path';
 import { readUpTo } from '@moldau/base';
-import { ConfigError, PROPERTIES_BYTES_MAX, propertiesText, readSettings } from '@moldau/settings';
+import { ConfigError, PROPERTIES_BYTES_MAX, propertiesText, readSettings, type SettingSources } from '@moldau/settings';
 import { type NodeConfig, nodeConfig } from './node-config.ts';
 
 /** Where the settings of a node come from. */
@@ -18,12 +19,12 @@ export async function readConfig({
   env,
   sets,
 }: ConfigSources): Promise<{ config: NodeConfig; warnings: string[]; doubts: string[] }> {
-  let file: { path: string; text: string } | undefined;
+  let file: SettingSources['file'];
   if (configFile !== undefined) {
     try {
       const bytes = await readUpTo(createReadStream(configFile), PROPERTIES_BYTES_MAX);
       if (bytes === undefined) throw new ConfigError(`it has more than ${PROPERTIES_BYTES_MAX} bytes`);
-      file = { path: configFile, text: propertiesText(bytes) };
+      file = { path: configFile, text: propertiesText(bytes), directory: path.resolve(configFile, '..') };
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       throw new ConfigError(`--config ${configFile} cannot be read: ${why}`, { cause: error });

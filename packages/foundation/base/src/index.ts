@@ -24,6 +24,7 @@ export { byteOrderMark, savedText } from './bytes/saved-text.ts';
 export { chunkedUtf8Encoder, utf8Decode, utf8DecodeLossy, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';
+export { parseByteRate, unitExamples, withoutUnit } from './config-units.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 export * from './decimal.ts';
 export { type Deferred, deferred } from './deferred.ts';

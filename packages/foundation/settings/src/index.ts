@@ -39,6 +39,7 @@ export {
   schemaRulesOf,
   VALIDATION_CONFIGS,
 } from './configs/validation-configs.ts';
+export { CONFIG_DIRECTORY } from './node/config-directory.ts';
 export { CLUSTER_DEFAULT_NAMES, GREATER_UNITS, SETTING_DEFINITIONS } from './node/definitions.ts';
 export { literalDoubt } from './node/literal-values.ts';
 export { splitPrincipals } from './node/principal-list.ts';

@@ -93,3 +93,27 @@ test.each([
   expect(keptValue(type, name, value)).toBe(kept);
   expect(configProblem(type, name, kept)).toBeUndefined();
 });
+
+test.each([
+  ['topic', 'retention.ms', '7d', '604800000'],
+  ['topic', 'retention.ms', ' 1.1s', '1100'],
+  ['topic', 'retention.bytes', '1.5GiB', '1610612736'],
+  ['group', 'share.record.lock.duration.ms', '1m', '60000'],
+  ['cluster', 'leader.imbalance.check.interval.seconds', '1h30m', '5400'],
+  ['cluster', 'reassignment.throttled.rate', '50MB/s', '50000000'],
+  ['cluster', 'log.cleaner.dedupe.buffer.size', '64MiB', '67108864'],
+] as const)('units: %s %s=%s is kept as %s', (type, name, value, kept) => {
+  expect(keptValue(type, name, value)).toBe(kept);
+});
+
+test.each([
+  ['log.retention.ms', '1GiB', /With a unit, write 500ms/],
+  ['log.retention.ms', '1M', /With a unit, write 500ms/],
+  ['log.retention.ms', '0.4ms', /a whole number/],
+  ['log.retention.ms', '999999999999d', /a whole number/],
+  ['log.retention.bytes', '10m', /With a unit, write 64KiB/],
+  ['leader.imbalance.check.interval.seconds', '1500ms', /With a unit, write 30s/],
+  ['max.connection.creation.rate', '1kB', /to \d+\.$/],
+])('units: %s=%s is rejected', (name, value, problem) => {
+  expect(configProblem('cluster', name, keptValue('cluster', name, value))).toMatch(problem);
+});

@@ -209,3 +209,20 @@ test('setting definitions: every default is valid', () => {
   }
   expect(new Set(SETTING_DEFINITIONS.map(({ name }) => name)).size).toBe(SETTING_DEFINITIONS.length);
 });
+
+test('units: a setting of a node counts in its own unit', () => {
+  const { settings } = readSettings({
+    env: { MOLDAU_OFFSETS_RETENTION_MINUTES: '1d' },
+    sets: ['log.retention.hours=7d'],
+  });
+  expect([settings.integer('offsets.retention.minutes'), settings.given('log.retention.hours')]).toEqual([1440, '168']);
+});
+
+test('paths: they may start at the folder of the file, unless that would split a list', () => {
+  const text = `log.dirs=/disk, \${config.dir}/log\nbroker.rack=\${config.dir}`;
+  const read = (directory: string) =>
+    readSettings({ file: { path: 'f', text, directory }, env: {}, sets: [] }).settings;
+  expect(read('/a $&').list('log.dirs')).toEqual(['/disk', '/a $&/log']);
+  expect(read('/a').text('broker.rack')).toContain('config.dir');
+  expect(() => read('/a,b')).toThrow('without a comma');
+});

@@ -1,4 +1,4 @@
-import { listValue } from '@moldau/base';
+import { listValue, withoutUnit } from '@moldau/base';
 import type { ConfigResourceType } from '@moldau/proto';
 import { BROKER_CONFIGS } from './broker-configs.ts';
 import type { ConfigDefinition, ConfigScope, ConfigType } from './config-definition.ts';
@@ -30,16 +30,19 @@ export function configDefinition(type: ConfigResourceType, name: string): Config
 
 /** The value as it is kept: see {@link canonicalValue}. */
 export function keptValue(type: ConfigResourceType, name: string, value: string): string {
-  return canonicalValue(configDefinition(type, name)?.type, value);
+  return canonicalValue(configDefinition(type, name), value);
 }
 
-/** The one way to write a value: without blanks around it, booleans in small letters, and numbers without an exponent. */
-export function canonicalValue(type: ConfigType | undefined, value: string): string {
+/** The one way to write a value: without blanks around it, booleans in small letters, and numbers without an exponent or a unit. */
+export function canonicalValue(definition: Pick<ConfigDefinition, 'name' | 'type'> | undefined, value: string): string {
   const trimmed = value.trim();
-  if (type?.kind === 'integer' || type?.kind === 'decimal') return canonicalNumber(type, trimmed);
-  if (type?.kind === 'choice' && type.isCaseIgnored)
+  if (definition === undefined) return trimmed;
+  const { name, type } = definition;
+  if (type.kind === 'integer' || type.kind === 'decimal')
+    return canonicalNumber(type, withoutUnit({ name, value: trimmed }));
+  if (type.kind === 'choice' && type.isCaseIgnored)
     return type.values.find((each) => each.toLowerCase() === trimmed.toLowerCase()) ?? trimmed;
-  return type?.kind === 'boolean' ? trimmed.toLowerCase() : trimmed;
+  return type.kind === 'boolean' ? trimmed.toLowerCase() : trimmed;
 }
 
 /**
@@ -80,18 +83,18 @@ function valueProblem(definition: ConfigDefinition, name: string, value: string)
   if (value.length > lengthMax)
     return `The value of ${name} has ${value.length} characters. Give at most ${lengthMax}.`;
   const shown = JSON.stringify(value.slice(0, VALUE_LENGTH_MAX));
-  const expected = expectedInstead(definition.type, value);
+  const expected = expectedInstead(definition, value);
   if (expected !== undefined) return `${name}=${shown} is not valid. Give ${expected}.`;
   if (definition.fixed === undefined || value === definition.defaultValue) return undefined;
   return `${name}=${shown} is not valid. ${definition.fixed}`;
 }
 
 /** Returns what is expected instead of the value, or undefined when the value has the right type. */
-function expectedInstead(type: ConfigType, value: string): string | undefined {
+function expectedInstead({ name, type }: ConfigDefinition, value: string): string | undefined {
   switch (type.kind) {
     case 'integer':
     case 'decimal': {
-      const problem = numberProblem(type, value);
+      const problem = numberProblem({ name, type }, value);
       return problem && problem.expected + problem.advice;
     }
     case 'boolean':

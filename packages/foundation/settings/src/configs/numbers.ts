@@ -1,4 +1,5 @@
 /** Numbers in configs and settings: the spellings that Java reads, and the bounds. */
+import { unitExamples } from '@moldau/base';
 import { type ConfigType, INT64_MAX } from './config-definition.ts';
 
 type NumberType = Extract<ConfigType, { kind: 'integer' | 'decimal' }>;
@@ -25,7 +26,10 @@ export function canonicalNumber(type: NumberType, text: string): string {
 }
 
 /** Says what is expected instead of an invalid number. `advice` is a sentence after a full stop, or empty. */
-export function numberProblem(type: NumberType, text: string): { expected: string; advice: string } | undefined {
+export function numberProblem(
+  { name, type }: { readonly name: string; readonly type: NumberType },
+  text: string,
+): { expected: string; advice: string } | undefined {
   const { min } = type;
   const number = Number(text);
   const nearestIs = (value: number | string): string => `. The nearest valid value is ${value}`;
@@ -36,7 +40,10 @@ export function numberProblem(type: NumberType, text: string): { expected: strin
   // Numbers beyond 2^53 mean "unlimited".
   const max = type.max === Number.MAX_SAFE_INTEGER ? INT64_MAX : String(type.max);
   const expected = `a whole number from ${min} to ${max}${type.except === undefined ? '' : `, but not ${type.except}`}`;
-  if (!WHOLE.test(text)) return { expected, advice: '' };
+  if (!WHOLE.test(text)) {
+    const examples = unitExamples({ name, value: text });
+    return { expected, advice: examples === undefined ? '' : `. With a unit, write ${examples}` };
+  }
   if (number === type.except) return { expected, advice: nearestIs(number + 1) };
   const asksForNoLimit = number < 0 && min >= 0 && type.isNegativeUnlimited;
   if (asksForNoLimit || BigInt(text) > BigInt(max)) return { expected, advice: nearestIs(max) };

@@ -2,6 +2,7 @@ import { nearestName, shortened } from '@moldau/base';
 import { isSecret } from '../configs/config-definition.ts';
 import { canonicalValue } from '../configs/config-value.ts';
 import { insteadOfKafkaConfig } from '../configs/kafka-configs.ts';
+import { withConfigDirectory } from './config-directory.ts';
 import { SETTING_DEFINITIONS } from './definitions.ts';
 import { prefixedDefinition } from './listener-prefix.ts';
 import { literalDoubt } from './literal-values.ts';
@@ -10,7 +11,8 @@ import { ConfigError, parseSetting, type SettingDefinition, Settings, type Setti
 
 /** Sources of settings. Later ones win: file, environment, `--set`. */
 export interface SettingSources {
-  readonly file?: { readonly path: string; readonly text: string };
+  /** `directory` is the absolute path of the file's folder, if the text comes from a disk. */
+  readonly file?: { readonly path: string; readonly text: string; readonly directory?: string };
   /** Variables that start with `MOLDAU_` are settings; others are ignored. */
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Settings as `name=value`. */
@@ -83,7 +85,7 @@ export function readSettings(sources: SettingSources): { settings: Settings; war
       const twice = seen.get(name);
       if (definition === undefined) problems.push(unknownSetting(name, where));
       else if (twice !== undefined) problems.push(`${name} is set twice: ${twice} and ${where}. Keep one of them`);
-      else give(definition, canonicalValue(definition.type, text), where);
+      else give(definition, canonicalValue(definition, text), where);
       seen.set(name, where);
     }
   }
@@ -136,7 +138,7 @@ function fileEntries({ file }: SettingSources): Entry[] {
   if (!file) return [];
   return parseProperties(file.text, file.path).map(({ name, value, line }) => ({
     name,
-    text: value,
+    text: file.directory === undefined ? value : withConfigDirectory({ name, value }, file.directory),
     where: `${file.path}:${line}`,
   }));
 }

@@ -19,7 +19,7 @@ export interface SettingDefinition {
 }
 
 /** The names of the settings whose values are paths. */
-const PATH_NAME = /\.(dirs?|location)$/;
+export const PATH_NAME: RegExp = /\.(dirs?|location)$/;
 
 export const LISTENER_PREFIX = 'listener.name.';
 
@@ -47,7 +47,7 @@ export function parseSetting(definition: SettingDefinition, text: string, where:
   switch (type.kind) {
     case 'integer':
     case 'decimal': {
-      const problem = numberProblem(type, text);
+      const problem = numberProblem({ name, type }, text);
       if (problem !== undefined) throw wrong(problem.expected, problem.advice);
       return type.kind === 'integer' ? integerValue(text) : Number(text);
     }

@@ -1,3 +1,4 @@
+import { withoutUnit } from '@moldau/base';
 import type { AlterConfigsRequest, ConfigData, ResourceList } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
@@ -175,7 +176,7 @@ function EditConfig({ config, owner, alter, onClose }: EditConfigProps) {
       <TextField
         label="Value"
         type={config?.is_sensitive ? 'password' : 'text'}
-        hint={meaningOf(name, value)}
+        hint={meaningOf(name, withoutUnit({ name, value }))}
         value={value}
         onChange={setValue}
       />

@@ -1,6 +1,6 @@
 /** The admin's calls for backups, forks and deleted topics. They reject a misspelt field, which would choose other records. */
 
-import { findUnknownOption, type KnownOptions, type OptionName, present } from '@moldau/base';
+import { findUnknownOption, type KnownOptions, type OptionName, present, withoutUnit } from '@moldau/base';
 import {
   BackupApiService,
   type ForkTopicRequest,
@@ -236,7 +236,7 @@ function wirePoint({ storeId = '', pointId = '' }: PointChoice): { storeId: stri
 function wireConfigs(configs: Readonly<Record<string, string>> = {}): Map<string, string> {
   checkObject('configs', configs);
   for (const [name, value] of Object.entries(configs)) checkText(`configs['${name}']`, value);
-  return new Map(Object.entries(configs));
+  return new Map(Object.entries(configs).map(([name, value]) => [name, withoutUnit({ name, value })]));
 }
 
 function checkFields<Spec extends object>(

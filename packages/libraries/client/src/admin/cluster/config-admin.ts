@@ -1,5 +1,6 @@
 /** The admin's calls for configs. */
 
+import { withoutUnit } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
 import { checkList } from '../../core/base/checks.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
@@ -43,7 +44,7 @@ export async function alterConfigs(
       resourceType: type,
       resourceName: name,
       name: setting,
-      value,
+      value: value && withoutUnit({ name: setting, value }),
       listChange,
     })),
     resources: [],

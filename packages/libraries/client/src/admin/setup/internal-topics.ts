@@ -2,7 +2,9 @@
  * Creates the topics that a library or a service keeps for itself. Managed services allow only some configs, and say so
  * in their own words or not at all. So no message is parsed: the cluster is asked about each config (decision 113).
  */
+
 import type { Logger } from '@moldau/base';
+import { withoutUnit } from '@moldau/base';
 import { type ClientErrorCode, MoldauError, PartialFailureError, unlessError } from '../../core/base/errors.ts';
 import type { Admin } from '../admin.ts';
 import type { AdminOptions, ChangeOptions } from '../calls/admin-options.ts';
@@ -120,7 +122,7 @@ async function checkEffect(
   if (wanted.length === 0) return;
   const described = await describedConfigs(client, name, call);
   const actual = described ?? { ...accepted, ...configs };
-  const unmet = wanted.filter(([config, value]) => !isSameConfigValue(value, actual[config]));
+  const unmet = wanted.filter(([config, value]) => !isSameConfigValue({ name: config, value }, actual[config]));
   const [config, value] = unmet.find(([each]) => each in configs && each in actual) ?? [];
   if (config !== undefined) {
     const message = `topic ${name} needs ${config}=${value}, but the cluster has created it with ${actual[config]}: change it with the tools of the cluster's provider`;
@@ -153,7 +155,11 @@ export async function describedConfigs(
 }
 
 /** Whether a config has the wanted value. Brokers describe numbers, truth values and lists in their own spelling. */
-export function isSameConfigValue(wanted: string, actual: string | undefined): boolean {
+export function isSameConfigValue(
+  config: { readonly name: string; readonly value: string },
+  actual: string | undefined,
+): boolean {
+  const wanted = withoutUnit(config);
   const plain = (value: string): string => value.toLowerCase().replaceAll(' ', '').split(',').sort().join();
   return actual !== undefined && (plain(wanted) === plain(actual) || Number(wanted) === Number(actual));
 }

@@ -73,7 +73,11 @@ export function topicDifferences(
       `run moldau reassign apply ${name}/PARTITION --replicas IDS for each partition`,
     );
   for (const [setting, value] of Object.entries(declaredConfigs)) {
-    if (configs !== undefined && value !== undefined && !isSameConfigValue(String(value), configs[setting]))
+    if (
+      configs !== undefined &&
+      value !== undefined &&
+      !isSameConfigValue({ name: setting, value: String(value) }, configs[setting])
+    )
       add(setting, value, configs[setting], `run moldau topic config set ${name} "${setting}=${value}"`);
   }
   return differences;

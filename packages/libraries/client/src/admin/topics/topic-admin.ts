@@ -1,6 +1,7 @@
 /** The admin's calls for topics. */
 
 import type { KnownOptions } from '@moldau/base';
+import { withoutUnit } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
 import { checkList, checkNumber, checkObject, checkPartition } from '../../core/base/checks.ts';
 import { checkTopicNames } from '../../core/base/topic-name.ts';
@@ -42,7 +43,9 @@ export async function createTopics(
       partitions: topic.assignments ? 0 : (topic.partitions ?? -1),
       replicationFactor: topic.assignments ? 0 : (topic.replicationFactor ?? -1),
       assignments: topic.assignments ?? [],
-      configs: new Map(Object.entries(topic.configs ?? {})),
+      configs: new Map(
+        Object.entries(topic.configs ?? {}).map(([name, value]) => [name, withoutUnit({ name, value })]),
+      ),
     })),
     validateOnly: options.validateOnly ?? false,
   };

@@ -1,3 +1,4 @@
+import { withoutUnit } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import { MoldauError, unlessError, unlessWithheld } from '../../core/base/errors.ts';
 import { deferred } from '../../core/base/waiting.ts';
@@ -42,7 +43,12 @@ export class TopicLimits {
     const { configs, partitions } = parts.topic;
     this.#parts = parts;
     this.#limits = {
-      batchBytesMax: Number(configs?.['max.message.bytes'] ?? BATCH_BYTES_MAX_DEFAULT),
+      batchBytesMax: Number(
+        withoutUnit({
+          name: 'max.message.bytes',
+          value: configs?.['max.message.bytes'] ?? String(BATCH_BYTES_MAX_DEFAULT),
+        }),
+      ),
       partitionCount: partitions,
     };
   }

@@ -1,3 +1,4 @@
+import { withoutUnit } from '@moldau/base';
 import type { ConfigTarget } from '@moldau/client';
 import { brokersText, shardsOfUnit } from '@moldau/metadata';
 import { CORDONED_LOG_DIRS, idleTopicConfigs } from '@moldau/settings';
@@ -69,7 +70,10 @@ export async function changeConfig(
   if (validateOnly) context.note('nothing was changed: --dry-run');
   return await context.show({
     kind: 'ConfigChangeList',
-    items: changes.map(([setting, value]) => ({ name: setting, value: value ?? null })),
+    items: changes.map(([setting, value]) => ({
+      name: setting,
+      value: value === undefined ? null : withoutUnit({ name: setting, value }),
+    })),
     columns: [
       { header: 'NAME', value: (change) => change.name },
       { header: 'VALUE', value: (change) => change.value ?? '(default)' },

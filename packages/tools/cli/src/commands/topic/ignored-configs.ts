@@ -23,7 +23,7 @@ export async function ignoredConfigs(
     return [];
   }
   return Object.entries(configs)
-    .filter(([config, value]) => !isSameConfigValue(value, actual[config]))
+    .filter(([config, value]) => !isSameConfigValue({ name: config, value }, actual[config]))
     .map(([config]) => ({
       name,
       code: 'INVALID_CONFIG',

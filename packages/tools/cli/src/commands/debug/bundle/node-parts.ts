@@ -51,7 +51,10 @@ export function logPart(file: string): Part {
 }
 
 async function readGiven(file: string | undefined, env: CliIo['env']): Promise<PublicSettings> {
-  const source = file === undefined ? {} : { file: { path: file, text: await readSmallText(file) } };
+  const source =
+    file === undefined
+      ? {}
+      : { file: { path: file, text: await readSmallText(file), directory: path.resolve(file, '..') } };
   try {
     return publicSettings({ ...source, env, sets: [] });
   } catch (error) {
