@@ -1,9 +1,11 @@
+import { present } from '@moldau/base';
 import { defineQueue, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { streams, topic } from '@moldau/streams';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
+import { DESKTOP, PHONE } from './chromium.ts';
 import { stageQueue, stageTransaction } from './jobs.ts';
 import { confirm, fill, openDialog, press, shown, siteOfFile, visit } from './site.ts';
 
@@ -31,6 +33,15 @@ describe('console', () => {
     await row.waitFor();
     expect(await page.locator('.stats .stat-value').allTextContents()).toEqual(['0', '2', '0', '3', 'None', '1']);
     await expectUsable(page, 'queue');
+    expect(await row.getByRole('rowheader').textContent()).toBe('@1:0');
+    await page.setViewportSize(PHONE);
+    for (const each of [row, page.getByRole('row', { name: 'dee@example.org' })]) {
+      const value = present((await each.locator('.mono .name').boundingBox()) ?? undefined, 'the value');
+      const buttons = present((await each.locator('.actions').boundingBox()) ?? undefined, 'the buttons');
+      expect(buttons.y, 'the buttons are below the value').toBeGreaterThanOrEqual(value.y + value.height);
+      expect(Math.max(value.x + value.width, buttons.x + buttons.width)).toBeLessThan(PHONE.width);
+    }
+    await page.setViewportSize(DESKTOP);
     await row.getByRole('button').click();
     await shown(page, 'Group archive');
     await expectUsable(page, 'send-back');

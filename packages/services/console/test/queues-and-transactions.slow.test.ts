@@ -110,6 +110,9 @@ describe('dead letters', () => {
     const shown = await list(guarded);
     expect(shown.data).toMatchObject([{ reason: null, value: { data: expect.stringContaining('ann') } }]);
     expect(JSON.stringify(shown)).not.toContain('secret');
+    expect(shown.data).toMatchObject([{ job_id: '@0:0' }]);
+    const withoutHeaders = await serve({ masks: [{ topic: 'cards', part: 'headers' }] });
+    expect((await list(withoutHeaders)).data).toMatchObject([{ job_id: null }]);
     for (const topic of ['cards', 'dlq.cards']) {
       const events = (await guarded.get(`/api/topics/${topic}/scan?field=value.card&field=value.to`)).bytes.toString();
       expect([/"fields":\[.*,"\\"ann\\""\]/.test(events), events.includes('secret')], topic).toEqual([true, false]);

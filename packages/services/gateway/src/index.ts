@@ -4,7 +4,7 @@ export { noteUnknownLag } from './admin/views/group-summaries.ts';
 export { declaredQueues, findReaders, type OtherReaders } from './admin/views/letter-readers.ts';
 export { queueConfigs } from './admin/views/queue-summaries.ts';
 export { plumbingTopics } from './admin/views/topic-configs.ts';
-export { hasRecord, type Letter, Letters } from './dead-letters/letters.ts';
+export { hasRecord, jobIdOfLetter, type Letter, Letters } from './dead-letters/letters.ts';
 export { addresseeOf, openSender, resend } from './dead-letters/resend.ts';
 export { type LetterFilter, readRanges, resentGroupOf } from './dead-letters/resent-ranges.ts';
 export { Masking, type MaskRule, MaskRuleError } from './decode/masking.ts';

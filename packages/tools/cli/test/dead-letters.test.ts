@@ -34,6 +34,11 @@ test('dead-letter: failed jobs are listed, previewed, and sent back once, by fil
   await Promise.all(['ann', 'bob', 'nobody'].map(send));
   await expect.poll(() => items('list', 'dlq.mails'), { timeout: 10_000 }).toHaveLength(3);
   isDown = false;
+  for (const line of ['list mails', 'resend mails', 'list mailers'])
+    expect(await moldau(...line.split(' '))).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('dead-letter list dlq.mails'),
+    });
   expect((await moldau('list', 'dlq.mails', '--search', 'SMTP 550')).out).toMatch(
     /mails\/\d@\d +mailers +1 +Error: smtp 550 \\u001b\[2J\n$/,
   );
@@ -72,6 +77,7 @@ test('dead-letter: a job with an id is sent back within the window of ids', asyn
   });
   await client.producer({ value: string() }).send('unique', { value: 'job', headers: { [JOB_ID]: 'a' } });
   await expect.poll(() => items('list', 'dlq.unique'), { timeout: 10_000 }).toHaveLength(1);
+  expect((await moldau('list', 'dlq.unique')).out).toMatch(/ ID +ORIGIN .* a +unique\/0@0 /s);
   expect((await moldau('resend', 'dlq.unique', '-y')).code).toBe(0);
   await expect.poll(() => ran, { timeout: 10_000 }).toEqual([0n, 1n]);
 });

@@ -3,6 +3,7 @@ import { ABANDONED_MS, isThrowawayGroup, type ProblemKind, problemOf, type Share
 import type { ClusterProblem } from '@moldau/proto';
 import { IF_NORMAL } from './group-causes.ts';
 import { growthOf, type Values } from './growth.ts';
+import { letterTopicWord } from './letter-topic-word.ts';
 
 /** A backlog that the workers finish within this time is no problem, because queues exist to absorb bursts. */
 const DRAIN_MS_MAX = 600_000;
@@ -92,6 +93,7 @@ function failing(facts: QueueFacts): ClusterProblem[] {
   });
   const growth = growthOf(counts, facts);
   if (growth === undefined) return [];
+  const topic = letterTopicWord([facts.config.deadLetterTopic]);
   return [
     problemOf('dead-letters-growing', {
       summary: `queue ${shortened(facts.name)} has given up ${counted(growth.count, 'job')} lately`,
@@ -99,7 +101,7 @@ function failing(facts: QueueFacts): ClusterProblem[] {
       nextStep:
         facts.config.deadLetterTopic === ''
           ? "look for the errors in the workers' logs, and give the queue a dead-letter topic (`errors.deadletterqueue.topic.name`) to keep such jobs"
-          : 'read the errors with `moldau dead-letter list TOPIC`, fix the worker or the job, and send the jobs back with `moldau dead-letter resend TOPIC`',
+          : `read the errors with \`moldau dead-letter list ${topic}\`, fix the worker or the job, and send the jobs back with \`moldau dead-letter resend ${topic}\``,
       sinceMs: growth.sinceMs,
     }),
   ];

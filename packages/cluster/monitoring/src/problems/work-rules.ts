@@ -2,10 +2,12 @@
  * Finds the problems of connectors, streams applications and mirrors in their reports. The three are called "work"
  * here.
  */
+
 import { counted, durationText, lagTrend, type SeriesSet, shortened, TREND_STEPS } from '@moldau/base';
 import { problemOf } from '@moldau/metadata';
 import type { ClusterProblem, MergedReport, ReportedTask, WorkReport } from '@moldau/proto';
 import { growthOf, type Values } from './growth.ts';
+import { letterTopicWord } from './letter-topic-word.ts';
 
 export interface WorkFacts extends Pick<MergedReport, 'kind' | 'isSilent' | 'heardMs'> {
   readonly work: WorkReport;
@@ -83,7 +85,7 @@ export function runningWorkProblems(facts: WorkFacts, series: WorkSeries): Clust
       problemOf('dead-letters-growing', {
         summary: `${title} has recently sent ${counted(dead.count, 'record')} to its dead-letter topic`,
         cause: 'it could not read or process such a record',
-        nextStep: 'read the errors with `moldau dead-letter list TOPIC`, and fix the producer or the reader',
+        nextStep: `read the errors with \`moldau dead-letter list ${letterTopicWord(work.deadLetterTopics)}\`, and fix the producer or the reader`,
         sinceMs: dead.sinceMs,
         topics: work.deadLetterTopics.map((topic) => ({ topic, partitions: [] })),
       }),

@@ -95,6 +95,17 @@ test.each<[string, Partial<WorkReport> & { isSilent?: true }, Partial<WorkSeries
   expect(told([...stoppedWorkProblems(facts), ...runningWorkProblems(facts, past)])).toMatch(expected);
 });
 
+test.each([
+  [['dlq.a'], 'dlq.a'],
+  [['dlq.a', 'dlq.b'], 'DEAD_LETTER_TOPIC'],
+  [['two words'], 'DEAD_LETTER_TOPIC'],
+])('work rules: the advice for letters in %j lists %s', (deadLetterTopics, word) => {
+  const work = WorkReport.create({ deadLetterTopics });
+  const facts = { kind: 'connector', work, isSilent: false, heardMs: NOW_MS, wallMs: NOW_MS, normalMs: 120_000 };
+  const past = { ...STEPS, deadLetters: flat(1), lateRecords: [], lag: [], recordsOut: [] };
+  expect(runningWorkProblems(facts, past)[0]?.nextStep).toContain(`dead-letter list ${word}`);
+});
+
 test('work rules: a sink that collects excuses its group, and one with a mere note does not', () => {
   const works = [true, false].map((isCollecting) => WorkReport.create({ tasks: [task('running')], isCollecting }));
   expect(works.map((work) => pausesCommits(MergedReport.create({ work })))).toEqual([true, false]);

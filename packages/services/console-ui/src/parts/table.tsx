@@ -93,7 +93,7 @@ export function Table<Row>({ title, rows, columns: given, rowKey, sortBy, empty,
       {found.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide table
         <section class="scroll" aria-label={title} tabIndex={0}>
-          <table aria-label={title}>
+          <table aria-label={title} class={columns.some(({ kind }) => kind === 'actions') ? 'with-actions' : undefined}>
             <thead>
               <tr>
                 {columns.map((column) => (
@@ -139,6 +139,7 @@ function TableRow<Row>({ row, columns }: { readonly row: Row; readonly columns: 
           <Cell
             key={column.title}
             scope={index === 0 ? 'row' : undefined}
+            data-title={column.title}
             class={`${classOf(column)} ${isOld(column) ? 'old' : ''}`}
           >
             {column.cell === undefined ? plain(column, row) : column.cell(row)}

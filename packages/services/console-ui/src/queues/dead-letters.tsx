@@ -78,6 +78,11 @@ function LettersTable({
       }
       columns={[
         {
+          title: 'Id',
+          value: (letter) => letter.job_id,
+          cell: ({ job_id }) => (job_id === null ? <Badge>Not shown</Badge> : <Name>{job_id}</Name>),
+        },
+        {
           title: 'Reason',
           kind: 'prose',
           value: (letter) => letter.reason,

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, utf8DecodeLossy } from '@moldau/base';
 import type { Client, Message, PartitionName } from '@moldau/client';
 import { abortable } from '@moldau/client/parts';
-import { type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } from '@moldau/records';
+import { type DeadLetterFacts, deadLetterFacts, JOB_ID, jobIdProblem, withDeadLetterFacts } from '@moldau/records';
 import { FilterFailure } from '../scan/filter/filter-record.ts';
 import { type FilterBudget, messageFilter } from '../scan/filter/message-filter.ts';
 import type { LetterFilter, ResentRange } from './resent-ranges.ts';
@@ -54,6 +54,8 @@ export class Letters {
   readonly selection: Selection;
   /** Numbers of the records that the last reading has left out, by the reason. Those that the filter rejects do not count. */
   readonly skipped = new Map<string, number>();
+  /** Whether a reading has met a letter, selected or not. */
+  hasMetLetter = false;
   readonly #client: Client;
   readonly #judge: Judge;
   /** The ranges whose letters are left out. */
@@ -104,6 +106,7 @@ export class Letters {
   async #select(message: Message): Promise<Letter | undefined> {
     const { topic, ...facts } = deadLetterFacts(message.headers);
     if (topic === undefined) return this.#skip('no dead letter of a worker or of consumer.run');
+    this.hasMetLetter = true;
     const letter = { message, facts: { ...facts, topic } };
     const verdict = await this.#judge(letter);
     if (verdict instanceof FilterFailure)
@@ -122,6 +125,14 @@ export class Letters {
     this.skipped.set(why, (this.skipped.get(why) ?? 0) + 1);
     return undefined;
   }
+}
+
+/** Returns the id that the job had in its queue: its own, or else `@PARTITION:OFFSET`. null if the letter tells neither. */
+export function jobIdOfLetter({ message, facts: { partition, offset } }: Letter): string | null {
+  const id = message.headers.findLast(({ name }) => name === JOB_ID)?.value;
+  if (id && jobIdProblem(id) === undefined) return utf8DecodeLossy(id);
+  const position = `@${partition}:${offset}`;
+  return /^@\d{1,10}:\d{1,19}$/.test(position) ? position : null;
 }
 
 /** A group copies records only if it is told so. A letter without key and value can be no more than a reference. */

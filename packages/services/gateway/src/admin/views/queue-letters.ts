@@ -3,8 +3,8 @@ import { present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import { HttpError } from '@moldau/http';
-import { cutError } from '@moldau/records';
-import { hasRecord, type Letter, Letters, type Place } from '../../dead-letters/letters.ts';
+import { cutError, JOB_ID } from '@moldau/records';
+import { hasRecord, jobIdOfLetter, type Letter, Letters, type Place } from '../../dead-letters/letters.ts';
 import { openSender, resend } from '../../dead-letters/resend.ts';
 import { readRanges, resentEnd } from '../../dead-letters/resent-ranges.ts';
 import type { RecordDecoder } from '../../decode/record-decoder.ts';
@@ -141,6 +141,9 @@ async function letterData(letter: Letter, decoder: RecordDecoder): Promise<DeadL
     (await decoder.decode([message], PREVIEW))[0],
     'the record',
   );
+  const isIdMasked = [JOB_ID, '__dlq.errors.partition', '__dlq.errors.offset'].some(
+    (name) => masks.header(name).length > 0,
+  );
   const attempts = Number(facts['delivery.count']);
   return {
     partition_id,
@@ -148,6 +151,7 @@ async function letterData(letter: Letter, decoder: RecordDecoder): Promise<DeadL
     timestamp,
     key,
     value,
+    job_id: isIdMasked ? null : jobIdOfLetter(letter),
     reason: masks.rules.length > 0 ? null : cutError(facts.message ?? ''),
     attempts:
       Number.isSafeInteger(attempts) && masks.header('__dlq.errors.delivery.count').length === 0 ? attempts : null,

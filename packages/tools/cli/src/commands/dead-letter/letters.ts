@@ -1,9 +1,10 @@
 import { counted } from '@moldau/base';
 import { FilterFailure, type LetterFilter, Letters, readRanges } from '@moldau/gateway';
-import { usageError } from '../../cli-error.ts';
+import { explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import { placesOf } from '../../partitions/record-places.ts';
+import { rejectQueueName } from './queue-name.ts';
 
 export interface LetterOptions extends LetterFilter {
   readonly offset: string;
@@ -17,7 +18,15 @@ const SHOWN_LENGTH_MAX = 100;
 /** Returns the letters that a command is about, up to the end of the topic now. @throws CliError, MoldauError */
 export async function findLetters(context: Context, topic: string, options: LetterOptions): Promise<Letters> {
   const { group, search, filter, all } = options;
-  const places = await placesOf(context, [topic], options.partitions, parseStartOffset(options.offset, Date.now()));
+  const places = await placesOf(
+    context,
+    [topic],
+    options.partitions,
+    parseStartOffset(options.offset, Date.now()),
+  ).catch(async (error: unknown) => {
+    if (explain(error)?.code === 'UNKNOWN_TOPIC_OR_PARTITION') await rejectQueueName(context, topic);
+    throw error;
+  });
   const client = await context.client();
   const resent = await readRanges(client, topic, places, context.call);
   try {

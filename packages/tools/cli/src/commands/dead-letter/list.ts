@@ -1,9 +1,10 @@
-import type { Letter } from '@moldau/gateway';
+import { jobIdOfLetter, type Letter } from '@moldau/gateway';
 import type { Context } from '../../context.ts';
 import { type JsonRecord, jsonRecord } from '../../output/record-json.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
 import { findLetters, type LetterOptions, noteSkipped, shownError } from './letters.ts';
+import { rejectQueueName } from './queue-name.ts';
 
 interface Row {
   readonly partition: number;
@@ -12,6 +13,7 @@ interface Row {
   readonly timestamp: number;
   /** Topic, partition and offset of the record. */
   readonly origin: string;
+  readonly jobId: string | null;
   readonly group: string;
   readonly attempts: number;
   readonly error: string;
@@ -22,6 +24,7 @@ const ROW: readonly Column<Row>[] = [
   { header: 'PARTITION', value: (row) => row.partition, right: true },
   { header: 'OFFSET', value: (row) => row.offset, right: true },
   { header: 'TIME', value: (row) => timeText(row.timestamp) },
+  { header: 'ID', value: (row) => row.jobId ?? '' },
   { header: 'ORIGIN', value: (row) => row.origin },
   { header: 'GROUP', value: (row) => row.group },
   { header: 'ATTEMPTS', value: (row) => row.attempts, right: true },
@@ -34,18 +37,21 @@ export async function listLetters(context: Context, topic: string, options: Lett
   const found = await findLetters(context, topic, options);
   const listing = context.listing({ kind: 'DeadLetterList', columns: ROW });
   for await (const { letters } of found.read()) await listing.add(letters.map(rowOf));
+  if (!found.hasMetLetter) await rejectQueueName(context, topic);
   const code = await listing.end();
   noteSkipped(context, found);
   return code;
 }
 
-function rowOf({ message, facts }: Letter): Row {
+function rowOf(letter: Letter): Row {
+  const { message, facts } = letter;
   const { partition, offset, timestamp } = message;
   return {
     partition,
     offset,
     timestamp,
     origin: `${facts.topic}/${facts.partition ?? '?'}@${facts.offset ?? '?'}`,
+    jobId: jobIdOfLetter(letter),
     group: facts.group ?? '',
     attempts: Number(facts['delivery.count']) || 0,
     error: facts.message ?? '',

@@ -16,6 +16,7 @@ import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
 import { findLetters, type LetterOptions, noteSkipped, shownError } from './letters.ts';
+import { rejectQueueName } from './queue-name.ts';
 
 export interface ResendOptions extends LetterOptions {
   readonly to?: string;
@@ -53,6 +54,7 @@ export async function resendLetters(context: Context, topic: string, options: Re
   if (options.to === topic) throw usageError('--to names the dead-letter topic itself');
   const found = await findLetters(context, topic, options);
   const { piles, emptyCount, declared } = await preview(context, found, options);
+  if (!found.hasMetLetter) await rejectQueueName(context, topic);
   if (piles.length === 0) await context.show({ kind: KIND, items: [], columns: PILE });
   else await showWithReaders(context, piles);
   noteSkipped(context, found);
