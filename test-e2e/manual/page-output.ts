@@ -23,7 +23,7 @@ const OMITTED = '...';
 const CELL_GAP = /\s{2,}/;
 const HEADER_CELL = /^[A-Z][A-Z\d %/-]*$/;
 /** What the command line says on a busy machine, while it waits. */
-const WAITING = /^no response yet from /;
+const WAITING = /^\s*(no response yet from|so far:|unless it is starting:) /;
 
 /** Longer forms come first: a UUID contains a hexadecimal id, and a date contains a time of day. */
 const ALWAYS_VARYING: readonly (readonly [pattern: RegExp, name: string])[] = [

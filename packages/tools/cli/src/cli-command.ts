@@ -1,6 +1,7 @@
-import { Command } from 'commander';
+import { Command, type ErrorOptions } from 'commander';
 import type { Context } from './context.ts';
 import type { CommandDeclaration } from './declarations.ts';
+import { misplacedVerbHint } from './input/misplaced-verb.ts';
 
 /** A command that the user has called, with its code. */
 export interface Invocation {
@@ -21,6 +22,7 @@ export class CliCommand extends Command {
   override readonly commands: readonly CliCommand[] = [];
   readonly #act: Act;
   #declaration: CommandDeclaration | undefined;
+  #excessHint: string | undefined;
 
   constructor(name: string | undefined, act: Act) {
     super(name);
@@ -38,6 +40,19 @@ export class CliCommand extends Command {
     return this.action((...parsed) =>
       this.#act({ command: this, declaration, work: (context) => work(context, ...parsed) }),
     );
+  }
+
+  /** Sets what to try after too many arguments. */
+  excessHint(hint: string): this {
+    this.#excessHint = hint;
+    return this;
+  }
+
+  /** Commander reports each wrong usage with this method. */
+  override error(message: string, options?: ErrorOptions): never {
+    const ofExcess = options?.code === 'commander.excessArguments' ? this.#excessHint : undefined;
+    const hint = options?.code === 'commander.unknownCommand' ? misplacedVerbHint(this) : ofExcess;
+    return super.error(hint === undefined ? message : `${message}\n  try: ${hint}`, options);
   }
 
   /** Commander creates each subcommand with this method. */

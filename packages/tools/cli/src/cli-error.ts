@@ -46,9 +46,26 @@ export interface Explanation {
 const ACL_HINT =
   'an administrator sees the deciding rule with npx moldau acl check, and adds one with npx moldau acl create';
 
+const ADDRESS_FORMS = 'HOST:PORT for GRPC listeners, kafka://HOST:PORT for Kafka listeners';
+const TLS_HINT = 'A listener with TLS also needs --profile or --command-config';
+/** What to try if no broker responds. Whoever knows the cluster replaces it with {@link unreachableHint}. */
+export const UNREACHABLE_HINT: string = `check that the brokers run, and their addresses: ${ADDRESS_FORMS}`;
+
+/** `isPlain`: it has neither TLS nor a login. Only such a cluster on this machine can be one of `dev up`. */
+export function unreachableHint(cluster: {
+  readonly profile: string | undefined;
+  readonly isPlain: boolean;
+  readonly isHere: boolean;
+}): string {
+  if (cluster.profile !== undefined)
+    return `check that the brokers of profile ${cluster.profile} run, and that this machine reaches them; npx moldau profile list shows their addresses`;
+  if (!cluster.isPlain) return UNREACHABLE_HINT;
+  const start = `start a cluster with npx moldau dev up, or give its brokers with -b: ${ADDRESS_FORMS}`;
+  return `${cluster.isHere ? start : UNREACHABLE_HINT}. ${TLS_HINT}`;
+}
+
 const HINTS: Readonly<Record<string, string>> = {
-  UNREACHABLE:
-    'start a cluster with npx moldau dev up, or give its brokers with -b: HOST:PORT for GRPC listeners, kafka://HOST:PORT for Kafka listeners. A listener with TLS also needs --profile or --command-config',
+  UNREACHABLE: UNREACHABLE_HINT,
   AUTHENTICATION_FAILED: 'check the certificates and the login of --profile or --command-config',
   TIMED_OUT: 'check the cluster with npx moldau cluster health, or allow more time: --timeout 60s',
   UNKNOWN_TOPIC_OR_PARTITION: 'list the topics with npx moldau topic list',

@@ -1,7 +1,8 @@
-import { assert, type Logger, printable, printableLines } from '@moldau/base';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { assert, isLoopback, type Logger, printable, printableLines } from '@moldau/base';
 import type { Admin, Client } from '@moldau/client';
 import { createColors } from 'picocolors';
-import { EXIT, type Explanation, explain, usageError } from './cli-error.ts';
+import { EXIT, type Explanation, explain, UNREACHABLE_HINT, unreachableHint, usageError } from './cli-error.ts';
 import type { Target, TargetOptions } from './connection/target.ts';
 import { durationMs } from './input/duration.ts';
 import { prompt } from './input/prompt.ts';
@@ -37,6 +38,8 @@ export interface OpenListing<T> {
 
 /** Wait for the first response before a note is printed, so that the command does not seem to hang. */
 const SILENCE_MS_MAX = 1_000;
+/** Long enough to meet a refused connection or an unknown name. */
+const PROBE_MS = 250;
 
 /** One run of one command: its options, its client and its output. */
 export class Context {
@@ -52,6 +55,7 @@ export class Context {
   #isAnswered = false;
   #progress: Progress | undefined;
   #saidWaiting = false;
+  #unreachableHint = UNREACHABLE_HINT;
 
   constructor(io: CliIo, options: GlobalOptions) {
     this.io = io;
@@ -139,7 +143,8 @@ export class Context {
   }
 
   /** Reports the failure that ends the run: on stderr, and with `-o json` also in the document on stdout. */
-  async fail({ code, message, hint, exitCode }: Explanation): Promise<void> {
+  async fail({ code, message, hint: general, exitCode }: Explanation): Promise<void> {
+    const hint = general === UNREACHABLE_HINT ? this.#unreachableHint : general;
     const errors = [{ code, message, hint }];
     this.#progress?.erase();
     if (this.#listing !== undefined) await this.#listing.end(errors);
@@ -232,24 +237,36 @@ export class Context {
   }
 
   async #connect(): Promise<Client> {
-    const { bootstrap, security } = await this.target();
+    const { bootstrap, security, profile } = await this.target();
+    const hosts = bootstrap.map((address) => address.replaceAll(/^\w+:\/\/|[[\]]|:\d+$/g, ''));
+    this.#unreachableHint = unreachableHint({
+      profile,
+      isPlain: !security.tls && !security.sasl,
+      isHere: hosts.every(isLoopback),
+    });
     const logger = await this.logger();
     this.#client = await this.io.createClient({ bootstrap, ...security, clientId: 'moldau-cli', logger });
     return this.#client;
   }
 
-  /** Sends a request that any broker can answer. Prints a note if that takes long. */
+  /** Sends a request that any broker can answer. It also waits after a refusal, because the cluster may be starting. */
   async #firstContact(client: Client): Promise<void> {
-    const addresses = (await this.target()).bootstrap.join(', ');
-    const timer = setTimeout(() => {
-      if (!this.#saidWaiting) this.note(`no response yet from ${addresses}; waiting for up to ${this.options.timeout}`);
+    const contact = client.admin().describeCluster(this.call);
+    const ended = Promise.allSettled([contact]).then(() => undefined);
+    const isSlow = await Promise.race([ended, sleep(SILENCE_MS_MAX, true, { ref: false })]);
+    if (isSlow && !this.#saidWaiting) {
       this.#saidWaiting = true;
-    }, SILENCE_MS_MAX);
-    try {
-      await client.admin().describeCluster(this.call);
-    } finally {
-      clearTimeout(timer);
+      const addresses = (await this.target()).bootstrap.join(', ');
+      this.note(`no response yet from ${addresses}; waiting for up to ${this.options.timeout}`);
+      // A call tells why it gets no response only when it ends.
+      const probe = client.admin().describeCluster({ ...this.call, timeoutMs: PROBE_MS });
+      const cause = await Promise.race([ended, probe.then(() => undefined, explain)]);
+      if (cause?.code === 'UNREACHABLE') {
+        this.note(`  so far: ${cause.message}`);
+        this.note(`  unless it is starting: ${this.#unreachableHint}`);
+      }
     }
+    await contact;
   }
 
   #hasColor(): boolean {

@@ -1,7 +1,10 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { errorNumber } from '@moldau/base';
 import { METADATA_VERSION_DEFAULT } from '@moldau/metadata';
 import { ApiService, ClusterProblem } from '@moldau/proto';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { Collector, jsonOf } from './run-command.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
@@ -179,7 +182,7 @@ describe('cluster', () => {
     expect(jsonOf(out).errors).toMatchObject([{ code: 'UNREACHABLE' }]);
     expect(JSON.parse(err)).toMatchObject({
       code: 'UNREACHABLE',
-      hint: expect.stringContaining('npx moldau dev up') as unknown,
+      hint: expect.stringContaining('check that the brokers run') as unknown,
     });
   });
 });
@@ -243,9 +246,34 @@ describe('connection', () => {
   test('no response: a note after a second says which brokers were tried, except with -q', async () => {
     const cluster = withTopics();
     cluster.reachable = false;
-    const argv = ['topic', 'list', '-b', 'a:1,b:2,', '--timeout', '2s'];
-    expect((await cluster.run(argv)).err).toMatch(/^no response yet from a:1, b:2; waiting for up to 2s\nerror: /);
+    const argv = ['topic', 'list', '-b', 'a:1,b:2,', '--timeout', '3s'];
+    expect((await cluster.run(argv)).err).toMatch(
+      /^no response yet from a:1, b:2; waiting for up to 3s\n {2}so far: .*a:1.*\n {2}unless it is starting: check that .*\nerror: /,
+    );
     expect((await cluster.run([...argv, '-q'])).err).toMatch(/^error: /);
+  });
+
+  test('no response: dev up is suggested only for this machine, and not with a profile', async () => {
+    const cluster = withTopics();
+    cluster.reachable = false;
+    const env = { MOLDAU_CONFIG_DIR: mkdtempSync(join(tmpdir(), 'moldau-profiles-')) };
+    onTestFinished(() => rmSync(env.MOLDAU_CONFIG_DIR, { recursive: true }));
+    await cluster.run(['profile', 'create', 'prod', '-b', 'localhost:1'], { env });
+    const said = async (...argv: string[]) =>
+      (await cluster.run(['topic', 'list', '--timeout', '300ms', ...argv], { env })).err;
+    expect(await said()).toContain('try: start a cluster with npx moldau dev up');
+    expect(await said('-b', 'a:1')).toContain('try: check that the brokers run');
+    expect(await said('--profile', 'prod')).toContain('try: check that the brokers of profile prod run');
+  });
+
+  test('no response: a command succeeds if its cluster starts after the notes', async () => {
+    const cluster = withTopics();
+    cluster.reachable = false;
+    const err = new Collector();
+    const running = cluster.run(['topic', 'list'], { err });
+    await err.has('unless it is starting: start a cluster');
+    cluster.reachable = true;
+    expect((await running).code).toBe(0);
   });
 
   test('wrong node: the error says that a controller is not a broker', async () => {
@@ -294,6 +322,9 @@ describe('usage', () => {
     [['topic', 'list', '-o', 'yaml'], 'Allowed choices are table, json, jsonl'],
     [['topic', 'create', 'a', '-p', '0'], 'at least 1'],
     [['topic', 'create'], "missing required argument 'names'"],
+    [['topic', 'consume', 'a', '--until-end'], 'try: npx moldau consume'],
+    [['list', 'topics'], 'try: npx moldau topic list'],
+    [['produce', 'a', 'hello'], 'echo hello | npx moldau produce'],
     [['topic', 'list', 'extra'], 'too many arguments'],
     [['topic', 'list', '--timeout', 'soon'], 'write 500ms'],
     [['topic', 'list', '-b', 'localhost'], 'write HOST:PORT'],

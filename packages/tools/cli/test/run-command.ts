@@ -21,6 +21,7 @@ export interface RunOptions {
   readonly signal?: AbortSignal;
   /** Lets the test read stdout while the command runs. */
   readonly out?: Collector;
+  readonly err?: Collector;
 }
 
 /** Runs a command as a shell would, by default without a terminal. */
@@ -30,7 +31,7 @@ export async function runCommand(
   createClient: CliIo['createClient'],
 ): Promise<Said> {
   const out = options.out ?? new Collector();
-  const err = new Collector();
+  const err = options.err ?? new Collector();
   const given = options.stdin ?? '';
   const stdin = given instanceof Readable ? given : new PassThrough().end(given);
   const code = await run(argv, {

@@ -9,6 +9,7 @@ export function addProduce(program: CliCommand): void {
   program
     .command('produce <topic>')
     .description('send each line of standard input as a record')
+    .excessHint('give the records on standard input: echo hello | npx moldau produce TOPIC')
     .addOption(
       new Option('--input <kind>', 'lines: a value each; jsonl: a record each; csv: a JSON object of each row')
         .choices(['lines', 'jsonl', 'csv'])
