@@ -60,7 +60,7 @@ export function installNotice(mayInstallSystemPackages: boolean): string {
   conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS, Kubernetes, etcd, CoreDNS, Traefik
   Debian       kcat, PostgreSQL, PgBouncer, MariaDB, Redis, Mosquitto, Chromium, Prometheus,
                containerd, runc, CNI plugins, iptables, Docker, curl, procps,
-               Wine, QEMU, exFAT; unpacked, not installed
+               Wine, QEMU, exFAT, zsh, fish; unpacked, not installed
 ${
   mayInstallSystemPackages
     ? `They install on this machine: ${system}.`

@@ -5,6 +5,7 @@ import { addBackup } from './commands/backup/command.ts';
 import { addBroker } from './commands/broker/command.ts';
 import { addChaos } from './commands/chaos/command.ts';
 import { addCluster } from './commands/cluster/command.ts';
+import { addCompletion } from './commands/completion/command.ts';
 import { addConnect } from './commands/connect/command.ts';
 import { addConsole } from './commands/console/command.ts';
 import { addConsume } from './commands/consume/command.ts';
@@ -110,6 +111,7 @@ export function buildProgram(io: CliIo, act: Act): CliCommand {
   addDev(program);
   addChaos(program);
   addKafkaTools(program);
+  addCompletion(program);
   addVersion(program);
   return program;
 }

@@ -4,13 +4,15 @@
  * ```
  * authority.pem   the key and the certificate of the authority
  * ca.pem          the certificate alone
- * nodes/HOST/     keystore.pem, ca.pem, security.properties
+ * nodes/HOST/     keystore.pem, ca.pem, security.properties or node.properties
  * users/NAME/     keystore.pem, ca.pem, client.properties
  * ```
  */
+
 import { randomBytes, X509Certificate } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { isIP } from 'node:net';
 import path from 'node:path';
 import { type KeyPair, KeyStoreError, readKeyStore, retryWhileBusy } from '@moldau/host';
 import { CliError, EXIT, usageError } from '../cli-error.ts';
@@ -62,21 +64,31 @@ export function initAuthority(options: AuthorityOptions): Promise<IssuedCertific
         'add certificates with moldau security issue, or choose another --dir',
       );
     }
-    // The name is unique, so that a trust store can have an old and a new authority.
-    const commonName = `Moldau authority ${randomBytes(4).toString('hex')}`;
-    const authority = await makeCertificate({
-      kind: 'authority',
-      commonName,
-      validToMs: Date.now() + AUTHORITY_DAYS * DAY_MS,
-    });
-    if (!options.dryRun)
-      await create(directory, [
-        [AUTHORITY_FILE, authority.key + authority.cert],
-        [TRUST_STORE, authority.cert],
-        ['.gitignore', '*\n'],
-      ]);
-    return await sign(options, authority, holders, createFolder);
+    return await sign(options, await createAuthority(options), holders, createFolder);
   });
+}
+
+/**
+ * Makes what the directory lacks: the authority, and the certificates of these nodes and of the administrator. The
+ * folder of a node gets no settings.
+ *
+ * @throws CliError
+ */
+export async function completeAuthority(options: AuthorityOptions): Promise<IssuedCertificate[]> {
+  const missing: Holder[] = [];
+  for (const holder of holdersOf({ ...options, users: [ADMINISTRATOR] })) {
+    const file = path.join(folderOf(options, holder), KEY_STORE);
+    if (existsSync(file)) await checkHosts(file, holder);
+    else missing.push(holder);
+  }
+  if (missing.length === 0) return [];
+  const isNew = (await namesIn(options.directory)).length === 0;
+  const authority = isNew
+    ? await createAuthority(options)
+    : await readAuthority(options.directory, 'put it back, or choose an empty --dir for a new cluster');
+  return await sign(options, authority, missing, (signed) =>
+    signed.holder.kind === 'user' ? createFolder(signed) : create(signed.folder, storeFiles(signed)),
+  );
 }
 
 /** Makes certificates for further nodes and users. @throws CliError */
@@ -109,6 +121,30 @@ export function renewCertificates(options: AuthorityOptions): Promise<IssuedCert
   });
 }
 
+async function createAuthority({ directory, dryRun }: AuthorityOptions): Promise<KeyPair> {
+  // The name is unique, so that a trust store can have an old and a new authority.
+  const commonName = `Moldau authority ${randomBytes(4).toString('hex')}`;
+  const authority = await makeCertificate({
+    kind: 'authority',
+    commonName,
+    validToMs: Date.now() + AUTHORITY_DAYS * DAY_MS,
+  });
+  if (!dryRun)
+    await create(directory, [
+      [AUTHORITY_FILE, authority.key + authority.cert],
+      [TRUST_STORE, authority.cert],
+      ['.gitignore', '*\n'],
+    ]);
+  return authority;
+}
+
+async function checkHosts(file: string, { hosts }: Holder): Promise<void> {
+  const hint = `use moldau security renew --node ${hosts.join()}`;
+  const certificate = new X509Certificate((await readStore(file, hint)).cert);
+  const lacking = hosts.find((host) => !(isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)));
+  if (lacking !== undefined) throw failure(`${file} is not valid for ${lacking}`, hint);
+}
+
 interface SignedCertificate {
   readonly holder: Holder;
   readonly folder: string;
@@ -134,8 +170,15 @@ async function sign(
   return issued;
 }
 
-function createFolder({ holder, folder, keyStore, trustStore }: SignedCertificate): Promise<void> {
-  return create(folder, [[KEY_STORE, keyStore], [TRUST_STORE, trustStore], propertiesFile(holder, folder)]);
+function createFolder(signed: SignedCertificate): Promise<void> {
+  return create(signed.folder, [...storeFiles(signed), propertiesFile(signed.holder, signed.folder)]);
+}
+
+function storeFiles({ keyStore, trustStore }: SignedCertificate): [name: string, text: string][] {
+  return [
+    [KEY_STORE, keyStore],
+    [TRUST_STORE, trustStore],
+  ];
 }
 
 async function replaceKeyStore({ folder, keyStore }: SignedCertificate): Promise<void> {
@@ -144,7 +187,8 @@ async function replaceKeyStore({ folder, keyStore }: SignedCertificate): Promise
   await retryWhileBusy(() => rename(path.join(folder, next), path.join(folder, KEY_STORE)));
 }
 
-async function create(folder: string, files: readonly (readonly [name: string, text: string])[]): Promise<void> {
+/** Writes new files that only their owner can read. It fails if one exists. */
+export async function create(folder: string, files: readonly (readonly [name: string, text: string])[]): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   for (const [name, text] of files)
     await writeFile(path.join(folder, name), text, { flag: 'wx', mode: 0o600, flush: true });
@@ -171,7 +215,7 @@ async function allHolders(directory: string): Promise<Holder[]> {
   return holders;
 }
 
-function folderOf({ directory }: AuthorityOptions, { kind, name }: Holder): string {
+export function folderOf({ directory }: AuthorityOptions, { kind, name }: Holder): string {
   return path.resolve(directory, `${kind}s`, name);
 }
 
@@ -179,9 +223,11 @@ async function namesIn(directory: string): Promise<string[]> {
   return existsSync(directory) ? (await readdir(directory)).sort() : [];
 }
 
-async function readAuthority(directory: string): Promise<KeyPair> {
+async function readAuthority(
+  directory: string,
+  hint = 'make an authority with moldau security init, or name its --dir',
+): Promise<KeyPair> {
   const file = path.join(directory, AUTHORITY_FILE);
-  const hint = 'make an authority with moldau security init, or name its --dir';
   const authority = await readStore(file, hint);
   const { ca, validToDate } = new X509Certificate(authority.cert);
   if (!ca || !canIssue(authority)) throw failure(`${file} is not an authority with a P-256 key`, hint);
@@ -199,7 +245,7 @@ async function readStore(file: string, hint: string): Promise<KeyPair> {
 }
 
 /** Runs the work, and turns an error of the file system into a CliError. */
-async function withFileErrors<T>(work: () => Promise<T>): Promise<T> {
+export async function withFileErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {

@@ -86,7 +86,8 @@ function storeSettings(folder: string): [string, string][] {
   ];
 }
 
-function propertiesText(comment: string, settings: Iterable<readonly [string, string]>): string {
+/** Returns the text of a properties file. */
+export function propertiesText(comment: string, settings: Iterable<readonly [string, string]>): string {
   // Java reads the file as Latin-1.
   const escaped = (value: string): string =>
     value

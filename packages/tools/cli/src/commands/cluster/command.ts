@@ -1,13 +1,23 @@
 import type { CliCommand } from '../../cli-command.ts';
-import { PREVIEWS, READS } from '../../declarations.ts';
+import { local, PREVIEWS, READS } from '../../declarations.ts';
 import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
-import { integer } from '../../input/option-values.ts';
+import { integer, nonEmpty } from '../../input/option-values.ts';
 import { addConfig } from '../config/command.ts';
 
 /** Adds `moldau cluster`. */
 export function addCluster(program: CliCommand): void {
   const load = () => import('./cluster.ts');
   const cluster = program.command('cluster').description('the cluster: state, controllers, default settings');
+  cluster
+    .command('init')
+    .description('write settings and certificates of a locked cluster, a folder for each machine; overwrites nothing')
+    .argument('<hosts...>', 'the machines, each as HOST or HOST,ADDRESS,...; the first three are also controllers')
+    .option('--dir <directory>', 'directory of the authority and the folders', nonEmpty, 'moldau-security')
+    .option('--data <directory>', "absolute path of the data on each machine; default: data in the node's folder")
+    .option('--days <count>', 'how long the certificates are valid; default 365', integer(1))
+    .runs(local(PREVIEWS), async (context, hosts: string[], options) =>
+      (await import('./init.ts')).initCluster(context, hosts, options),
+    );
   cluster
     .command('info')
     .description('show the cluster id, brokers and topics')

@@ -1,0 +1,92 @@
+import { isIP } from 'node:net';
+import { formatAddress, isLoopback } from '@moldau/base';
+import { CONFIG_DIRECTORY } from '@moldau/settings';
+import { type Holder, lockedNodeSettings, nodeHolder } from '../../../authority/holder.ts';
+import { usageError } from '../../../cli-error.ts';
+
+/** The node of one machine. */
+export interface PlannedNode {
+  readonly id: number;
+  readonly holder: Holder;
+  /** The name or address that others connect to. */
+  readonly host: string;
+  readonly roles: string;
+  readonly grpcAddress: string;
+  readonly settings: ReadonlyMap<string, string>;
+}
+
+/** The fewest machines of which one may fail. */
+export const TOLERANT_MACHINES_MIN = 3;
+
+const PORTS = { CONTROLLER: 19090, GRPC: 19100, KAFKA: 9092, ADMIN: 19644 } as const;
+
+/**
+ * Returns a broker for each machine. The first three are also controllers; in a smaller cluster only the first is,
+ * because two voters would stop at the failure of either.
+ *
+ * @param foundingCount how many of the machines the cluster began with. Later ones change nothing for them
+ * @throws CliError
+ */
+export function planNodes(
+  machines: readonly string[],
+  foundingCount: number,
+  data = `${CONFIG_DIRECTORY}/data`,
+): PlannedNode[] {
+  const holders = machines.map(nodeHolder);
+  const hosts = holders.map(dialledHost);
+  checkDialled(hosts);
+  const voters = hosts
+    .slice(0, foundingCount < TOLERANT_MACHINES_MIN ? 1 : TOLERANT_MACHINES_MIN)
+    .map((host, at) => `${at + 1}@${addressOf('CONTROLLER', host)}`);
+  // A file that is written on Windows must also work on Linux.
+  const locking = [...lockedNodeSettings(CONFIG_DIRECTORY)].map(
+    ([name, value]) => [name, value.replace(`${CONFIG_DIRECTORY}\\`, `${CONFIG_DIRECTORY}/`)] as const,
+  );
+  return holders.map((holder, at) => {
+    const [id, host, bound] = [at + 1, dialledHost(holder), boundHost(holder)];
+    const isVoter = at < voters.length;
+    const roles = isVoter ? 'broker,controller' : 'broker';
+    const names = (['CONTROLLER', 'GRPC', 'KAFKA'] as const).filter((name) => isVoter || name !== 'CONTROLLER');
+    const listenersAt = (where: string): string => names.map((name) => `${name}://${addressOf(name, where)}`).join();
+    const settings = new Map([
+      ['process.roles', roles],
+      ['node.id', String(id)],
+      ['controller.quorum.voters', voters.join()],
+      ['listeners', listenersAt(bound)],
+      ['advertised.listeners', listenersAt(host)],
+      ['admin.listener', `https://${addressOf('ADMIN', bound)}`],
+      ['metadata.log.dir', data],
+      ['log.dirs', `${data}/log`],
+      ['default.replication.factor', String(Math.min(foundingCount, TOLERANT_MACHINES_MIN))],
+      ...locking,
+    ]);
+    return { id, holder, host, roles, grpcAddress: addressOf('GRPC', host), settings };
+  });
+}
+
+function checkDialled(hosts: readonly string[]): void {
+  const twice = hosts.find((host, at) => hosts.indexOf(host) < at);
+  if (twice !== undefined)
+    throw usageError(`${twice} is given twice`, 'for several nodes on one machine, use 127.0.0.1 127.0.0.2 127.0.0.3');
+  const isLocal = hosts.every(isLoopback);
+  const unreachable = hosts.find((host) => /^(\*.*|[0.:]+)$/.test(host) || (isLoopback(host) && !isLocal));
+  if (unreachable !== undefined)
+    throw usageError(
+      `other machines cannot connect to ${unreachable}`,
+      'name each machine first as the others reach it',
+    );
+}
+
+function dialledHost({ hosts: [first = ''] }: Holder): string {
+  return first;
+}
+
+/** A node does not listen on its name, because many machines resolve their own name to loopback. */
+function boundHost(holder: Holder): string {
+  if (isLoopback(dialledHost(holder))) return dialledHost(holder);
+  return holder.hosts.find((host) => isIP(host) !== 0 && !isLoopback(host)) ?? '0.0.0.0';
+}
+
+function addressOf(listener: keyof typeof PORTS, host: string): string {
+  return formatAddress({ host, port: PORTS[listener] });
+}
