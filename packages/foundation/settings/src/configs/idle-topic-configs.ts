@@ -1,6 +1,6 @@
 import { listValue } from '@moldau/base';
 import { BACKUP, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
-import { integerValue } from './config-value.ts';
+import { integerValue, keptValue } from './config-value.ts';
 import { TIERING, TIERING_CONFIGS } from './tiering-configs.ts';
 import { BATCH_VALIDATION, FORMAT_VALIDATION, STRATEGY_DEFAULT } from './validation-configs.ts';
 
@@ -32,7 +32,7 @@ export function idleTopicConfigs(
       `${FORMAT_VALIDATION} has no effect: set ${parts.map(({ validation }) => `${validation}=true`).join(' or ')}`,
     );
   const limitsAge =
-    integerValue(configOf(BEFORE_MS) ?? 'Infinity') < Number.MAX_SAFE_INTEGER &&
+    integerValue(keptValue('topic', BEFORE_MS, configOf(BEFORE_MS) ?? 'Infinity')) < Number.MAX_SAFE_INTEGER &&
     !has('message.timestamp.type', 'LogAppendTime');
   const cause =
     active ||

@@ -40,3 +40,9 @@ test('outbox: while the cluster is away it takes events and jobs that fit their 
   ]);
   await expect(outbox.send(event, notes, { value: 'a'.repeat(2 ** 20) })).rejects.toThrow('too large');
 });
+
+test('outbox: without a cluster, a declared size limit with a unit applies', async () => {
+  await using client = createClient({ bootstrap: ['127.0.0.1:1'], logger: pinoLogger({ level: 'silent' }) });
+  const small = defineTopic('small', { value: z.string(), configs: { 'max.message.bytes': '2kB' } });
+  await expect(client.outbox().send(recorder(), small, { value: 'a'.repeat(2000) })).rejects.toThrow('is 2000');
+});
