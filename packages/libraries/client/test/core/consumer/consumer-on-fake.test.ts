@@ -223,6 +223,16 @@ describeBothWays('consumer', (way) => {
     const skipping = client.consumer({ assignments, onBadRecord: 'skip', ...TEXT });
     expect(await cluster.settle(valuesOf(skipping, 1))).toEqual(['b']);
   });
+
+  test('corrupt batch: the sound batches of the same response are not skipped with it', async () => {
+    const cluster = newCluster(15);
+    for (const value of 'abcdefghij') append(cluster, 0, [value]);
+    for (const [index, { bytes }] of cluster.partition('t', 0).batches.entries())
+      if (index % 3 === 1) bytes.fill(0, -2);
+    const assignments = [{ topic: 't', from: 'earliest' as const }];
+    const consumer = cluster.client().client.consumer({ assignments, onBadRecord: 'skip', until: 'end', ...TEXT });
+    expect((await cluster.settle(valuesOf(consumer, Infinity))).join('')).toBe('acdfgij');
+  });
 });
 
 describeBothWays('consumer under faults', () => {

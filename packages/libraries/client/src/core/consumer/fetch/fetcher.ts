@@ -76,6 +76,8 @@ const FOLLOWER_GRACE_MS = 1_000;
 const FOLLOWER_CHECK_MS = 1_000;
 /** Time at the leader after a follower has failed. Each new attempt may delay records by a silence. */
 const LEADER_ONLY_MS = 30_000;
+/** Length of a rest after which undelivered records are fetched again, because the log may have lost them unnoticed. */
+const REST_KEEPS_RECORDS_MS = 1_000;
 
 /**
  * Keeps each reader subscribed at the current leader of its partition, or at the follower that this leader names, and
@@ -89,6 +91,7 @@ export class Fetcher {
   readonly #streams = new Map<string, FetchStream>();
   /** Undefined while the fetcher rests. */
   #unsubscribe: (() => void) | undefined;
+  #restsSinceMs = Infinity;
   #working = false;
   #wakeTimer: Timer | undefined;
   #wakeAtMs = Infinity;
@@ -180,11 +183,15 @@ export class Fetcher {
     if (this.#ended || this.#unsubscribe !== undefined) return;
     this.#unsubscribe = this.#source.metadata.onChange(() => this.#workSoon());
     if (this.#states.size > 0) this.#workSoon();
+    if (this.#source.ports.clock.nowMs() < this.#restsSinceMs + REST_KEEPS_RECORDS_MS) return;
+    for (const reader of this.#states.keys())
+      if (reader.hasWaiting && reader.start === undefined && reader.failure === undefined) reader.dropUndelivered();
   }
 
   /** Gives up all streams. Readers keep their records, and those without a position still get one. */
   rest(): void {
     if (this.#unsubscribe === undefined) return;
+    this.#restsSinceMs = this.#source.ports.clock.nowMs();
     this.#disconnect();
     for (const { reader, phase } of this.#states.values()) if (phase !== 'lookingUp') this.restart(reader);
   }
@@ -539,14 +546,16 @@ export class Fetcher {
     state.corruptCount++;
     this.#source.ports.logger.warn('consumer.corrupt_batch', { topic, partition, offset: receiveOffset });
     if (state.corruptCount >= CORRUPT_ATTEMPTS_MAX) {
-      const skipped = this.#options.onCorrupt === 'skip' && reader.skipCorrupt(push.records);
+      const skipped =
+        this.#options.onCorrupt === 'skip' &&
+        reader.skipCorrupt(push.records, this.#source.ports.checksum, push.abortedTransactions);
       const message = `a batch at or after offset ${receiveOffset} is corrupt in the broker's log, also after ${state.corruptCount} reads: seek past it, or set onBadRecord to 'skip'`;
       if (!skipped) {
         this.#fail(state, new MoldauError('CORRUPT_MESSAGE', message, { topic, partition, retriable: false }));
         return;
       }
       state.corruptCount = 0;
-      this.#events.onMoved();
+      this.#events.onArrival();
     }
     this.#retry(state, true);
   }

@@ -249,13 +249,29 @@ export class PartitionReader {
     return 'taken';
   }
 
-  /** Skips corrupt bytes, if their headers can be read. Returns false if they cannot. */
-  skipCorrupt(bytes: Uint8Array): boolean {
-    const last = splitOrNothing(bytes)?.at(-1);
-    if (last === undefined || batchEndOffset(last.header) <= this.#receiveOffset) return false;
-    this.#receiveOffset = batchEndOffset(last.header);
+  /**
+   * Skips the first batch with a wrong checksum, and takes those before it. Without such a batch it skips all. Returns false
+   * if the headers cannot be read.
+   */
+  skipCorrupt(bytes: Uint8Array, checksum: Checksum, aborted: readonly AbortedTransaction[]): boolean {
+    const batches = splitOrNothing(bytes) ?? [];
+    const bad = batches.find(({ header, position }) => !isChecksumRight(bytes, header, checksum, position));
+    const last = bad ?? batches.at(-1);
+    if (last === undefined) return false;
+    // The damage may be in the header's own end offset.
+    const end = batches[batches.indexOf(last) + 1]?.header.baseOffset ?? batchEndOffset(last.header);
+    if (end <= this.#receiveOffset) return false;
+    if (bad !== undefined && bad.position > 0) this.receive(bytes.subarray(0, bad.position), checksum, aborted);
+    this.#receiveOffset = Math.max(end, this.#receiveOffset);
     this.#passSkipped();
     return true;
+  }
+
+  /** Drops the received records, so that they are fetched again. */
+  dropUndelivered(): void {
+    this.#drop();
+    this.#receiveOffset = this.position;
+    this.#receiveEpoch = this.#positionEpoch;
   }
 
   /**
@@ -269,9 +285,7 @@ export class PartitionReader {
   diverged(epoch: LeaderEpoch, endOffset: Offset): 'again' | 'unchecked' | 'truncated' {
     if (epoch >= 0 && endOffset < this.position) return 'truncated';
     const undelivered = this.#receiveOffset !== this.position || this.#receiveEpoch !== this.#positionEpoch;
-    this.#drop();
-    this.#receiveOffset = this.position;
-    this.#receiveEpoch = this.#positionEpoch;
+    this.dropUndelivered();
     if (undelivered) return 'again';
     if (epoch >= 0) return 'truncated';
     // Retention removes epochs with their last record, so a missing epoch is no proof of a loss. The range of offsets decides.
