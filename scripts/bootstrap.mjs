@@ -92,6 +92,7 @@ const say = (line) => process.stderr.write(`moldau: ${line}\n`);
 export async function run([command, ...args]) {
   try {
     if (command === 'prepare') {
+      if (isLinkedByNpx()) return 0;
       await ensureBuilt(BUILDS.lib, () => ensureInstalled(hasTools() ? 'all' : 'build'));
       stampCommit(root);
       return 0;
@@ -110,6 +111,15 @@ export async function run([command, ...args]) {
     say(error.message);
     return 1;
   }
+}
+
+/**
+ * Whether `npx moldau` was typed in this checkout. npx then links the checkout into its cache and runs `prepare`, but
+ * the command runs the sources. For `npx GIT_URL` the prefix is the user's project, and lib/ is needed.
+ */
+function isLinkedByNpx() {
+  const { npm_command: command, npm_config_local_prefix: prefix } = process.env;
+  return command === 'exec' && prefix !== undefined && fs.realpathSync.native(prefix) === root;
 }
 
 /** Whether the development tools are installed. An install for the build alone would remove them. */

@@ -297,6 +297,17 @@ describe('bootstrap builds', () => {
     expect(installs(tree)).toEqual([expect.stringContaining('--filter'), expect.not.stringContaining('--filter')]);
   });
 
+  test('prepare builds nothing for npx in the checkout, but does for npx elsewhere', async () => {
+    using tree = checkout('pnpm');
+    const isBuiltFrom = async (prefix: string): Promise<boolean> => {
+      await using run = new Run(tree, ['prepare'], { npm_command: 'exec', npm_config_local_prefix: prefix });
+      expect(await run.exitCode()).toBe(0);
+      return existsSync(path.join(tree.root, 'lib'));
+    };
+    expect(await isBuiltFrom(tree.root)).toBe(false);
+    expect(await isBuiltFrom(path.dirname(tree.root))).toBe(true);
+  });
+
   test('prepare keeps the tools of a checkout', async () => {
     using tree = checkout('pnpm');
     tree.write('node_modules/vitest/package.json', '{}');

@@ -37,11 +37,12 @@ function block(page: string, language: string, text: string): string {
   return found[2];
 }
 
-/** Runs lines of the form `[echo WORD |] npx moldau ARGUMENTS [# comment]`, and returns what the last one printed. */
+/** Runs lines of the form `[echo WORD |] MOLDAU ARGUMENTS [# comment]`, and returns what the last one printed. */
 async function type(lines: string): Promise<string> {
   let out = '';
   for (const line of lines.trimEnd().split('\n')) {
-    const [, word = '', argv = ''] = /^(?:echo (\w+) \| )?npx moldau (.+?)(?: +#.*)?$/.exec(line) ?? [];
+    const [, word = '', argv = ''] =
+      /^(?:echo (\w+) \| )?(?:npx moldau|node scripts\/moldau\.mjs) (.+?)(?: +#.*)?$/.exec(line) ?? [];
     const said = await moldau(['-b', bootstrap, ...argv.split(' ')], { stdin: `${word}\n` });
     expect(said, line).toMatchObject({ code: 0 });
     ({ out } = said);
@@ -58,7 +59,7 @@ async function run(program: string): Promise<string> {
 }
 
 test('README: a first record is produced and consumed by the command line', async () => {
-  expect(await type(block('README.md', 'sh', 'npx moldau topic create'))).toBe('hello\n');
+  expect(await type(block('README.md', 'sh', 'moldau.mjs topic create'))).toBe('hello\n');
 });
 
 test('README: the program writes a record and reads it back', async () => {

@@ -135,8 +135,8 @@ describe.each(RUNNING)('$name', { timeout: TIMEOUT_MS }, ({ create, system, need
     test("the README's commands write and read a record", async () => {
       await up(NODES_ONLY);
       let output = '';
-      for (const line of README.match(/^.*npx moldau .*greetings.*$/gm) ?? []) {
-        output = await outputOf(start(line));
+      for (const line of README.match(/^.*moldau\.mjs .*greetings.*$/gm) ?? []) {
+        output = await outputOf(start(line.replace('node scripts/moldau.mjs', 'npx moldau')));
       }
       expect(linesOf(output)).toEqual(['hello']);
     });
