@@ -167,16 +167,17 @@ export async function buildClient({ withMaps }: Maps): Promise<Built> {
   return merge(await Promise.all([esModule, build(COMMON_JS), buildTypes(CLIENT)]));
 }
 
-/** Builds the test cluster with its types, and the client. */
-export async function buildTesting(maps: Maps): Promise<Built> {
-  const programs = await buildPrograms({ ...TESTING, ...VALIDATION_THREAD }, maps);
-  return merge([await buildClient(maps), programs, await buildTestingAsCommonJs(), await buildTypes(TESTING)]);
+/** Builds the test cluster and its types. It imports the client from the package `client`. */
+export async function buildTesting(maps: Maps, client: string): Promise<Built> {
+  const plugin = clientOutside('testing', client);
+  const programs = await buildPrograms({ ...TESTING, ...VALIDATION_THREAD }, maps, plugin);
+  return merge([programs, await buildTestingAsCommonJs(client), await buildTypes(TESTING, plugin)]);
 }
 
-function buildTestingAsCommonJs(): Promise<Built> {
+function buildTestingAsCommonJs(client: string): Promise<Built> {
   // A thread has the extension of the file that starts it. Node itself loads it, so the ES module serves both.
   const transform = { target: TARGET, define: { 'import.meta.filename': '__filename.replace(/cjs$/, "js")' } };
-  const options = { input: TESTING, plugins: [clientOutside('testing', './client.cjs')], transform };
+  const options = { input: TESTING, plugins: [clientOutside('testing', client)], transform };
   return bundle(options, { ...COMMON_JS, codeSplitting: false });
 }
 
@@ -204,7 +205,11 @@ function buildTypes(input: Readonly<Record<string, string>>, plugin = clientBesi
 }
 
 /** Builds programs with much common code. Each loads only the code that it needs. */
-async function buildPrograms(input: Readonly<Record<string, string>>, { withMaps }: Maps): Promise<Built> {
+async function buildPrograms(
+  input: Readonly<Record<string, string>>,
+  { withMaps }: Maps,
+  plugin = clientBeside,
+): Promise<Built> {
   const groups = SHARED.map(({ name, modules }, index) => ({
     name,
     priority: SHARED.length - index,
@@ -212,7 +217,7 @@ async function buildPrograms(input: Readonly<Record<string, string>>, { withMaps
     minShareCount: 2,
     includeDependenciesRecursively: false,
   }));
-  const options: RolldownOptions = { input, plugins: [clientBeside], preserveEntrySignatures: 'allow-extension' };
+  const options: RolldownOptions = { input, plugins: [plugin], preserveEntrySignatures: 'allow-extension' };
   return await bundle(options, { sourcemap: withMaps, codeSplitting: { groups } });
 }
 
@@ -226,7 +231,11 @@ export async function buildLib(maps: Maps): Promise<Built> {
   const data = { files: new Map([...dataFiles(), ...pages, ['pinned-node.json', pinnedNodes()]]), dependencies: {} };
   const programs = await buildPrograms({ ...COMMAND, ...TESTING, ...CONNECT, ...CONNECTORS, ...TASK_THREAD }, maps);
   const types = await Promise.all([TESTING, CONNECT, CONNECTORS].map((input) => buildTypes(input)));
-  const libraries = await Promise.all([buildClient(maps), buildStreams(maps, CLIENT_FILE), buildTestingAsCommonJs()]);
+  const libraries = await Promise.all([
+    buildClient(maps),
+    buildStreams(maps, CLIENT_FILE),
+    buildTestingAsCommonJs('./client.cjs'),
+  ]);
   const built = merge([...libraries, programs, ...types, data]);
   for (const [file, content] of built.files) {
     if (typeof content !== 'string' || !file.endsWith('.js')) continue;

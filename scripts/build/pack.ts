@@ -41,9 +41,10 @@ try {
     }),
   );
   pack(
-    library('testing', await buildTesting({ withMaps: true }), {
+    library('testing', await buildTesting({ withMaps: true }, '@moldau/client'), {
       description: 'A complete Moldau cluster with the Kafka protocol, within your tests',
       guide: 'docs/guide/testing.md',
+      peer: '@moldau/client',
     }),
   );
   pack(
@@ -102,7 +103,11 @@ function library(
     engines: { node: `>=${NODE_MIN}` },
     dependencies,
     ...(optional !== undefined && { optionalDependencies: { [optional]: readManifest().dependencies?.[optional] } }),
-    ...(peer !== undefined && { peerDependencies: { [peer]: version } }),
+    // An installer would fetch a missing peer from its registry, where a package of that name is not ours.
+    ...(peer !== undefined && {
+      peerDependencies: { [peer]: version },
+      peerDependenciesMeta: { [peer]: { optional: true } },
+    }),
   };
   return new Map([
     ['package.json', JSON.stringify(manifest, undefined, 2)],

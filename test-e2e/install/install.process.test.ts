@@ -59,11 +59,11 @@ type Installation = keyof typeof INSTALLATIONS;
 const SAMPLE: readonly Installation[] = ['npm-packed', 'pnpm-git'];
 const MADE = sized({ usual: SAMPLE, nightly: Object.keys(INSTALLATIONS) as Installation[] });
 
-/** The other cells. npm 12 does not run on Node 20. */
+/** The other cells. npm 12 does not run on Node 20, and pnpm 12 is not tried there. */
 const OTHER_CELLS = (Object.keys(INSTALLERS) as Installer[])
   .flatMap((installer) => (Object.keys(WAYS) as Way[]).map((way) => ({ installer, way })))
   .flatMap((pair) => (['20', '22', '24'] as const).map((node): Cell => ({ ...pair, node })))
-  .filter(({ installer, node }) => installer !== 'npm 12' || node !== '20')
+  .filter(({ installer, node }) => !installer.endsWith(' 12') || node !== '20')
   .filter((cell) => !Object.values(INSTALLATIONS).some((each) => isDeepStrictEqual(each, cell)));
 
 const OLDEST_NODES = { cluster: '22.16', client: '22.12' } as const;
@@ -171,6 +171,10 @@ describe.each(MADE)('installation %s', (installed) => {
 
 describe.each(SAMPLE)('tests of users with %s', (installed) => {
   const cwd = path.join(scratch, installed);
+
+  test('the libraries have the classes of the client', { timeout: RUN_TIMEOUT_MS }, async () => {
+    expect(await run('node', ['out/classes.mjs'], { cwd, node: nodes['24'] })).toMatch(/^same classes$/m);
+  });
 
   const sample = installed === 'npm-packed' ? '22.15' : '24';
   test.each(sized<(typeof sample)[]>({ usual: [sample], nightly: ['22.15', '24'] }))(

@@ -16,6 +16,11 @@ export const INSTALLERS = {
   'npm 11': { spec: 'npm@11.21.3', command: ['npm', 'install', '--no-audit', '--no-fund'], git: [] },
   'npm 12': { spec: 'npm@12.2.3', command: ['npm', 'install', '--no-audit', '--no-fund'], git: ['--allow-git=all'] },
   pnpm: { spec: `pnpm@${PNPM}`, command: ['pnpm', 'add'], git: ['--allow-build=moldau@ADDRESS#COMMIT'] },
+  'pnpm 12': {
+    spec: 'pnpm@12.31.0',
+    command: ['pnpm', 'add', '--allow-build=!classic-level,!protobufjs'],
+    git: ['--allow-build=moldau@ADDRESS#COMMIT'],
+  },
 } as const;
 export type Installer = keyof typeof INSTALLERS;
 

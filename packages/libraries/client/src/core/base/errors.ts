@@ -65,6 +65,17 @@ export class MoldauError extends Error {
     this.partition = details.partition;
     this.attempts = details.attempts ?? 1;
   }
+
+  static {
+    // A program may have several copies of this class: the built Connect has one. `instanceof` accepts all of them.
+    const mark = Symbol.for('moldau.MoldauError');
+    Object.defineProperty(MoldauError.prototype, mark, { value: true });
+    Object.defineProperty(MoldauError, Symbol.hasInstance, {
+      value(this: unknown, value: unknown): boolean {
+        return this === MoldauError ? mark in Object(value) : Function.prototype[Symbol.hasInstance].call(this, value);
+      },
+    });
+  }
 }
 
 /** The error LOG_TRUNCATED of a consumer: the log has lost records before its position. */
