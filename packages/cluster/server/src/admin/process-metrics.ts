@@ -2,8 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { MetricSample, MetricsSource } from '@moldau/base';
 
-/** Sampling interval of the loop's delay. Measured values include this interval. */
-const RESOLUTION_MS = 20;
+/**
+ * Sampling interval of the loop's delay. Measured values include it, and a block is underrated by at most this. Each
+ * sample wakes the process: at 20 ms that was a fifth of the cost of an idle cluster.
+ */
+const RESOLUTION_MS = 100;
 /** The maximum covers one to two windows. */
 const WINDOW_MS = 5_000;
 
