@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { json, string } from '@moldau/client';
+import { createClient, json, string } from '@moldau/client';
 import { isAlive } from '@moldau/local-cluster';
 import { readNodeInfo } from '@moldau/server';
 import { startCluster } from '@moldau/testing';
@@ -10,6 +10,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadMarketData } from '../../packages/tools/example/src/market-data.ts';
 import { CommandProcess, moldau } from '../support/command.ts';
 import { commandIn, installOld, OLD_COMMIT, OLD_VERSION } from '../support/old-version.ts';
+import { NIGHTLY } from '../support/tier.ts';
 import { until } from '../support/until.ts';
 
 const EARLIER_PRICES = 300;
@@ -84,8 +85,38 @@ test('trading example: it continues an earlier data folder, and after a kill has
   );
   // The earlier strategy has read the price of 1, so that causes no signal.
   expect((await read('signals')).filter(({ average }) => average === 1)).toEqual([]);
+
+  // The bound of an earlier version is replaced, and a topic that no example has created stays as it is.
+  expect(await configsOf(bootstrap, 'prices')).toMatchObject({ 'retention.bytes': '1048576' });
+  expect(await configsOf(bootstrap, 'orders')).toMatchObject({ 'retention.bytes': '-1' });
+  for (const topic of ['trading-signals-totals-changelog', 'trading-connect-offsets'])
+    expect(await configsOf(bootstrap, topic)).toMatchObject({ 'segment.ms': '300000' });
   second.child.kill('SIGTERM');
   expect(await second.ended).toBe(0);
+});
+
+test('trading example: it rests while nobody looks, and the console wakes it', NIGHTLY, async () => {
+  const data = mkdtempSync(path.join(tmpdir(), 'moldau-example-'));
+  const small = ['--port', '0', '--brokers', '1', '--controllers', '1'];
+  const command = new CommandProcess(['dev', 'up', '--data', data, ...small, '--example-rests-after', '3s']);
+  onTestFinished(async () => {
+    command.child.kill('SIGTERM');
+    await command.ended;
+    rmSync(data, { recursive: true, maxRetries: 20, retryDelay: 100 });
+  });
+  await command.untilSaid(/^console \S+ /m);
+  const [, bootstrap = '', site = ''] = /grpc (\S+).*\nconsole (\S+)/.exec(command.out) ?? [];
+  await until('SQLite has orders', async () => {
+    await moldau(['dev', 'status', '--data', data]);
+    return rowsIn(data).length > 0;
+  });
+  expect(await configsOf(bootstrap, 'prices')).toMatchObject({ 'remote.log.copy.disable': 'true' });
+  await command.untilSaid(/the example rests/);
+  const before = rowsIn(data).length;
+  await until('SQLite has the orders of new prices', async () => {
+    await (await fetch(`${site}/health`)).text();
+    return rowsIn(data).length > before + 30;
+  });
 });
 
 test(`trading example: it runs on the folder of commit ${OLD_COMMIT}, which has no transactions`, async (context) => {
@@ -116,6 +147,12 @@ test(`trading example: it runs on the folder of commit ${OLD_COMMIT}, which has 
   expect(await stop()).toBe(0);
 });
 
+async function configsOf(bootstrap: string, name: string): Promise<Record<string, string>> {
+  await using client = createClient({ bootstrap: [bootstrap] });
+  const [topic] = await client.admin().describeConfigs([{ type: 'topic', name }]);
+  return Object.fromEntries(topic?.entries.map((entry) => [entry.name, entry.value]) ?? []);
+}
+
 function rowsIn(data: string): Record<string, unknown>[] {
   const file = path.join(data, 'example/orders.db');
   if (!existsSync(file)) return [];
@@ -127,7 +164,13 @@ function rowsIn(data: string): Record<string, unknown>[] {
 
 /** Writes what the example left when it had a feed and one strategy. Returns the address of the broker. */
 async function writeEarlierFolder(data: string): Promise<string> {
-  await using cluster = await startCluster({ disk: data, topics: [{ name: 'prices', partitions: 6 }, 'orders'] });
+  await using cluster = await startCluster({
+    disk: data,
+    topics: [
+      { name: 'prices', partitions: 6, configs: { 'retention.bytes': '67108864', 'segment.bytes': '8388608' } },
+      'orders',
+    ],
+  });
   const producer = cluster.client().producer({ key: string(), value: json() });
   await producer.send('prices', {
     key: 'IBM',

@@ -62,6 +62,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'debug dump-log': 'SEGMENT',
   'dev down': '--data DEV_DIRECTORY',
   'dev kill': '1 --data DEV_DIRECTORY',
+  'dev logs': '--data DEV_DIRECTORY',
   'dev start': '1 --data DEV_DIRECTORY',
   'dev status': '--data DEV_DIRECTORY',
   'dev stop': '1 --data DEV_DIRECTORY',

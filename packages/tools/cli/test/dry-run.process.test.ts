@@ -68,6 +68,7 @@ async function serveSupervisor(data: string): Promise<void> {
   await once(resources.use(server).listen(0, '127.0.0.1'), 'listening');
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   writeFileSync(join(data, 'supervisor.json'), JSON.stringify({ pid: process.pid, address, token: '' }));
+  writeFileSync(join(data, 'dev.log'), 'ready\n');
 }
 
 /** Both clusters have one bucket. */

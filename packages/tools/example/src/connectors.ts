@@ -7,6 +7,9 @@ import { ORDERS, PRICES } from './topics.ts';
 
 /** TypeScript in a checkout, JavaScript in a built package. */
 const PLUGIN = path.join(import.meta.dirname, `example-plugin${path.extname(import.meta.filename)}`);
+/** The group of the worker, with which the names of its topics begin. */
+export const WORKER_ID = 'trading-connect';
+const SOURCE = 'trading-prices';
 export const DATABASE = 'orders.db';
 /** A worker that has just started responds when it has joined its group. */
 const REQUEST_TIMEOUT_MS = 300_000;
@@ -24,7 +27,12 @@ export interface ConnectorsOptions {
   readonly login: WorkerLogin;
 }
 
-export interface WorkerLogin {
+export interface WorkerAccess {
+  readonly url: string;
+  readonly login: WorkerLogin;
+}
+
+interface WorkerLogin {
   readonly user: string;
   readonly password: string;
 }
@@ -36,15 +44,15 @@ export async function startConnectors({
   skip,
   guarantee,
   isOpen,
-  login: { user, password },
+  login,
 }: ConnectorsOptions): Promise<ConnectWorker> {
   const worker = await startWorker({
     client,
-    groupId: 'trading-connect',
+    groupId: WORKER_ID,
     plugins: [PLUGIN],
     directories: [directory],
     listen: '127.0.0.1:0',
-    users: isOpen ? undefined : { [user]: password },
+    users: isOpen ? undefined : { [login.user]: login.password },
     // After a kill, the next worker waits this long for the tasks.
     sessionTimeoutMs: 6_000,
     connectorDefaults: {
@@ -54,23 +62,15 @@ export async function startConnectors({
       'errors.retry.delay.max.ms': '1000',
     },
   });
-  const put = async (name: string, config: RawConfig): Promise<void> => {
-    const { status, body } = await httpRequest(new URL(`/connectors/${name}/config`, worker.url), {
-      method: 'PUT',
-      headers: { 'content-type': 'application/json', authorization: `Basic ${btoa(`${user}:${password}`)}` },
-      body: JSON.stringify(config),
-      timeoutMs: REQUEST_TIMEOUT_MS,
-      responseBytesMax: RESPONSE_BYTES_MAX,
-    });
-    if (status >= 300) throw new Error(`the worker has rejected the connector ${name}: ${body.toString()}`);
-  };
+  const put = (name: string, config: RawConfig) => putTo({ url: worker.url, login }, `${name}/config`, config);
   try {
-    await put('trading-prices', {
+    await put(SOURCE, {
       'connector.class': 'PriceSource',
       topic: PRICES.name,
       skip: String(skip),
       'exactly.once.support': guarantee === 'exactly-once' ? 'required' : 'disabled',
     });
+    await putTo({ url: worker.url, login }, `${SOURCE}/resume`);
     await put('trading-orders', {
       'connector.class': 'SqlSink',
       topics: ORDERS.name,
@@ -85,4 +85,24 @@ export async function startConnectors({
     await worker.close();
     throw error;
   }
+}
+
+/** Stops the prices until the next {@link startConnectors}. */
+export async function pausePrices(worker: WorkerAccess): Promise<void> {
+  await putTo(worker, `${SOURCE}/pause`);
+}
+
+async function putTo(
+  { url, login: { user, password } }: WorkerAccess,
+  what: string,
+  config: RawConfig = {},
+): Promise<void> {
+  const { status, body } = await httpRequest(new URL(`/connectors/${what}`, url), {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json', authorization: `Basic ${btoa(`${user}:${password}`)}` },
+    body: JSON.stringify(config),
+    timeoutMs: REQUEST_TIMEOUT_MS,
+    responseBytesMax: RESPONSE_BYTES_MAX,
+  });
+  if (status >= 300) throw new Error(`the worker has rejected ${what}: ${body.toString()}`);
 }

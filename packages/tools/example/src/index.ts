@@ -1,1 +1,2 @@
+export { Attention } from './attention.ts';
 export { runExample } from './run-example.ts';

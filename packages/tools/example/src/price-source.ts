@@ -2,16 +2,16 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { defineSource, field, type SourceConnector } from '@moldau/connect';
 import { loadMarketData, replayOf } from './market-data.ts';
 
-const TICK_MS = 100;
-/** 500 prices per second. */
-const PRICES_PER_TICK = 50;
+/** Each tick is a transaction, which costs far more than its records. */
+const TICK_MS = 1_000;
+const PRICES_PER_TICK = 120;
 const PARTITION = { file: 'prices.csv' };
 
 /** Publishes the prices again and again. Its offset has the arguments of {@link replayOf}. */
 export const priceSource: SourceConnector = defineSource({
   name: 'PriceSource',
   version: '1',
-  description: 'Replays real prices, 500 each second.',
+  description: 'Replays real prices, 120 each second.',
   config: {
     topic: field.string({ doc: 'Topic for the prices.' }),
     skip: field.long({ doc: 'Number of prices to leave out, if there is no offset yet.', default: 0, min: 0 }),
@@ -27,7 +27,7 @@ export const priceSource: SourceConnector = defineSource({
     let turn = Number(offset(PARTITION)?.['turn'] ?? 0);
     const priceAt = replayOf(await loadMarketData(), published);
     while (!signal.aborted) {
-      const tick = delay(TICK_MS);
+      const tick = delay(TICK_MS, undefined, { signal }).catch(() => undefined);
       const records = Array.from({ length: PRICES_PER_TICK }, () => {
         const { partition, ...value } = priceAt(turn++);
         return { topic: config.topic, partition, key: value.symbol, value };

@@ -6,32 +6,44 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { requiredLevel } from '@moldau/base';
 import { createClient } from '@moldau/client';
 import type { DevContext } from '@moldau/local-cluster';
+import type { Attention } from './attention.ts';
 import { CommittedRecords } from './committed-records.ts';
 import { CONFIRMER_ID, confirmOrders } from './confirmations.ts';
-import { DATABASE, startConnectors, type WorkerLogin } from './connectors.ts';
-import { guaranteeOf, takeOverEarlierData } from './earlier-data.ts';
+import { DATABASE, pausePrices, startConnectors, WORKER_ID, type WorkerAccess } from './connectors.ts';
+import { type Guarantee, guaranteeOf, takeOverEarlierData } from './earlier-data.ts';
 import { runView } from './run-view.ts';
 import { SIGNALS_ID, signalsTopology } from './signals.ts';
 import { runStrategy, STRATEGIES } from './strategies.ts';
+import { boundInternalTopics } from './topic-bounds.ts';
 import { ensureExampleTopics } from './topics.ts';
 
 const RESTART_MS = 2_000;
+/** Time for the last prices to pass all parts. Records that wait for a resting group would be reported as a problem. */
+const DRAIN_MS = 8_000;
+const CLIENT_ID = 'trading-example';
 
 interface ExampleOptions {
   /** Whether the REST API of the example's worker needs no login. */
   readonly isOpen: boolean;
-  /** Called after each start of that worker. */
-  readonly onWorker: (worker: { readonly url: string; readonly login: WorkerLogin }) => void;
+  /** Called after each start of that worker, and without one when the example rests. */
+  readonly onWorker: (worker: WorkerAccess | undefined) => void;
+  readonly attention: Attention;
 }
 
-/** Runs the connectors, the topology, the strategies, the queue and the live view until the signal aborts. */
-export async function runExample(context: DevContext, { isOpen, onWorker }: ExampleOptions): Promise<void> {
-  const { bootstrap, logger, data, signal } = context;
-  const stopped = signal.aborted ? Promise.resolve() : once(signal, 'abort');
-  const options = { bootstrap, logger, clientId: 'trading-example' };
+interface Pipeline extends ExampleOptions {
+  /** Folder for the database and the state. */
+  readonly directory: string;
+  readonly skip: number;
+  readonly guarantee: Guarantee;
+  readonly seen: CommittedRecords;
+}
+
+/** Runs the live view until the signal aborts, and the pipeline while somebody looks at it. */
+export async function runExample(context: DevContext, options: ExampleOptions): Promise<void> {
+  const { bootstrap, logger, data } = context;
   const directory = path.join(data, 'example');
   mkdirSync(directory, { recursive: true });
-  await using client = createClient(options);
+  await using client = createClient({ bootstrap, logger, clientId: CLIENT_ID });
   await ensureExampleTopics(client, Math.min(3, bootstrap.length));
   const skip = await takeOverEarlierData(client, data);
   const guarantee = await guaranteeOf(client);
@@ -39,7 +51,47 @@ export async function runExample(context: DevContext, { isOpen, onWorker }: Exam
     context.notices.tell(`the example runs without transactions, which need ${requiredLevel(6)}`);
   const seen = new CommittedRecords();
   await Promise.all([
-    runView(context, { client, seen, file: path.join(directory, DATABASE) }),
+    runView(context, { client, seen, file: path.join(directory, DATABASE), attention: options.attention }),
+    runWhileWatched(context, { ...options, directory, skip, guarantee, seen }),
+  ]);
+}
+
+async function runWhileWatched(context: DevContext, pipeline: Pipeline): Promise<void> {
+  const { notices, signal, dataOption } = context;
+  const { attention } = pipeline;
+  while (!signal.aborted) {
+    const rest = new AbortController();
+    let worker: WorkerAccess | undefined;
+    const onWorker = (started: WorkerAccess | undefined): void => {
+      worker = started;
+      pipeline.onWorker(started);
+    };
+    const drain = async (): Promise<void> => {
+      await attention.until('unwatched', signal);
+      if (worker === undefined || signal.aborted) return;
+      await pausePrices(worker).catch((error: unknown) => notices.tell(`example, connectors: ${String(error)}`));
+      await delay(DRAIN_MS, undefined, { signal }).catch(() => undefined);
+    };
+    await Promise.all([
+      runPipeline({ ...context, signal: AbortSignal.any([signal, rest.signal]) }, { ...pipeline, onWorker }),
+      drain().then(() => rest.abort()),
+    ]);
+    onWorker(undefined);
+    if (signal.aborted) return;
+    notices.tell(`the example rests until you open the console, or run npx moldau dev status${dataOption}`);
+    await attention.until('watched', signal);
+    if (!signal.aborted) notices.tell('the example continues');
+  }
+}
+
+/** Runs the connectors, the topology, the strategies and the queue until the signal aborts. */
+async function runPipeline(context: DevContext, pipeline: Pipeline): Promise<void> {
+  const { bootstrap, logger, signal } = context;
+  const { isOpen, onWorker, directory, skip, guarantee, seen } = pipeline;
+  const stopped = once(signal, 'abort');
+  const options = { bootstrap, logger, clientId: CLIENT_ID };
+  await using client = createClient(options);
+  await Promise.all([
     keepRunning(context, 'view', () => seen.follow(client, signal)),
     keepRunning(context, 'connectors', async () => {
       const login = { user: 'example', password: randomUUID() };
@@ -52,6 +104,7 @@ export async function runExample(context: DevContext, { isOpen, onWorker }: Exam
         login,
       });
       onWorker({ url: worker.url, login });
+      await boundInternalTopics(client, WORKER_ID);
       await Promise.race([worker.closed, stopped]);
     }),
     keepRunning(context, 'topology', async () => {
@@ -60,10 +113,11 @@ export async function runExample(context: DevContext, { isOpen, onWorker }: Exam
         client,
         guarantee,
         stateDirectory: path.join(directory, 'state'),
-        commitIntervalMs: 500,
+        commitIntervalMs: 1_000,
         sessionTimeoutMs: 6_000,
         onBadRecord: 'skip',
       });
+      await boundInternalTopics(client, SIGNALS_ID);
       await Promise.race([app.closed, stopped]);
     }),
     ...STRATEGIES.map((name) =>

@@ -4,13 +4,17 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type Client, MoldauError } from '@moldau/client';
 import type { DevContext } from '@moldau/local-cluster';
 import pc from 'picocolors';
+import type { Attention } from './attention.ts';
 import type { CommittedRecords } from './committed-records.ts';
 import { type PartitionView, renderPlain, renderView, type ViewState } from './live-view.ts';
 import { Screen } from './screen.ts';
 import { PRICES } from './topics.ts';
 
-const REDRAW_MS = 500;
+const REDRAW_MS = 1_000;
+/** Also the time over which the rate is measured, because the prices come in batches. */
 const PLAIN_LINE_MS = 5_000;
+/** While nobody looks, the view asks the cluster only once in so many turns. */
+const UNWATCHED_TURNS = 10;
 const NOTICES_SHOWN = 6;
 /** Time limit of the view's calls. It is short, because the view shows old figures while it waits. */
 const DESCRIBE_TIMEOUT_MS = 1_000;
@@ -20,10 +24,11 @@ interface ViewSnapshot {
   readonly seen: CommittedRecords;
   /** File with the orders. */
   readonly file: string;
+  readonly attention: Attention;
 }
 
 /** Shows the cluster and the example until the signal aborts. */
-export async function runView(context: DevContext, { client, seen, file }: ViewSnapshot): Promise<void> {
+export async function runView(context: DevContext, { client, seen, file, attention }: ViewSnapshot): Promise<void> {
   const { notices, stdout, signal } = context;
   const recent: string[] = [];
   const screen = stdout.isTTY ? new Screen(stdout) : undefined;
@@ -36,11 +41,15 @@ export async function runView(context: DevContext, { client, seen, file }: ViewS
   const intervalMs = screen ? REDRAW_MS : PLAIN_LINE_MS;
   let partitions: PartitionView[] = [];
   let rows = 0;
+  let unwatchedCount = 0;
   let before = { acknowledged: 0, atMs: performance.now() };
+  const samples: (typeof before)[] = [];
   while (!signal.aborted) {
     await delay(intervalMs, undefined, { signal }).catch(() => undefined);
-    partitions = await describe(client, partitions);
-    rows = rowsIn(file) ?? rows;
+    if (attention.isWatched || ++unwatchedCount % UNWATCHED_TURNS === 0) {
+      partitions = await describe(client, partitions);
+      rows = rowsIn(file) ?? rows;
+    }
     const acknowledged = seen.priceCount;
     const nowMs = performance.now();
     const view: ViewState = {
@@ -56,9 +65,10 @@ export async function runView(context: DevContext, { client, seen, file }: ViewS
       database: { file, rows },
       notices: recent,
     };
-    before = { acknowledged, atMs: nowMs };
+    samples.push({ acknowledged, atMs: nowMs });
+    if (samples.length >= PLAIN_LINE_MS / intervalMs) before = samples.shift() ?? before;
     if (screen) screen.draw(renderView(view, pc));
-    else stdout.write(`${renderPlain(view)}\n`);
+    else if (attention.isWatched) stdout.write(`${renderPlain(view)}\n`);
   }
   screen?.close();
   notices.showIn(undefined);

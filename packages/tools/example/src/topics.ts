@@ -2,6 +2,7 @@ import type { Client, Codec } from '@moldau/client';
 import { MoldauError } from '@moldau/client';
 import { json, string, type Topic, topic } from '@moldau/streams';
 import type { Price } from './market-data.ts';
+import { boundRecordTopics, RECORD_CONFIGS } from './topic-bounds.ts';
 
 /** `round` counts how often the data has started again. */
 export interface PriceEvent extends Price {
@@ -44,25 +45,20 @@ export const ORDERS: Topic<string, Order> = topic(
 );
 export const CONFIRMATIONS = { name: 'confirmations', partitions: 1 } as const;
 
-const MIB = 1024 * 1024;
-/**
- * The example may run for a long time. With the default retention by age, a week of it would take 24 GB on each of
- * three brokers. With these limits a replica takes at most 72 MiB, which is about two hours of prices.
- */
-const BOUNDED: Readonly<Record<string, string>> = {
-  'retention.bytes': String(64 * MIB),
-  'segment.bytes': String(8 * MIB),
-};
-
-/** Creates the topics if they do not exist. */
+/** Creates the topics if they do not exist, and bounds their size. */
 export async function ensureExampleTopics(client: Client, replicationFactor: number): Promise<void> {
-  for (const { name, partitions = 1 } of [PRICES, SIGNALS, ORDERS, CONFIRMATIONS]) {
+  const topics = [PRICES, SIGNALS, ORDERS, CONFIRMATIONS];
+  for (const { name, partitions = 1 } of topics) {
     try {
-      await client.admin().createTopics([{ name, partitions, replicationFactor, configs: BOUNDED }]);
+      await client.admin().createTopics([{ name, partitions, replicationFactor, configs: RECORD_CONFIGS }]);
     } catch (error) {
       if (!(error instanceof MoldauError) || error.code !== 'TOPIC_ALREADY_EXISTS') throw error;
     }
   }
+  await boundRecordTopics(
+    client,
+    topics.map(({ name }) => name),
+  );
 }
 
 /** Returns a codec for JSON that checks each value, because users may `moldau produce` anything to these topics. */

@@ -1,6 +1,7 @@
 import { TestDriver } from '@moldau/streams';
 import pc from 'picocolors';
 import { describe, expect, test } from 'vitest';
+import { Attention } from '../src/attention.ts';
 import { publishedCount } from '../src/earlier-data.ts';
 import { renderPlain, renderView, type ViewState } from '../src/live-view.ts';
 import { loadMarketData, parsePrices, replayOf } from '../src/market-data.ts';
@@ -96,6 +97,19 @@ test.for([
 ] as const)('strategies: at %d against 100 with %j, trend does %s and reversion %s', ([price, positions, ...sides]) => {
   const signal = { symbol: 'IBM', date: '2001-01-01', price, average: 100, positions };
   expect([decide('trend', signal), decide('reversion', signal)]).toEqual(sides);
+});
+
+test('attention: it ends some time after each look, and a stop ends the wait for it', async () => {
+  using attention = new Attention(1);
+  const { signal } = new AbortController();
+  await attention.until('unwatched', signal);
+  const watched = attention.until('watched', signal);
+  attention.look();
+  await watched;
+  expect(attention.isWatched).toBe(true);
+  await attention.until('unwatched', signal);
+  await attention.until('watched', AbortSignal.abort());
+  expect(attention.isWatched).toBe(false);
 });
 
 describe('live view', () => {

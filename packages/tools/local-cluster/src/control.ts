@@ -51,6 +51,7 @@ const LAST_RESPONSES_MS = 1_000;
 const RESPONSE_BYTES_MAX = 1024 * 1024;
 
 export interface ControlServer {
+  readonly port: number;
   /** Call it when all nodes have ended. It answers the requests for `down`. */
   close(): Promise<void>;
 }
@@ -90,6 +91,7 @@ export async function serveControl(
   const file = path.join(data, SUPERVISOR_FILE);
   writeFileSync(file, JSON.stringify({ pid: process.pid, address: `${HOST}:${port}`, token }), { mode: 0o600 });
   return {
+    port,
     close: async () => {
       // On Windows, rmSync of Node 23 to 24.13 deletes nothing under a path with accents.
       await retryWhileBusy(() => rm(file, { force: true }));

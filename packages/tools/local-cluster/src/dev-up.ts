@@ -3,9 +3,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Logger } from '@moldau/base';
 import { pinoLogger } from '@moldau/host';
 import { PLATFORM } from '@moldau/host/platform';
-import { HOST } from './cluster-plan.ts';
+import { checkOptions, HOST } from './cluster-plan.ts';
 import { type NodeStatus, runningSupervisor, serveControl, statusOf } from './control.ts';
-import { checkDataDirectory, DATA_DEFAULT, dataOption } from './data-directory.ts';
+import { DATA_DEFAULT, dataOption, prepareDataDirectory } from './data-directory.ts';
 import { DevError } from './dev-error.ts';
 import { hasIdentity } from './identity-file.ts';
 import { localBackups, withLocalBucket } from './local-bucket.ts';
@@ -35,9 +35,14 @@ export interface DevUpOptions {
   readonly onReady?: (nodes: readonly NodeStatus[]) => Promise<void>;
   /** Runs programs on the ready cluster. At a stop, the nodes wait some seconds for it to return. */
   readonly run?: (context: DevContext) => Promise<void>;
-  readonly stdout: NodeJS.WriteStream;
-  readonly stderr: NodeJS.WriteStream;
+  readonly stdout: DevOutput;
+  readonly stderr: DevOutput;
+  /** Stops the cluster, as Ctrl-C does. */
+  readonly signal?: AbortSignal;
 }
+
+/** A terminal, a pipe or a log. */
+export type DevOutput = NodeJS.WriteStream | { readonly isTTY?: undefined; write(text: string): void };
 
 /** What a program on the local cluster gets. */
 export interface DevContext {
@@ -46,13 +51,15 @@ export interface DevContext {
   readonly data: string;
   /** Option for printed commands that selects this cluster: empty, or ` --data DIR`. */
   readonly dataOption: string;
+  /** The port at which the other `dev` commands arrive. */
+  readonly controlPort: number;
   readonly nodes: () => readonly NodeStatus[];
   /** The URLs of the servers that programs have started, by their names. `dev status` shows them. */
   readonly services: Map<string, string>;
   readonly notices: Notices;
   /** Shows errors as notices. */
   readonly logger: Logger;
-  readonly stdout: NodeJS.WriteStream;
+  readonly stdout: DevOutput;
   /** Aborts when the cluster is asked to stop. */
   readonly signal: AbortSignal;
 }
@@ -66,10 +73,13 @@ export interface DevContext {
 export async function devUp(options: DevUpOptions): Promise<void> {
   const startedAtMs = performance.now();
   const data = options.data ?? DATA_DEFAULT;
-  checkDataDirectory(data);
+  checkOptions({ ...options, data });
+  prepareDataDirectory(data);
   const notices = new Notices(options.stderr);
   let cluster: LocalCluster | undefined;
   const stop = stopSignal(() => cluster?.killAll());
+  if (options.signal?.aborted) stop.ask();
+  options.signal?.addEventListener('abort', () => stop.ask());
   try {
     const running = await runningSupervisor(data);
     if (running !== undefined) {
@@ -135,6 +145,7 @@ async function runUntilStopped(cluster: LocalCluster, running: RunningCluster): 
       bootstrap: cluster.bootstrap,
       data,
       dataOption: dataOption(data),
+      controlPort: control.port,
       nodes: () => statusOf(cluster),
       services,
       notices,

@@ -1,12 +1,14 @@
+export { isInBackground, type Starter, startInBackground, superviseInBackground } from './background.ts';
 export { type ClusterIdentity, HOST, type NodePlan, newIdentity, nodeProperties, planNodes } from './cluster-plan.ts';
 export { askSupervisor, type ControlAction, type ControlResponse, type NodeStatus } from './control.ts';
-export { DATA_DEFAULT } from './data-directory.ts';
+export { DATA_DEFAULT, dataOption } from './data-directory.ts';
 export { DevError, DevUsageError } from './dev-error.ts';
 export { type DevContext, type DevUpOptions, devUp } from './dev-up.ts';
 export { findFreePorts, isPortFree } from './free-ports.ts';
 export { openIdentity } from './identity-file.ts';
 export { withLocalBucket } from './local-bucket.ts';
 export { LocalCluster, type LocalClusterOptions } from './local-cluster.ts';
+export { findLog, LogReader } from './log-files.ts';
 export type { NodeProcess } from './node-process.ts';
 export { isAlive } from './pid.ts';
 export { programLog } from './program-log.ts';

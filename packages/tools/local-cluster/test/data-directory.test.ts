@@ -1,10 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { platformOf } from '@moldau/host/platform';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { askSupervisor } from '../src/control.ts';
-import { checkDataDirectory, dataOption } from '../src/data-directory.ts';
+import { checkDataDirectory, dataOption, prepareDataDirectory } from '../src/data-directory.ts';
 import { openIdentity } from '../src/identity-file.ts';
 
 let directory = '';
@@ -50,3 +50,14 @@ test.each(['{}', 'no json', '{"clusterId":"c","brokers":3,"controllers":3}'])(
     await expect(openIdentity({ data: directory })).rejects.toThrow('cluster.json is damaged');
   },
 );
+
+test.for([
+  ['.moldau', true],
+  ['project', false],
+] as const)('data directory: %s with files gets a .gitignore: %s', ([name, isIgnored]) => {
+  const data = path.join(directory, name);
+  mkdirSync(data);
+  writeFileSync(path.join(data, 'file'), '');
+  prepareDataDirectory(data);
+  expect(existsSync(path.join(data, '.gitignore'))).toBe(isIgnored);
+});

@@ -1,8 +1,18 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
+import {
+  appendFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { needsSystem } from '@moldau/sim-host/test-platform';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { LogReader } from '../src/log-files.ts';
 import { NodeLog } from '../src/node-log.ts';
 
 let directory = '';
@@ -55,4 +65,16 @@ test('node log: a file that cannot be opened is written as soon as it can', () =
   const [missing = '', two] = readFileSync(file, 'utf8').split('\n');
   expect(JSON.parse(missing)).toMatchObject({ lines: 1, reason: 'ENOENT' });
   expect(two).toBe('two');
+});
+
+test('node log: a reader gets each whole line once, also across the change of files', async () => {
+  const file = path.join(directory, 'node.log');
+  const reader = new LogReader(file);
+  appendFileSync(file, 'first\nsec');
+  expect(await reader.next()).toEqual(['first']);
+  appendFileSync(file, 'ond\n');
+  renameSync(file, `${file}.1`);
+  appendFileSync(file, '3\n');
+  expect(await reader.next()).toEqual(['second', '3']);
+  expect(await reader.next()).toEqual([]);
 });

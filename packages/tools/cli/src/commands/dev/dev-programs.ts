@@ -1,23 +1,32 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import path from 'node:path';
 import { type ConnectWorker, startWorker } from '@moldau/connect';
 import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
 import type { ServiceOptions } from '@moldau/console';
-import { runExample } from '@moldau/example';
+import { Attention, runExample } from '@moldau/example';
 import { type DevContext, DevError, programLog } from '@moldau/local-cluster';
 import { packageVersion } from '../../package-version.ts';
 
 interface Programs {
   readonly example: boolean;
+  /** How long the example runs after the start, and after each visit. */
+  readonly exampleMs: number;
   /** Port of a worker's REST API; undefined for no worker. */
   readonly connectPort: number | undefined;
   /** Gets the workers when they run, for the console. */
   readonly workers: Map<string, ServiceOptions>;
+  /** Called when the worker runs, before the example starts. */
+  readonly onStarted: () => void;
 }
 
 /** Runs the trading example and a Connect worker on the local cluster, until it is asked to stop. @throws DevError */
-export async function runPrograms(dev: DevContext, { example, connectPort, workers }: Programs): Promise<void> {
+export async function runPrograms(
+  dev: DevContext,
+  { example, exampleMs, connectPort, workers, onStarted }: Programs,
+): Promise<void> {
   using log = programLog(path.join(dev.data, 'connect.log'), dev.notices);
   await using worker =
     connectPort === undefined ? undefined : await startConnect({ ...dev, logger: log.logger }, connectPort);
@@ -25,13 +34,30 @@ export async function runPrograms(dev: DevContext, { example, connectPort, worke
     workers.set('connect', { url: worker.url });
     dev.services.set('connect', worker.url);
   }
+  onStarted();
   const isOpen = worker !== undefined;
-  const onWorker = (own: ServiceOptions): void => {
+  const onWorker = (own: ServiceOptions | undefined): void => {
+    if (own === undefined) return void workers.delete('example');
     workers.set('example', own);
     if (isOpen) dev.notices.tell(`the example has a worker of its own: ${own.url}`);
   };
-  if (example) await runExample(dev, { isOpen, onWorker });
+  if (example) {
+    using attention = new Attention(exampleMs);
+    using _visits = onVisits(dev, () => attention.look());
+    await runExample(dev, { isOpen, onWorker, attention });
+  }
   if (!dev.signal.aborted) await once(dev.signal, 'abort');
+}
+
+/** Reports each request to the console, and each `dev` command that reaches the supervisor. */
+function onVisits({ controlPort, services }: DevContext, onVisit: () => void): Disposable {
+  const channel = 'http.server.request.start';
+  const onRequest = (message: unknown): void => {
+    const { localPort } = (message as { readonly socket: Socket }).socket;
+    if (localPort === controlPort || services.get('console')?.endsWith(`:${localPort}`)) onVisit();
+  };
+  subscribe(channel, onRequest);
+  return { [Symbol.dispose]: () => void unsubscribe(channel, onRequest) };
 }
 
 async function startConnect({ bootstrap, logger, data, stdout }: DevContext, port: number): Promise<ConnectWorker> {

@@ -1,13 +1,27 @@
 import { once } from 'node:events';
 import type { ServiceOptions } from '@moldau/console';
-import { askSupervisor, type ControlAction, DATA_DEFAULT, devUp, type NodeStatus } from '@moldau/local-cluster';
+import {
+  askSupervisor,
+  type ControlAction,
+  DATA_DEFAULT,
+  type DevUpOptions,
+  dataOption,
+  devUp,
+  isInBackground,
+  type NodeStatus,
+  type Starter,
+  startInBackground,
+  superviseInBackground,
+} from '@moldau/local-cluster';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import { durationMs } from '../../input/duration.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 import { FREE_PORTS, holdPorts, USUAL_PORTS } from './dev-ports.ts';
 
 export interface DevUpCommandOptions {
   readonly data?: string;
+  readonly detach?: boolean;
   readonly brokers?: number;
   readonly controllers?: number;
   readonly port?: number;
@@ -15,12 +29,15 @@ export interface DevUpCommandOptions {
   readonly set: readonly string[];
   readonly restart?: boolean;
   readonly example: boolean;
+  readonly exampleRestsAfter?: string;
   readonly connect?: boolean;
   readonly console: boolean;
 }
 
 /** The usual port of Kafka Connect, which `moldau connect` uses by default. */
 const CONNECT_PORT = 8083;
+/** Well below the longest time of a timer. */
+const EXAMPLE_MS_MAX = 7 * 24 * 3_600_000;
 
 const NODES: ListingSpec<NodeStatus> = {
   kind: 'DevNodeList',
@@ -35,19 +52,38 @@ const NODES: ListingSpec<NodeStatus> = {
 };
 
 /**
- * Starts a local cluster and runs until it is stopped. It handles signals itself. With JSON output the result is the
- * list of nodes, once they are ready, and text for people goes to stderr.
+ * Starts a local cluster and runs until it is stopped, or with `detach` until it is ready. It handles signals itself.
+ * With JSON output the result is the list of nodes, once they are ready, and text for people goes to stderr.
  *
  * @throws DevError
  */
-export async function up(
-  context: Context,
-  { kafkaPorts, set, example, connect = false, console: hasConsole, ...options }: DevUpCommandOptions,
-): Promise<number> {
+export async function up(context: Context, { detach = false, ...options }: DevUpCommandOptions): Promise<number> {
   const { stdout, stderr } = process;
   const isForPeople = context.options.output === 'table';
+  const outputs = { stdout: isForPeople ? stdout : stderr, stderr };
+  const { data = DATA_DEFAULT } = options;
+  const cluster = { ...options, settings: options.set.map(nameAndValue), exampleMs: exampleMsOf(options) };
   let isShown = false;
-  const settings = set.map(nameAndValue);
+  const onReady = async (nodes: readonly NodeStatus[]): Promise<void> => {
+    isShown = true;
+    if (!isForPeople) await context.show({ ...NODES, items: nodes });
+  };
+  if (!detach) await supervise(cluster, { ...outputs, onReady });
+  else if (isInBackground()) await superviseInBackground(data, (starter) => supervise(cluster, starter));
+  else {
+    await onReady(await startInBackground(data, outputs));
+    stderr.write(`the cluster runs in the background: npx moldau dev status|logs|down${dataOption(data)}\n`);
+  }
+  if (!isShown) await context.showNothing(NODES.kind);
+  return EXIT.done;
+}
+
+async function supervise(
+  cluster: DevUpCommandOptions & { readonly settings: readonly [string, string][]; readonly exampleMs: number },
+  { onServing, ...starter }: Starter & Pick<DevUpOptions, 'onReady'>,
+): Promise<void> {
+  const { kafkaPorts, example, exampleMs, connect = false, console: hasConsole, ...options } = cluster;
+  const settings = [...cluster.settings];
   await using ports = hasConsole ? await holdPorts(options.port === undefined ? USUAL_PORTS : FREE_PORTS) : undefined;
   if (ports !== undefined) settings.unshift(['confluent.schema.registry.url', `http://${ports.registry.address}`]);
   await devUp({
@@ -55,26 +91,27 @@ export async function up(
     // Text that is not a number becomes NaN, which `devUp` rejects like other invalid ports.
     ...(kafkaPorts !== undefined && { kafkaPorts: kafkaPorts.split(',').map(Number) }),
     settings: new Map(settings),
-    stdout: isForPeople ? stdout : stderr,
-    stderr,
-    onReady: async (nodes) => {
-      isShown = true;
-      if (!isForPeople) await context.show({ ...NODES, items: nodes });
-    },
+    ...starter,
     // The programs are loaded when the cluster is ready, so that they do not delay it.
     run: async (dev) => {
       const workers = new Map<string, ServiceOptions>();
       await using _servers = ports && (await (await import('./dev-servers.ts')).startServers(dev, ports, workers));
+      const onStarted = (): void => onServing?.(dev.nodes());
       if (example || connect) {
         const { runPrograms } = await import('./dev-programs.ts');
         const connectPort = connect ? (options.port === undefined ? CONNECT_PORT : 0) : undefined;
-        await runPrograms(dev, { example, connectPort, workers });
-      }
+        await runPrograms(dev, { example, exampleMs, connectPort, workers, onStarted });
+      } else onStarted();
       if (!dev.signal.aborted) await once(dev.signal, 'abort');
     },
   });
-  if (!isShown) await context.showNothing(NODES.kind);
-  return EXIT.done;
+}
+
+function exampleMsOf({ example, exampleRestsAfter: text }: DevUpCommandOptions): number {
+  if (!example && text !== undefined) throw usageError('--example-rests-after has no effect with --no-example');
+  const ms = durationMs(text ?? '5m');
+  if (ms > EXAMPLE_MS_MAX) throw usageError(`--example-rests-after must be at most 7d, not ${text}`);
+  return ms;
 }
 
 function nameAndValue(text: string): [string, string] {
