@@ -118,8 +118,8 @@ export async function run([command, ...args]) {
  * the command runs the sources. For `npx GIT_URL` the prefix is the user's project, and lib/ is needed.
  */
 function isLinkedByNpx() {
-  const { npm_command: command, npm_config_local_prefix: prefix } = process.env;
-  return command === 'exec' && prefix !== undefined && fs.realpathSync.native(prefix) === root;
+  const { npm_command: command, npm_lifecycle_event: event, npm_config_local_prefix: prefix } = process.env;
+  return command === 'exec' && event === 'prepare' && prefix !== undefined && fs.realpathSync.native(prefix) === root;
 }
 
 /** Whether the development tools are installed. An install for the build alone would remove them. */

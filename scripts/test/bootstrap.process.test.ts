@@ -300,7 +300,8 @@ describe('bootstrap builds', () => {
   test('prepare builds nothing for npx in the checkout, but does for npx elsewhere', async () => {
     using tree = checkout('pnpm');
     const isBuiltFrom = async (prefix: string): Promise<boolean> => {
-      await using run = new Run(tree, ['prepare'], { npm_command: 'exec', npm_config_local_prefix: prefix });
+      const env = { npm_command: 'exec', npm_lifecycle_event: 'prepare', npm_config_local_prefix: prefix };
+      await using run = new Run(tree, ['prepare'], env);
       expect(await run.exitCode()).toBe(0);
       return existsSync(path.join(tree.root, 'lib'));
     };
