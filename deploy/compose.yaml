@@ -1,10 +1,13 @@
 # Three controllers and three brokers on one machine: docker compose -f deploy/compose.yaml up --wait
 #
-#   clients on the host           localhost:9092 (Kafka protocol)
+#   clients on the host           localhost:9092 (Kafka protocol), localhost:19100 (gRPC)
 #   containers in this network    broker-1:9092 (Kafka protocol), broker-1:19100 (gRPC)
 #   console, schema registry      http://localhost:8080, http://localhost:8081 (in this network http://registry:8081)
 #
 # The cluster has no TLS and no logins, so its ports are published on loopback only.
+#
+# A broker has one address for gRPC, which must be right everywhere. Its name broker-N.localhost is the container within
+# the network, and loopback on the host. So each broker has a port of its own.
 name: moldau
 
 x-node: &node
@@ -25,7 +28,7 @@ x-settings: &settings
   MOLDAU_ADMIN_LISTENER: 0.0.0.0:19644
   MOLDAU_INSECURE_LISTENERS: "true"
   # For `docker compose exec broker-1 moldau ...`.
-  MOLDAU_BOOTSTRAP_SERVER: broker-1:19100,broker-2:19100,broker-3:19100
+  MOLDAU_BOOTSTRAP_SERVER: broker-1:19100,broker-2:19101,broker-3:19102
 
 x-controller-settings: &controller-settings
   <<: *settings
@@ -41,7 +44,6 @@ x-broker-settings: &broker-settings
   <<: *settings
   MOLDAU_PROCESS_ROLES: broker
   MOLDAU_LOG_DIRS: /var/lib/moldau/log
-  MOLDAU_LISTENERS: GRPC://0.0.0.0:19100,KAFKA://0.0.0.0:9092,HOST://0.0.0.0:29092
   MOLDAU_LISTENER_SECURITY_PROTOCOL_MAP: HOST:PLAINTEXT
   MOLDAU_CONFLUENT_SCHEMA_REGISTRY_URL: http://registry:8081
 
@@ -49,7 +51,7 @@ x-broker-settings: &broker-settings
 x-http-server: &http-server
   <<: *node
   environment:
-    MOLDAU_BOOTSTRAP_SERVER: broker-1:19100,broker-2:19100,broker-3:19100
+    MOLDAU_BOOTSTRAP_SERVER: broker-1:19100,broker-2:19101,broker-3:19102
   depends_on:
     broker-1: { condition: service_healthy }
     broker-2: { condition: service_healthy }
@@ -94,8 +96,10 @@ services:
       <<: *broker-settings
       MOLDAU_NODE_ID: 1
       MOLDAU_BROKER_RACK: a
-      MOLDAU_ADVERTISED_LISTENERS: GRPC://broker-1:19100,KAFKA://broker-1:9092,HOST://localhost:9092
-    ports: ["127.0.0.1:9092:29092"]
+      MOLDAU_LISTENERS: GRPC://0.0.0.0:19100,KAFKA://0.0.0.0:9092,HOST://0.0.0.0:29092
+      MOLDAU_ADVERTISED_LISTENERS: GRPC://broker-1.localhost:19100,KAFKA://broker-1:9092,HOST://localhost:9092
+    ports: ["127.0.0.1:9092:29092", "127.0.0.1:19100:19100"]
+    networks: { default: { aliases: [broker-1.localhost] } }
     volumes: ["broker-1:/var/lib/moldau"]
 
   broker-2:
@@ -104,8 +108,10 @@ services:
       <<: *broker-settings
       MOLDAU_NODE_ID: 2
       MOLDAU_BROKER_RACK: b
-      MOLDAU_ADVERTISED_LISTENERS: GRPC://broker-2:19100,KAFKA://broker-2:9092,HOST://localhost:9093
-    ports: ["127.0.0.1:9093:29092"]
+      MOLDAU_LISTENERS: GRPC://0.0.0.0:19101,KAFKA://0.0.0.0:9092,HOST://0.0.0.0:29092
+      MOLDAU_ADVERTISED_LISTENERS: GRPC://broker-2.localhost:19101,KAFKA://broker-2:9092,HOST://localhost:9093
+    ports: ["127.0.0.1:9093:29092", "127.0.0.1:19101:19101"]
+    networks: { default: { aliases: [broker-2.localhost] } }
     volumes: ["broker-2:/var/lib/moldau"]
 
   broker-3:
@@ -114,8 +120,10 @@ services:
       <<: *broker-settings
       MOLDAU_NODE_ID: 3
       MOLDAU_BROKER_RACK: c
-      MOLDAU_ADVERTISED_LISTENERS: GRPC://broker-3:19100,KAFKA://broker-3:9092,HOST://localhost:9094
-    ports: ["127.0.0.1:9094:29092"]
+      MOLDAU_LISTENERS: GRPC://0.0.0.0:19102,KAFKA://0.0.0.0:9092,HOST://0.0.0.0:29092
+      MOLDAU_ADVERTISED_LISTENERS: GRPC://broker-3.localhost:19102,KAFKA://broker-3:9092,HOST://localhost:9094
+    ports: ["127.0.0.1:9094:29092", "127.0.0.1:19102:19102"]
+    networks: { default: { aliases: [broker-3.localhost] } }
     volumes: ["broker-3:/var/lib/moldau"]
 
   # With --allow-host they reject other names, which a web page could point at this machine.

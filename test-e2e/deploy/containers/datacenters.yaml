@@ -11,7 +11,7 @@ services:
     networks: [datacenter-a, wan]
     healthcheck: *on-demand
   broker-1:
-    networks: [datacenter-a, wan]
+    networks: !override [datacenter-a, wan]
     healthcheck: *on-demand
     # The old version has only one listener for Kafka clients, and knows no registry.
     environment:
@@ -23,7 +23,7 @@ services:
     networks: [datacenter-b, wan]
     healthcheck: *on-demand
   broker-2:
-    networks: [datacenter-b, wan]
+    networks: !override [datacenter-b, wan]
     healthcheck: *on-demand
     environment:
       MOLDAU_LISTENERS: GRPC://0.0.0.0:19100,KAFKA://0.0.0.0:29092
@@ -34,7 +34,7 @@ services:
     networks: [datacenter-c, wan]
     healthcheck: *on-demand
   broker-3:
-    networks: [datacenter-c, wan]
+    networks: !override [datacenter-c, wan]
     healthcheck: *on-demand
     environment:
       MOLDAU_LISTENERS: GRPC://0.0.0.0:19100,KAFKA://0.0.0.0:29092

@@ -92,7 +92,7 @@ export function imageTests(sandbox: Sandbox): void {
 
   arm64Test(sandbox);
 
-  test('with the Compose file, the host produces and a container consumes', async () => {
+  test('with the Compose file, the host produces and uses a queue, and a container consumes', async () => {
     const environment = await timed('compose up, until all nodes are healthy', () =>
       new DockerComposeEnvironment(ROOT, 'deploy/compose.yaml')
         .withEnvironment({ MOLDAU_IMAGE: IMAGE })
@@ -106,10 +106,22 @@ export function imageTests(sandbox: Sandbox): void {
     );
     await timed('produce from the host', () => sandbox.run([...onHost, 'produce', 'greetings'], 'hello\n'));
     const beside = environment.getContainer('controller-11-1');
-    for (const address of ['broker-2:19100', 'kafka://broker-2:9092']) {
+    for (const address of ['broker-1:19100', 'kafka://broker-2:9092']) {
       const consume = `moldau -b ${address} consume greetings --until-end`;
       expect(await timed(`consume in the network from ${address}`, () => shell(beside, consume))).toBe('hello\n');
     }
+
+    // A job in each partition needs the gRPC address of each broker.
+    const jobs = `const { createClient, defineQueue, string } = require(process.argv[1]);
+      const client = createClient({ bootstrap: ['localhost:19100'] });
+      const mails = defineQueue('mails', { value: string(), partitions: 3 });
+      const open = new Set('abcdefghijkl');
+      client.worker(mails, {}, ({ value }) => {
+        if (open.delete(value) && open.size === 0) process.stdout.write('done', () => process.exit());
+      });
+      for (const id of open) client.queue(mails).send(id, { id });`;
+    const program = [process.execPath, '-e', jobs, path.join(ROOT, 'lib/client.js')];
+    expect(await timed('jobs from the host', () => sandbox.run(program))).toContain('done');
 
     const inConsole = (url: string): Promise<string> =>
       sandbox.run([

@@ -38,8 +38,10 @@ function askSystem(host: string, options: LookupOptions): Promise<LookupAddress[
       if (performance.now() - startMs >= SLOW_MS) slowNames.add(host);
       const [oldest] = slowNames;
       if (oldest !== undefined && slowNames.size > SLOW_NAMES_MAX) slowNames.delete(oldest);
-      if (error) reject(error);
-      else resolve(found);
+      if (!error) resolve(found);
+      // Such a name is loopback (RFC 6761), which many systems do not know. A network of containers may define it otherwise.
+      else if (/\.localhost\.?$/i.test(host) && options.family !== 6) resolve([{ address: '127.0.0.1', family: 4 }]);
+      else reject(error);
     });
   });
 }

@@ -44,6 +44,13 @@ test('thread bounds: slow names take few threads, and leave some to other names'
   await second;
 });
 
+test('names: one below localhost that the system does not know is loopback', async () => {
+  silenceNameServer();
+  const found = Promise.allSettled(['broker-1.localhost', 'a.localhost.invalid'].map((name) => lookUp(name)));
+  await failAll();
+  expect(await found).toMatchObject([{ value: [{ address: '127.0.0.1' }] }, { status: 'rejected' }]);
+});
+
 test('thread bounds: repeated probes of a name share one lookup', async () => {
   silenceNameServer();
   for (let count = 0; count < 3; count++) expect(await probeAddress('slow.invalid:1', 1)).toBe('silent');
