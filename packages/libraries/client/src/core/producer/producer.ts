@@ -659,10 +659,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
         const range = `topic ${topic.name} has partitions 0 to ${topic.partitionCount - 1}, not ${partition}`;
         throw new MoldauError('INVALID_ARGUMENT', range, { topic: topic.name, partition });
       }
-      let queue = queues.get(partition);
+      let queue = queues[partition];
       if (queue === undefined) {
         queue = new PartitionQueue(topic.name, partition, this.#limits);
-        queues.set(partition, queue);
+        queues[partition] = queue;
       }
       if (queue.gathering === undefined || queue.gathering.fits(record, queue.batchBytesMax)) return queue;
       queue.close();
@@ -674,7 +674,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const topics = this.#sender.activate();
     let found = topics.get(name);
     if (found === undefined) {
-      found = { queues: new Map(), sticky: new StickyPartition(this.#context.ports.random) };
+      found = { queues: [], sticky: new StickyPartition(this.#context.ports.random) };
       topics.set(name, found);
     }
     return found;

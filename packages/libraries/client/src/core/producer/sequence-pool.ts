@@ -8,7 +8,7 @@ const FREE_MAX = 10_000;
 
 /** Queues of one topic, by partition. A partition gets its queue with its first record. */
 export interface TopicQueues {
-  readonly queues: Map<number, PartitionQueue>;
+  readonly queues: (PartitionQueue | undefined)[];
   readonly sticky: StickyPartition;
 }
 
