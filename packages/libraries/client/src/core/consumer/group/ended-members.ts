@@ -25,7 +25,12 @@ export class EndedMembers {
     this.#source = source;
     this.#settings = settings;
     this.#signal = signal;
-    signal.addEventListener('abort', () => this.#noted?.takeBack?.(), { once: true });
+    signal.addEventListener('abort', () => this.takeNoteBack(), { once: true });
+  }
+
+  takeNoteBack(): void {
+    this.#noted?.takeBack?.();
+    this.#noted = undefined;
   }
 
   /** Notes the current id of this member. A static member keeps its partitions for its next run, and leaves no note. */
@@ -36,15 +41,15 @@ export class EndedMembers {
     this.#noted = { memberId, takeBack: this.#source.ports.processNotes?.leave(this.#subject, memberId) };
   }
 
-  /** Runs until the signal aborts, or until this member has failed. */
-  async watch(hasFailed: () => boolean): Promise<void> {
+  /** Runs until `stop` aborts, or until this member has failed. */
+  async watch(stop: AbortSignalLike, hasFailed: () => boolean): Promise<void> {
     const { processNotes, timers, logger } = this.#source.ports;
     if (processNotes === undefined) return;
     const { groupId: group } = this.#settings;
     const coordinator = new Coordinator(this.#source, group);
-    for (let waitMs = FIRST_LOOK_MS; !this.#signal.aborted; waitMs = LOOK_MS) {
-      await sleep(timers, waitMs, this.#signal);
-      if (this.#signal.aborted || hasFailed()) return;
+    for (let waitMs = FIRST_LOOK_MS; !stop.aborted; waitMs = LOOK_MS) {
+      await sleep(timers, waitMs, stop);
+      if (stop.aborted || hasFailed()) return;
       try {
         for (const note of processNotes.ofEnded(this.#subject)) {
           const code = await this.#remove(coordinator, note.text);

@@ -1,4 +1,4 @@
-import type { AbortSignalLike, Timer } from '@moldau/base';
+import { type AbortSignalLike, PureAbortController, type Timer } from '@moldau/base';
 import { errorText, MoldauError } from '../../base/errors.ts';
 import type { PartitionName } from '../../base/partition-name.ts';
 import { abortable, deferred, LinkedAbortController, within } from '../../base/waiting.ts';
@@ -120,7 +120,6 @@ export class GroupMembership {
   async start(): Promise<void> {
     await this.#source.metadata.patiently(() => this.#topics.look(this.#aborter), { signal: this.#aborter });
     this.#run(this.#member.start(this.#nowMs()));
-    this.#runInBackground(this.#ended.watch(() => this.hasFailed));
     await abortable(this.#started.promise, this.#aborter);
     this.throwFailure();
   }
@@ -267,6 +266,18 @@ export class GroupMembership {
     return this.hasFailed || (this.#member.state === 'out' && (this.isStalled || !this.#protocol.hasJoined));
   }
 
+  /** Watches the topics, and the other members on this machine. Returns a function that ends both. */
+  #watch(): () => void {
+    const stop = new PureAbortController();
+    const unsubscribe = this.#source.metadata.onChange(() => this.#checkTopics());
+    this.#ended.watch(stop, () => this.hasFailed).catch((error: unknown) => this.#fail(error));
+    return () => {
+      stop.abort();
+      unsubscribe();
+      this.#ended.takeNoteBack();
+    };
+  }
+
   #stopWatching(): void {
     this.#unsubscribe?.();
     this.#unsubscribe = undefined;
@@ -404,7 +415,7 @@ export class GroupMembership {
   #arm(): void {
     this.#timer?.cancel();
     if (this.#aborter.aborted || this.hasFailed) return;
-    this.#unsubscribe ??= this.#source.metadata.onChange(() => this.#checkTopics());
+    this.#unsubscribe ??= this.#watch();
     if (this.waitReason === undefined) this.#logWaitAtMs = undefined;
     else this.#logWaitAtMs ??= this.#nowMs() + WAIT_LOG_MS;
     const dueMs = Math.min(
