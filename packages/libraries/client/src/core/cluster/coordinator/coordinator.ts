@@ -109,6 +109,7 @@ export class Coordinator {
     const deadlineMs = clock.nowMs() + timeoutMs;
     const stay = this.#source.standby?.stay;
     let earlier: MoldauError | undefined;
+    let code: ErrorCode | undefined;
     for (let attempts = 1; ; attempts++) {
       throwIfAborted(signal);
       // The ids and offsets of the request mean something else in the cluster that has taken over.
@@ -116,7 +117,6 @@ export class Coordinator {
       const leftMs = Math.max(deadlineMs - clock.nowMs(), 1);
       const waitMs = backoffMs(random, attempts);
       const isLast = leftMs <= waitMs;
-      let code: ErrorCode | undefined;
       try {
         const attempt = { timeoutMs: Math.min(leftMs, ATTEMPT_TIMEOUT_MS), signal };
         const response = await this.ask(method, request, codeOf, attempt);
@@ -128,7 +128,8 @@ export class Coordinator {
         // An attempt with almost no time left says nothing about the cause.
         const isCutShort = leftMs < TELLING_MS_MIN && (error.code === 'TIMED_OUT' || error.code === 'UNREACHABLE');
         if (earlier === undefined || !isCutShort) earlier = error;
-        if (isLast)
+        if (!isCutShort) code = undefined;
+        if (isLast && code === undefined)
           throw this.#timeoutError(
             earlier === error ? error : new MoldauError(error.code, earlier.message, { cause: error }),
             timeoutMs,
