@@ -78,10 +78,11 @@ import { Shutdown } from './shutdown.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
   /**
-   * Addresses of some brokers. The client finds the others through them. `host:port` is a gRPC listener of a Moldau
+   * Addresses of some brokers, as a list or as one text with commas.
+   * The client finds the others through them. `host:port` is a gRPC listener of a Moldau
    * cluster, `kafka://host:port` a Kafka listener of any cluster. All addresses of a list use the same protocol.
    */
-  readonly bootstrap: readonly string[];
+  readonly bootstrap: readonly string[] | string;
   /** Name of this program in the brokers' logs and quotas. Default `moldau`. */
   readonly clientId?: string;
   /**
@@ -182,7 +183,7 @@ export class Client {
       );
     const credentials = options.sasl && new Credentials(ports, options.sasl);
     const rpc = this.#isKafka ? kafkaRpc(ports, clientId, credentials) : ports.rpc;
-    this.#connections = new Connections({ rpc, logger: ports.logger }, clientId, credentials, forwardedFor);
+    this.#connections = new Connections({ ...ports, rpc }, clientId, credentials, forwardedFor);
     const standby =
       addresses &&
       new Standby({
@@ -194,7 +195,7 @@ export class Client {
         enter: (entered, clusterId) => {
           this.#calls.enter(entered);
           this.#metadata.enter(clusterId);
-          this.#connections.disconnect();
+          this.#connections.enter(clusterId);
         },
       });
     this.#calls = new BrokerCalls(ports, this.#connections, {

@@ -51,6 +51,8 @@ export interface RegistryOptions extends RegistryClientOptions {
   readonly register?: boolean | undefined;
 }
 
+const LOCAL_BROKERS = '127.0.0.1:19100,127.0.0.1:19101,127.0.0.1:19102';
+
 const NODE_CLIENT_OPTIONS: KnownOptions<keyof NodeClientOptions> = {
   ...CLIENT_OPTIONS,
   names: { ...CLIENT_OPTIONS.names, tls: true, logger: true, openTelemetry: true, registry: true, jobTime: true },
@@ -78,11 +80,13 @@ const REGISTRY_TLS_OPTIONS: KnownOptions<keyof NonNullable<RegistryOptions['tls'
 
 /**
  * Creates a client with Node's clock, network and compression. No other file of this package depends on Node.
+ * Without `bootstrap` it uses the variable `MOLDAU_BOOTSTRAP_SERVER`, or else the local cluster on its default ports.
  *
  * @throws MoldauError INVALID_ARGUMENT, ABORTED
  */
-export function createClient(options: NodeClientOptions): Client {
-  checkObject('options', options);
+export function createClient(given: Partial<NodeClientOptions> = {}): Client {
+  checkObject('options', given);
+  const options = { bootstrap: defaultBootstrap(given), ...given };
   const { tls: wanted, logger: own, openTelemetry: _, registry, jobTime, ...others } = options;
   const logger = own ?? pinoLogger({ level: 'warn' });
   warnOfUnknownOptions(logger, 'client', options, NODE_CLIENT_OPTIONS);
@@ -110,6 +114,12 @@ export function createClient(options: NodeClientOptions): Client {
     registry: registry === undefined ? undefined : schemaRegistry(registry, logger),
   };
   return new Client(ports, others);
+}
+
+/** A program that names its brokers as another client would must not reach the local cluster instead. */
+function defaultBootstrap(given: object): string {
+  if (Object.keys(given).some((name) => !Object.hasOwn(NODE_CLIENT_OPTIONS.names, name))) return '';
+  return process.env['MOLDAU_BOOTSTRAP_SERVER'] || LOCAL_BROKERS;
 }
 
 function inBackground(delayMs: number, run: () => void): Timer {

@@ -65,10 +65,10 @@ export class GroupWorld {
   }
 
   /** Runs one client's work to its end. */
-  async asAdmin<T>(work: (client: Client, ports: Ports) => Promise<T>): Promise<T> {
+  async asAdmin<T>(work: (client: Client, ports: Ports) => Promise<T>, host?: string): Promise<T> {
     let outcome: { readonly value: T } | undefined;
     let failure: unknown;
-    const machine = clientMachine(this.world, `admin-${this.world.scheduler.eventCount}`, (client, ports) => {
+    const machine = clientMachine(this.world, host ?? `admin-${this.world.scheduler.eventCount}`, (client, ports) => {
       work(client, ports).then(
         (value) => {
           outcome = { value };

@@ -63,6 +63,10 @@ export class Listeners {
     this.#grpc = await ports.rpc.listen({
       address: listenAddress,
       listener: listenerName,
+      identity: () => ({
+        clusterId: services.requests.image().clusterId || undefined,
+        nodeId: services.requests.nodeId,
+      }),
       authenticate: sasl && new CallLogins(services.authentication, sasl).authenticate,
       onDenied: ({ path, ...caller }) =>
         audit.record({ ...caller, action: path, outcome: 'denied', reason: 'is not a node' }),

@@ -1,6 +1,6 @@
 /** Decides who makes a call, and whether it is served. The production and the simulated Rpc both use it. */
 import { ANONYMOUS_PRINCIPAL } from '../principal.ts';
-import { type Login, type RpcCloseReason, RpcError, type RpcListenOptions } from './rpc.ts';
+import { type Login, type NodeIdentity, type RpcCloseReason, RpcError, type RpcListenOptions } from './rpc.ts';
 
 /** Services for clients. Any other service, also a new one, is only for nodes. */
 const CLIENT_SERVICES = '/moldau.api.';
@@ -20,6 +20,25 @@ export interface Caller extends Login {
 
 /** Ends a stream whose login has expired. Its code is not `unauthenticated`, which is final: the caller opens the stream again, with its current credentials. */
 export const LOGIN_EXPIRED: RpcCloseReason = { code: 'broken', message: 'the login has expired' };
+
+/** Returns the reason to reject a call that is meant for another node. It tells nothing that needs a login. */
+export function misdirection({
+  expected = {},
+  actual = {},
+}: {
+  readonly expected: NodeIdentity | undefined;
+  readonly actual: NodeIdentity | undefined;
+}): RpcCloseReason | undefined {
+  const differs = (part: keyof NodeIdentity): boolean =>
+    expected[part] !== undefined && actual[part] !== undefined && expected[part] !== actual[part];
+  if (differs('clusterId')) return misdirected({ clusterId: expected.clusterId });
+  return differs('nodeId') ? misdirected(expected) : undefined;
+}
+
+export function misdirected({ clusterId, nodeId }: NodeIdentity): RpcCloseReason {
+  const other = nodeId === undefined ? 'cluster than' : `node than broker ${nodeId} of cluster`;
+  return { code: 'misdirected', message: `it leads to another ${other} ${clusterId}` };
+}
 
 /** Returns the caller on a listener without TLS and logins. */
 export function anonymousCaller(path: string): Caller {

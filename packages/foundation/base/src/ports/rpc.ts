@@ -29,6 +29,7 @@ export interface StreamMethod<Request, Response> {
  * Why a call failed or a stream ended.
  * - `ended`: closed on purpose, without an error
  * - `refused`: no process listens there
+ * - `misdirected`: another node than the expected one listens there, and has read no message
  * - `broken`: the connection was lost
  * - `deadline`: no response in time
  * - `cancelled`: by this side
@@ -40,6 +41,7 @@ export interface StreamMethod<Request, Response> {
 export type RpcCloseCode =
   | 'ended'
   | 'refused'
+  | 'misdirected'
   | 'broken'
   | 'deadline'
   | 'cancelled'
@@ -57,7 +59,7 @@ export interface RpcCloseReason {
 
 /** Whether the peer has certainly read no message of the call or stream. It may be running all the same. */
 export function isUnsent({ code, isUnconnected }: RpcCloseReason): boolean {
-  return isUnconnected === true || code === 'refused';
+  return isUnconnected === true || code === 'refused' || code === 'misdirected';
 }
 
 /** Returns the reason of a call or stream that never had a connection to this address. */
@@ -230,7 +232,15 @@ export type Authenticate = (call: {
   readonly peer: string;
 }) => Promise<Login>;
 
+/** Which node a listener belongs to, or which one a caller wants. A part that is unknown or of no concern is left out. */
+export interface NodeIdentity {
+  readonly clusterId?: string | undefined;
+  readonly nodeId?: number | undefined;
+}
+
 export interface RpcListenOptions {
+  /** A call that expects another one ends with `misdirected`, before its login is checked. */
+  readonly identity?: (() => NodeIdentity) | undefined;
   readonly address: string;
   /** Name of the listener, which selects its TLS settings. */
   readonly listener: string;
@@ -243,6 +253,8 @@ export interface RpcListenOptions {
 
 export interface RpcConnectOptions {
   readonly purpose: string;
+  /** Returns the node that a call or stream is meant for. Lean streams and nodes up to version 0.2.0 do not check it. */
+  readonly expected?: (() => NodeIdentity) | undefined;
   /**
    * For streams of services for nodes that carry many bytes. Each gets a connection of its own, which copies less. The
    * memory of a received message is then only lent: its byte fields are valid until `onMessage` returns. It cannot be

@@ -2,6 +2,7 @@
  * Admits the calls of a listener with TLS or logins. grpc-js reads no message of a call until its interceptors have
  * passed on the metadata, so a caller that is not admitted can fill only the initial flow-control window of its streams.
  */
+
 import type { ServerHttp2Session } from 'node:http2';
 import type { Socket } from 'node:net';
 import { type Metadata, ServerInterceptingCall, type ServerInterceptor } from '@grpc/grpc-js';
@@ -20,6 +21,7 @@ import {
 import { type Arrival, connectionKey, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
 import { AUTHORIZATION_HEADER } from './call-credentials.ts';
 import { rejectionStatus } from './close-reason.ts';
+import { misdirectionOf } from './expected-node.ts';
 import { widen } from './grpc-options.ts';
 import { stopForBug } from './stop-for-bug.ts';
 
@@ -93,6 +95,12 @@ export class Admission {
   readonly interceptor: ServerInterceptor = ({ path }, call) => {
     let isCancelled = false;
     const onReceiveMetadata = (metadata: Metadata, serve: (metadata: Metadata) => void): void => {
+      // Another cluster would reject the login, which is final for the caller.
+      const elsewhere = misdirectionOf(metadata, this.#options.identity);
+      if (elsewhere !== undefined) {
+        call.sendStatus(rejectionStatus(elsewhere));
+        return;
+      }
       const connection = this.#connections.get(connectionKey(call.getConnectionInfo()));
       const authorization = metadata.get(AUTHORIZATION_HEADER)[0]?.toString();
       this.#admit({ path, peer: call.getPeer(), authorization, tls: connection?.arrival.tls }, connection)

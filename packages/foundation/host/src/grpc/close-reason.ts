@@ -20,6 +20,7 @@ const UNRESOLVED = 'its host name cannot be resolved';
 const STATUS_OF_CLOSE: Readonly<Record<RpcCloseCode, status>> = {
   ended: status.OK,
   refused: status.UNAVAILABLE,
+  misdirected: status.UNAVAILABLE,
   broken: status.UNAVAILABLE,
   deadline: status.DEADLINE_EXCEEDED,
   cancelled: status.CANCELLED,

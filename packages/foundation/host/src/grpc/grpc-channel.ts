@@ -31,6 +31,7 @@ import { Departure } from './departure.ts';
 import { DialCredentials } from './dial-credentials.ts';
 import { dialDeadline } from './dial-deadline.ts';
 import { dialTarget } from './dial-resolver.ts';
+import { setExpectedNode } from './expected-node.ts';
 import { grpcJsClientCall } from './grpc-js-calls.ts';
 import { CLIENT_ID_HEADER, CLIENT_OPTIONS, FORWARDED_FOR_HEADER } from './grpc-options.ts';
 import { LeanClientCall } from './lean/lean-client-call.ts';
@@ -55,6 +56,7 @@ interface ChannelOptions extends Omit<RpcConnectOptions, 'purpose'> {
 export class GrpcChannel implements RpcChannel {
   readonly address: string;
   readonly #clientId: string;
+  readonly #expected: RpcConnectOptions['expected'];
   readonly #forwardedFor: string | undefined;
   readonly #dialer: TlsDialer | undefined;
   readonly #credentials: DialCredentials;
@@ -74,6 +76,7 @@ export class GrpcChannel implements RpcChannel {
   constructor(address: string, options: ChannelOptions) {
     this.address = address;
     this.#clientId = encodeURIComponent(options.clientId);
+    this.#expected = options.expected;
     this.#forwardedFor = options.forwardedFor;
     this.#dialer = options.dialer;
     this.#credentials = new DialCredentials(parseAddress(address).host, options.dialer);
@@ -214,6 +217,7 @@ export class GrpcChannel implements RpcChannel {
     const metadata = new Metadata();
     metadata.set(CLIENT_ID_HEADER, this.#clientId);
     if (this.#forwardedFor !== undefined) metadata.set(FORWARDED_FOR_HEADER, this.#forwardedFor);
+    if (this.#expected !== undefined) setExpectedNode(metadata, this.#expected());
     return metadata;
   }
 }

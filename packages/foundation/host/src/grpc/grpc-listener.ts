@@ -53,7 +53,7 @@ export class GrpcListener implements RpcListener {
       ...(admission && { interceptors: [admission.interceptor] }),
       ...(tls && { 'grpc.max_concurrent_streams': tls.limits.callsMax }),
     });
-    const service = new Service(clock, logger, options.listener, admission);
+    const service = new Service(clock, logger, options, admission);
     for (const handler of options.handlers) service.register(server, handler);
     const port = await bind(server, options.address);
     const places = new ListenerPlaces(gate, listener, options.connectionLimits);

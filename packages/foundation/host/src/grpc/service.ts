@@ -11,10 +11,12 @@ import {
   RequestError,
   type RpcContext,
   type RpcHandler,
+  type RpcListenOptions,
 } from '@moldau/base';
 import type { Admission, NodeCaller } from './admission.ts';
 import type { ServerCall } from './call.ts';
-import { failedStatus, requestErrorStatus } from './close-reason.ts';
+import { failedStatus, rejectionStatus, requestErrorStatus } from './close-reason.ts';
+import { misdirectionOf } from './expected-node.ts';
 import { grpcJsServerCall } from './grpc-js-calls.ts';
 import { CLIENT_ID_HEADER, FORWARDED_FOR_HEADER } from './grpc-options.ts';
 import type { Fields } from './lean/frames.ts';
@@ -38,11 +40,19 @@ export class Service {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #listener: string;
+  /** Undefined if the admission has checked it. */
+  readonly #identity: RpcListenOptions['identity'];
   readonly #admission: Admission | undefined;
   /** The streams of services for nodes, by their paths. */
   readonly #leanStreams = new Map<string, StreamHandler>();
 
-  constructor(clock: Clock, logger: Logger, listener: string, admission: Admission | undefined) {
+  constructor(
+    clock: Clock,
+    logger: Logger,
+    { listener, identity }: RpcListenOptions,
+    admission: Admission | undefined,
+  ) {
+    this.#identity = admission === undefined ? identity : undefined;
     this.#admission = admission;
     this.#clock = clock;
     this.#logger = logger;
@@ -53,11 +63,17 @@ export class Service {
     const { path } = handler.method;
     if ('handle' in handler) {
       const serve = (call: UnaryCall, response: sendUnaryData<Buffer>): void => {
-        this.#serveUnary(handler, call, response).catch(stopForBug);
+        const elsewhere = misdirectionOf(call.metadata, this.#identity);
+        if (elsewhere === undefined) this.#serveUnary(handler, call, response).catch(stopForBug);
+        else response(rejectionStatus(elsewhere));
       };
       server.register(path, serve, same<Buffer>, same<Buffer>, 'unary');
     } else {
-      const serve = (call: ServerDuplexStream<Buffer, Buffer>): void => this.#serveStream(handler, call);
+      const serve = (call: ServerDuplexStream<Buffer, Buffer>): void => {
+        const elsewhere = misdirectionOf(call.metadata, this.#identity);
+        if (elsewhere === undefined) this.#serveStream(handler, call);
+        else call.emit('error', rejectionStatus(elsewhere));
+      };
       server.register(path, serve, same<Buffer>, same<Buffer>, 'bidi');
       if (anonymousCaller(path).isNode) this.#leanStreams.set(path, handler);
     }

@@ -66,7 +66,9 @@ describe('invalid argument: the error contains its name', () => {
 
 test.each<readonly [unknown, RegExp]>([
   [undefined, /bootstrap must be a list of addresses/],
-  ['127.0.0.1:9092', /bootstrap must be a list of addresses/],
+  [9092, /bootstrap must be a list of addresses/],
+  [' , ', /the bootstrap list is empty/],
+  ['a:1, b', /'b' in the bootstrap list is no host:port/],
   [[], /the bootstrap list is empty/],
   [['kafka://a'], /no host:port/],
   [['kafka+ssl://a:1'], /use the options tls and sasl/],

@@ -1,7 +1,7 @@
 import type { ByteListener, ByteStream, ByteStreamEvents, ByteStreams, RpcCloseReason } from '@moldau/base';
 import { pooledCopy } from './pooled-copy.ts';
 import { type Endpoint, Wire } from './sim-connection.ts';
-import { type DialResult, dial, listenAt } from './sim-listener.ts';
+import { dial, dialFailure, listenAt } from './sim-listener.ts';
 import type { SimNetwork } from './sim-network.ts';
 import type { Frame } from './sim-pipe.ts';
 import type { Life } from './sim-process.ts';
@@ -48,7 +48,7 @@ export class SimByteStreams implements ByteStreams {
     stream.start(events);
     wire.send({ kind: 'open', path: '', clientId: '', timeoutMs: Number.POSITIVE_INFINITY });
     dial(this.#network, this.#end, address, (result) => {
-      if (typeof result === 'string') wire.receive({ kind: 'lost', reason: reasonOf(result, address) });
+      if (typeof result === 'string') wire.receive({ kind: 'lost', reason: dialFailure(result, address) });
       else release = result.connection.exchange(wire, result.accept);
       if (isOver) release();
     });
@@ -172,9 +172,4 @@ class StreamEnd implements ByteStream {
     this.#onFinished();
     this.#events?.onClose(this.#closing ? ENDED : reason);
   }
-}
-
-function reasonOf(result: Extract<DialResult, string>, address: string): RpcCloseReason {
-  if (result === 'refused') return { code: 'refused', message: `nothing listens on ${address}` };
-  return { code: 'broken', message: `${address} ${result === 'lost' ? 'closed the connection' : 'does not answer'}` };
 }

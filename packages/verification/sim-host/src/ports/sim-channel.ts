@@ -15,7 +15,7 @@ import {
 } from '@moldau/base';
 import { type Endpoint, Wire } from './sim-connection.ts';
 import { dialChannel } from './sim-handshake.ts';
-import type { DialResult } from './sim-listener.ts';
+import { type DialResult, dialFailure } from './sim-listener.ts';
 import type { SimNetwork } from './sim-network.ts';
 import type { Frame } from './sim-pipe.ts';
 import { StreamEnd } from './sim-stream.ts';
@@ -35,6 +35,7 @@ export class SimChannel implements RpcChannel {
   readonly #network: SimNetwork;
   readonly #end: Endpoint;
   readonly #clientId: string;
+  readonly #expected: RpcConnectOptions['expected'];
   readonly #forwardedFor: string | undefined;
   readonly #authorization: RpcConnectOptions['authorization'];
   readonly #isLean: RpcConnectOptions['isLean'];
@@ -49,6 +50,7 @@ export class SimChannel implements RpcChannel {
     this.#end = end;
     this.address = address;
     this.#clientId = options.clientId;
+    this.#expected = options.expected;
     this.#forwardedFor = options.forwardedFor;
     this.#authorization = options.authorization;
     this.#isLean = options.isLean;
@@ -136,7 +138,14 @@ export class SimChannel implements RpcChannel {
   }
 
   #sendOpen(wire: Wire, path: string, timeoutMs: number): void {
-    const open = { kind: 'open', path, clientId: this.#clientId, forwardedFor: this.#forwardedFor, timeoutMs } as const;
+    const open = {
+      kind: 'open',
+      path,
+      clientId: this.#clientId,
+      forwardedFor: this.#forwardedFor,
+      expected: this.#expected?.(),
+      timeoutMs,
+    } as const;
     if (this.#authorization === undefined) {
       wire.send(open);
       return;
@@ -192,6 +201,7 @@ export class SimChannel implements RpcChannel {
     this.#waiting = undefined;
     if (typeof result !== 'string') {
       this.#standing = result;
+      result.connection.keepAlive();
       for (const each of waiting) {
         // The first frames of an earlier one may have reset the connection.
         if (result.connection.usable) each.attached(result.connection.exchange(each.wire, result.accept));
@@ -199,14 +209,7 @@ export class SimChannel implements RpcChannel {
       }
       return;
     }
-    const reason: RpcCloseReason =
-      result === 'refused'
-        ? { code: 'refused', message: `nothing listens on ${this.address}` }
-        : {
-            code: 'broken',
-            message: `${this.address} ${result === 'lost' ? 'closed the connection' : 'does not answer'}`,
-          };
-    for (const { wire } of waiting) wire.receive({ kind: 'lost', reason: unconnected(reason, this.address) });
+    for (const { wire } of waiting) wire.receive({ kind: 'lost', reason: dialFailure(result, this.address) });
   }
 }
 

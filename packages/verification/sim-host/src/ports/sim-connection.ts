@@ -71,7 +71,7 @@ export class SimConnection {
   readonly #client: Endpoint;
   readonly #server: Endpoint;
   readonly #exchanges = new Set<Exchange>();
-  readonly #forget: readonly (() => void)[];
+  readonly #forget: (() => void)[];
   readonly #onIdle: (() => void)[] = [];
   /** For each end whose large message was lost, that message and all that it has sent since. */
   readonly #stuck = new Map<Endpoint, { readonly pipe: Pipe; readonly frame: Frame }[]>();
@@ -141,6 +141,15 @@ export class SimConnection {
       this.#client.life.after(0, 'io', () => client.receive({ kind: 'lost', reason: SILENT }));
       this.#server.life.after(0, 'io', () => server.receive({ kind: 'lost', reason: SILENT }));
     }
+  }
+
+  /** From now on a running end gives up a peer whose process answers no ping. Plain TCP has no such pings. */
+  keepAlive(): void {
+    const lives = [this.#client.life, this.#server.life];
+    const onSilence = (): void => {
+      if (lives.some(({ process }) => !process.paused)) this.giveUp();
+    };
+    for (const { process } of lives) this.#forget.push(process.onSilence(onSilence));
   }
 
   /** Accepts no new calls and streams. Calls `onIdle` when none is open. */

@@ -1,4 +1,4 @@
-import { assert, ListenError, type RpcListener } from '@moldau/base';
+import { assert, ListenError, type RpcCloseReason, type RpcListener, unconnected } from '@moldau/base';
 import { type Endpoint, SimConnection, type Wire } from './sim-connection.ts';
 import type { SimNetwork } from './sim-network.ts';
 
@@ -12,6 +12,8 @@ const SYN_AGAIN_MS = 1_000;
  * port still accepts connections, or resets them after accepting (measured: 18 of 40 first probes, up to 19 ms).
  */
 const LINGER_MS_MAX = 20;
+/** Time after which a name turns out to be unknown. */
+const LOOKUP_MS = 1;
 const PORTS = 65_536;
 
 /** Handles a new call, stream or byte stream from `peer` in the listening process. */
@@ -83,13 +85,28 @@ export class SimListener implements RpcListener {
 
 export type Accept = (wire: Wire, done: () => void) => void;
 /** `lost`: the kernel accepted the connection for a process that was already dead. */
-export type DialResult = ReturnType<SimListener['connect']> | 'refused' | 'silent' | 'lost';
+export type DialResult = ReturnType<SimListener['connect']> | 'refused' | 'silent' | 'lost' | 'unresolved';
+
+export function dialFailure(result: Extract<DialResult, string>, address: string): RpcCloseReason {
+  const message = {
+    refused: `nothing listens on ${address}`,
+    silent: `${address} does not answer`,
+    lost: `${address} closed the connection`,
+    unresolved: 'its host name cannot be resolved',
+  }[result];
+  return unconnected({ code: result === 'refused' ? 'refused' : 'broken', message }, address);
+}
 
 /**
  * Performs the TCP handshake. If a link is cut or a host is down there is no response, and the kernel retries after 1, 3,
  * 7, 15, 31 and 63 s.
  */
-export function dial(network: SimNetwork, client: Endpoint, address: string, tell: (result: DialResult) => void): void {
+export function dial(network: SimNetwork, client: Endpoint, dialled: string, tell: (result: DialResult) => void): void {
+  const address = network.resolve(client.host, dialled);
+  if (address === undefined) {
+    client.life.after(LOOKUP_MS, 'io', () => tell('unresolved'));
+    return;
+  }
   const { host } = parseSimAddress(address);
   const { scheduler } = network;
   const startedMs = scheduler.nowMs;

@@ -12,7 +12,7 @@ import { SimByteStreams } from './sim-byte-streams.ts';
 import type { SimConnection } from './sim-connection.ts';
 import { DIAL_MS_MAX } from './sim-handshake.ts';
 import type { SimListener } from './sim-listener.ts';
-import type { Life } from './sim-process.ts';
+import { type Life, SILENCE_MS_MAX } from './sim-process.ts';
 import type { SimRandom } from './sim-random.ts';
 import { SimRpc } from './sim-rpc.ts';
 
@@ -28,9 +28,6 @@ export interface LinkQuality {
 
 /** A datacenter's network: about 10 Gbit/s. */
 const QUALITY_DEFAULT: LinkQuality = { startMs: 0.05, endMs: 0.5, bytesPerMs: 1_000_000, resetProbability: 0 };
-
-/** Like the keepalive of real connections: 10 s of silence, and 20 s to wait for a response. */
-const SILENCE_MS_MAX = 30_000;
 
 /** The largest message that passes a link which loses large packets. */
 const SMALL_BYTES_MAX = 1_300;
@@ -67,6 +64,8 @@ export class SimNetwork {
   readonly #narrow = new Map<string, (() => void)[]>();
   /** For each host without power, the callbacks to run when it is back. */
   readonly #down = new Map<string, (() => void)[]>();
+  /** For a host and an address that it dials, where that leads instead. Undefined if its name is unknown there. */
+  readonly #misresolved = new Map<string, string | undefined>();
   #quality = QUALITY_DEFAULT;
   #portNext = 20_000;
 
@@ -132,6 +131,25 @@ export class SimNetwork {
 
   healAll(): void {
     for (const link of [...this.#cuts.keys(), ...this.#narrow.keys()]) this.#heal(link);
+  }
+
+  /**
+   * Lets the dials of a host to an address arrive elsewhere, or without `leadsTo` fail for an unknown name. Returns the
+   * function that corrects the name. Connections stay where they have arrived.
+   */
+  misresolve(
+    host: string,
+    { address, leadsTo }: { readonly address: string; readonly leadsTo?: string | undefined },
+  ): () => void {
+    const link = linkName(host, address);
+    this.#misresolved.set(link, leadsTo);
+    return () => void this.#misresolved.delete(link);
+  }
+
+  /** Returns where a dial of this host arrives; undefined if the name is unknown. */
+  resolve(host: string, address: string): string | undefined {
+    const link = linkName(host, address);
+    return this.#misresolved.has(link) ? this.#misresolved.get(link) : address;
   }
 
   /** Resets every connection between the two hosts. */

@@ -1,4 +1,4 @@
-import type { ErrorCode, RpcCloseReason } from '@moldau/base';
+import type { ErrorCode, NodeIdentity, RpcCloseReason } from '@moldau/base';
 import type { SimNetwork } from './sim-network.ts';
 import type { Life } from './sim-process.ts';
 
@@ -9,6 +9,7 @@ export type Frame =
       readonly path: string;
       readonly clientId: string;
       readonly forwardedFor?: string | undefined;
+      readonly expected?: NodeIdentity | undefined;
       readonly timeoutMs: number;
       readonly authorization?: string;
     }

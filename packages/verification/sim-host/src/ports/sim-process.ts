@@ -12,6 +12,9 @@
 import { assert, type Timer } from '@moldau/base';
 import type { Phase, Scheduler } from './scheduler.ts';
 
+/** Like the keepalive of real connections: 10 s of silence, and 20 s to wait for a response. */
+export const SILENCE_MS_MAX = 30_000;
+
 interface Held {
   readonly phase: Phase;
   readonly run: () => void;
@@ -42,6 +45,8 @@ export class SimProcess {
   #life: Life | undefined;
   #held: Held[] = [];
   #paused = false;
+  readonly #silenceListeners = new Set<() => void>();
+  #silenceTimer: Timer | undefined;
 
   constructor(scheduler: Scheduler, options: SimProcessOptions) {
     this.#scheduler = scheduler;
@@ -73,15 +78,29 @@ export class SimProcess {
     this.#life = undefined;
     this.#held = [];
     this.#paused = false;
+    this.#silenceTimer?.cancel();
     this.activity++;
     life?.end();
   }
 
   pause(): void {
-    this.#paused = this.#life !== undefined;
+    if (this.#paused || this.#life === undefined) return;
+    this.#paused = true;
+    if (this.#silenceListeners.size === 0) return;
+    const tell = (): void => {
+      for (const listener of [...this.#silenceListeners]) listener();
+    };
+    this.#silenceTimer = this.#scheduler.after(SILENCE_MS_MAX, tell, { ordered: true });
+  }
+
+  /** Calls the listener when a pause has lasted for {@link SILENCE_MS_MAX}. Returns a function that removes it. */
+  onSilence(listener: () => void): () => void {
+    this.#silenceListeners.add(listener);
+    return () => void this.#silenceListeners.delete(listener);
   }
 
   resume(): void {
+    this.#silenceTimer?.cancel();
     const held = this.#held;
     this.#held = [];
     this.#paused = false;

@@ -46,7 +46,8 @@ export class SimRpc implements Rpc {
       dial(this.#network, this.#end, address, (result) => {
         if (result === 'silent') return;
         timeout.cancel();
-        if (result === 'lost') resolve(this.#network.draw(2) === 0 ? 'accepted' : 'silent');
+        if (result === 'unresolved') resolve('silent');
+        else if (result === 'lost') resolve(this.#network.draw(2) === 0 ? 'accepted' : 'silent');
         else resolve(result === 'refused' ? 'refused' : 'accepted');
       });
     });

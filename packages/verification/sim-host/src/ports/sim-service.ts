@@ -5,6 +5,7 @@ import {
   InvariantError,
   LOGIN_EXPIRED,
   type Logger,
+  misdirection,
   PureAbortController,
   RequestError,
   type RpcCloseReason,
@@ -47,6 +48,8 @@ export function acceptExchange(life: Life, peer: string, service: ServiceOptions
       finish();
     };
     if (handler === undefined) return reject({ code: 'unimplemented', message: `no handler for ${path}` });
+    const elsewhere = misdirection({ expected: frame.expected, actual: service.identity?.() });
+    if (elsewhere !== undefined) return reject(elsewhere);
     const call = contextOf(life, peer, service, frame, gone);
     const serve = ({ principal, isNode, isToken = false, tokenTeams, expiresAtMs }: Caller): void => {
       const context = { ...call, principal, isNode, isToken, tokenTeams };

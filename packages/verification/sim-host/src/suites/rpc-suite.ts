@@ -2,6 +2,7 @@ import {
   assert,
   type ErrorCode,
   type ListenError,
+  type NodeIdentity,
   PureAbortController,
   RequestError,
   type RpcContext,
@@ -32,6 +33,9 @@ import {
   UNKNOWN_TALK,
 } from './rpc-toys.ts';
 import { within } from './suite-world.ts';
+
+/** Only services for clients have logins. */
+const CLIENT_ASK = { ...ASK, path: '/moldau.api.toys/Ask' };
 
 /** Conformance tests for {@link Rpc}. */
 export function rpcSuite(name: string, make: () => Promise<RpcWorld>): void {
@@ -171,6 +175,54 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
       ).toBe('cancelled');
       await end(served);
     }));
+
+  test.each([false, true])('what is meant for another node reaches no handler and no login (logins: %s)', (hasLogins) =>
+    within(make, async (world) => {
+      const seen: string[] = [];
+      const authenticate = async () => {
+        seen.push('login');
+        return { principal: 'User:ann' };
+      };
+      const listener = await world.server.listen({
+        address: world.listenAddress,
+        listener: 'toys',
+        identity: () => ({ clusterId: 'ours', nodeId: 0 }),
+        authenticate: hasLogins ? authenticate : undefined,
+        handlers: [
+          unaryHandler(CLIENT_ASK, async (request) => {
+            seen.push('call');
+            return request;
+          }),
+          streamHandler(TALK, () => {
+            seen.push('stream');
+            return new EventRecorder();
+          }),
+        ],
+      });
+      let expected: NodeIdentity = {};
+      const channel = world.client.connect(listener.address, {
+        purpose: 'test',
+        clientId: 'test',
+        expected: () => expected,
+      });
+      for (expected of [
+        { clusterId: 'theirs' },
+        { clusterId: 'theirs', nodeId: 0 },
+        { clusterId: 'ours', nodeId: 1 },
+      ]) {
+        expect((await failure(channel.call(CLIENT_ASK, { text: '' }, CALL_OPTIONS))).code).toBe('misdirected');
+        const events = new EventRecorder();
+        channel.open(TALK, events).send({ text: 'x'.repeat(200_000) });
+        expect((await events.closed()).code).toBe('misdirected');
+      }
+      expect(seen).toEqual([]);
+      for (expected of [{}, { clusterId: 'ours' }, { clusterId: 'ours', nodeId: 0 }])
+        expect(await channel.call(CLIENT_ASK, { text: 'a' }, CALL_OPTIONS)).toEqual({ text: 'a' });
+      expect(seen.includes('login')).toBe(hasLogins);
+      channel.close();
+      await listener.close({ graceMs: 0 });
+    }),
+  );
 
   test('a call to an address without a listener is rejected', () =>
     within(make, async (world) => {

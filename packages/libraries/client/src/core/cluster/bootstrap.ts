@@ -21,26 +21,32 @@ const EXAMPLE = "use the address of a broker, such as '127.0.0.1:19100' or 'kafk
  *
  * @throws MoldauError INVALID_ARGUMENT
  */
-export function parseBootstrap(bootstrap: unknown, option = 'bootstrap'): Bootstrap {
+export function parseBootstrap(given: unknown, option = 'bootstrap'): Bootstrap {
+  const bootstrap = typeof given === 'string' ? [given] : given;
   if (!Array.isArray(bootstrap)) throw invalid(`${option} must be a list of addresses: ${EXAMPLE}`);
-  if (bootstrap.length === 0) throw invalid(`the ${option} list is empty: ${EXAMPLE}`);
-  const parts = bootstrap.map((each) => partsOf(each, option));
+  // A password may contain a comma, and no message may repeat a part of it.
+  if (bootstrap.join().includes('@')) throw invalid('an address cannot contain a login: use the option sasl');
+  const listed = bootstrap
+    .flatMap((each) => String(each).split(','))
+    .map((each) => each.trim())
+    .filter((each) => each !== '');
+  if (listed.length === 0) throw invalid(`the ${option} list is empty: ${EXAMPLE}`);
+  const parts = listed.map((each) => partsOf(each, option));
   const protocol = parts[0]?.protocol ?? 'grpc';
   for (const [index, part] of parts.entries()) {
     if (part.protocol === undefined || part.protocol === protocol) continue;
-    throw invalid(`'${bootstrap[index]}' in the ${option} list has another protocol than '${bootstrap[0]}'`);
+    throw invalid(`'${listed[index]}' in the ${option} list has another protocol than '${listed[0]}'`);
   }
   return { protocol, addresses: parts.map(({ address }) => address) };
 }
 
 function partsOf(
-  given: unknown,
+  given: string,
   option: string,
 ): { readonly protocol: WireProtocol | undefined; readonly address: string } {
-  if (String(given).includes('@')) throw invalid('an address cannot contain a login: use the option sasl');
-  const [, scheme, address = '', port] = ADDRESS.exec(String(given)) ?? [];
+  const [, scheme, address = '', port] = ADDRESS.exec(given) ?? [];
   if (!(Number(port) > 0 && Number(port) <= PORT_MAX))
-    throw invalid(`'${String(given)}' in the ${option} list is no host:port: ${EXAMPLE}`);
+    throw invalid(`'${given}' in the ${option} list is no host:port: ${EXAMPLE}`);
   return { protocol: scheme === undefined ? undefined : protocolOf(scheme.toLowerCase()), address };
 }
 

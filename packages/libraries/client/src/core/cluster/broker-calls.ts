@@ -96,7 +96,6 @@ export class BrokerCalls {
   #unreachable: MoldauError | undefined;
   /** Time that the last response to a hedged attempt took. */
   #responseMs = 0;
-  #hasReachedBroker = false;
 
   constructor(
     ports: ClientPorts,
@@ -114,11 +113,6 @@ export class BrokerCalls {
     this.protocol = bootstrap.protocol;
     this.#attemptTimeoutMs = attemptTimeoutMs;
     this.#turn = randomInteger(ports.random, 0, 2 ** 16);
-  }
-
-  /** Whether any call has ever succeeded. */
-  get hasReachedBroker(): boolean {
-    return this.#hasReachedBroker;
   }
 
   /** Forgets all brokers, and uses those of another cluster. */
@@ -197,6 +191,7 @@ export class BrokerCalls {
     if (this.#standby !== undefined) await this.#standby.locate(deadlineMs, signal);
     const attemptMsMax = options.isSlow === true ? Infinity : this.#attemptTimeoutMs;
     const strangers = new Set<string>();
+    const foreign = new Set<string>();
     const unreached = new Set<string>();
     let rejection: MoldauError | undefined;
     for (let attempts = 1; ; attempts++) {
@@ -204,19 +199,19 @@ export class BrokerCalls {
       const attemptMs = Math.min(attemptMsMax, (options.firstAttemptMs ?? Infinity) * 4 ** (attempts - 1));
       const timeoutMs = Math.min(attemptMs, Math.max(deadlineMs - clock.nowMs(), 1));
       const alive = attempts === 1 && avoided.length === 0 && this.#alive;
-      const channel = this.#connections.channel(alive || this.#address(unreached, options));
+      const channel = this.#connections.channel(alive || this.#address(unreached, options), 'any');
       try {
         const ask = (at: RpcChannel): Promise<T> => attempt(at, { timeoutMs, signal });
         const response = await (options.isHedged
           ? this.#hedged(ask, channel, avoided, signal)
           : abortable(ask(channel), signal));
-        this.#hasReachedBroker = true;
         this.#silence = undefined;
         this.#unreachable = undefined;
         if (channel.address !== this.#alive) this.#alive = undefined;
         return response;
       } catch (error) {
         throwIfAborted(signal);
+        this.#throwIfReplaced(error, channel.address, foreign);
         const isStranger = isUnimplemented(error) && !(await this.#isBroker(channel, { timeoutMs, signal }));
         const failure = isStranger ? notABroker(channel.address, attempts) : errorFromCall(error, { attempts });
         if (isStranger) strangers.add(channel.address);
@@ -249,6 +244,19 @@ export class BrokerCalls {
     }
   }
 
+  /**
+   * Collects the addresses that lead to another cluster. A client with a standby goes on, because that may still take over.
+   *
+   * @throws MoldauError INCONSISTENT_CLUSTER_ID when all do
+   */
+  #throwIfReplaced(error: unknown, address: string, foreign: Set<string>): void {
+    if (!(error instanceof RpcError && error.code === 'misdirected') || this.#standby !== undefined) return;
+    foreign.add(address);
+    if (!this.#addresses().every((each) => foreign.has(each))) return;
+    const message = `all addresses lead to another cluster now: if it has replaced the old one, create a new client (${error.message})`;
+    throw new MoldauError('INCONSISTENT_CLUSTER_ID', message, { cause: error });
+  }
+
   /** Resolves with the first response of any broker. Only the failure of the first broker is that of the attempt. */
   async #hedged<T>(
     ask: (channel: RpcChannel) => Promise<T>,
@@ -277,7 +285,7 @@ export class BrokerCalls {
       if (isOver || signal.aborted) return;
       const address = this.#address(undefined, { avoided: [asked, ...avoided] });
       if (asked.includes(address)) return;
-      const channel = this.#connections.channel(address);
+      const channel = this.#connections.channel(address, 'any');
       const ended = askAt(channel).catch((err: unknown) => logger.debug('client.hedge_failed', { address, err }));
       // A hedge that is overdue gives up its turn, because its broker may be silent too.
       const overdue = deferred<void>();

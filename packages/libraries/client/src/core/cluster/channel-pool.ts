@@ -1,4 +1,11 @@
-import type { RpcChannel, RpcStream, RpcStreamEvents, StreamMethod, UnaryMethod } from '@moldau/base';
+import {
+  type RpcChannel,
+  RpcError,
+  type RpcStream,
+  type RpcStreamEvents,
+  type StreamMethod,
+  type UnaryMethod,
+} from '@moldau/base';
 
 /** A broker serves 256 calls and streams of a connection at once, and lets others wait. It sees the end of some late. */
 const USES_PER_CHANNEL_MAX = 200;
@@ -7,6 +14,8 @@ interface Pooled {
   readonly channel: RpcChannel;
   /** Number of its open calls and streams. */
   uses: number;
+  /** Whether its connection has arrived at the wrong node. It gets nothing new, and closes when the rest has ended. */
+  isMisdirected: boolean;
 }
 
 /** Channels of one purpose to one address. It has one, and more while that is full. */
@@ -31,6 +40,9 @@ export class ChannelPool implements RpcChannel {
     const pooled = this.#take();
     try {
       return await pooled.channel.call(method, request, limits);
+    } catch (error) {
+      pooled.isMisdirected ||= error instanceof RpcError && error.code === 'misdirected';
+      throw error;
     } finally {
       this.#release(pooled);
     }
@@ -45,6 +57,7 @@ export class ChannelPool implements RpcChannel {
       onMessage: (message, memory) => events.onMessage(message, memory),
       onReady: () => events.onReady(),
       onClose: (reason) => {
+        pooled.isMisdirected ||= reason.code === 'misdirected';
         this.#release(pooled);
         events.onClose(reason);
       },
@@ -57,7 +70,7 @@ export class ChannelPool implements RpcChannel {
   }
 
   #take(): Pooled {
-    const usable = [...this.#channels];
+    const usable = [...this.#channels].filter(({ isMisdirected }) => !isMisdirected);
     const pooled =
       usable.find(({ uses }) => uses < USES_PER_CHANNEL_MAX) ??
       (usable.length < this.#channelsMax
@@ -68,7 +81,7 @@ export class ChannelPool implements RpcChannel {
   }
 
   #add(): Pooled {
-    const pooled = { channel: this.#connect(), uses: 0 };
+    const pooled = { channel: this.#connect(), uses: 0, isMisdirected: false };
     this.#channels.add(pooled);
     // A closed channel cancels what it is given.
     if (this.#isClosed) pooled.channel.close();
@@ -76,7 +89,7 @@ export class ChannelPool implements RpcChannel {
   }
 
   #release(pooled: Pooled): void {
-    if (--pooled.uses > 0 || this.#channels.size === 1) return;
+    if (--pooled.uses > 0 || (this.#channels.size === 1 && !pooled.isMisdirected)) return;
     this.#channels.delete(pooled);
     pooled.channel.close();
   }

@@ -287,8 +287,7 @@ export class ClusterMetadata {
   }
 
   /**
-   * Repeats work that fetches metadata, for a caller that one failed refresh would end. A client that has never reached
-   * its cluster repeats nothing, because its addresses may be wrong.
+   * Repeats work that fetches metadata, for a caller that one failed refresh would end. The cluster may still be starting.
    *
    * @throws MoldauError
    */
@@ -303,7 +302,7 @@ export class ClusterMetadata {
       try {
         return await abortable(work(), signal);
       } catch (err) {
-        const mayPass = err instanceof MoldauError && err.retriable && this.#calls.hasReachedBroker;
+        const mayPass = err instanceof MoldauError && err.retriable;
         if (!mayPass || clock.nowMs() >= deadlineMs) throw err;
         logger.debug('client.metadata_refresh_failed', { err });
       }

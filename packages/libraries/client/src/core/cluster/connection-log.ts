@@ -1,22 +1,55 @@
-import type { Logger, Rpc, RpcChannel, RpcCloseCode, RpcStreamEvents } from '@moldau/base';
-import { RequestError, RpcError } from '@moldau/base';
+import type { Clock, Logger, Rpc, RpcChannel, RpcCloseCode, RpcCloseReason, RpcStreamEvents } from '@moldau/base';
+import { getOrCreate, isUnsent, RequestError, RpcError } from '@moldau/base';
+import type { BrokerDirectory } from './broker-directory.ts';
 
 /** Close codes that mean a lost connection. The others are responses, or were caused by this client. */
-const CONNECTION_LOST_CODES: ReadonlySet<RpcCloseCode> = new Set(['refused', 'broken', 'deadline', 'unauthenticated']);
+const CONNECTION_LOST_CODES: ReadonlySet<RpcCloseCode> = new Set([
+  'refused',
+  'misdirected',
+  'broken',
+  'deadline',
+  'unauthenticated',
+]);
+
+/** Time without a connection after which a warning is logged. The cluster replaces a dead broker sooner. */
+const WARNING_AFTER_MS = 5_000;
+const WARNING_INTERVAL_MS = 60_000;
+
+/** What a client knows about its connections to one address. */
+interface Contact {
+  state: 'untried' | 'reached' | 'failing';
+  hasAnswered: boolean;
+  /** The last attempt to connect, and the time of the first one, if all have failed since the last answer. */
+  failure: { readonly message: string; readonly sinceMs: number } | undefined;
+  warnedMs: number;
+}
 
 /**
- * Logs which brokers this client reaches: changes as info, repeated failures as debug. It observes all calls and
- * streams of the channels, so no other code has to report them.
+ * Keeps one record for each address, from which errors, warnings and health are made. It observes all calls and streams
+ * of the channels, so no other code has to report them. Changes are logged as info, and repeated failures as debug.
  */
 export class ConnectionLog {
   readonly #logger: Logger;
+  readonly #clock: Clock;
+  readonly #directory: BrokerDirectory;
   readonly #onRefused: () => void;
-  readonly #reached = new Map<string, boolean>();
+  readonly #contacts = new Map<string, Contact>();
 
   /** @param onRefused called when a login or a certificate is rejected */
-  constructor(logger: Logger, onRefused: () => void) {
+  constructor(
+    { logger, clock }: { readonly logger: Logger; readonly clock: Clock },
+    directory: BrokerDirectory,
+    onRefused: () => void,
+  ) {
     this.#onRefused = onRefused;
     this.#logger = logger;
+    this.#clock = clock;
+    this.#directory = directory;
+  }
+
+  /** Returns why no connection to this address comes about; undefined if it has answered since. */
+  failureAt(address: string): string | undefined {
+    return this.#contacts.get(address)?.failure?.message;
   }
 
   /** Connects, and returns a channel that reports to this log. */
@@ -31,8 +64,8 @@ export class ConnectionLog {
           this.#markHeard(address);
           return response;
         } catch (error) {
-          if (error instanceof RpcError) this.#ended(address, error.code, error.message);
-          else if (error instanceof RequestError) this.#markHeard(address);
+          if (error instanceof RpcError) throw new RpcError(this.#ended(address, error));
+          if (error instanceof RequestError) this.#markHeard(address);
           throw error;
         }
       },
@@ -47,26 +80,56 @@ export class ConnectionLog {
         events.onMessage(message, memory);
       },
       onReady: () => events.onReady(),
-      onClose: (reason) => {
-        this.#ended(address, reason.code, reason.message);
-        events.onClose(reason);
-      },
+      onClose: (reason) => events.onClose(this.#ended(address, reason)),
     };
   }
 
   #markHeard(address: string): void {
-    if (this.#reached.get(address) === true) return;
-    this.#reached.set(address, true);
+    const contact = getOrCreate(this.#contacts, address, untried);
+    if (contact.state === 'reached') return;
+    contact.state = 'reached';
+    contact.hasAnswered = true;
+    contact.failure = undefined;
     this.#logger.info('client.broker_reached', { address });
   }
 
-  #ended(address: string, code: RpcCloseCode, reason: string): void {
+  /** Returns the reason as the user gets it. */
+  #ended(address: string, end: RpcCloseReason): RpcCloseReason {
+    const { code, isUnconnected } = end;
     if (code === 'unauthenticated') this.#onRefused();
-    if (!CONNECTION_LOST_CODES.has(code)) return;
-    const wasReached = this.#reached.get(address);
-    this.#reached.set(address, false);
-    if (wasReached === true) this.#logger.info('client.broker_lost', { address, code, reason });
-    else if (wasReached === undefined) this.#logger.info('client.broker_unreachable', { address, code, reason });
-    else this.#logger.debug('client.broker_unreachable', { address, code, reason });
+    if (!CONNECTION_LOST_CODES.has(code)) return end;
+    const contact = getOrCreate(this.#contacts, address, untried);
+    const fields = { address, code, reason: end.message };
+    if (contact.state === 'reached') this.#logger.info('client.broker_lost', fields);
+    else if (contact.state === 'untried') this.#logger.info('client.broker_unreachable', fields);
+    else this.#logger.debug('client.broker_unreachable', fields);
+    contact.state = 'failing';
+    if (code === 'unauthenticated') return end;
+    const message = end.message.includes(address) ? end.message : `${address}: ${end.message}`;
+    const named = { code, message, isUnconnected };
+    return isUnsent(end) ? this.#connectFailed(address, contact, named) : named;
   }
+
+  #connectFailed(address: string, contact: Contact, end: RpcCloseReason): RpcCloseReason {
+    const nowMs = this.#clock.nowMs();
+    const { nodeId: brokerId } = this.#directory.brokerAt(address);
+    const isMisdirected = end.code === 'misdirected';
+    const isAddressInDoubt = brokerId !== undefined && (isMisdirected || !contact.hasAnswered);
+    const advice = `; check that broker ${brokerId} runs, and that its advertised.listeners lead to it from this machine`;
+    const message = isAddressInDoubt ? end.message + advice : end.message;
+    const sinceMs = contact.failure?.sinceMs ?? nowMs;
+    contact.failure = { message, sinceMs };
+    // A bootstrap address, or that of a fenced broker, is needed only while no other answers.
+    const isNeeded = brokerId !== undefined || ![...this.#contacts.values()].some(({ state }) => state === 'reached');
+    const isDue = isMisdirected || (isNeeded && nowMs - sinceMs >= WARNING_AFTER_MS);
+    if (isDue && nowMs - contact.warnedMs >= WARNING_INTERVAL_MS) {
+      contact.warnedMs = nowMs;
+      this.#logger.warn('client.broker_unreachable', { address, brokerId, code: end.code, reason: message });
+    }
+    return { ...end, message };
+  }
+}
+
+function untried(): Contact {
+  return { state: 'untried', hasAnswered: false, failure: undefined, warnedMs: -Infinity };
 }

@@ -1,6 +1,8 @@
 import { getOrCreate, type Rpc, type RpcChannel } from '@moldau/base';
+import { ApiService, type FindCoordinatorResponse, type MetadataResponse } from '@moldau/proto';
 import { MoldauError } from '../base/errors.ts';
 import type { ClientPorts } from '../ports/ports.ts';
+import { BrokerDirectory } from './broker-directory.ts';
 import { ChannelPool } from './channel-pool.ts';
 import { ConnectionLog } from './connection-log.ts';
 import type { Credentials } from './security/credentials.ts';
@@ -10,6 +12,8 @@ import type { Credentials } from './security/credentials.ts';
  * connection delivers in order, so a heartbeat would wait for the megabytes of records before it.
  */
 const CHANNELS_MAX: Readonly<Record<Purpose, number>> = {
+  /** Calls that any broker of the cluster can answer. They still work after brokers have swapped their addresses. */
+  any: 1,
   /** Calls about the broker or its partitions. */
   calls: 1,
   /** A member that joins its group holds a call until all others have joined. */
@@ -18,7 +22,7 @@ const CHANNELS_MAX: Readonly<Record<Purpose, number>> = {
   records: Infinity,
 };
 
-type Purpose = 'calls' | 'coordinator' | 'records';
+type Purpose = 'any' | 'calls' | 'coordinator' | 'records';
 
 /** Channels to the brokers that the cluster has or had. Each connects when it is first used. */
 export class Connections {
@@ -28,10 +32,11 @@ export class Connections {
   readonly #forwardedFor: string | undefined;
   readonly #log: ConnectionLog;
   readonly #channels = new Map<string, RpcChannel>();
+  readonly #directory = new BrokerDirectory();
   #closed = false;
 
   constructor(
-    { rpc, logger }: { readonly rpc: Pick<Rpc, 'connect'>; readonly logger: ClientPorts['logger'] },
+    { rpc, ...ports }: { readonly rpc: Pick<Rpc, 'connect'> } & Pick<ClientPorts, 'logger' | 'clock'>,
     clientId: string,
     credentials?: Credentials,
     forwardedFor?: string,
@@ -40,7 +45,7 @@ export class Connections {
     this.clientId = clientId;
     this.#credentials = credentials;
     this.#forwardedFor = forwardedFor;
-    this.#log = new ConnectionLog(logger, () => credentials?.onRefused());
+    this.#log = new ConnectionLog(ports, this.#directory, () => credentials?.onRefused());
   }
 
   /**
@@ -55,7 +60,10 @@ export class Connections {
       const streams = this.#pool(address, 'records');
       return {
         address,
-        call: (method, request, limits) => calls.call(method, request, limits),
+        call: (method, request, limits) => {
+          const response = calls.call(method, request, limits);
+          return purpose === 'any' ? response.then((each) => this.#learn(method.path, each)) : response;
+        },
         open: (method, events) => streams.open(method, events),
         close: () => {
           calls.close();
@@ -65,11 +73,24 @@ export class Connections {
     });
   }
 
+  /** Returns why no connection to this address comes about; undefined if it has answered since. */
+  failureAt(address: string): string | undefined {
+    return this.#log.failureAt(address);
+  }
+
+  #learn<Response>(path: string, response: Response): Response {
+    // The path determines the type.
+    if (path === ApiService.metadata.path) this.#directory.learnBrokers(response as MetadataResponse);
+    if (path === ApiService.findCoordinator.path) this.#directory.learnCoordinator(response as FindCoordinatorResponse);
+    return response;
+  }
+
   #pool(address: string, purpose: Purpose): RpcChannel {
     const credentials = this.#credentials;
     return new ChannelPool(address, CHANNELS_MAX[purpose], () =>
       this.#log.connect(this.#rpc, address, {
         purpose,
+        expected: () => (purpose === 'any' ? this.#directory.cluster : this.#directory.brokerAt(address)),
         clientId: this.clientId,
         forwardedFor: this.#forwardedFor,
         ...(credentials && { authorization: () => credentials.authorization() }),
@@ -77,8 +98,13 @@ export class Connections {
     );
   }
 
-  /** Cancels all calls and streams. Later ones get new channels. */
-  disconnect(): void {
+  /** Cancels all calls and streams. Later ones get new channels, to brokers of this cluster. */
+  enter(clusterId: string): void {
+    this.#directory.enter(clusterId);
+    this.#disconnect();
+  }
+
+  #disconnect(): void {
     const channels = [...this.#channels.values()];
     this.#channels.clear();
     for (const channel of channels) channel.close();
@@ -86,7 +112,7 @@ export class Connections {
 
   close(): void {
     this.#closed = true;
-    this.disconnect();
+    this.#disconnect();
     this.#credentials?.close();
   }
 }

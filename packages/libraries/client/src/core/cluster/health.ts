@@ -1,3 +1,5 @@
+import { type PartitionName, partitionKey } from '../base/partition-name.ts';
+import type { ClientParts } from './client-parts.ts';
 import type { ClusterMetadata } from './cluster-metadata.ts';
 
 /**
@@ -28,10 +30,31 @@ export function health(state: HealthState, reason = ''): Health {
   return { state, isReady, isLive: isReady || state === 'starting' || state === 'disconnected', reason };
 }
 
-/** Returns the health of a reader that has started. `unread` is a partition that it cannot read now. */
-export function connectionHealth(metadata: ClusterMetadata, unread: string | undefined): Health {
-  const reason = metadata.probe()?.message ?? (unread && `${unread} cannot be read at the moment`);
+/** Returns the health of a reader that has started. `trouble` is what it has noticed itself. */
+export function connectionHealth(metadata: ClusterMetadata, trouble: string | undefined): Health {
+  const reason = metadata.probe()?.message ?? trouble;
   return reason === undefined ? health('running') : health('disconnected', reason);
+}
+
+/** Returns why the leader of a partition gets no connection; undefined if it does, or if there is no leader. */
+export function leaderFailure(
+  { metadata, connections }: Pick<ClientParts, 'metadata' | 'connections'>,
+  { topic, partition }: PartitionName,
+): string | undefined {
+  const leader = metadata.leader(topic, partition);
+  return leader && connections.failureAt(leader.address);
+}
+
+/** Returns a text about a partition that cannot be read now; undefined if it can. */
+export function unreadReason(
+  source: Pick<ClientParts, 'metadata' | 'connections' | 'ports'>,
+  name: PartitionName,
+  attempts: Parameters<typeof isRetrying>[0],
+): string | undefined {
+  // A dial without an answer outlasts the probation.
+  const failure = attempts.failedAttempts > 0 ? leaderFailure(source, name) : undefined;
+  if (failure === undefined && !isRetrying(attempts, source.ports.clock.nowMs())) return undefined;
+  return `${partitionKey(name)} cannot be read at the moment${failure === undefined ? '' : `: ${failure}`}`;
 }
 
 /** Whether the subscriptions to a partition are failing. */

@@ -5,6 +5,7 @@ import { abortable, backoffMs, delay, LinkedAbortController, throwIfAborted, wit
 import type { ClientPorts } from '../ports/ports.ts';
 import type { ClusterMetadata } from './cluster-metadata.ts';
 import type { Connections } from './connections.ts';
+import { leaderFailure } from './health.ts';
 import { OVERDUE_LOOK_MS, patienceMs, type Suspects } from './lookout.ts';
 import type { Standby } from './standby.ts';
 
@@ -71,7 +72,10 @@ export async function askLeaders<Query extends PartitionQuery, Result extends Le
       late: () =>
         new MoldauError(
           'TIMED_OUT',
-          `no ${how.what} within ${how.timeoutMs} ms: the leader of a partition does not answer`,
+          `no ${how.what} within ${how.timeoutMs} ms: the leader of a partition does not answer${whereabouts(
+            source,
+            open.find((query) => !found.has(query)),
+          )}`,
         ),
     });
     if (failure === undefined) return found;
@@ -80,6 +84,12 @@ export async function askLeaders<Query extends PartitionQuery, Result extends Le
     source.metadata.refreshSoon();
     await delay(timers, waitMs, signal);
   }
+}
+
+function whereabouts(source: LeaderSource, query: PartitionQuery | undefined): string {
+  const known =
+    query && (leaderFailure(source, query) ?? source.metadata.leader(query.topic, query.partition)?.address);
+  return known === undefined ? '' : ` (${known})`;
 }
 
 async function askOnce<Query extends PartitionQuery, Result extends LeaderResult>(

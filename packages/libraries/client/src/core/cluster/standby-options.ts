@@ -18,7 +18,7 @@ export interface StandbyOptions {
    * gRPC addresses of some brokers of a cluster that mirrors the one of `bootstrap`. The client moves there when that
    * cluster says that it has taken over, and back in the same way. It uses the same TLS settings and login for both.
    */
-  readonly standby?: readonly string[] | undefined;
+  readonly standby?: readonly string[] | string | undefined;
   /**
    * Id of the cluster of `bootstrap`. A client needs it only to start while that cluster is down, with a standby that also
    * mirrors other clusters.

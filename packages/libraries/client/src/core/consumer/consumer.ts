@@ -346,8 +346,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     }
     if (this.#membership?.isStalled)
       return health('stalled', 'no record was finished or requested within maxPollIntervalMs');
-    const unread = this.#fetcher.unread;
-    return connectionHealth(this.#source.metadata, unread && partitionKey(unread));
+    return connectionHealth(this.#source.metadata, this.#fetcher.unread ?? this.#membership?.coordinatorFailure);
   }
 
   /** Returns the offset of the next message; undefined while it is unknown. @throws MoldauError INVALID_ARGUMENT */

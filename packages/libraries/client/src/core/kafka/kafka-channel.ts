@@ -158,15 +158,15 @@ export class KafkaChannel implements RpcChannel {
     return spare === undefined || spare.connection.isClosed ? this.#newConnection() : spare;
   }
 
-  #newConnection(address: string = this.address): PooledConnection {
-    const connection = this.#connect(address);
+  #newConnection(address: string = this.address, ports: KafkaPorts = this.#parts.ports): PooledConnection {
+    const connection = this.#connect(address, ports);
     const line = { connection, calls: 0, isStuck: false };
     this.#lines.add(line);
     return line;
   }
 
-  #connect(address: string): KafkaConnection {
-    const { ports, clientId } = this.#parts;
+  #connect(address: string, ports: KafkaPorts): KafkaConnection {
+    const { clientId } = this.#parts;
     const connection = new KafkaConnection(ports, address, clientId, {
       onReady: () => undefined,
       onClose: () => {
@@ -195,10 +195,17 @@ export class KafkaChannel implements RpcChannel {
       if (facts.addressOf(nodeId) === undefined) facts.learn(await ask(metadata, () => ({ topics: [] })));
       const address = facts.addressOf(nodeId);
       if (address === undefined) throw new RequestError('BROKER_NOT_AVAILABLE', `there is no broker ${nodeId}`);
-      if (address === this.address) return await ask(api, request);
-      const other = this.#newConnection(address).connection;
+      const expected = ports.expected?.();
+      const isSame = address === this.address && (expected?.nodeId === nodeId || !ports.brokers.checkIdentity);
+      if (isSame) return await ask(api, request);
+      const other = this.#newConnection(address, { ...ports, expected: () => ({ ...expected, nodeId }) }).connection;
       try {
         return await other.ask(api, request, { timeoutMs: leftMs() });
+      } catch (error) {
+        if (!(error instanceof RpcError && error.code === 'misdirected')) throw error;
+        facts.learn(await ask(metadata, () => ({ topics: [] })));
+        // The connection of this channel has arrived where it should.
+        throw new RpcError({ code: 'broken', message: error.message });
       } finally {
         other.destroy(CANCELLED);
       }

@@ -1,4 +1,4 @@
-import type { Rpc, RpcChannel } from '@moldau/base';
+import type { Rpc, RpcChannel, RpcConnectOptions } from '@moldau/base';
 import { ClusterFacts } from './calls/cluster-facts.ts';
 import type { KafkaPorts } from './connection/kafka-ports.ts';
 import { KafkaChannel } from './kafka-channel.ts';
@@ -15,7 +15,7 @@ export class KafkaRpc implements Pick<Rpc, 'connect'> {
     this.#ports = ports;
   }
 
-  connect(address: string, { clientId }: { readonly clientId: string }): RpcChannel {
-    return new KafkaChannel(address, { ports: this.#ports, clientId, facts: this.#facts });
+  connect(address: string, { clientId, expected }: Pick<RpcConnectOptions, 'clientId' | 'expected'>): RpcChannel {
+    return new KafkaChannel(address, { ports: { ...this.#ports, expected }, clientId, facts: this.#facts });
   }
 }

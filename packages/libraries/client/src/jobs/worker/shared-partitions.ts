@@ -4,7 +4,7 @@ import { errorFromWire, MoldauError } from '../../core/base/errors.ts';
 import { partitionKey } from '../../core/base/partition-name.ts';
 import { backoffMs, deferred } from '../../core/base/waiting.ts';
 import type { KnownTopic, Leader } from '../../core/cluster/cluster-metadata.ts';
-import { isRetrying } from '../../core/cluster/health.ts';
+import { unreadReason } from '../../core/cluster/health.ts';
 import type { LeaderSource } from '../../core/cluster/leader-calls.ts';
 import type { Suspects } from '../../core/cluster/lookout.ts';
 import { BrokerTurns, type WorkerLoad } from './broker-turns.ts';
@@ -128,10 +128,10 @@ export class SharedPartitions {
   /** A partition that cannot be read now, or the topic if it is missing. */
   get unread(): string | undefined {
     const { topic } = this.#of;
-    if (this.#lanes.size === 0) return `topic ${topic}`;
-    const nowMs = this.#source.ports.clock.nowMs();
-    const lane = [...this.#lanes.values()].find((each) => isRetrying(each, nowMs));
-    return lane && partitionKey({ topic, partition: lane.partition });
+    if (this.#lanes.size === 0) return `topic ${topic} cannot be read at the moment`;
+    return [...this.#lanes.values()]
+      .map((lane) => unreadReason(this.#source, { topic, partition: lane.partition }, lane))
+      .find(Boolean);
   }
 
   /** Updates the subscriptions, after a change of the partitions that the worker may read. */

@@ -42,6 +42,8 @@ export class Coordinator {
   /** The stay in the cluster in which the coordinator was found. */
   #foundIn: AbortSignalLike | undefined;
   #unansweredCalls = 0;
+  /** Address of the last attempt that has ended, if it got no response. */
+  #unansweredAt: string | undefined;
   readonly #lookout: Lookout;
   /** The calls that wait for a response, with the address of their broker. */
   readonly #waiting = new Map<LinkedAbortController, string>();
@@ -64,6 +66,12 @@ export class Coordinator {
     return this.#unansweredCalls;
   }
 
+  /** Why the coordinator gets no connection; undefined if it does. */
+  get failure(): string | undefined {
+    const failure = this.#unansweredAt && this.#source.connections.failureAt(this.#unansweredAt);
+    return failure ? `its coordinator cannot be reached: ${failure}` : undefined;
+  }
+
   /**
    * Makes one attempt. If the broker does not answer or is not the coordinator, the next attempt looks for the
    * coordinator again. The attempt ends early if it is overdue and other brokers name another coordinator.
@@ -78,15 +86,18 @@ export class Coordinator {
     { timeoutMs, signal }: CoordinatorOptions,
   ): Promise<Response> {
     const { grpcAddress: address } = await this.#find({ timeoutMs, signal });
+    if (address !== this.#unansweredAt) this.#unansweredAt = undefined;
     let response: Response;
     try {
       response = await this.#call(address, method, request, { timeoutMs, signal });
     } catch (error) {
       this.#unansweredCalls++;
+      this.#unansweredAt = address;
       this.#forget(address);
       throwIfAborted(signal);
       throw errorFromCall(error);
     }
+    this.#unansweredAt = undefined;
     const code = errorCodeFromNumber(codeOf(response) ?? NO_ERROR);
     // A broker that is cut off from the controllers would name the same former coordinator again and again.
     if (code === 'NOT_COORDINATOR' && this.#found?.grpcAddress === address) this.#source.calls.passOn();

@@ -3,7 +3,7 @@ import type { DivergingEpoch, FetchPush, ReadReplica } from '@moldau/proto';
 import { errorFromCall, errorFromWire, LogTruncatedError, MoldauError } from '../../base/errors.ts';
 import { backoffMs } from '../../base/waiting.ts';
 import type { Leader } from '../../cluster/cluster-metadata.ts';
-import { isRetrying } from '../../cluster/health.ts';
+import { unreadReason } from '../../cluster/health.ts';
 import type { Isolation } from '../../cluster/isolation.ts';
 import type { LeaderSource } from '../../cluster/leader-calls.ts';
 import { EARLIEST, LATEST, listOffsets } from '../../cluster/list-offsets.ts';
@@ -113,9 +113,8 @@ export class Fetcher {
   }
 
   /** A partition that cannot be read now. */
-  get unread(): PartitionReader | undefined {
-    const nowMs = this.#source.ports.clock.nowMs();
-    return [...this.#states.values()].find((state) => isRetrying(state, nowMs))?.reader;
+  get unread(): string | undefined {
+    return [...this.#states.values()].map((state) => unreadReason(this.#source, state.reader, state)).find(Boolean);
   }
 
   add(readers: readonly PartitionReader[]): void {

@@ -137,11 +137,15 @@ export class GroupMembership {
     return this.#nowMs() >= this.#busySinceMs + this.#settings.maxPollIntervalMs;
   }
 
+  get coordinatorFailure(): string | undefined {
+    return this.#coordinator.failure;
+  }
+
   /** What this member waits for; undefined if it does not wait for its group. */
   get waitReason(): string | undefined {
     const { state, owned } = this.#member;
     if (state === 'joining' || state === 'syncing' || state === 'waiting')
-      return `it waits for the coordinator and the other members of its group: ${KILLED}`;
+      return this.coordinatorFailure ?? `it waits for the coordinator and the other members of its group: ${KILLED}`;
     // This protocol does not tell a member that waits for partitions from one that is not needed.
     const isUnassigned = this.#settings.groupProtocol === 'consumer' && state === 'stable' && owned.length === 0;
     return isUnassigned ? `its group has no free partition: ${KILLED}` : undefined;

@@ -2,7 +2,10 @@ import {
   type ByteStream,
   errorNumber,
   MalformedBytesError,
+  misdirected,
+  misdirection,
   NO_ERROR,
+  type NodeIdentity,
   RequestError,
   type RpcCloseReason,
   RpcError,
@@ -16,6 +19,7 @@ import {
   decodeResponse,
   encodeRequest,
   FrameSplitter,
+  metadata,
   parseVersions,
   type RequestInput,
   type ResponseOf,
@@ -58,6 +62,9 @@ const OPEN_MS_MAX = 10_000;
 const LOGIN_MS_MAX = 40_000;
 /** Version of ApiVersions that brokers since 2.4 support. Older ones answer in version 0. */
 const API_VERSIONS_VERSION = 3;
+/** Version of ApiVersions that names the expected cluster and node. */
+const IDENTITY_VERSION = 5;
+const REBOOTSTRAP_REQUIRED = errorNumber('REBOOTSTRAP_REQUIRED');
 const UNSUPPORTED_VERSION = errorNumber('UNSUPPORTED_VERSION');
 const SOFTWARE = { clientSoftwareName: 'moldau', clientSoftwareVersion: '1' };
 
@@ -67,6 +74,7 @@ const SOFTWARE = { clientSoftwareName: 'moldau', clientSoftwareVersion: '1' };
  *
  * States: opening -> open; with credentials opening -> loggingIn -> open -> loginDue -> loggingIn. It can close in each.
  * A further login starts when a request waits and none is pending, so no request is lost if it is rejected.
+ * Before it first opens, it checks who has answered. A broker without KIP-1242 tells only its cluster.
  * Requests also wait while the broker throttles the connection.
  */
 export class KafkaConnection {
@@ -90,6 +98,8 @@ export class KafkaConnection {
   #isAnswered = false;
   #hasLoggedIn = false;
   #hasOpened = false;
+  /** The expected broker, until it is checked. */
+  #unchecked: NodeIdentity | undefined;
   #isEnding = false;
   #closed: RpcCloseReason | undefined;
 
@@ -110,7 +120,9 @@ export class KafkaConnection {
       onReady: events.onReady,
       onClose: (reason) => this.#fail(this.#lossOf(reason)),
     });
-    this.#negotiate(API_VERSIONS_VERSION);
+    const expected = ports.expected?.();
+    this.#unchecked = expected?.clusterId === undefined ? undefined : expected;
+    this.#negotiate(this.#unchecked && ports.brokers.checkIdentity ? IDENTITY_VERSION : API_VERSIONS_VERSION);
   }
 
   get isClosed(): boolean {
@@ -216,24 +228,55 @@ export class KafkaConnection {
   }
 
   #negotiate(version: number): void {
+    const expected = this.#unchecked ?? {};
+    const { clusterId = null, nodeId = -1 } = expected;
     const read = (frame: Uint8Array): void => {
       const { errorCode, apiKeys } = decodeResponse(apiVersions, version, frame);
-      if (errorCode === UNSUPPORTED_VERSION && version > 0) this.#negotiate(0);
+      const isCheck = version === IDENTITY_VERSION;
+      if (isCheck && errorCode === NO_ERROR) this.#unchecked = undefined;
+      if (isCheck && errorCode === REBOOTSTRAP_REQUIRED) this.#fail(misdirected(expected));
+      // This broker is older than the last one, or takes a cluster only together with a node.
+      else if (isCheck && errorCode !== NO_ERROR) this.#negotiate(API_VERSIONS_VERSION);
+      else if (errorCode === UNSUPPORTED_VERSION && version > 0) this.#negotiate(0);
       else if (errorCode !== NO_ERROR) throw new MalformedBytesError(`ApiVersions is answered with error ${errorCode}`);
       else
         this.#onVersions(
           new Map(apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, { min, max }])),
         );
     };
-    this.#send(apiVersions, version, SOFTWARE, { read, fail: () => undefined });
+    this.#send(apiVersions, version, { ...SOFTWARE, clusterId, nodeId }, { read, fail: () => undefined });
   }
 
   #onVersions(versions: ReadonlyMap<number, { readonly min: number; readonly max: number }>): void {
     this.#openTimer.cancel();
     this.#versions = versions;
+    this.#ports.brokers.checkIdentity = (versions.get(apiVersions.key)?.max ?? 0) >= IDENTITY_VERSION;
     const { credentials } = this.#ports;
-    if (credentials === undefined) this.#open();
+    if (credentials === undefined) this.#checkCluster(() => this.#open());
     else this.#logIn(credentials);
+  }
+
+  /** Goes on if the broker belongs to the expected cluster. The question needs a login. */
+  #checkCluster(proceed: () => void): void {
+    const expected = this.#unchecked;
+    this.#unchecked = undefined;
+    if (expected === undefined) {
+      proceed();
+      return;
+    }
+    const timer = this.#ports.timers.after(OPEN_MS_MAX, () =>
+      this.#fail({ code: 'refused', message: `no response from ${this.address}` }),
+    );
+    this.#askAtOnce(metadata, { topics: [] })
+      .finally(() => timer.cancel())
+      .then(
+        ({ clusterId }) => {
+          const elsewhere = misdirection({ expected, actual: { clusterId: clusterId || undefined } });
+          if (elsewhere !== undefined) this.#fail(elsewhere);
+          else if (this.#closed === undefined) proceed();
+        },
+        (error: Error) => this.#fail({ code: 'refused', message: error.message }),
+      );
   }
 
   #logInIfDue(): void {
@@ -270,7 +313,7 @@ export class KafkaConnection {
       this.#fail({ code: 'refused', message: `${login} did not end within ${LOGIN_MS_MAX} ms` }),
     );
     logIn(credentials, (api, request) => this.#askAtOnce(api, request)).then(
-      (sessionMs) => this.#onLoggedIn(sessionMs),
+      (sessionMs) => this.#checkCluster(() => this.#onLoggedIn(sessionMs)),
       (error: Error) => {
         const message = `${login} failed: ${error.message}`;
         if (error instanceof RpcError) this.#fail({ code: error.code, message });
