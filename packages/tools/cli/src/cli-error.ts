@@ -126,7 +126,12 @@ function explanationOf(error: unknown): Explanation | undefined {
   if (!(error instanceof Error)) return undefined;
   if (error.name === 'MoldauError' || error.name === 'PartialFailureError' || error.name === 'PlanError') {
     const code = 'code' in error ? String(error.code) : 'UNKNOWN_SERVER_ERROR';
-    const hint = HINTS[code] ?? ('hint' in error ? String(error.hint) : '');
+    // The cluster runs then, and -b has reached it.
+    const usual =
+      UNREACHABLE.has(code) && error.message.includes('advertised.listeners')
+        ? 'see the advertised addresses with npx moldau broker list'
+        : HINTS[code];
+    const hint = usual ?? ('hint' in error ? String(error.hint) : '');
     return { code, message: error.message, hint, exitCode: exitCodeOf(code) };
   }
   if (error.name === 'DevError') {

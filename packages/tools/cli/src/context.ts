@@ -3,6 +3,7 @@ import { assert, isLoopback, type Logger, printable, printableLines } from '@mol
 import type { Admin, Client } from '@moldau/client';
 import { createColors } from 'picocolors';
 import { EXIT, type Explanation, explain, UNREACHABLE_HINT, unreachableHint, usageError } from './cli-error.ts';
+import { withBrokerNotes } from './connection/broker-notes.ts';
 import type { Target, TargetOptions } from './connection/target.ts';
 import { durationMs } from './input/duration.ts';
 import { prompt } from './input/prompt.ts';
@@ -244,7 +245,7 @@ export class Context {
       isPlain: !security.tls && !security.sasl,
       isHere: hosts.every(isLoopback),
     });
-    const logger = await this.logger();
+    const logger = withBrokerNotes(await this.logger(), (text) => this.note(text));
     this.#client = await this.io.createClient({ bootstrap, ...security, clientId: 'moldau-cli', logger });
     return this.#client;
   }

@@ -435,3 +435,16 @@ describe('link that loses large packets', () => {
     expect([codes(world.clientSide), codes(world.serverSide)]).toEqual([['broken'], ['broken']]);
   });
 });
+
+test('keepalive: a process that is paused for 30 s loses its connections, and survives shorter pauses', async () => {
+  const world = await standing('keepalive');
+  world.clientProcess.stall(29_000);
+  await world.runFor(29_500);
+  world.clientProcess.stall(40_000);
+  await world.runFor(29_000);
+  expect(codes(world.serverSide)).toEqual([]);
+  await world.runFor(2_000);
+  expect([codes(world.clientSide), codes(world.serverSide)]).toEqual([[], ['broken']]);
+  await world.runFor(10_000);
+  expect(codes(world.clientSide)).toEqual(['broken']);
+});

@@ -19,7 +19,7 @@ import { addCoverage, type Coverage, emptyCoverage, shortfalls, sumsBelow } from
 import { emptyJobCoverage, JOB_SUMS_MIN } from './jobs/job-coverage.ts';
 import { mixWithAbsence } from './mixed/mix.ts';
 import { Pairs } from './mixed/pairs.ts';
-import { FAULT_KINDS, TIERED_FAULT_KINDS } from './options.ts';
+import { FAULT_KINDS, mayDraw, TIERED_FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
 import type { PartitionCounts } from './run-seed.ts';
 import { emptyTierCoverage, TIER_SUMS_MIN } from './tiering.ts';
@@ -98,7 +98,8 @@ async function runMany(command: Command): Promise<boolean> {
   const jobs = { total: emptyJobCoverage(), count: 0 };
   const pairs = new Pairs();
   const hasTiered = command.isTiered || command.kind === 'nightly';
-  const kinds = command.only ?? (hasTiered ? TIERED_FAULT_KINDS : FAULT_KINDS);
+  const kinds =
+    command.only ?? (hasTiered ? TIERED_FAULT_KINDS : FAULT_KINDS).filter((kind) => mayDraw(command.seedStart, kind));
   const places = new Places(command.hasUnits || command.kind === 'nightly' ? [...kinds, 'unit-loss'] : kinds);
   const partitions: PartitionCounts = { all: 0, exempt: 0, exemptOnce: 0 };
   let passed = 0;

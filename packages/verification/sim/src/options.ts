@@ -62,6 +62,7 @@ export type FaultKind =
   | 'clock-jump'
   | 'late-markers'
   | 'crash-after-truncation'
+  | 'wrong-name'
   | 'unit-loss'
   | (typeof BUCKET_FAULT_KINDS)[number];
 
@@ -95,7 +96,15 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   'clock-jump',
   'late-markers',
   'crash-after-truncation',
+  'wrong-name',
 ];
+
+/** Lower seeds never draw `wrong-name`, because tests rely on the faults that they draw. */
+export const WRONG_NAME_SEED_MIN = 10_000_000;
+
+export function mayDraw(seed: number, kind: FaultKind): boolean {
+  return kind !== 'wrong-name' || seed >= WRONG_NAME_SEED_MIN;
+}
 
 export const TIERED_FAULT_KINDS: readonly FaultKind[] = [...FAULT_KINDS, ...BUCKET_FAULT_KINDS];
 
@@ -321,7 +330,7 @@ function drawFaults(
     const happens = own.chance(kind === 'crash-after-truncation' ? truncationShare : share);
     return { kind, happens, everyMs: Math.round(own.between(1_500, 12_000)) };
   });
-  const drawn = draws.filter(({ happens }) => happens).map(({ kind }) => kind);
+  const drawn = draws.filter(({ kind, happens }) => happens && mayDraw(seed, kind)).map(({ kind }) => kind);
   // This fault takes most of a run, and other faults would break its sequence.
   const kinds = only ?? (drawn.includes('crash-after-truncation') ? ['crash-after-truncation'] : drawn);
   return new Map(draws.filter(({ kind }) => kinds.includes(kind)).map(({ kind, everyMs }) => [kind, everyMs]));

@@ -152,7 +152,8 @@ function inPlainWords(details: string): string {
   if (details.startsWith('Name resolution failed')) return UNRESOLVED;
   if (/Last error: Protocol error|^Received HTTP status code/.test(details))
     return 'the process that listens there is not a Moldau node';
-  if (details.includes('Last error: Failed to connect')) return 'it closed the connection during the handshake';
+  if (/Last error: (Failed to connect|(read|write) E[A-Z]+)/.test(details))
+    return 'it closed the connection during the handshake';
   // Remove the time of each phase from "Deadline exceeded after 3.001s,name resolution: 0.000s,...": it is useless to a
   // caller.
   return details.replace(/^(Deadline exceeded after [\d.]+s),.*$/s, '$1').replace(/^No connection established\. /, '');

@@ -184,7 +184,7 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
         return { principal: 'User:ann' };
       };
       const listener = await world.server.listen({
-        address: world.listenAddress,
+        address: world.address,
         listener: 'toys',
         identity: () => ({ clusterId: 'ours', nodeId: 0 }),
         authenticate: hasLogins ? authenticate : undefined,

@@ -12,7 +12,7 @@ import { diskFull, ioError, slowDisk, storeFailure, syncFailure, wipe } from './
 import type { Fault, FaultContext } from './fault.ts';
 import { lateMarkers } from './late-markers.ts';
 import { logFailure } from './log-failure.ts';
-import { lossyLink, metadataLag, oneWayPartition, partition, reset, slowLink } from './network-faults.ts';
+import { lossyLink, metadataLag, oneWayPartition, partition, reset, slowLink, wrongName } from './network-faults.ts';
 import { cleanRestart, kill, overload, pause, powerLoss, powerLossOfAll, stall, unitLoss } from './process-faults.ts';
 import { voterChange } from './voter-change.ts';
 
@@ -47,6 +47,7 @@ const FAULTS: readonly Fault[] = [
   lateMarkers,
   crashAfterTruncation,
   unitLoss,
+  wrongName,
   ...BUCKET_FAULTS,
 ];
 

@@ -1,4 +1,5 @@
 import { pick } from '../pick.ts';
+import { brokerAddress, brokerHost } from '../world/names.ts';
 import { type Fault, type FaultContext, hosts } from './fault.ts';
 
 /** Share of partitions that cut one host off from all others instead of from one. */
@@ -70,6 +71,21 @@ export const reset: Fault = {
     const pair = twoHosts(context);
     if (pair === undefined) return false;
     context.world.network.reset(...pair);
+    return true;
+  },
+};
+
+/** The clients lose their connections to a broker, and its gRPC address leads them to another one, or is unknown. */
+export const wrongName: Fault = {
+  kind: 'wrong-name',
+  strike({ world, random, clients, healLater }) {
+    const [named, reached] = [pick(random, world.brokers.keys()), pick(random, world.brokers.keys())];
+    if (named === undefined || reached === undefined) return false;
+    const name = { address: brokerAddress(named), leadsTo: reached === named ? undefined : brokerAddress(reached) };
+    for (const { host } of clients) {
+      healLater(world.network.misresolve(host, name));
+      world.network.reset(host, brokerHost(named));
+    }
     return true;
   },
 };

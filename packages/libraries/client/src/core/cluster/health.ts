@@ -24,6 +24,8 @@ export interface Health {
 
 /** A subscription counts as working when it has lasted this long after a failed one. A rejection arrives earlier. */
 const PROBATION_MS = 1_000;
+/** The same while its leader has not answered since a failed dial. A dial without an answer takes up to 10 s. */
+const DIAL_PROBATION_MS = 11_000;
 
 export function health(state: HealthState, reason = ''): Health {
   const isReady = state === 'running';
@@ -49,18 +51,11 @@ export function leaderFailure(
 export function unreadReason(
   source: Pick<ClientParts, 'metadata' | 'connections' | 'ports'>,
   name: PartitionName,
-  attempts: Parameters<typeof isRetrying>[0],
+  { failedAttempts, retryAtMs }: { readonly failedAttempts: number; readonly retryAtMs: number },
 ): string | undefined {
-  // A dial without an answer outlasts the probation.
-  const failure = attempts.failedAttempts > 0 ? leaderFailure(source, name) : undefined;
-  if (failure === undefined && !isRetrying(attempts, source.ports.clock.nowMs())) return undefined;
+  if (failedAttempts === 0) return undefined;
+  const failure = leaderFailure(source, name);
+  if (source.ports.clock.nowMs() >= retryAtMs + (failure === undefined ? PROBATION_MS : DIAL_PROBATION_MS))
+    return undefined;
   return `${partitionKey(name)} cannot be read at the moment${failure === undefined ? '' : `: ${failure}`}`;
-}
-
-/** Whether the subscriptions to a partition are failing. */
-export function isRetrying(
-  of: { readonly failedAttempts: number; readonly retryAtMs: number },
-  nowMs: number,
-): boolean {
-  return of.failedAttempts > 0 && nowMs < of.retryAtMs + PROBATION_MS;
 }

@@ -10,7 +10,7 @@ import type { BatchRecord, RecordData } from '@moldau/records';
 import { CALL_OPTIONS, SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { type CloseOptions, checkCloseOptions } from '../base/closing.ts';
 import { errorText, MoldauError } from '../base/errors.ts';
-import { type PartitionName, partitionKey } from '../base/partition-name.ts';
+import type { PartitionName } from '../base/partition-name.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { CommittedOffset, OffsetAndMetadata } from '../cluster/coordinator/committed-offset.ts';

@@ -5,6 +5,7 @@ import { abortable, backoffMs, deferred, delay, LinkedAbortController } from '..
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { KnownTopic } from '../../core/cluster/cluster-metadata.ts';
 import { Coordinator } from '../../core/cluster/coordinator/coordinator.ts';
+import { leaderFailure } from '../../core/cluster/health.ts';
 import { askLeaders } from '../../core/cluster/leader-calls.ts';
 import { EARLIEST, LATEST, listOffsets } from '../../core/cluster/list-offsets.ts';
 import { SHARE_OFFSETS } from '../../core/kafka/calls/share-calls.ts';
@@ -81,7 +82,12 @@ export class GroupStart {
 
   /** Why the group is not ready yet. */
   get reason(): string {
-    return this.#reason;
+    const topic = this.#topic;
+    const length = this.#source.metadata.topic(topic)?.partitionCount ?? 0;
+    const failure = Array.from({ length }, (_, partition) => leaderFailure(this.#source, { topic, partition })).find(
+      Boolean,
+    );
+    return failure === undefined || this.#reason.includes(failure) ? this.#reason : `${this.#reason}: ${failure}`;
   }
 
   mayRead({ topicId, partition }: { readonly topicId: string; readonly partition: number }): boolean {

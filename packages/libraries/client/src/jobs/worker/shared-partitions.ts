@@ -1,7 +1,6 @@
 import { errorCodeFromNumber, NO_ERROR, type Timer } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import { errorFromWire, MoldauError } from '../../core/base/errors.ts';
-import { partitionKey } from '../../core/base/partition-name.ts';
 import { backoffMs, deferred } from '../../core/base/waiting.ts';
 import type { KnownTopic, Leader } from '../../core/cluster/cluster-metadata.ts';
 import { unreadReason } from '../../core/cluster/health.ts';
@@ -125,7 +124,7 @@ export class SharedPartitions {
     return this.#hasRecords || (this.#lanes.size > 0 && [...this.#lanes.values()].every(isTaken));
   }
 
-  /** A partition that cannot be read now, or the topic if it is missing. */
+  /** Which partition cannot be read now and why, or that the topic is missing. */
   get unread(): string | undefined {
     const { topic } = this.#of;
     if (this.#lanes.size === 0) return `topic ${topic} cannot be read at the moment`;

@@ -1,9 +1,13 @@
 import { type Logger, type Ports, present } from '@moldau/base';
-import { BROKER_IDS, brokerHost, GroupWorld, sleep } from '@moldau/sim';
+import { brokerHost, GroupWorld, sleep } from '@moldau/sim';
 import { describe, expect, test } from 'vitest';
 import { Client, string } from '../../../src/index.ts';
+import { partsOf } from '../../../src/parts.ts';
+import { restrictedStreams } from '../../support/restricted-streams.ts';
 
 const value = string();
+/** The brokers of the world of seed 1. */
+const BROKER_IDS = [1, 2, 3, 4, 5];
 const HOST = 'program';
 
 describe.each([
@@ -45,7 +49,9 @@ describe.each([
       for (const correct of corrections) correct();
       expect((await sent).map(({ offset }) => offset)).toEqual([0n, 0n, 0n]);
       expect((await read).value).toMatchObject({ value: 'a' });
-      expect(warnings).toContainEqual(expect.stringMatching(/^client.broker_unreachable .*b2:\d+.* broker 2/));
+      expect(warnings).toContainEqual(
+        expect.stringMatching(/^client.broker_unreachable .*b(\d):\d+: it leads to another node than broker \1/),
+      );
     }));
 
   test('advertised names that are unknown here are in every error, in health, and in a warning', () =>
@@ -66,7 +72,9 @@ describe.each([
       await sleep(ports, 4_000);
       const unready = { isReady: false, reason: cause };
       expect([member, reader, worker].map((each) => each.health())).toMatchObject([unready, unready, unready]);
-      expect(warnings.filter((each) => each.startsWith('client.broker_unreachable'))).toEqual([cause, cause, cause]);
+      expect(warnings.filter((each) => each.startsWith('client.broker_unreachable'))).toEqual(
+        addresses.map(() => cause),
+      );
       expect(warnings.join()).not.toContain('killed');
       await client.close({ drain: false });
       await runs;
@@ -97,4 +105,25 @@ describe.each([
       cluster.world.network.healAll();
       await Promise.all(sent);
     }));
+});
+
+test('addresses: a Kafka broker that cannot check who is expected is asked for its cluster before it gets records', async () => {
+  const cluster = new GroupWorld(1);
+  await cluster.open(1);
+  await cluster.asAdmin(async (_, ports) => {
+    let isForeign = false;
+    const byteStreams = restrictedStreams(ports, {
+      versions: { ApiVersions: 3, Metadata: 12, Produce: 9, InitProducerId: 4 },
+      rewrite: (api, response) =>
+        isForeign && api.name === 'Metadata' ? { ...(response as object), clusterId: 'other' } : response,
+    });
+    const client = new Client({ ...ports, byteStreams }, { bootstrap: 'kafka://b1:9092' });
+    await partsOf(client).metadata.ask(['t']);
+    isForeign = true;
+    const producer = client.producer({ idempotent: false, deliveryTimeoutMs: 2_000 });
+    const failure = await producer.send('t', { value: null }).catch((error: unknown) => error);
+    expect(String(failure)).toContain('it leads to another cluster');
+    isForeign = false;
+    expect(await producer.send('t', { value: null })).toMatchObject({ offset: 0n });
+  });
 });

@@ -112,7 +112,7 @@ export class Fetcher {
     this.#events = events;
   }
 
-  /** A partition that cannot be read now. */
+  /** Which partition cannot be read now, and why. */
   get unread(): string | undefined {
     return [...this.#states.values()].map((state) => unreadReason(this.#source, state.reader, state)).find(Boolean);
   }
