@@ -46,6 +46,10 @@ export class ShareMembership {
     return this.#assigned.get(topicId)?.has(partition) === true;
   }
 
+  get coordinatorFailure(): string | undefined {
+    return this.#coordinator.failure;
+  }
+
   /** Sends heartbeats until {@link leave}. @throws MoldauError if the group rejects this member */
   async run(onAssigned: () => void): Promise<void> {
     const { timers, random, logger } = this.#source.ports;

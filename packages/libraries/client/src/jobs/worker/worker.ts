@@ -262,7 +262,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     if (this.#failure !== undefined) return health('failed', this.#failure.message);
     if (this.#isClosing) return health('closed', 'the worker is closed');
     if (!this.#groupStart.isReady) return health('starting', this.#groupStart.reason);
-    return connectionHealth(metadata, this.#partitions.unread);
+    return connectionHealth(metadata, this.#partitions.unread ?? this.#membership?.coordinatorFailure);
   }
 
   /**
