@@ -200,11 +200,8 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
         ],
       });
       let expected: NodeIdentity = {};
-      const channel = world.client.connect(listener.address, {
-        purpose: 'test',
-        clientId: 'test',
-        expected: () => expected,
-      });
+      const options = { purpose: 'test', clientId: 'test', expected: () => expected };
+      const channel = world.client.connect(listener.address, options);
       for (expected of [
         { clusterId: 'theirs' },
         { clusterId: 'theirs', nodeId: 0 },
@@ -212,8 +209,11 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
       ]) {
         expect((await failure(channel.call(CLIENT_ASK, { text: '' }, CALL_OPTIONS))).code).toBe('misdirected');
         const events = new EventRecorder();
-        channel.open(TALK, events).send({ text: 'x'.repeat(200_000) });
+        // Its unread bytes keep one of the few places of a connection without a login, so a caller gives that up.
+        const own = world.client.connect(listener.address, options);
+        own.open(TALK, events).send({ text: 'x'.repeat(200_000) });
         expect((await events.closed()).code).toBe('misdirected');
+        own.close();
       }
       expect(seen).toEqual([]);
       for (expected of [{}, { clusterId: 'ours' }, { clusterId: 'ours', nodeId: 0 }])
