@@ -82,7 +82,7 @@ export class GrpcChannel implements RpcChannel {
     this.#credentials = new DialCredentials(parseAddress(address).host, options.dialer);
     this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
     this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
-    this.#isLean = options.isLean === true;
+    this.#isLean = options.isLean === true && options.expected === undefined;
     assert(!this.#isLean || options.authorization === undefined, 'a lean connection has no logins');
     this.#onNotLean = options.onNotLean;
     this.#client = this.#newClient();

@@ -265,11 +265,7 @@ test('lean connections: a peer that stays silent is given up, and one that answe
     // Real time, in which the pings and their responses travel.
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
-  expect(await lost.closed).toEqual({
-    code: 'broken',
-    message: expect.stringMatching(/:\d+: it does not answer$/),
-    isUnconnected: true,
-  });
+  expect(await lost.closed).toEqual({ code: 'broken', message: 'it does not answer' });
   kept.stream.send(Buffer.from('a'));
   await expect.poll(() => kept.heard.map(String)).toEqual(['a']);
 });
