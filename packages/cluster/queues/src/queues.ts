@@ -91,6 +91,7 @@ export class Queues {
       delayMemory: new DelayMemory(settings.delayedBytesMax),
       letterErrors: new RecentlyUsed({ entriesMax: LETTER_ERRORS_MAX }),
       rates: this.rates,
+      handedBackEnds: new WeakMap(),
     };
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
   }

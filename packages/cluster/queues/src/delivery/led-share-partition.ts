@@ -42,8 +42,6 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
   /** Number of calls of {@link alter} that have not ended. */
   #alterations = 0;
-  /** Jobs below this offset may have started and been handed back, which their delivery counts do not show. */
-  #handedBackEnd: Offset = 0;
   readonly #alterationQueue = new WorkQueues<this>();
   #hasEnded = false;
 
@@ -118,6 +116,10 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return this.#config.value;
   }
 
+  get #handedBackEnd(): Offset {
+    return this.#context.handedBackEnds.get(this.partition.role) ?? 0;
+  }
+
   get #rules(): ShareRules {
     return shareRules(this.#context, this.config);
   }
@@ -172,7 +174,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#context.broker.turn.send(this);
     if (result.change === 0) return Promise.resolve(undefined);
     for (const { type, first, end } of acknowledgements)
-      if (type === 'handBack') this.#handedBackEnd = Math.max(this.#handedBackEnd, end);
+      if (type === 'handBack')
+        this.#context.handedBackEnds.set(this.partition.role, Math.max(this.#handedBackEnd, end));
       else if (type === 'accept') this.#context.counters.done.add(this.key.topicId, this.key.groupId, end - first);
     const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
     return this.#writer.awaitStored(result.change, count);

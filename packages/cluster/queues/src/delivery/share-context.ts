@@ -1,3 +1,4 @@
+import type { Offset } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
 import { allowsFoldedDelays, allowsJobs, type ShareGroupConfig } from '@moldau/metadata';
 import type { Partition, TurnTask } from '../broker-view.ts';
@@ -14,6 +15,11 @@ export interface ShareContext extends DeadLetterContext {
   readonly holdings: MemberHoldings;
   readonly delayMemory: DelayMemory;
   readonly rates: RateLimits;
+  /**
+   * By the role of a partition: the offset below which jobs may have started and been handed back, which their delivery
+   * counts do not show. It outlasts a share partition, which ends when its members have left.
+   */
+  readonly handedBackEnds: WeakMap<object, Offset>;
 }
 
 /** A share partition on its leader, as its parts see it. In its turn it serves requests and stores changes. */

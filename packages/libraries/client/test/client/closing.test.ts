@@ -207,6 +207,8 @@ test('closing: a job of an ordered queue outlasts more shutdowns than its group 
     await gate.openDuring(() => worker.close({ timeoutMs: 0 }));
   }
   expect([jobs, await valuesOf(declared.rules.deadLetterTopic)]).toEqual([Array(6).fill('a 1'), []]);
+  // The leader unloads the state of a queue without workers.
+  await cluster.clock.advance(1_000);
   expect(await client.queue(declared).cancel('a')).toMatchObject({ mayHaveStarted: true });
 }, 30_000);
 
