@@ -68,13 +68,15 @@ export function isInBackground(): boolean {
 /** Runs the supervisor in such a process. Its output goes to its log, and to the command while that waits. */
 export async function superviseInBackground(data: string, run: (starter: Starter) => Promise<void>): Promise<void> {
   // A report fails only if the command has ended. The log has the same text.
-  const report = (message: Report): Promise<unknown> =>
-    new Promise((sent) => (process.connected ? process.send?.(message, sent) : sent(undefined)));
-  const log = new NodeLog(supervisorLog(data), (loss) => void report({ kind: 'stderr', text: `${loss}\n` }));
+  const report = (message: Report, onSent: () => void = () => undefined): void => {
+    if (process.connected) process.send?.(message, onSent);
+    else onSent();
+  };
+  const log = new NodeLog(supervisorLog(data), (loss) => report({ kind: 'stderr', text: `${loss}\n` }));
   const output = (kind: keyof Outputs): DevOutput => ({
     write: (text) => {
       log.write(Buffer.from(text));
-      void report({ kind, text });
+      report({ kind, text });
     },
   });
   const abandoned = new AbortController();
@@ -83,13 +85,15 @@ export async function superviseInBackground(data: string, run: (starter: Starter
   else abandon();
   const onServing = (nodes: readonly NodeStatus[]): void => {
     process.off('disconnect', abandon);
-    void report({ kind: 'ready', nodes });
+    report({ kind: 'ready', nodes });
   };
   try {
     await run({ stdout: output('stdout'), stderr: output('stderr'), signal: abandoned.signal, onServing });
   } catch (error) {
     if (error instanceof DevError)
-      await report({ kind: 'failed', message: error.message, hint: error.hint, isUsage: error.isUsage });
+      await new Promise<void>((sent) =>
+        report({ kind: 'failed', message: error.message, hint: error.hint, isUsage: error.isUsage }, sent),
+      );
     throw error;
   } finally {
     log.close();
