@@ -47,9 +47,10 @@ import { kafkaPorts } from './core/kafka/connection/kafka-ports.ts';
 import { KafkaRpc } from './core/kafka/kafka-rpc.ts';
 import type { ClientPorts, LibraryPorts } from './core/ports/ports.ts';
 import { BusyProducers } from './core/producer/busy-producers.ts';
-import { Producer } from './core/producer/producer.ts';
+import { DelayRetention } from './core/producer/delay-retention.ts';
+import { Producer, type ProducerPools } from './core/producer/producer.ts';
 import type { ProducerOptions } from './core/producer/producer-options.ts';
-import type { SenderPools } from './core/producer/sender.ts';
+import { ProducerWarnings } from './core/producer/producer-warnings.ts';
 import { SequencePool } from './core/producer/sequence-pool.ts';
 import { StartingWorkers } from './core/producer/starting-workers.ts';
 import { StreamPool } from './core/producer/stream-pool.ts';
@@ -143,7 +144,7 @@ export class Client {
   readonly #scheduleStores = new Map<string, ScheduleStore>();
   readonly #outboxes = new Map<string, Outbox>();
   readonly #producers = new BusyProducers();
-  readonly #pools: SenderPools;
+  readonly #pools: ProducerPools;
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #startingWorkers: StartingWorkers;
@@ -212,7 +213,12 @@ export class Client {
       standby,
       ownCommits: new OwnCommits(ports),
     };
-    this.#pools = { streams: new StreamPool(ports, this.#connections), sequences: new SequencePool() };
+    this.#pools = {
+      streams: new StreamPool(ports, this.#connections),
+      sequences: new SequencePool(),
+      warnings: new ProducerWarnings(ports.logger),
+      delayRetention: new DelayRetention({ ports, readTopicConfigs: topicConfigsReader(this.#source) }),
+    };
     if (options.onFailover !== undefined) this.onFailover(options.onFailover);
     registerParts(this, this.#source);
     this.#admin = new Admin(this.#source);
@@ -235,7 +241,6 @@ export class Client {
         ...this.#source,
         registrations: this.#registrations,
         startingWorkers: this.#startingWorkers,
-        readTopicConfigs: topicConfigsReader(this.#source),
         isKafka: this.#isKafka,
         pools: this.#pools,
         busyProducers: this.#producers,
@@ -551,6 +556,7 @@ export class Client {
     for (const outbox of this.#outboxes.values()) outbox.close();
     this.#registrations?.close();
     this.#pools.streams.close();
+    if (drain && this.#pools.streams.isDraining) await this.#pools.streams.drained();
     this.#calls.close();
     this.#source.standby?.close();
     this.#connections.close();

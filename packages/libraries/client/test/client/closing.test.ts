@@ -87,6 +87,20 @@ describe.each(['gRPC', 'Kafka'] as const)('closing over %s', { timeout: 30_000 }
     expect(warnings).toEqual([]);
   });
 
+  test.each(['one producer', 'many producers'])(
+    'records with acks 0 from %s leave before the connections end',
+    async (from) => {
+      const { client, out } = await prepare(protocol, []);
+      const create = () => client.producer({ ...TEXT, acks: 0 });
+      const [one, value] = [create(), 'x'.repeat(10_000)];
+      if (from === 'one producer') for (let sent = 0; sent < 100; sent++) await one.send(out, { value });
+      else await Promise.all(Array.from({ length: 100 }, () => create().send(out, { value })));
+      await one.close();
+      await client.close();
+      await vi.waitFor(async () => expect((await valuesOf(out)).length).toBe(100), WAIT);
+    },
+  );
+
   test('the open transaction of an exactly-once run commits', async () => {
     const { client, topic, out, member } = await prepare(protocol, ['a', 'b']);
     const [producer, gate] = [client.producer({ ...TEXT, transactionalId: out }), new Gate()];

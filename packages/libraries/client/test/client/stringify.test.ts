@@ -36,6 +36,14 @@ test.for(['grpc', 'kafka'])('JSON.stringify: takes records and the results of ca
   expect(asJson(await admin.deleteRecords([{ topic, partition: 0, before: 1n }]))).toEqual(['1']);
 });
 
+test('JSON.stringify: takes the report of a record that has reached no batch', async () => {
+  await using client = cluster.client();
+  const report = deferred<unknown>();
+  const producer = client.producer({ topicTimeoutMs: 50, onDelivery: report.resolve });
+  await expect(producer.send('missing', { value: null })).rejects.toThrow();
+  expect(asJson(await report.promise)).toMatchObject({ topic: 'missing', baseOffset: '-1' });
+});
+
 test('JSON.stringify: takes a job that is sent, listed or running', async () => {
   await using client = cluster.client();
   const mails = defineQueue('mails', { value: string() });

@@ -30,15 +30,14 @@ interface WatchedTopic {
 /** Warns once for each topic whose retention would delete a delayed job before it is due. No record waits for that. */
 export class DelayRetention {
   readonly #source: RetentionSource;
-  readonly #signal: AbortSignalLike;
   readonly #topics = new Map<string, WatchedTopic>();
 
-  constructor(source: RetentionSource, signal: AbortSignalLike) {
+  constructor(source: RetentionSource) {
     this.#source = source;
-    this.#signal = signal;
   }
 
-  note(topic: string, delayMs: number): void {
+  /** @param signal ends the request for the retention, if this call begins one */
+  note(topic: string, delayMs: number, signal: AbortSignalLike): void {
     const { clock, logger } = this.#source.ports;
     const watched = getOrCreate(
       this.#topics,
@@ -52,15 +51,15 @@ export class DelayRetention {
       return;
     }
     Object.assign(watched, { delayMs, askedMs: clock.nowMs(), retention: undefined });
-    this.#ask(topic, watched).catch((err: unknown) => {
+    this.#ask(topic, watched, signal).catch((err: unknown) => {
       // The next delayed record asks again.
       this.#topics.delete(topic);
       logger.debug('producer.retention_unknown', { topic, err });
     });
   }
 
-  async #ask(topic: string, watched: WatchedTopic): Promise<void> {
-    const asked = this.#source.readTopicConfigs(topic, this.#signal);
+  async #ask(topic: string, watched: WatchedTopic, signal: AbortSignalLike): Promise<void> {
+    const asked = this.#source.readTopicConfigs(topic, signal);
     const [found] = (await unlessWithheld(asked)) ?? [];
     if (found !== undefined) {
       const config = (name: string): string => found.entries.find((entry) => entry.name === name)?.value ?? '';

@@ -1,4 +1,5 @@
 import {
+  deferred,
   type RpcChannel,
   type RpcCloseReason,
   type RpcStream,
@@ -69,6 +70,7 @@ export class ProduceStream {
   /** The messages that wait for the connection; undefined when it is there. */
   #held: BoundedProduceRequest[] | undefined = [];
   #isClosing = false;
+  readonly #closed = deferred<void>();
   #unusedSinceMs = Infinity;
   /** Whether an attempt was given up, and the broker has been silent since. */
   #isInDoubt = false;
@@ -102,6 +104,11 @@ export class ProduceStream {
 
   get isClosing(): boolean {
     return this.#isClosing;
+  }
+
+  /** Resolves when the stream has closed; undefined unless it has taken batches with acks 0, which may wait in it until then. */
+  get drained(): Promise<void> | undefined {
+    return this.#unconfirmedMs > -Infinity ? this.#closed.promise : undefined;
   }
 
   /** Time at which the last user has left; Infinity while it has users. */
@@ -245,6 +252,7 @@ export class ProduceStream {
 
   #onClose(reason: RpcCloseReason): void {
     if (!this.#isClosing) this.#beginClosing();
+    this.#closed.resolve();
     const unanswered = [...this.#pending.values()];
     this.#pending.clear();
     for (const user of this.#users) user.onClose(this.#address, reason);

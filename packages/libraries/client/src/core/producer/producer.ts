@@ -35,7 +35,7 @@ import { encodeTypedRecord } from '../typed/typed-record.ts';
 import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { BufferPool } from './buffer-pool.ts';
 import type { BusyProducers } from './busy-producers.ts';
-import { DelayRetention, type TopicConfigsReader } from './delay-retention.ts';
+import type { DelayRetention } from './delay-retention.ts';
 import { DeliveryClock } from './delivery-clock.ts';
 import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
 import { PartitionQueue } from './partition-queue.ts';
@@ -52,21 +52,27 @@ import {
   type SendOptions,
   transactionOptions,
 } from './producer-options.ts';
+import type { ProducerWarnings } from './producer-warnings.ts';
 import { Sender, type SenderPools } from './sender.ts';
 import type { TopicQueues } from './sequence-pool.ts';
 import type { StartingWorkers } from './starting-workers.ts';
 import { acceptTraced } from './traced-record.ts';
+
+/** What the producers of a client have in common. */
+export interface ProducerPools extends SenderPools {
+  readonly warnings: ProducerWarnings;
+  readonly delayRetention: DelayRetention;
+}
 
 /** Objects that a producer shares with its client. */
 export interface ProducerContext extends ClientParts {
   /** Undefined without a registry. */
   readonly registrations: Registrations | undefined;
   readonly startingWorkers: StartingWorkers;
-  readonly readTopicConfigs: TopicConfigsReader;
   readonly isKafka: boolean;
   /** Only for the producer of a declared queue: returns the record as it is sent. */
   readonly asJob?: (record: EncodedRecord) => EncodedRecord;
-  readonly pools: SenderPools;
+  readonly pools: ProducerPools;
   /** Undefined for the producer of a declared queue, which the queue closes. */
   readonly busyProducers?: BusyProducers;
   readonly onClosed?: () => void;
@@ -106,13 +112,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #codecs: { readonly key: Codec<K>; readonly value: Codec<V> };
   readonly #onDelivery: ProducerOptions<K, V>['onDelivery'];
   readonly #checksDelays: boolean;
-  /** Warnings that were logged. */
-  readonly #warned = new Set<string>();
   /** Topics whose definitions were checked. */
   readonly #declared = new WeakSet<DeclaredTopic>();
   readonly #pool: BufferPool;
   readonly #deliveryClock: DeliveryClock;
-  readonly #delayRetention: DelayRetention;
   readonly #sender: Sender;
   readonly #transactions: Transactions<K, V> | undefined;
   readonly #unknown = new Map<string, UnknownTopic>();
@@ -145,11 +148,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const { batchBytesMax, requestBytesMax } = this.#limits;
     if (batchBytesMax < (options.batchBytesMax ?? 0)) {
       const reason = 'a batch must fit into a request: raise requestBytesMax for larger ones';
-      context.ports.logger.warn('producer.batch_size_lowered', { batchBytesMax, requestBytesMax, reason });
+      context.pools.warnings.once('producer.batch_size_lowered', { batchBytesMax, requestBytesMax, reason });
     }
     this.#pool = new BufferPool(this.#limits);
     this.#deliveryClock = new DeliveryClock(context.ports.clock);
-    this.#delayRetention = new DelayRetention(context, this.#aborter);
     this.#missingMs = options.topicTimeoutMs;
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
@@ -488,9 +490,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const checked = this.#checkSize(topic, isDelayed ? this.#delayed(topic, encoded, added) : encoded);
     if (this.#context.asJob !== undefined) return this.#context.asJob(checked);
     if (isDelayed)
-      this.#delayRetention.note(
+      this.#context.pools.delayRetention.note(
         topic,
         delayOf(checked.data.headers, checked.timestamp < 0 ? nowMs : checked.timestamp),
+        this.#aborter,
       );
     return checked;
   }
@@ -509,8 +512,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   #warnOnce(event: string, topic: string, reason: string): void {
-    if (!this.#warned.has(event)) this.#context.ports.logger.warn(event, { topic, reason });
-    this.#warned.add(event);
+    this.#context.pools.warnings.once(event, { topic, reason });
   }
 
   #checkSize(topic: string, encoded: EncodedRecord): EncodedRecord {
@@ -735,7 +737,9 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     if (unawaitedCount > 0) this.#enqueuedFailed(error, unawaitedCount);
     this.#release(bytes);
     const partition = error.partition ?? -1;
-    this.#onDelivery?.({ topic, partition, recordCount: unplaced.length, baseOffset: -1n, leaderEpoch: -1, error });
+    this.#onDelivery?.(
+      stringifiable({ topic, partition, recordCount: unplaced.length, baseOffset: -1n, leaderEpoch: -1, error }),
+    );
     this.#leaveIfIdle();
   }
 

@@ -1,4 +1,4 @@
-import { getOrCreate, type Timer } from '@moldau/base';
+import { deferred, getOrCreate, type Timer } from '@moldau/base';
 import type { Connections } from '../cluster/connections.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import { ProduceStream, type StreamUser } from './produce-stream.ts';
@@ -7,6 +7,8 @@ import { ProduceStream, type StreamUser } from './produce-stream.ts';
 const STREAMS_PER_BROKER_MAX = 32;
 /** Time between checks for unused streams. One stays at least this long, so that an occasional record needs no new login. */
 const UNUSED_MS = 60_000;
+/** Time that a closing client gives its brokers to read the last batches with acks 0. */
+const DRAIN_MS_MAX = 2_000;
 
 /**
  * The produce streams of a client. A busy producer gets a stream for itself, so that it never waits behind the batches of
@@ -17,6 +19,8 @@ export class StreamPool {
   readonly #connections: Connections;
   /** The streams that are not closing, by address. */
   readonly #streams = new Map<string, Set<ProduceStream>>();
+  /** The ends of the closing streams that may still hold batches with acks 0. */
+  readonly #draining = new Set<Promise<unknown>>();
   #timer: Timer | undefined;
 
   constructor(ports: ClientPorts, connections: Connections) {
@@ -39,6 +43,24 @@ export class StreamPool {
     for (const stream of this.#all()) stream.close();
   }
 
+  get isDraining(): boolean {
+    return this.#draining.size > 0;
+  }
+
+  /** Waits for the closing streams, within a limit. The end of their connections would drop what they still hold. */
+  async drained(): Promise<void> {
+    const late = deferred<void>();
+    const timer = this.#ports.timers.after(DRAIN_MS_MAX, () => late.resolve());
+    await Promise.race([Promise.all(this.#draining), late.promise]);
+    timer.cancel();
+  }
+
+  #watchDrain({ drained }: ProduceStream): void {
+    if (drained === undefined) return;
+    const ended: Promise<unknown> = drained.then(() => this.#draining.delete(ended));
+    this.#draining.add(ended);
+  }
+
   #all(): ProduceStream[] {
     return [...this.#streams.values()].flatMap((streams) => [...streams]);
   }
@@ -47,6 +69,7 @@ export class StreamPool {
     const channel = this.#connections.channel(address);
     const streams = getOrCreate(this.#streams, address, () => new Set<ProduceStream>());
     const stream = new ProduceStream(this.#ports, channel, () => {
+      this.#watchDrain(stream);
       streams.delete(stream);
       if (streams.size === 0) this.#streams.delete(address);
       if (this.#streams.size > 0) return;

@@ -1,14 +1,12 @@
 import { type Clock, stringifiable } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import { type AdminOptions, callOptions } from '../../admin/calls/admin-options.ts';
-import { topicConfigsReader } from '../../admin/cluster/config-admin.ts';
 import type { JobChange, JobFilter } from '../../admin/queues/job-types.ts';
 import type { QueueCounts } from '../../admin/queues/queue-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { within } from '../../core/base/waiting.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
-import { Producer } from '../../core/producer/producer.ts';
-import type { SenderPools } from '../../core/producer/sender.ts';
+import { Producer, type ProducerPools } from '../../core/producer/producer.ts';
 import type { StartingWorkers } from '../../core/producer/starting-workers.ts';
 import { type EncodedRecord, withOwnBytes } from '../../core/records/record.ts';
 import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
@@ -22,7 +20,7 @@ import { QueueSchedules, type SchedulesContext } from './schedules.ts';
 /** Objects that a queue shares with its client. */
 export interface QueueContext extends QueueParts {
   readonly startingWorkers: StartingWorkers;
-  readonly pools: SenderPools;
+  readonly pools: ProducerPools;
   readonly schedules: SchedulesContext;
   readonly onClosed: () => void;
 }
@@ -51,9 +49,8 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     this.#clock = jobTimeOf(source.ports).clock;
     const asJob = (record: EncodedRecord): EncodedRecord => this.#asJob(record);
     const onClosed = (): void => this.#presence.close();
-    const readTopicConfigs = topicConfigsReader(source);
     this.#producer = new Producer(
-      { ...source, registrations, startingWorkers, pools, readTopicConfigs, isKafka: false, asJob, onClosed },
+      { ...source, registrations, startingWorkers, pools, isKafka: false, asJob, onClosed },
       {},
     );
   }

@@ -63,6 +63,17 @@ test('delays: a producer warns once where a delay may have no effect', async () 
   await client.close({ drain: false });
 });
 
+test('warnings: the producers of a client log each one once for a topic', async () => {
+  const warnings: string[] = [];
+  const client = createClient({ bootstrap: ['127.0.0.1:1'], logger: warningsInto(warnings) });
+  const sizes = { batchBytesMax: 200_000, requestBytesMax: 100_000 };
+  for (const topic of ['t', 't', 'u', 't'])
+    client.producer(sizes).enqueue(topic, { value: null, timestamp: 1_798_761_600 });
+  await client.close({ drain: false });
+  expect(warnings.filter((each) => each.startsWith('producer.batch_size_lowered')).length).toBe(1);
+  expect(warnings.filter((each) => each.startsWith('producer.timestamp_not_ms')).length).toBe(2);
+});
+
 test('timestamps: one in seconds is accepted, with one warning', async () => {
   const warnings: string[] = [];
   const client = createClient({ bootstrap: ['127.0.0.1:1'], logger: warningsInto(warnings) });

@@ -248,9 +248,10 @@ test.each(['gRPC', 'Kafka'] as const)(
     const producer = client.producer({ value });
     await producer.send(topic, { value: 'soon', partition: 0 }, { delay: '6d' });
     await producer.send('prepared', { value: 'kept' }, { delay: '30d' });
-    await producer.send(topic, { value: 'trial ends', partition: 1 }, { delay: '30d' });
+    for (const each of [producer, client.producer({ value })])
+      await each.send(topic, { value: 'trial ends', partition: 1 }, { delay: '30d' });
     client.worker(topic, { group: topic }, () => undefined);
-    await until(() => expect(events('worker.records_skipped')).toMatchObject([{ topic, records: 2 }]));
+    await until(() => expect(events('worker.records_skipped')).toMatchObject([{ topic, records: 3 }]));
     await until(() =>
       expect(events('producer.delay_beyond_retention')).toMatchObject([{ topic, delayMs: 720 * HOUR_MS }]),
     );
