@@ -167,11 +167,12 @@ export async function buildClient({ withMaps }: Maps): Promise<Built> {
   return merge(await Promise.all([esModule, build(COMMON_JS), buildTypes(CLIENT)]));
 }
 
-/** Builds the test cluster and its types. It imports the client from the package `client`. */
+/** Builds the test cluster and its types. It imports the client from the file `client`. */
 export async function buildTesting(maps: Maps, client: string): Promise<Built> {
   const plugin = clientOutside('testing', client);
   const programs = await buildPrograms({ ...TESTING, ...VALIDATION_THREAD }, maps, plugin);
-  return merge([programs, await buildTestingAsCommonJs(client), await buildTypes(TESTING, plugin)]);
+  const commonJs = await buildTestingAsCommonJs(client.replace(/\.js$/, '.cjs'));
+  return merge([programs, commonJs, await buildTypes(TESTING, plugin)]);
 }
 
 function buildTestingAsCommonJs(client: string): Promise<Built> {

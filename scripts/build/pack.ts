@@ -16,13 +16,13 @@ import {
   buildConnect,
   buildLib,
   buildStreams,
-  buildTesting,
   conditionsOf,
   NODE_MIN,
   read,
   readManifest,
   writeFiles,
 } from './build-lib.ts';
+import { buildPackedTesting, TESTING_ENTRIES } from './build-packed-testing.ts';
 import { packedReadme } from './packed-readme.ts';
 
 /** Fields of the root's package.json that concern only the checkout. */
@@ -41,9 +41,10 @@ try {
     }),
   );
   pack(
-    library('testing', await buildTesting({ withMaps: true }, '@moldau/client'), {
+    library('testing', await buildPackedTesting(), {
       description: 'A complete Moldau cluster with the Kafka protocol, within your tests',
       guide: 'docs/guide/testing.md',
+      entries: TESTING_ENTRIES,
       peer: '@moldau/client',
     }),
   );
@@ -88,7 +89,14 @@ function library(
     guide,
     peer,
     optional,
-  }: { readonly description: string; readonly guide: string; readonly peer?: string; readonly optional?: string },
+    entries,
+  }: {
+    readonly description: string;
+    readonly guide: string;
+    readonly peer?: string;
+    readonly optional?: string;
+    readonly entries?: typeof TESTING_ENTRIES;
+  },
 ): Built['files'] {
   const { version, license } = readManifest();
   const manifest = {
@@ -100,6 +108,7 @@ function library(
     // For TypeScript's resolution `node10`, which reads no exports.
     types: `./${name}.d.ts`,
     exports: { '.': conditionsOf(name, '.'), './package.json': './package.json' },
+    ...entries,
     engines: { node: `>=${NODE_MIN}` },
     dependencies,
     ...(optional !== undefined && { optionalDependencies: { [optional]: readManifest().dependencies?.[optional] } }),

@@ -298,13 +298,25 @@ test('a busy Fastify service handles each record once through SIGTERMs', {
   timeout: 2 * INSTALL_TIMEOUT_MS,
 }, async () => {
   const cwd = path.join(scratch, 'service');
-  mkdirSync(cwd);
-  writeFileSync(path.join(cwd, 'package.json'), '{}');
-  const client = sources.packed.filter((file) => path.basename(file).startsWith('moldau-client-'));
-  const [npm, ...args] = INSTALLERS['npm 12'].command;
-  const installer = required(await installInstaller('npm 12'));
-  await run(npm, [...args, ...client, FASTIFY], { cwd, node: nodes['24'], installer });
+  await installOnly('client', cwd, [FASTIFY]);
   await checkRestarts(cwd, SIGTERMS);
+});
+
+test('the test cluster compiles and runs without the package of the client', {
+  timeout: INSTALL_TIMEOUT_MS,
+}, async () => {
+  const cwd = path.join(scratch, 'testing-alone');
+  await installOnly('testing', cwd, [TYPES]);
+  const files = ['alone.mts', 'alone.cts'];
+  const program = `import { startCluster } from '@moldau/testing';
+    void startCluster({ topics: ['tea'] }).then(async (cluster) => {
+      console.log((await cluster.client().admin().listTopics()).map((name) => name.toUpperCase()));
+      await cluster.close();
+    });`;
+  for (const file of files) writeFileSync(path.join(cwd, file), program);
+  await run(process.execPath, [TSC, '--strict', '--module', 'nodenext', '--types', 'node', ...files], { cwd });
+  for (const file of ['alone.mjs', 'alone.cjs'])
+    expect(await run('node', [file], { cwd, node: nodes['24'] })).toContain('TEA');
 });
 
 describe('an outdated Node', () => {
@@ -378,6 +390,16 @@ async function install({ installer, way, node }: Cell, folder: string, more: rea
   await run(program, [...args, ...(way === 'git' ? flags : []), ...sources[way], ...more], options);
   const secondNodes = readdirSync(path.join(folder, 'node_modules')).filter((name) => /^node-(linux|win)/.test(name));
   expect(secondNodes).toEqual([]);
+}
+
+/** Installs the packed file of one library into a new project. */
+async function installOnly(library: 'client' | 'testing', cwd: string, more: readonly string[]): Promise<void> {
+  mkdirSync(cwd);
+  writeFileSync(path.join(cwd, 'package.json'), '{}');
+  const packed = sources.packed.filter((file) => path.basename(file).startsWith(`moldau-${library}-`));
+  const [npm, ...args] = INSTALLERS['npm 12'].command;
+  const installer = required(await installInstaller('npm 12'));
+  await run(npm, [...args, ...packed, ...more], { cwd, node: nodes['24'], installer });
 }
 
 /** Checks that the command runs, and that a library works or names the Node that it needs. */
