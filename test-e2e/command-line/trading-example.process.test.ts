@@ -86,8 +86,9 @@ test('trading example: it continues an earlier data folder, and after a kill has
   // The earlier strategy has read the price of 1, so that causes no signal.
   expect((await read('signals')).filter(({ average }) => average === 1)).toEqual([]);
 
-  // The bound of an earlier version is replaced, and a topic that no example has created stays as it is.
-  expect(await configsOf(bootstrap, 'prices')).toMatchObject({ 'retention.bytes': '1048576' });
+  // Existing topics may have records of the user, so only a new one gets the small bound.
+  expect(await configsOf(bootstrap, 'prices')).toMatchObject({ 'retention.bytes': '67108864' });
+  expect(await configsOf(bootstrap, 'signals')).toMatchObject({ 'retention.bytes': '1048576' });
   expect(await configsOf(bootstrap, 'orders')).toMatchObject({ 'retention.bytes': '-1' });
   for (const topic of ['trading-signals-totals-changelog', 'trading-connect-offsets'])
     expect(await configsOf(bootstrap, topic)).toMatchObject({ 'segment.ms': '300000' });
@@ -111,6 +112,10 @@ test('trading example: it rests while nobody looks, and the console wakes it', N
     return rowsIn(data).length > 0;
   });
   expect(await configsOf(bootstrap, 'prices')).toMatchObject({ 'remote.log.copy.disable': 'true' });
+  expect(await configsOf(bootstrap, 'orders')).toMatchObject({
+    'retention.bytes': '67108864',
+    'remote.log.copy.disable': 'false',
+  });
   await command.untilSaid(/the example rests/);
   const before = rowsIn(data).length;
   await until('SQLite has the orders of new prices', async () => {

@@ -1,4 +1,4 @@
-/** Keeps the example's topics small, because it may run for weeks. Streams, Connect and earlier versions create them larger. */
+/** Keeps the example's topics small, because it may run for weeks. Streams and Connect create them larger. */
 import type { Client, ConfigAlteration, ConfigDescription } from '@moldau/client';
 
 const MIB = 1024 * 1024;
@@ -10,32 +10,30 @@ interface Bound {
   readonly replaces: readonly string[];
 }
 
-/** Only closed segments are deleted or compacted. */
-const SEGMENTS: Bound = {
-  setting: 'segment.bytes',
-  value: String(MIB / 4),
-  replaces: [String(8 * MIB)],
-};
 /** By age, because the cluster knows an internal topic by its `segment.bytes`. */
 const INTERNAL_SEGMENTS: Bound = { setting: 'segment.ms', value: '300000', replaces: ['86400000'] };
-const SIZE: Bound = { setting: 'retention.bytes', value: String(MIB), replaces: [String(64 * MIB)] };
 /** Backups would keep each record in the bucket for a week after its deletion. */
 const NO_BACKUP: Bound = { setting: 'remote.log.copy.disable', value: 'true', replaces: [] };
 
-const OF_RECORDS = [SEGMENTS, SIZE];
+/** The configs of a new topic whose oldest records may be deleted. Only closed segments are deleted. */
+export const RECORD_CONFIGS: Readonly<Record<string, string>> = {
+  'retention.bytes': String(MIB),
+  'segment.bytes': String(MIB / 4),
+};
 
-/** The configs of a new topic whose oldest records may be deleted. */
-export const RECORD_CONFIGS: Readonly<Record<string, string>> = Object.fromEntries(
-  OF_RECORDS.map(({ setting, value }) => [setting, value]),
-);
+/** The example writes few orders, and many programs of the manual write theirs to the same topic. */
+export const ORDER_CONFIGS: Readonly<Record<string, string>> = {
+  'retention.bytes': String(64 * MIB),
+  'segment.bytes': String(8 * MIB),
+};
 
-/** Bounds those that an example has created. A user's own topic `orders` has other configs, and must lose no records. */
+/** Excludes those with {@link RECORD_CONFIGS} from backups. Any other may have records of the user, and stays as it is. */
 export async function boundRecordTopics(client: Client, names: readonly string[]): Promise<void> {
-  const isOfExample = ({ entries }: ConfigDescription): boolean =>
-    OF_RECORDS.every(({ setting, value, replaces }) =>
-      entries.some((entry) => entry.name === setting && [value, ...replaces].includes(entry.value)),
+  const isSmall = ({ entries }: ConfigDescription): boolean =>
+    Object.entries(RECORD_CONFIGS).every(([setting, value]) =>
+      entries.some((entry) => entry.name === setting && entry.value === value),
     );
-  await bound(client, (await describe(client, names)).filter(isOfExample), OF_RECORDS);
+  await bound(client, (await describe(client, names)).filter(isSmall), []);
 }
 
 /** Bounds the topics of a streams application or a worker. They are compacted, or trimmed by their reader. */

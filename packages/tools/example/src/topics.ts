@@ -2,7 +2,7 @@ import type { Client, Codec } from '@moldau/client';
 import { MoldauError } from '@moldau/client';
 import { json, string, type Topic, topic } from '@moldau/streams';
 import type { Price } from './market-data.ts';
-import { boundRecordTopics, RECORD_CONFIGS } from './topic-bounds.ts';
+import { boundRecordTopics, ORDER_CONFIGS, RECORD_CONFIGS } from './topic-bounds.ts';
 
 /** `round` counts how often the data has started again. */
 export interface PriceEvent extends Price {
@@ -49,8 +49,9 @@ export const CONFIRMATIONS = { name: 'confirmations', partitions: 1 } as const;
 export async function ensureExampleTopics(client: Client, replicationFactor: number): Promise<void> {
   const topics = [PRICES, SIGNALS, ORDERS, CONFIRMATIONS];
   for (const { name, partitions = 1 } of topics) {
+    const configs = name === ORDERS.name ? ORDER_CONFIGS : RECORD_CONFIGS;
     try {
-      await client.admin().createTopics([{ name, partitions, replicationFactor, configs: RECORD_CONFIGS }]);
+      await client.admin().createTopics([{ name, partitions, replicationFactor, configs }]);
     } catch (error) {
       if (!(error instanceof MoldauError) || error.code !== 'TOPIC_ALREADY_EXISTS') throw error;
     }
