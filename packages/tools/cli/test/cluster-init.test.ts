@@ -69,9 +69,16 @@ test('cluster init: it uses an existing authority, and later hosts are brokers o
   });
 });
 
-test.each(['a A', 'a:9092', '*.test', '0.0.0.0', 'localhost b c', '../a', 'a --data data'])(
-  'cluster init: %s is refused before anything is written',
-  async (line) => {
-    expect([(await init(line)).code, readdirSync(directory)]).toEqual([2, []]);
-  },
-);
+test.each([
+  'a A',
+  'a:9092',
+  '*.test',
+  '0.0.0.0',
+  'localhost b c',
+  '../a',
+  'a --data data',
+  '127.0.0.1 127.0.0.2 --data /disk',
+  'a,10.0.0.1 b,10.0.0.1 c',
+])('cluster init: %s is refused before anything is written', async (line) => {
+  expect([(await init(line)).code, readdirSync(directory)]).toEqual([2, []]);
+});

@@ -18,6 +18,8 @@ export interface PlannedNode {
 /** The fewest machines of which one may fail. */
 export const TOLERANT_MACHINES_MIN = 3;
 
+const DATA_DEFAULT = `${CONFIG_DIRECTORY}/data`;
+const ALL_ADDRESSES = '0.0.0.0';
 const PORTS = { CONTROLLER: 19090, GRPC: 19100, KAFKA: 9092, ADMIN: 19644 } as const;
 
 /**
@@ -30,11 +32,12 @@ const PORTS = { CONTROLLER: 19090, GRPC: 19100, KAFKA: 9092, ADMIN: 19644 } as c
 export function planNodes(
   machines: readonly string[],
   foundingCount: number,
-  data = `${CONFIG_DIRECTORY}/data`,
+  data: string = DATA_DEFAULT,
 ): PlannedNode[] {
   const holders = machines.map(nodeHolder);
   const hosts = holders.map(dialledHost);
   checkDialled(hosts);
+  checkApart(holders.map(boundHost), data);
   const voters = hosts
     .slice(0, foundingCount < TOLERANT_MACHINES_MIN ? 1 : TOLERANT_MACHINES_MIN)
     .map((host, at) => `${at + 1}@${addressOf('CONTROLLER', host)}`);
@@ -77,6 +80,18 @@ function checkDialled(hosts: readonly string[]): void {
     );
 }
 
+/** Refuses nodes that would take each other's ports or data. */
+function checkApart(bound: readonly string[], data: string): void {
+  const shared = bound.find((host, at) => host !== ALL_ADDRESSES && bound.indexOf(host) < at);
+  if (shared !== undefined)
+    throw usageError(`two nodes would listen on ${shared}`, 'give each machine its own address first');
+  if (data !== DATA_DEFAULT && bound.filter(isLoopback).length > 1)
+    throw usageError(
+      `these nodes run on one machine, and cannot share ${data}`,
+      'leave out --data: each node then keeps its data in its own folder',
+    );
+}
+
 function dialledHost({ hosts: [first = ''] }: Holder): string {
   return first;
 }
@@ -84,7 +99,7 @@ function dialledHost({ hosts: [first = ''] }: Holder): string {
 /** A node does not listen on its name, because many machines resolve their own name to loopback. */
 function boundHost(holder: Holder): string {
   if (isLoopback(dialledHost(holder))) return dialledHost(holder);
-  return holder.hosts.find((host) => isIP(host) !== 0 && !isLoopback(host)) ?? '0.0.0.0';
+  return holder.hosts.find((host) => isIP(host) !== 0 && !isLoopback(host)) ?? ALL_ADDRESSES;
 }
 
 function addressOf(listener: keyof typeof PORTS, host: string): string {
