@@ -55,6 +55,16 @@ test('dev up -d: the files of a killed supervisor do not hinder the next start, 
   expect(pids.map(isAlive)).toEqual([false, false]);
 });
 
+test('dev logs: after a start in a terminal, it says that its lines are of an earlier run', async () => {
+  const inTerminal = new CommandProcess(['dev', 'up', '--data', data, ...SMALL]);
+  onTestFinished(async () => {
+    await dev('down');
+    await inTerminal.ended;
+  });
+  await inTerminal.untilSaid(/^ready in /m);
+  await expect.poll(async () => (await dev('logs', '-n', '1')).out, { timeout: 10_000 }).toContain('an earlier run');
+});
+
 test('dev up -d: an interrupted start leaves no cluster, and a failed one says why', async () => {
   const interrupted = up();
   await until('the supervisor runs', () => existsSync(supervisorFile), { pollMs: 10 });

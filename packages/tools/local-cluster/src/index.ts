@@ -8,7 +8,7 @@ export { findFreePorts, isPortFree } from './free-ports.ts';
 export { openIdentity } from './identity-file.ts';
 export { withLocalBucket } from './local-bucket.ts';
 export { LocalCluster, type LocalClusterOptions } from './local-cluster.ts';
-export { findLog, LogReader } from './log-files.ts';
+export { findLog, LogReader, noteStartInTerminal } from './log-files.ts';
 export type { NodeProcess } from './node-process.ts';
 export { isAlive } from './pid.ts';
 export { programLog } from './program-log.ts';

@@ -1,5 +1,5 @@
 /** Finds and reads the logs in a data directory, whether or not its cluster runs. */
-import { createReadStream, existsSync, readdirSync, statSync } from 'node:fs';
+import { appendFileSync, createReadStream, existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { checkDataDirectory, dataOption } from './data-directory.ts';
@@ -8,6 +8,12 @@ import { DevError, DevUsageError } from './dev-error.ts';
 /** Returns the file with the output of a supervisor in the background. */
 export function supervisorLog(data: string): string {
   return path.join(data, 'dev.log');
+}
+
+/** Tells the readers of that file, if there is one, that a cluster in a terminal does not write to it. */
+export function noteStartInTerminal(data: string): void {
+  const line = 'the lines above are of an earlier run: the next start was without -d, and printed to its terminal\n';
+  if (existsSync(supervisorLog(data))) appendFileSync(supervisorLog(data), line);
 }
 
 /** Returns the log of a node, by its name or id, or that of the supervisor. @throws DevError if there is none */

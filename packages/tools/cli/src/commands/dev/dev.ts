@@ -9,6 +9,7 @@ import {
   devUp,
   isInBackground,
   type NodeStatus,
+  noteStartInTerminal,
   type Starter,
   startInBackground,
   superviseInBackground,
@@ -66,6 +67,7 @@ export async function up(context: Context, { detach = false, ...options }: DevUp
   let isShown = false;
   const onReady = async (nodes: readonly NodeStatus[]): Promise<void> => {
     isShown = true;
+    if (!detach) noteStartInTerminal(data);
     if (!isForPeople) await context.show({ ...NODES, items: nodes });
   };
   if (!detach) await supervise(cluster, { ...outputs, onReady });
