@@ -1,5 +1,5 @@
 import { ApiService } from '@moldau/proto';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { AbortSignalLike, Client } from '../../src/index.ts';
 import { describeBothWays, FakeCluster } from '../support/fake-cluster.ts';
 import { codeOf } from '../support/outcomes.ts';
@@ -35,6 +35,22 @@ const SILENCES: readonly (readonly [string, (cluster: FakeCluster) => void])[] =
 ];
 
 describeBothWays('waiting operations', () => {
+  test('a consumer between loops stops waiting for a deleted topic when the client closes', async () => {
+    const cluster = new FakeCluster(1);
+    const pass = (ms: number) => cluster.scheduler.run({ untilMs: cluster.scheduler.nowMs + ms });
+    cluster.addTopic('t', 1);
+    const { client, ports } = cluster.client();
+    const consumer = client.consumer({ assignments: ASSIGNMENTS, topicTimeoutMs: 600_000 });
+    await cluster.settle(consumer.endOffsets());
+    cluster.topics.delete('t');
+    consumer.seek('t', 0, 'latest');
+    await pass(20_000);
+    await cluster.settle(client.close());
+    const after = vi.spyOn(ports.timers, 'after');
+    await pass(20_000);
+    expect(after).not.toHaveBeenCalled();
+  });
+
   describe.each(SILENCES)('brokers %s', (_, silence) => {
     function newCluster(): FakeCluster {
       const cluster = new FakeCluster(1);

@@ -73,6 +73,10 @@ export class Connections {
     });
   }
 
+  get isClosed(): boolean {
+    return this.#closed;
+  }
+
   /** Returns why no connection to this address comes about; undefined if it has answered since. */
   failureAt(address: string): string | undefined {
     return this.#log.failureAt(address);

@@ -233,6 +233,8 @@ export class Fetcher {
   #work(): void {
     const nowMs = this.#source.ports.clock.nowMs();
     const isResting = this.#unsubscribe === undefined;
+    // The client does not know a resting consumer, and so has not ended it.
+    if (isResting && this.#source.connections.isClosed) return;
     const lookups: FetchState[] = [];
     const silent = new Set<FetchState>();
     const isCheckDue = nowMs >= this.#followerCheckAtMs;
