@@ -50,12 +50,15 @@ test.each([17, 18])(
 test('two unclean elections: the records that the first leader brings back are delivered', async () => {
   const { world, work, elect } = await withoutFollower(18);
   await world.producer(1).produce(world.topicId, ['b', 'c'], { acks: 1 });
+  // With acks 1, the response comes before the records are on the disk.
+  await world.run(500);
   await elect(2);
   await world.run(3_000);
   await world.producer(2).produce(world.topicId, ['x', 'y', 'z']);
   expect(await work(new ShareMember(world, 'b', 2))).toEqual(['x', 'y', 'z']);
   await elect(1);
   await world.run(3_000);
+  expect(world.broker(1).replica(world.topicId, 0)?.log.endOffset).toBe(3);
   const last = new ShareMember(world, 'c', 1);
   expect(await work(last)).toEqual(['b', 'c']);
   await world.producer(1).produce(world.topicId, ['d']);
