@@ -49,7 +49,8 @@ export function parseByteRate(text: string): number | undefined {
 function parseBytes(text: string): number | undefined {
   const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)([A-Za-z]*)$/.exec(text) ?? [];
   const bytes = Math.round(Number(amount) * (UNITS_BYTES.get(unit) ?? Number.NaN));
-  return Number.isSafeInteger(bytes) ? bytes : undefined;
+  const isRoundedAway = bytes === 0 && Number(amount) > 0;
+  return Number.isSafeInteger(bytes) && !isRoundedAway ? bytes : undefined;
 }
 
 /** Only the error of floating point is rounded away: 20m as 0 hours of retention would delete all records. */

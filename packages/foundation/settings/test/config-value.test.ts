@@ -111,6 +111,7 @@ test.each([
   ['log.retention.ms', '1M', /With a unit, write 500ms/],
   ['log.retention.ms', '0.4ms', /a whole number/],
   ['log.retention.ms', '999999999999d', /a whole number/],
+  ['log.retention.bytes', '0.4B', /a whole number/],
   ['log.retention.bytes', '10m', /With a unit, write 64KiB/],
   ['leader.imbalance.check.interval.seconds', '1500ms', /With a unit, write 30s/],
   ['max.connection.creation.rate', '1kB', /to \d+\.$/],
