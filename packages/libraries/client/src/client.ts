@@ -15,6 +15,7 @@ import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './ad
 import { createTopicIfMissing } from './admin/setup/internal-topics.ts';
 import { warnOfDifferences } from './admin/setup/topic-differences.ts';
 import { checkObject, checkText } from './core/base/checks.ts';
+import { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';
 import { type CloseOptions, checkCloseOptions } from './core/base/closing.ts';
 import { MoldauError } from './core/base/errors.ts';
 import { checkTopicName } from './core/base/topic-name.ts';
@@ -126,7 +127,6 @@ export const CLIENT_OPTIONS: KnownOptions<keyof ClientOptions> = {
   },
 };
 
-export const CLIENT_ID_DEFAULT = 'moldau';
 const ATTEMPT_TIMEOUT_MS = 10_000;
 
 /**

@@ -24,8 +24,9 @@ import {
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { ERROR_CODES, RegistryClient, type RegistryClientOptions, RegistryError } from '@moldau/registry-client';
-import { CLIENT_ID_DEFAULT, CLIENT_OPTIONS, Client, type ClientOptions } from './client.ts';
+import { CLIENT_OPTIONS, Client, type ClientOptions } from './client.ts';
 import { checkObject } from './core/base/checks.ts';
+import { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';
 import { type ClientErrorCode, MoldauError } from './core/base/errors.ts';
 import { parseBootstrap } from './core/cluster/bootstrap.ts';
 import { type ClientSecurity, checkSecurity } from './core/cluster/security/security-options.ts';

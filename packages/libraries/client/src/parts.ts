@@ -13,6 +13,7 @@ export { describeProxyTrust } from './admin/security/proxy-trust.ts';
 export { quotaEntityOf, quotaEntityParts } from './admin/security/quota-admin.ts';
 export { createTopicIfMissing, describedConfigs, isSameConfigValue } from './admin/setup/internal-topics.ts';
 export { TopicStore } from './admin/store/topic-store.ts';
+export { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';
 export { errorFromCall, errorFromWire, unlessError, unlessWithheld } from './core/base/errors.ts';
 export { partitionKey } from './core/base/partition-name.ts';
 export { abortable, type Deferred, deferred, delay, LinkedAbortController } from './core/base/waiting.ts';

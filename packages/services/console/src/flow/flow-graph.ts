@@ -1,5 +1,6 @@
 import { counted, getOrCreate } from '@moldau/base';
 import type { GroupDescription, Report } from '@moldau/client';
+import { CLIENT_ID_DEFAULT } from '@moldau/client/parts';
 import type { Flow, FlowEdge, FlowNode } from '../api-types.ts';
 import type { ApplicationFacts, ClusterFacts } from './flow-facts.ts';
 
@@ -58,7 +59,8 @@ export function clusterGraph(facts: ClusterFacts): Graph {
   for (const [clientId, rates] of produced) {
     // A producer is not merged with a group member just because their client ids are equal: many programs keep the
     // default id of their library.
-    const node = byGroup.get(clientId) ?? nodeOf('producer', clientId);
+    const note = clientId === CLIENT_ID_DEFAULT ? 'no clientId' : '';
+    const node = byGroup.get(clientId) ?? nodeOf('producer', clientId, note);
     for (const [topic, rate] of rates) if (writers.count(clientId, topic) === 0) graph.writes(node, topic, { rate });
   }
   return graph.done();
