@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { NodeStatus } from './control.ts';
-import { dataOption, prepareDataDirectory } from './data-directory.ts';
+import { checkDataDirectory, dataOption, ignoreInGit, isOwnDirectory } from './data-directory.ts';
 import { DevError, DevUsageError } from './dev-error.ts';
 import type { DevOutput } from './dev-up.ts';
 import { supervisorLog } from './log-files.ts';
@@ -32,7 +32,8 @@ export interface Starter extends Outputs {
 
 /** Runs this process's command again in the background. Resolves when its cluster is ready. @throws DevError */
 export async function startInBackground(data: string, outputs: Outputs): Promise<readonly NodeStatus[]> {
-  prepareDataDirectory(data);
+  checkDataDirectory(data);
+  if (isOwnDirectory(data)) ignoreInGit(data);
   using _lock = lockStart(data);
   // For what Node itself prints, as at a crash.
   const log = openSync(supervisorLog(data), 'a');

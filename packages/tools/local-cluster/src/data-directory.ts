@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { PLATFORM, type Platform } from '@moldau/host/platform';
 import { DevError, DevUsageError } from './dev-error.ts';
@@ -14,18 +14,16 @@ export function checkDataDirectory(data: string): void {
     throw new DevError(`${data} is not a directory`, { hint });
 }
 
-/**
- * Creates the directory, and makes git ignore it, because it has a secret. A directory that the user has named and
- * filled stays as it is: it may be their project.
- *
- * @throws DevError
- */
-export function prepareDataDirectory(data: string): void {
-  checkDataDirectory(data);
+/** Whether the directory is the cluster's alone. One that the user has named and filled may be their project. */
+export function isOwnDirectory(data: string): boolean {
+  return !existsSync(data) || readdirSync(data).length === 0 || path.basename(data) === DATA_DEFAULT;
+}
+
+/** Makes git ignore the directory, because it has a secret. Creates it if it is missing. */
+export function ignoreInGit(data: string): void {
+  const file = path.join(data, '.gitignore');
   mkdirSync(data, { recursive: true });
-  const names = readdirSync(data);
-  const isOwn = names.length === 0 || path.basename(data) === DATA_DEFAULT;
-  if (isOwn && !names.includes('.gitignore')) writeFileSync(path.join(data, '.gitignore'), '*\n');
+  if (!existsSync(file)) writeFileSync(file, '*\n');
 }
 
 /** Returns the option that selects this directory in printed commands: empty, or ` --data DIR`. */

@@ -3,9 +3,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Logger } from '@moldau/base';
 import { pinoLogger } from '@moldau/host';
 import { PLATFORM } from '@moldau/host/platform';
-import { checkOptions, HOST } from './cluster-plan.ts';
+import { HOST } from './cluster-plan.ts';
 import { type NodeStatus, runningSupervisor, serveControl, statusOf } from './control.ts';
-import { DATA_DEFAULT, dataOption, prepareDataDirectory } from './data-directory.ts';
+import { checkDataDirectory, DATA_DEFAULT, dataOption, ignoreInGit, isOwnDirectory } from './data-directory.ts';
 import { DevError } from './dev-error.ts';
 import { hasIdentity } from './identity-file.ts';
 import { localBackups, withLocalBucket } from './local-bucket.ts';
@@ -73,8 +73,8 @@ export interface DevContext {
 export async function devUp(options: DevUpOptions): Promise<void> {
   const startedAtMs = performance.now();
   const data = options.data ?? DATA_DEFAULT;
-  checkOptions({ ...options, data });
-  prepareDataDirectory(data);
+  checkDataDirectory(data);
+  const isOwn = isOwnDirectory(data);
   const notices = new Notices(options.stderr);
   let cluster: LocalCluster | undefined;
   const stop = stopSignal(() => cluster?.killAll());
@@ -111,6 +111,7 @@ export async function devUp(options: DevUpOptions): Promise<void> {
         onError: (node, message) => notices.tell(`${node}: ${message}`),
       },
     );
+    if (isOwn) ignoreInGit(data);
     await runUntilStopped(cluster, { options, data, notices, stop, startedAtMs });
   } finally {
     await cluster?.close();

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { platformOf } from '@moldau/host/platform';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { askSupervisor } from '../src/control.ts';
-import { checkDataDirectory, dataOption, prepareDataDirectory } from '../src/data-directory.ts';
+import { checkDataDirectory, dataOption, ignoreInGit, isOwnDirectory } from '../src/data-directory.ts';
 import { openIdentity } from '../src/identity-file.ts';
 
 let directory = '';
@@ -58,6 +58,6 @@ test.for([
   const data = path.join(directory, name);
   mkdirSync(data);
   writeFileSync(path.join(data, 'file'), '');
-  prepareDataDirectory(data);
+  if (isOwnDirectory(data)) ignoreInGit(data);
   expect(existsSync(path.join(data, '.gitignore'))).toBe(isIgnored);
 });
