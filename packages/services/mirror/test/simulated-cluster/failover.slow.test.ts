@@ -108,6 +108,8 @@ test('mirror failover: a forced one aborts open transactions and says what is mi
       world.cut('copier', east);
     });
     const cutMs = world.ports.clock.wallMs();
+    // A commit is confirmed before its marker is written.
+    while ((await east.range('t'))[1] !== 3) await world.sleep(1);
     await east.send('t', values('lost', 2));
     await world.sleep(5_000);
     expect(await world.problems()).toContain('the source does not answer');
