@@ -50,7 +50,11 @@ export class StreamPool {
   /** Waits for the closing streams, within a limit. The end of their connections would drop what they still hold. */
   async drained(): Promise<void> {
     const late = deferred<void>();
-    const timer = this.#ports.timers.after(DRAIN_MS_MAX, () => late.resolve());
+    const timer = this.#ports.timers.after(DRAIN_MS_MAX, () => {
+      const reason = 'a broker has not read the last records with acks 0, so they may be lost';
+      this.#ports.logger.warn('client.close_timed_out', { timeoutMs: DRAIN_MS_MAX, reason });
+      late.resolve();
+    });
     await Promise.race([Promise.all(this.#draining), late.promise]);
     timer.cancel();
   }
