@@ -3,11 +3,11 @@ import { assert, isLoopback, type Logger, printable, printableLines } from '@mol
 import type { Admin, Client } from '@moldau/client';
 import { createColors } from 'picocolors';
 import { EXIT, type Explanation, explain, UNREACHABLE_HINT, unreachableHint, usageError } from './cli-error.ts';
-import { withBrokerNotes } from './connection/broker-notes.ts';
 import type { Target, TargetOptions } from './connection/target.ts';
 import { durationMs } from './input/duration.ts';
 import { prompt } from './input/prompt.ts';
 import { type CliIo, write } from './io.ts';
+import { withBrokerNotes } from './output/broker-notes.ts';
 import { envelope, type JsonError, toJson } from './output/json.ts';
 import { Listing, type ListingSpec, type OutputFormat } from './output/listing.ts';
 import { Progress, type ProgressState } from './output/progress.ts';
