@@ -36,6 +36,7 @@ import { CommittedLog } from './metadata-feed/committed-log.ts';
 import { MetadataFeed } from './metadata-feed/metadata-feed.ts';
 import { type MetadataReactions, MetadataWriter } from './metadata-writer.ts';
 import type { ElectionCause } from './quorum-node.ts';
+import { RepairLoop } from './repair/repair-loop.ts';
 import { Handover } from './sick-parts/handover.ts';
 import { Visitors } from './sick-parts/visitors.ts';
 import { StopReservations } from './stops/stop-reservations.ts';
@@ -76,6 +77,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   #watch: BrokerWatch | undefined;
   #stops: StopReservations | undefined;
   #balancer: Balancer | undefined;
+  #repair: RepairLoop | undefined;
   #term: ControllerEpoch = 0;
   #pumping = false;
   readonly #counts = { elections: 0, uncleanElections: 0, fencings: 0, batchesApplied: 0, imageCopies: 0 };
@@ -225,6 +227,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       image: () => this.projected,
       write: (records, cause) => this.#write(records, cause),
     });
+    this.#repair = new RepairLoop(this.#ports, () => this.projected, []);
   }
 
   onFollowing(): void {
@@ -234,6 +237,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#stops = undefined;
     this.#balancer?.end();
     this.#balancer = undefined;
+    this.#repair?.end();
+    this.#repair = undefined;
     this.#watch?.end();
     this.#watch = undefined;
   }
@@ -269,6 +274,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#idleTimer?.cancel();
     this.#balancer?.end();
     this.#balancer = undefined;
+    this.#repair?.end();
+    this.#repair = undefined;
     this.#watch?.end();
     this.#watch = undefined;
   }

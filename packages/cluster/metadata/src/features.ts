@@ -253,6 +253,11 @@ export function allowsDemotions(features: ReadonlyMap<string, number>): boolean 
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
+/** Whether the levels in force let the controller repair the cluster by itself: every node then knows its records. */
+export function allowsSelfRepair(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}
+
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }

@@ -9,6 +9,7 @@ export * from './configs/balance-config.ts';
 export * from './configs/closed-groups.ts';
 export { internalTopicRisks } from './configs/internal-topic-risks.ts';
 export * from './configs/kept-topics.ts';
+export * from './configs/repair-config.ts';
 export * from './configs/resolve.ts';
 export * from './configs/share-group-config.ts';
 export * from './configs/skipped-records.ts';

@@ -12,6 +12,7 @@ import {
   METADATA_BATCH_VERSION,
   mirrorConfigProblem,
   partitionsAfterMinIsrChange,
+  repairConfigProblem,
   skippedRecordsProblem,
   stallTimeProblem,
   topicByName,
@@ -127,6 +128,7 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
       configProblem(resource.type, name, value) ??
       validationConfigProblem(image, { name, value }) ??
       skippedRecordsProblem(image, { name, value }) ??
+      repairConfigProblem(image, { name, value }) ??
       cordonProblem(image, { name, value }) ??
       stallTimeProblem(image.features, { name, value }) ??
       groupConfigProblem(image, { name, value }) ??

@@ -14,13 +14,13 @@ import type {
   UpdateFeaturesRequest,
   UpdateFeaturesResponse,
 } from '@moldau/proto';
-import { configProblem } from '@moldau/settings';
+import { AUTO_REPAIR, configProblem } from '@moldau/settings';
 import type { VoterFeatures } from '../quorum-node.ts';
 import type { Decision } from './decision.ts';
 
-/** Returns the first batch of a cluster. */
+/** Returns the first batch of a cluster. The repair is on by this batch, so that an upgrade does not turn it on. */
 export function foundCluster(clusterId: ClusterId, initialConfigs: ReadonlyMap<string, string>): MetadataRecord[] {
-  const configs = [...initialConfigs].map(
+  const configs = [...new Map([[AUTO_REPAIR, 'true'], ...initialConfigs])].map(
     ([name, value]): MetadataRecord => ({
       record: { kind: 'config', value: { resourceType: 'founding', resourceName: '', name, value } },
     }),

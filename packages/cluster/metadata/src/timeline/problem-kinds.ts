@@ -37,6 +37,10 @@ const ERRORS = [
 ] as const;
 const WARNINGS = [
   'broker-demoted',
+  'repair-held',
+  'repair-paused',
+  'repair-running',
+  'repair-planned',
   'storage-unavailable',
   'storage-behind',
   'storage-short',

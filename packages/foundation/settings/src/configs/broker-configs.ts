@@ -2,6 +2,7 @@ import { INT32_MAX } from '@moldau/base';
 import { BACKUP_CONFIGS, CLAIM_CONFIG } from './backup-configs.ts';
 import { BALANCE_CONFIGS } from './balance-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
+import { REPAIR_CONFIGS } from './repair-configs.ts';
 import { REFILL_CONFIG } from './tiering-configs.ts';
 
 const MIB = 1024 * 1024;
@@ -53,6 +54,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
     doc: 'Bytes per second that a broker fetches for its replicas that are not in sync, for all partitions in which follower.replication.throttled.replicas names it.',
   },
   ...BALANCE_CONFIGS,
+  ...REPAIR_CONFIGS,
   REFILL_CONFIG,
   ...BACKUP_CONFIGS,
   CLAIM_CONFIG,
