@@ -5,6 +5,11 @@ fullnameOverride: ""
 clusterDomain: cluster.local
 # Whether nodes listen on IPv6 too.
 ipv6: false
+# Whether pods leave the choice of their user and groups to OpenShift. Otherwise these are 10001.
+openShift: false
+# For all pods, also those of jobs, such as sidecar.istio.io/inject: "false".
+podLabels: {}
+podAnnotations: {}
 
 image:
   # No registry has the image: build deploy/Dockerfile, and push it to yours.
@@ -100,6 +105,9 @@ tls:
     # name, kind and group of an issuer that fills ca.crt. Default: an authority of this release alone.
     issuerRef: {}
     duration: 2160h
+  # The authorities that all pods trust, in place of ca.crt of their secrets: { configMap: NAME } or { secret: NAME },
+  # and a key unless that is ca.crt.
+  trustBundle: {}
   # Secrets with tls.crt, tls.key and ca.crt. Default: NAME-nodes-tls, NAME-admin-tls, NAME-metrics-tls.
   # Likewise console, registry, gateway and connect.
   secrets:

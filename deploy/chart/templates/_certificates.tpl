@@ -15,6 +15,9 @@
 
 {{- /* Resources of cert-manager. The subjects are those of `moldau security init`. */ -}}
 {{- define "moldau.certificates" }}
+{{- if and .Values.tls.trustBundle (not (include "moldau.hasTls" .)) }}
+  {{- fail "tls.trustBundle would have no effect with tls.source=none" }}
+{{- end }}
 {{- if eq .Values.tls.source "cert-manager" }}
 {{- $name := include "moldau.name" . }}
 {{- $issuer := .Values.tls.certManager.issuerRef }}

@@ -24,7 +24,7 @@ spec:
       scheme: https
       tlsConfig:
         serverName: {{ include "moldau.bootstrapHost" . | quote }}
-        ca: { secret: { name: {{ $secret }}, key: ca.crt } }
+        ca: {{ include "moldau.authorities" (list . "metrics") }}
         cert: { secret: { name: {{ $secret }}, key: tls.crt } }
         keySecret: { name: {{ $secret }}, key: tls.key }
       {{- end }}

@@ -38,5 +38,11 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
   {{- get (first .).Values.tls.secrets (last .) | default (printf "%s-%s-tls" (include "moldau.name" (first .)) (last .)) }}
 {{- end }}
 
+{{- /* Where the authorities are that a holder trusts, as JSON: "secret" or "configMap", with name and key. Takes the same. */ -}}
+{{- define "moldau.authorities" }}
+  {{- $bundle := (first .).Values.tls.trustBundle | default (dict "secret" (include "moldau.tlsSecret" .)) }}
+  {{- range $kind, $name := omit $bundle "key" }}{{ dict $kind (dict "name" $name "key" ($bundle.key | default "ca.crt")) | toJson }}{{ end }}
+{{- end }}
+
 {{- /* The controllers that may be down while a majority runs. */ -}}
 {{- define "moldau.spareControllers" }}{{ div (sub (int .Values.controllers.replicas) 1) 2 }}{{ end }}

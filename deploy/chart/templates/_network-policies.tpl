@@ -25,6 +25,9 @@ spec:
   egress:
     - to: [{ podSelector: {{ toJson $release }} }]
     - ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]
+    # A policy sees the port of the pod behind a service, and the DNS of OpenShift listens on another.
+    - to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: openshift-dns } } }]
+      ports: [{ port: 5353, protocol: UDP }, { port: 5353, protocol: TCP }]
     {{- range $policy.extraEgress }}
     - {{ toJson . }}
     {{- end }}

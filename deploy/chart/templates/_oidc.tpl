@@ -36,7 +36,7 @@ sasl.oauthbearer.groups.claim.name: {{ quote . }}
 {{- end }}
 {{- end }}
 
-{{- /* The lines for NOTES.txt about the most common mistakes. The log of a broker has these and more. Takes the root. */ -}}
+{{- /* The warnings about the most common mistakes. The log of a broker has these and more. Takes the root. */ -}}
 {{- define "moldau.oidcWarnings" }}
 {{- $all := merge dict .Values.brokers.settings .Values.settings (include "moldau.oidcSettings" . | fromYaml) }}
 {{- $required := get $all "sasl.oauthbearer.required.claims" | toString | nospace }}

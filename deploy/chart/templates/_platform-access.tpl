@@ -4,7 +4,7 @@
 {{- range $service, $own := include "moldau.platform" . | fromJson }}
 {{- $labels := include "moldau.podLabels" (list $ $service) | fromYaml | toJson }}
 {{- $name := quote .name }}
-{{- $tlsSecret := include "moldau.tlsSecret" (list $ $service) | quote }}
+{{- $authorities := include "moldau.authorities" (list $ $service) | fromJson }}
 ---
 apiVersion: v1
 kind: Service
@@ -63,7 +63,10 @@ spec:
   validation:
     hostname: {{ quote $own.host }}
     caCertificateRefs:
-      - { group: "", {{ with .caConfigMap }}kind: ConfigMap, name: {{ quote . }}{{ else }}kind: Secret, name: {{ $tlsSecret }}{{ end }} }
+      {{- range $kind, $_ := ternary $authorities (dict "configMap" (dict "name" .caConfigMap "key" "ca.crt")) (empty .caConfigMap) }}
+      {{- if ne .key "ca.crt" }}{{ fail (printf "a gateway reads only the key ca.crt: change tls.trustBundle.key, or set %s.route.caConfigMap" $service) }}{{ end }}
+      - { group: "", kind: {{ title $kind }}, name: {{ quote .name }} }
+      {{- end }}
 {{- end }}
 {{- end }}
 {{- if $.Values.networkPolicy.enabled }}
@@ -99,7 +102,7 @@ spec:
       scheme: https
       tlsConfig:
         serverName: {{ quote .host }}
-        ca: { secret: { name: {{ $tlsSecret }}, key: ca.crt } }
+        ca: {{ toJson $authorities }}
       basicAuth:
         username: { name: "{{ include "moldau.name" $ }}-metrics-user", key: name }
         password: { name: {{ include "moldau.loginSecret" $ | quote }}, key: metrics }

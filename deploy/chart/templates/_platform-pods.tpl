@@ -107,7 +107,9 @@ spec:
             {{- if and $isConnect $hasTls $all.registry }}
             - { name: PASSWORD_CONVERTER, valueFrom: {{ include "moldau.password" (list $ "converter") }} }
             - { name: REGISTRY_LOGIN, value: "moldau-converter:$(PASSWORD_CONVERTER)" }
-            - { name: REGISTRY_CA, valueFrom: { secretKeyRef: { name: {{ include "moldau.tlsSecret" (list $ $service) | quote }}, key: ca.crt } } }
+            {{- range $kind, $_ := include "moldau.authorities" (list $ $service) | fromJson }}
+            - { name: REGISTRY_CA, valueFrom: { {{ $kind }}KeyRef: {{ toJson . }} } }
+            {{- end }}
             {{- end }}
             {{- range .env }}
             - {{ toJson . }}

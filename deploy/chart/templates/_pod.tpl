@@ -6,9 +6,11 @@ enableServiceLinks: false
 automountServiceAccountToken: false
 securityContext:
   runAsNonRoot: true
+  {{- if not .Values.openShift }}
   runAsUser: 10001
   runAsGroup: 10001
   fsGroup: 10001
+  {{- end }}
   # The default visits every segment file at each start.
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: { type: RuntimeDefault }
@@ -33,7 +35,17 @@ securityContext:
 {{- /* A volume "tls" with a certificate. Takes what moldau.tlsSecret takes. */ -}}
 {{- define "moldau.tlsVolume" -}}
 name: tls
+{{- if (first .).Values.tls.trustBundle }}
+projected:
+  defaultMode: 0440
+  sources:
+    - secret: { name: {{ include "moldau.tlsSecret" . | quote }}, items: [{ key: tls.crt, path: tls.crt }, { key: tls.key, path: tls.key }] }
+    {{- range $kind, $_ := include "moldau.authorities" . | fromJson }}
+    - {{ $kind }}: { name: {{ quote .name }}, items: [{ key: {{ quote .key }}, path: ca.crt }] }
+    {{- end }}
+{{- else }}
 secret: { secretName: {{ include "moldau.tlsSecret" . | quote }}, defaultMode: 0440 }
+{{- end }}
 {{- end }}
 
 {{- /* A volume "api" with the credentials for the API server. */ -}}

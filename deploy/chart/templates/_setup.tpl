@@ -30,7 +30,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   # A job cannot be changed or repeated, so each revision has another.
-  name: "{{ $name }}-{{ list $template .Values.patches .Release.Revision | toJson | sha256sum | trunc 8 }}"
+  name: "{{ $name }}-{{ list $template .Values.patches .Values.podLabels .Values.podAnnotations .Release.Revision | toJson | sha256sum | trunc 8 }}"
 spec:
   backoffLimit: 20
   template: {{ toJson $template }}

@@ -2,14 +2,18 @@
 Renders all resources. Each file _NAME.tpl defines some of them. They pass through here to get the namespace, the labels
 of the release and the user's patches, and so that a patch which matches nothing can be rejected.
 */ -}}
+{{- if eq (toJson .Values.enabled) "false" }}
+  {{- fail (printf "enabled=false has an effect only in a parent chart: give its dependency the condition %s.enabled" .Chart.Name) }}
+{{- end }}
 {{- include "moldau.guards" . }}
 {{- $resources := list }}
-{{- range $part := list "nodes" "services" "external" "certificates" "zoneAccess" "networkPolicies" "monitoring" "tools" "mirrors" "setup" "platformPods" "platformAccess" }}
+{{- range $part := list "nodes" "services" "external" "certificates" "zoneAccess" "networkPolicies" "monitoring" "tools" "mirrors" "setup" "platformPods" "platformAccess" "warnings" }}
   {{- range $document := include (print "moldau." $part) $ | splitList "\n---\n" }}
     {{- with fromYaml $document }}
       {{- if .Error }}{{ fail (printf "moldau.%s is not valid YAML: %s" $part .Error) }}{{ end }}
       {{- $_ := set .metadata "labels" (merge (.metadata.labels | default dict) (include "moldau.labels" $ | fromYaml)) }}
       {{- if not (hasPrefix "Cluster" .kind) }}{{ $_ := set .metadata "namespace" $.Release.Namespace }}{{ end }}
+      {{- include "moldau.complete" (list $ .) }}
       {{- $resources = append $resources . }}
     {{- end }}
   {{- end }}

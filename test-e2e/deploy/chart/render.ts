@@ -26,12 +26,15 @@ export interface Release {
   readonly values?: object;
   readonly name?: string;
   readonly kubeVersion?: string;
+  /** Further flags of helm. */
+  readonly flags?: readonly string[];
 }
 
 /** Returns the manifests of a release in the namespace `streams`. @throws an error with the message of helm */
-async function manifests({ chart = CHART, example, values = {}, name = 'moldau', kubeVersion = '1.35.0' }: Release) {
+async function manifests(release: Release) {
+  const { chart = CHART, example, values = {}, name = 'moldau', kubeVersion = '1.35.0', flags = [] } = release;
   const files = [...(example === undefined ? [] : [path.join(CHART, 'examples', `${example}.yaml`)]), '-'];
-  const argv = ['template', name, chart, '--namespace', 'streams', '--kube-version', kubeVersion];
+  const argv = ['template', name, chart, '--namespace', 'streams', '--kube-version', kubeVersion, ...flags];
   const running = promisify(execFile)(HELM.path ?? 'helm', [...argv, ...files.flatMap((file) => ['--values', file])]);
   running.child.stdin?.end(JSON.stringify(values));
   return (await running).stdout;
