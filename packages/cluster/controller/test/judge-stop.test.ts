@@ -31,7 +31,7 @@ function imageOf({
   });
   const placed = replicas.map((brokerId) => ({ brokerId, directoryId: '', incarnationId: '' }));
   const fields = { topicId: 'id', replicas: placed, isr, leader: isr[0] ?? -1, ...moves };
-  return apply(cluster(0), [
+  const fenced = apply(cluster(0), [
     ...RACKS.map(
       (rack, index): MetadataRecord => ({
         record: { kind: 'registerBroker', value: registration(index + 1, { rack }) },
@@ -47,6 +47,10 @@ function imageOf({
     config('min.insync.replicas', minIsr),
     config('min.insync.zones', minZones),
   ]);
+  return apply(
+    fenced,
+    RACKS.map((_, index) => state(fenced, index + 1, false)),
+  );
 }
 
 function votersOf(states: Readonly<Record<number, 'ok' | 'behind' | 'down'>>): VoterState[] {
@@ -185,8 +189,12 @@ test.each([
   [[1], YES],
   [[1, 2], YES],
 ])('may stop: a healthy broker does not rely on the demoted members %j of an ISR', (demoted, verdict) => {
-  const replicas = [3, 1, 2];
-  const running = replicas.reduce((image, id) => apply(image, [state(image, id, false)]), imageOf({ replicas }));
-  const image = demoted.reduce(demote, running);
+  const image = demoted.reduce(demote, imageOf({ replicas: [3, 1, 2] }));
   expect(judgeStop({ nodeId: 1, image, voters: [], reserved: new Set() })).toEqual(verdict);
+});
+
+test('may stop: a fenced broker does not wait for the reservation of another', () => {
+  const running = imageOf({ replicas: [1, 2, 3], isr: [3] });
+  const image = apply(running, [state(running, 1, true)]);
+  expect(judgeStop({ nodeId: 1, image, voters: [], reserved: new Set([2]) })).toEqual(YES);
 });

@@ -175,6 +175,20 @@ describe('stop reservations', () => {
       await restartAll(seed, seed % 3 === 0 ? [11, 12, 13, 14, 15] : [11, 12, 13]);
   });
 
+  test('an emptied controller holds up the other voters, and may stop itself', async () => {
+    const cluster = await new Cluster(11).start();
+    const old = present(cluster.followers[0], 'a follower');
+    old.kill();
+    const emptied = cluster.world.addNode(old.nodeId);
+    await cluster.world.settle(emptied.start());
+    await cluster.world.until('it follows', () => emptied.image.offset === cluster.active.image.offset);
+    expect(emptied.controller?.inSync().ok).toBe(false);
+    expect(await reasonsOf(cluster.ask(cluster.active.nodeId))).toContain(
+      `controller ${emptied.nodeId} is not in sync`,
+    );
+    expect((await cluster.ask(emptied.nodeId)).allowed).toBe(true);
+  });
+
   test('a controller that is no voter is not in sync, and may stop', async () => {
     const cluster = await new Cluster(9).start();
     const observer = cluster.world.addNode(14);

@@ -1,6 +1,6 @@
 import { type MetricsSource, type NodeId, RequestError } from '@moldau/base';
 import type { AdminServer } from './admin/admin-server.ts';
-import type { HealthFact } from './admin/health.ts';
+import type { HealthFact, InSyncFact } from './admin/health.ts';
 import type { StopAnswer } from './admin/may-stop.ts';
 import { LoopLag, processMetrics } from './admin/process-metrics.ts';
 import type { RunningRole } from './running-role.ts';
@@ -32,7 +32,7 @@ export class OpenNode {
     return this.health().every(({ ok }) => ok);
   }
 
-  inSync(): HealthFact[] {
+  inSync(): InSyncFact[] {
     return this.roles.map((role) => role.inSync());
   }
 

@@ -1,6 +1,6 @@
 import type { MetricsSource } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
-import type { HealthFact } from './admin/health.ts';
+import type { HealthFact, InSyncFact } from './admin/health.ts';
 import type { AskMayStop } from './admin/may-stop.ts';
 
 /** A broker or a controller that runs in this process. */
@@ -12,7 +12,7 @@ export interface RunningRole {
   readonly metrics: MetricsSource;
   health(): readonly HealthFact[];
   /** Whether the role has caught up with the other nodes. */
-  inSync(): HealthFact;
+  inSync(): InSyncFact;
   readonly mayStop: AskMayStop;
   /** The cluster's metadata that this role has applied. */
   inspect(): { readonly image: ClusterImage };

@@ -7,6 +7,8 @@ export interface BrokerHealthFact {
   readonly name: 'registration' | 'unfenced' | 'metadata' | 'logs' | 'replicas';
   readonly ok: boolean;
   readonly detail: string;
+  /** Set if every running broker lacks replicas, and this one lacks the fewest. */
+  readonly isLastResort?: boolean;
 }
 
 /** Returns the conditions that must hold before clients are sent to a broker. */

@@ -1,5 +1,5 @@
 import { applyBatch, EMPTY_IMAGE } from '@moldau/metadata';
-import { type MetadataRecord, PartitionRecord } from '@moldau/proto';
+import { type MetadataRecord, PartitionRecord, RegisterBrokerRecord } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { replicasInSync } from '../../src/lifecycle/replicas-in-sync.ts';
 
@@ -17,4 +17,23 @@ test.each([
   const { image } = applyBatch(EMPTY_IMAGE, { version: 1, records, timestampMs: 0 }, { offset: 1, epoch: 1 });
   expect(replicasInSync(image, 1)).toEqual({ name: 'replicas', ok: detail === 'in sync', detail });
   expect(replicasInSync(image, 3).ok).toBe(true);
+});
+
+test.each([
+  [[1, 1], []],
+  [[1, 2], [1]],
+  [[1, 2, 2], [2]],
+])('replicas in sync: if only the leaders %j are in sync, the last resort is %j', (leaders, expected) => {
+  const replicas = [1, 2].map((brokerId) => ({ brokerId, directoryId: '', incarnationId: '' }));
+  const records: MetadataRecord[] = [{ record: { kind: 'topic', value: { topicId: 'id', name: 't' } } }];
+  for (const [partition, leader] of leaders.entries()) {
+    const value = PartitionRecord.create({ topicId: 'id', partition, replicas, leader, isr: [leader] });
+    records.push({ record: { kind: 'partition', value } });
+  }
+  const { image } = applyBatch(EMPTY_IMAGE, { version: 1, records, timestampMs: 0 }, { offset: 1, epoch: 1 });
+  const running = { brokerEpoch: 1, fenced: false, shuttingDown: false };
+  const brokers = new Map(
+    [1, 2].map((brokerId) => [brokerId, { ...RegisterBrokerRecord.create({ brokerId }), ...running }]),
+  );
+  expect([1, 2].filter((id) => replicasInSync({ ...image, brokers }, id).isLastResort)).toEqual(expected);
 });

@@ -6,8 +6,9 @@
  * Some groups are too small for that even when all is well, such as a partition with one replica. They would block for
  * ever. The node then waits only for all other members, which is the best that the group can reach, and is warned.
  *
- * Doubt means no. A silent node may only be slow, so it does not count for others, and is judged as if it ran.
+ * Doubt means no. A silent voter may only be slow, so it does not count for others, and is judged as if it ran.
  * Nor does a demoted broker count, which may stay in an ISR until a record waits for it.
+ * A fenced broker serves nothing, so it may always stop: a restart may be what it needs.
  */
 import type { NodeId } from '@moldau/base';
 import {
@@ -79,13 +80,10 @@ export function judgeStop(question: StopQuestion): StopVerdict {
 }
 
 /** Yields the groups that rely on the stopping nodes. */
-function* groupsOf(
-  { nodeId, image, voters, reserved }: StopQuestion,
-  stopping: readonly NodeId[],
-): IterableIterator<Group> {
+function* groupsOf({ image, voters, reserved }: StopQuestion, stopping: readonly NodeId[]): IterableIterator<Group> {
   const stops = (id: NodeId): boolean => stopping.includes(id);
   if (voters.some((voter) => stops(voter.nodeId))) yield quorumGroup(voters);
-  if (!image.brokers.has(nodeId)) return;
+  if (stopping.every((id) => image.brokers.get(id)?.fenced !== false)) return;
   for (const topic of image.topics.values()) {
     const minimum = inSyncMinimum(image, topic.name);
     for (const partition of topic.partitions) {

@@ -7,6 +7,12 @@ export interface HealthFact {
   readonly detail: string;
 }
 
+/** Whether a role has its vote or its copies. */
+export interface InSyncFact extends HealthFact {
+  /** Whether clients need this broker although it is behind, because all others are too. */
+  readonly isLastResort?: boolean;
+}
+
 /** Response of /readyz. If the node is not ready it lists the unmet conditions. */
 export function readiness(facts: readonly HealthFact[], verbose: boolean): { status: 200 | 503; body: string } {
   const missing = facts.filter(({ ok }) => !ok);

@@ -1,24 +1,26 @@
 import type { Ports } from '@moldau/base';
-import type { HealthFact } from './health.ts';
+import type { HealthFact, InSyncFact } from './health.ts';
 
 /** The node as the latch sees it. */
 interface LatchedNode {
   readonly isReady: boolean;
-  inSync(): readonly HealthFact[];
+  inSync(): readonly InSyncFact[];
 }
 
 /**
  * The further condition of `/readyz?in-sync`. It holds a rolling restart until the restarted node has caught up.
  *
- *     closed ──the ready node is in sync, or the time since it was first ready is over──> open
+ *     closed ──the ready node is in sync──> open
  *
  * It never closes again: a node that falls behind under load must not be taken from its clients.
+ * Time never opens it: a rollout or a drain would go on to the next node, and take the last copy or the majority.
  */
 export class InSyncLatch {
   readonly #ports: Pick<Ports, 'clock' | 'logger'>;
   readonly #node: LatchedNode;
   readonly #timeoutMs: number;
   #readyAtMs: number | undefined;
+  #isOverdue = false;
   #opened: HealthFact | undefined;
 
   constructor(ports: Pick<Ports, 'clock' | 'logger'>, node: LatchedNode, timeoutMs: number) {
@@ -37,11 +39,16 @@ export class InSyncLatch {
     this.#readyAtMs ??= nowMs;
     const missing = this.#node.inSync().filter(({ ok }) => !ok);
     const detail = missing.map((fact) => fact.detail).join('; ');
-    if (missing.length > 0 && nowMs - this.#readyAtMs < this.#timeoutMs) return { name, ok: false, detail };
-    if (missing.length > 0)
-      this.#ports.logger.warn('node counts as ready without being in sync', { detail, timeoutMs: this.#timeoutMs });
-    const how = missing.length > 0 ? `given up after health.in.sync.timeout.ms: ${detail}` : 'reached after the start';
-    this.#opened = { name, ok: true, detail: how };
-    return this.#opened;
+    if (missing.length === 0) {
+      this.#opened = { name, ok: true, detail: 'reached after the start' };
+      return this.#opened;
+    }
+    if (!this.#isOverdue && nowMs - this.#readyAtMs >= this.#timeoutMs) {
+      this.#isOverdue = true;
+      this.#ports.logger.error('node is still not in sync; see moldau why', { detail, timeoutMs: this.#timeoutMs });
+    }
+    if (missing.every(({ isLastResort }) => isLastResort))
+      return { name, ok: true, detail: `no broker is in sync, and this one lacks the least: ${detail}` };
+    return { name, ok: false, detail: this.#isOverdue ? `${detail} (for over health.in.sync.timeout.ms)` : detail };
   }
 }

@@ -159,7 +159,7 @@ const TIMES: readonly ConfigDefinition[] = [
     'health.in.sync.timeout.ms',
     int(0, 86_400_000),
     '600000',
-    '/readyz?in-sync waits for at most this time after the node is ready, so that a replica that cannot catch up does not block for ever.',
+    'A node that is ready but still lacks its vote or its copies after this time logs an error. /readyz?in-sync goes on waiting.',
   ),
   ofNode(
     'health.loop.lag.ms.max',
