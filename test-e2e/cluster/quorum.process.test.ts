@@ -16,7 +16,7 @@ let address = '';
 let lost = '';
 
 beforeAll(async () => {
-  cluster = await TestCluster.start({ controllers: 3 });
+  cluster = await TestCluster.start({ controllers: 3, settings: new Map([['auto.repair.enable', 'false']]) });
   address = `127.0.0.1:${await freePort()}`;
   const voters = cluster.local.plan.filter(({ role }) => role === 'controller');
   fourth = nodes.start('fourth', {
@@ -123,6 +123,6 @@ test('quorum: a controller with a wiped disk is a new voter, and one command giv
   expect((await cluster.ask(replace)).code).toBe(2);
   expect(await cluster.ask([...replace, '-y'])).toMatchObject({ code: 0, errors: [] });
   const voter = await untilMember(14, 'voter', observer.directoryId);
-  expect((await cluster.ask([...replace, '-y'])).code).toBe(1);
+  expect((await cluster.ask([...replace, '-y'])).code).toBe(0);
   expect((await vote('remove', voter, '-y')).code).toBe(0);
 });

@@ -20,6 +20,7 @@ test('lost disk: the guide brings back a broker and a controller', async () => {
   await page.run('dev start controller-12');
   await page.retry('cluster quorum', {
     columns: ['LOG-END', 'CONTACT-MS'],
+    isAnyOrder: true,
     parts: [/term \d+, committed to \d+/, /leader|voter/],
   });
   await page.run('quorum replace', { edit: confirmed });

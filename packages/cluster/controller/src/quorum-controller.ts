@@ -17,6 +17,7 @@ import {
 } from '@moldau/base';
 import type { ClusterDelta, ClusterImage } from '@moldau/metadata';
 import type {
+  ClusterProblem,
   Demotion,
   FollowMetadataRequest,
   FollowMetadataResponse,
@@ -37,6 +38,7 @@ import { MetadataFeed } from './metadata-feed/metadata-feed.ts';
 import { type MetadataReactions, MetadataWriter } from './metadata-writer.ts';
 import type { ElectionCause } from './quorum-node.ts';
 import { RepairLoop } from './repair/repair-loop.ts';
+import { VoterRepair } from './repair/voter-repair.ts';
 import { Handover } from './sick-parts/handover.ts';
 import { Visitors } from './sick-parts/visitors.ts';
 import { StopReservations } from './stops/stop-reservations.ts';
@@ -78,6 +80,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   #stops: StopReservations | undefined;
   #balancer: Balancer | undefined;
   #repair: RepairLoop | undefined;
+  #voters: VoterRepair | undefined;
   #term: ControllerEpoch = 0;
   #pumping = false;
   readonly #counts = { elections: 0, uncleanElections: 0, fencings: 0, batchesApplied: 0, imageCopies: 0 };
@@ -146,6 +149,16 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   /** The reservations of nodes that may stop. Only the active controller may read them. */
   get stops(): StopReservations {
     return present(this.#stops, 'the stop reservations of the active controller');
+  }
+
+  /** Changes the voters. Only the active controller may use it. */
+  get voters(): VoterRepair {
+    return present(this.#voters, 'the voter repair of the active controller');
+  }
+
+  /** Empty unless this node is the active controller. */
+  get repairProblems(): readonly ClusterProblem[] {
+    return this.#repair?.problems ?? [];
   }
 
   get counts(): ControllerCounts {
@@ -227,7 +240,10 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       image: () => this.projected,
       write: (records, cause) => this.#write(records, cause),
     });
-    this.#repair = new RepairLoop(this.#ports, () => this.projected, []);
+    this.#voters = new VoterRepair(this.#ports, this.#config, this.writer, (voter) =>
+      this.timeline.voterReplaced(voter),
+    );
+    this.#repair = new RepairLoop(this.#ports, () => this.projected, [this.#voters]);
   }
 
   onFollowing(): void {

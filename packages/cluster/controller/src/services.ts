@@ -118,7 +118,10 @@ export function controllerHandlers(
     decided(service.setDelegationTokenExpiry, (image, request) =>
       setDelegationTokenExpiry(image, request, ports.clock.wallMs()),
     ),
-    ...controller.timeline.handlers(quorum, () => requireLeading(controller)),
+    ...controller.timeline.handlers(
+      () => [...quorum.problems, ...controller.repairProblems],
+      () => requireLeading(controller),
+    ),
     streamHandler(service.heartbeat, (stream) => controller.heartbeats(stream)),
     streamHandler(service.followMetadata, (stream) => controller.follow(stream)),
     unaryHandler(service.describeQuorum, async (_, { clientId }) => {
@@ -130,12 +133,12 @@ export function controllerHandlers(
     unaryHandler(service.listVisitors, async () => ({ brokerIds: controller.visitors.list(ports.clock.nowMs()) })),
     unaryHandler(service.addVoter, async (voter) => {
       requireLeading(controller);
-      await quorum.addVoter(voter);
+      await controller.voters.add(voter);
       return {};
     }),
     unaryHandler(service.removeVoter, async (voter) => {
       requireLeading(controller);
-      await quorum.removeVoter(voter);
+      await controller.voters.remove(voter);
       return {};
     }),
   ];
@@ -150,7 +153,7 @@ function describeQuorum(controller: QuorumController, quorum: QuorumNode): Descr
   const seen = new Map(followers.map((follower) => [replicaName(follower.replica), follower]));
   const describe = (replica: Replica): QuorumReplica => {
     const follower = seen.get(replicaName(replica));
-    const own = replica.nodeId === controller.controllerId;
+    const own = replica.directoryId === quorum.directoryId;
     return {
       nodeId: replica.nodeId,
       directoryId: replica.directoryId,

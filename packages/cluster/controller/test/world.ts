@@ -156,11 +156,12 @@ export class ControllerNode {
     world: World,
     nodeId: NodeId,
     config: Partial<ControllerConfig> & Pick<ControllerConfig, 'initialVoters'>,
+    host = `controller-${nodeId}`,
   ) {
     this.#world = world;
     this.nodeId = nodeId;
-    this.address = controllerAddress(nodeId);
-    this.process = new SimProcess(world.scheduler, { name: `controller-${nodeId}` });
+    this.address = `${host}:9090`;
+    this.process = new SimProcess(world.scheduler, { name: host });
     this.disk = new SimDisk(world.random.fork(`disk-${nodeId}`));
     this.#config = { nodeId, directory: '/data', listenAddress: this.address, ...config };
   }

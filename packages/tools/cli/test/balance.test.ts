@@ -1,3 +1,4 @@
+import { RequestError } from '@moldau/base';
 import {
   type AlterConfigsRequest,
   type AlterPartitionReassignmentsRequest,
@@ -161,13 +162,13 @@ test('broker drain: cordons the broker if the controller balances replicas', asy
   expect(calls(cluster)).toEqual(['cordoned.log.dirs=*', 'AlterPartitionReassignments']);
 });
 
-test.each<[string, number, Partial<QuorumReplica>, string[]]>([
+test.each<[string, number, Partial<QuorumReplica>, string[] | 'rejected']>([
   ['the new directory at the old address gets the vote', 12, {}, ['RemoveVoter', 'AddVoter']],
   ['a run that ended after the removal is continued', 14, { nodeId: 14 }, ['AddVoter']],
-  ['a node without a new directory is rejected', 13, {}, []],
-  ['a directory that has gone silent is rejected', 14, { nodeId: 14, lastContactMs: 9_000 }, []],
+  ['a voter without a new directory needs nothing', 13, {}, []],
+  ['a directory that has gone silent is rejected', 14, { nodeId: 14, lastContactMs: 9_000 }, 'rejected'],
   ['a voter that answered after the observer stays', 12, { lastContactMs: 900 }, []],
-  ['a voter that still answers at another address stays', 12, { address: 'other:19091' }, []],
+  ['a voter that still answers at another address stays', 12, { address: 'other:19091' }, 'rejected'],
 ])('quorum replace: %s', async (_, id, observer, expected) => {
   const cluster = fourBrokers();
   const usual = {
@@ -180,7 +181,21 @@ test.each<[string, number, Partial<QuorumReplica>, string[]]>([
   };
   cluster.observers = [{ ...usual, ...observer }];
   const { code } = await cluster.run(['cluster', 'quorum', 'replace', '--id', `${id}`, '-y']);
-  expect([code, calls(cluster)]).toEqual([expected.length > 0 ? 0 : 1, expected]);
+  expect([code, calls(cluster)]).toEqual(expected === 'rejected' ? [1, []] : [0, expected]);
+});
+
+test.each([
+  ['the same directory', 'dir-12', 0],
+  ['another directory', 'new', 1],
+])("quorum replace: the cluster's repair has made %s a voter meanwhile", async (_, directoryId, expected) => {
+  const cluster = fourBrokers();
+  const address = '127.0.0.1:19091';
+  cluster.observers = [{ nodeId: 12, directoryId, address, logEndOffset: 500, lastContactMs: 5, behindMs: 0 }];
+  cluster.onChange = (path) => {
+    throw new RequestError(path === ApiService.addVoter.path ? 'DUPLICATE_VOTER' : 'VOTER_NOT_FOUND', 'too late');
+  };
+  const { code } = await cluster.run(['cluster', 'quorum', 'replace', '--id', '12', '-y']);
+  expect([code, calls(cluster)]).toEqual([expected, ['RemoveVoter', 'AddVoter']]);
 });
 
 test('copy progress: the time left follows the last 30 s, and is unknown while the backlog grows', () => {

@@ -1,7 +1,8 @@
 import { type ControllerEpoch, type NodeId, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
 import { type ClusterDelta, type ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
-import { Findings, TimelineService } from '@moldau/proto';
-import type { ElectionCause, QuorumNode } from '../quorum-node.ts';
+import { type ClusterProblem, Findings, TimelineService } from '@moldau/proto';
+import type { Replica } from '@moldau/raft';
+import type { ElectionCause } from '../quorum-node.ts';
 import { type BatchCause, batchEvents } from './batch-events.ts';
 import { ProblemStarts } from './problem-starts.ts';
 
@@ -56,13 +57,19 @@ export class ControllerTimeline {
     this.#timeline.record({ kind: 'controller-elected', summary, cause: text, nodeIds });
   }
 
+  voterReplaced({ nodeId, directoryId }: Replica): void {
+    const summary = `controller ${nodeId} votes with its new directory ${directoryId}`;
+    const cause = 'it has lost its old directory, and has caught up';
+    this.#timeline.record({ kind: 'voter-replaced', summary, cause, nodeIds: [nodeId] });
+  }
+
   /** Answers the reads that wait. */
   endWaits(): void {
     for (const end of [...this.#waits]) end();
   }
 
   /** @param requireLeading throws the rejection of a controller that is not active */
-  handlers(quorum: Pick<QuorumNode, 'problems'>, requireLeading: () => void): RpcHandler[] {
+  handlers(problems: () => readonly ClusterProblem[], requireLeading: () => void): RpcHandler[] {
     const timeline = this.#timeline;
     return [
       unaryHandler(TimelineService.readEvents, async ({ after, waitMs }) => {
@@ -78,7 +85,7 @@ export class ControllerTimeline {
         return { run: timeline.run };
       }),
       unaryHandler(TimelineService.readFindings, async () =>
-        Findings.create({ problems: [...this.load.problems, ...quorum.problems] }),
+        Findings.create({ problems: [...this.load.problems, ...problems()] }),
       ),
       unaryHandler(TimelineService.listProblemStarts, async () => {
         requireLeading();

@@ -26,6 +26,7 @@ export interface ClusterDelta {
   readonly brokers: readonly BrokerDelta[];
   /** Nodes whose stop reservation changed. */
   readonly stopReservations: readonly NodeId[];
+  readonly voterSeats: readonly NodeId[];
   /** New topics with their first partitions, which are also in `partitions`. */
   readonly topicsCreated: readonly TopicImage[];
   /** Deleted topics in their last state. A topic that was deleted and created again is in both lists, with two ids. */

@@ -8,7 +8,13 @@ import type {
   ProducerId,
   TopicId,
 } from '@moldau/base';
-import type { ConfigResourceType, Demotion, RegisterBrokerRecord, StopReservationRecord } from '@moldau/proto';
+import type {
+  ConfigResourceType,
+  Demotion,
+  RegisterBrokerRecord,
+  StopReservationRecord,
+  VoterSeatRecord,
+} from '@moldau/proto';
 import { AclSet } from '../acls/acl-set.ts';
 import type { TeamsByUser } from '../acls/teams.ts';
 import { ShardedMap } from '../sharded-map.ts';
@@ -64,6 +70,8 @@ export interface ClusterImage {
   readonly brokers: ReadonlyMap<NodeId, BrokerState>;
   /** Nodes that were told that they may stop. */
   readonly stopReservations: ReadonlyMap<NodeId, StopReservationRecord>;
+  /** Controllers of which a directory has lost its vote. */
+  readonly voterSeats: ReadonlyMap<NodeId, VoterSeatRecord>;
   readonly topics: ShardedMap<TopicImage>;
   readonly topicIds: ShardedMap<TopicId>;
   /** Values that are set, by {@link configResourceKey}. Configs at their default are not included. */
@@ -101,6 +109,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   features: new Map(),
   brokers: new Map(),
   stopReservations: new Map(),
+  voterSeats: new Map(),
   topics: ShardedMap.empty<TopicImage>(),
   topicIds: ShardedMap.empty<TopicId>(),
   configs: new Map(),

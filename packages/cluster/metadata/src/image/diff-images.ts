@@ -30,6 +30,7 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     features: changedKeys(before.features, after.features),
     brokers: diffBrokers(before, after),
     stopReservations: diffStopReservations(before, after),
+    voterSeats: diffVoterSeats(before, after),
     topicsCreated,
     topicsDeleted,
     partitions,
@@ -58,6 +59,11 @@ function diffBrokers(before: ClusterImage, after: ClusterImage): BrokerDelta[] {
     if (!same) deltas.push({ brokerId, before: old, after: now });
   }
   return deltas;
+}
+
+function diffVoterSeats({ voterSeats: before }: ClusterImage, { voterSeats: after }: ClusterImage): NodeId[] {
+  const ids = new Set([...before.keys(), ...after.keys()]);
+  return [...ids].filter((nodeId) => JSON.stringify(before.get(nodeId)) !== JSON.stringify(after.get(nodeId)));
 }
 
 function diffStopReservations(

@@ -32,6 +32,7 @@ import type {
   TierRecord,
   TopicRecord,
   UnregisterBrokerRecord,
+  VoterSeatRecord,
 } from '@moldau/proto';
 import type { AclSetEdit } from '../acls/acl-set.ts';
 import { SUPPORTED_FEATURES, supportsFeature } from '../features.ts';
@@ -84,6 +85,7 @@ export class ImageBuilder {
   readonly #brokersChanged = new Set<NodeId>();
   #stopReservations: Map<NodeId, StopReservationRecord> | undefined;
   readonly #stopReservationsChanged = new Set<NodeId>();
+  readonly #voterSeatsChanged = new Map<NodeId, VoterSeatRecord>();
   readonly #configsChanged = new Map<
     string,
     { readonly resource: ConfigResource; readonly values: Map<string, string> }
@@ -134,6 +136,9 @@ export class ImageBuilder {
         return;
       case 'removeStopReservation':
         this.#stopReservation(record.value.nodeId, undefined);
+        return;
+      case 'voterSeat':
+        this.#voterSeatsChanged.set(record.value.nodeId, record.value);
         return;
       case 'topic':
         this.#topic(record.value);
@@ -218,6 +223,10 @@ export class ImageBuilder {
       features: this.#features ?? this.#base.features,
       brokers: this.#brokers ?? this.#base.brokers,
       stopReservations: this.#stopReservations ?? this.#base.stopReservations,
+      voterSeats:
+        this.#voterSeatsChanged.size === 0
+          ? this.#base.voterSeats
+          : new Map([...this.#base.voterSeats, ...this.#voterSeatsChanged]),
       topics: this.#topics.finish(),
       topicIds: this.#topicIds.finish(),
       configs: this.#finishConfigs(),
@@ -234,6 +243,7 @@ export class ImageBuilder {
       features: [...this.#featuresChanged],
       brokers: this.#brokerDeltas(image),
       stopReservations: [...this.#stopReservationsChanged],
+      voterSeats: [...this.#voterSeatsChanged.keys()],
       topicsCreated,
       topicsDeleted: this.#topicsDeleted,
       partitions,

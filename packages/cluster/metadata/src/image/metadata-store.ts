@@ -19,6 +19,7 @@
  *     token/ID                 delegationToken
  *     topic/ID                 topic, tier
  *     topic/ID/NUMBER          partition; sorted after its topic
+ *     voter/ID                 voterSeat
  */
 
 import { ByteReader, ByteWriter, crc32c, type KeyValueChange, type KeyValueStore, utf8Encode } from '@moldau/base';
@@ -98,6 +99,7 @@ export class MetadataStore {
     for (const name of image.features.keys()) putFeature(image, name, changes);
     for (const brokerId of image.brokers.keys()) putBroker(image, brokerId, changes);
     for (const nodeId of image.stopReservations.keys()) putStopReservation(image, nodeId, changes);
+    for (const nodeId of image.voterSeats.keys()) putVoterSeat(image, nodeId, changes);
     for (const configs of image.configs.values()) putConfigs(image, configResourceKey(configs), changes);
     for (const acl of image.acls.values()) putAcl(image, acl, changes);
     for (const user of image.teams.keys()) putTeams(image, user, changes);
@@ -164,6 +166,7 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
   for (const name of delta.features) putFeature(image, name, changes);
   for (const { brokerId } of delta.brokers) putBroker(image, brokerId, changes);
   for (const nodeId of delta.stopReservations) putStopReservation(image, nodeId, changes);
+  for (const nodeId of delta.voterSeats) putVoterSeat(image, nodeId, changes);
   for (const resource of delta.configs) putConfigs(image, configResourceKey(resource), changes);
   for (const acl of delta.acls) putAcl(image, acl, changes);
   for (const user of delta.teamMembers) putTeams(image, user, changes);
@@ -203,6 +206,11 @@ function putBroker(image: ClusterImage, brokerId: number, changes: Changes): voi
 function putStopReservation(image: ClusterImage, nodeId: number, changes: Changes): void {
   const value = image.stopReservations.get(nodeId);
   changes.set(`stop/${nodeId}`, value === undefined ? undefined : [{ record: { kind: 'stopReservation', value } }]);
+}
+
+function putVoterSeat(image: ClusterImage, nodeId: number, changes: Changes): void {
+  const value = image.voterSeats.get(nodeId);
+  changes.set(`voter/${nodeId}`, value === undefined ? undefined : [{ record: { kind: 'voterSeat', value } }]);
 }
 
 function putConfigs(image: ClusterImage, key: string, changes: Changes): void {

@@ -108,6 +108,7 @@ function* imageToRecords(image: ClusterImage): IterableIterator<MetadataRecord> 
   if (image.storeId !== '') yield storeRecord(image);
   for (const broker of image.brokers.values()) yield* brokerRecords(broker);
   for (const value of image.stopReservations.values()) yield { record: { kind: 'stopReservation', value } };
+  for (const value of image.voterSeats.values()) yield { record: { kind: 'voterSeat', value } };
   for (const topic of image.topics.values()) {
     yield* topicRecords(topic);
     for (const partition of topic.partitions) yield { record: { kind: 'partition', value: partition } };

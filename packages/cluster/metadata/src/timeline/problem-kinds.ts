@@ -61,6 +61,8 @@ const WARNINGS = [
   'backup-partial',
   'backup-damaged',
   'broker-flapping',
+  'voter-duplicated',
+  'voter-emptied',
   'voter-stalled',
   'voter-silent',
   'voter-unreachable',

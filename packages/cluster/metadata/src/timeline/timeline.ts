@@ -25,6 +25,7 @@ export type EventKind =
   | 'replica-damaged'
   | 'replica-copy-needed'
   | 'controller-elected'
+  | 'voter-replaced'
   | 'broker-registered'
   | 'broker-unfenced'
   | 'broker-fenced'

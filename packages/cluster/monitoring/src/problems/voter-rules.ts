@@ -12,8 +12,8 @@ export function voterFindings(
   { brokerId, wallMs }: { readonly brokerId: NodeId; readonly wallMs: number },
 ): { readonly problems: ClusterProblem[]; readonly silences: readonly Silence[] } {
   if (quorum === undefined) return { problems: [...problems], silences };
-  const stalledIds = problems.flatMap(({ kind, nodeIds }) => (kind === 'voter-stalled' ? nodeIds : []));
-  const voters = quorum.voters.filter(({ nodeId }) => nodeId !== quorum.leaderId && !stalledIds.includes(nodeId));
+  const namedIds = problems.flatMap(({ kind, nodeIds }) => (kind.startsWith('voter-') ? nodeIds : []));
+  const voters = quorum.voters.filter(({ nodeId }) => nodeId !== quorum.leaderId && !namedIds.includes(nodeId));
   const unreachable = voters.filter(
     ({ nodeId, lastContactMs }) =>
       lastContactMs >= 0 &&

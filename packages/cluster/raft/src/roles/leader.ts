@@ -210,7 +210,10 @@ export function onObserve(core: RaftCore, observer: Replica): void {
     if (leader !== undefined && core.keyOf(leader) !== key) core.send(observer, { kind: 'leaderHint', leader });
     return;
   }
-  if (core.isSelf(observer) || role.progress.has(key)) return;
+  const known = role.progress.get(key);
+  // An observer that this leader cannot reach never learns the term, so its other signs of life are stale.
+  if (known?.match === 0 && !core.voterKeys.includes(key)) known.contactMs = core.nowMs;
+  if (core.isSelf(observer) || known !== undefined) return;
   const voters = core.voters.current.length;
   if (role.progress.size >= voters + core.config.limits.observersMax) return;
   role.progress.set(key, new Progress(observer, core.log.lastIndex + 1, core.nowMs));

@@ -96,6 +96,7 @@ export interface MetadataRecord {
     | { readonly kind: 'tier'; readonly value: TierRecord }
     | { readonly kind: 'membership'; readonly value: Membership }
     | { readonly kind: 'removeMembership'; readonly value: Membership }
+    | { readonly kind: 'voterSeat'; readonly value: VoterSeatRecord }
     | undefined;
 }
 export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<MetadataRecord>({
@@ -173,6 +174,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
         break;
       case 'removeMembership':
         writeNested(w, 194, Membership, m.record.value);
+        break;
+      case 'voterSeat':
+        writeNested(w, 202, VoterSeatRecord, m.record.value);
         break;
     }
   },
@@ -252,6 +256,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
           break;
         case 194:
           record = { kind: 'removeMembership', value: readNested(r, Membership) };
+          break;
+        case 202:
+          record = { kind: 'voterSeat', value: readNested(r, VoterSeatRecord) };
           break;
         default:
           r.skipType(tag & 7);
@@ -804,6 +811,76 @@ export const RemoveStopReservationRecord: MessageCodec<RemoveStopReservationReco
       }
     }
     return { nodeId };
+  },
+});
+
+/** What has become of the vote of one controller id. It replaces the earlier record of that id. */
+export interface VoterSeatRecord {
+  readonly nodeId: number;
+  /** While the vote passes from the last retired directory to a new one: host:port of that voter. Otherwise empty. */
+  readonly openAddress: string;
+  /** The latest directories whose vote was taken, oldest first. Only an operator can make them voters again. */
+  readonly retired: readonly RetiredDirectory[];
+}
+export const VoterSeatRecord: MessageCodec<VoterSeatRecord> = messageCodec<VoterSeatRecord>({
+  empty: () => ({ nodeId: 0, openAddress: '', retired: [] }),
+  write(w, m) {
+    if (m.nodeId !== 0) w.uint32(8).int32(m.nodeId);
+    if (m.openAddress !== '') w.uint32(18).string(m.openAddress);
+    for (const item of m.retired) writeNested(w, 26, RetiredDirectory, item);
+  },
+  read(r, end) {
+    let nodeId: number = 0;
+    let openAddress: string = '';
+    const retired: RetiredDirectory[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          nodeId = r.int32();
+          break;
+        case 18:
+          openAddress = r.string();
+          break;
+        case 26:
+          retired.push(readNested(r, RetiredDirectory));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { nodeId, openAddress, retired };
+  },
+});
+
+export interface RetiredDirectory {
+  readonly directoryId: string;
+  /** Wall-clock time, in ms. */
+  readonly timeMs: number;
+}
+export const RetiredDirectory: MessageCodec<RetiredDirectory> = messageCodec<RetiredDirectory>({
+  empty: () => ({ directoryId: '', timeMs: 0 }),
+  write(w, m) {
+    if (m.directoryId !== '') w.uint32(10).string(m.directoryId);
+    if (m.timeMs !== 0) int64Write(w.uint32(16), m.timeMs);
+  },
+  read(r, end) {
+    let directoryId: string = '';
+    let timeMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          directoryId = r.string();
+          break;
+        case 16:
+          timeMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { directoryId, timeMs };
   },
 });
 

@@ -10,6 +10,8 @@ const LABELS: Readonly<Record<string, string>> = {
   'voter-silent': 'Controller down',
   'voter-stalled': 'Controller sick',
   'voter-unreachable': 'Controller cut off',
+  'voter-emptied': 'Controller without its vote',
+  'voter-duplicated': 'Controller id used twice',
   'broker-fenced': 'Broker down',
   'broker-demoted': 'Broker sick',
   'coordinator-out-of-service': 'Out of service',

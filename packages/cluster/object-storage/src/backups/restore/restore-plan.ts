@@ -151,6 +151,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
       case 'registerBroker':
       case 'brokerState':
       case 'stopReservation':
+      case 'voterSeat':
       case 'store':
         return false;
       // These records describe changes, so a snapshot of the metadata never contains them.

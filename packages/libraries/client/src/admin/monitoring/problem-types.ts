@@ -6,6 +6,8 @@ export type ClusterProblemKind =
   | 'voter-silent'
   | 'voter-stalled'
   | 'voter-unreachable'
+  | 'voter-emptied'
+  | 'voter-duplicated'
   | 'broker-fenced'
   | 'broker-demoted'
   | 'broker-flapping'

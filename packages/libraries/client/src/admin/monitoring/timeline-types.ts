@@ -3,7 +3,7 @@
  *
  * - Of partitions: `leader-elected`, `leader-lost` (no replica could be elected), `isr-shrunk`, `isr-expanded`,
  *   `reassignment-started`, `reassignment-ended`, `replica-damaged`, `replica-copy-needed`.
- * - Of nodes: `controller-elected`, `broker-registered`, `broker-unfenced`, `broker-fenced`, `broker-demoted`,
+ * - Of nodes: `controller-elected`, `voter-replaced`, `broker-registered`, `broker-unfenced`, `broker-fenced`, `broker-demoted`,
  *   `broker-reinstated`, `broker-stopping`, `broker-stopped`, `broker-unregistered`, `disk-failed`,
  *   `disk-move-failed`, `node-overloaded`.
  * - Of groups: `group-rebalanced`, at the start of a rebalance.
@@ -22,6 +22,7 @@ export const CLUSTER_EVENT_KINDS = [
   'replica-damaged',
   'replica-copy-needed',
   'controller-elected',
+  'voter-replaced',
   'broker-registered',
   'broker-unfenced',
   'broker-fenced',

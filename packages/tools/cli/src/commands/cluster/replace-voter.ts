@@ -1,17 +1,25 @@
 import { VOTER_SILENT_MS } from '@moldau/admin-plans';
 import type { QuorumDescription, QuorumMember } from '@moldau/client';
-import { CliError, EXIT } from '../../cli-error.ts';
+import { CliError, EXIT, explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { describeQuorum } from './cluster.ts';
 
+/** A voter that runs answers three heartbeats in this time. */
+const ANSWERING_MS_MAX = 500;
+
 /**
  * Gives the vote of a controller that lost its disk to the same node with its new directory. The quorum changes one
- * voter at a time, so this takes two steps. A second run after the first step only takes the second.
+ * voter at a time, so this takes two steps. A second run after the first step only takes the second. The
+ * cluster's own repair may take either step first.
  */
 export async function replaceVoter(context: Context, { id }: { readonly id: number }): Promise<number> {
   const admin = await context.admin();
   const quorum = await admin.describeQuorum(context.call);
   const lost = quorum.voters.find(({ nodeId }) => nodeId === id);
+  if (lost !== undefined && isInPlace(quorum, lost)) {
+    context.note(`controller ${id} already votes with directory ${lost.directoryId}: there is nothing to replace`);
+    return await describeQuorum(context);
+  }
   const { directoryId, address } = successorOf(quorum, id, lost);
   const instead =
     lost === undefined
@@ -19,13 +27,28 @@ export async function replaceVoter(context: Context, { id }: { readonly id: numb
       : `; its directory ${lost.directoryId} is given up for good, which cannot be undone`;
   if (await context.mayChange(`controller ${id} at ${address} votes with directory ${directoryId}${instead}`)) {
     if (lost !== undefined) {
-      await admin.removeVoter({ nodeId: id, directoryId: lost.directoryId }, context.call);
+      await admin.removeVoter({ nodeId: id, directoryId: lost.directoryId }, context.call).catch((error: unknown) => {
+        if (explain(error)?.code !== 'VOTER_NOT_FOUND') throw error;
+      });
       context.note(`directory ${lost.directoryId} no longer votes; if the next step fails, run this command again`);
     }
-    await admin.addVoter({ nodeId: id, directoryId, address }, context.call);
+    await admin.addVoter({ nodeId: id, directoryId, address }, context.call).catch(async (error: unknown) => {
+      if (explain(error)?.code !== 'DUPLICATE_VOTER') throw error;
+      const { voters } = await admin.describeQuorum(context.call);
+      if (!voters.some((voter) => voter.directoryId === directoryId)) throw error;
+    });
     context.note(`controller ${id} is a voter again`);
   }
   return await describeQuorum(context);
+}
+
+/** Whether the voter runs, and any other directory of its node is one that it has replaced. */
+function isInPlace({ observers }: QuorumDescription, voter: QuorumMember): boolean {
+  const others = observers.filter((each) => each.nodeId === voter.nodeId && silentMs(each) <= VOTER_SILENT_MS);
+  return (
+    silentMs(voter) <= ANSWERING_MS_MAX &&
+    others.every((each) => each.address === voter.address && silentMs(each) > silentMs(voter))
+  );
 }
 
 /** @throws CliError unless the node follows with a new directory, and the old one is silent */
