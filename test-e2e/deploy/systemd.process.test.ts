@@ -70,3 +70,19 @@ test('systemd: the commands of the unit run the nodes of the page, and ask wheth
     expect(await node.ended).toBe(0);
   }
 });
+
+test('systemd: a node that could not start is tried again, more slowly than one that crashed', async () => {
+  // A file that comes late ends a node like a name or an address that does.
+  const node = new CommandProcess(['server', '--config', path.join(root, 'late.properties')]);
+  const code = await node.ended;
+  expect(UNIT.match(/^(Restart|\w+ExitStatus|StartLimit\w+)=.*/gm)).toEqual([
+    'StartLimitIntervalSec=0',
+    'Restart=on-failure',
+  ]);
+  const script = /^ExecStopPost=sh -c '(.*)'$/m.exec(UNIT)?.[1]?.replaceAll('$$', '$');
+  const pauseAfter = async (status: unknown): Promise<string> => {
+    const env = { EXIT_STATUS: String(status) };
+    return (await promisify(execFile)('/bin/sh', ['-c', `sleep() { printf $1; }; ${script}`], { env })).stdout;
+  };
+  expect(await Promise.all([code, 0, 70, 'KILL'].map(pauseAfter))).toEqual(['9', '', '', '']);
+});
