@@ -6,6 +6,7 @@ import { versionsText } from '../admin/versions.ts';
 import type { NodeConfig } from '../node-config.ts';
 import type { StopRequest } from '../stop-request.ts';
 import { NodeTls } from '../tls/node-tls.ts';
+import { guardMemory } from './memory-guard.ts';
 import { Supervisor } from './supervisor.ts';
 import { UnitAdmin } from './unit-admin.ts';
 
@@ -37,6 +38,10 @@ export async function runUnit(
   const ownLag = new LoopLag();
   const gate = new ConnectionGate(ports.clock, logger);
   const ownMetrics = [unit, gate, processMetrics(ownLag, Date.now()), tls, logging.lostLines];
+  const ended = new AbortController();
+  guardMemory(ports, shards, { root: '/', stopped: ended.signal }).catch((err: unknown) =>
+    logger.error('the memory of the shards is no longer watched', { err }),
+  );
   let admin: AdminServer | undefined;
   try {
     admin = await startAdminServer(config.listeners.admin.listen, {
@@ -56,6 +61,7 @@ export async function runUnit(
     logger.info('unit is starting', { brokerIds: shards.map(({ plan }) => plan.nodeId), admin: admin.address });
     return await supervisor.run({ adminAddress: admin.address, release }, stop);
   } finally {
+    ended.abort();
     await admin?.close();
     tls.close();
     ownLag.close();

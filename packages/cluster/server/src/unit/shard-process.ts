@@ -67,6 +67,10 @@ export class ShardProcess {
     this.#send({ kind: 'start', start });
   }
 
+  get pid(): number | undefined {
+    return this.#child.pid;
+  }
+
   /** The last report of the shard; undefined before the first. */
   get status(): ShardStatus | undefined {
     return this.#status;
