@@ -17,6 +17,9 @@ async function deploy(release: Release, example: string, values: object = {}): P
 
 test('small release: its nodes become ready, its job and its test pass, and its broker stops cleanly', async () => {
   const release = await deploy(await Release.create(await open()), 'small');
+  // The default source of zones: the label of the pod.
+  const rack = release.zoneOf(await release.pod('moldau-broker-0'));
+  expect(await release.list('broker', 'list')).toMatchObject([{ rack }]);
   expect(await release.helm('test', 'moldau', '--logs')).toContain(TESTED);
   expect(release.logs('moldau-provision-*').join()).toMatch(/default.replication.factor=1\ncreate-topic +greetings\n/);
   await release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT);

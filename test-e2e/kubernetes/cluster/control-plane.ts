@@ -25,6 +25,8 @@ export async function startControlPlane(hub: Hub, machines: readonly Machine[]):
     'service-cluster-ip-range': SERVICE_RANGE,
     'authorization-mode': 'Node,RBAC',
     'enable-admission-plugins': 'NodeRestriction',
+    // Copies the zone of a machine to its pods, as 1.35 does by default.
+    'feature-gates': 'PodTopologyLabelsAdmission=true',
     'client-ca-file': pki('ca.crt'),
     'tls-cert-file': pki('api.crt'),
     'tls-private-key-file': pki('api.key'),
