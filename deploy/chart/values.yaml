@@ -182,7 +182,7 @@ networkPolicy:
   clients: []
   # Peers that may connect to the admin ports.
   monitors: []
-  # Whether pods may connect only to the release, to port 53, and to what the rules of extraEgress name.
+  # Whether pods may connect only to the release, to DNS, and to what the rules of extraEgress name.
   restrictEgress: false
   extraEgress: []
 

@@ -42,6 +42,7 @@ function machineLabels(credentials: string): Promise<Readonly<Record<string, str
     port,
     path: `/api/v1/nodes/${NODE_NAME}`,
     ca: readFileSync(path.join(credentials, 'ca.crt')),
+    allowPartialTrustChain: true,
     headers: { authorization: `Bearer ${readFileSync(path.join(credentials, 'token'), 'utf8')}` },
     signal: AbortSignal.timeout(API_TIMEOUT_MS),
   };

@@ -50,5 +50,5 @@ async function ask(): Promise<{ status?: number | undefined; body: string }> {
 function tlsOf(folder: string): https.RequestOptions {
   const [cert, key, ca] = ['tls.crt', 'tls.key', 'ca.crt'].map((file) => readFileSync(path.join(folder, file)));
   // The address is the pod's own, and no certificate names it.
-  return { cert, key, ca, checkServerIdentity: () => undefined };
+  return { cert, key, ca, allowPartialTrustChain: true, checkServerIdentity: () => undefined };
 }

@@ -29,9 +29,14 @@ fi
 # All but Connect check this login at the brokers.
 for url in ${METRICS_URLS:-}; do
   node --input-type=module --eval '
-    const login = Buffer.from(`moldau-metrics:${process.env.PASSWORD_METRICS}`).toString("base64");
-    const { ok, status, url } = await fetch(process.argv[1], { headers: { authorization: `Basic ${login}` } });
-    console.log(`${url} answers ${status}`);
-    process.exit(ok ? 0 : 1);
+    import { readFileSync } from "node:fs";
+    const [, url] = process.argv;
+    const { PASSWORD_METRICS, METRICS_CA } = process.env;
+    const { get } = await import(METRICS_CA ? "node:https" : "node:http");
+    const tls = METRICS_CA && { ca: readFileSync(METRICS_CA), allowPartialTrustChain: true };
+    get(url, { ...tls, auth: `moldau-metrics:${PASSWORD_METRICS}` }, ({ statusCode }) => {
+      console.log(`${url} answers ${statusCode}`);
+      process.exit(statusCode === 200 ? 0 : 1);
+    });
   ' "$url"
 done

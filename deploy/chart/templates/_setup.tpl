@@ -75,7 +75,7 @@ initContainers:
     command: [node, /etc/moldau/chart/make-passwords.mts, /etc/moldau/api/token, {{ quote .Release.Namespace }}, {{ include "moldau.loginSecret" . | quote }}]
     args: {{ include "moldau.logins" . | fromYaml | keys | sortAlpha | toJson }}
     resources: { requests: { cpu: 10m, memory: 128Mi }, limits: { memory: 512Mi } }
-    env: [{ name: NODE_EXTRA_CA_CERTS, value: /etc/moldau/api/ca.crt }]
+    env: [{ name: API_CA, value: /etc/moldau/api/ca.crt }]
     volumeMounts:
       - { name: chart, mountPath: /etc/moldau/chart, readOnly: true }
       - { name: api, mountPath: /etc/moldau/api, readOnly: true }

@@ -135,7 +135,7 @@ security.protocol=PLAINTEXT
 - { name: METRICS_URLS, value: "{{ range . }}{{ .url }}/metrics {{ end }}" }
 {{- if include "moldau.hasTls" $ }}
 - { name: PASSWORD_METRICS, valueFrom: {{ include "moldau.password" (list $ "metrics") }} }
-- { name: NODE_EXTRA_CA_CERTS, value: /etc/moldau/tls/ca.crt }
+- { name: METRICS_CA, value: /etc/moldau/tls/ca.crt }
 {{- end }}
 {{- end }}
 {{- end }}

@@ -27,3 +27,4 @@ export { KeyStoreError } from './tls/key-store-error.ts';
 export { subjectName } from './tls/subject-name.ts';
 export { type Arrival, connectionKey, TlsAcceptor, type TlsListenerOptions } from './tls/tls-acceptor.ts';
 export { TlsDialer, tlsErrorText, tlsRejection } from './tls/tls-dialer.ts';
+export { trustAnchors } from './tls/trust-anchors.ts';

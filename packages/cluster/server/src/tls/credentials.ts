@@ -4,7 +4,7 @@ import { isIP } from 'node:net';
 import { duplexPair } from 'node:stream';
 import { connect, createSecureContext, createServer, type SecureContext, type SecureContextOptions } from 'node:tls';
 import { parseAddress } from '@moldau/base';
-import { type KeyPair, subjectName, tlsErrorText } from '@moldau/host';
+import { type KeyPair, subjectName, tlsErrorText, trustAnchors } from '@moldau/host';
 import { ConfigError } from '@moldau/settings';
 import type { ListenerTls } from './tls-config.ts';
 
@@ -31,7 +31,7 @@ export async function checkedCredentials(tls: ListenerTls, stores: Stores, wallM
   const { validFromDate, validToDate } = certificate;
   if (wallMs < validFromDate.getTime() || wallMs > validToDate.getTime())
     throw rejected(`its certificate is valid only from ${validFromDate.toISOString()} to ${validToDate.toISOString()}`);
-  const options = { ...tls.algorithms, ...stores };
+  const options = { ...tls.algorithms, ...stores, ca: stores.ca && trustAnchors(stores.ca) };
   let context: SecureContext;
   try {
     context = createSecureContext(options);

@@ -4,6 +4,7 @@ import { createServer as createTlsServer, Server as TlsServer } from 'node:https
 import type { Socket } from 'node:net';
 import { assert, ConnectionCount, type HostAndPort, parseAddress, peerHost } from '@moldau/base';
 import type { Arrival, TlsAcceptor } from '../tls/tls-acceptor.ts';
+import { trustAnchors } from '../tls/trust-anchors.ts';
 
 const PORT_MAX = 65_535;
 /** How often Node looks for requests that are too slow. Its default of 30 s is longer than most limits. */
@@ -91,7 +92,11 @@ export class HttpListener {
   /** Replaces the certificate for new connections. @throws Error of OpenSSL, and then keeps the old one */
   renew({ cert, key, clientCa }: FixedTls): void {
     assert(this.#server instanceof TlsServer, 'the listener has a certificate of its own');
-    this.#server.setSecureContext({ cert: Buffer.from(cert), key: Buffer.from(key), ca: clientCa });
+    this.#server.setSecureContext({
+      cert: Buffer.from(cert),
+      key: Buffer.from(key),
+      ca: clientCa && trustAnchors(clientCa),
+    });
   }
 
   /**
@@ -137,7 +142,7 @@ function nodeServer(limits: HttpLimits, tls: HttpListenerOptions['tls']): Server
     ...options,
     cert: Buffer.from(tls.cert),
     key: Buffer.from(tls.key),
-    ca: tls.clientCa,
+    ca: tls.clientCa && trustAnchors(tls.clientCa),
     requestCert: tls.clientCa !== undefined,
     handshakeTimeout: limits.headersMsMax,
   });

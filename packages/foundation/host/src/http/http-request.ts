@@ -201,6 +201,7 @@ function nodeTlsOptions(tls: NonNullable<RequestParts['tls']>): RequestOptions {
   const { ca, cert, key, pfx, passphrase, servername, minVersion } = tls;
   return {
     ca: ca === undefined ? undefined : [ca].flat().map((pem) => Buffer.from(pem)),
+    allowPartialTrustChain: ca !== undefined,
     cert: cert && Buffer.from(cert),
     key: key && Buffer.from(key),
     pfx: pfx && Buffer.from(pfx),

@@ -40,6 +40,7 @@ export class TlsDialer {
   static of({ ca, cert, key, pfx, passphrase, minVersion, servername, checkHostName }: TlsClientOptions): TlsDialer {
     const context = createSecureContext({
       ca: ca === undefined ? undefined : [ca].flat().map((each) => Buffer.from(each)),
+      allowPartialTrustChain: ca !== undefined,
       cert: cert && Buffer.from(cert),
       key: key && Buffer.from(key),
       pfx: pfx && Buffer.from(pfx),

@@ -1,5 +1,6 @@
 import { createSecureContext } from 'node:tls';
 import { type ConfigField, type ConfigOf, type ConfigProblems, field } from '@moldau/connect';
+import { trustAnchors } from '@moldau/host';
 
 type TlsFields = Readonly<
   Record<'ssl.truststore.certificates' | 'ssl.keystore.certificate.chain' | 'ssl.keystore.key', ConfigField<string>>
@@ -30,7 +31,11 @@ export const TLS_FIELDS: TlsFields = {
 /** Returns the settings as options of Node. */
 export function tlsOptions(config: ConfigOf<TlsFields>): TlsOptions {
   const { 'ssl.truststore.certificates': ca, 'ssl.keystore.certificate.chain': cert, 'ssl.keystore.key': key } = config;
-  return { ...(ca === '' ? {} : { ca }), ...(cert === '' ? {} : { cert }), ...(key === '' ? {} : { key }) };
+  return {
+    ...(ca === '' ? {} : { ca: trustAnchors(ca) }),
+    ...(cert === '' ? {} : { cert }),
+    ...(key === '' ? {} : { key }),
+  };
 }
 
 /** Rejects certificates that cannot be used, or that would be ignored because the connection has no TLS. */
