@@ -19,7 +19,7 @@ export async function checkRestarts(cwd: string, rounds: number): Promise<void> 
   copyFileSync(path.join(import.meta.dirname, 'service', SERVICE), path.join(cwd, SERVICE));
   await using cleanup = new AsyncDisposableStack();
   const { client, local } = cleanup.adopt(await TestCluster.start({ brokers: 2 }), (each) => each.close());
-  await client.admin().createTopics(['orders', 'billed', 'mailed'].map((name) => ({ name, partitions: 8 })));
+  await client.admin().createTopics(['orders', 'billed', 'shipped', 'mailed'].map((name) => ({ name, partitions: 8 })));
   const start = () =>
     cleanup.adopt(new Running(process.execPath, [SERVICE, ...local.bootstrap], { cwd }), (each) => each.stop());
   const read = async (topic: string): Promise<(string | null)[]> => {
@@ -36,7 +36,7 @@ export async function checkRestarts(cwd: string, rounds: number): Promise<void> 
     const [, url = ''] = await service.says(/^listens at (\S+)$/m);
     const load = Array.from({ length: CALLERS }, (_, caller) => order(url, `${round}-${caller}`));
     const worked = (part: string): boolean => service.output.split(`${part} works`).length > 20 + (round % 10);
-    await until('the handlers are busy', () => worked('consumer') && worked('worker'));
+    await until('the handlers are busy', () => ['consumer', 'loop', 'worker'].every(worked));
     await service.stop();
     expect(await service.ended, service.output).toBe(0);
     accepted.push(...(await Promise.all(load)).flat());
@@ -44,18 +44,22 @@ export async function checkRestarts(cwd: string, rounds: number): Promise<void> 
   }
   const last = start();
   await last.says(/^listens at/m);
-  await until('all orders are mailed', async () => (await read('mailed')).length >= accepted.length);
+  for (const topic of ['mailed', 'shipped'])
+    await until(`all orders are ${topic}`, async () => (await read(topic)).length >= accepted.length);
   await last.stop();
 
   expect(await read('orders')).toEqual(accepted.sort());
   expect(await read('billed')).toEqual(accepted);
+  expect(await read('shipped')).toEqual(accepted);
   expect(await read('mailed')).toEqual(accepted.map((id) => `${id} in attempt 1`).sort());
   expect([await read('dlq.orders'), await read('dlq.mails')]).toEqual([[], []]);
-  const [records = 0, jobs = 0] = ['consumer', 'worker'].map((part) => output.split(`${part} ends`).length - 1);
-  process.stdout.write(
-    `${rounds} SIGTERMs, ${accepted.length} orders; a close met ${records} records and ${jobs} jobs\n`,
+  const [records = 0, bodies = 0, jobs = 0] = ['consumer', 'body', 'worker'].map(
+    (part) => output.split(`${part} ends`).length - 1,
   );
-  expect(Math.min(records, jobs), 'handlers that a close has met').toBeGreaterThan(0);
+  process.stdout.write(
+    `${rounds} SIGTERMs, ${accepted.length} orders; a close met ${records} records, ${bodies} bodies of a loop and ${jobs} jobs\n`,
+  );
+  expect(Math.min(records, bodies, jobs), 'handlers that a close has met').toBeGreaterThan(0);
 }
 
 /** Orders until the service takes no more. Returns the ids that it has accepted. */

@@ -16,7 +16,7 @@ import { createTopicIfMissing } from './admin/setup/internal-topics.ts';
 import { warnOfDifferences } from './admin/setup/topic-differences.ts';
 import { checkObject, checkText } from './core/base/checks.ts';
 import { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';
-import { type CloseOptions, checkCloseOptions } from './core/base/closing.ts';
+import { type Closable, type CloseOptions, checkCloseOptions } from './core/base/closing.ts';
 import { MoldauError } from './core/base/errors.ts';
 import { checkTopicName } from './core/base/topic-name.ts';
 import { abortable, throwIfAborted } from './core/base/waiting.ts';
@@ -139,7 +139,7 @@ export class Client {
   readonly #calls: BrokerCalls;
   readonly #metadata: ClusterMetadata;
   readonly #source: ClientParts;
-  readonly #open = new Set<{ close(options?: { readonly drain?: boolean }): Promise<void> }>();
+  readonly #open = new Set<Closable>();
   readonly #queues = new Map<DeclaredQueue, Queue<unknown, unknown>>();
   readonly #scheduleStores = new Map<string, ScheduleStore>();
   readonly #outboxes = new Map<string, Outbox>();
@@ -268,7 +268,7 @@ export class Client {
     for (const topic of topics ?? []) warnOfDefinition(this.#ports.logger, topic);
     const owner: ConsumerOwner = {
       isClosed: () => !this.#mayRead,
-      onBusy: (hasHandlers) => this.#shutdown.consumers.set(consumer, hasHandlers),
+      onBusy: (use) => this.#shutdown.consumers.set(consumer, use),
       onIdle: () => this.#shutdown.consumers.delete(consumer),
     };
     const consumer = new Consumer<unknown, unknown>(this.#source, options, owner, topics && typedFields(topics), {
@@ -530,9 +530,9 @@ export class Client {
   }
 
   /**
-   * Closes all that this client has created, in this order: workers, runs and stream applications take no more records;
-   * their handlers get `timeoutMs` to end, and can still send; consumers commit and leave; producers deliver their
-   * records; the connections end. With `drain: false` it waits for none of that.
+   * Closes all that this client has created, in this order: workers, runs, loops and stream applications take no more
+   * records; their handlers and bodies get `timeoutMs` to end, and can still send; consumers commit and leave; producers
+   * deliver their records; the connections end. With `drain: false` it waits for none of that.
    *
    * @throws MoldauError INVALID_ARGUMENT
    */
@@ -567,7 +567,7 @@ export class Client {
   }
 
   get #mayRead(): boolean {
-    return this.#shutdown.stage === 'open' || this.#shutdown.stage === 'handlers';
+    return this.#shutdown.stage !== 'readers' && this.#shutdown.stage !== 'closed';
   }
 }
 

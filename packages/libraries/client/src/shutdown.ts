@@ -1,30 +1,36 @@
-import { CloseLimit, type CloseOptions, callingHandler } from './core/base/closing.ts';
+import {
+  type Closable,
+  CloseLimit,
+  type CloseOptions,
+  callingHandlers,
+  HANDLERS_TIMEOUT_MS,
+} from './core/base/closing.ts';
 import { deferred } from './core/base/waiting.ts';
+import type { ConsumerUse } from './core/consumer/consumer-ties.ts';
 import type { ClientPorts } from './core/ports/ports.ts';
-
-interface Closable {
-  close(options: CloseOptions): Promise<void>;
-}
 
 /**
  * Closes what takes records, before the client closes what sends them. Stages:
  *
- *     open -> handlers -> readers -> closed
+ *     open -> handlers -> loops -> readers -> closed
  *
  *     handlers   Workers, runs and libraries take nothing new, and finish their work. They can still read and send.
+ *                So do the loops of group members, unless a library may need one for its last commit.
+ *     loops      The other loops do the same, in the time that is left. They may have filled a table that handlers read.
  *     readers    The other consumers commit and leave. Their listeners can still send.
  *     closed     Nothing new is accepted. The client flushes and disconnects.
  */
 export class Shutdown {
   readonly workers: Set<Closable & { readonly closed: Promise<void> }> = new Set();
-  /** The busy consumers, each with a function that tells whether it runs handlers. */
-  readonly consumers: Map<Closable, () => boolean> = new Map();
+  /** The busy consumers, each with a function that tells what reads it. */
+  readonly consumers: Map<Closable, () => ConsumerUse> = new Map();
   readonly libraries: Set<() => Promise<void>> = new Set();
   readonly #ports: ClientPorts;
   readonly #libraryLimit: CloseLimit;
   readonly #librariesLate = deferred<void>();
-  #stage: 'open' | 'handlers' | 'readers' | 'closed' = 'open';
+  #stage: 'open' | 'handlers' | 'loops' | 'readers' | 'closed' = 'open';
   #options: CloseOptions = {};
+  #deadlineMs = Infinity;
   #closing: Promise<void> | undefined;
 
   constructor(ports: ClientPorts) {
@@ -36,19 +42,21 @@ export class Shutdown {
     });
   }
 
-  get stage(): 'open' | 'handlers' | 'readers' | 'closed' {
+  get stage(): 'open' | 'handlers' | 'loops' | 'readers' | 'closed' {
     return this.#stage;
   }
 
   /** Can be called repeatedly. Only the first `closeRest` is called, in the last stage. */
   close(options: CloseOptions, closeRest: (options: { readonly drain: boolean }) => Promise<void>): Promise<void> {
+    if (this.#stage === 'open' || options.timeoutMs !== undefined)
+      this.#deadlineMs = this.#ports.clock.nowMs() + (options.timeoutMs ?? HANDLERS_TIMEOUT_MS);
     if (this.#stage === 'open') this.#stage = 'handlers';
     if (this.#options.drain !== false) this.#options = options;
     // Each call reaches the workers and runs, because it may come from one of their handlers, or shorten their time.
     const ending = this.#endHandlers(options);
     this.#closing ??= this.#close(ending, closeRest);
-    const handlers = callingHandler(this.#ports)?.of;
-    return handlers?.kind === 'worker' ? handlers.awaitable(this.#closing) : this.#closing;
+    const job = callingHandlers(this.#ports).find(({ of }) => of.ports === this.#ports && of.kind === 'worker');
+    return job?.of.awaitable(this.#closing) ?? this.#closing;
   }
 
   #endHandlers(options: CloseOptions): Promise<unknown>[] {
@@ -56,8 +64,21 @@ export class Shutdown {
     else if (this.libraries.size > 0) this.#libraryLimit.set(options.timeoutMs);
     // `close` of a worker may resolve early for its own handler. A worker logs its failure itself.
     const workers = [...this.workers].map((worker) => Promise.allSettled([worker.close(options), worker.closed]));
-    const runs = [...this.consumers].filter(([, hasHandlers]) => hasHandlers());
-    return [...workers, ...runs.map(([consumer]) => consumer.close(options))];
+    return [...workers, ...this.#closeDue(options)];
+  }
+
+  #closeDue(options: CloseOptions): Promise<void>[] {
+    return [...this.consumers].filter(([, use]) => this.#isDue(use())).map(([consumer]) => consumer.close(options));
+  }
+
+  #isDue(use: ConsumerUse): boolean {
+    if (use === 'none') return false;
+    if (this.#stage !== 'handlers' || !this.#drains) return true;
+    return use === 'group-loop' ? this.libraries.size === 0 : use !== 'loop';
+  }
+
+  get #timeLeft(): CloseOptions {
+    return { ...this.#options, timeoutMs: Math.max(Math.floor(this.#deadlineMs - this.#ports.clock.nowMs()), 0) };
   }
 
   get #drains(): boolean {
@@ -71,14 +92,17 @@ export class Shutdown {
     if (this.#drains && this.libraries.size > 0) ending.push(this.#stopLibraries());
     if (this.#drains && ending.length > 0) await Promise.all(ending);
     this.#libraryLimit.end();
+    this.#stage = 'loops';
+    const loops = this.#closeDue(this.#timeLeft);
+    if (this.#drains && loops.length > 0) await Promise.all(loops);
     this.#stage = 'readers';
-    const leaving = [...this.consumers].map(([consumer, hasHandlers]) =>
-      // A run that is still part of a handler has had its time.
-      consumer.close(hasHandlers() ? this.#options : { ...this.#options, timeoutMs: 0 }),
+    const leaving = [...this.consumers].map(([consumer, use]) =>
+      // A run or loop that is still part of a handler has had its time.
+      consumer.close(use() === 'none' ? { ...this.#options, timeoutMs: 0 } : this.#timeLeft),
     );
     if (this.#drains && leaving.length > 0) await Promise.all(leaving);
     this.#stage = 'closed';
-    await Promise.all([...ending, ...leaving, closeRest({ drain: this.#drains })]);
+    await Promise.all([...ending, ...loops, ...leaving, closeRest({ drain: this.#drains })]);
   }
 
   async #stopLibraries(): Promise<void> {

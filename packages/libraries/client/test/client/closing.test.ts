@@ -1,7 +1,7 @@
 import { deferred, type Logger } from '@moldau/base';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { type Client, createClient, defineQueue, string } from '../../src/index.ts';
+import { type Client, type CloseOptions, createClient, defineQueue, string } from '../../src/index.ts';
 import { take } from '../support/outcomes.ts';
 
 const cluster = await startCluster();
@@ -50,6 +50,10 @@ async function jobsLeft(topic: string): Promise<string[]> {
   await using _ = observer.worker(topic, { ...TEXT, group: topic }, (job) => jobs.push(`${job.value} ${job.attempt}`));
   await vi.waitFor(() => expect(jobs).toContain('end 1'), WAIT);
   return jobs.filter((job) => job !== 'end 1');
+}
+
+async function loopOver<T>(items: AsyncIterable<T>, body: (item: T) => Promise<void>): Promise<void> {
+  for await (const item of items) await body(item);
 }
 
 /** Holds a handler until a close has begun. */
@@ -146,6 +150,99 @@ describe.each(['gRPC', 'Kafka'] as const)('closing over %s', { timeout: 30_000 }
       { concurrency: 2, orderBy: 'key' },
     );
     expect([await committed(topic), await valuesOf(out), warnings]).toEqual([1n, ['a'], []]);
+  });
+
+  describe.each(['client', 'consumer'] as const)('%s.close and a loop', (closed) => {
+    async function prepareLoop() {
+      const prepared = await prepare(protocol, ['a', 'b', 'c']);
+      const { client, member } = prepared;
+      const consumer = client.consumer(member);
+      const close = (options?: CloseOptions) => ({ client, consumer })[closed].close(options);
+      return { ...prepared, consumer, close, gate: new Gate() };
+    }
+
+    test.each([
+      ['a', 1n],
+      ['b', 2n],
+    ])('the body of record %s reads and sends, and is committed', async (held, offset) => {
+      const { client, warnings, topic, out, consumer, close, gate } = await prepareLoop();
+      const loop = loopOver(consumer, async ({ value }) => {
+        if (value !== held) return;
+        await gate.pass();
+        await client.producer(TEXT).send(out, { value: (await valuesOf(topic, client)).join() });
+      });
+      await gate.openDuring(close);
+      expect([await committed(topic), await valuesOf(out), warnings]).toEqual([offset, ['a,b,c'], []]);
+      await loop;
+    });
+
+    test.each([
+      ['a', 0n],
+      ['b', 1n],
+    ])('the body of record %s awaits the close, and is not committed', async (held, offset) => {
+      const { client, warnings, topic, consumer, close } = await prepareLoop();
+      for await (const { value } of consumer) {
+        await valuesOf(topic, client);
+        if (value === held) await close();
+      }
+      expect([(await committed(topic)) ?? 0n, warnings]).toEqual([offset, []]);
+    });
+
+    test.each(['throws', 'is late'])('a body that %s is not committed', async (how) => {
+      const { warnings, topic, consumer, close, gate } = await prepareLoop();
+      const [late, isLate] = [deferred<void>(), how === 'is late'];
+      const loop = loopOver(consumer, async ({ value }) => {
+        if (value === 'a') return;
+        await gate.pass();
+        await (isLate ? late.promise : Promise.reject(new Error('failed')));
+      });
+      const ended = Promise.allSettled([loop]);
+      await gate.openDuring(() => close(isLate ? { timeoutMs: 20 } : {}));
+      late.resolve();
+      expect(await ended).toMatchObject([{ status: isLate ? 'fulfilled' : 'rejected' }]);
+      expect([await committed(topic), warnings]).toEqual([1n, isLate ? ['consumer.close_timed_out'] : []]);
+    });
+
+    test.each(['unread', 'read here', 'read elsewhere'])(
+      'a result of next() that is %s is not awaited',
+      async (how) => {
+        const { warnings, topic, consumer, close } = await prepareLoop();
+        const result = consumer[Symbol.asyncIterator]().next();
+        if (how === 'read here') expect({ ...(await result) }).toMatchObject({ done: false, value: { value: 'a' } });
+        else await (how === 'unread' ? result : result.then(({ value }) => value));
+        await close();
+        expect([(await committed(topic)) ?? 0n, warnings]).toEqual([0n, []]);
+      },
+    );
+  });
+
+  test.each(['batches', 'progress'] as const)('the body of a loop over %s without a group sends', async (kind) => {
+    const { client, warnings, topic, out } = await prepare(protocol, ['a']);
+    const [consumer, gate] = [client.consumer({ assignments: [{ topic, from: 'earliest' }] }), new Gate()];
+    const loop = loopOver(consumer[kind](), async () => {
+      await gate.pass();
+      await client.producer(TEXT).send(out, { value: (await valuesOf(topic, client)).join() });
+    });
+    await gate.openDuring(() => client.close());
+    expect([await valuesOf(out), warnings]).toEqual([['a'], []]);
+    await loop;
+  });
+
+  test('a loop inside a handler reads to its end', async () => {
+    const { client, warnings, topic, out, member } = await prepare(protocol, ['a', 'b']);
+    const gate = new Gate();
+    const run = client.consumer(member).run(() =>
+      loopOver(
+        client.consumer({ ...TEXT, assignments: [{ topic, from: 'earliest' }], until: 'end' }),
+        async ({ value }) => {
+          await gate.pass();
+          await client.producer(TEXT).send(out, { value });
+        },
+      ),
+    );
+    await gate.openDuring(() => client.close());
+    await run;
+    expect([await committed(topic), await valuesOf(out), warnings]).toEqual([1n, ['a', 'b'], []]);
   });
 
   test('a job without retries sends while its client closes', async () => {

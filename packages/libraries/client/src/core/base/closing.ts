@@ -23,9 +23,14 @@ export interface CloseOptions {
   readonly timeoutMs?: number | undefined;
 }
 
+export interface Closable {
+  close(options: CloseOptions): Promise<void>;
+}
+
 /** Tells from which call of a handler the running code stems. Node's `AsyncLocalStorage` is one. */
 export interface HandlerContext {
   run<T>(call: object, handle: () => T): T;
+  enterWith(call: object): void;
   getStore(): unknown;
 }
 
@@ -36,7 +41,7 @@ interface HandlerPorts {
 
 const CLOSE_OPTIONS: KnownOptions<keyof CloseOptions> = { names: { drain: true, timeoutMs: true } };
 /** It leaves time to commit and flush within the 30 s that Kubernetes gives a pod. */
-const TIMEOUT_MS = 20_000;
+export const HANDLERS_TIMEOUT_MS = 20_000;
 /** About the longest timer of Node. */
 const TIMEOUT_MS_MAX = 24 * 86_400_000;
 /** A handler that still runs this long after its own call of `close` is taken to wait for that call. */
@@ -45,7 +50,7 @@ const AWAITS_CLOSE_MS = 1_000;
 /** @throws MoldauError INVALID_ARGUMENT */
 export function checkCloseOptions(logger: Logger, of: string, options: CloseOptions): void {
   warnOfUnknownOptions(logger, of, options, CLOSE_OPTIONS);
-  const { timeoutMs: ms = TIMEOUT_MS } = options;
+  const { timeoutMs: ms = HANDLERS_TIMEOUT_MS } = options;
   if (ms === Infinity || (typeof ms === 'number' && ms >= 0 && ms <= TIMEOUT_MS_MAX)) return;
   const message = `timeoutMs of ${of} must be from 0 to ${TIMEOUT_MS_MAX}, or Infinity, not ${numberOrKind(ms)}`;
   throw new MoldauError('INVALID_ARGUMENT', message);
@@ -68,7 +73,7 @@ export class CloseLimit {
     if (this.#state === 'ended' || (this.#state === 'set' && given === undefined)) return;
     this.#state = 'set';
     this.#timer?.cancel();
-    const timeoutMs = given ?? TIMEOUT_MS;
+    const timeoutMs = given ?? HANDLERS_TIMEOUT_MS;
     if (timeoutMs === Infinity) return;
     this.#timer = this.#timers.after(timeoutMs, () => {
       this.#state = 'ended';
@@ -97,16 +102,18 @@ export class HandlerCall {
   }
 }
 
-/** Returns the running handler of this client from which the caller stems. */
-export function callingHandler(ports: HandlerPorts): HandlerCall | undefined {
+/** Returns the running handlers, of any client, from which the caller stems. The innermost is first. */
+export function callingHandlers(ports: HandlerPorts): HandlerCall[] {
   const call = ports.handlerContext?.getStore();
-  return call instanceof HandlerCall && call.state !== 'ended' && call.of.ports === ports ? call : undefined;
+  return call instanceof HandlerCall ? [call, ...call.of.startedBy].filter(({ state }) => state !== 'ended') : [];
 }
 
 /** Counts the handlers of a run or a worker, so that a close and a handler never wait for each other. */
 export class RunningHandlers {
   readonly ports: HandlerPorts;
   readonly kind: 'run' | 'worker';
+  /** The handlers of whose work these are a part. A worker is part of none. */
+  readonly startedBy: readonly HandlerCall[];
   readonly #onlyClosing = deferred<void>();
   #count = 0;
   #closingCount = 0;
@@ -114,6 +121,12 @@ export class RunningHandlers {
   constructor(ports: HandlerPorts, kind: 'run' | 'worker') {
     this.ports = ports;
     this.kind = kind;
+    this.startedBy = kind === 'run' ? callingHandlers(ports) : [];
+  }
+
+  /** The one of these handlers from which the caller stems. */
+  get caller(): HandlerCall | undefined {
+    return callingHandlers(this.ports).find(({ of }) => of === this);
   }
 
   get count(): number {
@@ -139,8 +152,8 @@ export class RunningHandlers {
 
   /** Notes a call of `close`. Returns the handler that has made it, if that is one of these. */
   noteClose(): HandlerCall | undefined {
-    const call = callingHandler(this.ports);
-    if (call?.of !== this) return undefined;
+    const call = this.caller;
+    if (call === undefined) return undefined;
     if (call.state === 'running') this.#closingCount++;
     call.state = 'closing';
     this.#check();

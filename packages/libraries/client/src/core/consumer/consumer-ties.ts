@@ -3,17 +3,23 @@ import type { MoldauError } from '../base/errors.ts';
 import { LinkedAbortController } from '../base/waiting.ts';
 import type { MoveListener, Standby } from '../cluster/standby.ts';
 
+/**
+ * What reads a consumer, which decides when its client closes it. A `closing-loop` is the one whose body calls `close`.
+ * It is `none` also for a run or loop that is part of another handler.
+ */
+export type ConsumerUse = 'run' | 'closing-loop' | 'group-loop' | 'loop' | 'none';
+
 /** The client, as its consumers see it. */
 export interface ConsumerOwner {
   readonly isClosed: () => boolean;
-  /** The client must close the consumer. `hasHandlers` tells whether to do so first. */
-  readonly onBusy: (hasHandlers: () => boolean) => void;
+  /** The client must close the consumer. `use` tells when. */
+  readonly onBusy: (use: () => ConsumerUse) => void;
   readonly onIdle: () => void;
 }
 
 interface TieParts {
   readonly owner: ConsumerOwner;
-  readonly hasHandlers: () => boolean;
+  readonly use: () => ConsumerUse;
   readonly signal: AbortSignalLike | undefined;
   readonly onAbort: (reason: MoldauError) => void;
   readonly standby: Standby | undefined;
@@ -35,7 +41,7 @@ export class ConsumerTies {
 
   tie(): void {
     if (this.#untie !== undefined) return;
-    const { owner, hasHandlers, signal, onAbort, standby, onMoved } = this.#parts;
+    const { owner, use, signal, onAbort, standby, onMoved } = this.#parts;
     const link = new LinkedAbortController(signal);
     const passOn = (): void => link.reason && onAbort(link.reason);
     const stopListening = standby?.listen({ onMoved });
@@ -45,7 +51,7 @@ export class ConsumerTies {
       this.#replayMoves = standby?.recordMoves();
       owner.onIdle();
     };
-    owner.onBusy(hasHandlers);
+    owner.onBusy(use);
     link.addEventListener('abort', passOn);
     passOn();
     this.#replayMoves?.({ onMoved });

@@ -31,7 +31,7 @@ import {
   isOfGroup,
   PREFETCH_BYTES,
 } from './consumer-options.ts';
-import { type ConsumerOwner, ConsumerTies } from './consumer-ties.ts';
+import { type ConsumerOwner, ConsumerTies, type ConsumerUse } from './consumer-ties.ts';
 import { DeadLetters, type LetterClient } from './dead-letters.ts';
 import { runInTransactions } from './exactly-once.ts';
 import { Fetcher } from './fetch/fetcher.ts';
@@ -41,6 +41,7 @@ import { checkStart, checkStartEpoch, type StartFrom } from './fetch/start-posit
 import { GroupMembership } from './group/group-membership.ts';
 import { groupSettings } from './group/group-settings.ts';
 import { AUTO_OFFSET_RESET } from './group/membership-options.ts';
+import { LoopEnding } from './loop-ending.ts';
 import { checkAssignments, readersForAssignments } from './manual-assignment.ts';
 import { decodeMessage, type FieldsReader, type MessageDecoder } from './message-decoder.ts';
 import { ProgressTracker } from './progress-tracker.ts';
@@ -104,6 +105,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   /** Number of lookups that are under way, which a signal or the client must be able to end. */
   #lookupCount = 0;
   #runEnding: RunEnding | undefined;
+  #loopEnding: LoopEnding | undefined;
   #starting: Promise<void> | undefined;
   #isStarted = false;
   /** Whether a loop waits for the next item. */
@@ -175,7 +177,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#membership = membership && new GroupMembership(source, membership, hooks);
     this.#ties = new ConsumerTies({
       owner,
-      hasHandlers: () => this.#runEnding?.isNested === false,
+      use: () => this.#use(),
       signal: options.signal,
       onAbort: (reason) => this.#aborter.abort(reason),
       standby: source.standby,
@@ -477,16 +479,17 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   /**
-   * Takes no more records, ends a loop that waits, and gives the handlers of `run` `timeoutMs` to end. A group member
-   * then commits its processed records (with `autoCommit`) and leaves the group, within 5 s. With `drain: false` it
-   * neither waits, commits nor leaves. Can be called repeatedly. It does not wait for the body of a loop, nor for a
-   * handler that calls it.
+   * Takes no more records, and gives the handlers of `run` or the running body of a `for await` loop `timeoutMs` to end.
+   * A group member then commits its processed records (with `autoCommit`) and leaves the group, within 5 s. With
+   * `drain: false` it neither waits, commits nor leaves. Can be called repeatedly. It does not wait for a handler or
+   * body that calls it.
    *
    * @throws MoldauError INVALID_ARGUMENT
    */
   close(options: CloseOptions = {}): Promise<void> {
     checkCloseOptions(this.#source.ports.logger, 'consumer.close', options);
     this.#runEnding?.stop(options);
+    this.#loopEnding?.stop(options);
     this.#closing ??= this.#close(options.drain ?? true);
     return this.#closing;
   }
@@ -498,10 +501,22 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   async #close(drain: boolean): Promise<void> {
     if (drain && this.#runEnding !== undefined) await this.#runEnding.stopped();
-    this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
+    if (drain && this.#loopEnding?.isBusy) await this.#loopEnding.stopped();
+    this.#abortAsClosed();
     await this.#membership?.close({ drain });
     this.#readers.end();
     this.#ties.untie();
+  }
+
+  #abortAsClosed(): void {
+    this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
+  }
+
+  #use(): ConsumerUse {
+    if (this.#runEnding?.isNested === false) return 'run';
+    if (this.#loopEnding?.isCalling) return 'closing-loop';
+    if (!this.#loopEnding?.isIndependent) return 'none';
+    return this.#membership === undefined ? 'loop' : 'group-loop';
   }
 
   #tie(): void {
@@ -615,6 +630,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   #endReading(): void {
+    this.#loopEnding?.end();
     this.#iterating = false;
     this.#isLoopWaiting = false;
     this.#wantNoMore();
@@ -628,7 +644,11 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   #iterator<T>(take: () => T | undefined, messagesOf: (item: T) => readonly Message<K, V>[]): AsyncIterableIterator<T> {
     this.#beginReading();
-    const channel = this.#source.ports.tracing?.receive;
+    const { ports } = this.#source;
+    // Without a context, a close could not tell that it is called by the body for which it would wait.
+    const ending = ports.handlerContext && new LoopEnding(ports, ports.handlerContext, this.#group);
+    this.#loopEnding = ending;
+    const channel = ports.tracing?.receive;
     const received = async (next: Promise<IteratorResult<T>>): Promise<IteratorResult<T>> => {
       const result = await next;
       if (result.done || messagesOf(result.value).length === 0) return result;
@@ -646,6 +666,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     const end = (): Promise<IteratorResult<T>> => {
       if (loop.isReturned) return Promise.resolve({ done: true, value: undefined });
       loop.isReturned = true;
+      ending?.end();
       if (loop.isWaiting) {
         this.#endReading();
         this.#arrival.resolve();
@@ -660,7 +681,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       return: end,
       throw: end,
     };
-    return iterator;
+    return ending?.watch(iterator) ?? iterator;
   }
 
   /**
@@ -672,6 +693,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       this.#want();
       this.#isLoopWaiting = true;
       this.#readers.takeBack();
+      if (this.#closing !== undefined) this.#abortAsClosed();
       this.#membership?.polled();
       const mustRecover = this.#membership?.commits.askedForMore() === true;
       const value = this.#isStarted && !mustRecover ? this.#deliver(take) : undefined;
@@ -716,6 +738,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     const value = take();
     if (value === undefined) return undefined;
     this.#isLoopWaiting = false;
+    this.#loopEnding?.delivered();
     // Only group members commit, so only they need the position of processed records.
     if (this.#membership !== undefined) {
       this.#readers.handOut(current, position, positionEpoch, isOneRecord(value) ? value : undefined);

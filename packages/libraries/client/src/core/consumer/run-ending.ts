@@ -1,5 +1,5 @@
 import type { AbortSignalLike } from '@moldau/base';
-import { CloseLimit, type CloseOptions, callingHandler, type HandlerCall, RunningHandlers } from '../base/closing.ts';
+import { CloseLimit, type CloseOptions, RunningHandlers } from '../base/closing.ts';
 import { MoldauError } from '../base/errors.ts';
 import { deferred, LinkedAbortController } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
@@ -9,17 +9,15 @@ export class RunEnding {
   readonly handlers: RunningHandlers;
   /** Aborts when the run must take no more records. */
   readonly signal: LinkedAbortController;
-  readonly #startedBy: HandlerCall | undefined;
   readonly #limit: CloseLimit;
   readonly #ended = deferred<void>();
 
   constructor(ports: ClientPorts, group: string | undefined, signal: AbortSignalLike | undefined) {
     this.handlers = new RunningHandlers(ports, 'run');
     this.signal = new LinkedAbortController(signal);
-    this.#startedBy = callingHandler(ports);
     this.#limit = new CloseLimit(ports.timers, (timeoutMs) => {
       const reason =
-        'handlers or their transaction have not ended, so their records are read again: raise timeoutMs of close';
+        'a handler, its transaction or the body of a loop has not ended, so its records are read again: raise timeoutMs of close, or call return() of an iterator that is no longer read';
       ports.logger.warn('consumer.close_timed_out', { group, timeoutMs, running: this.handlers.count, reason });
       this.end();
     });
@@ -27,7 +25,8 @@ export class RunEnding {
 
   /** Whether the run is part of the work of another handler, which a closing client lets finish. */
   get isNested(): boolean {
-    return this.#startedBy !== undefined && this.#startedBy.state !== 'ended';
+    const { startedBy, ports } = this.handlers;
+    return startedBy.some(({ of, state }) => of.ports === ports && state !== 'ended');
   }
 
   stop({ drain = true, timeoutMs }: CloseOptions): void {

@@ -1,6 +1,4 @@
-interface Closable {
-  close(options: { readonly drain?: boolean }): Promise<void>;
-}
+import type { Closable } from '../base/closing.ts';
 
 /** The producers that a client must wait for when it closes. It does not refer to idle ones, so those can be collected. */
 export class BusyProducers {
