@@ -80,11 +80,10 @@ import { Shutdown } from './shutdown.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
   /**
-   * Addresses of some brokers, as a list or as one text with commas.
-   * The client finds the others through them. `host:port` is a gRPC listener of a Moldau
+   * Addresses of some brokers. The client finds the others through them. `host:port` is a gRPC listener of a Moldau
    * cluster, `kafka://host:port` a Kafka listener of any cluster. All addresses of a list use the same protocol.
    */
-  readonly bootstrap: readonly string[] | string;
+  readonly bootstrap: readonly string[];
   /** Name of this program in the brokers' logs and quotas. Default `moldau`. */
   readonly clientId?: string;
   /**
@@ -100,6 +99,11 @@ export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOpti
   /** Closes the client when it aborts, without waiting for pending work. */
   readonly signal?: AbortSignalLike;
 }
+
+/** Options as a new client takes them: each list of addresses may also be one text with commas. */
+export type WithAddressTexts<Options extends ClientOptions> = {
+  [Name in keyof Options]: Name extends 'bootstrap' | 'standby' ? Options[Name] | string : Options[Name];
+};
 
 const TIMEOUTS = 'use deliveryTimeoutMs of a producer and timeoutMs of an admin call, which include all attempts';
 
@@ -159,7 +163,7 @@ export class Client {
   readonly #shutdown: Shutdown;
 
   /** @throws MoldauError INVALID_ARGUMENT, ABORTED */
-  constructor(ports: ClientPorts, options: ClientOptions) {
+  constructor(ports: ClientPorts, options: WithAddressTexts<ClientOptions>) {
     checkObject('options', options);
     warnOfUnknownOptions(ports.logger, 'client', options, CLIENT_OPTIONS);
     if (options.clientId !== undefined) checkText('clientId', options.clientId);

@@ -38,7 +38,7 @@ export { createInternalTopics, type InternalTopicSpec } from './admin/setup/inte
 export { CopyHistory, type CopyHistoryOptions, type HistoryMark } from './admin/store/copy-history.ts';
 export type { Writability } from './admin/topics/writability.ts';
 export type * from './admin/transactions/transaction-types.ts';
-export { Client, type ClientOptions } from './client.ts';
+export { Client, type ClientOptions, type WithAddressTexts } from './client.ts';
 export type { CloseOptions } from './core/base/closing.ts';
 export {
   type ClientErrorCode,

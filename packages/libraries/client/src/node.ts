@@ -24,7 +24,7 @@ import {
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { ERROR_CODES, RegistryClient, type RegistryClientOptions, RegistryError } from '@moldau/registry-client';
-import { CLIENT_OPTIONS, Client, type ClientOptions } from './client.ts';
+import { CLIENT_OPTIONS, Client, type ClientOptions, type WithAddressTexts } from './client.ts';
 import { checkObject } from './core/base/checks.ts';
 import { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';
 import { type ClientErrorCode, MoldauError } from './core/base/errors.ts';
@@ -85,7 +85,7 @@ const REGISTRY_TLS_OPTIONS: KnownOptions<keyof NonNullable<RegistryOptions['tls'
  *
  * @throws MoldauError INVALID_ARGUMENT, ABORTED
  */
-export function createClient(given: Partial<NodeClientOptions> = {}): Client {
+export function createClient(given: Partial<WithAddressTexts<NodeClientOptions>> = {}): Client {
   checkObject('options', given);
   const options = { bootstrap: defaultBootstrap(given), ...given };
   const { tls: wanted, logger: own, openTelemetry: _, registry, jobTime, ...others } = options;
@@ -128,7 +128,10 @@ function inBackground(delayMs: number, run: () => void): Timer {
   return { cancel: () => clearTimeout(timer) };
 }
 
-function tracing({ openTelemetry, clientId = CLIENT_ID_DEFAULT }: NodeClientOptions): Tracing {
+function tracing({
+  openTelemetry,
+  clientId = CLIENT_ID_DEFAULT,
+}: Pick<NodeClientOptions, 'openTelemetry' | 'clientId'>): Tracing {
   const channels: Tracing = {
     send: tracingChannel('moldau:send'),
     receive: tracingChannel('moldau:receive'),

@@ -58,7 +58,7 @@ test.each([
   await moldau('profile use prod');
   const { err } = await moldau(line, { env });
   const [client] = cluster.clients;
-  expect([client?.bootstrap].flat().join()).toBe(addresses);
+  expect(client?.bootstrap.join()).toBe(addresses);
   expect(client?.sasl).toEqual(isSent ? { mechanism: 'scram-sha-256', username: 'ann', password: SECRET } : undefined);
   expect(err.includes('without the profile')).toBe(!isSent);
 });

@@ -18,7 +18,7 @@ export interface StandbyOptions {
    * gRPC addresses of some brokers of a cluster that mirrors the one of `bootstrap`. The client moves there when that
    * cluster says that it has taken over, and back in the same way. It uses the same TLS settings and login for both.
    */
-  readonly standby?: readonly string[] | string | undefined;
+  readonly standby?: readonly string[] | undefined;
   /**
    * Id of the cluster of `bootstrap`. A client needs it only to start while that cluster is down, with a standby that also
    * mirrors other clusters.
@@ -29,7 +29,10 @@ export interface StandbyOptions {
 }
 
 /** Returns the addresses of the standby; undefined without one. @throws MoldauError INVALID_ARGUMENT */
-export function standbyAddresses(bootstrap: Bootstrap, options: StandbyOptions): readonly string[] | undefined {
+export function standbyAddresses(
+  bootstrap: Bootstrap,
+  options: Omit<StandbyOptions, 'standby'> & { readonly standby?: unknown },
+): readonly string[] | undefined {
   const { standby, bootstrapClusterId, onFailover } = options;
   const invalid = (message: string): MoldauError => new MoldauError('INVALID_ARGUMENT', message);
   if (standby === undefined) {
