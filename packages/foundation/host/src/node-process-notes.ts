@@ -30,7 +30,9 @@ export class NodeProcessNotes implements ProcessNotes {
 
   leave(subject: string, text: string): () => void {
     const path = this.#attempt(() => {
-      const own = join(this.#folder(), String(process.pid));
+      fs.mkdirSync(this.#folder, { recursive: true, mode: PRIVATE_MODE });
+      checkPrivate(this.#folder, fs.lstatSync(this.#folder));
+      const own = join(this.#folder, String(process.pid));
       const file = join(own, `${hash(subject)}.${hash(text)}`);
       fs.mkdirSync(own, { recursive: true });
       fs.writeFileSync(file, text);
@@ -41,35 +43,35 @@ export class NodeProcessNotes implements ProcessNotes {
     };
   }
 
-  ofEnded(subject: string): readonly ProcessNote[] {
+  /** Each member of a group calls this every second, so it must not block. */
+  async ofEnded(subject: string): Promise<readonly ProcessNote[]> {
     const notes: ProcessNote[] = [];
-    this.#attempt(() => {
-      const folder = this.#folder();
-      for (const pid of fs.readdirSync(folder)) if (hasEnded(pid)) this.#attempt(() => collect(folder, pid));
+    try {
+      const folder = this.#folder;
+      await fs.promises.mkdir(folder, { recursive: true, mode: PRIVATE_MODE });
+      checkPrivate(folder, await fs.promises.lstat(folder));
+      await fs.promises.mkdir(join(folder, ENDED), { recursive: true });
+      for (const pid of await fs.promises.readdir(folder))
+        if (hasEnded(pid)) await collect(folder, pid).catch((error: unknown) => this.#failed(error));
       const wanted = hash(subject);
-      for (const name of fs.readdirSync(join(folder, ENDED))) {
+      for (const name of await fs.promises.readdir(join(folder, ENDED))) {
         const path = join(folder, ENDED, name);
         const [subjectHash, textHash, endedMs] = name.split('.');
         if (Date.now() - Number(endedMs) > KEPT_MS) this.#remove(path);
         else if (subjectHash === wanted) {
-          const text = fs.readFileSync(path, 'utf8');
+          const text = await fs.promises.readFile(path, 'utf8');
           // The process may have ended while it wrote.
           if (hash(text) === textHash) notes.push({ text, discard: () => this.#remove(path) });
         }
       }
-    });
+    } catch (error) {
+      this.#failed(error);
+    }
     return notes;
   }
 
-  /** Checked at each use, because systems clean the temporary directory, and any user can then take the name. */
-  #folder(): string {
-    const uid = process.getuid?.();
-    this.#path ??= join(tmpdir(), `moldau-notes-${hash(`${uid} ${pidScope()}`)}`);
-    fs.mkdirSync(this.#path, { recursive: true, mode: PRIVATE_MODE });
-    const found = fs.lstatSync(this.#path);
-    if (!found.isDirectory() || (uid !== undefined && (found.uid !== uid || (found.mode & WRITABLE_BY_OTHERS) !== 0)))
-      throw Object.assign(new Error(`other users can change ${this.#path}; remove it`), { code: 'EACCES' });
-    fs.mkdirSync(join(this.#path, ENDED), { recursive: true });
+  get #folder(): string {
+    this.#path ??= join(tmpdir(), `moldau-notes-${hash(`${process.getuid?.()} ${pidScope()}`)}`);
     return this.#path;
   }
 
@@ -81,23 +83,35 @@ export class NodeProcessNotes implements ProcessNotes {
     try {
       return work();
     } catch (error) {
-      const code = codeOf(error);
-      if (code === undefined) throw error;
-      const isTakenByAnother = code === 'ENOENT' && this.#path !== undefined && fs.existsSync(this.#path);
-      if (isTakenByAnother || this.#hasLogged) return undefined;
-      this.#hasLogged = true;
-      this.#logger.info('client.process_notes_failed', { err: error });
+      this.#failed(error);
       return undefined;
     }
   }
+
+  #failed(error: unknown): void {
+    const code = codeOf(error);
+    if (code === undefined) throw error;
+    const isTakenByAnother = code === 'ENOENT' && this.#path !== undefined && fs.existsSync(this.#path);
+    if (isTakenByAnother || this.#hasLogged) return;
+    this.#hasLogged = true;
+    this.#logger.info('client.process_notes_failed', { err: error });
+  }
 }
 
-function collect(folder: string, pid: string): void {
-  const names = fs.readdirSync(join(folder, pid));
+/** Needed at each use, because systems clean the temporary directory, and any user can then take the name. */
+function checkPrivate(folder: string, found: fs.Stats): void {
+  const uid = process.getuid?.();
+  if (!found.isDirectory() || (uid !== undefined && (found.uid !== uid || (found.mode & WRITABLE_BY_OTHERS) !== 0)))
+    throw Object.assign(new Error(`other users can change ${folder}; remove it`), { code: 'EACCES' });
+}
+
+async function collect(folder: string, pid: string): Promise<void> {
+  const names = await fs.promises.readdir(join(folder, pid));
   // A new process may have got the pid, and left one of these notes.
   if (!hasEnded(pid)) return;
-  for (const name of names) fs.renameSync(join(folder, pid, name), join(folder, ENDED, `${name}.${Date.now()}`));
-  fs.rmdirSync(join(folder, pid));
+  for (const name of names)
+    await fs.promises.rename(join(folder, pid, name), join(folder, ENDED, `${name}.${Date.now()}`));
+  await fs.promises.rmdir(join(folder, pid));
 }
 
 function hasEnded(pid: string): boolean {

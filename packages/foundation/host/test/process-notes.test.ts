@@ -25,22 +25,22 @@ function withNote() {
   return { notes, folder, logged, end };
 }
 
-test('process notes: a note is read from the end of its process until it is discarded', () => {
+test('process notes: a note is read from the end of its process until it is discarded', async () => {
   const { notes, end } = withNote();
   notes.leave('subject', 'taken back')();
-  expect(notes.ofEnded('subject')).toEqual([]);
+  expect(await notes.ofEnded('subject')).toEqual([]);
   end();
-  expect(notes.ofEnded('other')).toEqual([]);
-  expect(notes.ofEnded('subject')).toMatchObject([{ text: 'text' }]);
-  notes.ofEnded('subject')[0]?.discard();
-  expect(notes.ofEnded('subject')).toEqual([]);
+  expect(await notes.ofEnded('other')).toEqual([]);
+  expect(await notes.ofEnded('subject')).toMatchObject([{ text: 'text' }]);
+  (await notes.ofEnded('subject'))[0]?.discard();
+  expect(await notes.ofEnded('subject')).toEqual([]);
 });
 
-test('process notes: a folder that other users can change is not believed, which is logged once', (context) => {
+test('process notes: a folder that other users can change is not believed, which is logged once', async (context) => {
   needsSystem(context, 'POSIX', 'file modes');
   const { notes, folder, logged, end } = withNote();
   end();
   fs.chmodSync(folder, 0o777);
-  expect([notes.ofEnded('subject'), notes.ofEnded('subject')]).toEqual([[], []]);
+  expect([await notes.ofEnded('subject'), await notes.ofEnded('subject')]).toEqual([[], []]);
   expect(logged).toHaveBeenCalledOnce();
 });

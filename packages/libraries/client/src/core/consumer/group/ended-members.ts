@@ -51,7 +51,7 @@ export class EndedMembers {
       await sleep(timers, waitMs, stop);
       if (stop.aborted || hasFailed()) return;
       try {
-        for (const note of processNotes.ofEnded(this.#subject)) {
+        for (const note of await processNotes.ofEnded(this.#subject)) {
           const code = await this.#remove(coordinator, note.text);
           if (code !== undefined && isRetriable(code)) break;
           note.discard();
