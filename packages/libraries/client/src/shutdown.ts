@@ -21,9 +21,9 @@ import type { ClientPorts } from './core/ports/ports.ts';
  *     closed     Nothing new is accepted. The client flushes and disconnects.
  */
 export class Shutdown {
-  readonly workers: Set<Closable & { readonly closed: Promise<void> }> = new Set();
+  readonly workers: Set<Closable<CloseOptions> & { readonly closed: Promise<void> }> = new Set();
   /** The busy consumers, each with a function that tells what reads it. */
-  readonly consumers: Map<Closable, () => ConsumerUse> = new Map();
+  readonly consumers: Map<Closable<CloseOptions>, () => ConsumerUse> = new Map();
   readonly libraries: Set<() => Promise<void>> = new Set();
   readonly #ports: ClientPorts;
   readonly #libraryLimit: CloseLimit;

@@ -23,8 +23,8 @@ export interface CloseOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-export interface Closable {
-  close(options: CloseOptions): Promise<void>;
+export interface Closable<Options = Pick<CloseOptions, 'drain'>> {
+  close(options: Options): Promise<void>;
 }
 
 /** Tells from which call of a handler the running code stems. Node's `AsyncLocalStorage` is one. */

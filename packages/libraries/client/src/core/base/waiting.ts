@@ -70,6 +70,18 @@ export function within<T>(
   return withTimeout(timers, abortable(promise, limits.signal), limits);
 }
 
+/** Waits for work that the caller can do without. Returns whether it has ended in time. */
+export async function endsWithin(timers: Timers, work: Promise<unknown>, timeoutMs: number): Promise<boolean> {
+  const late = new MoldauError('TIMED_OUT', `not ended within ${timeoutMs} ms`);
+  try {
+    await withTimeout(timers, work, { timeoutMs, late: () => late });
+    return true;
+  } catch (error) {
+    if (error !== late) throw error;
+    return false;
+  }
+}
+
 /** Resolves after the delay. Rejects with ABORTED as soon as the signal aborts. */
 export function delay(timers: Timers, delayMs: number, signal?: AbortSignalLike): Promise<void> {
   return abortable(sleep(timers, delayMs, signal), signal);

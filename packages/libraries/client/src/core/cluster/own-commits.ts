@@ -2,14 +2,14 @@
 // groups answer as if the transaction were open. The reads of the same client wait for that, and not the commit: so
 // commits stay as quick, and a partition that is unavailable delays only its own readers.
 
-import type { AbortSignalLike, Offset } from '@moldau/base';
+import { type AbortSignalLike, type Offset, RecentlyUsed } from '@moldau/base';
 import { type PartitionName, partitionKey } from '../base/partition-name.ts';
 import { backoffMs, delay } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 
 /** Longest wait of a read. A marker takes some ms, but an earlier open transaction hides the commit until it ends. */
 const WAIT_MS_MAX = 5_000;
-/** Number of partitions, and of groups, that are remembered. The one with the oldest commit is removed first. */
+/** Number of partitions, and of groups, that are remembered. The least recently used one is removed first. */
 const KEPT_MAX = 10_000;
 
 export interface OwnOffset extends PartitionName {
@@ -24,8 +24,8 @@ export interface OwnEnd extends OwnOffset {
 /** What the latest transactions of a client have committed, until one of its reads has waited for it. */
 export class OwnCommits {
   readonly #ports: ClientPorts;
-  readonly #ends = new Map<string, OwnEnd>();
-  readonly #groups = new Map<string, readonly OwnOffset[]>();
+  readonly #ends = new RecentlyUsed<string, OwnEnd>({ entriesMax: KEPT_MAX });
+  readonly #groups = new RecentlyUsed<string, readonly OwnOffset[]>({ entriesMax: KEPT_MAX });
 
   constructor(ports: ClientPorts) {
     this.#ports = ports;
@@ -33,7 +33,7 @@ export class OwnCommits {
 
   addEnd(end: OwnEnd): void {
     const known = this.endOf(end);
-    if (known?.topicId !== end.topicId || known.offset < end.offset) keep(this.#ends, partitionKey(end), end);
+    if (known?.topicId !== end.topicId || known.offset < end.offset) this.#ends.set(partitionKey(end), end);
   }
 
   endOf(partition: PartitionName): OwnEnd | undefined {
@@ -47,7 +47,7 @@ export class OwnCommits {
 
   /** One marker ends the transaction for all offsets of a group, so any of them show whether it is written. */
   addOffsets(groupId: string, offsets: readonly OwnOffset[]): void {
-    if (offsets.length > 0) keep(this.#groups, groupId, offsets);
+    if (offsets.length > 0) this.#groups.set(groupId, offsets);
   }
 
   offsetsOf(groupId: string): readonly OwnOffset[] | undefined {
@@ -87,12 +87,4 @@ export class OwnCommits {
       await delay(timers, waitMs, signal);
     }
   }
-}
-
-function keep<T>(map: Map<string, T>, key: string, value: T): void {
-  map.delete(key);
-  map.set(key, value);
-  if (map.size <= KEPT_MAX) return;
-  const [oldest = ''] = map.keys();
-  map.delete(oldest);
 }

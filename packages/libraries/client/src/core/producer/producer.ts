@@ -53,7 +53,8 @@ import {
   transactionOptions,
 } from './producer-options.ts';
 import type { ProducerWarnings } from './producer-warnings.ts';
-import { Sender, type SenderPools } from './sender.ts';
+import { Sender } from './sender.ts';
+import type { SenderPools } from './sender-context.ts';
 import type { TopicQueues } from './sequence-pool.ts';
 import type { StartingWorkers } from './starting-workers.ts';
 import { acceptTraced } from './traced-record.ts';

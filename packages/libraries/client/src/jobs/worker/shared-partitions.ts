@@ -1,7 +1,7 @@
 import { errorCodeFromNumber, NO_ERROR, type Timer } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import { errorFromWire, MoldauError } from '../../core/base/errors.ts';
-import { backoffMs, deferred } from '../../core/base/waiting.ts';
+import { backoffMs, endsWithin } from '../../core/base/waiting.ts';
 import type { KnownTopic, Leader } from '../../core/cluster/cluster-metadata.ts';
 import { unreadReason } from '../../core/cluster/health.ts';
 import type { LeaderSource } from '../../core/cluster/leader-calls.ts';
@@ -151,10 +151,8 @@ export class SharedPartitions {
   /** Resolves when all records have arrived that the brokers pushed before they learned of {@link unsubscribe}. */
   async lastPushes(): Promise<void> {
     if (this.#streams.size === 0) return;
-    const late = deferred<void>();
-    const timer = this.#source.ports.timers.after(LAST_PUSHES_MS_MAX, () => late.resolve());
-    await Promise.race([Promise.all([...this.#streams.values()].map((stream) => stream.roundTrip())), late.promise]);
-    timer.cancel();
+    const trips = [...this.#streams.values()].map((stream) => stream.roundTrip());
+    await endsWithin(this.#source.ports.timers, Promise.all(trips), LAST_PUSHES_MS_MAX);
   }
 
   close(): void {
