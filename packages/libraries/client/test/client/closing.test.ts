@@ -1,7 +1,10 @@
-import { deferred, type Logger } from '@moldau/base';
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { deferred, type Logger, present } from '@moldau/base';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Client, type CloseOptions, createClient, defineQueue, string } from '../../src/index.ts';
+import { partsOf } from '../../src/parts.ts';
 import { take } from '../support/outcomes.ts';
 
 const cluster = await startCluster();
@@ -56,6 +59,30 @@ async function loopOver<T>(items: AsyncIterable<T>, body: (item: T) => Promise<v
   for await (const item of items) await body(item);
 }
 
+/** Leads the client to the leader of a topic through a relay. Returns a function after which that reads no more. */
+async function relayToLeader(client: Client, topic: string): Promise<() => void> {
+  await valuesOf(topic, client);
+  const { metadata } = partsOf(client);
+  const leader = present(metadata.leader(topic, 0), 'a leader');
+  const { hostname, port } = new URL(`tcp://${leader.address}`);
+  const sockets: Socket[] = [];
+  const server = createServer({ allowHalfOpen: true }, (socket) => {
+    const broker = connect(Number(port), hostname);
+    for (const each of [socket, broker]) sockets.push(each.on('error', () => each.destroy()));
+    socket.pipe(broker).pipe(socket);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => {
+    for (const socket of sockets) socket.destroy();
+    server.close();
+  });
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  vi.spyOn(metadata, 'leader').mockReturnValue({ ...leader, address });
+  return () => {
+    for (const socket of sockets) socket.unpipe().pause();
+  };
+}
+
 /** Holds a handler until a close has begun. */
 class Gate {
   readonly #reached = deferred<void>();
@@ -104,6 +131,18 @@ describe.each(['gRPC', 'Kafka'] as const)('closing over %s', { timeout: 30_000 }
       await vi.waitFor(async () => expect((await valuesOf(out)).length).toBe(100), WAIT);
     },
   );
+
+  test('records with acks 0 that the broker does not read are reported', async () => {
+    const { client, warnings, out } = await prepare(protocol, []);
+    const stopReading = await relayToLeader(client, out);
+    const producer = client.producer({ ...TEXT, acks: 0 });
+    await producer.send(out, { value: 'a' });
+    await vi.waitFor(async () => expect(await valuesOf(out)).toEqual(['a']), WAIT);
+    stopReading();
+    await producer.send(out, { value: 'b' });
+    await client.close();
+    expect([await valuesOf(out), warnings]).toEqual([['a'], ['client.close_timed_out']]);
+  });
 
   test('the open transaction of an exactly-once run commits', async () => {
     const { client, topic, out, member } = await prepare(protocol, ['a', 'b']);

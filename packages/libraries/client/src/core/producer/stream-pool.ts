@@ -1,4 +1,5 @@
-import { deferred, getOrCreate, type Timer } from '@moldau/base';
+import { getOrCreate, type Timer } from '@moldau/base';
+import { endsWithin } from '../base/waiting.ts';
 import type { Connections } from '../cluster/connections.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import { ProduceStream, type StreamUser } from './produce-stream.ts';
@@ -7,8 +8,11 @@ import { ProduceStream, type StreamUser } from './produce-stream.ts';
 const STREAMS_PER_BROKER_MAX = 32;
 /** Time between checks for unused streams. One stays at least this long, so that an occasional record needs no new login. */
 const UNUSED_MS = 60_000;
-/** Time that a closing client gives its brokers to read the last batches with acks 0. */
-const DRAIN_MS_MAX = 2_000;
+/**
+ * Time that a broker gets to read the last batches with acks 0 of a closing stream. After 2 s a gRPC stream drops them,
+ * and reports a normal end.
+ */
+const DRAIN_MS_MAX = 1_900;
 
 /**
  * The produce streams of a client. A busy producer gets a stream for itself, so that it never waits behind the batches of
@@ -49,19 +53,17 @@ export class StreamPool {
 
   /** Waits for the closing streams, within a limit. The end of their connections would drop what they still hold. */
   async drained(): Promise<void> {
-    const late = deferred<void>();
-    const timer = this.#ports.timers.after(DRAIN_MS_MAX, () => {
-      const reason = 'a broker has not read the last records with acks 0, so they may be lost';
-      this.#ports.logger.warn('client.close_timed_out', { timeoutMs: DRAIN_MS_MAX, reason });
-      late.resolve();
-    });
-    await Promise.race([Promise.all(this.#draining), late.promise]);
-    timer.cancel();
+    await Promise.all(this.#draining);
   }
 
   #watchDrain({ drained }: ProduceStream): void {
     if (drained === undefined) return;
-    const ended: Promise<unknown> = drained.then(() => this.#draining.delete(ended));
+    const ended: Promise<unknown> = endsWithin(this.#ports.timers, drained, DRAIN_MS_MAX).then((hasEnded) => {
+      this.#draining.delete(ended);
+      if (hasEnded) return;
+      const reason = 'a broker has not read the last records with acks 0, so they may be lost';
+      this.#ports.logger.warn('client.close_timed_out', { timeoutMs: DRAIN_MS_MAX, reason });
+    });
     this.#draining.add(ended);
   }
 
