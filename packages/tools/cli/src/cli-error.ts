@@ -128,7 +128,7 @@ function explanationOf(error: unknown): Explanation | undefined {
     const code = 'code' in error ? String(error.code) : 'UNKNOWN_SERVER_ERROR';
     // The cluster runs then, and -b has reached it.
     const usual =
-      UNREACHABLE.has(code) && error.message.includes('advertised.listeners')
+      UNREACHABLE.has(code) && 'isAddressInDoubt' in error && error.isAddressInDoubt === true
         ? 'see the advertised addresses with npx moldau broker list'
         : HINTS[code];
     const hint = usual ?? ('hint' in error ? String(error.hint) : '');

@@ -1,4 +1,12 @@
-import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcError, stringifiable } from '@moldau/base';
+import {
+  type ErrorCode,
+  errorCodeFromNumber,
+  isRetriable,
+  RequestError,
+  type RpcCloseReason,
+  RpcError,
+  stringifiable,
+} from '@moldau/base';
 
 /**
  * Kafka's error codes as a broker returns them, and codes of the client:
@@ -41,7 +49,17 @@ export interface MoldauErrorDetails {
   readonly attempts?: number;
   /** Default: depends on the code. */
   readonly retriable?: boolean;
+  /** Default: that of the cause. */
+  readonly isAddressInDoubt?: boolean;
   readonly cause?: unknown;
+}
+
+/** No connection to the address that a broker advertises, which has never answered or leads to another node. */
+export class AdvertisedAddressError extends RpcError {}
+
+/** Returns the end of a call or stream as an error. One that is an error already keeps its class. */
+export function rpcErrorOf(end: RpcCloseReason): RpcError {
+  return end instanceof RpcError ? end : new RpcError(end);
 }
 
 /** Error of every failed operation of this package. Its message says what failed, why, and what to do. */
@@ -56,6 +74,8 @@ export class MoldauError extends Error {
   readonly topic: string | undefined;
   readonly partition: number | undefined;
   readonly attempts: number;
+  /** True if the cluster was reached, but the address that it advertises for a broker does not seem to lead there. */
+  readonly isAddressInDoubt: boolean;
 
   constructor(code: ClientErrorCode, message: string, details: MoldauErrorDetails = {}) {
     super(message, { cause: details.cause });
@@ -64,6 +84,7 @@ export class MoldauError extends Error {
     this.topic = details.topic;
     this.partition = details.partition;
     this.attempts = details.attempts ?? 1;
+    this.isAddressInDoubt = details.isAddressInDoubt ?? doubtsAddress(details.cause);
   }
 
   static {
@@ -120,6 +141,10 @@ export class PartialFailureError extends MoldauError {
     super(first.code, first.message, { cause: first, topic, partition, attempts, retriable });
     this.outcomes = outcomes;
   }
+}
+
+export function doubtsAddress(error: unknown): boolean {
+  return error instanceof AdvertisedAddressError || (error instanceof MoldauError && error.isAddressInDoubt);
 }
 
 function isCodeRetriable(code: ClientErrorCode): boolean {

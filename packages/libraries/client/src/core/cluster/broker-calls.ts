@@ -1,6 +1,6 @@
 import { type AbortSignalLike, type RpcChannel, RpcError, randomInteger, Semaphore, type Timer } from '@moldau/base';
 import { ApiService, type BrokerInfo } from '@moldau/proto';
-import { errorFromCall, MoldauError } from '../base/errors.ts';
+import { doubtsAddress, errorFromCall, MoldauError } from '../base/errors.ts';
 import { abortable, backoffMs, deferred, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import type { Bootstrap } from './bootstrap.ts';
@@ -366,11 +366,12 @@ export class BrokerCalls {
         cause: last,
       });
     const asked = this.#addresses().join(', ');
-    const before = last.code === 'TIMED_OUT' && this.#unreachable ? `; earlier ${this.#unreachable.message}` : '';
+    const earlier = last.code === 'TIMED_OUT' ? this.#unreachable : undefined;
+    const before = earlier === undefined ? '' : `; earlier ${earlier.message}`;
     return new MoldauError(
       last.code,
       `none of ${asked} answered within ${timeoutMs} ms: ${HINTS[this.protocol]} (${last.message}${before})`,
-      { attempts: last.attempts, cause: last },
+      { attempts: last.attempts, cause: last, isAddressInDoubt: [last, earlier].some(doubtsAddress) },
     );
   }
 }

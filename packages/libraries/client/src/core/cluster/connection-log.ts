@@ -1,5 +1,6 @@
 import type { Clock, Logger, Rpc, RpcChannel, RpcCloseCode, RpcCloseReason, RpcStreamEvents } from '@moldau/base';
 import { getOrCreate, isUnsent, RequestError, RpcError } from '@moldau/base';
+import { AdvertisedAddressError, rpcErrorOf } from '../base/errors.ts';
 import type { BrokerDirectory } from './broker-directory.ts';
 
 /** Close codes that mean a lost connection. The others are responses, or were caused by this client. */
@@ -20,7 +21,7 @@ interface Contact {
   state: 'untried' | 'reached' | 'failing';
   hasAnswered: boolean;
   /** The last attempt to connect, and the time of the first one, if all have failed since the last answer. */
-  failure: { readonly message: string; readonly sinceMs: number } | undefined;
+  failure: { readonly reason: RpcCloseReason; readonly sinceMs: number } | undefined;
   warnedMs: number;
 }
 
@@ -48,8 +49,8 @@ export class ConnectionLog {
   }
 
   /** Returns why no connection to this address comes about; undefined if it has answered since. */
-  failureAt(address: string): string | undefined {
-    return this.#contacts.get(address)?.failure?.message;
+  failureAt(address: string): RpcCloseReason | undefined {
+    return this.#contacts.get(address)?.failure?.reason;
   }
 
   /** Connects, and returns a channel that reports to this log. */
@@ -64,7 +65,7 @@ export class ConnectionLog {
           this.#markHeard(address);
           return response;
         } catch (error) {
-          if (error instanceof RpcError) throw new RpcError(this.#ended(address, error));
+          if (error instanceof RpcError) throw rpcErrorOf(this.#ended(address, error));
           if (error instanceof RequestError) this.#markHeard(address);
           throw error;
         }
@@ -118,7 +119,8 @@ export class ConnectionLog {
     const advice = `; check that broker ${brokerId} runs, and that its advertised.listeners lead to it from this machine`;
     const message = isAddressInDoubt ? end.message + advice : end.message;
     const sinceMs = contact.failure?.sinceMs ?? nowMs;
-    contact.failure = { message, sinceMs };
+    const reason = isAddressInDoubt ? new AdvertisedAddressError({ ...end, message }) : end;
+    contact.failure = { reason, sinceMs };
     // A bootstrap address, or that of a fenced broker, is needed only while no other answers.
     const isNeeded = brokerId !== undefined || ![...this.#contacts.values()].some(({ state }) => state === 'reached');
     const isDue = isMisdirected || (isNeeded && nowMs - sinceMs >= WARNING_AFTER_MS);
@@ -126,7 +128,7 @@ export class ConnectionLog {
       contact.warnedMs = nowMs;
       this.#logger.warn('client.broker_unreachable', { address, brokerId, code: end.code, reason: message });
     }
-    return { ...end, message };
+    return reason;
   }
 }
 

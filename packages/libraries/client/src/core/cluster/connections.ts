@@ -1,3 +1,4 @@
+import type { RpcCloseReason } from '@moldau/base';
 import { getOrCreate, type Rpc, type RpcChannel } from '@moldau/base';
 import { ApiService, type FindCoordinatorResponse, type MetadataResponse } from '@moldau/proto';
 import { MoldauError } from '../base/errors.ts';
@@ -78,7 +79,7 @@ export class Connections {
   }
 
   /** Returns why no connection to this address comes about; undefined if it has answered since. */
-  failureAt(address: string): string | undefined {
+  failureAt(address: string): RpcCloseReason | undefined {
     return this.#log.failureAt(address);
   }
 

@@ -44,7 +44,7 @@ export function leaderFailure(
   { topic, partition }: PartitionName,
 ): string | undefined {
   const leader = metadata.leader(topic, partition);
-  return leader && connections.failureAt(leader.address);
+  return leader && connections.failureAt(leader.address)?.message;
 }
 
 /** Returns a text about a partition that cannot be read now; undefined if it can. */

@@ -5,7 +5,6 @@ import { abortable, backoffMs, delay, LinkedAbortController, throwIfAborted, wit
 import type { ClientPorts } from '../ports/ports.ts';
 import type { ClusterMetadata } from './cluster-metadata.ts';
 import type { Connections } from './connections.ts';
-import { leaderFailure } from './health.ts';
 import { OVERDUE_LOOK_MS, patienceMs, type Suspects } from './lookout.ts';
 import type { Standby } from './standby.ts';
 
@@ -70,12 +69,10 @@ export async function askLeaders<Query extends PartitionQuery, Result extends Le
       timeoutMs: deadlineMs - clock.nowMs(),
       signal,
       late: () =>
-        new MoldauError(
-          'TIMED_OUT',
-          `no ${how.what} within ${how.timeoutMs} ms: the leader of a partition does not answer${whereabouts(
-            source,
-            open.find((query) => !found.has(query)),
-          )}`,
+        silentLeader(
+          source,
+          open.find((query) => !found.has(query)),
+          `no ${how.what} within ${how.timeoutMs} ms`,
         ),
     });
     if (failure === undefined) return found;
@@ -86,10 +83,11 @@ export async function askLeaders<Query extends PartitionQuery, Result extends Le
   }
 }
 
-function whereabouts(source: LeaderSource, query: PartitionQuery | undefined): string {
-  const known =
-    query && (leaderFailure(source, query) ?? source.metadata.leader(query.topic, query.partition)?.address);
-  return known === undefined ? '' : ` (${known})`;
+function silentLeader(source: LeaderSource, query: PartitionQuery | undefined, what: string): MoldauError {
+  const address = query && source.metadata.leader(query.topic, query.partition)?.address;
+  const cause = address === undefined ? undefined : source.connections.failureAt(address);
+  const where = address === undefined ? '' : ` (${cause?.message ?? address})`;
+  return new MoldauError('TIMED_OUT', `${what}: the leader of a partition does not answer${where}`, { cause });
 }
 
 async function askOnce<Query extends PartitionQuery, Result extends LeaderResult>(

@@ -1,7 +1,7 @@
-import { isUnsent, NO_ERROR, type RpcCloseReason, RpcError } from '@moldau/base';
+import { isUnsent, NO_ERROR, type RpcCloseReason } from '@moldau/base';
 import type { ProduceResult } from '@moldau/proto';
 import { QUEUE_FULL } from '@moldau/records';
-import { errorFromCall, errorFromWire, MoldauError, type MoldauErrorDetails } from '../base/errors.ts';
+import { errorFromCall, errorFromWire, MoldauError, type MoldauErrorDetails, rpcErrorOf } from '../base/errors.ts';
 import type { AttemptOutcome } from './in-flight-batches.ts';
 
 /** Result of an attempt, as the {@link InFlightBatches} needs it. */
@@ -22,7 +22,7 @@ export function attemptEnd(
 ): AttemptEnd {
   const { recordCount, ...where } = batch;
   if (!('correlation' in end)) {
-    const failure = errorFromCall(new RpcError(end), where);
+    const failure = errorFromCall(rpcErrorOf(end), where);
     const error = failure instanceof MoldauError ? failure : new MoldauError('UNREACHABLE', end.message, where);
     // The broker has read no batch of a stream whose login it rejects.
     if (end.code === 'unauthenticated')

@@ -8,6 +8,7 @@ import {
   WrappingNumbers,
 } from '@moldau/base';
 import { ApiService, type ProduceItem, type ProduceResult } from '@moldau/proto';
+import { AdvertisedAddressError } from '../base/errors.ts';
 import { OVERDUE_LOOK_MS, patienceMs, QUIET_LOOK_MS, type Suspect } from '../cluster/lookout.ts';
 import type { BoundedProduceRequest } from '../cluster/request-size.ts';
 import type { ClientPorts } from '../ports/ports.ts';
@@ -245,6 +246,7 @@ export class ProduceStream {
   }
 
   #explained(reason: RpcCloseReason): RpcCloseReason {
+    if (reason instanceof AdvertisedAddressError) return reason;
     const address = this.#address;
     if (!this.isConnected) return unconnected(reason, address);
     return reason.message.includes(address) ? reason : { ...reason, message: `${reason.message} (at ${address})` };

@@ -54,6 +54,13 @@ describe.each([
       );
     }));
 
+  test('the error of a record says in a field that an advertised address is in doubt', () =>
+    run(async ({ client, cluster }) => {
+      for (const address of addresses) cluster.world.network.misresolve(HOST, { address });
+      const sent = client.producer({ deliveryTimeoutMs: 5_000 }).send('t', { value: null });
+      expect(await sent.catch((error: unknown) => error)).toMatchObject({ isAddressInDoubt: true });
+    }));
+
   test('advertised names that are unknown here are in every error, in health, and in a warning', () =>
     run(async ({ client, cluster, ports, warnings }) => {
       for (const address of addresses) cluster.world.network.misresolve(HOST, { address });
@@ -68,7 +75,7 @@ describe.each([
         message: cause,
       });
       const listed = client.admin().listOffsets([{ topic: 't', partition: 0, at: 'latest' }], { timeoutMs: 3_000 });
-      expect(await listed.catch((error: unknown) => error)).toMatchObject({ message: cause });
+      expect(await listed.catch((error: unknown) => error)).toMatchObject({ message: cause, isAddressInDoubt: true });
       await sleep(ports, 4_000);
       const unready = { isReady: false, reason: cause };
       expect([member, reader, worker].map((each) => each.health())).toMatchObject([unready, unready, unready]);

@@ -69,7 +69,7 @@ export class Coordinator {
   /** Why the coordinator gets no connection; undefined if it does. */
   get failure(): string | undefined {
     const failure = this.#unansweredAt && this.#source.connections.failureAt(this.#unansweredAt);
-    return failure ? `its coordinator cannot be reached: ${failure}` : undefined;
+    return failure ? `its coordinator cannot be reached: ${failure.message}` : undefined;
   }
 
   /**

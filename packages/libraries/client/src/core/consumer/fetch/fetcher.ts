@@ -1,6 +1,6 @@
-import { errorCodeFromNumber, NO_ERROR, type RpcCloseReason, RpcError, type Timer } from '@moldau/base';
+import { errorCodeFromNumber, NO_ERROR, type RpcCloseReason, type Timer } from '@moldau/base';
 import type { DivergingEpoch, FetchPush, ReadReplica } from '@moldau/proto';
-import { errorFromCall, errorFromWire, LogTruncatedError, MoldauError } from '../../base/errors.ts';
+import { errorFromCall, errorFromWire, LogTruncatedError, MoldauError, rpcErrorOf } from '../../base/errors.ts';
 import { backoffMs } from '../../base/waiting.ts';
 import type { Leader } from '../../cluster/cluster-metadata.ts';
 import { unreadReason } from '../../cluster/health.ts';
@@ -563,7 +563,7 @@ export class Fetcher {
 
   #onStreamLost(state: FetchState, reason: RpcCloseReason): void {
     const { topic, partition } = state.reader;
-    const error = errorFromCall(new RpcError(reason), { topic, partition });
+    const error = errorFromCall(rpcErrorOf(reason), { topic, partition });
     const isFinal = reason.code === 'unimplemented' || reason.code === 'unauthenticated';
     if (state.follower !== undefined) this.#avoidFollower(state, reason.message);
     else if (isFinal && error instanceof MoldauError) this.#fail(state, error);
