@@ -94,6 +94,8 @@ export class BrokerCalls {
   #silence: MoldauError | undefined;
   /** Last failure of a connection since a broker answered. An attempt that runs out of time would hide its reason. */
   #unreachable: MoldauError | undefined;
+  /** The last refusal by another cluster since a call succeeded. It says more than the silence of other addresses. */
+  #misdirection: RpcError | undefined;
   /** Time that the last response to a hedged attempt took. */
   #responseMs = 0;
 
@@ -122,6 +124,7 @@ export class BrokerCalls {
     this.#alive = undefined;
     this.#silence = undefined;
     this.#unreachable = undefined;
+    this.#misdirection = undefined;
   }
 
   /** Sets the brokers of the latest metadata. The bootstrap addresses remain as a fallback. */
@@ -207,6 +210,7 @@ export class BrokerCalls {
           : abortable(ask(channel), signal));
         this.#silence = undefined;
         this.#unreachable = undefined;
+        this.#misdirection = undefined;
         if (channel.address !== this.#alive) this.#alive = undefined;
         return response;
       } catch (error) {
@@ -251,9 +255,10 @@ export class BrokerCalls {
    */
   #throwIfReplaced(error: unknown, address: string, foreign: Set<string>): void {
     if (!(error instanceof RpcError && error.code === 'misdirected') || this.#standby !== undefined) return;
+    this.#misdirection = error;
     foreign.add(address);
     if (!this.#addresses().every((each) => foreign.has(each))) return;
-    const message = `all addresses lead to another cluster now: if it has replaced the old one, create a new client (${error.message})`;
+    const message = `all addresses lead to another cluster now (${error.message})`;
     throw new MoldauError('INCONSISTENT_CLUSTER_ID', message, { cause: error });
   }
 
@@ -368,11 +373,13 @@ export class BrokerCalls {
     const asked = this.#addresses().join(', ');
     const earlier = last.code === 'TIMED_OUT' ? this.#unreachable : undefined;
     const before = earlier === undefined ? '' : `; earlier ${earlier.message}`;
-    return new MoldauError(
-      last.code,
-      `none of ${asked} answered within ${timeoutMs} ms: ${HINTS[this.protocol]} (${last.message}${before})`,
-      { attempts: last.attempts, cause: last, isAddressInDoubt: [last, earlier].some(doubtsAddress) },
-    );
+    const hint = this.#misdirection?.message ?? HINTS[this.protocol];
+    const detail = this.#misdirection && last.message.includes(hint) ? '' : ` (${last.message}${before})`;
+    return new MoldauError(last.code, `none of ${asked} answered within ${timeoutMs} ms: ${hint}${detail}`, {
+      attempts: last.attempts,
+      cause: last,
+      isAddressInDoubt: [last, earlier].some(doubtsAddress),
+    });
   }
 }
 

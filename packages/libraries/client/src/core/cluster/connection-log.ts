@@ -16,6 +16,8 @@ const CONNECTION_LOST_CODES: ReadonlySet<RpcCloseCode> = new Set([
 const WARNING_AFTER_MS = 5_000;
 const WARNING_INTERVAL_MS = 60_000;
 
+const REPLACED_ADVICE = '; if the cluster was restored or replaced, restart the program or create a new client';
+
 /** What a client knows about its connections to one address. */
 interface Contact {
   state: 'untried' | 'reached' | 'failing';
@@ -117,7 +119,7 @@ export class ConnectionLog {
     const isMisdirected = end.code === 'misdirected';
     const isAddressInDoubt = brokerId !== undefined && (isMisdirected || !contact.hasAnswered);
     const advice = `; check that broker ${brokerId} runs, and that its advertised.listeners lead to it from this machine`;
-    const message = isAddressInDoubt ? end.message + advice : end.message;
+    const message = end.message + (isAddressInDoubt ? advice : '') + (isMisdirected ? REPLACED_ADVICE : '');
     const sinceMs = contact.failure?.sinceMs ?? nowMs;
     const reason = isAddressInDoubt ? new AdvertisedAddressError({ ...end, message }) : end;
     contact.failure = { reason, sinceMs };
