@@ -1,4 +1,5 @@
-// Writes all generated code, and the page of settings.
+// Writes all generated code and the page of settings, and corrects the lockfile.
+import './gen-lockfile.ts';
 import './gen-proto.ts';
 import './gen-wasm.ts';
 
