@@ -7,7 +7,7 @@
 # The cluster has no TLS and no logins, so its ports are published on loopback only.
 #
 # A broker has one address for gRPC, which must be right everywhere. Its name broker-N.localhost is the container within
-# the network, and loopback on the host. So each broker has a port of its own.
+# the network, and loopback on the host. So each broker has a port of its own, to which its port 19100 leads.
 name: moldau
 
 x-node: &node
@@ -28,7 +28,7 @@ x-settings: &settings
   MOLDAU_ADMIN_LISTENER: 0.0.0.0:19644
   MOLDAU_INSECURE_LISTENERS: "true"
   # For `docker compose exec broker-1 moldau ...`.
-  MOLDAU_BOOTSTRAP_SERVER: broker-1:19100,broker-2:19101,broker-3:19102
+  MOLDAU_BOOTSTRAP_SERVER: broker-1:19100,broker-2:19100,broker-3:19100
 
 x-controller-settings: &controller-settings
   <<: *settings
@@ -39,6 +39,29 @@ x-broker: &broker
   <<: *node
   # Makes brokers stop first: a broker needs a controller to hand over its leaderships.
   depends_on: [controller-11, controller-12, controller-13]
+
+# A broker whose own port for gRPC is not 19100. A relay in its container listens there, for the bootstrap lists of clients.
+x-relayed-broker: &relayed-broker
+  <<: *broker
+  entrypoint:
+    - tini
+    - -s
+    - --
+    - sh
+    - -c
+    - |
+      node --max-semi-space-size=1 --eval '
+        const port = Number(/GRPC:[^,]*:(\d+)/i.exec(process.env.MOLDAU_LISTENERS)[1]);
+        const relay = net.createServer({ noDelay: true, keepAlive: true }, (client) => {
+          const broker = net.connect({ host: "127.0.0.1", port, noDelay: true });
+          client.on("error", () => broker.destroy()).pipe(broker);
+          broker.on("error", () => client.destroy()).pipe(client);
+        });
+        if (port !== 19100) relay.listen(19100, "0.0.0.0");
+      ' &
+      exec moldau "$$@"
+    - sh
+  command: [server]
 
 x-broker-settings: &broker-settings
   <<: *settings
@@ -51,7 +74,7 @@ x-broker-settings: &broker-settings
 x-http-server: &http-server
   <<: *node
   environment:
-    MOLDAU_BOOTSTRAP_SERVER: broker-1:19100,broker-2:19101,broker-3:19102
+    MOLDAU_BOOTSTRAP_SERVER: broker-1:19100,broker-2:19100,broker-3:19100
   depends_on:
     broker-1: { condition: service_healthy }
     broker-2: { condition: service_healthy }
@@ -103,7 +126,7 @@ services:
     volumes: ["broker-1:/var/lib/moldau"]
 
   broker-2:
-    <<: *broker
+    <<: *relayed-broker
     environment:
       <<: *broker-settings
       MOLDAU_NODE_ID: 2
@@ -115,7 +138,7 @@ services:
     volumes: ["broker-2:/var/lib/moldau"]
 
   broker-3:
-    <<: *broker
+    <<: *relayed-broker
     environment:
       <<: *broker-settings
       MOLDAU_NODE_ID: 3

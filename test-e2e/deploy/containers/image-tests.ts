@@ -106,9 +106,13 @@ export function imageTests(sandbox: Sandbox): void {
     );
     await timed('produce from the host', () => sandbox.run([...onHost, 'produce', 'greetings'], 'hello\n'));
     const beside = environment.getContainer('controller-11-1');
-    for (const address of ['broker-1:19100', 'kafka://broker-2:9092']) {
+    for (const address of ['broker-1:19100', 'broker-2:19100', 'broker-3:19100', 'kafka://broker-2:9092']) {
       const consume = `moldau -b ${address} consume greetings --until-end`;
       expect(await timed(`consume in the network from ${address}`, () => shell(beside, consume))).toBe('hello\n');
+    }
+
+    for (const address of ['localhost:19101', 'localhost:19102']) {
+      expect(await sandbox.run([...onHost.with(-1, address), 'consume', 'greetings', '--until-end'])).toBe('hello\n');
     }
 
     // A job in each partition needs the gRPC address of each broker.
@@ -133,7 +137,12 @@ export function imageTests(sandbox: Sandbox): void {
     expect(await inConsole('/api/v3/clusters/-/topic-summaries')).toContain('"topic_name":"greetings"');
     expect(JSON.parse(await inConsole('/api/registry/subjects'))).toEqual([]);
 
-    await shell(beside, 'moldau broker may-stop 1 --wait');
+    await shell(beside, 'moldau broker may-stop 2 --wait');
+    const relayed = environment.getContainer('broker-2-1').getId();
+    await docker(['stop', relayed]);
+    expect(await docker(['inspect', '--format={{.State.ExitCode}}', relayed])).toBe('0\n');
+    await docker(['start', relayed]);
+    expect(await shell(beside, 'moldau -b broker-2:19100 --timeout 1m topic list')).toContain('greetings');
   });
 }
 

@@ -1,7 +1,8 @@
 # The old version had no image. Its checkout runs in today's, in place of the code there.
 x-old: &old
   volumes: ["${OLD_VERSION}:/opt/old:ro"]
-  entrypoint: [tini, --, node, /opt/old/packages/cli/src/main.ts, server]
+  entrypoint: [tini, --, node, /opt/old/packages/cli/src/main.ts]
+  command: [server]
 
 services:
   controller-11: *old
