@@ -267,6 +267,11 @@ describe.each(sized<Installation[]>({ usual: ['npm-packed'], nightly: ['npm-pack
       expect(await run('node', ['--eval', program], { cwd, node: nodes['22'] })).toBe('true\n');
     });
 
+    test.each(['22', '24'] as const)('Node %s can require an ES module that imports all libraries', async (node) => {
+      const said = await run('node', ['--eval', "require('./required.mjs')"], { cwd, node: nodes[node] });
+      expect(said).toMatch(/^is a Client: true$/m);
+    });
+
     test('Jest loads the client, streams and the test cluster without a flag', async () => {
       const config = { testMatch: ['<rootDir>/jest.spec.cjs'], cacheDirectory: path.join(scratch, 'jest') };
       const said = await runTool('jest', ['--no-colors', '--config', JSON.stringify(config)], { cwd });
