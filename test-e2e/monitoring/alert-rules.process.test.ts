@@ -109,6 +109,8 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauDiskStalled: found('disk-stalled'),
   MoldauControllerSick: found('voter-stalled'),
   MoldauBrokerFlapping: found('broker-flapping'),
+  MoldauRepairHeld: threshold('moldau_controller_repair_held', { good: 0, bad: 1, minutes: 10 }),
+  MoldauRepairPaused: threshold('moldau_controller_repair_paused', { good: 0, bad: 1, minutes: 30 }),
   MoldauDiskFillingUp: found('disk-filling'),
   MoldauDiskFull: threshold('moldau_log_free_bytes', { good: 1, bad: 0, minutes: 1 }),
   MoldauNodeOverloaded: {

@@ -140,6 +140,22 @@ groups:
         annotations:
           summary: "Broker {{ $labels.name }} goes down again and again."
           description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
+      - alert: MoldauRepairHeld
+        expr: max by (namespace, job) (max_over_time(moldau_controller_repair_held[3m])) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cluster needs a repair that it cannot do by itself."
+          description: "`moldau why` tells what holds it back, and what to do."
+      - alert: MoldauRepairPaused
+        expr: max by (namespace, job) (max_over_time(moldau_controller_repair_paused[3m])) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The repair has been paused for 30 minutes."
+          description: "After the maintenance, run `moldau cluster repair resume`."
       - alert: MoldauDiskFillingUp
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="disk-filling"}[3m]))
         for: 5m

@@ -31,6 +31,7 @@ import { IsrProposer } from './controller-link/isr-proposer.ts';
 import { MetadataObserver } from './controller-link/metadata-observer.ts';
 import { Registration } from './controller-link/registration.ts';
 import { ReplicaReports } from './controller-link/replica-reports.ts';
+import { SpaceReporter } from './controller-link/space-reporter.ts';
 import { Activation } from './lifecycle/activation.ts';
 import { applyMetadata } from './lifecycle/apply-metadata.ts';
 import type { BrokerParts, OpenedBroker } from './lifecycle/broker-parts.ts';
@@ -184,7 +185,7 @@ function wireTimeline(
 function wireControllerLink(
   basics: Basics,
   { observer, timeline }: Parts<'observer' | 'timeline'>,
-  later: Later<'activation' | 'listeners'>,
+  later: Later<'activation' | 'listeners' | 'cordons'>,
 ): Parts<'registration' | 'reports' | 'proposer' | 'producerIds' | 'witness'> {
   const { ports, logger, config, link, lease, clusterId, turn, counters } = basics;
   const { nodeId } = config;
@@ -198,6 +199,7 @@ function wireControllerLink(
     metadata: observer,
     changed: () => registration.statusChanged(),
   });
+  const space = new SpaceReporter(basics.directories, (directory) => later().cordons.isCordoned(directory));
   const registration: Registration = new Registration(ports, logger, link, lease, {
     clusterId,
     brokerId: nodeId,
@@ -208,12 +210,16 @@ function wireControllerLink(
       ready: later().activation.isActive && reports.isIdle,
       patienceMs: patienceMs(),
       stalls: witness.stalls,
+      ...space.next(),
     }),
     events: {
       registered: () => later().activation.registered(),
       voided: () => later().activation.voided(),
       committed: (offset) => observer.compare(offset),
-      told: (response) => witness.told(response),
+      told: (response) => {
+        witness.told(response);
+        space.told(response);
+      },
     },
   });
   const reports: ReplicaReports = new ReplicaReports(ports, logger, link, nodeId, brokerEpoch, (reported) =>

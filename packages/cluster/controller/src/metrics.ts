@@ -41,9 +41,10 @@ export function* controllerMetrics(controller: QuorumController, quorum: QuorumN
   );
   yield gauge(
     'moldau_controller_rebalance_paused',
-    'Whether the automatic balancing of replicas waits for a broker or for replicas to be in sync.',
+    'Whether the automatic balancing of replicas waits for a broker, for replicas to be in sync, for room, or for the end of a pause.',
     controller.balancing === 'paused' ? 1 : 0,
   );
+  yield* repairMetrics(controller);
   yield gauge(`${prefix}_lastappliedrecordoffset`, 'Offset of the newest metadata applied here.', committed.offset);
   yield gauge('moldau_controller_inflight_batches', 'Batches proposed and not committed.', writer.inFlightCount);
   yield gauge('moldau_controller_followers', 'Open streams of committed metadata.', counts.feeds);
@@ -76,4 +77,14 @@ export function* controllerMetrics(controller: QuorumController, quorum: QuorumN
   );
   yield controller.timeline.load.sample;
   yield* quorum.metrics.samples();
+}
+
+/** All are 0 unless this node is the active controller. */
+function* repairMetrics({ repairProblems, repairCopies }: QuorumController): Iterable<MetricSample> {
+  const prefix = 'moldau_controller_repair';
+  const count = (kind: string): number => repairProblems.filter((each) => each.kind === kind).length;
+  yield gauge(`${prefix}_held`, 'Repairs that are due and cannot be done.', count('repair-held'));
+  yield gauge(`${prefix}_paused`, 'Whether the repair is paused for maintenance.', count('repair-paused'));
+  yield gauge(`${prefix}_copying_replicas`, 'Replicas that the repair is copying.', repairCopies?.count ?? 0);
+  yield gauge(`${prefix}_missing_bytes`, 'Bytes that those replicas lack.', repairCopies?.missingBytes ?? 0);
 }

@@ -37,7 +37,11 @@ import { CommittedLog } from './metadata-feed/committed-log.ts';
 import { MetadataFeed } from './metadata-feed/metadata-feed.ts';
 import { type MetadataReactions, MetadataWriter } from './metadata-writer.ts';
 import type { ElectionCause } from './quorum-node.ts';
+import { Absences } from './repair/absences.ts';
+import type { Copies } from './repair/own-moves.ts';
 import { RepairLoop } from './repair/repair-loop.ts';
+import { ReplicaRepair } from './repair/replica-repair.ts';
+import { SpaceReports } from './repair/space-reports.ts';
 import { VoterRepair } from './repair/voter-repair.ts';
 import { Handover } from './sick-parts/handover.ts';
 import { Visitors } from './sick-parts/visitors.ts';
@@ -71,6 +75,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   readonly visitors: Visitors = new Visitors();
   readonly starting: StartingBrokers = new StartingBrokers();
   readonly handover: Handover;
+  readonly space: SpaceReports;
+  readonly #absences = new Absences();
   readonly #ports: Ports;
   readonly #config: ControllerConfig;
   readonly #times: ControllerTimes;
@@ -81,6 +87,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   #balancer: Balancer | undefined;
   #repair: RepairLoop | undefined;
   #voters: VoterRepair | undefined;
+  #replicaRepair: ReplicaRepair | undefined;
   #term: ControllerEpoch = 0;
   #pumping = false;
   readonly #counts = { elections: 0, uncleanElections: 0, fencings: 0, batchesApplied: 0, imageCopies: 0 };
@@ -91,6 +98,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#times = times;
     this.controllerId = config.nodeId;
     this.context = { random: ports.random, partitionsMax: config.partitionsMax };
+    this.space = new SpaceReports(ports.clock);
     this.writer = new MetadataWriter(ports, this.log, this);
     this.timeline = new ControllerTimeline(ports, config.nodeId, () => this.committed);
     this.handover = new Handover(ports, {
@@ -135,7 +143,12 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   /** The state of the automatic balancing of replicas; undefined unless this node is the active controller. */
   get balancing(): BalanceStep['state'] | undefined {
-    return this.#balancer?.state;
+    return this.#replicaRepair?.balancing;
+  }
+
+  /** What the repair is copying; undefined unless it runs on this node. */
+  get repairCopies(): Copies | undefined {
+    return this.#replicaRepair?.copies;
   }
 
   get inContact(): boolean {
@@ -200,6 +213,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   onApplied(image: ClusterImage, delta: ClusterDelta, origin: BatchOrigin): void {
     this.timeline.applied(image, delta, origin);
+    this.#absences.applied(image, delta, origin.timestampMs);
+    this.#replicaRepair?.applied(delta);
     for (const { before, after } of delta.partitions) {
       if (before === undefined || before.leader === after.leader) continue;
       this.#counts.elections++;
@@ -218,6 +233,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   onSnapshot(image: ClusterImage): void {
     this.timeline.loaded(image);
+    this.#absences.loaded(this.#ports.clock.wallMs());
     this.#pumpAtEndOfTurn();
   }
 
@@ -236,14 +252,24 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       write: (records) => this.#write(records),
     });
     this.#balancer = new Balancer(this.#ports, this.#times, {
-      context: this.context,
       image: () => this.projected,
       write: (records, cause) => this.#write(records, cause),
     });
     this.#voters = new VoterRepair(this.#ports, this.#config, this.writer, (voter) =>
       this.timeline.voterReplaced(voter),
     );
-    this.#repair = new RepairLoop(this.#ports, () => this.projected, [this.#voters]);
+    this.#replicaRepair = new ReplicaRepair(this.#ports, {
+      context: this.context,
+      times: this.#absences,
+      space: this.space,
+      write: (records, cause) => this.#write(records, cause),
+    });
+    this.#repair = new RepairLoop(
+      this.#ports,
+      () => this.projected,
+      [this.#voters, this.#replicaRepair],
+      (held) => this.timeline.repairHeld(held),
+    );
   }
 
   onFollowing(): void {
@@ -255,6 +281,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#balancer = undefined;
     this.#repair?.end();
     this.#repair = undefined;
+    this.#replicaRepair = undefined;
     this.#watch?.end();
     this.#watch = undefined;
   }
@@ -292,6 +319,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#balancer = undefined;
     this.#repair?.end();
     this.#repair = undefined;
+    this.#replicaRepair = undefined;
     this.#watch?.end();
     this.#watch = undefined;
   }

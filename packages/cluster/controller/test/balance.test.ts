@@ -1,13 +1,14 @@
 import { errorCodeFromNumber } from '@moldau/base';
-import { type ClusterImage, isCordoned, topicByName } from '@moldau/metadata';
+import { type ClusterImage, isCordoned, repairConfig, topicByName } from '@moldau/metadata';
 import { ConfigChange, NewTopic } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { balanceStep } from '../src/balance/balance-step.ts';
 import { fenceBroker, unfenceBroker, unregisterBroker } from '../src/managers/brokers.ts';
 import { alterConfigs } from '../src/managers/configs.ts';
 import { alterPartitionReassignments } from '../src/managers/reassignments.ts';
 import { countPartitions } from '../src/managers/replication.ts';
 import { createTopics } from '../src/managers/topics.ts';
+import { Absences } from '../src/repair/absences.ts';
+import { type ReplicaStep, replicaStep } from '../src/repair/replica-step.ts';
 import { apply, cluster, context, demote, rejected } from './images.ts';
 
 function alter(image: ClusterImage, name: string, value: string, brokerId?: number) {
@@ -42,34 +43,46 @@ const automatic = (): ClusterImage => alter(uneven(), 'auto.replica.rebalance.en
 const cordon = (image: ClusterImage, id: number): ClusterImage => alter(image, 'cordoned.log.dirs', '*', id).after;
 const fence = (image: ClusterImage, id: number): ClusterImage => apply(image, fenceBroker(image, id));
 
+function step(image: ClusterImage): ReplicaStep {
+  const heard = { times: new Absences(), usedPercents: new Map(), reports: new Map(), leftMs: new Map() };
+  return replicaStep({ image, config: repairConfig(image), mode: 'off', wallMs: 0, ...heard }, context());
+}
+
 function started(image: ClusterImage): ClusterImage {
-  const step = balanceStep(image, context());
-  return apply(image, step.state === 'starting' ? step.records : []);
+  return apply(
+    image,
+    step(image).batches.flatMap(({ records }) => records),
+  );
 }
 
 describe('balance step', () => {
   test('it is off by default', () => {
-    expect(balanceStep(uneven(), context())).toEqual({ state: 'off' });
+    expect(step(uneven()).balance).toEqual({ state: 'off' });
   });
 
   test('it starts a few moves, and no more until they have ended', () => {
     const moving = started(automatic());
     expect(countPartitions(moving).reassigning).toBe(10);
-    expect(balanceStep(moving, context())).toEqual({ state: 'waiting' });
+    expect(step(moving).balance).toEqual({ state: 'waiting' });
   });
 
   test('it pauses while a broker is down, also an empty one, and until its replicas are in sync', () => {
-    expect(balanceStep(fence(automatic(), 4), context())).toEqual({
+    expect(step(fence(automatic(), 4)).balance).toEqual({
       state: 'paused',
       reason: 'broker 4 is not running',
     });
     const down = fence(automatic(), 2);
     const back = apply(down, unfenceBroker(down, 2));
-    expect(balanceStep(back, context())).toEqual({ state: 'paused', reason: 'partitions are under-replicated' });
+    expect(step(back).balance).toEqual({ state: 'paused', reason: 'partitions are under-replicated' });
   });
 
   test('it pauses while a broker is demoted', () => {
-    expect(balanceStep(demote(automatic(), 4), context())).toEqual({ state: 'paused', reason: 'broker 4 is demoted' });
+    expect(step(demote(automatic(), 4)).balance).toEqual({ state: 'paused', reason: 'broker 4 is demoted' });
+  });
+
+  test('it leaves the throttle of a client alone', () => {
+    const image = alter(automatic(), 'reassignment.throttled.rate', '7').after;
+    expect(step(image)).toMatchObject({ balance: { state: 'waiting' }, batches: [] });
   });
 
   test('it moves nothing onto a cordoned broker', () => {

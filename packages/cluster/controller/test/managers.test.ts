@@ -661,8 +661,9 @@ describe('configs', () => {
 
   test('initial configs are checked before the cluster is founded', () => {
     expect(rejected(() => checkInitialConfigs(new Map([['num.partitions', '0']]))).code).toBe('INVALID_CONFIG');
-    const [, , config, ...more] = foundCluster('moldau', new Map([['num.partitions', '3']]));
+    const [, , repair, config, ...more] = foundCluster('moldau', new Map([['num.partitions', '3']]));
     expect(more).toEqual([]);
+    expect(repair?.record?.value).toMatchObject({ name: 'auto.repair.enable', value: 'true' });
     const value = { resourceType: 'founding', resourceName: '', name: 'num.partitions', value: '3' };
     expect(config).toEqual({ record: { kind: 'config', value } });
   });

@@ -310,6 +310,8 @@ export class TestBroker {
         patienceMs: 0,
         stalls: undefined,
         unanswered: false,
+        diskUsedPercent: 0,
+        space: undefined,
       });
       ports.timers.after(HEARTBEAT_MS, send);
     };

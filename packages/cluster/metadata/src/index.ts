@@ -44,13 +44,23 @@ export * from './partition/change-partition.ts';
 export * from './partition/directory-verdict.ts';
 export { failoverEpochAt, failoverEpochOfId, firstProducerIdOf } from './partition/failover-epoch.ts';
 export * from './partition/in-sync-minimum.ts';
+export * from './partition/move-mark.ts';
 export * from './partition/partition-invariants.ts';
 export * from './partition/partition-problems.ts';
 export * from './partition/reassignment.ts';
 export { balanceReplicas } from './placement/balance-replicas.ts';
 export { addLoad, type BrokerSpace, evenLoads, type Load, noLoad, replicaLoad } from './placement/even-loads.ts';
+export { crowding } from './placement/even-replicas.ts';
 export { type MoveRequest, moveReplicas } from './placement/move-replicas.ts';
-export { type PlacementBroker, type PlacementRequest, placeReplicas } from './placement/place-replicas.ts';
+export {
+  bestSeat,
+  ChosenSeats,
+  type PlacementBroker,
+  type PlacementRequest,
+  placeReplicas,
+  type Seat,
+  takeSeats,
+} from './placement/place-replicas.ts';
 export { topicSizeProblem } from './placement/topic-size.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';
 export * from './position-bytes.ts';

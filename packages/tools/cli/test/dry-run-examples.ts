@@ -39,6 +39,8 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'cluster quorum add': '--id 12 --directory VOTER_DIRECTORY --address 127.0.0.1:1',
   'cluster quorum remove': '--id 11 --directory VOTER_DIRECTORY',
   'cluster quorum replace': '--id 12 -b SCRIPTED_CLUSTER',
+  'cluster repair pause': '1h',
+  'cluster repair resume': '',
   completion: 'bash',
   'connect apply': '-f connector.json',
   'connect delete': 'stopped',

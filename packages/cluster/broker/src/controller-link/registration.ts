@@ -59,7 +59,10 @@ const UNANSWERED_MAX = 64;
 /** With these errors a registration fails in the same way until an operator changes this broker. */
 const FINAL_CODES: readonly ErrorCode[] = ['INCONSISTENT_CLUSTER_ID', 'UNSUPPORTED_VERSION', 'INVALID_CONFIG'];
 
-type BrokerStatus = Pick<HeartbeatRequest, 'appliedOffset' | 'ready' | 'patienceMs' | 'stalls'>;
+type BrokerStatus = Pick<
+  HeartbeatRequest,
+  'appliedOffset' | 'ready' | 'patienceMs' | 'stalls' | 'diskUsedPercent' | 'space'
+>;
 
 export interface RegistrationFacts {
   readonly record: Omit<RegisterBrokerRecord, 'incarnationId' | 'brokerEpoch'>;

@@ -1,13 +1,12 @@
 import type { Ports, Timer } from '@moldau/base';
 import { balanceConfig, type ClusterImage, type ConfigsImage } from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
-import { AUTO_REPLICA_REBALANCE } from '@moldau/settings';
 import type { ControllerTimes } from '../config.ts';
-import { type DecisionContext, partitionChanges } from '../managers/decision.ts';
+import { partitionChanges } from '../managers/decision.ts';
 import { BALANCED_PER_BATCH_MAX, balanceLeaders, countPartitions } from '../managers/replication.ts';
-import { type BalanceStep, balanceStep, throttleRecord, throttlingConfigs } from './balance-step.ts';
+import { throttleRecord, throttlingConfigs } from './balance-step.ts';
 
-/** Time between two checks of the balance. A check visits all partitions if the metadata has changed. */
+/** Time between two checks of a throttle. A check visits all partitions. */
 const CHECK_INTERVAL_MS = 5_000;
 /** Time after a full batch of leaders until the next. */
 const LEADERS_PAUSE_MS = 1_000;
@@ -16,15 +15,14 @@ const THROTTLE_IDLE_MS_MAX = 10_000;
 
 /** The cluster as the active controller has decided it. */
 export interface BalancedCluster {
-  readonly context: DecisionContext;
   image(): ClusterImage;
   write(records: readonly MetadataRecord[], cause?: string): void;
 }
 
 /**
- * What the active controller does at intervals during its term. It gives leadership back to preferred leaders, starts
- * moves that even out replicas, and removes the throttle of reassignments that have ended. The last of these does not
- * depend on the client that set the throttle, which may have been killed.
+ * What the active controller does at intervals during its term. It gives leadership back to preferred leaders, and
+ * removes the throttle of reassignments that have ended. That does not depend on the client that set the throttle,
+ * which may have been killed.
  */
 export class Balancer {
   readonly #ports: Pick<Ports, 'clock' | 'timers' | 'logger'>;
@@ -33,11 +31,8 @@ export class Balancer {
   #leaders: { readonly intervalMs: number; readonly timer: Timer } | undefined;
   /** Offset of the last image in which no leader could move back. */
   #leadersEvenOffset = -1;
-  /** Runs only while replicas are balanced or a throttle is set. */
-  #replicas: Timer | undefined;
-  #last: BalanceStep = { state: 'off' };
-  /** Offset of the image of the last step. */
-  #lastOffset = -1;
+  /** Runs only while a throttle is set. */
+  #throttle: Timer | undefined;
   /** A throttle without a reassignment. When a client sets it again, the time begins again. */
   #idle: { readonly configs: ConfigsImage; readonly sinceMs: number } | undefined;
 
@@ -48,27 +43,23 @@ export class Balancer {
     this.schedule();
   }
 
-  get state(): BalanceStep['state'] {
-    return this.#last.state;
-  }
-
   end(): void {
     this.#leaders?.timer.cancel();
-    this.#replicas?.cancel();
+    this.#throttle?.cancel();
   }
 
   /** Sets the timers that the configs in force need. Called after each change of configs. */
   schedule(): void {
     const { timers } = this.#ports;
     const image = this.#cluster.image();
-    const { leaderIntervalMs, balancesReplicas } = balanceConfig(image);
+    const { leaderIntervalMs } = balanceConfig(image);
     const intervalMs = this.#times.leaderBalanceIntervalMs ?? leaderIntervalMs;
     if (this.#leaders?.intervalMs !== intervalMs) {
       this.#leaders?.timer.cancel();
       this.#leaders = { intervalMs, timer: timers.after(intervalMs, () => this.#checkLeaders()) };
     }
-    if (balancesReplicas || throttlingConfigs(image) !== undefined)
-      this.#replicas ??= timers.after(CHECK_INTERVAL_MS, () => this.#checkReplicas());
+    if (throttlingConfigs(image) !== undefined)
+      this.#throttle ??= timers.after(CHECK_INTERVAL_MS, () => this.#checkThrottle());
   }
 
   #checkLeaders(): void {
@@ -88,28 +79,10 @@ export class Balancer {
     this.schedule();
   }
 
-  #checkReplicas(): void {
-    this.#replicas = undefined;
-    this.#step();
+  #checkThrottle(): void {
+    this.#throttle = undefined;
     this.#removeIdleThrottle();
     this.schedule();
-  }
-
-  #step(): void {
-    const image = this.#cluster.image();
-    // The same image gives the same result. Only a batch that was rejected is written again.
-    if (image.offset === this.#lastOffset && this.#last.state !== 'starting') return;
-    const step = balanceStep(image, this.#cluster.context);
-    const { logger } = this.#ports;
-    if (step.state === 'starting') {
-      logger.info('moving replicas to even out the brokers', { partitions: step.partitions });
-      this.#cluster.write(step.records, `the replicas are uneven, and ${AUTO_REPLICA_REBALANCE} is set`);
-    } else if (step.state !== this.#last.state) {
-      if (step.state === 'paused') logger.info('balancing of replicas is paused', { reason: step.reason });
-      if (step.state === 'even') logger.info('replicas are even');
-    }
-    this.#last = step;
-    this.#lastOffset = image.offset;
   }
 
   #removeIdleThrottle(): void {

@@ -32,6 +32,7 @@ import {
 } from '@moldau/metadata';
 import { type Demotion, type HeartbeatRequest, HeartbeatResponse } from '@moldau/proto';
 import type { ControllerTimes } from '../config.ts';
+import type { SpaceReports } from '../repair/space-reports.ts';
 import { Demotions } from '../sick-parts/demotions.ts';
 import type { Handover } from '../sick-parts/handover.ts';
 import { BrokerLiveness } from './broker-liveness.ts';
@@ -53,6 +54,7 @@ export interface WatchedCluster {
   /** Whether this node would have resigned without that patience. */
   readonly isOverdue: boolean;
   readonly handover: Handover;
+  readonly space: SpaceReports;
   /** Rejects with a RequestError when this node no longer leads. */
   confirmLeadership(): Promise<void>;
   fence(brokerId: NodeId, cause: string): void;
@@ -135,6 +137,7 @@ export class BrokerWatch {
     this.#liveness.heard(brokerId, brokerEpoch, nowMs);
     this.#demotions.heard(request);
     this.#cluster.handover.heard(request);
+    this.#cluster.space.heard(request);
     const patienceMs = Math.min(request.patienceMs, PATIENCE_MS_MAX);
     this.#connections.set(brokerId, { stream, brokerEpoch, lastSequence: request.sequence, patienceMs });
 
@@ -209,6 +212,7 @@ export class BrokerWatch {
       testsDisks: this.#demotions.hasSlowDisk || broker.demotion?.part === 'disk',
       demoted: broker.demotion !== undefined,
       visitsVoters: this.#cluster.handover.isComparing,
+      reportsSpace: !broker.fenced && this.#cluster.space.asks(brokerId),
     });
   }
 

@@ -31,11 +31,16 @@ import { REPLICATION_FACTOR_MAX } from './topics.ts';
 /** Maximum number of replicas in a request. Each takes about 50 bytes of a log entry (at most 16 MiB). */
 const REPLICAS_PER_REQUEST_MAX = 100_000;
 
+interface ReassignmentContext extends DecisionContext {
+  /** Returns the id of a new replica. Default: a random one. */
+  readonly incarnationIdOf?: (partition: PartitionState, brokerId: NodeId) => string;
+}
+
 /** @throws RequestError when the request exceeds what one batch can hold */
 export function alterPartitionReassignments(
   image: ClusterImage,
   request: AlterPartitionReassignmentsRequest,
-  context: DecisionContext,
+  context: ReassignmentContext,
 ): Decision<AlterPartitionReassignmentsResponse> {
   const changes = new Map<string, PartitionChangeRecord>();
   let replicas = 0;
@@ -117,17 +122,19 @@ function judge(
   image: ClusterImage,
   partition: PartitionState,
   { topic, replicas }: PartitionReassignment,
-  context: DecisionContext,
+  context: ReassignmentContext,
 ): ReassignmentVerdict {
   const minimum = inSyncMinimum(image, topic);
   if (replicas === undefined) return cancelReassignment(partition, minimum);
-  return reassign(partition, replicas.brokerIds, minimum, (id) => newReplica(image, id, context));
+  return reassign(partition, replicas.brokerIds, minimum, (id) =>
+    newReplica(image, id, context.incarnationIdOf?.(partition, id) ?? randomUuid(context.random)),
+  );
 }
 
-function newReplica(image: ClusterImage, brokerId: NodeId, { random }: DecisionContext): ReplicaState {
+function newReplica(image: ClusterImage, brokerId: NodeId, incarnationId: string): ReplicaState {
   return {
     brokerId,
     directoryId: directoryForReplica(image.brokers.get(brokerId)?.directories ?? []),
-    incarnationId: randomUuid(random),
+    incarnationId,
   };
 }

@@ -1,6 +1,15 @@
-import type { Ports, Timer } from '@moldau/base';
-import { type ClusterImage, type RepairConfig, repairConfig } from '@moldau/metadata';
+import { type Ports, RAISE_LEVEL_COMMAND, type Timer } from '@moldau/base';
+import {
+  allowsSelfRepair,
+  type ClusterImage,
+  configResourceKey,
+  problemOf,
+  type RepairConfig,
+  repairConfig,
+} from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
+import { AUTO_REPAIR } from '@moldau/settings';
+import { timeText } from './repair-words.ts';
 
 /** Time between two turns. It is short, so that a controller that is active only briefly still gets one. */
 const TURN_INTERVAL_MS = 1_000;
@@ -30,10 +39,18 @@ export class RepairLoop {
   readonly #ports: Pick<Ports, 'clock' | 'timers'>;
   readonly #image: () => ClusterImage;
   readonly #parts: readonly RepairPart[];
+  readonly #onHeld: (problem: ClusterProblem) => void;
   #timer: Timer;
   #problems: readonly ClusterProblem[] = [];
 
-  constructor(ports: Pick<Ports, 'clock' | 'timers'>, image: () => ClusterImage, parts: readonly RepairPart[]) {
+  /** @param onHeld called when a repair begins to wait for an operator, or a pause begins */
+  constructor(
+    ports: Pick<Ports, 'clock' | 'timers'>,
+    image: () => ClusterImage,
+    parts: readonly RepairPart[],
+    onHeld: (problem: ClusterProblem) => void,
+  ) {
+    this.#onHeld = onHeld;
     this.#ports = ports;
     this.#image = image;
     this.#parts = parts;
@@ -55,6 +72,32 @@ export class RepairLoop {
     const config = repairConfig(this.#image());
     const wallMs = Math.floor(this.#ports.clock.wallMs());
     const mode = !config.isEnabled ? 'off' : wallMs < config.pausedUntilMs ? 'paused' : 'on';
-    this.#problems = this.#parts.flatMap((part) => part.turn({ image: this.#image(), config, mode, wallMs }));
+    const turn = (): RepairTurn => ({ image: this.#image(), config, mode, wallMs });
+    const before = new Map(this.#problems.map((each) => [keyOf(each), each.sinceMs]));
+    const found = [...this.#parts.flatMap((part) => part.turn(turn())), ...modeProblems(turn())];
+    this.#problems = found.map((each) => ({ ...each, sinceMs: each.sinceMs ?? before.get(keyOf(each)) ?? wallMs }));
+    for (const each of found)
+      if ((each.kind === 'repair-held' || each.kind === 'repair-paused') && !before.has(keyOf(each)))
+        this.#onHeld(each);
   }
+}
+
+function keyOf({ summary, cause }: ClusterProblem): string {
+  return `${summary}: ${cause}`;
+}
+
+/** Shows a pause, and tells a cluster of several brokers about the repair until somebody has decided on it. */
+function modeProblems({ image, config, mode, wallMs }: RepairTurn): ClusterProblem[] {
+  if (wallMs < config.pausedUntilMs) {
+    const summary = `the controller starts no repair until ${timeText(config.pausedUntilMs)}`;
+    const nextStep = 'after the maintenance, run `moldau cluster repair resume`';
+    return [problemOf('repair-paused', { summary, cause: 'it was paused for maintenance', nextStep })];
+  }
+  const isDecided = (['cluster', 'founding'] as const).some((type) =>
+    image.configs.get(configResourceKey({ type, name: '' }))?.values.has(AUTO_REPAIR),
+  );
+  if (mode !== 'off' || isDecided || image.brokers.size < 2) return [];
+  const first = allowsSelfRepair(image.features) ? '' : `\`${RAISE_LEVEL_COMMAND}\` after the upgrade, and then `;
+  const nextStep = `to turn that on, run ${first}\`moldau cluster config set ${AUTO_REPAIR}=true\``;
+  return [problemOf('repair-off', { summary: 'the cluster does not repair itself', nextStep })];
 }

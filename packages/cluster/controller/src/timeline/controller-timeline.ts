@@ -8,6 +8,8 @@ import { ProblemStarts } from './problem-starts.ts';
 
 /** Maximum time for which a broker's read waits for an event. */
 const WAIT_MS_MAX = 10_000;
+/** Findings that need no action. */
+const NOTE_KINDS: readonly string[] = ['repair-planned', 'repair-off', 'broker-replaced'];
 
 /** When a batch was written, in Unix ms, and why. Only the controller that wrote it knows the cause. */
 export interface BatchOrigin {
@@ -63,6 +65,10 @@ export class ControllerTimeline {
     this.#timeline.record({ kind: 'voter-replaced', summary, cause, nodeIds: [nodeId] });
   }
 
+  repairHeld({ summary, cause, nodeIds, topics }: ClusterProblem): void {
+    this.#timeline.record({ kind: 'repair-held', summary, cause, nodeIds, topics });
+  }
+
   /** Answers the reads that wait. */
   endWaits(): void {
     for (const end of [...this.#waits]) end();
@@ -84,9 +90,11 @@ export class ControllerTimeline {
         if (copies !== undefined) timeline.merge(copies, 'broker');
         return { run: timeline.run };
       }),
-      unaryHandler(TimelineService.readFindings, async () =>
-        Findings.create({ problems: [...this.load.problems, ...problems()] }),
-      ),
+      unaryHandler(TimelineService.readFindings, async () => {
+        const all = [...this.load.problems, ...problems()];
+        const isNote = ({ kind }: ClusterProblem): boolean => NOTE_KINDS.includes(kind);
+        return Findings.create({ problems: all.filter((each) => !isNote(each)), notes: all.filter(isNote) });
+      }),
       unaryHandler(TimelineService.listProblemStarts, async () => {
         requireLeading();
         return { starts: this.#starts.list() };

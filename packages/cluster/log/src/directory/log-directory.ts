@@ -448,6 +448,11 @@ export class LogDirectory {
     return space.measured && { ...space.measured, roomBytes: space.leftBytes };
   }
 
+  /** The space of the disk as of its last query. */
+  get lastSpace(): DiskSpace | undefined {
+    return this.#core.space.measured;
+  }
+
   samples(): Iterable<MetricSample> {
     // Refresh the free space for the next scrape: without appends nothing else would notice what other programs write
     // to the disk.

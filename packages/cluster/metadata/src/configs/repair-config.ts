@@ -1,5 +1,5 @@
 import { requiredLevel } from '@moldau/base';
-import { AUTO_REPAIR, integerValue, REPAIR_CONFIGS, REPAIR_PAUSED_UNTIL } from '@moldau/settings';
+import { AUTO_REPAIR, integerValue, REPAIR_CONFIGS, REPAIR_PAUSED_UNTIL, REPAIR_RATE } from '@moldau/settings';
 import { allowsSelfRepair } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { clusterConfigValue } from './resolve.ts';
@@ -19,7 +19,7 @@ export function repairConfig(image: ClusterImage): RepairConfig {
   return {
     isEnabled: allowsSelfRepair(image.features) && clusterConfigValue(image, AUTO_REPAIR) === 'true',
     delayMs: number('auto.repair.delay.ms'),
-    bytesPerSecond: number('auto.repair.rate'),
+    bytesPerSecond: number(REPAIR_RATE),
     pausedUntilMs: number(REPAIR_PAUSED_UNTIL),
     diskPercentMax: number('auto.repair.disk.max.percent'),
   };

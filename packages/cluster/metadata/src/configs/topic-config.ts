@@ -7,6 +7,7 @@ import {
   RACK_AWARE_SELECTOR,
   REASSIGNMENT_RATE,
   REFILL_RATE,
+  REPAIR_RATE,
   schemaRulesOf,
   type ThrottledReplicas,
   TIERING,
@@ -178,6 +179,8 @@ export interface BrokerDynamicConfig {
   readonly followerThrottledRate: number;
   /** Bytes per second for the replicas that reassignments add, in each direction. MAX_SAFE_INTEGER: unlimited. */
   readonly reassignmentRate: number;
+  /** The same for the replicas that the controller's repair adds. */
+  readonly repairRate: number;
   /** Limits of compaction: bytes read and written per second, memory for keys, and time between two searches for work. */
   readonly cleanerBytesPerSecondMax: number;
   readonly cleanerDedupeBytesMax: number;
@@ -210,6 +213,7 @@ function resolveBrokerConfig(image: ClusterImage, brokerId: NodeId): BrokerDynam
     leaderThrottledRate: number('leader.replication.throttled.rate'),
     followerThrottledRate: number('follower.replication.throttled.rate'),
     reassignmentRate: integerValue(clusterConfigValue(image, REASSIGNMENT_RATE)),
+    repairRate: integerValue(clusterConfigValue(image, REPAIR_RATE)),
     cleanerBytesPerSecondMax: number('log.cleaner.io.max.bytes.per.second'),
     cleanerDedupeBytesMax: number('log.cleaner.dedupe.buffer.size'),
     cleanerBackoffMs: number('log.cleaner.backoff.ms'),

@@ -74,6 +74,8 @@ const WARNINGS = [
   'internal-topic-unsafe',
   'queue-holding',
   'group-unused',
+  'broker-replaced',
+  'repair-off',
 ] as const;
 const ORDER: readonly string[] = [...ERRORS, ...WARNINGS];
 

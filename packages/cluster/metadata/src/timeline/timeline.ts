@@ -22,6 +22,7 @@ export type EventKind =
   | 'isr-expanded'
   | 'reassignment-started'
   | 'reassignment-ended'
+  | 'repair-held'
   | 'replica-damaged'
   | 'replica-copy-needed'
   | 'controller-elected'

@@ -124,14 +124,17 @@ export class BrokerProblems {
         this.#askVoters(),
         this.#collect(filter.groupId ?? (about?.kind === 'group' ? about.name : '')),
       ]);
+    const replacedIds = controllers.notes.flatMap(({ kind, nodeIds }) => (kind === 'broker-replaced' ? nodeIds : []));
     const all = [
-      ...metadataProblems({ image: broker.image(), timeline: timeline.copy, starts }, subject),
+      ...metadataProblems({ image: broker.image(), timeline: timeline.copy, starts }, subject).filter(
+        ({ kind, nodeIds }) => kind !== 'broker-fenced' || !nodeIds.some((id) => replacedIds.includes(id)),
+      ),
       ...reported,
       ...problems,
     ];
     // A broker that hears no controller learns only from the others that it is the sick one.
     for (const told of [...controllers.problems, ...(silence === undefined ? [] : demotions)])
-      if (!all.some(({ summary }) => summary === told.summary)) all.push(told);
+      if (told.kind === 'repair-held' || !all.some(({ summary }) => summary === told.summary)) all.push(told);
     const selected = selectProblems({ problems: all, reports }, subject, about);
     if (silence !== undefined && !silence.isOld) {
       // Show this problem to every caller, whatever the ACLs say, because without a controller all other results may be
@@ -164,13 +167,15 @@ export class BrokerProblems {
         ),
       ),
     ];
-    const ownNotes = selectProblems({ problems: notes, reports: [] }, subject, about).slice(0, NOTES_MAX);
+    const allNotes = [...controllers.notes, ...notes];
+    const ownNotes = selectProblems({ problems: allNotes, reports: [] }, subject, about).slice(0, NOTES_MAX);
     return { problems: selected.slice(0, PROBLEMS_MAX), notes: ownNotes, unchecked, checked };
   }
 
-  async #askVoters(): Promise<ReturnType<typeof voterFindings>> {
+  async #askVoters(): Promise<ReturnType<typeof voterFindings> & Pick<Collected, 'notes'>> {
     const { broker, ports, timeline } = this.#parts;
-    return voterFindings(await timeline.queries.askVoters(), { brokerId: broker.nodeId, wallMs: ports.clock.wallMs() });
+    const { notes, ...answers } = await timeline.queries.askVoters();
+    return { notes, ...voterFindings(answers, { brokerId: broker.nodeId, wallMs: ports.clock.wallMs() }) };
   }
 
   async #collect(groupId: string): Promise<Collected> {

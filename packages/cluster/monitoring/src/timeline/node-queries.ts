@@ -36,6 +36,7 @@ export interface VoterAnswers {
   /** Undefined if no active controller has answered. */
   readonly quorum: DescribeQuorumResponse | undefined;
   readonly problems: readonly ClusterProblem[];
+  readonly notes: readonly ClusterProblem[];
   readonly silences: readonly Silence[];
 }
 
@@ -130,16 +131,19 @@ export class NodeQueries {
   async askVoters(): Promise<VoterAnswers> {
     const limits = { timeoutMs: this.#timeoutMs() };
     const problems: ClusterProblem[] = [];
+    const notes: ClusterProblem[] = [];
     let silences: readonly Silence[] = [];
     let quorum: DescribeQuorumResponse | undefined;
     const ask = async (address: string): Promise<void> => {
       const channel = this.#link.channel(address, 'timeline');
-      problems.push(...(await channel.call(TimelineService.readFindings, { groupId: '' }, limits)).problems);
+      const found = await channel.call(TimelineService.readFindings, { groupId: '' }, limits);
+      problems.push(...found.problems);
+      notes.push(...found.notes);
     };
     // The voters may know why none of them is active. That is reported already, so their silence adds nothing.
     if (this.#link.active === undefined && !this.#isClosed) {
       await Promise.all(this.#link.addresses.map((each) => silenceOf({ nodeId: -1, isController: true }, ask(each))));
-      return { quorum, problems, silences };
+      return { quorum, problems, notes, silences };
     }
     await this.#askController(async (channel) => {
       quorum = await channel.call(ControllerService.describeQuorum, {}, limits);
@@ -150,7 +154,7 @@ export class NodeQueries {
       if (silences.length > 0 && !this.#isClosed)
         quorum = await channel.call(ControllerService.describeQuorum, {}, limits);
     });
-    return { quorum, problems, silences };
+    return { quorum, problems, notes, silences };
   }
 
   close(): void {

@@ -135,9 +135,13 @@ export interface HeartbeatRequest {
   readonly stalls: Stalls | undefined;
   /** The last heartbeats of this stream got no response, so the broker searches for the active controller. */
   readonly unanswered: boolean;
+  /** How full the fullest disk of the data directories is, rounded up. */
+  readonly diskUsedPercent: number;
+  /** Present once after a response with `reports_space`. */
+  readonly space: SpaceReport | undefined;
 }
 export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<HeartbeatRequest>({
-  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false }),
+  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, diskUsedPercent: 0, space: undefined }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.brokerEpoch !== 0) int64Write(w.uint32(16), m.brokerEpoch);
@@ -148,6 +152,8 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     if (m.patienceMs !== 0) w.uint32(56).uint32(m.patienceMs);
     if (m.stalls !== undefined) writeNested(w, 66, Stalls, m.stalls);
     if (m.unanswered !== false) w.uint32(72).bool(m.unanswered);
+    if (m.diskUsedPercent !== 0) w.uint32(112).uint32(m.diskUsedPercent);
+    if (m.space !== undefined) writeNested(w, 122, SpaceReport, m.space);
   },
   read(r, end) {
     let brokerId: number = 0;
@@ -159,6 +165,8 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     let patienceMs: number = 0;
     let stalls: Stalls | undefined = undefined;
     let unanswered: boolean = false;
+    let diskUsedPercent: number = 0;
+    let space: SpaceReport | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -189,11 +197,158 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
         case 72:
           unanswered = r.bool();
           break;
+        case 112:
+          diskUsedPercent = r.uint32();
+          break;
+        case 122:
+          space = readNested(r, SpaceReport);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered };
+    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, diskUsedPercent, space };
+  },
+});
+
+/** What the controller needs to know before it moves replicas. */
+export interface SpaceReport {
+  /** Those that are online. */
+  readonly directories: readonly DirectorySpace[];
+  /** Another one is offline. */
+  readonly impaired: boolean;
+}
+export const SpaceReport: MessageCodec<SpaceReport> = messageCodec<SpaceReport>({
+  empty: () => ({ directories: [], impaired: false }),
+  write(w, m) {
+    for (const item of m.directories) writeNested(w, 10, DirectorySpace, item);
+    if (m.impaired !== false) w.uint32(16).bool(m.impaired);
+  },
+  read(r, end) {
+    const directories: DirectorySpace[] = [];
+    let impaired: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          directories.push(readNested(r, DirectorySpace));
+          break;
+        case 16:
+          impaired = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { directories, impaired };
+  },
+});
+
+export interface DirectorySpace {
+  /** Equal for the directories of a host that share their space. Empty if unknown. */
+  readonly fileSystem: string;
+  /** 0 if unknown. */
+  readonly totalBytes: number;
+  readonly freeBytes: number;
+  /** What can be appended before appends are rejected. */
+  readonly roomBytes: number;
+  readonly cordoned: boolean;
+  readonly topics: readonly TopicSizes[];
+}
+export const DirectorySpace: MessageCodec<DirectorySpace> = messageCodec<DirectorySpace>({
+  empty: () => ({ fileSystem: '', totalBytes: 0, freeBytes: 0, roomBytes: 0, cordoned: false, topics: [] }),
+  write(w, m) {
+    if (m.fileSystem !== '') w.uint32(10).string(m.fileSystem);
+    if (m.totalBytes !== 0) int64Write(w.uint32(16), m.totalBytes);
+    if (m.freeBytes !== 0) int64Write(w.uint32(24), m.freeBytes);
+    if (m.roomBytes !== 0) int64Write(w.uint32(32), m.roomBytes);
+    if (m.cordoned !== false) w.uint32(40).bool(m.cordoned);
+    for (const item of m.topics) writeNested(w, 50, TopicSizes, item);
+  },
+  read(r, end) {
+    let fileSystem: string = '';
+    let totalBytes: number = 0;
+    let freeBytes: number = 0;
+    let roomBytes: number = 0;
+    let cordoned: boolean = false;
+    const topics: TopicSizes[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          fileSystem = r.string();
+          break;
+        case 16:
+          totalBytes = int64Read(r);
+          break;
+        case 24:
+          freeBytes = int64Read(r);
+          break;
+        case 32:
+          roomBytes = int64Read(r);
+          break;
+        case 40:
+          cordoned = r.bool();
+          break;
+        case 50:
+          topics.push(readNested(r, TopicSizes));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { fileSystem, totalBytes, freeBytes, roomBytes, cordoned, topics };
+  },
+});
+
+export interface TopicSizes {
+  readonly topicId: string;
+  readonly partitions: readonly number[];
+  /** The size on disk of each of these partitions. */
+  readonly bytes: readonly number[];
+}
+export const TopicSizes: MessageCodec<TopicSizes> = messageCodec<TopicSizes>({
+  empty: () => ({ topicId: '', partitions: [], bytes: [] }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partitions.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.partitions) w.int32(item);
+      w.ldelim();
+    }
+    if (m.bytes.length > 0) {
+      w.uint32(26).fork();
+      for (const item of m.bytes) int64Write(w, item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let topicId: string = '';
+    const partitions: number[] = [];
+    const bytes: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partitions.push(r.int32());
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) partitions.push(r.int32());
+          break;
+        case 24:
+          bytes.push(int64Read(r));
+          break;
+        case 26:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) bytes.push(int64Read(r));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partitions, bytes };
   },
 });
 
@@ -315,9 +470,11 @@ export interface HeartbeatResponse {
   readonly demoted: boolean;
   /** The broker asks the other quorum nodes for the active controller, which shows them that it reaches them. */
   readonly visitsVoters: boolean;
+  /** The broker sends a `SpaceReport` with its next heartbeat. */
+  readonly reportsSpace: boolean;
 }
 export const HeartbeatResponse: MessageCodec<HeartbeatResponse> = messageCodec<HeartbeatResponse>({
-  empty: () => ({ sequence: 0, sessionTimeoutMs: 0, fenced: false, mayShutDown: false, errorCode: 0, controllerId: 0, controllerEpoch: 0, committedOffset: 0, stallLimitMs: 0, suspectIds: [], testsDisks: false, demoted: false, visitsVoters: false }),
+  empty: () => ({ sequence: 0, sessionTimeoutMs: 0, fenced: false, mayShutDown: false, errorCode: 0, controllerId: 0, controllerEpoch: 0, committedOffset: 0, stallLimitMs: 0, suspectIds: [], testsDisks: false, demoted: false, visitsVoters: false, reportsSpace: false }),
   write(w, m) {
     if (m.sequence !== 0) w.uint32(8).uint32(m.sequence);
     if (m.sessionTimeoutMs !== 0) w.uint32(16).uint32(m.sessionTimeoutMs);
@@ -336,6 +493,7 @@ export const HeartbeatResponse: MessageCodec<HeartbeatResponse> = messageCodec<H
     if (m.testsDisks !== false) w.uint32(88).bool(m.testsDisks);
     if (m.demoted !== false) w.uint32(96).bool(m.demoted);
     if (m.visitsVoters !== false) w.uint32(104).bool(m.visitsVoters);
+    if (m.reportsSpace !== false) w.uint32(120).bool(m.reportsSpace);
   },
   read(r, end) {
     let sequence: number = 0;
@@ -351,6 +509,7 @@ export const HeartbeatResponse: MessageCodec<HeartbeatResponse> = messageCodec<H
     let testsDisks: boolean = false;
     let demoted: boolean = false;
     let visitsVoters: boolean = false;
+    let reportsSpace: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -396,11 +555,14 @@ export const HeartbeatResponse: MessageCodec<HeartbeatResponse> = messageCodec<H
         case 104:
           visitsVoters = r.bool();
           break;
+        case 120:
+          reportsSpace = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { sequence, sessionTimeoutMs, fenced, mayShutDown, errorCode, controllerId, controllerEpoch, committedOffset, stallLimitMs, suspectIds, testsDisks, demoted, visitsVoters };
+    return { sequence, sessionTimeoutMs, fenced, mayShutDown, errorCode, controllerId, controllerEpoch, committedOffset, stallLimitMs, suspectIds, testsDisks, demoted, visitsVoters, reportsSpace };
   },
 });
 

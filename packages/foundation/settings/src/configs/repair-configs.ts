@@ -2,6 +2,8 @@ import { type ConfigDefinition, type ConfigType, int, long } from './config-defi
 
 /** Name of the config with which the controller repairs the cluster by itself. */
 export const AUTO_REPAIR = 'auto.repair.enable';
+/** Name of the config that limits the copies of the repair. */
+export const REPAIR_RATE = 'auto.repair.rate';
 /** Name of the config that pauses the repair for maintenance. */
 export const REPAIR_PAUSED_UNTIL = 'auto.repair.paused.until.ms';
 
@@ -20,7 +22,7 @@ export const REPAIR_CONFIGS: readonly ConfigDefinition[] = [
     'How long a broker or a data directory may be away, in ms, before its replicas are rebuilt on other brokers.',
   ),
   ofCluster(
-    'auto.repair.rate',
+    REPAIR_RATE,
     long(1),
     String(32 * 1024 * 1024),
     'Bytes per second that each broker sends, and that it fetches, for the replicas that the repair adds.',

@@ -27,7 +27,7 @@ const KINDS = new Map([
   ],
   ['Disks', 'disk-failed,disk-move-failed,replica-damaged'],
   ['Overload', 'node-overloaded'],
-  ['Reassignments', 'reassignment-started,reassignment-ended'],
+  ['Reassignments', 'reassignment-started,reassignment-ended,repair-held'],
   ['Rebalances', 'group-rebalanced'],
   ['Throttles', 'client-throttled,replication-throttled'],
 ]);

@@ -1,6 +1,6 @@
 import { type Clock, counter, gauge, type MetricSample, type NodeId, type Timer, type Timers } from '@moldau/base';
-import type { BrokerDynamicConfig } from '@moldau/metadata';
-import { isThrottled, REASSIGNMENT_RATE } from '@moldau/settings';
+import { type BrokerDynamicConfig, moveMarkOf } from '@moldau/metadata';
+import { isThrottled, REASSIGNMENT_RATE, REPAIR_RATE } from '@moldau/settings';
 import type { Partition } from '../partition.ts';
 import type { FollowerReplica } from './follower-replica.ts';
 
@@ -130,13 +130,15 @@ export class ReplicationQuota<Asker extends object = PartitionHolder> {
 /**
  * The throttled rates of a broker: for records that it sends as leader and for those that it requests as follower. A
  * replica that a topic's config names has the rates of KIP-73. Any other one that a reassignment adds has the rate of
- * reassignments. In-sync replicas are never throttled.
+ * reassignments, or that of the repair if the repair adds it and that rate is lower. In-sync replicas are never throttled.
  */
 export class ReplicationQuotas {
   readonly leader: ReplicationQuota;
   readonly follower: ReplicationQuota;
   readonly #toAdded: ReplicationQuota;
   readonly #asAdded: ReplicationQuota;
+  readonly #toRepaired: ReplicationQuota;
+  readonly #asRepaired: ReplicationQuota;
   readonly #config: () => BrokerDynamicConfig;
 
   constructor(ports: QuotaPorts, config: () => BrokerDynamicConfig) {
@@ -144,28 +146,32 @@ export class ReplicationQuotas {
     this.follower = new ReplicationQuota(ports, () => config().followerThrottledRate);
     this.#toAdded = new ReplicationQuota(ports, () => config().reassignmentRate);
     this.#asAdded = new ReplicationQuota(ports, () => config().reassignmentRate);
+    this.#toRepaired = new ReplicationQuota(ports, () => config().repairRate);
+    this.#asRepaired = new ReplicationQuota(ports, () => config().repairRate);
     this.#config = config;
   }
 
   /** Returns the rate for this leader's pushes to the follower; undefined when it is not throttled. */
   ofLeader(partition: Partition, followerId: NodeId): ReplicationQuota | undefined {
     const isNamed = isThrottled(partition.config.leaderThrottled, partition.partition, partition.nodeId);
-    if (!isNamed && !this.#isHeldAsAdded(partition, followerId)) return undefined;
+    const added = this.#rateOfAdded(partition, followerId);
+    if (!isNamed && added === undefined) return undefined;
     // A follower in a proposed ISR already holds the high watermark.
     if (partition.leader?.maximalIsr().includes(followerId)) return undefined;
-    return isNamed ? this.leader : this.#toAdded;
+    return isNamed ? this.leader : added === 'repair' ? this.#toRepaired : this.#toAdded;
   }
 
   /** Returns the rate for this follower's requests; undefined when it is not throttled. */
   ofFollower({ partition: replica, leaderHighWatermark }: FollowerReplica): ReplicationQuota | undefined {
     const { config, state, partition, nodeId, fedLog: log } = replica;
     const isNamed = isThrottled(config.followerThrottled, partition, nodeId);
-    if (!isNamed && !this.#isHeldAsAdded(replica, nodeId)) return undefined;
+    const added = this.#rateOfAdded(replica, nodeId);
+    if (!isNamed && added === undefined) return undefined;
     // A follower with all committed records may join the ISR at any time. It then holds the high watermark before it
     // knows that it joined.
     const isInSync = state.isr.includes(nodeId) || log.endOffset >= leaderHighWatermark;
     if (isInSync) return undefined;
-    return isNamed ? this.follower : this.#asAdded;
+    return isNamed ? this.follower : added === 'repair' ? this.#asRepaired : this.#asAdded;
   }
 
   *waiting(): Iterable<WaitingReplicas> {
@@ -174,14 +180,21 @@ export class ReplicationQuotas {
       [this.follower, 'follower.replication.throttled.rate', false],
       [this.#toAdded, REASSIGNMENT_RATE, true],
       [this.#asAdded, REASSIGNMENT_RATE, false],
+      [this.#toRepaired, REPAIR_RATE, true],
+      [this.#asRepaired, REPAIR_RATE, false],
     ] as const) {
       const partitions = [...quota.waiting].map(({ partition }) => partition);
       if (partitions.length > 0) yield { config, bytesPerSecond: quota.bytesPerSecond, isLeader, partitions };
     }
   }
 
-  #isHeldAsAdded({ state }: Partition, brokerId: NodeId): boolean {
-    return state.addingReplicas.includes(brokerId) && this.#config().reassignmentRate < Number.MAX_SAFE_INTEGER;
+  #rateOfAdded({ state }: Partition, brokerId: NodeId): 'repair' | 'reassignment' | undefined {
+    if (!state.addingReplicas.includes(brokerId)) return undefined;
+    const { reassignmentRate, repairRate } = this.#config();
+    const replica = state.replicas.find((each) => each.brokerId === brokerId);
+    const mark = replica && moveMarkOf(replica);
+    if (mark !== undefined && mark.reason !== 'balance' && repairRate < reassignmentRate) return 'repair';
+    return reassignmentRate < Number.MAX_SAFE_INTEGER ? 'reassignment' : undefined;
   }
 
   *samples(): Iterable<MetricSample> {
@@ -189,17 +202,20 @@ export class ReplicationQuotas {
     yield counter(
       'kafka_server_leaderreplication_bytes_total',
       'Bytes pushed by throttled leaders',
-      leader.bytes + this.#toAdded.bytes,
+      leader.bytes + this.#toAdded.bytes + this.#toRepaired.bytes,
     );
     yield counter(
       'kafka_server_followerreplication_bytes_total',
       'Bytes requested by throttled followers',
-      follower.bytes + this.#asAdded.bytes,
+      follower.bytes + this.#asAdded.bytes + this.#asRepaired.bytes,
     );
     yield gauge(
       'moldau_broker_throttled_replicas',
       'Replicas that wait for a throttled rate, as leaders and as followers',
-      leader.waitingCount + follower.waitingCount + this.#toAdded.waitingCount + this.#asAdded.waitingCount,
+      [leader, follower, this.#toAdded, this.#asAdded, this.#toRepaired, this.#asRepaired].reduce(
+        (sum, each) => sum + each.waitingCount,
+        0,
+      ),
     );
   }
 }

@@ -2,7 +2,7 @@
  * What happened. A newer cluster may have further kinds.
  *
  * - Of partitions: `leader-elected`, `leader-lost` (no replica could be elected), `isr-shrunk`, `isr-expanded`,
- *   `reassignment-started`, `reassignment-ended`, `replica-damaged`, `replica-copy-needed`.
+ *   `reassignment-started`, `reassignment-ended`, `repair-held`, `replica-damaged`, `replica-copy-needed`.
  * - Of nodes: `controller-elected`, `voter-replaced`, `broker-registered`, `broker-unfenced`, `broker-fenced`, `broker-demoted`,
  *   `broker-reinstated`, `broker-stopping`, `broker-stopped`, `broker-unregistered`, `disk-failed`,
  *   `disk-move-failed`, `node-overloaded`.
@@ -19,6 +19,7 @@ export const CLUSTER_EVENT_KINDS = [
   'isr-expanded',
   'reassignment-started',
   'reassignment-ended',
+  'repair-held',
   'replica-damaged',
   'replica-copy-needed',
   'controller-elected',

@@ -12,7 +12,7 @@ import {
 import { counted } from '@moldau/base';
 import type { Admin } from '@moldau/client';
 import { brokersText, shardsOfUnit } from '@moldau/metadata';
-import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from '@moldau/settings';
+import { AUTO_REPAIR, AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from '@moldau/settings';
 import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { LOOK_INTERVAL_MS } from '../../moves/await-moves.ts';
@@ -32,7 +32,9 @@ export async function drainBrokers(context: Context, named: readonly number[], o
   const brokerIds = selectBrokers(context, cluster, named, options);
   const moves = planDrain(cluster, ...brokerIds);
   const open = notCordoned(cluster, brokerIds);
-  const cordons = open.length > 0 && (await balancesReplicas(context, admin));
+  // The repair would spread the partitions over the lost racks again.
+  const refills = [AUTO_REPLICA_REBALANCE, ...(rackWarning(cluster, moves) === '' ? [] : [AUTO_REPAIR])];
+  const cordons = open.length > 0 && (await isAnySet(context, admin, refills));
   const cost = `${await showPlan(context, admin, cluster.topics, moves)}${rackWarning(cluster, moves)}`;
   if (moves.length === 0) context.note('there is nothing to move');
   const isAsked = moves.length > 0 || cordons || context.options.dryRun === true;
@@ -124,13 +126,13 @@ async function cordon(context: Context, admin: Admin, brokerIds: readonly number
 }
 
 /** A user who may move replicas need not be allowed to read or change configs. */
-async function balancesReplicas(context: Context, admin: Admin): Promise<boolean> {
+async function isAnySet(context: Context, admin: Admin, names: readonly string[]): Promise<boolean> {
   try {
     const [described] = await admin.describeConfigs([{ type: 'cluster', name: '' }], context.call);
-    return described?.entries.some(({ name, value }) => name === AUTO_REPLICA_REBALANCE && value === 'true') === true;
+    return described?.entries.some(({ name, value }) => names.includes(name) && value === 'true') === true;
   } catch (error) {
     if (explain(error)?.code !== 'CLUSTER_AUTHORIZATION_FAILED') throw error;
-    context.note(`you may not read ${AUTO_REPLICA_REBALANCE}; if it is true, the controller fills the broker again`);
+    context.note(`you may not read ${names.join(' or ')}; if it is true, the controller fills the broker again`);
     return false;
   }
 }

@@ -120,7 +120,7 @@ export async function healthChecks(context: Context): Promise<readonly Check[]> 
   const [directories, stalls] = await Promise.all([directoryCheck(context, brokers), stallChecks(context)]);
   return [
     quorum ? quorumCheck(quorum) : unchecked('controllers'),
-    brokerCheck(brokers),
+    brokerCheck(brokers, await replacedBrokerIds(context, brokers)),
     directories,
     ...stalls,
     ...partitionChecks(topics),
@@ -154,7 +154,18 @@ function quorumCheck(quorum: QuorumDescription): Check {
   };
 }
 
-function brokerCheck(brokers: readonly BrokerDescription[]): Check {
+/** Returns the fenced brokers that the repair has made needless. Without an answer, each one fails the check. */
+async function replacedBrokerIds(context: Context, brokers: readonly BrokerDescription[]): Promise<number[]> {
+  const fencedIds = brokers.filter(({ fenced }) => fenced).map(({ brokerId }) => brokerId);
+  if (fencedIds.length === 0) return [];
+  const found = await unlessRejected(context.call, (await context.admin()).diagnose({}, context.call));
+  const notes = found instanceof Error ? [] : found.notes.filter(({ kind }) => kind === 'broker-replaced');
+  return fencedIds.filter((id) => notes.some(({ nodeIds }) => nodeIds.includes(id)));
+}
+
+function brokerCheck(all: readonly BrokerDescription[], replacedIds: readonly number[]): Check {
+  const brokers = all.filter(({ brokerId }) => !replacedIds.includes(brokerId));
+  const replaced = replacedIds.map((id) => `broker ${id} is down, and has no replicas`);
   const fenced = brokers.filter((broker) => broker.fenced).map(({ brokerId }) => brokerId);
   const detail =
     fenced.length === 0
@@ -164,7 +175,7 @@ function brokerCheck(brokers: readonly BrokerDescription[]): Check {
     fenced || demotedFor === undefined ? [] : `broker ${brokerId} is demoted: ${demotedFor}`,
   );
   const ok = brokers.length > 0 && fenced.length === 0 && demoted.length === 0;
-  return { check: 'brokers', ok, detail: [detail, ...demoted].join('; ') };
+  return { check: 'brokers', ok, detail: [detail, ...demoted, ...replaced].join('; ') };
 }
 
 /** Time limit for the directories of one broker. It is short, because some brokers may be down. */

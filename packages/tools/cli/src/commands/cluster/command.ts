@@ -86,5 +86,15 @@ export function addCluster(program: CliCommand): void {
     .runs(PREVIEWS, async (context, options: { rate?: number; measure: string }) =>
       (await import('./balance.ts')).balanceCluster(context, options),
     );
+  const repair = cluster.command('repair').description('what the controller repairs by itself; moldau why shows it');
+  repair
+    .command('pause')
+    .description('start no repair and no balancing during a maintenance; the pause ends by itself')
+    .argument('[duration]', 'at most 7d', '2h')
+    .runs(PREVIEWS, async (context, duration: string) => (await import('./repair.ts')).pauseRepair(context, duration));
+  repair
+    .command('resume')
+    .description('end the pause')
+    .runs(PREVIEWS, async (context) => (await import('./repair.ts')).setPause(context, undefined));
   addConfig(cluster, 'cluster');
 }

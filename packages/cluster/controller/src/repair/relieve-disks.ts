@@ -1,0 +1,85 @@
+import { NO_LEADER, type NodeId } from '@moldau/base';
+import { hasReplica, isReassigning, type PartitionState, partitionOf } from '@moldau/metadata';
+import { isFullerThan, type Volume } from './disk-room.ts';
+import { targetIdsOf } from './repair-facts.ts';
+import type { RepairPlan } from './repair-plan.ts';
+import type { Obstacle } from './repair-words.ts';
+import { MARGINS } from './targets.ts';
+
+/** Time for a broker to delete the replicas that have left it, and to report the space. */
+const FREEING_MS = 60_000;
+/** If the replicas that could move take less of a disk, other files fill it, and moves would not help. */
+const MOVABLE_SHARE_MIN = 0.01;
+
+interface Stored {
+  readonly state: PartitionState;
+  readonly brokerId: NodeId;
+  readonly bytes: number;
+}
+
+/** Moves replicas off each disk that is above the limit, until it is some points below. */
+export function relieveDisks(plan: RepairPlan, brake: Obstacle | undefined): void {
+  const { facts } = plan;
+  const { diskPercentMax } = facts.config;
+  if (![...facts.input.usedPercents].some(([id, percent]) => facts.runs(id) && percent > diskPercentMax)) return;
+  for (const volume of facts.room.volumes) if (isFullerThan(volume, diskPercentMax)) relieve(plan, volume, brake);
+}
+
+function relieve(plan: RepairPlan, volume: Volume, brake: Obstacle | undefined): void {
+  const { facts } = plan;
+  const { config, input } = facts;
+  const admits = (id: NodeId): boolean => !facts.room.volumesOf(id).includes(volume);
+  const stored = storedOn(plan, volume);
+  const movable = stored.filter((each) => isMovable(plan, each, admits));
+  if (sumOf(movable) < volume.totalBytes * MOVABLE_SHARE_MIN) return;
+  const leaving = stored.filter(
+    ({ state, brokerId }) => !(plan.moves.get(state)?.brokerIds ?? targetIdsOf(state)).includes(brokerId),
+  );
+  const goalBytes = (volume.totalBytes * (config.diskPercentMax - MARGINS.relieve)) / 100;
+  let excessBytes = volume.usedBytes - sumOf(leaving) - goalBytes;
+  const freedMs = volume.contents.map(({ brokerId }) => (input.leftMs.get(brokerId) ?? -FREEING_MS) + FREEING_MS);
+  const dueMs = Math.max(config.pausedUntilMs, ...freedMs);
+  const refused: (readonly [Stored, Obstacle])[] = [];
+  for (const replica of inOrder(movable, excessBytes)) {
+    if (excessBytes <= 0) return;
+    const { state, brokerId } = replica;
+    const task = { reason: 'relieve', brokerId } as const;
+    let obstacle: Obstacle | undefined;
+    if (facts.hasCome(dueMs)) obstacle = brake ?? plan.replace(task, state, { fromId: brokerId, admits });
+    else plan.planned(task, state, dueMs);
+    if (obstacle === undefined) excessBytes -= replica.bytes;
+    else refused.push([replica, obstacle]);
+  }
+  for (const [{ state, brokerId }, obstacle] of excessBytes > 0 ? refused : [])
+    plan.held({ reason: 'relieve', brokerId }, state, obstacle);
+}
+
+/** The smallest replica that is enough alone comes first, and of the others the largest. */
+function inOrder(replicas: readonly Stored[], excessBytes: number): Stored[] {
+  const rising = replicas.toSorted((left, right) => left.bytes - right.bytes);
+  const smaller = rising.filter(({ bytes }) => bytes < excessBytes);
+  return [...rising.slice(smaller.length), ...smaller.reverse()];
+}
+
+/** The replica on the full disk may have left the ISR. The others must be in it, or the move could not end. */
+function isMovable(plan: RepairPlan, { state, brokerId, bytes }: Stored, admits: (id: NodeId) => boolean): boolean {
+  if (bytes === 0 || state.leader === NO_LEADER || isReassigning(state) || plan.moves.has(state)) return false;
+  const brokerIds = targetIdsOf(state);
+  if (!hasReplica(state, brokerId) || !brokerIds.every((id) => id === brokerId || state.isr.includes(id))) return false;
+  return plan.targets.exist({ state, reason: 'relieve', brokerIds, fromId: brokerId, admits });
+}
+
+function storedOn({ facts }: RepairPlan, { contents }: Volume): Stored[] {
+  return contents.flatMap(({ brokerId, topics }) =>
+    topics.flatMap(({ topicId, partitions, bytes }) =>
+      partitions.flatMap((partition, at) => {
+        const state = partitionOf(facts.image, topicId, partition);
+        return state === undefined ? [] : { state, brokerId, bytes: bytes[at] ?? 0 };
+      }),
+    ),
+  );
+}
+
+function sumOf(replicas: readonly Stored[]): number {
+  return replicas.reduce((sum, { bytes }) => sum + bytes, 0);
+}

@@ -1,0 +1,110 @@
+import { type NodeId, present } from '@moldau/base';
+import {
+  type ClusterImage,
+  isActive,
+  OFFLINE_DIRECTORY,
+  type PartitionState,
+  type RepairConfig,
+  type ReplicaState,
+  targetReplicas,
+} from '@moldau/metadata';
+import type { SpaceReport } from '@moldau/proto';
+import type { BrokerTimes } from './absences.ts';
+import { DiskRoom } from './disk-room.ts';
+import type { RepairTurn } from './repair-loop.ts';
+
+/** Moves that are not urgent wait until a broker has run for this time, or for the delay if that is shorter. */
+const STEADY_MS_MAX = 300_000;
+
+/** Everything on which a step depends. */
+export interface StepInput extends RepairTurn {
+  readonly times: BrokerTimes;
+  /** How full the fullest disk of each broker is. */
+  readonly usedPercents: ReadonlyMap<NodeId, number>;
+  readonly reports: ReadonlyMap<NodeId, SpaceReport>;
+  /** When this controller last saw a replica leave each broker, in Unix ms. */
+  readonly leftMs: ReadonlyMap<NodeId, number>;
+}
+
+/** Answers the questions of one step, and notes what could change the answers: a time, or reports of space. */
+export class RepairFacts {
+  readonly input: StepInput;
+  readonly image: ClusterImage;
+  readonly config: RepairConfig;
+  readonly partitions: readonly PartitionState[];
+  /** The replicas that each broker has once all moves have ended. */
+  readonly replicaCounts: Map<NodeId, number> = new Map();
+  /** The earliest time that was asked for and has not come. */
+  wakeMs: number = Number.POSITIVE_INFINITY;
+  #room: DiskRoom | undefined;
+
+  constructor(input: StepInput) {
+    this.input = input;
+    this.image = input.image;
+    this.config = input.config;
+    this.partitions = [...input.image.topics.values()].flatMap(({ partitions }) => partitions);
+    for (const { replicas, removingReplicas } of this.partitions)
+      for (const { brokerId: id } of replicas)
+        this.replicaCounts.set(id, (this.replicaCounts.get(id) ?? 0) + Number(!removingReplicas.includes(id)));
+  }
+
+  get room(): DiskRoom {
+    this.#room ??= new DiskRoom(this.image, this.input.reports);
+    return this.#room;
+  }
+
+  get needsSpace(): boolean {
+    return this.#room !== undefined;
+  }
+
+  hasCome(wallMs: number): boolean {
+    if (wallMs > this.input.wallMs) this.wakeMs = Math.min(this.wakeMs, wallMs);
+    return wallMs <= this.input.wallMs;
+  }
+
+  runs(brokerId: NodeId): boolean {
+    return isActive(this.image.brokers.get(brokerId));
+  }
+
+  /** Whether this run of the broker was told that it may stop. */
+  isAboutToStop(brokerId: NodeId): boolean {
+    const reservation = this.image.stopReservations.get(brokerId);
+    return reservation !== undefined && reservation.brokerEpoch === this.image.brokers.get(brokerId)?.brokerEpoch;
+  }
+
+  /** Returns since when the broker or the directory of the replica is away; undefined if neither is. */
+  awaySinceMs({ brokerId, directoryId }: ReplicaState): number | undefined {
+    if (!this.runs(brokerId)) return this.input.times.changedMs(brokerId);
+    return directoryId === OFFLINE_DIRECTORY ? this.input.times.directoryLostMs(brokerId) : undefined;
+  }
+
+  /** Returns from when on the replica counts as lost; undefined if it is not away. */
+  lostAtMs(replica: ReplicaState): number | undefined {
+    const sinceMs = this.awaySinceMs(replica);
+    if (sinceMs === undefined) return undefined;
+    return Math.max(sinceMs + this.config.delayMs, this.input.times.outageEndMs + this.#steadyMs);
+  }
+
+  steadyAtMs(brokerId: NodeId): number {
+    return this.input.times.changedMs(brokerId) + this.#steadyMs;
+  }
+
+  /** Whether the broker is away beyond the delay, and no partition needs it. */
+  isReplaced(brokerId: NodeId): boolean {
+    if (!this.config.isEnabled || this.runs(brokerId) || this.replicaCounts.has(brokerId)) return false;
+    return this.hasCome(this.input.times.changedMs(brokerId) + this.config.delayMs);
+  }
+
+  topicOf({ topicId }: PartitionState): string {
+    return present(this.image.topics.get(topicId), 'the topic of a partition').name;
+  }
+
+  get #steadyMs(): number {
+    return Math.min(this.config.delayMs, STEADY_MS_MAX);
+  }
+}
+
+/** Returns the brokers that have the partition once its move, if any, has ended. */
+export function targetIdsOf(state: PartitionState): NodeId[] {
+  return targetReplicas(state).map(({ brokerId }) => brokerId);
+}

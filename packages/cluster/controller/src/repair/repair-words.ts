@@ -1,0 +1,72 @@
+/** What `moldau why` and the timeline say about the repair of replicas. No text names a topic. */
+import type { NodeId } from '@moldau/base';
+import type { MoveMark } from '@moldau/metadata';
+
+/** Why a repair waits, and what ends that. */
+export const OBSTACLES = {
+  'no-broker': [
+    'no other broker can take them',
+    'start the broker, or add one. Brokers that are cordoned, demoted, about to stop, or lack a disk take none',
+  ],
+  'no-zone': ['no broker can take them without the loss of a zone', 'start or add a broker in the same zone'],
+  'room-short': [
+    'no broker that could take them has room',
+    'add a broker, enlarge disks, shorten the retention, or raise auto.repair.disk.max.percent',
+  ],
+  'room-unknown': [
+    'their sizes or the free space of the other brokers are unknown',
+    'check the disks of the running brokers with `moldau broker directories ID`',
+  ],
+  'no-leader': [
+    'they have no leader to copy from, and the broker may have the last copy',
+    'bring the broker back with its disk',
+  ],
+  'below-zones': [
+    'the new replicas would be in fewer zones than min.insync.zones',
+    'add brokers in more zones, or move the replicas with `moldau reassign apply`',
+  ],
+  'foreign-move': [
+    'a reassignment that a client has started needs this broker',
+    'cancel it with `moldau reassign cancel`, or give it other brokers',
+  ],
+  'zone-away': [
+    'all brokers of a zone are away',
+    'bring the zone back; if it is gone for good, remove its brokers with `moldau broker remove`',
+  ],
+  'many-away': [
+    'more than a third of the brokers are away',
+    'start them, and remove those that are gone for good with `moldau broker remove`',
+  ],
+  restoring: ['a restore or a recovery from the bucket is in progress', 'wait for its end'],
+  'only-copy': [
+    'the move cannot be cancelled, because its new replica is one of too few copies',
+    'start the brokers that have the replicas',
+  ],
+} as const;
+
+export type Obstacle = keyof typeof OBSTACLES;
+
+/** A kind of move, and the broker that it is for. */
+export interface Task {
+  readonly reason: MoveMark['reason'];
+  readonly brokerId?: NodeId;
+}
+
+/** Returns a phrase that follows "the controller cannot". */
+export function taskText({ reason, brokerId }: Task): string {
+  return {
+    rebuild: `rebuild replicas of broker ${brokerId} on other brokers`,
+    spread: 'spread partitions over more zones',
+    relieve: `move replicas off the nearly full disk of broker ${brokerId}`,
+    'give-back': `give replicas back to broker ${brokerId}`,
+    balance: 'even out the replicas',
+  }[reason];
+}
+
+/** The latest time that a `Date` holds. A config may name a later one. */
+const DATE_MS_MAX = 8.64e15;
+
+export function timeText(wallMs: number): string {
+  // biome-ignore lint/style/noRestrictedGlobals: it formats a given time, and reads no clock
+  return new Date(Math.min(wallMs, DATE_MS_MAX)).toISOString().replace(/\.\d+/, '');
+}

@@ -1,0 +1,113 @@
+import { durationText, type NodeId, type Ports } from '@moldau/base';
+import { balanceConfig, type ClusterDelta, hasReplica, isActive, problemOf } from '@moldau/metadata';
+import type { ClusterProblem } from '@moldau/proto';
+import type { BalanceStep } from '../balance/balance-step.ts';
+import type { BalancedCluster } from '../balance/balancer.ts';
+import type { DecisionContext } from '../managers/decision.ts';
+import type { BrokerTimes } from './absences.ts';
+import type { Copies } from './own-moves.ts';
+import type { RepairPart, RepairTurn } from './repair-loop.ts';
+import { type ReplicaStep, replicaStep } from './replica-step.ts';
+import type { SpaceReports } from './space-reports.ts';
+
+/** A step visits all partitions, so the next one waits for this time for each: 5 s with 100,000. */
+const REST_MS_PER_PARTITION = 0.05;
+/** How long a step waits for the first reports of space. After that, a silent broker counts as having unknown room. */
+const REPORTS_WAIT_MS_MAX = 5_000;
+/** Copies that come no closer to their end for this time are reported. */
+const STUCK_MS = 600_000;
+
+interface RepairedCluster extends Omit<BalancedCluster, 'image'> {
+  readonly context: DecisionContext;
+  readonly times: BrokerTimes;
+  readonly space: SpaceReports;
+}
+
+/** Runs {@link replicaStep} whenever its input has changed, and writes its batches. */
+export class ReplicaRepair implements RepairPart {
+  readonly #ports: Pick<Ports, 'clock' | 'logger'>;
+  readonly #cluster: RepairedCluster;
+  readonly #leftMs = new Map<NodeId, number>();
+  #last: { readonly step: ReplicaStep; readonly inputKey: string; readonly nowMs: number } | undefined;
+  #askedMs = 0;
+  /** The copies when they last came closer to their end. */
+  #progress: (Copies & { readonly nowMs: number }) | undefined;
+
+  constructor(ports: Pick<Ports, 'clock' | 'logger'>, cluster: RepairedCluster) {
+    this.#ports = ports;
+    this.#cluster = cluster;
+  }
+
+  get balancing(): BalanceStep['state'] | undefined {
+    return this.#last?.step.balance.state;
+  }
+
+  get copies(): Copies | undefined {
+    return this.#last?.step.copies;
+  }
+
+  turn(turn: RepairTurn): readonly ClusterProblem[] {
+    const inputKey = `${turn.image.offset} ${turn.mode} ${this.#cluster.space.version}`;
+    if (turn.mode === 'off' && !balanceConfig(turn.image).balancesReplicas) this.end();
+    else if (this.#isDue(inputKey, turn.wallMs)) this.#step(turn, inputKey);
+    return [...(this.#last?.step.problems ?? []), ...this.#stuck()];
+  }
+
+  applied({ partitions }: ClusterDelta): void {
+    for (const { before, after } of partitions)
+      for (const brokerId of before?.removingReplicas ?? [])
+        if (!hasReplica(after, brokerId)) this.#leftMs.set(brokerId, Math.floor(this.#ports.clock.wallMs()));
+  }
+
+  end(): void {
+    this.#cluster.space.isWanted = false;
+    this.#last = undefined;
+    this.#progress = undefined;
+  }
+
+  #isDue(inputKey: string, wallMs: number): boolean {
+    if (this.#last === undefined) return true;
+    const { step, nowMs } = this.#last;
+    if (this.#ports.clock.nowMs() - nowMs < step.partitionCount * REST_MS_PER_PARTITION) return false;
+    // A batch may have been rejected.
+    return inputKey !== this.#last.inputKey || wallMs >= step.wakeMs || step.batches.length > 0;
+  }
+
+  #step(turn: RepairTurn, inputKey: string): void {
+    const { context, space, times } = this.#cluster;
+    const { clock, logger } = this.#ports;
+    const [nowMs, reports] = [clock.nowMs(), space.current()];
+    const input = { ...turn, times, reports, usedPercents: space.usedPercents, leftMs: this.#leftMs };
+    const step = replicaStep(input, context);
+    if (!space.isWanted) this.#askedMs = nowMs;
+    space.isWanted = step.needsSpace;
+    const isAwaited = [...turn.image.brokers.values()].some((each) => isActive(each) && space.asks(each.brokerId));
+    if (isAwaited && nowMs - this.#askedMs < REPORTS_WAIT_MS_MAX) return;
+    for (const { records, cause } of step.batches) {
+      logger.info('controller changes reassignments', { cause, records: records.length });
+      this.#cluster.write(records, cause);
+    }
+    const { balance, copies } = step;
+    if (balance.state !== this.balancing) {
+      if (balance.state === 'paused') logger.info('balancing of replicas is paused', { reason: balance.reason });
+      if (balance.state === 'even') logger.info('replicas are even');
+    }
+    const before = this.#progress;
+    if (step.batches.length > 0 || copies.count === 0) this.#progress = undefined;
+    else if (copies.count !== before?.count || copies.missingBytes < before.missingBytes)
+      this.#progress = { ...copies, nowMs };
+    this.#last = { step, inputKey, nowMs };
+  }
+
+  #stuck(): ClusterProblem[] {
+    if (this.#progress === undefined || this.#ports.clock.nowMs() - this.#progress.nowMs < STUCK_MS) return [];
+    return [
+      problemOf('repair-held', {
+        summary: 'the replicas that the controller has added do not catch up',
+        cause: `they have come no closer for ${durationText(STUCK_MS)}`,
+        nextStep:
+          'raise auto.repair.rate above what producers write, and check the brokers in `moldau reassign status`',
+      }),
+    ];
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * One step of everything that the controller moves by itself. It depends only on its input, and the marks of the replicas
+ * tell which moves are its own. So another controller continues where this one ended.
+ */
+import { groupBy, type NodeId, present } from '@moldau/base';
+import { aboutBroker, markedIncarnationId, type PartitionState, problemOf } from '@moldau/metadata';
+import type { ClusterProblem, MetadataRecord } from '@moldau/proto';
+import { type BalanceStep, balanceStep } from '../balance/balance-step.ts';
+import type { DecisionContext } from '../managers/decision.ts';
+import { alterPartitionReassignments } from '../managers/reassignments.ts';
+import { brakeOf } from './brakes.ts';
+import { type Copies, followOwnMoves, ownAdditions } from './own-moves.ts';
+import { rebuildReplicas } from './rebuild-replicas.ts';
+import { relieveDisks } from './relieve-disks.ts';
+import { RepairFacts, type StepInput, targetIdsOf } from './repair-facts.ts';
+import { RepairPlan } from './repair-plan.ts';
+import { giveBack, spreadOverZones } from './restore-placement.ts';
+
+export interface ReplicaStep {
+  /** No two change the same partition. */
+  readonly batches: readonly { readonly records: readonly MetadataRecord[]; readonly cause: string }[];
+  readonly problems: readonly ClusterProblem[];
+  readonly balance: BalanceStep;
+  readonly copies: Copies;
+  /** Whether the result depends on reports of space. */
+  readonly needsSpace: boolean;
+  /** Until this time in Unix ms, the same input gives the same result. */
+  readonly wakeMs: number;
+  readonly partitionCount: number;
+}
+
+export function replicaStep(input: StepInput, context: DecisionContext): ReplicaStep {
+  const facts = new RepairFacts(input);
+  const plan = new RepairPlan(facts);
+  let copies = { count: 0, missingBytes: 0 };
+  let isGivingBack = false;
+  if (input.mode !== 'off') {
+    const brake = brakeOf(input.image);
+    copies = followOwnMoves(plan);
+    rebuildReplicas(plan, brake);
+    spreadOverZones(plan, brake);
+    relieveDisks(plan, brake);
+    isGivingBack = giveBack(plan, brake);
+  }
+  const balance = balanceStep(plan, { isRepairing: isGivingBack || plan.moves.size > 0 });
+  const throttle = balance.state === 'starting' ? [balance.throttle] : [];
+  const batches = batchesOf(plan, context).map((each) => ({ ...each, records: [...throttle, ...each.records] }));
+  const replaced = [...input.image.brokers.keys()].filter((id) => facts.isReplaced(id));
+  const problems = [...plan.problems, ...replaced.map(replacedNote)];
+  const { needsSpace, wakeMs, partitions } = facts;
+  return { batches, problems, balance, copies, needsSpace, wakeMs, partitionCount: partitions.length };
+}
+
+function batchesOf({ facts, moves }: RepairPlan, context: DecisionContext): ReplicaStep['batches'] {
+  const incarnationIdOf = (state: PartitionState, brokerId: NodeId): string => {
+    const { reason, brokerIds: after = [] } = present(moves.get(state), 'the move of a partition');
+    const before = targetIdsOf(state);
+    const at = after.filter((id) => !before.includes(id)).indexOf(brokerId);
+    const replacedId = present(before.filter((id) => !after.includes(id))[at], 'a replica that a move replaces');
+    // A replica that takes over from a failed target continues its move.
+    const failed = ownAdditions(state).find((each) => each.brokerId === replacedId);
+    return markedIncarnationId(failed ?? { reason, replacedId }, context.random);
+  };
+  return [...groupBy([...moves.values()], ({ cause }) => cause)]
+    .map(([cause, alike]) => {
+      const reassignments = alike.map(({ state, brokerIds }) => ({
+        topic: facts.topicOf(state),
+        partition: state.partition,
+        replicas: brokerIds && { brokerIds },
+      }));
+      const request = { reassignments, allowReplicationFactorChange: false };
+      const { records } = alterPartitionReassignments(facts.image, request, { ...context, incarnationIdOf });
+      return { cause, records };
+    })
+    .filter(({ records }) => records.length > 0);
+}
+
+function replacedNote(brokerId: NodeId): ClusterProblem {
+  return problemOf('broker-replaced', {
+    ...aboutBroker(brokerId),
+    summary: `broker ${brokerId} is down, and all replicas are on other brokers`,
+    nextStep: `start it, with its disk or an empty one, or unregister it with \`moldau broker remove ${brokerId}\``,
+  });
+}

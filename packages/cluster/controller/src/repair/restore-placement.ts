@@ -1,0 +1,72 @@
+/** The moves that follow an outage and are not urgent: over more zones, and back to a broker that has returned. */
+import type { NodeId } from '@moldau/base';
+import { isReassigning, moveMarkOf, type PartitionState, zonesIn, zonesOf } from '@moldau/metadata';
+import { targetIdsOf } from './repair-facts.ts';
+import type { RepairPlan } from './repair-plan.ts';
+import type { Obstacle, Task } from './repair-words.ts';
+
+/** Moves one replica of each partition that could be in more zones. */
+export function spreadOverZones(plan: RepairPlan, brake: Obstacle | undefined): void {
+  const { facts, targets } = plan;
+  const zoneOf = zonesIn(facts.image);
+  const openIds = targets.open.map(({ brokerId }) => brokerId);
+  if (zonesOf([...facts.image.brokers.keys()], zoneOf).length < 2) return;
+  const zones = zonesOf(openIds, zoneOf);
+  const task = { reason: 'spread' } as const;
+  const countOf = (id: NodeId): number => facts.replicaCounts.get(id) ?? 0;
+  for (const state of facts.partitions) {
+    const brokerIds = targetIdsOf(state);
+    const own = brokerIds.map(zoneOf);
+    // A broker without a rack may be in any zone. The first replica of each zone stays, and so the preferred leader.
+    const spare = brokerIds.filter((id, at) => own[at] !== '' && own.indexOf(zoneOf(id)) < at);
+    const [fromId] = spare.sort((left, right) => countOf(right) - countOf(left));
+    if (fromId === undefined || zones.every((zone) => own.includes(zone)) || !isAtRest(plan, state)) continue;
+    const toIds = openIds.filter((id) => zoneOf(id) !== '' && !own.includes(zoneOf(id)));
+    const obstacle = moveWhenSteady(plan, task, { state, fromId, toIds, brake });
+    if (obstacle !== undefined) plan.held(task, state, obstacle);
+  }
+}
+
+/** Returns rebuilt replicas to the broker that had them. Returns whether any is on its way, or is planned. */
+export function giveBack(plan: RepairPlan, brake: Obstacle | undefined): boolean {
+  const openIds = new Set(plan.targets.open.map(({ brokerId }) => brokerId));
+  let isPending = false;
+  for (const state of plan.facts.partitions) {
+    for (const replica of state.replicas) {
+      const mark = moveMarkOf(replica);
+      if (mark?.reason !== 'rebuild' || !openIds.has(mark.replacedId) || !isAtRest(plan, state)) continue;
+      const task = { reason: 'give-back', brokerId: mark.replacedId } as const;
+      const move = { state, fromId: replica.brokerId, toIds: [mark.replacedId], brake };
+      if (!isPossible(plan, task, move)) continue;
+      // All copies exist, so an obstacle is no problem.
+      if (moveWhenSteady(plan, task, move) === undefined) isPending = true;
+      else plan.planned(task, state, brake ? 'when the outage has ended' : 'when all its disks work and have room');
+    }
+  }
+  return isPending;
+}
+
+interface CalmMove {
+  readonly state: PartitionState;
+  readonly fromId: NodeId;
+  readonly toIds: readonly NodeId[];
+  readonly brake: Obstacle | undefined;
+}
+
+function isPossible({ targets }: RepairPlan, { reason }: Task, { state, fromId, toIds }: CalmMove): boolean {
+  return targets.exist({ state, reason, brokerIds: targetIdsOf(state), fromId, admits: (id) => toIds.includes(id) });
+}
+
+function moveWhenSteady(plan: RepairPlan, task: Task, { state, fromId, toIds, brake }: CalmMove): Obstacle | undefined {
+  const { facts } = plan;
+  const dueMs = Math.max(Math.min(...toIds.map((id) => facts.steadyAtMs(id))), facts.config.pausedUntilMs);
+  if (facts.hasCome(dueMs)) return brake ?? plan.replace(task, state, { fromId, admits: (id) => toIds.includes(id) });
+  plan.planned(task, state, dueMs);
+  return undefined;
+}
+
+/** Whether all replicas are in sync and will stay, and none moves. */
+function isAtRest({ facts, moves }: RepairPlan, state: PartitionState): boolean {
+  if (isReassigning(state) || moves.has(state) || state.isr.length < state.replicas.length) return false;
+  return !state.isr.some((id) => facts.isAboutToStop(id));
+}
