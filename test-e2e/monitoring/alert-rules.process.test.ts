@@ -108,6 +108,7 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauBrokerDemoted: found('broker-demoted'),
   MoldauDiskStalled: found('disk-stalled'),
   MoldauControllerSick: found('voter-stalled'),
+  MoldauStrayReplicas: found('stray-replicas'),
   MoldauBrokerFlapping: found('broker-flapping'),
   MoldauRepairHeld: threshold('moldau_controller_repair_held', { good: 0, bad: 1, minutes: 10 }),
   MoldauRepairPaused: threshold('moldau_controller_repair_paused', { good: 0, bad: 1, minutes: 30 }),

@@ -132,6 +132,14 @@ groups:
         annotations:
           summary: "Controller {{ $labels.name }} does not answer, or its disk stalls."
           description: "`moldau why` tells why, and what to do."
+      - alert: MoldauStrayReplicas
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="stray-replicas"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Broker {{ $labels.name }} keeps records that the metadata does not know."
+          description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
       - alert: MoldauBrokerFlapping
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="broker-flapping"}[3m]))
         for: 5m

@@ -7,6 +7,7 @@ import { ControllerLink } from './controller-link/controller-link.ts';
 import { DataDirectories, type OpenDirectory } from './partitions/directories/data-directories.ts';
 import { DirectoryRoster } from './partitions/directories/directory-roster.ts';
 import { MoveLedger } from './partitions/directories/move-ledger.ts';
+import { ReleaseLedger } from './partitions/strays/release-ledger.ts';
 import { DiskWatch } from './stalls/disk-watch.ts';
 
 /**
@@ -49,6 +50,7 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
     let broker: Broker | undefined;
     const roster = await withAdvice(DirectoryRoster.open(keyValues));
     const ledger = await withAdvice(MoveLedger.open(keyValues));
+    const releases = await withAdvice(ReleaseLedger.open(ports, keyValues, config.nodeId));
     const disks = new DiskWatch(ports, logger, config.logDirectories);
     const open: OpenDirectory = (path, mustExist) =>
       openDirectory({ ...ports, disk: disks.disk }, config, { path, clusterId, mustExist }, ledger, () => broker);
@@ -61,6 +63,7 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
       directories,
       disks,
       ledger,
+      releases,
       link,
     });
     await broker.open();
@@ -100,6 +103,7 @@ async function openDirectory(
   broker: () => Broker | undefined,
 ): Promise<LogDirectory> {
   const { nodeId, logObserver } = config;
+  const openedMs = Math.floor(ports.clock.wallMs());
   const directory = await LogDirectory.open(
     ports,
     {
@@ -115,7 +119,7 @@ async function openDirectory(
     },
   );
   try {
-    await ledger.putVoidAside(directory);
+    await ledger.putVoidAside(directory, openedMs);
   } catch (error) {
     await directory.close({ clean: false });
     throw error;

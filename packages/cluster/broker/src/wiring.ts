@@ -53,6 +53,7 @@ import { ReplicaManager } from './partitions/replica-manager.ts';
 import { ReplicationClient } from './partitions/replication/replication-client.ts';
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
+import { StrayReplicas } from './partitions/strays/stray-replicas.ts';
 import { BatchPreparation } from './requests/batch-preparation.ts';
 import { ClientGroups } from './requests/client-groups.ts';
 import { ClientTransactions } from './requests/client-transactions.ts';
@@ -102,7 +103,7 @@ export function wireBroker(ports: Ports, logger: Logger, config: BrokerConfig, o
   const context = wirePartitionContext(basics, core, later);
   const diskMoves = wireDiskMoves(basics, later);
   const tiering = wireTiering(basics, { ...core, ...coordination }, later);
-  const data = { ...coordination, ...context, ...diskMoves, tiering };
+  const data = { ...coordination, ...context, ...diskMoves, tiering, strays: wireStrays(basics, later) };
   const replicas = wireReplicas(basics, { ...core, ...data }, later);
   const replication = wireReplication(basics, { ...core, ...data, replicas });
   const clients = wireRequests(basics, { ...core, ...data, replicas }, later);
@@ -339,8 +340,16 @@ function wireTiering(
   });
 }
 
+function wireStrays(
+  { logger, config, directories, releases }: Basics,
+  later: Later<'activation' | 'observer'>,
+): StrayReplicas {
+  const image = () => (later().activation.isActive ? later().observer.image : undefined);
+  return new StrayReplicas({ nodeId: config.nodeId, logger, directories, releases, image });
+}
+
 function wireReplicas(
-  { ports, logger, config, directories }: Basics,
+  { ports, logger, config, directories, releases }: Basics,
   parts: Parts<'partitions' | 'cordons' | 'coordinators' | 'tiering' | 'reports'>,
   later: Later<'client'>,
 ): ReplicaManager {
@@ -353,6 +362,7 @@ function wireReplicas(
       later().client.connect(partition);
       coordinators.leads(partition);
     },
+    isReleased: ({ name }) => releases.releasedMs(name) !== undefined,
     tiers: (partition) => tiering.update(partition),
     fault: (topicId, partition, fault) => reports.add(topicId, partition, fault),
   });
@@ -458,6 +468,7 @@ function wireMonitoring(
     | 'requests'
     | 'share'
     | 'witness'
+    | 'strays'
   >,
 ): Parts<'lag' | 'series' | 'problems'> {
   const { timeline, workReports, coordinators, storageCoordination, tiering, replicas, requests, share } = parts;
@@ -483,6 +494,7 @@ function wireMonitoring(
     transactions,
     storageCoordinator: storageCoordination.coordinator,
     tiering,
+    strays: parts.strays,
     witness: parts.witness,
   };
   return { lag, series, problems: new BrokerProblems({ ports, broker, series, timeline, workReports }) };

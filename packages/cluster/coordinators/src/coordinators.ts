@@ -122,7 +122,8 @@ export class Coordinators {
   /** Called after each change of the metadata. */
   applied(delta: ClusterDelta): void {
     this.groups.topicsChanged(delta);
-    if (delta.topicsDeleted.length > 0) this.groups.topicsDeleted(delta.topicsDeleted.map(({ name }) => name));
+    if (delta.topicsDeleted.length > 0 && !delta.mayBeRewound)
+      this.groups.topicsDeleted(delta.topicsDeleted.map(({ name }) => name));
   }
 
   /**

@@ -11,8 +11,10 @@ export type { LogDirectoryEvents, LogDirectoryPorts, LogObserver } from './direc
 export { LogDirectory, type LogDirectoryOptions } from './directory/log-directory.ts';
 export type { LogMove, MoveOwner } from './directory/log-move.ts';
 export { checkSetUp, DirectoryRejectedError } from './directory/meta.ts';
+export { replicaDirectoryName } from './directory/replica-directory.ts';
 export { sharedBatchesOf } from './directory/shared-contents.ts';
 export { isSharedFileName } from './directory/shared-file.ts';
+export type { StrayFolder } from './directory/strays.ts';
 export type { DirectoryVerdict } from './directory/verdict.ts';
 export { WorkRate } from './directory/work-rate.ts';
 export { type EpochEntry, EpochHistory } from './epoch-history.ts';

@@ -464,7 +464,7 @@ describe('replicas', () => {
     expect([...(await world.open()).logs()]).toEqual([]);
   });
 
-  test('a replica that becomes a stray twice is kept twice, and old strays are deleted', async () => {
+  test('a replica that becomes a stray twice is kept twice, and only old obsolete strays are deleted', async () => {
     const world = new LogWorld(6);
     world.config = { ...SMALL, strayMs: 8_000_000 };
     let directory = await world.open();
@@ -488,12 +488,11 @@ describe('replicas', () => {
     log.beginEpoch(0);
     appended(log, batchOf(values(5)));
     await world.settle(directory.moveToStray([log.name]));
-    directory.applyRetention();
-    await world.pass(100);
-    expect(strays()).toBe(3);
     await world.pass(5_000_000);
-    directory.applyRetention();
-    await world.pass(100);
+    await world.settle(directory.expireStrays());
+    expect(strays()).toBe(3);
+    await world.settle(directory.strays.markObsolete(() => true));
+    await world.settle(directory.expireStrays());
     expect(strays()).toBe(1);
     expect(world.offline).toEqual([]);
   });

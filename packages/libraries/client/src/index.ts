@@ -19,6 +19,7 @@ export type {
   ListOptions,
 } from './admin/calls/admin-options.ts';
 export type * from './admin/calls/admin-types.ts';
+export type { StrayList, StrayReplica } from './admin/cluster/log-dir-admin.ts';
 export type * from './admin/groups/group-types.ts';
 export type * from './admin/monitoring/problem-types.ts';
 export * from './admin/monitoring/timeline-types.ts';

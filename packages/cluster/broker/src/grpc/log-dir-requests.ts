@@ -5,12 +5,13 @@ import { ApiService, LogDirInfo, type ReplicaSize } from '@moldau/proto';
 import type { Authorizer } from '../access/authorization/authorizer.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { MoveParts } from '../partitions/disk-moves/move-parts.ts';
+import type { StrayReplicas } from '../partitions/strays/stray-replicas.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
 import { requestDiskMoves } from '../requests/request-disk-moves.ts';
 
 /** Handlers for the data directories. Each broker answers only for its own. */
 export function logDirHandlers(
-  { cordons, directories, moves, observer, ports }: MoveParts,
+  { cordons, directories, moves, observer, ports, strays }: MoveParts & { readonly strays: StrayReplicas },
   authorizer: Authorizer,
   /** @throws RequestError when no offline directory has this name */
   replace: (name: string) => Promise<void>,
@@ -42,6 +43,20 @@ export function logDirHandlers(
     unaryHandler(ApiService.alterReplicaLogDirs, async (request, call) => ({
       outcomes: await requestDiskMoves(authorizer.admit(call), moves, request.moves),
     })),
+    unaryHandler(ApiService.describeStrays, async (_, call) => {
+      enforce(authorizer.admit(call).clusterRejection('describeLogDirs'));
+      return await strays.describe();
+    }),
+    unaryHandler(ApiService.discardStrays, async ({ paths }, call) => {
+      const access = authorizer.admit(call);
+      enforce(access.clusterRejection('discardStrays'));
+      await withAudit(
+        access,
+        () => strays.discard(paths),
+        () => paths.map((path) => ({ action: 'discardStrays', resource: `directory ${path}` })),
+      );
+      return {};
+    }),
     unaryHandler(ApiService.replaceLogDir, async ({ logDir }, call) => {
       const access = authorizer.admit(call);
       enforce(access.clusterRejection('replaceLogDir'));

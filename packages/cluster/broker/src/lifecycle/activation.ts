@@ -78,6 +78,7 @@ export class Activation {
     this.#isActive = true;
     this.updateFencing(image);
     replicas.activate(image);
+    this.#parts.strays.review([]).catch(this.#parts.ports.stopProcess);
     this.#parts.series.catchUp();
     if (!reports.isIdle) return;
     registration.statusChanged();

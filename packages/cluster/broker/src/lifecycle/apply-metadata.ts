@@ -21,6 +21,7 @@ export function applyMetadata(
   delta: ClusterDelta,
 ): void {
   const { client, clientQuotas, config, coordinators, departures, replicas, timeline } = parts;
+  parts.releases.applied(delta);
   for (const { brokerId, before, after } of delta.brokers) {
     if (brokerId === config.nodeId) {
       if (

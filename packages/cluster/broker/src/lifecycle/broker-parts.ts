@@ -24,6 +24,8 @@ import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationClient } from '../partitions/replication/replication-client.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
 import type { ReplicationServer } from '../partitions/replication/replication-server.ts';
+import type { ReleaseLedger } from '../partitions/strays/release-ledger.ts';
+import type { StrayReplicas } from '../partitions/strays/stray-replicas.ts';
 import type { Departures } from '../requests/departures.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { DiskWatch } from '../stalls/disk-watch.ts';
@@ -39,6 +41,7 @@ export interface OpenedBroker {
   readonly directories: DataDirectories;
   readonly disks: DiskWatch;
   readonly ledger: MoveLedger;
+  readonly releases: ReleaseLedger;
   readonly link: ControllerLink;
 }
 
@@ -57,6 +60,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly departures: Departures;
   readonly partitions: PartitionContext;
   readonly replicas: ReplicaManager;
+  readonly strays: StrayReplicas;
   readonly moves: DiskMoves;
   readonly cordons: Cordons;
   readonly storageCoordination: StorageCoordination;

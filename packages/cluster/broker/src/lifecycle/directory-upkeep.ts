@@ -55,9 +55,10 @@ export class DirectoryUpkeep {
   }
 
   applyRetention(): void {
-    const { directories, share } = this.#parts;
+    const { directories, ports, share, strays } = this.#parts;
     const dated = directories.online.filter((directory) => this.#setAgeClock(directory));
     for (const directory of dated) directory.applyRetention();
+    strays.review(dated).catch(ports.stopProcess);
     if (dated.length < directories.online.length) return;
     share.storage.applyRetention();
   }

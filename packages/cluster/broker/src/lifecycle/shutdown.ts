@@ -80,6 +80,7 @@ export class Shutdown {
     await parts.moves.close();
     await parts.cordons.marking;
     await upkeep.reopening;
+    await parts.strays.close();
     await Promise.all([parts.disks.close(), parts.directories.close({ clean })]);
     await parts.keyValues.close();
     parts.logger.info('closed', { clean });

@@ -9,7 +9,6 @@ import {
   type Ports,
   RequestError,
   type TopicId,
-  uuidToBytes,
 } from '@moldau/base';
 import type { LogConfig, LogDirectory, PartitionLog } from '@moldau/log';
 import {
@@ -32,6 +31,7 @@ import { idleTopicConfigs } from '@moldau/settings';
 import { TopicCounters } from './counters.ts';
 import type { DataDirectories } from './directories/data-directories.ts';
 import type { ReplicaId } from './directories/move-ledger.ts';
+import { incarnationNumber } from './incarnation-number.ts';
 import { Partition } from './partition.ts';
 import type { PartitionContext } from './partition-context.ts';
 import { hasRemovedTail } from './removed-tail.ts';
@@ -72,6 +72,8 @@ export interface ReplicaManagerEvents {
    * bucket.
    */
   tiers(partition: Partition): void;
+  /** Whether there is proof that the replica's topic was deleted, or that it was moved away. */
+  isReleased(log: PartitionLog): boolean;
   /** Reports to the controller that a replica is offline, or that its records are lost. */
   fault(topicId: TopicId, partition: PartitionId, fault: ReplicaFault): void;
 }
@@ -229,6 +231,7 @@ export class ReplicaManager {
   apply(image: ClusterImage, delta: ClusterDelta): void {
     if (this.#image === undefined) return;
     this.#image = image;
+    if (delta.mayBeRewound) this.activate(image);
     for (const topic of delta.topicsDeleted) {
       for (const { topicId, partition } of topic.partitions) this.#drop(topicId, partition);
       if (topicByName(image, topic.name) === undefined) this.#counters.delete(topic.name);
@@ -461,6 +464,13 @@ export class ReplicaManager {
       this.#remove(hosted);
       return;
     }
+    const log = directory.get(topicId, number);
+    if (log !== undefined && !this.#events.isReleased(log)) {
+      this.#preserve(directory, log);
+      this.#remove(hosted);
+      this.#replicaCounts.set(directory, this.#replicasIn(directory) - 1);
+      return;
+    }
     hosted.busy = true;
     directory.delete(topicId, number).then(
       () => {
@@ -502,9 +512,15 @@ export class ReplicaManager {
     this.#byLog.delete(partition.log);
   }
 
-  /**
-   * Moves logs that the metadata does not know to `stray/` instead of deleting them, since the metadata may be wrong.
-   */
+  /** Leaves a log in its place, so that it serves again if later metadata knows it. */
+  #preserve(directory: LogDirectory, log: PartitionLog): void {
+    this.#logger.warn('replica is not in the metadata, and is kept; see moldau replica strays', {
+      path: log.directory,
+    });
+    directory.preserve(log);
+  }
+
+  /** Handles the logs that the metadata does not assign to this broker. None is deleted: the metadata may be wrong. */
   #putStraysAside(image: ClusterImage): void {
     for (const directory of this.#directories.online) {
       const strays = [...directory.logs()].filter((log) => {
@@ -512,7 +528,11 @@ export class ReplicaManager {
         const state = partitionOf(image, topicId, partition);
         if (state?.replicas.some((replica) => replica.brokerId === this.#nodeId)) return false;
         assert(!this.#byLog.has(log), 'a stray is not an active replica', { topicId, partition });
-        this.#logger.warn('replica is not in the metadata; moving it to stray/', { topicId, partition });
+        if (!this.#events.isReleased(log)) {
+          this.#preserve(directory, log);
+          return false;
+        }
+        this.#logger.info('replica is obsolete; moving it to stray/', { topicId, partition });
         return true;
       });
       if (strays.length === 0) continue;
@@ -607,15 +627,4 @@ function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): L
         ? undefined
         : { groups, ageMsMin: config.jobIdWindowMs, tombstoneMs: config.deleteRetentionMs },
   };
-}
-
-/**
- * Converts an incarnation id to the number in directory names: 48 of its 128 random bits, which is enough to
- * distinguish the replicas of one partition.
- */
-function incarnationNumber(incarnationId: string): number {
-  if (incarnationId === '') return 0;
-  return uuidToBytes(incarnationId)
-    .slice(0, 6)
-    .reduce((sum, byte) => sum * 256 + byte, 0);
 }

@@ -48,10 +48,13 @@ import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdic
 const LOG_NUMBER_END = 2 ** 32 - 1;
 
 /**
- * How often old replicas under `stray/` and unneeded batches in the shared file of small logs are deleted. A checkpoint
+ * How often unneeded batches in the shared file of small logs are deleted. A checkpoint
  * runs at least this often too.
  */
 const HOUR_MS = 60 * 60 * 1000;
+
+/** With less of its disk free, obsolete replicas under `stray/` are deleted at once. */
+const STRAY_FREE_SHARE_MIN = 0.25;
 
 const COPIED_ANEW = 'the replica is being copied anew from its leader; move it when it is in sync again';
 
@@ -85,6 +88,7 @@ export class LogDirectory {
   readonly verdict: DirectoryVerdict;
   /** Replicas that have lost durable records. They are read-only until the records are fetched again. */
   readonly damaged: readonly ReplicaName[];
+  readonly strays: Strays;
   readonly #core: DirectoryCore;
   readonly #lock: DiskLock;
   readonly #checkpoints: Checkpointer;
@@ -97,13 +101,11 @@ export class LogDirectory {
    * ends.
    */
   readonly #leaving = new Map<string, Promise<void>>();
-  readonly #strays: Strays;
   readonly #copies: NewCopies;
   /** The last move of a log from or to this data directory. */
   #move: RunningMove | undefined;
   #refill: LogRefill | undefined;
   #hourEndsMs = Number.NEGATIVE_INFINITY;
-  #strayWork: Promise<void> = Promise.resolve();
   #nextLogNumber: number;
   #isReported: boolean;
   #isClosing = false;
@@ -123,7 +125,7 @@ export class LogDirectory {
     this.directoryId = opened.meta.directoryId;
     this.verdict = opened.verdict;
     this.#unreported = opened.unreported;
-    this.#strays = new Strays(core.ports.disk, core.path);
+    this.strays = new Strays(core.ports.disk, core.path);
     this.#isReported = opened.verdict === 'clean';
     this.damaged = [...opened.logs.values()].filter((log) => log.damagedAt !== undefined).map((log) => log.name);
   }
@@ -223,7 +225,7 @@ export class LogDirectory {
     this.#checkOpen();
     if (log.isClosed || !hosted(log).isIn(this.#core)) return undefined;
     assert(this.newCopyOf(log) === undefined, 'a log has one new copy', { ...log.name });
-    const copy = this.#newLog(name, newCopyConfig(log.config));
+    const copy = this.#newLog(name, keepingConfig(log.config));
     this.#copies.add({ log: copy, expectedBytes });
     await this.#core.durable();
     return copy;
@@ -355,9 +357,32 @@ export class LogDirectory {
     await this.#core.durable();
     const moved = logs.map((log) => {
       const name = replicaDirectoryName(log.name);
-      return this.#remove(log, () => this.#strays.moveAside(name, this.#core.ports.clock.wallMs()));
+      return this.#remove(log, () => this.strays.moveAside(name, this.#core.ports.clock.wallMs()));
     });
     await Promise.all(moved);
+  }
+
+  /**
+   * Stops retention and compaction of a log until it gets another config. The next checkpoint puts all its records into
+   * its own directory, where tools can read them.
+   */
+  preserve(log: PartitionLog): void {
+    log.setConfig(keepingConfig(log.config));
+    hosted(log).writer.askForState();
+    this.#checkpoints.ask();
+  }
+
+  /** Deletes the obsolete replicas under `stray/` that are old, or all of them if space is short. @throws DiskError */
+  async expireStrays(): Promise<void> {
+    const { ageClock, config, logger } = this.#core;
+    for (const folder of await this.strays.folders()) {
+      if (!folder.isObsolete) continue;
+      const space = this.space();
+      const isShort = space !== undefined && space.freeBytes < space.totalBytes * STRAY_FREE_SHARE_MIN;
+      if (!isShort && folder.sinceMs >= ageClock.nowMs() - config.strayMs) continue;
+      await this.strays.remove(folder);
+      logger.info('obsolete replica deleted', { path: folder.path });
+    }
   }
 
   /** Runs a checkpoint. The changes so far then survive even if the journal becomes corrupt. */
@@ -375,17 +400,13 @@ export class LogDirectory {
     this.#checkpoints.ask();
   }
 
-  /**
-   * Applies retention to all logs. The next checkpoint deletes the expired segments. Old stray replicas are deleted
-   * too.
-   */
+  /** Applies retention to all logs. The next checkpoint deletes the expired segments. */
   applyRetention(): void {
     this.#core.applyRetention();
     const nowMs = this.#core.ports.clock.nowMs();
     if (nowMs < this.#hourEndsMs) return;
     this.#hourEndsMs = nowMs + HOUR_MS;
     this.#checkpoints.renewSharedFile('garbage');
-    this.#strayWork = this.#removeStrays().catch((error: unknown) => this.#core.report(error));
     // Request a checkpoint even without appends, because the next start continues the age clock from the time in it.
     this.#checkpoints.ask();
   }
@@ -503,7 +524,6 @@ export class LogDirectory {
     this.#isClosed = true;
     this.#core.stop();
     await this.#checkpoints.stop();
-    await this.#strayWork;
     for (const log of [...this.#logs.values(), ...this.#copies.logs]) log.close();
     await this.#core.closeFiles();
     await this.#lock.release();
@@ -533,11 +553,6 @@ export class LogDirectory {
    */
   #checkOpen(): void {
     if (this.#isClosed) throw new DiskError('EOTHER', this.path, 'the data directory was closed');
-  }
-
-  async #removeStrays(): Promise<void> {
-    const names = await this.#strays.removeOlder(this.#core.ageClock.nowMs() - this.#core.config.strayMs);
-    for (const name of names) this.#core.logger.info('stray replica deleted', { path: this.path, name });
   }
 
   #drop(topicId: TopicId, partition: PartitionId, kind: 'delete' | 'stray'): HostedLog {
@@ -570,8 +585,8 @@ export class LogDirectory {
   }
 }
 
-/** A new copy removes no records by itself. */
-function newCopyConfig(config: LogConfig): LogConfig {
+/** Returns the config of a log that removes no records by itself. */
+function keepingConfig(config: LogConfig): LogConfig {
   return { ...config, retentionMs: -1, retentionBytes: -1, compaction: undefined, queues: undefined };
 }
 

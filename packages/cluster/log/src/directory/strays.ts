@@ -1,14 +1,25 @@
 import { type Disk, isMissing } from '@moldau/base';
-import { parseReplicaDirectoryName } from './replica-directory.ts';
+import type { ReplicaName } from '../journal/partition-frames.ts';
+import { isNewCopy, parseReplicaDirectoryName } from './replica-directory.ts';
 
 const STRAY_NAME = 'stray';
 
-/** The name of a stray replica's directory: `<replica>.<wall time of the move, ms>`. */
-const PATTERN = /^(.+)\.(\d{1,16})$/;
+/** The name of a stray replica's directory: `<replica>.<wall time of the move, ms>[.obsolete]`. */
+const PATTERN = /^(.+)\.(\d{1,16})(\.obsolete)?$/;
+
+/** The directory of a replica under `stray/`. */
+export interface StrayFolder {
+  readonly path: string;
+  readonly replica: ReplicaName;
+  /** Wall time of the move. */
+  readonly sinceMs: number;
+  /** Whether it is proven that nobody needs its records. Only such a folder expires. */
+  readonly isObsolete: boolean;
+}
 
 /**
- * Replicas under `stray/`. They were moved there because it is not certain that they are no longer needed, and are
- * deleted after some time. Directories with other names, such as those moved there by hand, are kept.
+ * Replicas under `stray/`. Each may be the last copy of its records until it is marked as obsolete. Directories with
+ * other names, such as those moved there by hand, are left alone. All methods throw DiskError.
  */
 export class Strays {
   readonly #disk: Disk;
@@ -29,7 +40,7 @@ export class Strays {
     // Find an unused name: the same replica may be moved twice, and a directory cannot be renamed to an existing one.
     const taken = new Set((await this.#disk.list(this.#path)).map((entry) => entry.name));
     let atMs = nowWallMs;
-    while (taken.has(`${name}.${atMs}`)) atMs++;
+    while (taken.has(`${name}.${atMs}`) || taken.has(`${name}.${atMs}.obsolete`)) atMs++;
     try {
       await this.#disk.rename(`${this.#directory}/${name}`, `${this.#path}/${name}.${atMs}`);
     } catch (error) {
@@ -39,17 +50,39 @@ export class Strays {
     await this.#disk.syncDirectory(this.#directory);
   }
 
-  /** Deletes the replicas that were moved to `stray/` before this time. Returns their names. */
-  async removeOlder(thanWallMs: number): Promise<string[]> {
-    const removed: string[] = [];
-    for (const { name, kind } of await this.#list()) {
-      const [, replica = '', atMs] = PATTERN.exec(name) ?? [];
-      const isStray = kind === 'directory' && parseReplicaDirectoryName(replica) !== undefined;
-      if (!isStray || Number(atMs) >= thanWallMs) continue;
-      await this.#disk.removeDirectory(`${this.#path}/${name}`);
-      removed.push(name);
+  async folders(): Promise<StrayFolder[]> {
+    return (await this.#list()).flatMap(({ name, kind }) => {
+      const [, replicaName = '', atMs, mark] = PATTERN.exec(name) ?? [];
+      const replica = parseReplicaDirectoryName(replicaName);
+      if (kind !== 'directory' || replica === undefined) return [];
+      const isObsolete = mark !== undefined || isNewCopy({ name: replica });
+      return { path: `${this.#path}/${name}`, replica, sinceMs: Number(atMs), isObsolete };
+    });
+  }
+
+  /** Lets the folders expire for which the caller has a proof. Returns the others. Durable when resolved. */
+  async markObsolete(isProven: (folder: StrayFolder) => boolean): Promise<StrayFolder[]> {
+    const unmarked = (await this.folders()).filter(({ isObsolete }) => !isObsolete);
+    const proven = new Set(unmarked.filter(isProven));
+    for (const { path } of proven) await this.#disk.rename(path, `${path}.obsolete`);
+    if (proven.size > 0) await this.#disk.syncDirectory(this.#path);
+    return unmarked.filter((folder) => !proven.has(folder));
+  }
+
+  async sizeBytes({ path }: StrayFolder): Promise<number> {
+    let bytes = 0;
+    for (const { name, kind } of await this.#disk.list(path)) {
+      if (kind !== 'file') continue;
+      const file = await this.#disk.open(`${path}/${name}`, { lane: 'bulk', mode: 'existing' });
+      bytes += await file.size().finally(() => file.close());
     }
-    return removed;
+    return bytes;
+  }
+
+  /** Durable when resolved. */
+  async remove({ path }: StrayFolder): Promise<void> {
+    await this.#disk.removeDirectory(path);
+    await this.#disk.syncDirectory(this.#path);
   }
 
   async #list(): ReturnType<Disk['list']> {

@@ -31,6 +31,11 @@ export interface ClusterDelta {
   readonly topicsCreated: readonly TopicImage[];
   /** Deleted topics in their last state. A topic that was deleted and created again is in both lists, with two ids. */
   readonly topicsDeleted: readonly TopicImage[];
+  /**
+   * Whether the new image may not descend from the old one. What it lacks may then have been forgotten, not deleted or
+   * moved, so no data may be removed because of this delta.
+   */
+  readonly mayBeRewound: boolean;
   readonly partitions: readonly PartitionDelta[];
   /** Resources with a changed value. Includes the configs of deleted topics, and topics with another tier id. */
   readonly configs: readonly ConfigResource[];

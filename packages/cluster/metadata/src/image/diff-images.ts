@@ -33,6 +33,7 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     voterSeats: diffVoterSeats(before, after),
     topicsCreated,
     topicsDeleted,
+    mayBeRewound: mayBeRewound(before, after),
     partitions,
     configs: diffConfigs(before, after),
     acls: diffAcls(before, after),
@@ -43,6 +44,19 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     producerIdsChanged: before.nextProducerId !== after.nextProducerId,
     copies: { images: 0, topicShards: 0, topics: 0 },
   };
+}
+
+/** Whether something has gone back that only grows within one history. */
+function mayBeRewound(before: ClusterImage, after: ClusterImage): boolean {
+  if (after.nextProducerId < before.nextProducerId) return true;
+  for (const { brokerId, brokerEpoch } of after.brokers.values())
+    if (brokerEpoch <= before.offset && before.brokers.get(brokerId)?.brokerEpoch !== brokerEpoch) return true;
+  for (const { topicId, partitions } of before.topics.values()) {
+    const later = after.topics.get(topicId)?.partitions ?? partitions;
+    if (partitions.some(({ partitionEpoch }, index) => (later[index]?.partitionEpoch ?? -1) < partitionEpoch))
+      return true;
+  }
+  return false;
 }
 
 function diffBrokers(before: ClusterImage, after: ClusterImage): BrokerDelta[] {

@@ -246,6 +246,7 @@ export class ImageBuilder {
       voterSeats: [...this.#voterSeatsChanged.keys()],
       topicsCreated,
       topicsDeleted: this.#topicsDeleted,
+      mayBeRewound: false,
       partitions,
       configs: [...this.#configsChanged.values()].map(({ resource }) => resource),
       acls: this.#aclsChanged,

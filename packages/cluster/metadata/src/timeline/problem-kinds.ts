@@ -44,6 +44,7 @@ const WARNINGS = [
   'storage-unavailable',
   'storage-behind',
   'storage-short',
+  'stray-replicas',
   'disk-filling',
   'queue-full',
   'queue-paused',

@@ -34,6 +34,7 @@ export interface WatchedParts {
     | 'transactions'
     | 'storageCoordinator'
     | 'tiering'
+    | 'strays'
   >;
   readonly series: SeriesView;
   readonly timeline: BrokerTimeline;
@@ -125,6 +126,7 @@ export class OwnFindings {
       problems: [
         ...[...this.#disks.values()].flatMap(({ problem }) => problem ?? []),
         ...stalledDiskProblems(broker),
+        ...broker.strays.problems(),
         ...broker.storageCoordinator.problems(),
         ...broker.tiering.problems().toSorted(bySeverity).slice(0, FINDINGS_MAX),
         ...problems.slice(0, FINDINGS_MAX),

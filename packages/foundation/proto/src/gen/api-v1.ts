@@ -2051,6 +2051,148 @@ export const ReplaceLogDirResponse: MessageCodec<ReplaceLogDirResponse> = messag
   },
 });
 
+export interface DescribeStraysRequest {
+}
+export const DescribeStraysRequest: MessageCodec<DescribeStraysRequest> = messageCodec<DescribeStraysRequest>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+export interface DescribeStraysResponse {
+  /** At most 10,000. */
+  readonly strays: readonly StrayReplica[];
+  /** Including those that are left out. */
+  readonly count: number;
+}
+export const DescribeStraysResponse: MessageCodec<DescribeStraysResponse> = messageCodec<DescribeStraysResponse>({
+  empty: () => ({ strays: [], count: 0 }),
+  write(w, m) {
+    for (const item of m.strays) writeNested(w, 10, StrayReplica, item);
+    if (m.count !== 0) w.uint32(16).int32(m.count);
+  },
+  read(r, end) {
+    const strays: StrayReplica[] = [];
+    let count: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          strays.push(readNested(r, StrayReplica));
+          break;
+        case 16:
+          count = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { strays, count };
+  },
+});
+
+export interface StrayReplica {
+  /** Its folder on the broker. */
+  readonly path: string;
+  readonly topicId: string;
+  /** Empty if the metadata does not know the topic. */
+  readonly topic: string;
+  readonly partition: number;
+  readonly sizeBytes: number;
+}
+export const StrayReplica: MessageCodec<StrayReplica> = messageCodec<StrayReplica>({
+  empty: () => ({ path: '', topicId: '', topic: '', partition: 0, sizeBytes: 0 }),
+  write(w, m) {
+    if (m.path !== '') w.uint32(10).string(m.path);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.topic !== '') w.uint32(26).string(m.topic);
+    if (m.partition !== 0) w.uint32(32).int32(m.partition);
+    if (m.sizeBytes !== 0) int64Write(w.uint32(40), m.sizeBytes);
+  },
+  read(r, end) {
+    let path: string = '';
+    let topicId: string = '';
+    let topic: string = '';
+    let partition: number = 0;
+    let sizeBytes: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          path = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 26:
+          topic = r.string();
+          break;
+        case 32:
+          partition = r.int32();
+          break;
+        case 40:
+          sizeBytes = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { path, topicId, topic, partition, sizeBytes };
+  },
+});
+
+export interface DiscardStraysRequest {
+  readonly paths: readonly string[];
+}
+export const DiscardStraysRequest: MessageCodec<DiscardStraysRequest> = messageCodec<DiscardStraysRequest>({
+  empty: () => ({ paths: [] }),
+  write(w, m) {
+    for (const item of m.paths) w.uint32(10).string(item);
+  },
+  read(r, end) {
+    const paths: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          paths.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { paths };
+  },
+});
+
+export interface DiscardStraysResponse {
+}
+export const DiscardStraysResponse: MessageCodec<DiscardStraysResponse> = messageCodec<DiscardStraysResponse>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
 export interface DescribeConfigsRequest {
   readonly resources: readonly ConfigResource[];
 }
@@ -10573,6 +10715,10 @@ export const ApiService: {
    * replicas again; records without a copy on another broker are lost.
    */
   readonly replaceLogDir: UnaryMethod<ReplaceLogDirRequest, ReplaceLogDirResponse>;
+  /** The replicas that this broker has set aside, and keeps because they may be the last copies of their records. */
+  readonly describeStrays: UnaryMethod<DescribeStraysRequest, DescribeStraysResponse>;
+  /** Deletes such replicas for good. */
+  readonly discardStrays: UnaryMethod<DiscardStraysRequest, DiscardStraysResponse>;
   readonly describeQuorum: UnaryMethod<DescribeQuorumRequest, DescribeQuorumResponse>;
   readonly describeFeatures: UnaryMethod<DescribeFeaturesRequest, DescribeFeaturesResponse>;
   readonly describeAcls: UnaryMethod<AclFilter, DescribeAclsResponse>;
@@ -10660,6 +10806,8 @@ export const ApiService: {
   describeReplicaLogDirs: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeReplicaLogDirs', request: DescribeReplicaLogDirsRequest, response: DescribeReplicaLogDirsResponse },
   alterReplicaLogDirs: { kind: 'unary', path: '/moldau.api.v1.Api/AlterReplicaLogDirs', request: AlterReplicaLogDirsRequest, response: AlterReplicaLogDirsResponse },
   replaceLogDir: { kind: 'unary', path: '/moldau.api.v1.Api/ReplaceLogDir', request: ReplaceLogDirRequest, response: ReplaceLogDirResponse },
+  describeStrays: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeStrays', request: DescribeStraysRequest, response: DescribeStraysResponse },
+  discardStrays: { kind: 'unary', path: '/moldau.api.v1.Api/DiscardStrays', request: DiscardStraysRequest, response: DiscardStraysResponse },
   describeQuorum: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeQuorum', request: DescribeQuorumRequest, response: DescribeQuorumResponse },
   describeFeatures: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeFeatures', request: DescribeFeaturesRequest, response: DescribeFeaturesResponse },
   describeAcls: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeAcls', request: AclFilter, response: DescribeAclsResponse },

@@ -105,7 +105,10 @@ import {
   describeLogDirs,
   describeReplicaLogDirs,
   describeReplicaSizes,
+  describeStrays,
+  discardStrays,
   replaceLogDir,
+  type StrayList,
 } from './cluster/log-dir-admin.ts';
 import { alterGroupOffsets, deleteGroup, deleteGroupOffsets, findGroup, listGroups } from './groups/group-admin.ts';
 import { type LagOptions, withLags } from './groups/group-lags.ts';
@@ -565,6 +568,22 @@ export class Admin {
   async replaceLogDir(brokerId: number, logDir: string, options: AdminOptions = {}): Promise<void> {
     this.#checkChange('replaceLogDir', options, CALL_OPTIONS);
     await replaceLogDir(this.#source, brokerId, logDir, options);
+  }
+
+  /** Lists the replicas that a broker has set aside and keeps, because it has seen no deletion or move of them. */
+  async describeStrays(brokerId: number, options: AdminOptions = {}): Promise<StrayList> {
+    this.#warn('describeStrays', options, CALL_OPTIONS);
+    return await describeStrays(this.#source, brokerId, options);
+  }
+
+  /**
+   * Deletes replicas of {@link describeStrays} for good. Their records may exist nowhere else.
+   *
+   * @throws MoldauError INVALID_REQUEST when a path is not that of a stray replica; nothing is deleted then
+   */
+  async discardStrays(brokerId: number, paths: readonly string[], options: AdminOptions = {}): Promise<void> {
+    this.#checkChange('discardStrays', options, CALL_OPTIONS);
+    await discardStrays(this.#source, brokerId, paths, options);
   }
 
   /** Describes users that have a password, sorted; all if no names are given. @throws MoldauError RESOURCE_NOT_FOUND */

@@ -197,7 +197,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** A start keeps the copy that an interrupted move has left. */
   'void-copy-counts': [
-    { file: 'cluster/broker/src/start.ts', find: 'await ledger.putVoidAside(directory);', replace: '' },
+    { file: 'cluster/broker/src/start.ts', find: 'await ledger.putVoidAside(directory, openedMs);', replace: '' },
   ],
   /** The copy in the target of a move stays void after the commit. */
   'moved-copy-stays-void': [

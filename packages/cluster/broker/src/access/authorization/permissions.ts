@@ -69,6 +69,7 @@ export const PERMISSIONS = {
   describeLogDirs: { operation: 'describe', on: 'cluster' },
   alterReplicaLogDirs: { operation: 'alter', on: 'cluster' },
   replaceLogDir: { operation: 'alter', on: 'cluster' },
+  discardStrays: { operation: 'alter', on: 'cluster' },
   compareReplicas: { operation: 'describe', on: 'cluster' },
   repairReplica: { operation: 'alter', on: 'cluster' },
   listReassignments: { operation: 'describe', on: 'cluster' },

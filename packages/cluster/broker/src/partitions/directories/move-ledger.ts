@@ -83,12 +83,19 @@ export class MoveLedger {
 
   /**
    * Takes the void copies out of a directory that was just opened. They are not deleted at once: the disk with the valid
-   * copy may be lost. @throws DiskError
+   * copy may be lost.
+   *
+   * @param openedMs the wall time before the opening, whose recovery sets aside a copy that no checkpoint knew
+   * @throws DiskError
    */
-  async putVoidAside(directory: LogDirectory): Promise<void> {
+  async putVoidAside(directory: LogDirectory, openedMs: number): Promise<void> {
     const copies = [...this.#void.values()].filter(({ directoryId }) => directoryId === directory.directoryId);
     if (copies.length === 0) return;
     await directory.moveToStray(copies);
+    await directory.strays.markObsolete(
+      ({ replica, sinceMs }) =>
+        sinceMs >= openedMs && this.#void.has(voidKey({ ...replica, directoryId: directory.directoryId })),
+    );
     await directory.checkpoint();
     if (directory.isOffline) throw directory.failure;
     await this.mark(copies.map((copy) => ({ ...copy, isVoid: false })));

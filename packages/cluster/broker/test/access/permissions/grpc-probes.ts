@@ -461,6 +461,12 @@ export const GRPC_PROBES: readonly Probe[] = [
       world.call(ApiService.alterReplicaLogDirs, { moves: [{ topic, partition: 0, path: '/none' }] }),
     { gets: 'LOG_DIR_NOT_FOUND' },
   ],
+  ['DescribeStrays', ({ world }) => world.call(ApiService.describeStrays, {})],
+  [
+    'DiscardStrays',
+    ({ world }) => world.call(ApiService.discardStrays, { paths: ['/other'] }),
+    { gets: 'INVALID_REQUEST' },
+  ],
   [
     'ReplaceLogDir',
     ({ world }) => world.call(ApiService.replaceLogDir, { logDir: '/other' }),

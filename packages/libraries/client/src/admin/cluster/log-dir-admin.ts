@@ -65,3 +65,38 @@ export async function replaceLogDir(
 ): Promise<void> {
   await askBroker(source, brokerId, ApiService.replaceLogDir, { logDir }, options);
 }
+
+/** A replica that a broker has set aside. It may be the last copy of its records. */
+export interface StrayReplica {
+  /** Its folder on the broker. */
+  readonly path: string;
+  readonly topicId: string;
+  /** Empty if the metadata does not know the topic. */
+  readonly topic: string;
+  readonly partition: number;
+  readonly sizeBytes: number;
+}
+
+/** The replicas that one broker has set aside. */
+export interface StrayList {
+  /** At most 10,000. */
+  readonly strays: readonly StrayReplica[];
+  /** Including those that are left out. */
+  readonly count: number;
+}
+
+export function describeStrays(source: ClientParts, brokerId: number, options: AdminOptions): Promise<StrayList> {
+  return askBroker(source, brokerId, ApiService.describeStrays, {}, options);
+}
+
+export async function discardStrays(
+  source: ClientParts,
+  brokerId: number,
+  paths: readonly string[],
+  options: AdminOptions,
+): Promise<void> {
+  checkList('paths', paths);
+  if (paths.some((path) => typeof path !== 'string'))
+    throw new MoldauError('INVALID_ARGUMENT', 'each path must be a string');
+  await askBroker(source, brokerId, ApiService.discardStrays, { paths }, options);
+}

@@ -17,6 +17,7 @@ export type ClusterProblemKind =
   | 'repair-running'
   | 'repair-planned'
   | 'repair-off'
+  | 'stray-replicas'
   | 'disk-offline'
   | 'disk-stalled'
   | 'disk-filling'

@@ -22,7 +22,7 @@ export function addDebug(program: CliCommand): void {
     .runs(PREVIEWS, async (context, options) => (await import('./bundle.ts')).writeBundle(context, options));
   debug
     .command('dump-log <file>')
-    .description('print the batches of a segment file; needs no broker')
+    .description("print the batches of a segment file, or of a replica's folder; needs no broker")
     .option('--records', 'print the records instead')
     .runs(local(READS), async (context, file: string, options: { records?: boolean }) =>
       (await import('./dump-log.ts')).dumpLog(context, file, options),

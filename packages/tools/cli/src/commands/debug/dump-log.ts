@@ -1,5 +1,5 @@
-import { stat } from 'node:fs/promises';
-import { basename } from 'node:path';
+import { readdir, stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { MalformedBytesError } from '@moldau/base';
 import { NodeDisk, NodeTimers, nativeChecksum, nodeCompression, systemClock } from '@moldau/host';
 import { type DumpedBatch, dumpSegment, isSharedFileName, type SegmentFault } from '@moldau/log';
@@ -42,35 +42,41 @@ const TORN_HINT =
   'the last bytes of a segment in use may be incomplete; a broker truncates or refetches them when it starts';
 const DAMAGE_HINT = 'a broker that reads this reports the replica as damaged and fetches it again from the leader';
 
-/** Reads a segment file without a server: its batches, or their records, and the places where it is damaged. */
+/** Reads a segment file or a replica's folder without a server: the batches or their records, and the damaged places. */
 export async function dumpLog(
   context: Context,
-  file: string,
+  path: string,
   options: { readonly records?: boolean },
 ): Promise<number> {
   context.io.endWithReader?.();
-  const sizeBytes = await fileSize(file);
+  const files = await filesAt(path);
   const dump = options.records === true ? recordDump(context) : batchDump(context);
   const advance = context.progress('batch', { isDrawn: context.io.stdout.isTTY !== true });
   const ports = { disk: new NodeDisk(), checksum: nativeChecksum };
   let batches = 0;
-  const visit = async ({ header, positionBytes, bytes }: DumpedBatch): Promise<void> => {
-    await dump.add(header, positionBytes, bytes);
-    advance({ count: ++batches, share: positionBytes / sizeBytes });
-  };
-  const { faults } = await dumpSegment(ports, file, visit, { isMixed: isSharedFileName(basename(file)) });
-  const errors = faults.map((fault) => faultError(file, fault, sizeBytes));
+  const errors: JsonError[] = [];
+  for (const [index, file] of files.entries()) {
+    const sizeBytes = (await stat(file)).size;
+    const visit = async ({ header, positionBytes, bytes }: DumpedBatch): Promise<void> => {
+      await dump.add(header, positionBytes, bytes);
+      advance({ count: ++batches, share: (index + positionBytes / sizeBytes) / files.length });
+    };
+    const { faults } = await dumpSegment(ports, file, visit, { isMixed: isSharedFileName(basename(file)) });
+    errors.push(...faults.map((fault) => faultError(file, fault, sizeBytes)));
+  }
   return await dump.end([...dump.errors(), ...errors]);
 }
 
-/** @throws CliError if the path is not a file */
-async function fileSize(file: string): Promise<number> {
+/** Returns the file, or the segments of a folder in the order of their offsets. @throws CliError */
+async function filesAt(file: string): Promise<string[]> {
   const rejected = (message: string): CliError =>
     new CliError('FAILED', message, { exitCode: EXIT.someFailed, hint: SEGMENT_HINT });
   try {
     const found = await stat(file);
-    if (!found.isFile()) throw rejected(`${file} is not a file`);
-    return found.size;
+    if (found.isFile()) return [file];
+    const names = (found.isDirectory() ? await readdir(file) : []).filter((name) => /^\d{20}(\.\d+)?\.log$/.test(name));
+    if (names.length === 0) throw rejected(`${file} is not a file, and holds no segments`);
+    return names.sort().map((name) => join(file, name));
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
       throw rejected(`there is no file ${file}`);

@@ -7,7 +7,7 @@ export function addReplica(program: CliCommand): void {
   const replica = program
     .command('replica')
     .alias('replicas')
-    .description('compare and repair the replicas of partitions');
+    .description('compare and repair the replicas of partitions, and handle stray ones');
   replica
     .command('compare [partitions...]')
     .description(
@@ -27,5 +27,19 @@ export function addReplica(program: CliCommand): void {
     .option('--allow-write-pause', 'also if too few replicas stay in sync for writes during a copy')
     .runs(PREVIEWS, async (context, name: string, options) =>
       (await import('./repair.ts')).repairReplicas(context, name, options),
+    );
+  replica
+    .command('strays')
+    .argument('<broker>', 'the id of the broker', integer(0))
+    .description('list the replicas that a broker has set aside, and keeps because they may be last copies')
+    .runs(READS, async (context, brokerId: number) => (await import('./strays.ts')).listStrays(context, brokerId));
+  replica
+    .command('discard')
+    .argument('<broker>', 'the id of the broker', integer(0))
+    .argument('[paths...]', 'as replica strays shows them')
+    .description('delete stray replicas for good; shows them, then asks')
+    .option('--all', 'all stray replicas of the broker')
+    .runs(PREVIEWS, async (context, brokerId: number, paths: string[], options: { all?: boolean }) =>
+      (await import('./strays.ts')).discardStrays(context, brokerId, paths, options),
     );
 }

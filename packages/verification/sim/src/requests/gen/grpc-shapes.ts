@@ -16,6 +16,8 @@ export const GRPC_SHAPES: Readonly<Record<string, Shape>> = {
   '/moldau.api.v1.Api/DescribeReplicaLogDirs': {kind:"struct",fields:{}},
   '/moldau.api.v1.Api/AlterReplicaLogDirs': {kind:"struct",fields:{moves:{kind:"list",of:{kind:"struct",fields:{topic:{kind:"string"},partition:{kind:"int32"},path:{kind:"string"}}}}}},
   '/moldau.api.v1.Api/ReplaceLogDir': {kind:"struct",fields:{logDir:{kind:"string"}}},
+  '/moldau.api.v1.Api/DescribeStrays': {kind:"struct",fields:{}},
+  '/moldau.api.v1.Api/DiscardStrays': {kind:"struct",fields:{paths:{kind:"list",of:{kind:"string"}}}},
   '/moldau.api.v1.Api/DescribeQuorum': {kind:"struct",fields:{}},
   '/moldau.api.v1.Api/DescribeFeatures': {kind:"struct",fields:{}},
   '/moldau.api.v1.Api/DescribeAcls': {kind:"struct",fields:{resourceType:{kind:"choice",values:["unspecified","any","topic","group","cluster","transactional-id","delegation-token","user"]},resourceName:{kind:"string",isOptional:true},patternType:{kind:"choice",values:["unspecified","any","match","literal","prefixed"]},principal:{kind:"string",isOptional:true},host:{kind:"string",isOptional:true},operation:{kind:"choice",values:["unspecified","any","all","read","write","create","delete","alter","describe","cluster-action","describe-configs","alter-configs","idempotent-write","create-tokens","describe-tokens","two-phase-commit"]},permission:{kind:"choice",values:["unspecified","any","deny","allow"]}}},
