@@ -85,7 +85,7 @@ async function withAdvice<T>(reading: Promise<T>): Promise<T> {
     return await reading;
   } catch (cause) {
     if (!(cause instanceof DiskError) || cause.code !== 'EIO') throw cause;
-    const advice = `If this persists, check that all of log.dirs are mounted, move ${cause.path} away, and start the broker`;
+    const advice = `If this persists, check that all of log.dirs are mounted, move ${cause.path} away, and start the broker. Keep that folder until the cluster is healthy`;
     const message = `the broker cannot read its copy of the metadata: ${cause.message}. ${advice}`;
     throw new DiskError('EIO', cause.path, message, { cause });
   }

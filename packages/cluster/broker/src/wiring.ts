@@ -32,6 +32,7 @@ import { MetadataObserver } from './controller-link/metadata-observer.ts';
 import { Registration } from './controller-link/registration.ts';
 import { ReplicaReports } from './controller-link/replica-reports.ts';
 import { SpaceReporter } from './controller-link/space-reporter.ts';
+import { outOfTouchProblems } from './lifecycle/out-of-touch.ts';
 import { Activation } from './lifecycle/activation.ts';
 import { applyMetadata } from './lifecycle/apply-metadata.ts';
 import type { BrokerParts, OpenedBroker } from './lifecycle/broker-parts.ts';
@@ -175,7 +176,7 @@ function wireTimeline(
     ownProblems: () => {
       const { coordinators, share } = later();
       const outages = coordinators.outages().map((outage) => outageProblem(nodeId, outage));
-      return [...outages, ...share.problems(), ...timeline.load.problems];
+      return [...outOfTouchProblems({ config, observer }), ...outages, ...share.problems(), ...timeline.load.problems];
     },
     store: keepsTimeline ? keyValues : undefined,
   });

@@ -26,7 +26,8 @@ test.each(['deleted', 'moved'])(
           .disk.files()
           .filter(({ path }) => path.includes(topicId));
       await world.until(() => files().some(({ path }) => path.includes('.obsolete/')));
-      await world.until(() => files().length === 0);
+      await world.run(7000);
+    expect(files()).toEqual([]);
     }
   },
 );

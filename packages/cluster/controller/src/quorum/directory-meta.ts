@@ -8,6 +8,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from '@moldau/base';
+import { DAMAGE_ADVICE } from './damage-advice.ts';
 import { QuorumDirectoryError } from './quorum-directory-error.ts';
 
 const VERSION = 2;
@@ -98,7 +99,7 @@ function parseObject(path: string, bytes: Uint8Array): object {
 
 function damaged(path: string, cause?: unknown): QuorumDirectoryError {
   return new QuorumDirectoryError(
-    `${path} is damaged. Remove the node's quorum directory, so that it joins as a new replica, then replace its voter.`,
+    `${path} is damaged. ${DAMAGE_ADVICE}`,
     { cause },
   );
 }

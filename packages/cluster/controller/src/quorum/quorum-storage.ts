@@ -1,4 +1,5 @@
 import { assert, type ClusterId, type Disk, type DiskLock, type NodeId, type Ports, randomUuid } from '@moldau/base';
+import { DAMAGE_ADVICE } from './damage-advice.ts';
 import { type Frame, FrameLog, type FrameSequence } from '@moldau/log';
 import {
   type Entry,
@@ -291,6 +292,6 @@ function checkOwner(meta: DirectoryMeta, options: StorageOptions): void {
 
 function lostDataError(directory: string, what: string): QuorumDirectoryError {
   return new QuorumDirectoryError(
-    `${directory} has lost durable data: ${what}. Remove the directory, so that the node joins as a new replica, then replace its voter.`,
+    `${directory} has lost durable data: ${what}. ${DAMAGE_ADVICE}`,
   );
 }

@@ -1,4 +1,5 @@
 import { assert, type Checksum, type Disk, type DiskFile, isMissing, MalformedBytesError } from '@moldau/base';
+import { DAMAGE_ADVICE } from './damage-advice.ts';
 import { type SnapshotMeta, sameSnapshot } from '@moldau/raft';
 import { QuorumDirectoryError } from './quorum-directory-error.ts';
 import {
@@ -144,7 +145,7 @@ export class SnapshotStore {
     const decoded = await this.#decodeFile(name);
     if (decoded !== undefined) return decoded;
     throw new QuorumDirectoryError(
-      `${this.#path(name)} is damaged, and the log entries that it covers are deleted. Remove the node's quorum directory, so that it joins as a new replica, then replace its voter.`,
+      `${this.#path(name)} is damaged, and the log entries that it covers are deleted. ${DAMAGE_ADVICE}`,
     );
   }
 

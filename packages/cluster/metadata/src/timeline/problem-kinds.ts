@@ -15,6 +15,7 @@ export const ABANDONED_MS: number = 3 * 86_400_000;
 /** The kinds, causes before their effects. The first group stops data. */
 const ERRORS = [
   'no-active-controller',
+  'broker-out-of-touch',
   'offline',
   'coordinator-out-of-service',
   'catalog-unreadable',
@@ -97,6 +98,8 @@ const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
   'replicas-share-host':
     'spread them with `moldau cluster balance`; if the hosts are too few for that, add a broker on another one',
   'unit-in-several-racks': 'give all its shards the same broker.rack, and restart the unit',
+  'broker-out-of-touch':
+    'delete nothing: the broker may have the newest metadata. See what each node has with `moldau cluster quorum recover --dry-run`',
   'broker-fenced': 'start the broker; if it runs, check its log and its network',
   'disk-offline': 'repair the disk, or give it up with `moldau broker replace-directory`',
   overloaded: 'raise its CPU limit, free its machine of other work, or lower the load',

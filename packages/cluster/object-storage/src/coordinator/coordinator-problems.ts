@@ -116,7 +116,7 @@ function remedyOf(error: Error): string {
   if (error instanceof ContestedFolder)
     return `find the other cluster, which reports catalog-not-saved. If this one is the copy, ${RESET}. Otherwise stop or reset the other, and then delete ${rivalPrefix(error.folder)}* from the bucket`;
   if (error instanceof OvertakenManifest)
-    return `if this cluster runs on copied or older disks, ${RESET}. If it is the original, stop the copy for good, and delete ${error.folder}/catalogs/ from the bucket. When the original saves again, delete ${rivalPrefix(error.folder)}* too`;
+    return `if this cluster runs on copied or older disks, ${RESET}. If it is the original, stop the copy for good, and move ${error.folder}/catalogs/ out of the bucket; keep those objects, which may be the only list of newer records. When the original saves again, delete ${rivalPrefix(error.folder)}* too`;
   if (error instanceof ForeignFolder)
     return `check that the broker uses the right bucket, and may delete objects there; if this cluster runs on copied disks, ${RESET}`;
   return "check the bucket, and the broker's credentials and network";

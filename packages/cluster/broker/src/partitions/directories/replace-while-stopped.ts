@@ -65,7 +65,7 @@ export async function replaceWhileStopped(
     }
     const path = named[0]?.path ?? '';
     if (path !== '' && (await hasData(ports.disk, path))) {
-      const message = `${path} still holds a data directory. If it is beyond repair, put an empty disk in its place first.`;
+      const message = `${path} still holds a data directory. If it is beyond repair, put an empty disk in its place first, and keep the old one until all partitions have their records.`;
       throw new RequestError('INVALID_REQUEST', message);
     }
     const losses = [{ ...own, lost: named }];

@@ -18,6 +18,7 @@ export type ClusterProblemKind =
   | 'repair-planned'
   | 'repair-off'
   | 'stray-replicas'
+  | 'broker-out-of-touch'
   | 'disk-offline'
   | 'disk-stalled'
   | 'disk-filling'

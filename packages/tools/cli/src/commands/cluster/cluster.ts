@@ -129,15 +129,28 @@ export async function healthChecks(context: Context): Promise<readonly Check[]> 
 }
 
 const STALL_KINDS: readonly string[] = ['disk-stalled', 'voter-stalled', 'voter-unreachable'];
+/** Errors with which reads or writes fail, although the metadata of the asked broker may look well. */
+const OUTAGE_KINDS: readonly string[] = [
+  'no-active-controller',
+  'broker-out-of-touch',
+  'stray-replicas',
+  'coordinator-out-of-service',
+  'catalog-unreadable',
+  'disk-filling',
+];
 
 /** Returns a failed check if parts are sick that the metadata does not show. */
 async function stallChecks(context: Context): Promise<readonly Check[]> {
   const check = 'sick-parts';
   const problems = await unlessRejected(context.call, (await context.admin()).describeProblems({}, context.call));
-  if (problems instanceof Error)
-    return problems.code === 'UNSUPPORTED_VERSION' ? [] : [{ ...unchecked(check), detail: problems.message }];
-  const details = problems.flatMap(({ kind, summary, cause }) =>
-    STALL_KINDS.includes(kind) ? `${summary}: ${cause}` : [],
+  if (problems instanceof Error) {
+    if (problems.code === 'UNSUPPORTED_VERSION') return [];
+    // A broker without current metadata answers the other checks from its old copy, and fails only here.
+    const isDenied = problems.code.endsWith('AUTHORIZATION_FAILED');
+    return [{ ...(isDenied ? unchecked(check) : { check, ok: false }), detail: problems.message }];
+  }
+  const details = problems.flatMap(({ kind, severity, summary, cause }) =>
+    STALL_KINDS.includes(kind) || (severity === 'error' && OUTAGE_KINDS.includes(kind)) ? [summary, cause].filter(Boolean).join(': ') : [],
   );
   return details.length === 0 ? [] : [{ check, ok: false, detail: details.join('; ') }];
 }
