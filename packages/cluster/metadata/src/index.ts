@@ -26,6 +26,7 @@ export * from './image/cluster-image.ts';
 export * from './image/delegation-tokens.ts';
 export { diffImages } from './image/diff-images.ts';
 export type { BatchPosition } from './image/image-builder.ts';
+export { lastRecoveryEpoch } from './image/last-recovery.ts';
 export { MetadataError } from './image/metadata-error.ts';
 export { MetadataStore } from './image/metadata-store.ts';
 export * from './image/partition-state.ts';

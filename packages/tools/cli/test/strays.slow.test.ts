@@ -31,15 +31,21 @@ test('strays: replicas that older metadata lacks are reported, read out, taken b
   await restart({ saveAs: 'old', use: 'old' });
   const writer = cluster.client();
   await writer.admin().createTopics([{ name: 'ledger', partitions: 2 }]);
-  for (const partition of [0, 1]) await writer.producer({ value: string() }).send('ledger', { partition, value: `entry${partition}` });
+  for (const partition of [0, 1])
+    await writer.producer({ value: string() }).send('ledger', { partition, value: `entry${partition}` });
   await writer.close();
   await restart({ saveAs: 'new', use: 'old' });
 
   expect((await moldau('why')).out).toContain('broker 1 has set 2 replicas aside');
-  expect(await moldau('cluster', 'health')).toMatchObject({ code: 3, out: expect.stringContaining('2 replicas aside') });
+  expect(await moldau('cluster', 'health')).toMatchObject({
+    code: 3,
+    out: expect.stringContaining('2 replicas aside'),
+  });
   const { strays } = await cluster.client().admin().describeStrays(1);
   const unwanted = strays.find(({ partition }) => partition === 1)?.path ?? '';
-  await expect.poll(async () => (await moldau('debug', 'dump-log', unwanted, '--records')).out, PATIENT).toContain('entry1');
+  await expect
+    .poll(async () => (await moldau('debug', 'dump-log', unwanted, '--records')).out, PATIENT)
+    .toContain('entry1');
   const ofOldVersion = path.join(disk, 'broker-1', 'log', 'stray', `${path.basename(unwanted)}.1`);
   cpSync(unwanted, ofOldVersion, { recursive: true });
   await expect(cluster.client().admin().discardStrays(1, [unwanted, disk])).rejects.toThrow('no stray replica');
@@ -48,7 +54,10 @@ test('strays: replicas that older metadata lacks are reported, read out, taken b
 
   await restart({ saveAs: 'old', use: 'new' });
   const values: (string | null)[] = [];
-  for await (const { value } of cluster.client().consumer({ assignments: [{ topic: 'ledger', from: 'earliest' }], until: 'end', value: string() })) values.push(value);
+  for await (const { value } of cluster
+    .client()
+    .consumer({ assignments: [{ topic: 'ledger', from: 'earliest' }], until: 'end', value: string() }))
+    values.push(value);
   expect(values).toEqual(['entry0']);
   expect((await moldau('replica', 'strays', '1')).out).toContain(path.basename(ofOldVersion));
   expect((await moldau('cluster', 'health')).code).toBe(0);

@@ -1,3 +1,4 @@
+import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from '../support/broker-world.ts';
 
@@ -14,4 +15,21 @@ test('metadata stream: a rejection is logged once, is shown in the health, and e
   expect(warnings[0]).toMatch(/warn .*another history/);
   world.controller.feedRejection = undefined;
   await world.until(() => broker.health().every(({ ok }) => ok));
+});
+
+test('metadata stream: a rejection of a running broker is a problem', async () => {
+  const world = new BrokerWorld('rejected later');
+  await world.open(1);
+  world.controller.feedRejection = 'It comes from another history.';
+  // The silence makes the broker open a new stream.
+  world.controller.feedDelayMs = 60_000;
+  await world.until(() =>
+    world
+      .broker(1)
+      .health()
+      .some(({ detail }) => detail.includes('another history')),
+  );
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 5000 });
+  expect((await world.settle(asked)).problems.map(({ kind }) => kind)).toContain('broker-out-of-touch');
 });

@@ -27,7 +27,7 @@ test.each(['deleted', 'moved'])(
           .filter(({ path }) => path.includes(topicId));
       await world.until(() => files().some(({ path }) => path.includes('.obsolete/')));
       await world.run(7000);
-    expect(files()).toEqual([]);
+      expect(files()).toEqual([]);
     }
   },
 );

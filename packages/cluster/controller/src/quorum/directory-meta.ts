@@ -98,8 +98,5 @@ function parseObject(path: string, bytes: Uint8Array): object {
 }
 
 function damaged(path: string, cause?: unknown): QuorumDirectoryError {
-  return new QuorumDirectoryError(
-    `${path} is damaged. ${DAMAGE_ADVICE}`,
-    { cause },
-  );
+  return new QuorumDirectoryError(`${path} is damaged. ${DAMAGE_ADVICE}`, { cause });
 }

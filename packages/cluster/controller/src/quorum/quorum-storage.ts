@@ -1,5 +1,4 @@
 import { assert, type ClusterId, type Disk, type DiskLock, type NodeId, type Ports, randomUuid } from '@moldau/base';
-import { DAMAGE_ADVICE } from './damage-advice.ts';
 import { type Frame, FrameLog, type FrameSequence } from '@moldau/log';
 import {
   type Entry,
@@ -9,6 +8,7 @@ import {
   type RecoveredState,
   type SnapshotMeta,
 } from '@moldau/raft';
+import { DAMAGE_ADVICE } from './damage-advice.ts';
 import { type DirectoryMeta, readDirectoryMeta, writeDirectoryMeta } from './directory-meta.ts';
 import { decodeLogFrame, encodeLogFrame, type LogFrame } from './log-frames.ts';
 import { QuorumDirectoryError } from './quorum-directory-error.ts';
@@ -291,7 +291,5 @@ function checkOwner(meta: DirectoryMeta, options: StorageOptions): void {
 }
 
 function lostDataError(directory: string, what: string): QuorumDirectoryError {
-  return new QuorumDirectoryError(
-    `${directory} has lost durable data: ${what}. ${DAMAGE_ADVICE}`,
-  );
+  return new QuorumDirectoryError(`${directory} has lost durable data: ${what}. ${DAMAGE_ADVICE}`);
 }

@@ -1,6 +1,6 @@
 import { assert, type Checksum, type Disk, type DiskFile, isMissing, MalformedBytesError } from '@moldau/base';
-import { DAMAGE_ADVICE } from './damage-advice.ts';
 import { type SnapshotMeta, sameSnapshot } from '@moldau/raft';
+import { DAMAGE_ADVICE } from './damage-advice.ts';
 import { QuorumDirectoryError } from './quorum-directory-error.ts';
 import {
   type DecodedSnapshot,

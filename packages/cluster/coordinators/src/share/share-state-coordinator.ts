@@ -14,6 +14,7 @@ import {
   allowsShareEpochs,
   allowsShareGroups,
   isLevelTooLow,
+  lastRecoveryEpoch,
   shareStateWithin,
   topicById,
 } from '@moldau/metadata';
@@ -61,7 +62,8 @@ export class ShareStateCoordinator {
       settings,
       hasRoom: () => this.shards.size < settings.statesMax,
       storesEpochs: () => allowsShareEpochs(topic.image.features),
-      hasTopic: (topicId) => topicById(topic.image, topicId) !== undefined,
+      isDeleted: (topicId, leaderEpoch) =>
+        topicById(topic.image, topicId) === undefined && Math.max(leaderEpoch, 0) >= lastRecoveryEpoch(topic.image),
     };
     const create = (of: ShardPartition): ShareStateShard => new ShareStateShard(context, of);
     this.shards = new Shards({ clock: ports.clock, topic, expiryCheckMs: ORPHAN_CHECK_MS, create });

@@ -16,8 +16,11 @@ export interface ShareStateContext extends CoordinatorPorts {
   readonly hasRoom: () => boolean;
   /** Whether `metadata.version` lets a state store the epochs of its leader. */
   readonly storesEpochs: () => boolean;
-  /** Whether the metadata of this broker has the topic. */
-  readonly hasTopic: (topicId: string) => boolean;
+  /**
+   * Whether the metadata of this broker lacks the topic of a state with this leader epoch. That proves nothing for a
+   * state from before a recovery of the quorum, which may have forgotten the topic.
+   */
+  readonly isDeleted: (topicId: string, leaderEpoch: LeaderEpoch) => boolean;
 }
 
 type Outcome = (error: ErrorCode | undefined) => void;
@@ -157,7 +160,7 @@ export class ShareStateShard extends Shard<ShareRecord> {
   deleteExpired(): void {
     if (this.fault !== undefined) return;
     for (const entry of this.#states.values()) {
-      const isOrphan = !this.#context.hasTopic(entry.key.topicId);
+      const isOrphan = this.#context.isDeleted(entry.key.topicId, entry.state.value.leaderEpoch);
       const concerns = ({ key }: ShareRecord): boolean => coordinatorKey(key) === coordinatorKey(entry.key);
       if (isOrphan && entry.isOrphan)
         this.log.step(concerns, () => this.#append(entry.key, 'deletion', () => undefined));

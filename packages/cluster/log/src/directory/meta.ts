@@ -96,7 +96,8 @@ export async function openMeta(
   }
   if (file.kind === 'missing') {
     if (!isEmpty) {
-      const advice = 'Restore the file, or point the node at an empty directory and keep this one, whose records may exist nowhere else';
+      const advice =
+        'Restore the file, or point the node at an empty directory and keep this one, whose records may exist nowhere else';
       throw new DirectoryRejectedError('foreign', `${path} has logs but no ${META_FILE_NAME} file. ${advice}`);
     }
     const meta = { ...owner, directoryId: randomUuid(ports.random) };

@@ -2,6 +2,7 @@ import { bytesEqual, type NodeId } from '@moldau/base';
 import type { Acl } from '@moldau/proto';
 import type { BrokerDelta, ClusterDelta, PartitionDelta } from './cluster-delta.ts';
 import { type ClusterImage, type ConfigResource, type TopicImage, topicByName } from './cluster-image.ts';
+import { lastRecoveryEpoch } from './last-recovery.ts';
 
 /**
  * Returns the differences between two images, for nodes that advance by a snapshot. Visits both images, but skips parts
@@ -46,8 +47,9 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
   };
 }
 
-/** Whether something has gone back that only grows within one history. */
+/** Whether a recovery lies in between, or something has gone back that only grows within one history. */
 function mayBeRewound(before: ClusterImage, after: ClusterImage): boolean {
+  if (lastRecoveryEpoch(before) !== lastRecoveryEpoch(after)) return true;
   if (after.nextProducerId < before.nextProducerId) return true;
   for (const { brokerId, brokerEpoch } of after.brokers.values())
     if (brokerEpoch <= before.offset && before.brokers.get(brokerId)?.brokerEpoch !== brokerEpoch) return true;

@@ -34,6 +34,7 @@ import { type CoordinatorState, MANIFESTS_PER_WRITE_MAX, tieredTopics } from './
 import type { ActiveCoordinator } from './coordinator-task.ts';
 import { DiskPlaces } from './disk-places.ts';
 import { Duty } from './duty.ts';
+import { keepForgottenTopics } from './forgotten-topics.ts';
 
 const TIMES_DEFAULT = { saveMs: 60_000, garbageCollectionMs: 6 * 3_600_000 };
 /**
@@ -413,10 +414,9 @@ export class CoordinatorDuties implements ActiveCoordinator {
    * again before each write, because a topic or entry may appear in between.
    */
   async #dropUnusedManifests(): Promise<void> {
+    await keepForgottenTopics(this);
     for (;;) {
-      const [topics, { manifests, entries }] = [tieredTopics(this.#image), this.state];
-      const kept = new Set([...entries.values()].flatMap(({ tierIds }) => tierIds));
-      const unused = [...manifests.values()].filter(({ tierId }) => !topics.has(tierId) && !kept.has(tierId));
+      const unused = this.state.unusedManifests(this.#image);
       if (unused.length === 0) return;
       await this.store(unused.slice(0, MANIFESTS_PER_WRITE_MAX).map((each) => ({ ...each, manifest: undefined })));
     }

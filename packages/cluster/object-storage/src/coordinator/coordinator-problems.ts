@@ -19,6 +19,7 @@ import type { CoordinatorShard } from './coordinator-shard.ts';
 import { tieredTopics } from './coordinator-state.ts';
 import { CopiedDisks } from './disk-places.ts';
 import type { Duty } from './duty.ts';
+import { forgottenTopicsProblem } from './forgotten-topics.ts';
 
 const RESET =
   'run `moldau storage reset`, which starts a new cluster folder and gives up the records that are only in the bucket';
@@ -62,7 +63,7 @@ export function coordinatorProblems(
     cause === undefined
       ? undefined
       : problemOf('storage-settings-differ', { summary, cause, nextStep, ...aboutBroker(nodeId) });
-  return [mismatch, ofDuty].filter((problem) => problem !== undefined);
+  return [mismatch, ofDuty, forgottenTopicsProblem(nodeId, duties.state)].filter((problem) => problem !== undefined);
 }
 
 /**

@@ -77,6 +77,13 @@ export class CoordinatorState {
     return folder === storeId && clusterManifests.includes(clusterManifest) && digest === this.#digest;
   }
 
+  /** Returns the partition manifests that belong neither to a topic nor to an entry. */
+  unusedManifests(image: ClusterImage): ManifestRecord[] {
+    const topics = tieredTopics(image);
+    const kept = new Set([...this.entries.values()].flatMap(({ tierIds }) => tierIds));
+    return [...this.manifests.values()].filter(({ tierId }) => !topics.has(tierId) && !kept.has(tierId));
+  }
+
   /**
    * Decides on a request to open or commit a partition manifest. Returns the next manifest, still without its new
    * version, or the reason for a rejection.

@@ -91,7 +91,8 @@ export function copyConfigs(link: string, sourceTopicId: string): Record<string,
 
 /** The cause, a semicolon, and the remedy. */
 const BLOCKED = {
-  taken: 'this cluster has a topic of this name that is not a copy of this mirror; mirror other topics, or export its records with moldau consume and only then delete it',
+  taken:
+    'this cluster has a topic of this name that is not a copy of this mirror; mirror other topics, or export its records with moldau consume and only then delete it',
   'too-many': `a mirror has at most ${PARTITIONS_MAX} partitions; use several mirrors`,
   deleted: 'the source has deleted the topic, or hides it from this user; the copy is kept until you delete it',
   replaced:

@@ -150,7 +150,9 @@ async function stallChecks(context: Context): Promise<readonly Check[]> {
     return [{ ...(isDenied ? unchecked(check) : { check, ok: false }), detail: problems.message }];
   }
   const details = problems.flatMap(({ kind, severity, summary, cause }) =>
-    STALL_KINDS.includes(kind) || (severity === 'error' && OUTAGE_KINDS.includes(kind)) ? [summary, cause].filter(Boolean).join(': ') : [],
+    STALL_KINDS.includes(kind) || (severity === 'error' && OUTAGE_KINDS.includes(kind))
+      ? [summary, cause].filter(Boolean).join(': ')
+      : [],
   );
   return details.length === 0 ? [] : [{ check, ok: false, detail: details.join('; ') }];
 }
