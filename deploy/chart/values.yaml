@@ -29,7 +29,7 @@ controllers:
   replicas: 3
   # Controllers that evictions may take at once. Default and maximum: as many as the quorum can spare.
   maxUnavailable: null
-  # An upgrade that lowers replicas is rejected unless this has the new number.
+  # An upgrade or a rollback that takes votes away is refused unless this has the new number.
   confirmScaleIn: 0
   # An upgrade replaces only the pods from this number on.
   updatePartition: 0
@@ -52,8 +52,9 @@ brokers:
   replicas: 3
   # Broker processes in each pod. They share its volume and its resources: docs/guide/shards.md.
   shards: 1
-  # To lower shards, empty them first, and set this to the new number.
+  # To lower shards, set this to the new number.
   confirmFewerShards: 0
+  # Only for an upgrade from a chart without the operator: says that you have emptied the brokers beyond this number.
   confirmScaleIn: 0
   updatePartition: 0
   storage:
@@ -68,6 +69,12 @@ brokers:
   nodeSelector: {}
   tolerations: []
   priorityClassName: ""
+
+# The process that replaces pods, holds the budgets and empties brokers, and its hook: docs/reference/operator.md.
+#   nodeSelector, tolerations: default: those of the controllers
+#   resources, priorityClassName
+#   apiEgress: []   # rules that lead to the API server, for networkPolicy.restrictEgress. Default: the ports 443 and 6443 of any address
+operator: {}
 
 # The bucket of tiered topics: docs/guide/tiered-storage.md. A change restarts the brokers.
 #   url: s3://history/prod
@@ -216,7 +223,7 @@ provisioning:
   schemas: []
   # - { name: export, state: running, config: { connector.class: SqlSink, topics: orders } }
   connectors: []
-  # Limits the copying after a replicationFactor has risen, such as 50MiB a second.
+  # Limits the copying after a replicationFactor has risen and before a scale-in, such as 50MiB a second.
   moveRate: ""
 
 # A pod with `moldau mirror run` for each mirror that copies into this cluster.

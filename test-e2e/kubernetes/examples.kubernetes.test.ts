@@ -11,7 +11,7 @@ const TESTED = 'produced and consumed a record';
 async function deploy(release: Release, example: string, values: object = {}): Promise<Release> {
   const version = await release.cluster.load();
   await release.deploy(version, path.join(version.chart, `examples/${example}.yaml`), values);
-  await release.kubectl('rollout', 'status', 'statefulsets', TIMEOUT);
+  await release.rolledOut();
   return release;
 }
 
@@ -99,7 +99,7 @@ describe('locked-down release', () => {
       await release.kubectl('delete', 'pod', pod, TIMEOUT);
       expect(release.logs(pod).join()).toContain('"clean":true,"event":"stopped"');
     }
-    await release.kubectl('rollout', 'status', 'statefulsets', TIMEOUT);
+    await release.rolledOut();
     expect(await release.helm('test', 'moldau', '--logs')).toContain(TESTED);
   });
 });

@@ -1,44 +1,16 @@
 /** What docs/guide/kubernetes*.md tell an operator to do, on six machines and under load. Each test can run alone. */
 import { X509Certificate } from 'node:crypto';
-import process from 'node:process';
 import { renewCertificates } from '@moldau/cli/authority';
-import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { LEVEL_9_COMMIT } from '../support/old-version.ts';
 import { absentControllers } from './absences.ts';
 import { chaosTests, SIDECAR } from './chaos-tests.ts';
 import { eventually, WAIT_SECONDS } from './cluster/eventually.ts';
-import { Release, TIMEOUT } from './release.ts';
+import { type Release, TIMEOUT } from './release.ts';
 import { useCluster } from './suite.ts';
-import { startTrial, TABLE_HEAD, type Trial } from './trial.ts';
+import { useTrials } from './trial.ts';
 
-const open = useCluster(6);
-const table = [TABLE_HEAD];
-let current: Trial | undefined;
-let isReusable = false;
-
-afterEach(({ task }) => {
-  if (task.result?.state === 'fail') isReusable = false;
-});
-afterAll(async () => {
-  process.stdout.write(`\n${table.join('\n')}\n\n`);
-  await current?.close();
-});
-
-/** Replaces the release by a new one, for this test alone. */
-async function fresh(values: object, commit?: string): Promise<Trial> {
-  isReusable = false;
-  await current?.close();
-  const cluster = await open();
-  current = await startTrial(await Release.create(cluster), await cluster.load(commit), values, table);
-  return current;
-}
-
-/** Returns the release that the tests share until one fails. */
-async function shared(): Promise<Trial> {
-  const trial = (isReusable && current) || (await fresh(SIDECAR));
-  isReusable = true;
-  return trial;
-}
+const { fresh, shared } = useTrials(useCluster(6), SIDECAR);
 
 test('install: each zone has a controller and a broker that knows it, and helm test passes', async () => {
   const { release, underLoad } = await shared();
@@ -68,7 +40,7 @@ test('all pods: deleted at once, they stop in turn, and the quorum is never lost
 test('wrong setting: pods that updatePartition holds back do not get it, and a rollback repairs the other', async () => {
   const { release, underLoad, upgrade } = await shared();
   const wrong = (updatePartition: number) => ({ brokers: { updatePartition, settings: { 'num.io.treads': 4 } } });
-  const revision = String(JSON.parse(await release.helm('get', 'metadata', 'moldau', '--output=json')).revision);
+  const revision = await release.revision();
   await underLoad('a wrong setting, held back and rolled back', async () => {
     await upgrade(wrong(1000));
     await release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT);
@@ -104,14 +76,12 @@ test('lost volume: a broker fetches its replicas again', async () => {
   await underLoad("loss of a broker's volume", () => loseVolume(release, 'moldau-broker-1'));
 });
 
-test('lost volume: the active controller votes again after quorum replace', async () => {
+test('lost volume: the active controller votes again by itself', async () => {
   const { release, underLoad } = await shared();
   const { nodeId, directoryId } = await activeController(release);
-  await underLoad("loss of the active controller's volume", async () => {
-    await loseVolume(release, `moldau-controller-${nodeId - 1000}`);
-    await untilObserver(release, nodeId);
-    await release.moldau('cluster', 'quorum', 'replace', `--id=${nodeId}`, '--yes');
-  });
+  await underLoad("loss of the active controller's volume", () =>
+    loseVolume(release, `moldau-controller-${nodeId - 1000}`),
+  );
   const after = await voters(release);
   expect(after).toHaveLength(3);
   expect(after.map((voter) => voter.directoryId)).not.toContain(directoryId);
@@ -126,13 +96,7 @@ test('more brokers: a fourth one gets replicas and is removed again, and no othe
     await release.moldau('cluster', 'balance', '--yes');
   });
   expect(await release.list('broker', 'drain', '3', '--dry-run')).not.toEqual([]);
-  await underLoad('from 4 to 3 brokers', async () => {
-    await expect(upgrade()).rejects.toThrow('confirmScaleIn');
-    await expect(release.moldau('broker', 'remove', '3', '--timeout=10s', '--yes')).rejects.toThrow('exit code 3');
-    await upgrade({ brokers: { confirmScaleIn: 3 } });
-    await release.moldau('broker', 'remove', '3', '--yes');
-    await release.kubectl('delete', 'pvc', 'data-moldau-broker-3', TIMEOUT);
-  });
+  await underLoad('from 4 to 3 brokers', () => upgrade());
   expect(await release.list('broker', 'list')).toHaveLength(3);
   expect(await release.processes()).toEqual(before);
 });
@@ -182,28 +146,11 @@ test('lost zone: writes go on without the machines around the active controller,
 
 test('more controllers: two become voters and leave again', async () => {
   const { release, underLoad, upgrade } = await shared();
-  await underLoad('from 3 to 5 controllers', async () => {
-    await upgrade({ controllers: { replicas: 5 } });
-    for (const id of [1003, 1004]) {
-      const { directoryId } = await untilObserver(release, id);
-      const address = `moldau-controller-${id - 1000}.moldau-controller.${release.namespace}.svc.cluster.local:19090`;
-      await release.moldau(
-        'cluster',
-        'quorum',
-        'add',
-        `--id=${id}`,
-        `--directory=${directoryId}`,
-        `--address=${address}`,
-      );
-    }
-  });
+  const revision = await release.revision();
+  await underLoad('from 3 to 5 controllers', () => upgrade({ controllers: { replicas: 5 } }));
+  await expect(release.helm('rollback', 'moldau', revision, TIMEOUT)).rejects.toThrow('confirmScaleIn=3');
   expect(await voters(release)).toHaveLength(5);
-  await underLoad('from 5 to 3 controllers', async () => {
-    for (const { nodeId, directoryId } of (await voters(release)).filter((voter) => voter.nodeId > 1002)) {
-      await release.moldau('cluster', 'quorum', 'remove', `--id=${nodeId}`, `--directory=${directoryId}`, '--yes');
-    }
-    await upgrade({ controllers: { confirmScaleIn: 3 } });
-  });
+  await underLoad('from 5 to 3 controllers', () => upgrade({ controllers: { confirmScaleIn: 3 } }));
   expect(await voters(release)).toHaveLength(3);
 });
 
@@ -220,17 +167,19 @@ test('uninstall: the nodes end, the volumes stay, and a new install has all reco
   expect(await load.during(() => load.progress())).toMatchObject({ ours: whole, librdkafka: whole });
 });
 
-test('shards: each pod grows into a unit, and a deleted one comes back', async () => {
+test('shards: each pod grows into a unit, a deleted one comes back, and a rollback empties the shards', async () => {
   const { release, underLoad, upgrade } = await fresh({});
   await underLoad('from 1 to 2 shards', () => upgrade({ brokers: { shards: 2 } }));
   expect(await release.list('broker', 'list')).toHaveLength(6);
   await underLoad('balance over the shards', () => release.moldau('cluster', 'balance', '--yes'));
   await expect(upgrade()).rejects.toThrow('confirmFewerShards=1');
   await underLoad('deletion of a unit', () => release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT));
+  await underLoad('rollback from 2 shards to 1', () => release.helm('rollback', 'moldau', '1', TIMEOUT));
+  expect(await release.list('broker', 'list')).toHaveLength(3);
 });
 
 test(`upgrade: from the chart and the image of ${LEVEL_9_COMMIT}, controllers first, and a rollback`, async () => {
-  const { release, underLoad, upgrade } = await fresh({}, LEVEL_9_COMMIT);
+  const { release, underLoad, upgrade } = await fresh({}, { commit: LEVEL_9_COMMIT });
   const old = async (): Promise<string[]> =>
     (await release.nodes()).flatMap(({ metadata, spec }) =>
       spec.containers[0]?.image.endsWith(LEVEL_9_COMMIT) ? metadata.name : [],
@@ -267,14 +216,6 @@ async function voters(release: Release): Promise<Member[]> {
 }
 
 function activeController(release: Release): Promise<Member> {
-  return untilMember(release, ({ role }) => role === 'leader');
-}
-
-function untilObserver(release: Release, id: number): Promise<Member> {
-  return untilMember(release, ({ nodeId, role }) => nodeId === id && role === 'observer');
-}
-
-function untilMember(release: Release, matches: (member: Member) => boolean): Promise<Member> {
-  const find = async () => (await release.list<Member>('cluster', 'quorum')).find(matches);
+  const find = async () => (await release.list<Member>('cluster', 'quorum')).find(({ role }) => role === 'leader');
   return vi.waitUntil(find, { interval: 1_000, timeout: WAIT_SECONDS * 1_000 });
 }

@@ -15,13 +15,20 @@ export const PASSWORDS = { load: 'under load', checkout: 'pass "word" $1', billi
 /** The command line, for programs of the hub. The build of the image has built it. */
 export const MOLDAU: readonly string[] = ['node', path.join(ROOT, 'lib/moldau.js')];
 export const TIMEOUT: string = `--timeout=${WAIT_SECONDS}s`;
+/** Up to eight nodes restart in turn, and DNS may hide each for 30 s. */
+const ROLLOUT_SECONDS = 590;
 
 /** The path of a file of values, or the values themselves. */
 export type Values = string | object;
 
 /** What the tests read of a pod. */
 export interface Pod {
-  readonly metadata: { readonly name: string; readonly uid: string; readonly deletionTimestamp?: string };
+  readonly metadata: {
+    readonly name: string;
+    readonly uid: string;
+    readonly creationTimestamp: string;
+    readonly deletionTimestamp?: string;
+  };
   readonly spec: { readonly nodeName?: string; readonly containers: readonly { readonly image: string }[] };
   readonly status: {
     readonly podIP?: string;
@@ -76,18 +83,44 @@ export class Release {
     await this.cluster.hub.run(['kubectl', 'apply', '--server-side', '--filename=-'], JSON.stringify(secret));
   }
 
-  /** Installs or upgrades. Later values override earlier ones. helm waits for the job, but not for the pods. */
-  deploy({ chart, image }: Version, ...values: readonly Values[]): Promise<string> {
-    const files = [...values, { image }].map((one, index) =>
+  /** Installs or upgrades. Later values override earlier ones. helm waits for the jobs, but not for the pods. */
+  deploy(version: Version, ...values: readonly Values[]): Promise<string> {
+    return this.helm('upgrade', '--install', TIMEOUT, ...this.chartArguments(version, values));
+  }
+
+  /** Returns the name, the chart and the values, for `helm upgrade` or `helm template`. */
+  chartArguments({ chart, image }: Version, values: readonly Values[]): string[] {
+    const files = [{ image }, ...values].map((one, index) =>
       typeof one === 'string' ? one : this.cluster.hub.write(`values/${this.namespace}-${index}.json`, one),
     );
-    return this.helm('upgrade', '--install', 'moldau', chart, TIMEOUT, ...files.map((file) => `--values=${file}`));
+    return ['moldau', chart, ...files.map((file) => `--values=${file}`)];
   }
 
   /** Waits until all rollouts have ended, and all nodes are ready. */
   async settle(): Promise<void> {
-    await this.kubectl('rollout', 'status', 'statefulsets,deployments', TIMEOUT);
+    await this.rolledOut();
+    await this.kubectl('rollout', 'status', 'deployments', TIMEOUT);
+  }
+
+  /** The same for the nodes alone, also with a chart that has no operator. */
+  async rolledOut(): Promise<void> {
+    const operator = await this.kubectl('get', 'deployment/moldau-operator', '--ignore-not-found', '--output=name');
+    const rollout = () =>
+      this.kubectl('rollout', 'status', operator.trim() || 'statefulsets', `--timeout=${ROLLOUT_SECONDS}s`);
+    await rollout();
     await eventually('all nodes are ready', async () => (await this.nodes()).every(isReady));
+    await rollout();
+  }
+
+  /** Waits until a field of the operator's status matches. */
+  untilStatus(field: 'message' | 'evictions', pattern: RegExp): Promise<void> {
+    return eventually(`the status says ${pattern}`, async () =>
+      pattern.test(await this.kubectl('get', 'configmap/moldau-status', `--output=jsonpath={.data.${field}}`)),
+    );
+  }
+
+  async revision(): Promise<string> {
+    return String(JSON.parse(await this.helm('get', 'metadata', 'moldau', '--output=json')).revision);
   }
 
   /** Returns the pods of brokers and controllers, sorted by name. */
@@ -121,6 +154,8 @@ export class Release {
     // A kubelet does not shorten a hook that has begun, so helm must not delete the pods first.
     await this.kubectl('delete', 'statefulsets', '--all', '--cascade=orphan');
     await this.helm('uninstall', 'moldau', '--ignore-not-found', '--no-hooks');
+    // helm knows nothing of a release that was only rendered.
+    await this.kubectl('delete', 'deployments,jobs', '--all');
     await this.kubectl('delete', 'pods', '--all', '--now', TIMEOUT);
   }
 

@@ -1,11 +1,13 @@
-import { expect, vi } from 'vitest';
+import process from 'node:process';
+import { afterAll, afterEach, expect, vi } from 'vitest';
 import { absentControllers } from './absences.ts';
+import type { Cluster } from './cluster/cluster.ts';
 import { WAIT_SECONDS } from './cluster/eventually.ts';
-import type { Version } from './cluster/images.ts';
 import { Load } from './load.ts';
-import { LOCKED, type Release, type Values } from './release.ts';
+import { LOCKED, Release, type Values } from './release.ts';
+import { helm, type Tool } from './tools.ts';
 
-export const TABLE_HEAD: string = `| event | took | longest gap: ours | librdkafka | acknowledged | failed sends | lost records |
+const TABLE_HEAD = `| event | took | longest gap: ours | librdkafka | acknowledged | failed sends | lost records |
 |---|---|---|---|---|---|---|`;
 
 /** A locked release in three zones, with the clients that judge what happens to it. */
@@ -13,7 +15,7 @@ export interface Trial {
   readonly release: Release;
   readonly load: Load;
   /** Upgrades to this checkout, with the values of the install and these. */
-  upgrade(values?: object): Promise<string>;
+  upgrade(values?: object, tool?: Tool): Promise<unknown>;
   /**
    * Lets the event take place under load, waits until the cluster is whole, and adds a row to the table. Fails if a send
    * failed, a record is lost, doubled or out of order, or two controllers were stopped at once.
@@ -22,15 +24,62 @@ export interface Trial {
   close(): Promise<void>;
 }
 
-export async function startTrial(release: Release, version: Version, values: Values, table: string[]): Promise<Trial> {
+interface Install {
+  /** Default: this checkout. */
+  readonly commit?: string;
+  /** It also makes the upgrades. Default: helm. */
+  readonly tool?: Tool;
+}
+
+interface Trials {
+  /** Replaces the release by a new one, for this test alone. */
+  fresh(values: Values, install?: Install): Promise<Trial>;
+  /** Returns the release that the tests share until one fails. */
+  shared(): Promise<Trial>;
+}
+
+/** Gives the tests of a file one release at a time, and prints the table after them. */
+export function useTrials(open: () => Promise<Cluster>, sharedValues: Values = {}): Trials {
+  const table = [TABLE_HEAD];
+  let current: Trial | undefined;
+  let isReusable = false;
+  afterEach(({ task }) => {
+    if (task.result?.state === 'fail') isReusable = false;
+  });
+  afterAll(async () => {
+    process.stdout.write(`\n${table.join('\n')}\n\n`);
+    await current?.close();
+  });
+  const fresh: Trials['fresh'] = async (values, install = {}) => {
+    isReusable = false;
+    await current?.close();
+    current = await startTrial(await Release.create(await open()), install, values, table);
+    return current;
+  };
+  return {
+    fresh,
+    async shared() {
+      const trial = (isReusable && current) || (await fresh(sharedValues));
+      isReusable = true;
+      return trial;
+    },
+  };
+}
+
+async function startTrial(
+  release: Release,
+  { commit, tool = helm }: Install,
+  values: Values,
+  table: string[],
+): Promise<Trial> {
   const checkout = await release.cluster.load();
-  await release.deploy(version, LOCKED, values);
+  await tool(release, commit === undefined ? checkout : await release.cluster.load(commit), [LOCKED, values]);
   await release.settle();
   const load = await Load.open(release);
   return {
     release,
     load,
-    upgrade: (more = {}) => release.deploy(checkout, LOCKED, values, more),
+    upgrade: (more = {}, other = tool) => other(release, checkout, [LOCKED, values, more]),
     async underLoad(name, event) {
       const start = new Date();
       const { ours, librdkafka } = await load.during(async () => {

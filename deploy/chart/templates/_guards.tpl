@@ -9,6 +9,7 @@
   {{- include "moldau.guardZones" . }}
   {{- include "moldau.guardExternal" . }}
   {{- include "moldau.guardShards" . }}
+  {{- include "moldau.guardFewerShards" . }}
   {{- include "moldau.guardProvisioning" . }}
   {{- include "moldau.guardMirrors" . }}
   {{- include "moldau.guardPlatform" . }}
@@ -17,7 +18,6 @@
   {{- include "moldau.guardStorage" . }}
   {{- range $role := list "controller" "broker" }}
     {{- include "moldau.guardSettings" (list $ $role) }}
-    {{- include "moldau.guardUpgrade" (list $ $role) }}
   {{- end }}
 {{- end }}
 
@@ -165,21 +165,13 @@
   {{- end }}
 {{- end }}
 
-{{- /* Compares with the StatefulSet that runs. `helm template` sees none. Takes the root and the role. */ -}}
-{{- define "moldau.guardUpgrade" }}
-  {{- $root := first . }}
-  {{- $roles := print (last .) "s" }}
-  {{- $own := get $root.Values $roles }}
-  {{- $name := printf "%s-%s" (include "moldau.name" $root) (last .) }}
-  {{- with lookup "apps/v1" "StatefulSet" $root.Release.Namespace $name }}
-    {{- $replicas := int $own.replicas }}
-    {{- if and (lt $replicas (int .spec.replicas)) (ne $replicas (int $own.confirmScaleIn)) }}
-      {{- fail (printf "this would stop the %s from %s-%d on for good. Remove them from the cluster first (docs/guide/kubernetes-operate.md), then set %s.confirmScaleIn=%d" $roles $name $replicas $roles $replicas) }}
-    {{- end }}
-    {{- $shards := include "moldau.shards" $root | int }}
+{{- /* Compares with the StatefulSet that runs. `helm template` sees none. The hook guards the numbers of pods. */ -}}
+{{- define "moldau.guardFewerShards" }}
+  {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (print (include "moldau.name" .) "-broker") }}
+    {{- $shards := include "moldau.shards" $ | int }}
     {{- range (first .spec.template.spec.containers).ports }}
-      {{- if and (eq (toString .name) (printf "grpc-%d" $shards)) (ne $shards (int $own.confirmFewerShards)) }}
-        {{- fail (printf "this would stop the shards from %d on in every pod. Empty them first (docs/guide/shards.md), then set brokers.confirmFewerShards=%d" $shards $shards) }}
+      {{- if and (eq (toString .name) (printf "grpc-%d" $shards)) (ne $shards (int $.Values.brokers.confirmFewerShards)) }}
+        {{- fail (printf "this would empty and remove the shards from %d on in every pod. If you want that, set brokers.confirmFewerShards=%d" $shards $shards) }}
       {{- end }}
     {{- end }}
   {{- end }}

@@ -28,9 +28,8 @@ spec:
         cert: { secret: { name: {{ $secret }}, key: tls.crt } }
         keySecret: { name: {{ $secret }}, key: tls.key }
       {{- end }}
-    {{- if .Values.mirrors }}
+    # The operator and the mirrors.
     - { port: metrics, path: /metrics, interval: {{ quote $monitoring.interval }} }
-    {{- end }}
 {{- end }}
 {{- if $monitoring.rules }}
 ---

@@ -42,8 +42,14 @@ spec:
   # No controller is ready without the others. With OrderedReady, the loss of pod 0 would also keep all others down.
   podManagementPolicy: Parallel
   updateStrategy:
+    {{- if lt (int $own.updatePartition) (int $own.replicas) }}
+    # The operator replaces the pods.
+    type: OnDelete
+    {{- else }}
+    # It replaces no pod either, and gives a deleted one its old template again.
     type: RollingUpdate
     rollingUpdate: { partition: {{ int $own.updatePartition }} }
+    {{- end }}
   minReadySeconds: 5
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
@@ -233,6 +239,7 @@ metadata:
   name: {{ quote $name }}
 spec:
   maxUnavailable: {{ ternary 1 ($own.maxUnavailable | default (include "moldau.spareControllers" $) | int) $isBroker }}
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {{ $labels }}
 {{- end }}

@@ -41,7 +41,7 @@ ConfigMap cannot do that: helm changes or deletes it while pods of the last revi
 {{- define "moldau.keepForOldPods" }}
   {{- $nodes := lookup "apps/v1" "StatefulSet" .metadata.namespace .metadata.name }}
   {{- $hasFiles := dig "spec" "template" "metadata" "annotations" "files.moldau/node.properties" "" $nodes }}
-  {{- if not (and $hasFiles (eq (dig "status" "currentRevision" "" $nodes) (dig "status" "updateRevision" "" $nodes))) }}
+  {{- if not (and $hasFiles (eq (dig "status" "updatedReplicas" 0 $nodes | int) (dig "status" "replicas" 0 $nodes | int))) }}
     {{- with (lookup "v1" "ConfigMap" .metadata.namespace .metadata.name).data }}{{ $_ := set $ "data" . }}{{ end }}
   {{- end }}
 {{- end }}

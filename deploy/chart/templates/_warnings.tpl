@@ -48,6 +48,7 @@ WARNING: Connectors reach no other system. Allow theirs in networkPolicy.extraEg
 {{- range list "controllers" "brokers" }}
 {{- if (get $.Values .).updatePartition }}
 WARNING: {{ . }}.updatePartition keeps the pods below it as they were.
+{{- with get $.Values . }}{{ if lt (int .updatePartition) (int .replicas) }} But one that is deleted or evicted gets the new template, unless all are held back.{{ end }}{{ end }}
 {{- end }}
 {{- end }}
 {{- range keys .Values.settings .Values.controllers.settings .Values.brokers.settings | uniq | sortAlpha }}

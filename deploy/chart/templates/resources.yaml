@@ -7,7 +7,7 @@ of the release and the user's patches, and so that a patch which matches nothing
 {{- end }}
 {{- include "moldau.guards" . }}
 {{- $resources := list }}
-{{- range $part := list "nodes" "services" "external" "certificates" "zoneAccess" "networkPolicies" "monitoring" "tools" "mirrors" "setup" "platformPods" "platformAccess" "warnings" }}
+{{- range $part := list "nodes" "operator" "services" "external" "certificates" "zoneAccess" "networkPolicies" "monitoring" "tools" "mirrors" "setup" "platformPods" "platformAccess" "warnings" }}
   {{- range $document := include (print "moldau." $part) $ | splitList "\n---\n" }}
     {{- with fromYaml $document }}
       {{- if .Error }}{{ fail (printf "moldau.%s is not valid YAML: %s" $part .Error) }}{{ end }}
@@ -38,6 +38,7 @@ of the release and the user's patches, and so that a patch which matches nothing
 {{- end }}
 
 {{- include "moldau.bindToRevision" $resources }}
+{{- include "moldau.declareToOperator" (list . $resources) }}
 
 {{- range concat $resources .Values.extraResources }}
 ---

@@ -5,7 +5,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { ROOT } from '../../deploy/containers/site.ts';
@@ -61,6 +61,8 @@ export class Cluster {
         metadata: { name: 'local', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
         provisioner: 'kubernetes.io/no-provisioner',
         volumeBindingMode: 'WaitForFirstConsumer',
+        // The API then accepts larger claims. The volumes are larger than any claim from the start.
+        allowVolumeExpansion: true,
       });
       return cluster;
     } catch (cause) {
@@ -110,6 +112,14 @@ export class Cluster {
     await Promise.all(machines.map(({ name }) => killGuest(this.hub, name)));
   }
 
+  /** Gives a machine that is off new disks at the paths of the old ones. */
+  emptyDisks({ name }: Machine): void {
+    for (const folder of globSync(this.hub.path(name, 'volumes', '*'))) {
+      rmSync(folder, { recursive: true });
+      formatDisk(folder);
+    }
+  }
+
   async powerOn(machines: readonly Machine[]): Promise<void> {
     await Promise.all(machines.map((machine) => bootMachine(this.hub, machine, this.machines)));
     const ready = ['kubectl', 'wait', '--for=condition=Ready', ...machines.map(({ name }) => `node/${name}`)];
@@ -120,9 +130,7 @@ export class Cluster {
   #volume(machine: Machine): object {
     const name = `${machine.name}-${randomUUID().slice(0, 8)}`;
     const folder = this.hub.path(machine.name, 'volumes', name);
-    mkdirSync(folder, { recursive: true });
-    // As on a new ext4 disk.
-    mkdirSync(path.join(folder, 'lost+found'), { mode: 0o700 });
+    formatDisk(folder);
     const here = { key: 'kubernetes.io/hostname', operator: 'In', values: [machine.name] };
     return {
       apiVersion: 'v1',
@@ -137,4 +145,10 @@ export class Cluster {
       },
     };
   }
+}
+
+function formatDisk(folder: string): void {
+  mkdirSync(folder, { recursive: true });
+  // As on a new ext4 disk.
+  mkdirSync(path.join(folder, 'lost+found'), { mode: 0o700 });
 }

@@ -1,0 +1,104 @@
+/** The operator's pure core: from what it sees to its next step. */
+import { brokerPodsNeeded, emptyBrokers, missingCopies, undoCordons, unregisterBrokers } from './brokers.mts';
+import { replaceBroken, rollOut } from './rollout.mts';
+import {
+  type Answer,
+  byRole,
+  type Declared,
+  type Notes,
+  type Outcome,
+  ROLES,
+  type Role,
+  type View,
+  waiting,
+  working,
+} from './view.mts';
+import { addVoters, controllerPodsNeeded, missingVotes, removeVoters } from './voters.mts';
+
+export interface Decision {
+  readonly outcome: Outcome;
+  /** Why the budget of a role must allow no eviction. */
+  readonly holds: Readonly<Record<Role, string | undefined>>;
+  readonly notes: Notes;
+  readonly answer: Answer | undefined;
+}
+
+const SILENT = 'the cluster does not answer';
+const SETTLED: Outcome = { phase: 'Settled', message: 'all nodes are ready, and as the values declare them' };
+
+export function decide(view: View): Decision {
+  const { sets, cluster, nowMs } = view;
+  const wish =
+    view.wish?.replaces === sets.broker.declared.checksum && view.wish.untilMs > nowMs ? view.wish : undefined;
+  const goals = byRole((role) => wish?.roles[role] ?? goalOf(view, role));
+  const needed = cluster
+    ? { controller: controllerPodsNeeded(cluster, sets.controller), broker: brokerPodsNeeded(cluster, sets.broker) }
+    : view.notes.needed;
+  const leaving = cluster
+    ? mostUrgent([
+        removeVoters(cluster, sets.controller, goals.controller),
+        emptyBrokers(cluster, sets.broker, goals.broker),
+      ])
+    : waiting(SILENT);
+  const next = [
+    ...ROLES.map((role) => correctCount(view, role, needed[role])),
+    replaceBroken(view),
+    cluster && undoCordons(cluster, view.notes.cordoned, goals.broker),
+    cluster && addVoters(cluster, sets.controller, goals.controller),
+    // A new template may lack shards or voters that are still needed.
+    leaving ?? rollOut(view),
+    cluster && unregisterBrokers(cluster, sets.broker, goalOf(view, 'broker')),
+  ];
+  const outcome = next.find((each) => each?.step) ?? next.find(Boolean) ?? SETTLED;
+  const { phase, message } = leaving ?? SETTLED;
+  return {
+    outcome,
+    holds: cluster
+      ? { controller: missingVotes(cluster, sets.controller), broker: missingCopies(cluster) }
+      : byRole(() => SILENT),
+    notes: nextNotes(view, needed, outcome),
+    answer: wish && { startedMs: wish.startedMs, phase, message },
+  };
+}
+
+/** No part of a wish is begun if another is refused. */
+function mostUrgent(outcomes: readonly (Outcome | undefined)[]): Outcome | undefined {
+  return outcomes.find((each) => each?.phase === 'Refused') ?? outcomes.find(Boolean);
+}
+
+/** Pods that `kubectl scale` has added stay. Those that it has stopped keep their votes and replicas. */
+function goalOf({ sets, notes }: View, role: Role): Declared {
+  const { declared, replicas } = sets[role];
+  return notes.isRestored[role] ? declared : { ...declared, replicas: Math.max(replicas, declared.replicas) };
+}
+
+/** Brings back pods that a tool has removed without the hook, and removes them once nothing needs them. */
+function correctCount({ sets, notes, cluster }: View, role: Role, needed: number): Outcome | undefined {
+  const set = sets[role];
+  const { name, replicas, declared } = set;
+  const scale = (to: number, why: string): Outcome =>
+    working(`scaling ${name} to ${to}: ${why}`, { kind: 'scale', set, replicas: to });
+  if (replicas === declared.replicas && needed > replicas) return scale(needed, 'the cluster still needs these pods');
+  if (cluster && notes.isRestored[role] && replicas > declared.replicas && needed <= declared.replicas)
+    return scale(declared.replicas, 'the cluster no longer needs the other pods');
+  return undefined;
+}
+
+function nextNotes({ sets, notes, cluster }: View, needed: Notes['needed'], { step }: Outcome): Notes {
+  // A broker with older metadata may not show a cordon yet, so a note ends only with the broker or with its undoing.
+  const kept = notes.cordoned.filter((id) => cluster?.brokers.some(({ brokerId }) => brokerId === id) ?? true);
+  const isUndone = (id: number): boolean =>
+    step?.kind === 'uncordon' &&
+    step.brokerIds.includes(id) &&
+    !cluster?.brokers.some(({ brokerId, cordoned }) => brokerId === id && cordoned);
+  return {
+    cordoned: [...new Set([...kept.filter((id) => !isUndone(id)), ...(step?.kind === 'cordon' ? step.brokerIds : [])])],
+    needed,
+    isRestored: byRole((role) => {
+      const set = sets[role];
+      return (
+        (step?.kind === 'scale' && step.set === set) || (notes.isRestored[role] && set.replicas > set.declared.replicas)
+      );
+    }),
+  };
+}

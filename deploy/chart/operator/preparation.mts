@@ -1,0 +1,76 @@
+/** The hook's pure core: what must happen before a StatefulSet can be applied. */
+import { type Claim, declaredIn, isNumbered, type StatefulSet } from './resources.mts';
+import { type Declared, refused, type Verdict, waiting } from './view.mts';
+
+/** A role in the rendering that is about to be applied. */
+export interface Wanted extends Declared {
+  /** The size of each template of claims, by its name. */
+  readonly sizes: Readonly<Record<string, string>>;
+  readonly isOnDelete: boolean;
+}
+
+/** Whether the rendering ends nodes, and who can agree to that. */
+export function consentFor(set: StatefulSet, wanted: Wanted): 'needless' | 'of-operator' | 'impossible' {
+  const declared = declaredIn(set);
+  if (declared === undefined)
+    return wanted.replicas < set.spec.replicas && wanted.confirmScaleIn !== wanted.replicas ? 'impossible' : 'needless';
+  return wanted.replicas < Math.max(set.spec.replicas, declared.replicas) || wanted.shards < declared.shards
+    ? 'of-operator'
+    : 'needless';
+}
+
+/** Returns the bound claims of the templates that grow, also those of removed pods. */
+export function growingClaims(
+  { metadata, spec }: StatefulSet,
+  { sizes }: Wanted,
+  claims: readonly Claim[],
+): { claim: Claim; size: string }[] {
+  return (spec.volumeClaimTemplates ?? []).flatMap((template) => {
+    const size = sizes[template.metadata.name];
+    if (size === undefined || !asksLess(template, size)) return [];
+    const own = claims.filter((claim) => isNumbered(claim.metadata, `${template.metadata.name}-${metadata.name}`));
+    return own.filter(({ status }) => status.phase === 'Bound').map((claim) => ({ claim, size }));
+  });
+}
+
+export function asksLess({ spec }: Pick<Claim, 'spec'>, size: string): boolean {
+  return bytesOf(spec.resources.requests.storage) < bytesOf(size);
+}
+
+/** Returns undefined once the volume has the size. The kubelet grows the file system when a pod has mounted it. */
+export function growthOf({ metadata: { name }, status }: Claim, size: string): Verdict | undefined {
+  const { capacity, conditions = [], allocatedResourceStatuses } = status;
+  if (bytesOf(capacity?.storage ?? '0') >= bytesOf(size)) return undefined;
+  const said = conditions.map(({ message }) => (message ? `: ${message}` : '')).join('');
+  if (allocatedResourceStatuses?.storage?.endsWith('Infeasible'))
+    return refused(`${name} cannot grow to ${size}${said}`);
+  return conditions.some(({ type }) => type === 'FileSystemResizePending')
+    ? undefined
+    : waiting(`${name} is growing to ${size}${said}`);
+}
+
+/**
+ * Returns the StatefulSet that must take the place of this one, if any. Templates of claims cannot be changed. And
+ * with OnDelete Kubernetes does not advance `currentRevision`, from which it would make the pods that are held back.
+ */
+export function successorOf({ metadata, spec, status }: StatefulSet, wanted: Wanted): object | undefined {
+  const before = spec.volumeClaimTemplates ?? [];
+  const volumeClaimTemplates = before.map((template) => {
+    const { resources } = template.spec;
+    const storage = wanted.sizes[template.metadata.name];
+    if (storage === undefined || bytesOf(storage) === bytesOf(resources.requests.storage)) return template;
+    return { ...template, spec: { ...template.spec, resources: { ...resources, requests: { storage } } } };
+  });
+  const isStale =
+    spec.updateStrategy.type === 'OnDelete' && !wanted.isOnDelete && status.currentRevision !== status.updateRevision;
+  if (!isStale && volumeClaimTemplates.every((template) => before.includes(template))) return undefined;
+  const { name, labels, annotations, ownerReferences } = metadata;
+  return { metadata: { name, labels, annotations, ownerReferences }, spec: { ...spec, volumeClaimTemplates } };
+}
+
+/** Reads a quantity, which Kubernetes may have rewritten: 1024Mi as 1Gi. */
+function bytesOf(quantity: string): number {
+  const [, number, unit = '', binary] = /^(.*?)(?:([mkKMGTPE])(i)?)?$/.exec(quantity) ?? [];
+  const power = unit === 'm' ? -1 : ['', 'K', 'M', 'G', 'T', 'P', 'E'].indexOf(unit.toUpperCase());
+  return Number(number) * (binary ? 1024 : 1000) ** power;
+}

@@ -1,0 +1,189 @@
+/** The fields of Kubernetes' resources that the operator and its hook read, and what they mean. */
+import type { Declared, NodePod, NodeSet } from './view.mts';
+
+type Texts = Readonly<Record<string, string>>;
+
+interface Metadata {
+  readonly name: string;
+  readonly uid: string;
+  readonly resourceVersion: string;
+  readonly creationTimestamp: string;
+  readonly generation?: number;
+  /** The end of the grace period. */
+  readonly deletionTimestamp?: string;
+  readonly deletionGracePeriodSeconds?: number;
+  readonly labels?: Texts;
+  readonly annotations?: Texts;
+  readonly ownerReferences?: readonly object[];
+  readonly managedFields?: readonly { readonly manager: string }[];
+}
+
+interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly lastTransitionTime: string;
+  readonly message?: string;
+}
+
+interface Template {
+  readonly spec: { readonly containers: readonly { readonly name: string; readonly image: string }[] };
+}
+
+interface ContainerStatus {
+  readonly name: string;
+  readonly started?: boolean;
+  readonly restartCount: number;
+  readonly state: {
+    readonly waiting?: { readonly reason?: string };
+    readonly running?: object;
+    readonly terminated?: { readonly exitCode: number };
+  };
+}
+
+export interface Pod extends Template {
+  readonly metadata: Metadata;
+  readonly status: {
+    readonly conditions?: readonly Condition[];
+    readonly initContainerStatuses?: readonly ContainerStatus[];
+    readonly containerStatuses?: readonly ContainerStatus[];
+  };
+}
+
+export interface Claim {
+  readonly metadata: Metadata;
+  readonly spec: { readonly resources: { readonly requests: { readonly storage: string } } };
+  readonly status: {
+    readonly phase: string;
+    readonly capacity?: { readonly storage: string };
+    readonly conditions?: readonly Condition[];
+    readonly allocatedResourceStatuses?: { readonly storage?: string };
+  };
+}
+
+export interface StatefulSet {
+  readonly metadata: Metadata;
+  readonly spec: {
+    readonly replicas: number;
+    readonly updateStrategy: { readonly type: string };
+    readonly template: Template;
+    readonly volumeClaimTemplates?: readonly Omit<Claim, 'status'>[];
+  };
+  readonly status: {
+    readonly observedGeneration?: number;
+    readonly currentRevision?: string;
+    readonly updateRevision?: string;
+  };
+}
+
+export interface Revision {
+  readonly metadata: Metadata;
+  readonly data: { readonly spec: { readonly template: Template } };
+}
+
+export interface Limit {
+  readonly maxUnavailable?: number | string;
+  readonly minAvailable?: number | string;
+}
+
+/** Each kind, by its name in a path. */
+export interface Kinds {
+  pods: Pod;
+  persistentvolumeclaims: Claim;
+  statefulsets: StatefulSet;
+  controllerrevisions: Revision;
+  poddisruptionbudgets: { readonly metadata: Metadata; readonly spec: Limit };
+  configmaps: { readonly metadata: Metadata; readonly data?: Texts };
+  events: { readonly metadata: Metadata };
+}
+
+const NODE_CONTAINER = 'moldau';
+const REVISION_LABEL = 'controller-revision-hash';
+const STARTING = ['ContainerCreating', 'PodInitializing'];
+
+/** Reads what the chart has declared for a resource. A chart without an operator declares nothing. */
+export function declaredIn<Value = Declared>({ metadata }: { readonly metadata: Metadata }): Value | undefined {
+  const text = metadata.annotations?.['operator.moldau/declared'];
+  return text === undefined ? undefined : JSON.parse(text);
+}
+
+/** Whether a name is the prefix, a dash and a number. */
+export function isNumbered({ name }: Metadata, prefix: string): boolean {
+  return name.replace(/-\d+$/, '') === prefix;
+}
+
+export function nodeSetOf(
+  { metadata, spec, status }: StatefulSet,
+  declared: Declared,
+  all: readonly Pod[],
+  nowMs: number,
+): NodeSet {
+  const pods = all.filter((pod) => isNumbered(pod.metadata, metadata.name));
+  const revisionOf = (pod: Pod): string | undefined => pod.metadata.labels?.[REVISION_LABEL];
+  const isOnDelete = spec.updateStrategy.type === 'OnDelete';
+  return {
+    name: metadata.name,
+    resourceVersion: metadata.resourceVersion,
+    declared,
+    replicas: spec.replicas,
+    isObserved: status.observedGeneration === metadata.generation && metadata.deletionTimestamp === undefined,
+    isOnDelete,
+    holdsStaleTemplate:
+      !isOnDelete && declared.updatePartition > 0 && !pods.some((pod) => revisionOf(pod) === status.currentRevision),
+    pods: pods
+      .map((pod) => ({
+        name: pod.metadata.name,
+        uid: pod.metadata.uid,
+        ordinal: Number(pod.metadata.name.split('-').at(-1)),
+        isOutdated: revisionOf(pod) !== status.updateRevision,
+        sinceMs: Date.parse(conditionOf(pod, 'Ready')?.lastTransitionTime ?? pod.metadata.creationTimestamp),
+        ...stateOf(pod, nowMs),
+      }))
+      .sort((a, b) => b.ordinal - a.ordinal),
+  };
+}
+
+function stateOf(pod: Pod, nowMs: number): Pick<NodePod, 'state' | 'detail'> {
+  const { deletionTimestamp } = pod.metadata;
+  if (deletionTimestamp !== undefined) {
+    // A kubelet that has ended a pod sets its grace period to 0, just before the pod vanishes.
+    const isLost = nowMs > Date.parse(deletionTimestamp) && pod.metadata.deletionGracePeriodSeconds !== 0;
+    return { state: isLost ? 'lost' : 'terminating', detail: '' };
+  }
+  if (conditionOf(pod, 'Ready')?.status === 'True') return { state: 'ready', detail: '' };
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
+  const node = containerStatuses.find(({ name }) => name === NODE_CONTAINER);
+  // A node may serve beside a container that fails.
+  if (node?.state.running && (node.started === true || node.restartCount === 0))
+    return { state: 'unready', detail: '' };
+  const failure = [...initContainerStatuses, ...containerStatuses].map(failureOf).find(Boolean);
+  if (failure !== undefined) return { state: 'failing', detail: failure };
+  return { state: 'pending', detail: conditionOf(pod, 'PodScheduled')?.message ?? '' };
+}
+
+function failureOf({
+  name,
+  state: { waiting, terminated },
+  restartCount,
+  started,
+}: ContainerStatus): string | undefined {
+  if (terminated?.exitCode === 0 || started === true) return undefined;
+  if (terminated !== undefined || restartCount > 0) return `the container ${name} has crashed`;
+  return STARTING.includes(waiting?.reason ?? '') ? undefined : waiting?.reason;
+}
+
+function conditionOf({ status }: Pod, type: string): Condition | undefined {
+  return status.conditions?.find((each) => each.type === type);
+}
+
+export function imageOf({ spec }: Template): string | undefined {
+  return spec.containers.find(({ name }) => name === NODE_CONTAINER)?.image;
+}
+
+/** Whether the release had the wanted image before that of a pod. Tags have no order of their own. */
+export function isWayBack(wanted: Template, pods: readonly Pod[], revisions: readonly Revision[]): boolean {
+  const images = revisions
+    .toSorted((a, b) => a.metadata.creationTimestamp.localeCompare(b.metadata.creationTimestamp))
+    .map(({ data }) => imageOf(data.spec.template));
+  const position = images.indexOf(imageOf(wanted));
+  return position >= 0 && pods.some((pod) => images.indexOf(imageOf(pod)) > position);
+}

@@ -1,0 +1,104 @@
+/** Decides which outdated pod is replaced next. */
+import {
+  FIRST_ID,
+  type NodePod,
+  type NodeSet,
+  type Outcome,
+  ROLES,
+  type Role,
+  type View,
+  waiting,
+  working,
+} from './view.mts';
+
+/** A new pod must stay ready for this long before the next one stops. */
+const READY_MS_MIN = 5000;
+/** Longer than an election, and than DNS keeps an old address. */
+const UNREADY_MS_MAX = 60_000;
+
+/** Replaces a pod that does not serve. The new template may be its repair, so it does not wait for its turn. */
+export function replaceBroken(view: View): Outcome | undefined {
+  for (const role of ROLES) {
+    const set = view.sets[role];
+    // With the old template a pod may recover, and with one that fails it cannot.
+    if (!set.isObserved || !set.isOnDelete || set.pods.some((pod) => !pod.isOutdated && pod.state === 'failing'))
+      continue;
+    const pod = due(set).find(
+      (each) => each.state === 'pending' || each.state === 'failing' || isStuck(view, role, each),
+    );
+    if (pod) return working(`replacing ${pod.name}, which ${stateOf(pod)}`, { kind: 'replace', pod });
+  }
+  return undefined;
+}
+
+/** Whether a node runs in vain while nobody can be asked. Its preStop hook still asks. */
+function isStuck({ cluster, sets, nowMs }: View, role: Role, pod: NodePod): boolean {
+  const isLong = ({ sinceMs }: NodePod): boolean => nowMs - sinceMs >= UNREADY_MS_MAX;
+  if (cluster !== undefined || pod.state !== 'unready' || !isLong(pod)) return false;
+  // Without a quorum a broker still serves its partitions, but not after a restart.
+  if (role === 'broker' && !sets.controller.pods.some(({ state }) => state === 'ready')) return false;
+  const { pods, replicas } = sets[role];
+  const hasHadItsTime = (each: NodePod): boolean => each.isOutdated || each.state === 'ready' || isLong(each);
+  return pods.length >= replicas && pods.every((each) => each.state !== 'terminating' && hasHadItsTime(each));
+}
+
+/** Replaces running pods one at a time, so that no broker is newer than a controller. Undefined: all is done. */
+export function rollOut(view: View): Outcome | undefined {
+  const { controller, broker } = view.sets;
+  if (controller.declared.checksum !== broker.declared.checksum)
+    return waiting('only one StatefulSet has the new values; if that lasts, apply them again');
+  if (!controller.isObserved || !broker.isObserved) return waiting('Kubernetes has not seen the new templates yet');
+  for (const role of view.isWayBack ? ROLES.toReversed() : ROLES) {
+    const outcome = rollRole(view, role);
+    if (outcome) return outcome;
+  }
+  const absent = [...controller.pods, ...broker.pods].find(({ state }) => state !== 'ready');
+  if (absent) return waiting(`${absent.name} ${stateOf(absent)}`);
+  const stale = [controller, broker].find((set) => set.holdsStaleTemplate);
+  return (
+    stale &&
+    waiting(
+      `a deleted pod of ${stale.name} would get an earlier template, because the hook did not run first: lower updatePartition`,
+    )
+  );
+}
+
+function rollRole({ sets, cluster, nowMs }: View, role: Role): Outcome | undefined {
+  const set = sets[role];
+  const count = set.pods.filter(({ ordinal }) => ordinal < set.replicas).length;
+  if (count < set.replicas) return waiting(`${set.name} has ${count} of ${set.replicas} pods`);
+  const isProven = (pod: NodePod): boolean => pod.state === 'ready' && nowMs - pod.sinceMs >= READY_MS_MIN;
+  // A lost pod says nothing about the template, and may-stop knows that it is down.
+  const present = set.pods.filter(({ state }) => state !== 'lost');
+  const awaited = present.find((pod) => pod.state === 'terminating' || !(pod.isOutdated || isProven(pod)));
+  const outdated = due(set).filter((pod) => present.includes(pod));
+  const idOf = ({ ordinal }: NodePod): number => FIRST_ID[role] + ordinal;
+  // The active controller goes last, which takes only one election.
+  const pod =
+    outdated.find(({ state }) => state !== 'ready') ??
+    outdated.find((each) => idOf(each) !== cluster?.quorum.leaderId) ??
+    outdated[0];
+  if (awaited) return waiting(`${awaited.name} ${stateOf(awaited)}`);
+  if (pod === undefined) return undefined;
+  if (!set.isOnDelete) return waiting(`Kubernetes has not replaced ${pod.name} yet`);
+  return working(`replacing ${pod.name}`, { kind: 'replace', pod, askFor: idOf(pod) });
+}
+
+function due({ pods, declared, replicas }: NodeSet): NodePod[] {
+  return pods.filter(
+    ({ isOutdated, ordinal }) => isOutdated && ordinal >= declared.updatePartition && ordinal < replicas,
+  );
+}
+
+const STATES: Readonly<Record<NodePod['state'], string>> = {
+  pending: 'has not started',
+  failing: 'fails',
+  unready: 'is not ready',
+  ready: 'has just become ready',
+  terminating: 'is stopping',
+  lost: 'is on a machine that does not answer',
+};
+
+function stateOf({ state, detail }: NodePod): string {
+  return `${STATES[state]}${detail === '' ? '' : ` (${detail})`}`;
+}

@@ -1,0 +1,144 @@
+/**
+ * One round of the operator: it looks, decides, sets the budgets, stores its notes, takes one step, and reports.
+ * Two operators may run at once. Each write names the version that it has seen, and the controllers reserve each stop.
+ */
+import type { Cluster } from './cluster.mts';
+import { decide } from './decide.mts';
+import { ApiError, type Kubernetes } from './kubernetes.mts';
+import { declaredIn, imageOf, isWayBack, type Kinds, type Limit, nodeSetOf } from './resources.mts';
+import {
+  type ClusterView,
+  NO_NOTES,
+  type Outcome,
+  ROLES,
+  type Role,
+  type Verdict,
+  type View,
+  waiting,
+} from './view.mts';
+
+/** The limit of an event's message. */
+const MESSAGE_LENGTH_MAX = 1024;
+
+type Status = Kinds['configmaps'];
+
+export interface Report extends Verdict {
+  /** Of the rendering that the round has seen. */
+  readonly checksum: string;
+  readonly held: readonly Role[];
+  readonly partitionCount: number;
+}
+
+/** @throws ApiError */
+export async function runRound(api: Kubernetes, cluster: Cluster): Promise<Report> {
+  // It is read first: if another operator changes the notes after that, this one cannot overwrite them.
+  const before = await api.get('configmaps', `${api.name}-status`);
+  if (before === undefined)
+    throw new ApiError(404, `the ConfigMap ${api.name}-status is missing: apply the chart again`);
+  const [seen] = await Promise.allSettled([cluster.look()]);
+  const view = await look(api, before, seen.status === 'fulfilled' ? seen.value : undefined);
+  const { outcome, holds, notes, answer } = decide(view);
+  for (const role of ROLES) await setBudget(api, role, holds[role] !== undefined);
+  const status = await store(api, before, { notes: JSON.stringify(notes) });
+  const verdict = await act(api, cluster, outcome);
+  const { phase } = verdict;
+  const message = verdict.message.slice(0, MESSAGE_LENGTH_MAX);
+  const held = ROLES.filter((role) => holds[role] !== undefined);
+  const evictions =
+    held.map((role) => `no ${role} may be evicted: ${holds[role]}`).join('; ') || 'the budgets allow evictions';
+  const clusterError = seen.status === 'rejected' ? String(seen.reason) : '';
+  if (message !== status.data?.['message']) await announce(api, status, phase, message);
+  if (evictions !== status.data?.['evictions']) await announce(api, status, 'Budget', evictions);
+  await store(api, status, { phase, message, evictions, clusterError, answer: JSON.stringify(answer ?? null) });
+  const partitionCount = view.cluster?.topics.reduce((sum, { partitions }) => sum + partitions.length, 0) ?? 0;
+  return { phase, message, held, partitionCount, checksum: view.sets.broker.declared.checksum };
+}
+
+async function look(api: Kubernetes, { data = {} }: Status, cluster: ClusterView | undefined): Promise<View> {
+  // The pods come first. One that is newer than the StatefulSet that was read would seem outdated.
+  const pods = await api.list('pods');
+  const nowMs = Date.now();
+  const read = async (role: Role) => {
+    const found = await api.get('statefulsets', `${api.name}-${role}`);
+    const declared = found && declaredIn(found);
+    if (!found || !declared)
+      throw new ApiError(404, `the StatefulSet ${api.name}-${role} of this chart is missing: apply the chart again`);
+    return { set: nodeSetOf(found, declared, pods, nowMs), template: found.spec.template };
+  };
+  const [controller, broker] = await Promise.all([read('controller'), read('broker')]);
+  const hasOtherImage = pods.some((pod) => imageOf(pod) !== imageOf(controller.template));
+  const { wish, notes } = data;
+  return {
+    nowMs,
+    cluster,
+    sets: { controller: controller.set, broker: broker.set },
+    isWayBack: hasOtherImage && isWayBack(controller.template, pods, await api.list('controllerrevisions')),
+    wish: wish ? JSON.parse(wish) : undefined,
+    notes: notes ? JSON.parse(notes) : NO_NOTES,
+  };
+}
+
+/** The manifest of a budget has no limit, so no tool takes the operator's for a drift. */
+async function setBudget(api: Kubernetes, role: Role, isHeld: boolean): Promise<void> {
+  const kind = 'poddisruptionbudgets';
+  const budget = await api.get(kind, `${api.name}-${role}`);
+  const declared = budget && declaredIn<Limit>(budget);
+  if (!budget || !declared) return;
+  const { name, resourceVersion } = budget.metadata;
+  const limit: Limit = isHeld ? { maxUnavailable: 0 } : declared;
+  if (budget.spec.maxUnavailable === limit.maxUnavailable && budget.spec.minAvailable === limit.minAvailable)
+    await api.disown(kind, budget);
+  else
+    await api.patch(kind, name, {
+      metadata: { resourceVersion },
+      spec: { maxUnavailable: null, minAvailable: null, ...limit },
+    });
+}
+
+/** A step that fails is reported, and the next round decides again. */
+async function act(api: Kubernetes, cluster: Cluster, outcome: Outcome): Promise<Verdict> {
+  const { step } = outcome;
+  try {
+    if (step?.kind === 'replace') {
+      const reason = step.askFor === undefined ? undefined : await cluster.whyNotStop(step.askFor);
+      if (reason !== undefined) return waiting(`${step.pod.name} must not stop: ${reason}`);
+      await api.delete('pods', step.pod);
+    } else if (step?.kind === 'scale') {
+      const { name, resourceVersion } = step.set;
+      await api.patch('statefulsets', `${name}/scale`, {
+        metadata: { resourceVersion },
+        spec: { replicas: step.replicas },
+      });
+    } else if (step !== undefined) await cluster.take(step);
+    return outcome;
+  } catch (error) {
+    if (!(error instanceof Error) || (error instanceof ApiError && error.isConflict)) throw error;
+    return waiting(`${outcome.message} has failed: ${error.message}`);
+  }
+}
+
+async function store(api: Kubernetes, status: Status, data: Readonly<Record<string, string>>): Promise<Status> {
+  if (Object.entries(data).every(([key, value]) => status.data?.[key] === value)) return status;
+  const { name, resourceVersion } = status.metadata;
+  return await api.patch('configmaps', name, { metadata: { resourceVersion }, data });
+}
+
+async function announce(
+  api: Kubernetes,
+  { metadata: { name, uid } }: Status,
+  reason: string,
+  message: string,
+): Promise<void> {
+  const now = new Date().toISOString();
+  await api.create('events', {
+    metadata: { generateName: `${name}-` },
+    involvedObject: { apiVersion: 'v1', kind: 'ConfigMap', namespace: api.namespace, name, uid },
+    source: { component: 'moldau-operator' },
+    type: reason === 'Refused' ? 'Warning' : 'Normal',
+    reason,
+    message,
+    firstTimestamp: now,
+    lastTimestamp: now,
+    count: 1,
+  });
+}

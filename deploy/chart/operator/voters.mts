@@ -1,0 +1,70 @@
+/** Decides how the voters follow the number of controllers. The quorum itself replaces the vote of an emptied one. */
+import type { QuorumMember } from '@moldau/client';
+import {
+  type ClusterView,
+  type Declared,
+  FIRST_ID,
+  type NodeSet,
+  type Outcome,
+  refused,
+  waiting,
+  working,
+} from './view.mts';
+
+/** As in `moldau cluster health`. */
+const SILENT_MS = 5000;
+
+/** Says whose vote is missing, if one is. */
+export function missingVotes({ quorum }: ClusterView, { replicas }: Pick<NodeSet, 'replicas'>): string | undefined {
+  const ids = Array.from({ length: replicas }, (_, ordinal) => FIRST_ID.controller + ordinal);
+  const missing = [...ids, ...quorum.voters.map(({ nodeId }) => nodeId)].find(
+    (id) => !quorum.voters.some((voter) => voter.nodeId === id && answers(voter)),
+  );
+  return missing === undefined ? undefined : `controller ${missing} does not vote`;
+}
+
+export function controllerPodsNeeded({ quorum }: ClusterView, set: NodeSet): number {
+  return Math.max(0, ...own(quorum.voters, set).map((voter) => ordinalOf(voter) + 1));
+}
+
+export function addVoters({ quorum }: ClusterView, set: NodeSet, goal: Declared): Outcome | undefined {
+  const voter = own(quorum.observers, set).find(
+    (each) =>
+      ordinalOf(each) < Math.min(goal.replicas, set.replicas) &&
+      answers(each) &&
+      !quorum.voters.some(({ nodeId }) => nodeId === each.nodeId),
+  );
+  return voter && working(`giving controller ${voter.nodeId} a vote`, { kind: 'add-voter', voter });
+}
+
+/** Returns undefined once no controller beyond the goal votes. */
+export function removeVoters(cluster: ClusterView, set: NodeSet, goal: Declared): Outcome | undefined {
+  const { quorum } = cluster;
+  const leaving = own(quorum.voters, set).filter((each) => ordinalOf(each) >= goal.replicas);
+  // While a silent voter stays, the removal of another one can take the majority.
+  const voter =
+    leaving.find((each) => !answers(each)) ?? leaving.find(({ nodeId }) => nodeId !== quorum.leaderId) ?? leaving[0];
+  if (voter === undefined) return undefined;
+  if (goal.confirmScaleIn !== goal.replicas)
+    return refused(
+      `the quorum would shrink from ${quorum.voters.length} voters to ${goal.replicas}: if you want that, upgrade with controllers.confirmScaleIn=${goal.replicas}`,
+    );
+  const voters = quorum.voters.filter((each) => !leaving.includes(each));
+  const missing = missingVotes({ ...cluster, quorum: { ...quorum, voters } }, goal);
+  if (missing !== undefined) return waiting(`no voter is removed while ${missing}`);
+  return working(`taking the vote of controller ${voter.nodeId}`, { kind: 'remove-voter', voter });
+}
+
+/** Controllers that run elsewhere are not the operator's. */
+function own(members: readonly QuorumMember[], { name }: NodeSet): QuorumMember[] {
+  return members.filter((each) => each.address.startsWith(`${name}-${ordinalOf(each)}.`));
+}
+
+function answers({ lastContactMs, logEndOffset }: QuorumMember): boolean {
+  // A new leader counts the silence from its election, but knows no offset of a voter that has not answered.
+  return lastContactMs >= 0 && lastContactMs <= SILENT_MS && logEndOffset > 0n;
+}
+
+function ordinalOf({ nodeId }: QuorumMember): number {
+  return nodeId - FIRST_ID.controller;
+}

@@ -1,0 +1,217 @@
+/** Changes that the chart's operator carries out or refuses, under load and without a command. Each test can run alone. */
+import { renameSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { LEVEL_17_COMMIT } from '../support/old-version.ts';
+import { eventually } from './cluster/eventually.ts';
+import { LOCKED, type Release, TIMEOUT } from './release.ts';
+import { useCluster } from './suite.ts';
+import { expectNoDrift, helm, likeArgo, plainApply } from './tools.ts';
+import { useTrials } from './trial.ts';
+
+const { fresh } = useTrials(useCluster(6));
+const BROKERS = ['moldau-broker-0', 'moldau-broker-1', 'moldau-broker-2'];
+const CHANGED = { env: [{ name: 'CHANGED', value: 'true' }] };
+const BUDGET_SAYS_NO = "violate the pod's disruption budget";
+
+describe.each([
+  ['helm', helm],
+  ['Argo', likeArgo],
+])('through %s', (name, tool) => {
+  test('sizes: brokers leave and return on their claims, volumes grow, and a rollback undoes both', async () => {
+    const { release, underLoad, upgrade } = await fresh({}, { tool });
+    const before = await release.processes();
+    const grown = { replicas: 4, storage: { size: '200Gi' } };
+    await underLoad(`${name}: from 3 to 4 brokers`, () => upgrade({ brokers: { replicas: 4 } }));
+    await underLoad(`${name}: from 4 to 3 brokers`, async () => {
+      await expectReplicasOn(release, 3);
+      await upgrade();
+    });
+    expect(await release.list('broker', 'list')).toHaveLength(3);
+    await underLoad(`${name}: larger volumes, and 4 brokers again`, () => upgrade({ brokers: grown }));
+    await underLoad(`${name}: rollback to 3 brokers with smaller volumes`, async () => {
+      await expectReplicasOn(release, 3);
+      await (tool === helm ? release.helm('rollback', 'moldau', '1', TIMEOUT) : upgrade());
+    });
+    expect(await release.list('broker', 'list')).toHaveLength(3);
+    const sizes = '--output=jsonpath={.items[*].spec.resources.requests.storage}';
+    expect(await release.kubectl('get', 'pvc', sizes)).toBe('200Gi 200Gi 200Gi 200Gi 5Gi 5Gi 5Gi');
+    expect(await release.processes()).toEqual(before);
+  });
+
+  test(`upgrade: a release of ${LEVEL_17_COMMIT} waits for a broker that is down, and returns to its image`, async () => {
+    const { release, load, underLoad, upgrade } = await fresh({}, { tool, commit: LEVEL_17_COMMIT });
+    const others = (await release.processes()).slice(1, 3);
+    await underLoad(`${name}: upgrade from ${LEVEL_17_COMMIT} while a broker is down`, async () => {
+      const attach = await detachVolume(release, 'moldau-broker-0');
+      const watch = async (): Promise<void> => {
+        await eventually(
+          'the controllers are new',
+          async () => (await oldPods(release)).join() === BROKERS.slice(1).join(),
+        );
+        await release.untilStatus('message', /^moldau-broker-0 has not started/);
+        await release.untilStatus('evictions', /no broker may be evicted: replicas on broker 0/);
+        await load.progress();
+        if (tool === likeArgo) await upgrade({}, expectNoDrift);
+        expect((await release.processes()).slice(1, 3)).toEqual(others);
+        attach();
+        // The kubelet would try the volume again only after minutes.
+        await evict(release, 'moldau-broker-0');
+      };
+      await Promise.all([upgrade(), watch()]);
+    });
+    expect(await oldPods(release)).toEqual([]);
+    const { image } = await release.cluster.load(LEVEL_17_COMMIT);
+    await underLoad(`${name}: back to the image of ${LEVEL_17_COMMIT}`, () => upgrade({ image }));
+    expect(await oldPods(release)).toHaveLength(6);
+    const byAge = (await release.nodes())
+      .map(({ metadata }) => metadata)
+      .sort((a, b) => a.creationTimestamp.localeCompare(b.creationTimestamp));
+    expect(byAge.slice(0, 3).map((each) => each.name)).toEqual(BROKERS.toReversed());
+    await underLoad(`${name}: 4 brokers with that image`, () => upgrade({ image, brokers: { replicas: 4 } }));
+    await underLoad(`${name}: 3 brokers with that image`, async () => {
+      await expectReplicasOn(release, 3);
+      await upgrade({ image });
+    });
+  });
+});
+
+test('new machines: each is drained in turn, and returns with empty disks', async () => {
+  const { release, underLoad } = await fresh({});
+  const { cluster } = release;
+  const voters = async (): Promise<string[]> =>
+    (await release.list<{ role: string; directoryId: string }>('cluster', 'quorum')).flatMap(({ role, directoryId }) =>
+      role === 'observer' ? [] : directoryId,
+    );
+  const before = await voters();
+  await underLoad('every machine replaced, with empty disks', async () => {
+    // Only the budgets set the pace.
+    for (const machine of cluster.machines) {
+      await release.kubectl('drain', machine.name, '--ignore-daemonsets', '--delete-emptydir-data', TIMEOUT);
+      await cluster.powerOff([machine]);
+      cluster.emptyDisks(machine);
+      await cluster.powerOn([machine]);
+      await release.kubectl('uncordon', machine.name);
+    }
+  });
+  expect((await voters()).map((id) => before.includes(id))).toEqual([false, false, false]);
+});
+
+test('without ordered hooks: brokers that were removed too early return, are emptied, and leave', async () => {
+  const { release, underLoad, upgrade } = await fresh({ brokers: { replicas: 5 } }, { tool: plainApply });
+  await underLoad('`kubectl apply`: from 5 to 4 brokers', async () => {
+    await expectReplicasOn(release, 4);
+    await release.kubectl('delete', 'job/moldau-provision');
+    await upgrade({ brokers: { replicas: 4 } });
+  });
+  expect(await release.list('broker', 'list')).toHaveLength(4);
+  expect(await release.kubectl('describe', 'configmap/moldau-status')).toContain('scaling moldau-broker to 5');
+});
+
+test('refusals: too few brokers, fewer voters and a class that cannot expand change nothing', async () => {
+  const { release, underLoad, upgrade } = await fresh({ zones: { minimum: 0 } });
+  const before = await release.processes();
+  const allowExpansion = (allowVolumeExpansion: boolean) =>
+    release.kubectl('patch', 'storageclass/local', `--patch=${JSON.stringify({ allowVolumeExpansion })}`);
+  await underLoad('refused changes', async () => {
+    await expect(upgrade({ brokers: { replicas: 2 } })).rejects.toThrow('has 3 replicas, and only 2');
+    await expect(upgrade({ controllers: { replicas: 1 } })).rejects.toThrow('controllers.confirmScaleIn=1');
+    await allowExpansion(false);
+    try {
+      await expect(upgrade({ brokers: { storage: { size: '200Gi' } } })).rejects.toThrow('must support resize');
+    } finally {
+      await allowExpansion(true);
+    }
+  });
+  expect(await release.processes()).toEqual(before);
+  const chart = release.chartArguments(await release.cluster.load(), [
+    LOCKED,
+    { zones: { minimum: 0 }, brokers: { replicas: 2 } },
+  ]);
+  await underLoad('too few brokers without the hook, and a change after it', async () => {
+    await release.helm('upgrade', '--no-hooks', ...chart);
+    await release.untilStatus('message', /has 3 replicas, and only 2/);
+    // The operator has set the count, and helm must be able to change it all the same.
+    await upgrade({ brokers: { replicas: 4 } });
+  });
+});
+
+test('operator down: the cluster runs on, a change waits, and a held budget stays held', async () => {
+  const { release, load, underLoad } = await fresh({});
+  const scale = (count: number) => release.kubectl('scale', 'deployment/moldau-operator', `--replicas=${count}`);
+  const before = (await release.processes()).slice(1, 3);
+  await underLoad('`kubectl rollout restart` while the operator is down', async () => {
+    const attach = await detachVolume(release, 'moldau-broker-0');
+    await release.untilStatus('evictions', /no broker may be evicted/);
+    await scale(0);
+    await release.kubectl('wait', 'pod', '--for=delete', '--selector=app.kubernetes.io/component=operator', TIMEOUT);
+    await release.kubectl('rollout', 'restart', 'statefulset/moldau-broker');
+    attach();
+    await evict(release, 'moldau-broker-0');
+    await release.kubectl('wait', 'statefulset/moldau-broker', '--for=jsonpath={.status.availableReplicas}=3', TIMEOUT);
+    await load.progress();
+    await expect(evict(release, 'moldau-broker-1')).rejects.toThrow(BUDGET_SAYS_NO);
+    expect((await release.processes()).slice(1, 3)).toEqual(before);
+    await scale(2);
+  });
+  expect((await release.processes()).filter((one) => before.includes(one))).toEqual([]);
+});
+
+test('bad template: it stops after one pod, helm --wait fails, and held pods keep the last good one', async () => {
+  const { release, underLoad, upgrade } = await fresh({});
+  const version = await release.cluster.load();
+  const waitFor = (brokers: object, timeout: string) =>
+    release.helm('upgrade', '--wait', timeout, ...release.chartArguments(version, [LOCKED, { brokers }]));
+  const wrong = { settings: { 'num.io.treads': 4 } };
+  const before = (await release.processes()).slice(0, 3);
+  await underLoad('a wrong setting, and its repair', async () => {
+    await expect(waitFor(wrong, '--timeout=45s')).rejects.toThrow('moldau-operator');
+    await release.untilStatus('message', /^moldau-broker-2 fails/);
+    expect((await release.processes()).slice(0, 2)).toEqual(before.slice(0, 2));
+    await waitFor(CHANGED, TIMEOUT);
+    expect((await release.processes()).filter((one) => before.includes(one))).toEqual([]);
+  });
+  await underLoad('deletion of a pod that is held back', async () => {
+    await upgrade({ brokers: { ...wrong, updatePartition: 1000 } });
+    await release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT);
+  });
+  expect(JSON.stringify((await release.pod('moldau-broker-0')).spec)).toContain('CHANGED');
+});
+
+test('no quorum: a new template repairs controllers that all fail', async () => {
+  const { release, load, upgrade } = await fresh({ stopWaitSeconds: 0 });
+  await load.during(() => load.progress());
+  await upgrade({ controllers: { settings: { 'num.io.treads': 4 } } });
+  await release.kubectl('delete', 'pods', '--selector=app.kubernetes.io/component=controller', TIMEOUT);
+  await release.untilStatus('message', /the cluster does not answer/);
+  await upgrade();
+  await release.settle();
+  const whole = { violations: [], failures: [] };
+  expect(await load.during(() => load.progress())).toMatchObject({ ours: whole, librdkafka: whole });
+});
+
+async function expectReplicasOn(release: Release, brokerId: number): Promise<void> {
+  expect(await release.list('broker', 'drain', String(brokerId), '--dry-run')).not.toEqual([]);
+}
+
+async function oldPods(release: Release): Promise<string[]> {
+  return (await release.nodes()).flatMap(({ metadata, spec }) =>
+    spec.containers[0]?.image.endsWith(LEVEL_17_COMMIT) ? metadata.name : [],
+  );
+}
+
+/** Keeps a node down, whatever its template. Returns what ends that. */
+async function detachVolume(release: Release, pod: string): Promise<() => void> {
+  const volume = await release.kubectl('get', `pvc/data-${pod}`, '--output=jsonpath={.spec.volumeName}');
+  const folder = await release.kubectl('get', `pv/${volume}`, '--output=jsonpath={.spec.local.path}');
+  renameSync(folder, `${folder}-detached`);
+  await release.kubectl('delete', 'pod', pod, TIMEOUT);
+  return () => renameSync(`${folder}-detached`, folder);
+}
+
+function evict({ cluster, namespace }: Release, name: string): Promise<string> {
+  const eviction = JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } });
+  return cluster.hub.run(
+    ['kubectl', 'create', `--raw=/api/v1/namespaces/${namespace}/pods/${name}/eviction`, '--filename=-'],
+    eviction,
+  );
+}
