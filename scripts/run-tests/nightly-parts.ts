@@ -19,6 +19,7 @@ const SEED_MINUTES = '25';
 
 export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'kubernetes-operations', pattern: /operations\.kubernetes/ },
+  { name: 'kubernetes-operator', pattern: /operator\.kubernetes/ },
   { name: 'kubernetes-platform', pattern: /platform\.kubernetes/ },
   { name: 'kubernetes', pattern: /\.kubernetes\.test/ },
   { name: 'unit', hasChecks: true, pattern: /(?<!\.(sim|slow|process))\.test\.ts$/ },

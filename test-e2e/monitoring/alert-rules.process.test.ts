@@ -70,6 +70,20 @@ const CASES: Readonly<Record<string, Case>> = {
     fires: [{ ...one('up', lately(0, 30, 1)), ...one('moldau_node_info', '1+0x15 stale') }],
     silent: [one('up', always(1)), one('up', lately(0, 2, 1))],
   },
+  MoldauOperatorDown: {
+    fires: [one('moldau_operator_waiting_seconds', '0+0x15 stale')],
+    silent: [
+      {
+        ...one('moldau_operator_waiting_seconds', '0+0x15 stale'),
+        [on('b', 'moldau_operator_waiting_seconds')]: always(0),
+      },
+    ],
+  },
+  MoldauOperatorWaits: {
+    fires: [one('moldau_operator_waiting_seconds', '0+60x45')],
+    silent: [one('moldau_operator_waiting_seconds', always(600))],
+  },
+  MoldauEvictionsHeld: threshold('moldau_operator_budget_held', { good: 0, bad: 1, minutes: 30 }, ',role="broker"'),
   MoldauShardDown: threshold('moldau_shard_up', { good: 1, bad: 0, minutes: 2 }, ',shard="1"'),
   MoldauNoActiveController: {
     fires: [

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import { metricsOf } from '../../deploy/chart/operator/metrics.mts';
 import { installPromtool, MONITORING, promtool, testQueries } from '../support/promtool.ts';
 import { START_TIMEOUT_MS } from '../support/until.ts';
 import { familiesOf, labelNames, scrapeSampleNode } from './sample-node.ts';
@@ -26,8 +27,13 @@ beforeAll(async () => {
   exposition = await scrapeSampleNode();
 }, START_TIMEOUT_MS);
 
+/** Returns the series of the node and of the chart's operator. */
 function served(): { readonly name: string; readonly labels: string; readonly value: string }[] {
-  const lines = [...exposition.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)];
+  const lines = [
+    ...`${exposition}${metricsOf({ phase: 'Settled', message: '', held: [] }, 0)}`.matchAll(
+      /^(\w+)(?:\{(.*)\})? (\S+)$/gm,
+    ),
+  ];
   return lines.map(([, name = '', labels = '', value = '']) => ({ name, labels, value }));
 }
 

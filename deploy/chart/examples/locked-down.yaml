@@ -1,4 +1,4 @@
-# Certificates of your own, users with the least rights, a closed network, and no pod that waits with the super user's key.
+# Certificates of your own, users with the least rights, a closed network, and no admin pod.
 # It needs the secrets moldau-nodes-tls, moldau-admin-tls, moldau-metrics-tls and moldau-passwords.
 tls:
   source: secrets

@@ -14,6 +14,31 @@ groups:
         annotations:
           summary: "Node {{ $labels.instance }} does not answer scrapes."
           description: "Start the node, or check the network and the certificate of the scraper."
+      - alert: MoldauOperatorDown
+        expr: |-
+          count by (namespace, job) (last_over_time(moldau_operator_waiting_seconds[1d]))
+          unless count by (namespace, job) (moldau_operator_waiting_seconds)
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The operator of {{ $labels.job }} is down, so changes wait and the budgets stay as they are."
+          description: "Look at the pods of the Deployment NAME-operator."
+      - alert: MoldauOperatorWaits
+        expr: max by (namespace, job) (moldau_operator_waiting_seconds) > 1800
+        labels:
+          severity: warning
+        annotations:
+          summary: "The operator of {{ $labels.job }} makes no progress."
+          description: "`kubectl describe configmap NAME-status` and its log say what it waits for, or has refused."
+      - alert: MoldauEvictionsHeld
+        expr: max by (namespace, job, role) (moldau_operator_budget_held) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "No {{ $labels.role }} of {{ $labels.job }} may be evicted, so drains of machines wait."
+          description: "`kubectl describe configmap NAME-status` names the copies or votes that are missing."
       - alert: MoldauShardDown
         expr: moldau_shard_up == 0
         for: 2m

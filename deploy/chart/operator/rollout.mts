@@ -54,6 +54,8 @@ export function rollOut(view: View): Outcome | undefined {
   }
   const absent = [...controller.pods, ...broker.pods].find(({ state }) => state !== 'ready');
   if (absent) return waiting(`${absent.name} ${stateOf(absent)}`);
+  const stopped = [controller, broker].find(({ replicas, declared }) => replicas < declared.replicas);
+  if (stopped) return waiting(`${stopped.name} was scaled to ${stopped.replicas}, below the count of the values`);
   const stale = [controller, broker].find((set) => set.holdsStaleTemplate);
   return (
     stale &&

@@ -47,9 +47,10 @@ export async function runRound(api: Kubernetes, cluster: Cluster): Promise<Repor
   const evictions =
     held.map((role) => `no ${role} may be evicted: ${holds[role]}`).join('; ') || 'the budgets allow evictions';
   const clusterError = seen.status === 'rejected' ? String(seen.reason) : '';
+  // Of two operators, only the one that has stored a change announces it.
+  await store(api, status, { phase, message, evictions, clusterError, answer: JSON.stringify(answer ?? null) });
   if (message !== status.data?.['message']) await announce(api, status, phase, message);
   if (evictions !== status.data?.['evictions']) await announce(api, status, 'Budget', evictions);
-  await store(api, status, { phase, message, evictions, clusterError, answer: JSON.stringify(answer ?? null) });
   const partitionCount = view.cluster?.topics.reduce((sum, { partitions }) => sum + partitions.length, 0) ?? 0;
   return { phase, message, held, partitionCount, checksum: view.sets.broker.declared.checksum };
 }

@@ -137,7 +137,7 @@ spec:
     - name: moldau
       {{- include "moldau.container" $root | nindent 6 }}
       command: [node, /etc/moldau/chart/{{ last . }}.mts]
-      resources: {{ $own.resources | default (fromYaml "{ requests: { cpu: 10m, memory: 128Mi }, limits: { memory: 512Mi } }") | toJson }}
+      resources: {{ $own.resources | default (fromYaml "{ requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 512Mi } }") | toJson }}
       env:
         - { name: NAME, value: {{ quote $name }} }
         - { name: NAMESPACE, value: {{ quote $root.Release.Namespace }} }
@@ -158,6 +158,7 @@ spec:
 containers:
   - name: moldau
     ports: [{ name: metrics, containerPort: 19644 }]
+    startupProbe: { httpGet: { path: /livez, port: metrics, scheme: HTTP }, periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 150 }
     livenessProbe: { httpGet: { path: /livez, port: metrics, scheme: HTTP }, timeoutSeconds: 5, failureThreshold: 6 }
     readinessProbe: { httpGet: { path: /readyz, port: metrics, scheme: HTTP }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 1 }
     env:

@@ -12,6 +12,7 @@ import { findKubernetesValidate, VALIDATE } from './tools.ts';
 
 beforeEach((context) => context.skip(HELM.missing !== undefined, HELM.missing));
 
+const DECLARED = 'operator.moldau/declared';
 const GATEWAY = { type: 'TLSRoute', host: 'k{id}.example.com', port: 443, parentRefs: [{ name: 'edge' }] };
 const TO_PROVIDER = [{ to: [{ ipBlock: { cidr: '192.0.2.0/24' } }], ports: [{ port: 443 }] }];
 
@@ -74,7 +75,7 @@ const CHOICES: Readonly<Record<string, readonly string[]>> = {
   accessModes: ['ReadWriteOnce'],
   policyTypes: ['Ingress', 'Egress'],
   protocol: ['TCP', 'UDP'],
-  type: ['RollingUpdate', 'RuntimeDefault', 'ClusterIP', 'NodePort', 'LoadBalancer'],
+  type: ['OnDelete', 'DisruptionTarget', 'RollingUpdate', 'RuntimeDefault', 'ClusterIP', 'NodePort', 'LoadBalancer'],
 };
 
 const renderings = new Map<string, Promise<Resources>>();
@@ -202,7 +203,8 @@ test.each([
   [7, [3]],
 ])('chart: the budget of %i controllers keeps a majority', async (replicas, budgets) => {
   const resources = await render({ example: 'small', values: { controllers: { replicas } } });
-  expect(resources.all('PodDisruptionBudget').map(({ spec }) => spec.maxUnavailable)).toEqual(budgets);
+  const limits = resources.all('PodDisruptionBudget').map(({ metadata }) => metadata.annotations?.[DECLARED]);
+  expect(limits).toEqual(budgets.map((maxUnavailable) => JSON.stringify({ maxUnavailable })));
 });
 
 test('chart: a setting restarts the pods of its role, and further brokers restart none', async () => {
@@ -222,7 +224,7 @@ test('chart: a pod that lasts has its files in its template, with their patches'
   const resources = await render({
     values: { patches, mirrors: [{ name: 'east' }], settings: { 'log.level': 'warn' } },
   });
-  expect(fieldsOf([resources.all('StatefulSet'), resources.all('Deployment')], 'configMap')).toEqual([]);
+  expect(fieldsOf([resources.all('StatefulSet'), resources.all('Deployment')], 'configMap')).toMatchObject([{ name: 'kube-root-ca.crt' }]);
   expect(resources.one('StatefulSet', 'moldau-broker').spec.template.metadata.annotations).toMatchObject({
     'files.moldau/node.properties': expect.stringContaining('log.level=warn'),
     'files.moldau/own.txt': 'mine',
@@ -254,8 +256,11 @@ test('chart: patches merge maps and named items, and remove null', async () => {
     { ...before, env: [...before.env, { name: 'A', value: '{{ a }}' }] },
     { name: 'side' },
   ]);
-  expect(metadata.annotations).toEqual({ a: 'both', b: 'one' });
-  expect(resources.one('StatefulSet', 'moldau-controller').metadata.annotations).toEqual({ a: 'both' });
+  expect(metadata.annotations).toEqual({ a: 'both', b: 'one', [DECLARED]: expect.any(String) });
+  expect(resources.one('StatefulSet', 'moldau-controller').metadata.annotations).toEqual({
+    a: 'both',
+    [DECLARED]: expect.any(String),
+  });
   expect(resources.one('ConfigMap', 'extra')).toEqual(extra);
 });
 
@@ -271,8 +276,9 @@ test('chart: the default tag of the image is the version of the package', () => 
 
 describe('chart services', () => {
   const name = 'the platform behind policies';
+  const isNotOperator = ({ metadata }: Resources['list'][number]) => !/^moldau-(operator|prepare)/.test(metadata.name);
 
-  test('a second rendering is the same, and growing or provisioning restarts no pod', async () => {
+  test('a second rendering is the same, and growing or provisioning restarts only the operator', async () => {
     const first = await rendered(name);
     expect(await render(RELEASES[name] ?? {})).toEqual(first);
     const values = {
@@ -282,7 +288,7 @@ describe('chart services', () => {
     };
     const grown = await render({ example: 'platform', values });
     const templates = (resources: Resources) =>
-      fieldsOf([resources.all('Deployment'), resources.all('StatefulSet')], 'template');
+      fieldsOf([resources.all('Deployment').filter(isNotOperator), resources.all('StatefulSet')], 'template');
     expect(templates(grown)).toEqual(templates(first));
   });
 
@@ -305,7 +311,9 @@ describe('chart services', () => {
   test("a secret and a registry of the user replace the chart's", async () => {
     const values = { loginSecret: 'mine', settings: { 'confluent.schema.registry.url': 'https://other' } };
     const resources = await render({ example: 'platform', values });
-    expect(JSON.stringify(resources.list)).not.toMatch(/moldau-logins|serviceAccountToken|PASSWORD_BROKER/);
+    expect(JSON.stringify(resources.list.filter(isNotOperator))).not.toMatch(
+      /moldau-logins|serviceAccountToken|PASSWORD_BROKER/,
+    );
   });
 });
 

@@ -82,7 +82,7 @@ interface Specs {
     readonly selector: Labels;
     readonly ports: readonly { readonly port: number; readonly targetPort: string; readonly nodePort?: number }[];
   };
-  PodDisruptionBudget: { readonly selector: Selector; readonly maxUnavailable: number };
+  PodDisruptionBudget: { readonly selector: Selector };
   NetworkPolicy: { readonly podSelector: Selector; readonly ingress?: readonly PolicyRule[] };
   PodMonitor: { readonly selector: Selector; readonly podMetricsEndpoints: readonly { readonly port: string }[] };
   PrometheusRule: object;
@@ -94,6 +94,7 @@ interface Specs {
     readonly dnsNames?: readonly string[];
   };
   ConfigMap: undefined;
+  Role: undefined;
 }
 
 interface Resource<Spec = unknown> {
@@ -102,6 +103,7 @@ interface Resource<Spec = unknown> {
   readonly metadata: Metadata;
   readonly spec: Spec;
   readonly data?: Labels;
+  readonly rules?: readonly { readonly resources: readonly string[]; readonly verbs: readonly string[] }[];
 }
 
 /** The resources of one rendering. */

@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest';
+import {
+  consentFor,
+  growingClaims,
+  growthOf,
+  successorOf,
+  type Wanted,
+} from '../../../deploy/chart/operator/preparation.mts';
+import {
+  type Claim,
+  isWayBack,
+  nodeSetOf,
+  type Pod,
+  type StatefulSet,
+} from '../../../deploy/chart/operator/resources.mts';
+import { DECLARED } from './views.ts';
+
+const named = (name: string, year = 2020) => ({
+  name,
+  uid: 'u',
+  resourceVersion: '1',
+  creationTimestamp: `${year}-01-01T00:00:00Z`,
+});
+const templateOf = (image: string) => ({ spec: { containers: [{ name: 'moldau', image }] } });
+const podOf = (status: Pod['status'], metadata = {}, image = 'a'): Pod => ({
+  ...templateOf(image),
+  metadata: { ...named('broker-0'), ...metadata },
+  status,
+});
+const claimOf = (name: string, status: Partial<Claim['status']> = {}): Claim => ({
+  metadata: named(name),
+  spec: { resources: { requests: { storage: '1Gi' } } },
+  status: { phase: 'Bound', capacity: { storage: '1Gi' }, ...status },
+});
+const condition = (type: string) => ({ conditions: [{ type, status: 'True', lastTransitionTime: '2020-01-01' }] });
+const SET: StatefulSet = {
+  metadata: {
+    ...named('broker'),
+    annotations: { 'operator.moldau/declared': JSON.stringify({ ...DECLARED, shards: 2 }) },
+  },
+  spec: {
+    replicas: 3,
+    updateStrategy: { type: 'OnDelete' },
+    template: templateOf('a'),
+    volumeClaimTemplates: [claimOf('data')],
+  },
+  status: { currentRevision: 'first', updateRevision: 'last' },
+};
+const WANTED: Wanted = { ...DECLARED, shards: 2, sizes: { data: '1024Mi' }, isOnDelete: true };
+const RUNS = { name: 'moldau', restartCount: 0, started: true, state: { running: {} } };
+const waits = (reason: string, name = 'moldau') => ({ name, restartCount: 0, state: { waiting: { reason } } });
+
+test.each<[string, Pod, string]>([
+  ['without a machine', podOf({}), 'pending'],
+  ['being created', podOf({ containerStatuses: [waits('PodInitializing')] }), 'pending'],
+  ['without its image', podOf({ initContainerStatuses: [waits('ImagePullBackOff', 'configure')] }), 'failing'],
+  ['between two crashes', podOf({ containerStatuses: [{ ...RUNS, restartCount: 2, started: false }] }), 'failing'],
+  ['catching up after a crash', podOf({ containerStatuses: [{ ...RUNS, restartCount: 2 }] }), 'unready'],
+  ['with a broken sidecar', podOf({ containerStatuses: [RUNS, waits('CrashLoopBackOff', 'side')] }), 'unready'],
+  ['with the condition', podOf(condition('Ready')), 'ready'],
+  ['in its grace period', podOf(condition('Ready'), { deletionTimestamp: '2022-01-01' }), 'terminating'],
+  ['beyond it', podOf({}, { deletionTimestamp: '2020-01-01', deletionGracePeriodSeconds: 345 }), 'lost'],
+  ['about to vanish', podOf({}, { deletionTimestamp: '2020-01-01', deletionGracePeriodSeconds: 0 }), 'terminating'],
+])('operator resources: the state of a pod %s', (_, pod, state) => {
+  expect(nodeSetOf(SET, DECLARED, [pod], Date.parse('2021-01-01')).pods).toMatchObject([{ state }]);
+});
+
+test('operator resources: the way back leads to an image that the release had first, also in a new template', () => {
+  const revisions = ['old', 'new', 'old'].map((image, index) => ({
+    metadata: named('r', 2020 + index),
+    data: { spec: { template: templateOf(image) } },
+  }));
+  const leads = (from: string, to: string) => isWayBack(templateOf(to), [podOf({}, {}, from)], revisions);
+  expect([leads('new', 'old'), leads('old', 'new'), leads('new', 'other')]).toEqual([true, false, false]);
+});
+
+test('operator hook: only fewer nodes need consent, which without an operator is the confirmation', () => {
+  const changes = [{ replicas: 4 }, { shards: 1 }, { replicas: 2 }, { replicas: 2, confirmScaleIn: 2 }];
+  const consents = (set: StatefulSet) => changes.map((change) => consentFor(set, { ...WANTED, ...change })).join();
+  expect(consents(SET)).toBe('needless,of-operator,of-operator,of-operator');
+  expect(consents({ ...SET, metadata: named('broker') })).toBe('needless,needless,impossible,needless');
+});
+
+test.each([
+  ['1024Mi', [], false],
+  ['1G', [], true],
+  ['2G', ['data-broker-0', 'data-broker-7'], true],
+])('operator hook: from 1Gi to %s, the claims %j grow', (data, names, isCreatedAgain) => {
+  const claims = [
+    ...['broker-0', 'broker-7', 'controller-0'].map((pod) => claimOf(`data-${pod}`)),
+    claimOf('data-broker-1', { phase: 'Pending' }),
+  ];
+  const wanted = { ...WANTED, sizes: { data } };
+  expect(growingClaims(SET, wanted, claims).map(({ claim }) => claim.metadata.name)).toEqual(names);
+  expect(JSON.stringify(successorOf(SET, wanted) ?? {}).includes(`"storage":"${data}"`)).toBe(isCreatedAgain);
+});
+
+test('operator hook: it waits for a volume, but not for its file system, and gives up with the driver', () => {
+  const statuses = [
+    {},
+    { capacity: { storage: '2Gi' } },
+    condition('FileSystemResizePending'),
+    { allocatedResourceStatuses: { storage: 'ControllerResizeInfeasible' } },
+  ];
+  expect(statuses.map((status) => growthOf(claimOf('a', status), '2Gi')?.phase)).toEqual([
+    'Waiting',
+    undefined,
+    undefined,
+    'Refused',
+  ]);
+});
+
+test('operator hook: before all pods are held back, the present template becomes the current one', () => {
+  expect(successorOf(SET, WANTED)).toBeUndefined();
+  expect(successorOf(SET, { ...WANTED, isOnDelete: false })).toMatchObject({ spec: SET.spec });
+});
