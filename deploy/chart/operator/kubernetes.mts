@@ -1,5 +1,8 @@
 /** The calls of the API server, within the namespace of the release. */
 import { readFileSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
+import { request } from 'node:https';
+import { json } from 'node:stream/consumers';
 import type { Kinds } from './resources.mts';
 
 const TIMEOUT_MS = 10_000;
@@ -94,27 +97,26 @@ export class Kubernetes {
   }
 
   async #call<Body>(method: string, kind: keyof Kinds, rest: string, body?: object): Promise<Body> {
+    const text = body ? JSON.stringify(body) : '';
     const headers = {
+      // Node gives a DELETE no length, and the server would then miss its preconditions.
+      'content-length': Buffer.byteLength(text),
       // The kubelet renews the token.
       authorization: `Bearer ${readFileSync('/etc/moldau/api/token', 'utf8')}`,
       'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
     };
-    const silent = ({ cause, message }: Error): never => {
-      throw new ApiError(
-        0,
-        `the API server does not answer (${cause instanceof Error ? cause.message : message}): check operator.apiEgress`,
-      );
+    const silent = ({ message }: Error): never => {
+      throw new ApiError(0, `the API server does not answer (${message}): check operator.apiEgress`);
     };
     const url = `${this.#origin}/${GROUPS[kind]}/namespaces/${this.namespace}/${kind}${rest}`;
-    const request = {
-      method,
-      headers,
-      body: body ? JSON.stringify(body) : null,
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-    };
-    const response = await fetch(url, request).catch(silent);
-    const answer = (await response.json().catch(silent)) as Body & { message: string };
-    if (!response.ok) throw new ApiError(response.status, answer.message);
+    const trust = { ca: readFileSync('/etc/moldau/api/ca.crt'), allowPartialTrustChain: true };
+    const options = { method, headers, ...trust, signal: AbortSignal.timeout(TIMEOUT_MS) };
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      request(url, options, resolve).on('error', reject).end(text);
+    }).catch(silent);
+    const answer = (await json(response).catch(silent)) as Body & { message: string };
+    const { statusCode = 0 } = response;
+    if (statusCode >= 300) throw new ApiError(statusCode, answer.message);
     return answer;
   }
 }

@@ -142,7 +142,6 @@ spec:
         - { name: NAME, value: {{ quote $name }} }
         - { name: NAMESPACE, value: {{ quote $root.Release.Namespace }} }
         - { name: RELEASE, value: {{ quote $root.Release.Name }} }
-        - { name: NODE_EXTRA_CA_CERTS, value: /etc/moldau/api/ca.crt }
       volumeMounts:
         - { name: chart, mountPath: /etc/moldau/chart, readOnly: true }
         - { name: api, mountPath: /etc/moldau/api, readOnly: true }
