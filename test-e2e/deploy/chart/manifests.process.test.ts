@@ -224,7 +224,9 @@ test('chart: a pod that lasts has its files in its template, with their patches'
   const resources = await render({
     values: { patches, mirrors: [{ name: 'east' }], settings: { 'log.level': 'warn' } },
   });
-  expect(fieldsOf([resources.all('StatefulSet'), resources.all('Deployment')], 'configMap')).toMatchObject([{ name: 'kube-root-ca.crt' }]);
+  expect(fieldsOf([resources.all('StatefulSet'), resources.all('Deployment')], 'configMap')).toMatchObject([
+    { name: 'kube-root-ca.crt' },
+  ]);
   expect(resources.one('StatefulSet', 'moldau-broker').spec.template.metadata.annotations).toMatchObject({
     'files.moldau/node.properties': expect.stringContaining('log.level=warn'),
     'files.moldau/own.txt': 'mine',

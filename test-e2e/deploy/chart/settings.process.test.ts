@@ -219,7 +219,9 @@ test('chart settings: while a restore is awaited nothing creates a topic, and it
   const [waiting, after] = await Promise.all([release(true), release(false)]);
   const kinds = new Set(waiting.pods().map(({ name }) => name.split('-')[1]));
   expect(kinds).toEqual(new Set(['controller', 'broker', 'operator', 'prepare', 'admin', 'setup', 'test']));
-  const declared = waiting.selected({ 'app.kubernetes.io/component': 'setup' })[0]?.metadata.annotations?.['files.moldau/cluster.json'];
+  const declared = waiting.selected({ 'app.kubernetes.io/component': 'setup' })[0]?.metadata.annotations?.[
+    'files.moldau/cluster.json'
+  ];
   expect(JSON.parse(declared ?? '')).toMatchObject({ topics: [] });
   expect(waiting.all('StatefulSet')).toEqual(after.all('StatefulSet'));
 });
