@@ -31,7 +31,10 @@ export async function checkRestarts(cwd: string, rounds: number): Promise<void> 
 
   const accepted: string[] = [];
   let output = '';
-  for (let round = 0; round < rounds; round++) {
+  const met = (): number[] => ['consumer', 'body', 'worker'].map((part) => output.split(`${part} ends`).length - 1);
+  let round = 0;
+  // A signal may come between two records, and such a round shows nothing.
+  for (; round < rounds || (met().includes(0) && round < 3 * rounds); round++) {
     const service = start();
     const [, url = ''] = await service.says(/^listens at (\S+)$/m);
     const load = Array.from({ length: CALLERS }, (_, caller) => order(url, `${round}-${caller}`));
@@ -53,11 +56,9 @@ export async function checkRestarts(cwd: string, rounds: number): Promise<void> 
   expect(await read('shipped')).toEqual(accepted);
   expect(await read('mailed')).toEqual(accepted.map((id) => `${id} in attempt 1`).sort());
   expect([await read('dlq.orders'), await read('dlq.mails')]).toEqual([[], []]);
-  const [records = 0, bodies = 0, jobs = 0] = ['consumer', 'body', 'worker'].map(
-    (part) => output.split(`${part} ends`).length - 1,
-  );
+  const [records = 0, bodies = 0, jobs = 0] = met();
   process.stdout.write(
-    `${rounds} SIGTERMs, ${accepted.length} orders; a close met ${records} records, ${bodies} bodies of a loop and ${jobs} jobs\n`,
+    `${round} SIGTERMs, ${accepted.length} orders; a close met ${records} records, ${bodies} bodies of a loop and ${jobs} jobs\n`,
   );
   expect(Math.min(records, bodies, jobs), 'handlers that a close has met').toBeGreaterThan(0);
 }

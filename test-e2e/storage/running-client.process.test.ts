@@ -111,7 +111,10 @@ test('running client: it follows a broker that gains a shard, and restarts', SLO
 });
 
 /** Returns programs that have used a cluster of this many shards. It is now restored, with one shard. */
-async function restoreBeneathPrograms(shards: number): Promise<{ machine: Machine; programs: Program[] }> {
+async function restoreBeneathPrograms(
+  shards: number,
+  end: 'kill' | 'stop',
+): Promise<{ machine: Machine; programs: Program[] }> {
   const machine = new Machine(await freePort(2 * PORT_STEP));
   await machine.start('old', shards);
   await machine.moldau('topic create orders -p 2');
@@ -119,28 +122,32 @@ async function restoreBeneathPrograms(shards: number): Promise<{ machine: Machin
   await exchange(programs, 'kept');
   await machine.moldau('backup create');
   // After a kill, the clients still know all brokers and leaders.
-  await machine.kill();
+  if (end === 'kill') await machine.kill();
   await machine.start('new', 1);
   await machine.moldau('backup restore --yes');
   return { machine, programs };
 }
 
-test('running client: after a restore it writes nothing and says what to do, and a new one works', SLOW, async () => {
-  const { machine, programs } = await restoreBeneathPrograms(1);
-  const replaced = { code: 'INCONSISTENT_CLUSTER_ID', message: expect.stringMatching(CAUSE_AND_ADVICE) };
-  await until('the consumers have failed', () => programs.every(({ consumerError }) => consumerError !== undefined));
-  for (const { client, consumerError } of programs) {
-    expect(consumerError).toMatchObject(replaced);
-    await expect(client.admin().listTopics()).rejects.toMatchObject(replaced);
-    const producer = client.producer({ idempotent: false, deliveryTimeoutMs: GIVE_UP_MS });
-    await expect(producer.send('orders', { value: null })).rejects.toThrow(CAUSE_AND_ADVICE);
-  }
-  expect(await machine.moldau('consume orders --until-end')).toBe('kept\n'.repeat(4));
-  await exchange(machine.programs(), 'restored');
-});
+test.for(['kill', 'stop'] as const)(
+  'running client: after a %s and a restore it says what to do',
+  SLOW,
+  async (end) => {
+    const { machine, programs } = await restoreBeneathPrograms(1, end);
+    const replaced = { code: 'INCONSISTENT_CLUSTER_ID', message: expect.stringMatching(CAUSE_AND_ADVICE) };
+    await until('the consumers have failed', () => programs.every(({ consumerError }) => consumerError !== undefined));
+    for (const { client, consumerError } of programs) {
+      expect(consumerError).toMatchObject(replaced);
+      await expect(client.admin().listTopics()).rejects.toMatchObject(replaced);
+      const producer = client.producer({ idempotent: false, deliveryTimeoutMs: GIVE_UP_MS });
+      await expect(producer.send('orders', { value: null })).rejects.toThrow(CAUSE_AND_ADVICE);
+    }
+    expect(await machine.moldau('consume orders --until-end')).toBe('kept\n'.repeat(4));
+    await exchange(machine.programs(), 'restored');
+  },
+);
 
 test('running client: the dead address of a former shard does not hide a restore', SLOW, async () => {
-  const { programs } = await restoreBeneathPrograms(2);
+  const { programs } = await restoreBeneathPrograms(2, 'kill');
   for (const { client } of programs)
     await expect(client.admin().listTopics({ timeoutMs: GIVE_UP_MS })).rejects.toThrow(CAUSE_AND_ADVICE);
 });

@@ -176,8 +176,13 @@ export class BatchOutcomes {
   /** @param atMs a connection that is being opened counts only if it is overdue at this time */
   #obstacleOf({ topic, partition, unreached }: PartitionQueue, atMs: number): string | undefined {
     const name = `partition ${partition} of ${topic}`;
-    const address = this.#context.metadata.leader(topic, partition)?.address;
-    if (address === undefined) return `${name} has no leader${unreached ? `; before, ${unreached.message}` : ''}`;
+    const { metadata } = this.#context;
+    const address = metadata.leader(topic, partition)?.address;
+    if (address === undefined) {
+      const failure = metadata.probe();
+      if (failure !== undefined) return `no leader of ${name} is known: ${failure.message}`;
+      return `${name} has no leader${unreached ? `; before, ${unreached.message}` : ''}`;
+    }
     if (unreached !== undefined) return `${name}: ${unreached.message}`;
     const stream = this.#streams.joined.get(address);
     if (stream === undefined || stream.isConnected || !stream.isOverdue(atMs)) return undefined;
