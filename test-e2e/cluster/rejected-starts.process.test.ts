@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:net';
 import path from 'node:path';
 import { freePort } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { CommandProcess } from '../support/command.ts';
 import { combined, LoneNodes } from '../support/lone-nodes.ts';
 import { START_TIMEOUT_MS } from '../support/until.ts';
@@ -127,7 +127,7 @@ describe('directory', () => {
     expect(ours.child.exitCode).toBe(null);
   });
 
-  test('of another cluster: a broker is rejected by the controllers, and by its own directory', async () => {
+  test('of another cluster: a broker refuses the controllers, and is rejected by its own directory', async () => {
     const name = 'wanderer';
     const first = nodes.start(name, broker(name, ports.ours));
     await nodes.untilReady(name, first);
@@ -135,9 +135,11 @@ describe('directory', () => {
     expect(await first.ended).toBe(0);
 
     const abroad = nodes.start(name, broker(name, ports.theirs));
-    expect(await rejected(abroad)).toMatch(
-      /^error: The broker belongs to cluster \S{22}; these controllers serve \S{22}\. Point it at its own/,
-    );
+    // It stays up: these controllers may be its own, after the loss of their disks.
+    await vi.waitFor(() => expect(abroad.err).toMatch(/refuses the quorum/), START_TIMEOUT_MS);
+    expect(abroad.err).toMatch(/Check controller.quorum.voters; .* `moldau cluster quorum recover`/);
+    abroad.child.kill('SIGTERM');
+    expect(await abroad.ended).toBe(0);
     const named = nodes.start(name, { ...broker(name, ports.theirs), 'cluster.id': 'test-cluster-id-00000A' });
     expect(await rejected(named)).toMatch(
       /holds metadata of cluster \S{22}, but this broker belongs to cluster test-cluster-id-00000A: use another directory$/,

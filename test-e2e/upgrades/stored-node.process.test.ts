@@ -1,4 +1,5 @@
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, rmSync, existsSync } from 'node:fs';
+import { sampled } from '@moldau/sim-host/test-tier';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { CopyHistory, createClient } from '@moldau/client';
@@ -241,3 +242,28 @@ async function startWithBucket(name: string, owner: string) {
 async function read(grpc: string): Promise<string> {
   return (await moldau(['-b', grpc, 'consume', 'orders', '--until-end'])).out;
 }
+
+test.each(sampled([7, 17, 11, 8, 9, 10, 12, 13, 14, 15, 16, 18], 3))(
+  'stored node: a directory of level %i gets its lost quorum back, at that level',
+  async (level) => {
+    const directory = path.join(nodes.root, 'lost');
+    cpSync(path.join(import.meta.dirname, `samples/level-${level}`), directory, { recursive: true });
+    rmSync(path.join(directory, 'quorum'), { recursive: true });
+    const settings = { ...combined(await freePort(), directory), 'metadata.log.dir': directory };
+    const sets = Object.entries(settings).flatMap(([name, value]) => ['--set', `${name}=${value}`]);
+    const said = await moldau(['cluster', 'quorum', 'recover', '--yes', ...sets]);
+    expect(said.code, said.err).toBe(0);
+    const { grpc, admin } = existsSync(path.join(directory, 'bucket'))
+      ? await startWithBucket('lost', 'lost')
+      : await nodes.untilReady('lost', nodes.start('lost', settings));
+    await using client = createClient({ bootstrap: [grpc] });
+    await until('all partitions have leaders', async () => {
+      const partitions = (await client.admin().describeTopics([])).flatMap((topic) => topic.partitions);
+      return partitions.length > 0 && partitions.every(({ leaderId }) => leaderId === 1);
+    });
+    expect(await (await fetch(`http://${admin}/version`)).text()).toMatch(
+      new RegExp(`metadata.version\\D+${level}\\b`),
+    );
+    if (level === 11) expect(await read(grpc)).toBe('kept\n');
+  },
+);

@@ -80,6 +80,7 @@ export class Broker {
       fenced: lease.fenced,
       isActive: this.#parts.activation.isActive,
       observer: observer,
+      link: this.#parts.link,
       offlineDirectories: directories.offline,
     });
   }

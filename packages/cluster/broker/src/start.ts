@@ -4,6 +4,7 @@ import { MetadataStore } from '@moldau/metadata';
 import { Broker } from './broker.ts';
 import type { BrokerConfig } from './config.ts';
 import { ControllerLink } from './controller-link/controller-link.ts';
+import { loadRecoveryNotes } from './lifecycle/quorum-recovery.ts';
 import { DataDirectories, type OpenDirectory } from './partitions/directories/data-directories.ts';
 import { DirectoryRoster } from './partitions/directories/directory-roster.ts';
 import { MoveLedger } from './partitions/directories/move-ledger.ts';
@@ -51,6 +52,7 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
     const roster = await withAdvice(DirectoryRoster.open(keyValues));
     const ledger = await withAdvice(MoveLedger.open(keyValues));
     const releases = await withAdvice(ReleaseLedger.open(ports, keyValues, config.nodeId));
+    const recoveryNotes = await withAdvice(loadRecoveryNotes(keyValues));
     const disks = new DiskWatch(ports, logger, config.logDirectories);
     const open: OpenDirectory = (path, mustExist) =>
       openDirectory({ ...ports, disk: disks.disk }, config, { path, clusterId, mustExist }, ledger, () => broker);
@@ -64,6 +66,7 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
       disks,
       ledger,
       releases,
+      recoveryNotes,
       link,
     });
     await broker.open();

@@ -38,6 +38,7 @@ import type { BrokerParts, OpenedBroker } from './lifecycle/broker-parts.ts';
 import { DirectoryUpkeep } from './lifecycle/directory-upkeep.ts';
 import { Listeners } from './lifecycle/listeners.ts';
 import { outOfTouchProblems } from './lifecycle/out-of-touch.ts';
+import { QuorumRecovery } from './lifecycle/quorum-recovery.ts';
 import { Recurring } from './lifecycle/recurring.ts';
 import { registrationFacts } from './lifecycle/registration-facts.ts';
 import { Shutdown } from './lifecycle/shutdown.ts';
@@ -97,9 +98,11 @@ export function wireBroker(ports: Ports, logger: Logger, config: BrokerConfig, o
   const basics = createBasics(ports, logger, config, opened);
   const security = wireSecurity(basics, later);
   const observer = wireObserver(basics, later);
+  opened.link.requireHistoryOf(() => observer.image);
+  const recovery = new QuorumRecovery(opened.recoveryNotes, later);
   const events = wireTimeline(basics, { observer }, later);
   const control = wireControllerLink(basics, { observer, ...events }, later);
-  const core = { observer, ...security, ...events, ...control };
+  const core = { observer, recovery, ...security, ...events, ...control };
   const coordination = wireCoordinators(basics, core, later);
   const context = wirePartitionContext(basics, core, later);
   const diskMoves = wireDiskMoves(basics, later);
@@ -156,6 +159,10 @@ function wireObserver(
     image,
     patienceMs: () => later().timeline.load.patienceMs,
     applied: (next, delta) => applyMetadata(later(), later(), next, delta),
+    beforeRecovered: (next) => {
+      later().activation.voided();
+      return later().recovery.prepare(next);
+    },
   });
 }
 
@@ -163,7 +170,7 @@ function wireObserver(
 function wireTimeline(
   { ports, logger, config, link, lease, keyValues }: Basics,
   { observer }: Parts<'observer'>,
-  later: Later<'coordinators' | 'share'>,
+  later: Later<'coordinators' | 'recovery' | 'share'>,
 ): Parts<'workReports' | 'timeline'> {
   const { nodeId, keepsTimeline = false } = config;
   const image = () => observer.image;
@@ -176,7 +183,13 @@ function wireTimeline(
     ownProblems: () => {
       const { coordinators, share } = later();
       const outages = coordinators.outages().map((outage) => outageProblem(nodeId, outage));
-      return [...outOfTouchProblems({ config, observer }), ...outages, ...share.problems(), ...timeline.load.problems];
+      return [
+        ...outOfTouchProblems({ config, observer }),
+        ...outages,
+        ...share.problems(),
+        ...later().recovery.problems,
+        ...timeline.load.problems,
+      ];
     },
     store: keepsTimeline ? keyValues : undefined,
   });
@@ -458,7 +471,7 @@ function wireRequests(
 }
 
 function wireMonitoring(
-  { ports, logger, config, directories }: Basics,
+  { link, ports, logger, config, directories }: Basics,
   parts: Parts<
     | 'timeline'
     | 'workReports'
@@ -491,6 +504,8 @@ function wireMonitoring(
   series.addSource(() => reportRates.step(workReports.running));
   const broker = {
     ...view,
+    isCurrent,
+    link,
     groups,
     transactions,
     storageCoordinator: storageCoordination.coordinator,

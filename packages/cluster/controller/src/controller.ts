@@ -7,6 +7,8 @@ import { controllerMetrics } from './metrics.ts';
 import { type RaftQuorumConfig, RaftQuorumNode } from './quorum/raft-quorum-node.ts';
 import { QuorumController } from './quorum-controller.ts';
 import type { QuorumNode, QuorumState } from './quorum-node.ts';
+import { adoptStagedQuorum } from './recovery/quorum-folders.ts';
+import { type ControllerRun, ReplaceableRun } from './recovery/replaceable-run.ts';
 import { controllerHandlers } from './services.ts';
 import { askMayStop } from './stops/may-stop.ts';
 import { topicSamples } from './topic-metrics.ts';
@@ -59,53 +61,47 @@ export interface ControllerInspection {
 export async function start(ports: Ports, config: ControllerConfig): Promise<Controller> {
   const times = controllerTimes(config);
   checkInitialConfigs(config.initialConfigs ?? new Map());
-  const controller = new QuorumController(ports, config, times);
-  const quorum = await RaftQuorumNode.open(ports, quorumConfig(config), controller.writer);
-  controller.writer.attach(quorum);
-  const listener = await listen(ports, config, controller, quorum);
+  const open = async (): Promise<ControllerRun> => {
+    await adoptStagedQuorum(ports.disk, config.directory);
+    const controller = new QuorumController(ports, config, times);
+    const quorum = await RaftQuorumNode.open(ports, quorumConfig(config), controller.writer);
+    controller.writer.attach(quorum);
+    return { controller, quorum, handlers: [...controllerHandlers(ports, controller, quorum), ...quorum.handlers] };
+  };
+  const run = new ReplaceableRun(ports, config, await open(), open);
+  const listener = await listen(ports, config, run);
   const { address, voters } = addresses(config, listener.address);
-  quorum.start({ address, voters }).catch((error: unknown) => ports.stopProcess(error));
+  run.start({ address, voters });
   return {
     address,
     metrics: {
-      samples: () => controllerMetrics(controller, quorum),
-      details: () => Promise.resolve(controller.writer.leading ? topicSamples(controller.committed) : []),
+      samples: () => controllerMetrics(run.controller, run.quorum),
+      details: () => Promise.resolve(run.controller.writer.leading ? topicSamples(run.controller.committed) : []),
     },
-    health: () => health(controller, quorum),
-    inSync: () => inSync(quorum),
-    mayStop: ({ validateOnly }) => askMayStop(ports, controller, quorum, { nodeId: config.nodeId, validateOnly }),
+    health: () => health(run.controller, run.quorum),
+    inSync: () => inSync(run.quorum),
+    mayStop: ({ validateOnly }) =>
+      askMayStop(ports, run.controller, run.quorum, { nodeId: config.nodeId, validateOnly }),
     inspect: () => ({
-      image: controller.committed,
-      active: controller.writer.leading,
-      directoryId: quorum.directoryId,
-      quorum: quorum.state,
-      patienceMs: controller.patienceMs,
-      machine: quorum.machine,
+      image: run.controller.committed,
+      active: run.controller.writer.leading,
+      directoryId: run.quorum.directoryId,
+      quorum: run.quorum.state,
+      patienceMs: run.controller.patienceMs,
+      machine: run.quorum.machine,
     }),
     async close() {
-      // Close the quorum first: batches in flight are still committed, and brokers learn of the next leader.
-      await quorum.close();
-      controller.close();
+      await run.close();
       await listener.close({ graceMs: CLOSE_GRACE_MS });
     },
   };
 }
 
-async function listen(
-  ports: Ports,
-  config: ControllerConfig,
-  controller: QuorumController,
-  quorum: QuorumNode,
-): Promise<RpcListener> {
+async function listen(ports: Ports, config: ControllerConfig, run: ReplaceableRun): Promise<RpcListener> {
   try {
-    return await ports.rpc.listen({
-      address: config.listenAddress,
-      listener: 'CONTROLLER',
-      handlers: [...controllerHandlers(ports, controller, quorum), ...quorum.handlers],
-    });
+    return await ports.rpc.listen({ address: config.listenAddress, listener: 'CONTROLLER', handlers: run.handlers() });
   } catch (error) {
-    controller.close();
-    await quorum.close();
+    await run.close();
     throw error;
   }
 }

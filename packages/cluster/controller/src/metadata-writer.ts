@@ -29,6 +29,7 @@ import {
   encodeBatch,
   encodeSnapshot,
   METADATA_BATCH_VERSION,
+  markRecords,
 } from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
 import type { Entry } from '@moldau/raft';
@@ -171,14 +172,17 @@ export class MetadataWriter implements QuorumListener {
   }
 
   /** Writes one batch that no request waits for. May only be called while leading. */
-  write(records: readonly MetadataRecord[], cause?: BatchCause): { readonly settled: Promise<void> } {
+  write(decided: readonly MetadataRecord[], cause?: BatchCause): { readonly settled: Promise<void> } {
     const leading = this.#requireLeading();
     assert(this.#quorum !== undefined, 'a leader has a quorum');
     const timestampMs = this.#ports.clock.wallMs();
+    const offset = this.#quorum.state.logEnd + 1;
+    // A copy of this directory has the same id, but does not write in the same millisecond.
+    const id = `${this.#quorum.directoryId}@${Math.floor(timestampMs)}`;
+    const records = [...decided, ...markRecords(leading.projected, { epoch: leading.term, offset, id })];
     const batch = { version: METADATA_BATCH_VERSION, records, timestampMs };
     // Apply the batch before proposing it: a batch that cannot be applied here would stop every node that reads it from
     // the log.
-    const offset = this.#quorum.state.logEnd + 1;
     const { image, delta } = applyBatch(leading.projected, batch, { offset, epoch: leading.term });
     const { index, committed } = this.#quorum.propose(encodeBatch(records, timestampMs));
     assert(index === offset, 'a batch is proposed at the offset for which it was applied', { index, offset });
@@ -187,7 +191,7 @@ export class MetadataWriter implements QuorumListener {
     const settle = { done: resolve, lost: reject };
     leading.inFlight.push({ offset: index, image, delta, origin: { timestampMs, cause }, settled: promise, settle });
     this.#batchesWritten++;
-    this.#recordsWritten += records.length;
+    this.#recordsWritten += decided.length;
     // The log tells whether the batch was committed. This promise only tells when the outcome can no longer be known.
     committed.catch((error: unknown) => reject(error instanceof RequestError ? error : outcomeUnknown(error)));
     return { settled: promise };

@@ -15,7 +15,14 @@ import {
   type RpcStreamEvents,
   type Timer,
 } from '@moldau/base';
-import type { ClusterDelta, ClusterImage } from '@moldau/metadata';
+import {
+  type ClusterDelta,
+  type ClusterImage,
+  compareHistories,
+  historyOf,
+  historyRefusal,
+  isHistoryNote,
+} from '@moldau/metadata';
 import type {
   ClusterProblem,
   Demotion,
@@ -23,6 +30,7 @@ import type {
   FollowMetadataResponse,
   HeartbeatRequest,
   HeartbeatResponse,
+  MetadataHistory,
   MetadataRecord,
 } from '@moldau/proto';
 import type { BalanceStep } from './balance/balance-step.ts';
@@ -37,6 +45,7 @@ import { CommittedLog } from './metadata-feed/committed-log.ts';
 import { MetadataFeed } from './metadata-feed/metadata-feed.ts';
 import { type MetadataReactions, MetadataWriter } from './metadata-writer.ts';
 import type { ElectionCause } from './quorum-node.ts';
+import { LogElections } from './recovery/log-elections.ts';
 import { Absences } from './repair/absences.ts';
 import type { Copies } from './repair/own-moves.ts';
 import { RepairLoop } from './repair/repair-loop.ts';
@@ -87,6 +96,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   #balancer: Balancer | undefined;
   #repair: RepairLoop | undefined;
   #voters: VoterRepair | undefined;
+  #elections: LogElections | undefined;
   #replicaRepair: ReplicaRepair | undefined;
   #term: ControllerEpoch = 0;
   #pumping = false;
@@ -97,7 +107,11 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#config = config;
     this.#times = times;
     this.controllerId = config.nodeId;
-    this.context = { random: ports.random, partitionsMax: config.partitionsMax };
+    this.context = {
+      random: ports.random,
+      partitionsMax: config.partitionsMax,
+      bestLogOf: (partition) => this.#elections?.bestOf(partition),
+    };
     this.space = new SpaceReports(ports.clock);
     this.writer = new MetadataWriter(ports, this.log, this);
     this.timeline = new ControllerTimeline(ports, config.nodeId, () => this.committed);
@@ -174,6 +188,21 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     return this.#repair?.problems ?? [];
   }
 
+  /** Undefined unless this node is the active controller. */
+  get elections(): LogElections | undefined {
+    return this.#elections;
+  }
+
+  /** Returns why the active controller must not serve a broker with this history, if so. */
+  refusalOf(broker: MetadataHistory | undefined): string | undefined {
+    if (broker === undefined) return undefined;
+    const quorum = historyOf(this.projected);
+    const relation = compareHistories(quorum, broker);
+    // The broker may have an entry of the quorum itself from a voter that applies faster.
+    const isOwn = relation === 'includes' || (relation === 'behind' && broker.epoch === this.#term);
+    return isOwn ? undefined : historyRefusal({ quorum, broker });
+  }
+
   get counts(): ControllerCounts {
     return { ...this.#counts, feeds: this.#feeds.size };
   }
@@ -189,7 +218,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   heartbeats(stream: RpcStream<HeartbeatResponse>): RpcStreamEvents<HeartbeatRequest> {
     return {
       onMessage: (request) => {
-        if (this.#watch !== undefined) this.#watch.heartbeat(stream, request);
+        if (this.#watch !== undefined && this.refusalOf(request.history) === undefined)
+          this.#watch.heartbeat(stream, request);
         else {
           stream.send(rejection('NOT_CONTROLLER', request.sequence, this));
           stream.close();
@@ -227,7 +257,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#counts.batchesApplied++;
     this.#counts.imageCopies += delta.copies.images;
     this.#watch?.applied(delta);
-    if (delta.configs.length > 0) this.#balancer?.schedule();
+    if (!delta.configs.every(isHistoryNote)) this.#balancer?.schedule();
     this.#pumpAtEndOfTurn();
   }
 
@@ -250,6 +280,10 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#stops = new StopReservations(this.#ports, this.#times.stopReservationMs, {
       projected: () => this.projected,
       write: (records) => this.#write(records),
+    });
+    this.#elections = new LogElections(this.#ports, {
+      image: () => this.projected,
+      write: (records, cause) => this.#write(records, cause),
     });
     this.#balancer = new Balancer(this.#ports, this.#times, {
       image: () => this.projected,
@@ -281,6 +315,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#balancer = undefined;
     this.#repair?.end();
     this.#repair = undefined;
+    this.#elections?.end();
+    this.#elections = undefined;
     this.#replicaRepair = undefined;
     this.#watch?.end();
     this.#watch = undefined;
@@ -319,6 +355,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#balancer = undefined;
     this.#repair?.end();
     this.#repair = undefined;
+    this.#elections?.end();
+    this.#elections = undefined;
     this.#replicaRepair = undefined;
     this.#watch?.end();
     this.#watch = undefined;

@@ -1,6 +1,14 @@
-import { NO_LEADER, type Ports, type RpcHandler, streamHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
-import type { ClusterImage } from '@moldau/metadata';
-import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
+import {
+  NO_LEADER,
+  type Ports,
+  RequestError,
+  type RpcHandler,
+  streamHandler,
+  type UnaryMethod,
+  unaryHandler,
+} from '@moldau/base';
+import { type ClusterImage, historyOf } from '@moldau/metadata';
+import { ControllerService, type DescribeQuorumResponse, type QuorumReplica, RecoveryService } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
 import { createWhenStarted } from './brokers/create-when-started.ts';
 import { createAcls, deleteAcls } from './managers/acls.ts';
@@ -49,6 +57,8 @@ export function controllerHandlers(
   const service = ControllerService;
   return [
     decided(service.registerBroker, (image, request) => {
+      const refusal = controller.refusalOf(request.history);
+      if (refusal !== undefined) throw new RequestError('NOT_CONTROLLER', refusal);
       const decision = registerBroker(image, request, quorum.state.voters);
       if (request.registration !== undefined)
         controller.starting.heard(request.registration.brokerId, ports.clock.nowMs());
@@ -119,9 +129,13 @@ export function controllerHandlers(
       setDelegationTokenExpiry(image, request, ports.clock.wallMs()),
     ),
     ...controller.timeline.handlers(
-      () => [...quorum.problems, ...controller.repairProblems],
+      () => [...quorum.problems, ...controller.repairProblems, ...(controller.elections?.problems ?? [])],
       () => requireLeading(controller),
     ),
+    unaryHandler(RecoveryService.listUnelected, async () => {
+      requireLeading(controller);
+      return { partitions: controller.elections?.list() ?? [] };
+    }),
     streamHandler(service.heartbeat, (stream) => controller.heartbeats(stream)),
     streamHandler(service.followMetadata, (stream) => controller.follow(stream)),
     unaryHandler(service.describeQuorum, async (_, { clientId }) => {
@@ -172,5 +186,6 @@ function describeQuorum(controller: QuorumController, quorum: QuorumNode): Descr
     voters: voters.map(describe),
     observers: followers.filter(({ voter }) => !voter).map(({ replica }) => describe(replica)),
     nodeId: controller.controllerId,
+    history: leaderId === controller.controllerId ? historyOf(controller.projected) : undefined,
   };
 }

@@ -54,7 +54,7 @@ test.each([3, 16])(
       directories: [{ directoryId: uuid('f'), verdict: 'new' }],
     });
     const fenced = fenceBroker(image, 1);
-    const request = { clusterId: image.clusterId, registration: wiped, damaged: [] };
+    const request = { clusterId: image.clusterId, registration: wiped, damaged: [], history: undefined };
     const registered = registerBroker(apply(image, fenced), request).records;
     const atOnce = registerBroker(image, {
       ...request,

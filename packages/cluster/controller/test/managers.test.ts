@@ -222,11 +222,17 @@ describe('broker registration', () => {
     clusterId,
     registration: registration(id, fields),
     damaged: [],
+    history: undefined,
   });
 
   test.each([
     ['another cluster', request({}, 'other'), 'INCONSISTENT_CLUSTER_ID', /Point it at its own controllers/],
-    ['no registration', { clusterId: '', registration: undefined, damaged: [] }, 'INVALID_REQUEST', /missing/],
+    [
+      'no registration',
+      { clusterId: '', registration: undefined, damaged: [], history: undefined },
+      'INVALID_REQUEST',
+      /missing/,
+    ],
     ['a negative id', request({ brokerId: -1 }), 'INVALID_REQUEST', /negative/],
     ['an address without a port', request({ grpcAddress: 'host' }), 'INVALID_REQUEST', /host:port/],
     ['a Kafka address beyond the last port', request({ kafkaAddress: 'host:65536' }), 'INVALID_REQUEST', /host:port/],
@@ -485,6 +491,7 @@ describe('leader election', () => {
           directories: [{ directoryId: 'directory-3', verdict: 'new' }],
         }),
         damaged: [],
+        history: undefined,
       }).records,
     );
     const back = apply(lost, unfenceBroker(lost, 3));

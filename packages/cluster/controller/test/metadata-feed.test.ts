@@ -82,7 +82,15 @@ function follow(
 }
 
 function request(fields: Partial<FollowMetadataRequest>): FollowMetadataRequest {
-  return { clusterId: 'moldau', nodeId: 1, appliedOffset: 0, appliedEpoch: 0, creditBytes: 0, ...fields };
+  return {
+    clusterId: 'moldau',
+    nodeId: 1,
+    appliedOffset: 0,
+    appliedEpoch: 0,
+    creditBytes: 0,
+    history: undefined,
+    ...fields,
+  };
 }
 
 describe('metadata feed', () => {

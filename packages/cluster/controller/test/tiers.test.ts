@@ -42,7 +42,7 @@ class Cluster {
     this.setLevel(level);
     for (const [id, objectStore] of stores.entries()) {
       const own = registration(id, { objectStore, features: SUPPORTED_FEATURES });
-      this.take(registerBroker(this.image, { clusterId: '', registration: own, damaged: [] }));
+      this.take(registerBroker(this.image, { clusterId: '', registration: own, damaged: [], history: undefined }));
       this.image = apply(this.image, unfenceBroker(this.image, id));
     }
   }

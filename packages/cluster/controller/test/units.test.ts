@@ -18,7 +18,7 @@ function start(image: ClusterImage, brokerId: number, fields: Partial<RegisterBr
     features: SUPPORTED_FEATURES,
     ...fields,
   });
-  const request = { clusterId: '', registration: record, damaged: [] };
+  const request = { clusterId: '', registration: record, damaged: [], history: undefined };
   const registered = apply(image, registerBroker(image, request, [{ nodeId: CONTROLLER_ID }]).records);
   return apply(registered, unfenceBroker(registered, brokerId));
 }

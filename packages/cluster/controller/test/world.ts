@@ -265,6 +265,7 @@ export class TestBroker {
           brokerEpoch: 0,
         },
         damaged: options.damaged ?? [],
+        history: undefined,
       },
       { timeoutMs: 5_000 },
     );
@@ -307,6 +308,7 @@ export class TestBroker {
         appliedOffset: this.image.offset,
         ready: this.ready,
         wantsShutdown: this.wantsShutdown,
+        history: undefined,
         patienceMs: 0,
         stalls: undefined,
         unanswered: false,
@@ -333,6 +335,7 @@ export class TestBroker {
             nodeId: this.brokerId,
             appliedOffset: 0,
             appliedEpoch: 0,
+            history: undefined,
             creditBytes: costBytes(response),
           });
         },
@@ -348,6 +351,7 @@ export class TestBroker {
       nodeId: this.brokerId,
       appliedOffset: from.offset,
       appliedEpoch: from.epoch,
+      history: undefined,
       creditBytes: 64,
     });
   }

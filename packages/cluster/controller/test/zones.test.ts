@@ -39,7 +39,7 @@ class Zoned {
 
   start(brokerId: number, rack: string): void {
     const fields = { rack, features: FEATURES, incarnationId: `run-${this.#runs++}` };
-    const request = { clusterId: '', registration: registration(brokerId, fields), damaged: [] };
+    const request = { clusterId: '', registration: registration(brokerId, fields), damaged: [], history: undefined };
     this.#commit(registerBroker(this.image, request).records);
     this.#commit(unfenceBroker(this.image, brokerId));
   }

@@ -19,6 +19,20 @@ export * from './configs/topic-config-problems.ts';
 export * from './failure-domains.ts';
 export { isLevelTooLow } from './feature-level.ts';
 export * from './features.ts';
+export {
+  briefHistoryOf,
+  compareHistories,
+  historyOf,
+  historyRefusal,
+  isHistoryNote,
+  markRecords,
+  RECOVERY_ADVICE,
+  recoveryEpochOf,
+  recoveryIdOf,
+} from './history/history.ts';
+export * from './history/recovered-image.ts';
+export { surveyOf } from './history/survey.ts';
+export { allUnelected, electedRecords, incompleteRecords, type Unelected, unelectedOf } from './history/unelected.ts';
 export { advanceImage, applyBatch, decodeBatch, encodeBatch, METADATA_BATCH_VERSION } from './image/apply-batch.ts';
 export * from './image/client-quotas.ts';
 export type { BrokerDelta, ClusterDelta, ImageCopies, PartitionDelta } from './image/cluster-delta.ts';

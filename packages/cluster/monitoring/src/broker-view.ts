@@ -45,6 +45,10 @@ export interface BrokerView {
 export interface ControllerLink {
   /** The active controller; undefined while it is unknown. */
   readonly active: { readonly nodeId: NodeId; readonly address: string } | undefined;
+  /** Why the broker refuses the quorum that it has found. */
+  readonly refusal: string | undefined;
+  /** Whether it refuses the quorum, or has searched for longer than an election takes. */
+  readonly lacksQuorum: boolean;
   /** Of all known quorum nodes. */
   readonly addresses: readonly string[];
   /** Resolves when the active controller is known. */

@@ -3,7 +3,7 @@ export type { Entry, EntryKind, LogPosition } from './entry.ts';
 export { HARD_STATE_INITIAL, type HardState, type Input, type RecoveredState } from './input.ts';
 export { ANY_DIRECTORY, type Replica, type ReplicaKey, replicaName } from './membership/replica.ts';
 export { foundingEntry } from './membership/voter-history.ts';
-export { decodeVoters, encodeVoters } from './membership/voter-set-codec.ts';
+export { decodeVoters, encodeVoters, VOTERS_MAX } from './membership/voter-set-codec.ts';
 export * from './messages.ts';
 export type { MessageRejection, Output, Persist, Rejection, RoleName } from './output.ts';
 export { type FollowerStatus, Raft, type RaftStatus } from './raft.ts';

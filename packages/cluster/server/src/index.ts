@@ -1,6 +1,9 @@
+import type { RecoveryOutcome } from '@moldau/controller';
+import type { LostQuorumOptions } from './lost-quorum.ts';
 import type { ServerOptions } from './run-server.ts';
 import type { StoppedReplacement } from './stopped-broker.ts';
 
+export type { RecoveryPlan } from '@moldau/controller';
 export { SERVER_ENTRY_FILE, STOP_MESSAGE } from './entry-file.ts';
 export { type NodeInfo, readNodeInfo } from './node-file.ts';
 export type { ServerOptions } from './run-server.ts';
@@ -23,4 +26,9 @@ export async function runServer(options: ServerOptions): Promise<number> {
  */
 export async function replaceDirectoryWhileStopped(options: StoppedReplacement): Promise<void> {
   await (await import('./stopped-broker.ts')).replaceDirectory(options);
+}
+
+/** Founds a quorum from the metadata of surviving nodes. @throws ConfigError with what the operator must do first */
+export async function recoverLostQuorum(options: LostQuorumOptions): Promise<RecoveryOutcome> {
+  return await (await import('./lost-quorum.ts')).recover(options);
 }

@@ -37,6 +37,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'cluster metadata-version raise': '',
   'cluster quorum': '',
   'cluster quorum add': '--id 12 --directory VOTER_DIRECTORY --address 127.0.0.1:1',
+  'cluster quorum recover': { words: '--config NEW_DIRECTORY', stopsAt: 'cannot be read' },
   'cluster quorum remove': '--id 11 --directory VOTER_DIRECTORY',
   'cluster quorum replace': '--id 12 -b SCRIPTED_CLUSTER',
   'cluster repair pause': '1h',

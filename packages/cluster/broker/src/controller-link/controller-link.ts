@@ -12,7 +12,15 @@ import {
   sleep,
   type UnaryMethod,
 } from '@moldau/base';
-import { ControllerService, type DescribeQuorumResponse } from '@moldau/proto';
+import {
+  briefHistoryOf,
+  type ClusterImage,
+  compareHistories,
+  EMPTY_IMAGE,
+  historyRefusal,
+  RECOVERY_ADVICE,
+} from '@moldau/metadata';
+import { ControllerService, type DescribeQuorumResponse, MetadataHistory } from '@moldau/proto';
 
 /** Long, because a second question would only wait behind the first. A silent node does not delay asking the others. */
 const DESCRIBE_TIMEOUT_MS = 10_000;
@@ -20,6 +28,8 @@ const SEARCH_MS_MIN = 20;
 const SEARCH_MS_MAX = 500;
 /** Pause for a node that was slow twice in a row. It needs its processor for the election. */
 const SLOW_NODE_REST_MS = 2_000;
+const LONG_SEARCH_MS = 10_000;
+const WARN_EVERY_MS = 60_000;
 /** Maximum number of known addresses. Voters may change, but a quorum is small. */
 const ADDRESSES_MAX = 32;
 
@@ -40,6 +50,9 @@ export class ControllerLink {
   #addresses: readonly string[];
   #active: ActiveController | undefined;
   #search: Deferred<ActiveController> | undefined;
+  #image: () => ClusterImage = () => EMPTY_IMAGE;
+  #refusal: string | undefined;
+  #searchStartMs = 0;
   #closed = false;
 
   constructor(
@@ -56,6 +69,27 @@ export class ControllerLink {
   /** The last known active controller. */
   get active(): ActiveController | undefined {
     return this.#active;
+  }
+
+  /** Why the broker refuses the quorum that it has found, while it has no other. */
+  get refusal(): string | undefined {
+    return this.#refusal;
+  }
+
+  /** Whether the broker refuses the quorum, or has searched for longer than an election takes. */
+  get lacksQuorum(): boolean {
+    const isLong = this.#search !== undefined && this.#ports.clock.nowMs() - this.#searchStartMs >= LONG_SEARCH_MS;
+    return isLong || this.#refusal !== undefined;
+  }
+
+  /** The history of the broker's metadata, for its requests. */
+  get history(): MetadataHistory {
+    return briefHistoryOf(this.#image());
+  }
+
+  /** From now on, only a controller that continues this metadata counts as active. */
+  requireHistoryOf(image: () => ClusterImage): void {
+    this.#image = image;
   }
 
   /** Addresses of all known quorum nodes, with the active controller first. */
@@ -87,6 +121,7 @@ export class ControllerLink {
     if (this.#search !== undefined) return this.#search.promise;
     const search = deferred<ActiveController>();
     this.#search = search;
+    this.#searchStartMs = this.#ports.clock.nowMs();
     this.#askAll(search).catch(search.reject);
     return search.promise;
   }
@@ -100,6 +135,7 @@ export class ControllerLink {
   /** Reports that a controller has answered as the active one. This ends a search. */
   found(controller: ActiveController): void {
     this.#active ??= controller;
+    this.#refusal = undefined;
     this.#search?.resolve(this.#active);
     this.#search = undefined;
   }
@@ -152,8 +188,16 @@ export class ControllerLink {
   /** Each node has at most one open question, and its answer counts however late it is. */
   async #askAll(search: Deferred<ActiveController>): Promise<void> {
     const backoff = new Backoff(this.#ports.random, { msMin: SEARCH_MS_MIN, msMax: SEARCH_MS_MAX });
+    let warnsAtMs = this.#searchStartMs + LONG_SEARCH_MS;
     while (this.#search === search) {
       if (this.#closed) throw new RpcError({ code: 'cancelled', message: 'the broker is closing' });
+      if (this.#ports.clock.nowMs() >= warnsAtMs && this.#image().clusterId !== '') {
+        warnsAtMs = this.#ports.clock.nowMs() + WARN_EVERY_MS;
+        this.#logger.warn('no active controller', {
+          controllers: this.#addresses,
+          advice: this.#refusal ?? RECOVERY_ADVICE,
+        });
+      }
       this.visitAll();
       await sleep(this.#ports.timers, backoff.next());
     }
@@ -193,7 +237,24 @@ export class ControllerLink {
     const { nodeId, leaderId, clusterId, voters } = quorum;
     // An outdated DNS response has led to another node, and would hide this voter for as long as the connection lasts.
     if (voters.some((voter) => voter.address === address && voter.nodeId !== nodeId)) this.drop(address, 'control');
-    return leaderId === nodeId && leaderId >= 0 ? { nodeId, address, clusterId } : undefined;
+    return leaderId === nodeId && leaderId >= 0 && this.#accepts(address, quorum)
+      ? { nodeId, address, clusterId }
+      : undefined;
+  }
+
+  #accepts(address: string, { clusterId, epoch, commitOffset, history }: DescribeQuorumResponse): boolean {
+    const broker = this.history;
+    if (broker.clusterId === '') return true;
+    // A controller of an older version tells no history.
+    const differs = history !== undefined && compareHistories(history, broker) === 'differs';
+    if (clusterId === broker.clusterId && epoch >= broker.epoch && !differs) return true;
+    // A lower term alone may be that of a controller which has just been deposed.
+    if (this.#search === undefined || !(differs || this.lacksQuorum)) return false;
+    const quorum = history ?? MetadataHistory.create({ clusterId, epoch, offset: commitOffset });
+    const reason = historyRefusal({ quorum, broker });
+    if (this.#refusal === undefined) this.#logger.error('broker refuses the quorum', { address, reason });
+    this.#refusal = reason;
+    return false;
   }
 
   #remember(address: string): void {

@@ -14,11 +14,13 @@ import {
 import {
   advanceImage,
   applyBatch,
+  briefHistoryOf,
   type ClusterDelta,
   type ClusterImage,
   decodeBatch,
   diffImages,
   type MetadataStore,
+  recoveryIdOf,
   SnapshotLoader,
 } from '@moldau/metadata';
 import {
@@ -71,6 +73,7 @@ export class MetadataObserver {
   readonly #nodeId: NodeId;
   readonly #clusterId: ClusterId;
   readonly #applied: (image: ClusterImage, delta: ClusterDelta) => void;
+  readonly #beforeRecovered: (image: ClusterImage) => Promise<void>;
   readonly #stopProcess: (reason: unknown) => void;
   readonly #patienceMs: () => number;
   readonly #backoff: Backoff;
@@ -97,6 +100,7 @@ export class MetadataObserver {
   #unsaved: ClusterDelta[] = [];
   #unsavedReplaces = false;
   #saving: Promise<void> | undefined;
+  #adopting: Promise<void> | undefined;
   #saveTimer: Timer | undefined;
   #closed = false;
 
@@ -112,6 +116,8 @@ export class MetadataObserver {
       readonly image: ClusterImage;
       readonly patienceMs: () => number;
       readonly applied: (image: ClusterImage, delta: ClusterDelta) => void;
+      /** Called before the first metadata of a recovered quorum is applied. */
+      readonly beforeRecovered: (image: ClusterImage) => Promise<void>;
     },
   ) {
     this.#clock = ports.clock;
@@ -125,6 +131,7 @@ export class MetadataObserver {
     this.#clusterId = of.clusterId;
     this.#image = of.image;
     this.#applied = of.applied;
+    this.#beforeRecovered = of.beforeRecovered;
     this.#patienceMs = of.patienceMs;
   }
 
@@ -205,6 +212,7 @@ export class MetadataObserver {
     this.#saveTimer?.cancel();
     this.#stream?.close();
     for (const wait of this.#waits) this.#settle(wait, false);
+    if (this.#adopting !== undefined) await this.#adopting;
     while (this.#saving !== undefined) await this.#saving;
   }
 
@@ -213,7 +221,7 @@ export class MetadataObserver {
    * its last stream fell silent, to the next node.
    */
   #open(): void {
-    if (this.#closed) return;
+    if (this.#closed || this.#adopting !== undefined) return;
     const { active, addresses } = this.#link;
     const others = addresses.length > 1 ? addresses.filter((each) => each !== this.#silentAddress) : addresses;
     const address = others.find((each) => each === active?.address) ?? others[this.#source++ % others.length];
@@ -277,6 +285,7 @@ export class MetadataObserver {
       appliedOffset: this.#image.offset,
       appliedEpoch: this.#image.epoch,
       creditBytes,
+      history: briefHistoryOf(this.#image),
     });
   }
 
@@ -309,6 +318,23 @@ export class MetadataObserver {
     const image = this.#snapshot.finish();
     this.#snapshot = undefined;
     if (image.offset <= this.#image.offset) return;
+    if (recoveryIdOf(image) === recoveryIdOf(this.#image)) this.#replace(image);
+    else this.#adopting = this.#adoptRecovered(image).catch(this.#stopProcess);
+  }
+
+  /** No stream is open meanwhile. */
+  async #adoptRecovered(image: ClusterImage): Promise<void> {
+    const old = this.#stream;
+    this.#stream = undefined;
+    old?.close();
+    await this.#beforeRecovered(image);
+    this.#adopting = undefined;
+    if (this.#closed) return;
+    this.#replace(image);
+    this.#open();
+  }
+
+  #replace(image: ClusterImage): void {
     const delta = diffImages(this.#image, image);
     this.#logger.info('metadata continues from a snapshot', { offset: image.offset, before: this.#image.offset });
     this.#unsavedReplaces = true;

@@ -193,7 +193,12 @@ export class Registration {
   async #register(): Promise<BrokerEpoch> {
     const { record, damaged } = this.#facts();
     const registration = RegisterBrokerRecord.create({ ...record, incarnationId: this.#incarnationId });
-    const request = RegisterBrokerRequest.create({ clusterId: this.#clusterId, registration, damaged });
+    const request = RegisterBrokerRequest.create({
+      clusterId: this.#clusterId,
+      registration,
+      damaged,
+      history: this.#link.history,
+    });
     const response = await this.#link.call(ControllerService.registerBroker, request, REGISTER_TIMEOUT_MS);
     assert(response.brokerEpoch > 0, 'a registration has an epoch', { brokerEpoch: response.brokerEpoch });
     if (this.#closed) return response.brokerEpoch;
@@ -214,6 +219,7 @@ export class Registration {
             brokerId: this.#brokerId,
             brokerEpoch,
             ...beat,
+            history: this.#link.history,
             wantsShutdown: this.#wantsShutdown,
             ...this.#status(),
           }),

@@ -53,9 +53,10 @@ export function metadataHandlers(services: Services): RpcHandler[] {
     unaryHandler(ApiService.describeScramCredentials, ({ users }, call) =>
       Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) }),
     ),
-    unaryHandler(ApiService.describeQuorum, (request, call) => {
+    unaryHandler(ApiService.describeQuorum, async (request, call) => {
       enforce(authorizer.admit(call).clusterRejection('describeQuorum'));
-      return askController(services, ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
+      const quorum = await askController(services, ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
+      return { ...quorum, history: undefined };
     }),
     unaryHandler(ApiService.describeFeatures, (request, call) => {
       enforce(authorizer.admit(call).clusterRejection('describeFeatures'));

@@ -1,4 +1,6 @@
 import type { BrokerEpoch } from '@moldau/base';
+import { RECOVERY_ADVICE } from '@moldau/metadata';
+import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
 import type { OfflineDirectory } from '../partitions/directories/data-directories.ts';
 
@@ -19,16 +21,20 @@ export function brokerHealth(of: {
   /** Whether the broker acts on its metadata. */
   readonly isActive: boolean;
   readonly observer: Pick<MetadataObserver, 'image' | 'lag' | 'rejection'>;
+  readonly link: Pick<ControllerLink, 'lacksQuorum' | 'refusal'>;
   readonly offlineDirectories: readonly OfflineDirectory[];
 }): readonly BrokerHealthFact[] {
   const { brokerEpoch, fenced, isActive, offlineDirectories } = of;
   const { image, lag, rejection } = of.observer;
   const registered = brokerEpoch !== undefined;
+  const { lacksQuorum, refusal } = of.link;
+  const state = registered ? `broker epoch ${brokerEpoch}` : 'looking for the controller';
   return [
     {
       name: 'registration',
-      ok: registered,
-      detail: registered ? `broker epoch ${brokerEpoch}` : 'looking for the controller',
+      // Records flow without controllers, so their absence alone leaves a registered broker ready.
+      ok: registered && refusal === undefined,
+      detail: refusal ?? (lacksQuorum ? `${state}; no controller is active: ${RECOVERY_ADVICE}` : state),
     },
     {
       name: 'unfenced',

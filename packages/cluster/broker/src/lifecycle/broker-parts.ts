@@ -3,6 +3,7 @@ import type { Coordinators } from '@moldau/coordinators';
 import type { ClusterImage, MetadataStore } from '@moldau/metadata';
 import type { BrokerProblems, BrokerReports, BrokerSeries, BrokerTimeline, GroupLag } from '@moldau/monitoring';
 import type { StorageCoordination, Tiering } from '@moldau/object-storage';
+import type { RecoveryNotes } from '@moldau/proto';
 import type { Queues } from '@moldau/queues';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
@@ -30,6 +31,7 @@ import type { Departures } from '../requests/departures.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { DiskWatch } from '../stalls/disk-watch.ts';
 import type { Witness } from '../stalls/witness.ts';
+import type { QuorumRecovery } from './quorum-recovery.ts';
 
 /** The resources that `start` opens for the broker. */
 export interface OpenedBroker {
@@ -42,6 +44,7 @@ export interface OpenedBroker {
   readonly disks: DiskWatch;
   readonly ledger: MoveLedger;
   readonly releases: ReleaseLedger;
+  readonly recoveryNotes: RecoveryNotes;
   readonly link: ControllerLink;
 }
 
@@ -54,6 +57,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly counters: BrokerCounters;
   readonly observer: MetadataObserver;
   readonly registration: Registration;
+  readonly recovery: QuorumRecovery;
   readonly reports: ReplicaReports;
   readonly proposer: IsrProposer;
   readonly witness: Witness;

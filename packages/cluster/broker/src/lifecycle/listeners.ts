@@ -97,6 +97,7 @@ export class Listeners {
     return [
       server.handler(),
       this.#parts.witness.handler(),
+      ...this.#parts.recovery.handlers(),
       ...grpcHandlers(services, ports.timers),
       ...coordinators.handlers(),
       ...this.#parts.storageCoordination.handlers(),

@@ -15,6 +15,7 @@ import {
   allowsTransactions,
   type ClusterDelta,
   type ClusterImage,
+  isHistoryNote,
   isInternalTopic,
   isReplicaOffline,
   isTopicConfigSet,
@@ -237,7 +238,7 @@ export class ReplicaManager {
       if (topicByName(image, topic.name) === undefined) this.#counters.delete(topic.name);
     }
     for (const { after } of delta.partitions) this.#want(after);
-    for (const { type, name } of delta.configs) {
+    for (const { type, name } of delta.configs.filter((each) => !isHistoryNote(each))) {
       // A change of the default affects all topics without a value of their own.
       for (const topic of type === 'topic' ? [name] : this.#topics()) this.#configChanged(image, topic);
     }

@@ -137,6 +137,7 @@ describe('DescribeQuorum', () => {
       leaderId: 11,
       epoch: 3,
       commitOffset: 41,
+      history: undefined,
       voters: [voter],
       observers: [observer],
       nodeId: 11,

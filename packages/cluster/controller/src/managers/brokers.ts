@@ -11,6 +11,8 @@ import {
   type ClusterImage,
   cordonedPaths,
   hasReplica,
+  incompleteRecords,
+  mayHaveLostRecords,
   namesListeners,
   partitionsAfterRemoval,
   partitionsAtRegistration,
@@ -74,6 +76,7 @@ export function registerBroker(
     records: [
       { record: { kind: 'registerBroker', value: { ...registration, kafkaListeners, objectStore, brokerEpoch: 0 } } },
       ...partitionChanges(changes),
+      ...incompleteRecords(image, brokerId, (state) => mayHaveLostRecords(image, registration, damaged, state)),
     ],
     respond: (offset) => ({ brokerEpoch: offset, clusterId: image.clusterId }),
   };

@@ -8,7 +8,7 @@ import {
   RequestError,
   topicPartitionKey,
 } from '@moldau/base';
-import { type ClusterImage, type IsActive, isActive } from '@moldau/metadata';
+import { type ClusterImage, type IsActive, isActive, type PartitionState } from '@moldau/metadata';
 import type { MetadataRecord, Outcome, PartitionChangeRecord, PartitionName } from '@moldau/proto';
 
 /**
@@ -26,6 +26,8 @@ export interface DecisionContext {
   readonly random: Random;
   /** See `ControllerConfig.partitionsMax`. */
   readonly partitionsMax?: number | undefined;
+  /** See `LogElections.bestOf`. */
+  readonly bestLogOf?: (partition: PartitionState) => NodeId | undefined;
 }
 
 export const OK: Outcome = { errorCode: NO_ERROR, message: '' };

@@ -5,9 +5,11 @@ import {
   type ClusterImage,
   changePartition,
   domainsIn,
+  incompleteRecords,
   isDemotedIn,
   isGroupsTopic,
   isReassigning,
+  isSoleCopy,
   isUnderReplicated,
   judgeAlterPartition,
   type PartitionState,
@@ -17,6 +19,7 @@ import {
   type TopicImage,
   topicById,
   topicByName,
+  unelectedOf,
 } from '@moldau/metadata';
 import type {
   AlterPartitionRequest,
@@ -99,13 +102,20 @@ export function reportReplicas(image: ClusterImage, request: ReportReplicasReque
     request.replicas.map(({ topicId, partition, fault }) => [topicPartitionKey(topicId, partition), fault]),
   );
   const changes = partitionsWithoutReplicas(image, request.brokerId, reported, electable(image));
-  return { records: partitionChanges(changes), respond: (metadataOffset) => ({ metadataOffset }) };
+  const notes = incompleteRecords(
+    image,
+    request.brokerId,
+    (state) =>
+      reported.get(topicPartitionKey(state.topicId, state.partition)) === 'damaged' &&
+      !isSoleCopy(state, request.brokerId),
+  );
+  return { records: [...partitionChanges(changes), ...notes], respond: (metadataOffset) => ({ metadataOffset }) };
 }
 
 export function electLeaders(
   image: ClusterImage,
   request: ElectLeadersRequest,
-  { random }: DecisionContext,
+  { random, bestLogOf }: DecisionContext,
 ): Decision<ElectLeadersResponse> {
   const respond =
     (outcomes: readonly Outcome[]) =>
@@ -123,7 +133,7 @@ export function electLeaders(
   if (!request.unclean) return decideEach(request.partitions, (name) => electPreferred(image, name));
   const renewed = new Set<TopicId>();
   const elections = decideEach(request.partitions, (name) => {
-    const [topic, change] = [topicByName(image, name.topic), electUnclean(image, name)];
+    const [topic, change] = [topicByName(image, name.topic), electUnclean(image, name, bestLogOf)];
     if (topic === undefined || topic.tierId === '' || 'errorCode' in change) return change;
     if (!beginsNewHistory(image, topic)) return { ...change, isRecoveringFromBucket: true };
     renewed.add(topic.topicId);
@@ -166,14 +176,25 @@ function electPreferred(image: ClusterImage, name: PartitionName): PartitionChan
   );
 }
 
-function electUnclean(image: ClusterImage, name: PartitionName): PartitionChangeRecord | Outcome {
+function electUnclean(
+  image: ClusterImage,
+  name: PartitionName,
+  bestLogOf: DecisionContext['bestLogOf'],
+): PartitionChangeRecord | Outcome {
   const partition = namedPartition(image, name);
   if (partition === undefined) return unknownPartition(name);
   if (partition.leader !== NO_LEADER)
     return rejection('ELECTION_NOT_NEEDED', `Broker ${partition.leader} is already the leader.`);
+  const isUnelected = unelectedOf(image, partition) !== undefined;
+  const preferred = isUnelected ? bestLogOf?.(partition) : undefined;
+  if (isUnelected && preferred === undefined)
+    return rejection(
+      'ELIGIBLE_LEADERS_NOT_AVAILABLE',
+      'None of its brokers has described its log since the quorum was recovered. Start one, or try again.',
+    );
   const change = changePartition(
     partition,
-    { election: 'unclean' },
+    { election: 'unclean', ...(preferred !== undefined && { preferred }) },
     partitionContext(image, name.topic, electable(image)),
   );
   if (change !== undefined) return change;

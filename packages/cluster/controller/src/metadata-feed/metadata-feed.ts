@@ -6,7 +6,17 @@
  * A snapshot needs no copy: it is the immutable image of its moment.
  */
 import type { ClusterId, MetadataOffset, NodeId, RpcStream, RpcStreamEvents } from '@moldau/base';
-import { type ClusterImage, encodeBatch, imageToBatches } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  compareHistories,
+  encodeBatch,
+  historyOf,
+  historyRefusal,
+  imageToBatches,
+  RECOVERY_ADVICE,
+  recoveryIdOf,
+  recoveryOffsetOf,
+} from '@moldau/metadata';
 import type { CommittedBatch, FollowMetadataRequest, FollowMetadataResponse, MetadataBatch } from '@moldau/proto';
 import type { CommittedLog } from './committed-log.ts';
 
@@ -35,7 +45,7 @@ export class MetadataFeed implements RpcStreamEvents<FollowMetadataRequest> {
   /** The follower has every entry below this offset; undefined before its first request. */
   #nextOffset: MetadataOffset | undefined;
   /** Position claimed by the follower. It cannot be checked until this node reaches it. */
-  #claimed: { readonly offset: number; readonly epoch: number } | undefined;
+  #claimed: Pick<FollowMetadataRequest, 'appliedOffset' | 'appliedEpoch' | 'history'> | undefined;
   #snapshot:
     | { readonly image: ClusterImage; readonly batches: Iterator<MetadataBatch>; next: MetadataBatch | undefined }
     | undefined;
@@ -95,25 +105,41 @@ export class MetadataFeed implements RpcStreamEvents<FollowMetadataRequest> {
     const { clusterId } = this.#source;
     if (request.clusterId !== '' && clusterId !== '' && request.clusterId !== clusterId) {
       this.#reject(
-        `Node ${request.nodeId} belongs to cluster ${request.clusterId}; these controllers serve ${clusterId}. Point it at its own controllers.`,
+        `Node ${request.nodeId} belongs to cluster ${request.clusterId}; these controllers serve ${clusterId}. Point it at its own controllers; ${RECOVERY_ADVICE}.`,
       );
       return;
     }
-    this.#claimed = { offset: request.appliedOffset, epoch: request.appliedEpoch };
+    if (
+      request.history === undefined &&
+      request.appliedOffset < recoveryOffsetOf(recoveryIdOf(this.#source.image)) &&
+      request.appliedOffset > 0
+    ) {
+      // It would delete the replicas of topics that the recovered metadata lacks.
+      this.#reject(
+        `The quorum was recovered, and the version of node ${request.nodeId} cannot follow that. Upgrade it.`,
+      );
+      return;
+    }
+    this.#claimed = request;
     this.pump(true);
   }
 
   /** Finds the follower's position in the log as soon as this node can check it. */
   #placed(): boolean {
     if (this.#claimed === undefined) return this.#nextOffset !== undefined;
-    const { offset, epoch } = this.#claimed;
+    const { appliedOffset: offset, appliedEpoch: epoch, history } = this.#claimed;
     const { log, image } = this.#source;
+    const own = historyOf(image);
+    if (history !== undefined && compareHistories(own, history) === 'differs') {
+      this.#reject(historyRefusal({ quorum: own, broker: history }));
+      return false;
+    }
     // The follower has followed a node that is ahead of this one.
     if (offset >= log.endOffset) return false;
     const known = log.epochAt(offset);
     if (known !== undefined && known !== epoch) {
       this.#reject(
-        `Node ${this.#followerId} has applied metadata offset ${offset} of epoch ${epoch}, which was committed here in epoch ${known}: its metadata comes from another history. Check that these are its controllers, then delete its copy of the metadata.`,
+        `Node ${this.#followerId} has applied metadata offset ${offset} of epoch ${epoch}, which was committed here in epoch ${known}: its metadata comes from another history. Check that these are its controllers; ${RECOVERY_ADVICE}.`,
       );
       return false;
     }

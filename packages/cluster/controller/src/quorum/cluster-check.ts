@@ -1,4 +1,5 @@
 import { type ClusterId, type NodeId, type Ports, RequestError, type Timer } from '@moldau/base';
+import { recoveryEpochOf } from '@moldau/metadata';
 import type { MessageRejection } from '@moldau/raft';
 import type { Introduction, VoterAddress } from './formation.ts';
 import { fetchIntroduction } from './introduce.ts';
@@ -11,6 +12,9 @@ import { fetchIntroduction } from './introduce.ts';
  * Without a leader, the node asks the configured voters. When more than half of them belong to one other cluster, this
  * node has the wrong directory and stops. With fewer it cannot tell which side is wrong. One misconfigured node must
  * not stop the others, so they only warn.
+ *
+ * A node that finds a later recovery of its cluster retires: with other old voters it could still serve a broker that has
+ * missed the recovery. No node stops because of a recovered quorum, or in one, since the command must reach it.
  */
 export type ClusterVerdict =
   | { readonly kind: 'same' }
@@ -22,9 +26,12 @@ export function judgeCluster(
   ownClusterId: ClusterId,
   voters: readonly VoterAddress[],
   responses: readonly Introduction[],
+  ownRecoveryId = '',
 ): ClusterVerdict {
   const strangers = responses.filter(({ clusterId }) => clusterId !== undefined && clusterId !== ownClusterId);
   if (strangers.length === 0) return { kind: 'same' };
+  if (ownRecoveryId !== '' || strangers.some(({ recoveryId }) => recoveryId !== undefined))
+    return { kind: 'strangers', strangers };
   for (const { clusterId } of strangers) {
     const count = strangers.filter((each) => each.clusterId === clusterId).length;
     if (clusterId !== undefined && count * 2 > voters.length) return { kind: 'foreign', clusterId };
@@ -38,28 +45,33 @@ const ASK_EVERY_MS = 2000;
 const WARN_EVERY_MS = 10_000;
 
 const REJECTED: Readonly<Record<Exclude<MessageRejection, 'wrong-directory'>, string>> = {
-  'wrong-cluster': 'belongs to another cluster',
+  'wrong-cluster': 'belongs to another cluster, or to another quorum of this one',
   'wrong-version': 'uses another version of the quorum protocol',
   impossible: 'sends invalid messages',
 };
 
+interface CheckedNode {
+  readonly nodeId: NodeId;
+  readonly directory: string;
+  readonly hasLeader: () => boolean;
+  /** Whether this node leads, and a voter is silent. That voter may be in a recovered quorum. */
+  readonly missesVoter: () => boolean;
+  readonly recoveryId: () => string;
+  readonly retire: () => void;
+}
+
 export class ClusterCheck {
   readonly #ports: Pick<Ports, 'clock' | 'timers' | 'rpc' | 'logger' | 'stopProcess'>;
-  readonly #self: { readonly nodeId: NodeId; readonly directory: string };
-  readonly #hasLeader: () => boolean;
+  readonly #self: CheckedNode;
   readonly #warnedMs = new Map<string, number>();
   #complaint: { readonly text: string; readonly atMs: number } | undefined;
   #rejections = 0;
   #timer: Timer | undefined;
   #closed = false;
 
-  constructor(
-    ports: Pick<Ports, 'clock' | 'timers' | 'rpc' | 'logger' | 'stopProcess'>,
-    of: { readonly nodeId: NodeId; readonly directory: string; readonly hasLeader: () => boolean },
-  ) {
+  constructor(ports: Pick<Ports, 'clock' | 'timers' | 'rpc' | 'logger' | 'stopProcess'>, of: CheckedNode) {
     this.#ports = ports;
     this.#self = of;
-    this.#hasLeader = of.hasLeader;
   }
 
   /** Problems of the other nodes that were found recently. */
@@ -97,8 +109,8 @@ export class ClusterCheck {
   }
 
   async #ask(clusterId: ClusterId, voters: readonly VoterAddress[], others: readonly VoterAddress[]): Promise<void> {
-    if (!this.#hasLeader()) {
-      const responses = await Promise.all(others.map((voter) => fetchIntroduction(this.#ports, this.#self, voter)));
+    if (!this.#self.hasLeader() || this.#self.missesVoter()) {
+      const responses = await Promise.all(others.map((voter) => this.#askOne(clusterId, voter)));
       if (this.#closed) return;
       this.#judge(
         clusterId,
@@ -109,9 +121,19 @@ export class ClusterCheck {
     this.#timer = this.#ports.timers.after(ASK_EVERY_MS, () => this.start(clusterId, voters));
   }
 
+  async #askOne(clusterId: ClusterId, voter: VoterAddress): Promise<Introduction | undefined> {
+    const other = await fetchIntroduction(this.#ports, this.#self, voter);
+    const isLater = recoveryEpochOf(other?.recoveryId ?? '') > recoveryEpochOf(this.#self.recoveryId());
+    if (this.#closed || !isLater || other?.clusterId !== clusterId) return other;
+    this.#self.retire();
+    const text = `a recovery has replaced the quorum of this node. Let it join that of node ${voter.nodeId} with \`moldau cluster quorum recover\``;
+    this.#reportProblem('recovery', text, { recoveryId: other.recoveryId });
+    return other;
+  }
+
   #judge(clusterId: ClusterId, voters: readonly VoterAddress[], responses: readonly Introduction[]): void {
-    const verdict = judgeCluster(clusterId, voters, responses);
-    if (verdict.kind === 'same') return;
+    const verdict = judgeCluster(clusterId, voters, responses, this.#self.recoveryId());
+    if (verdict.kind === 'same' || this.#self.hasLeader()) return;
     if (verdict.kind === 'foreign') {
       const { directory } = this.#self;
       const message = `${directory} belongs to cluster ${clusterId}, the configured voters form cluster ${verdict.clusterId}: correct controller.quorum.voters or the directory`;

@@ -21,6 +21,8 @@ export interface DirectoryMeta {
   readonly directoryId: DirectoryId;
   /** Undefined until the node has founded or joined a quorum. Before that it has made no promise to other nodes. */
   readonly clusterId: ClusterId | undefined;
+  /** Set in a quorum that a recovery has founded. It has its own checksum, which older versions ignore with it. */
+  readonly recoveryId?: string | undefined;
 }
 
 /** Returns undefined for a new directory. @throws QuorumDirectoryError, DiskError */
@@ -38,7 +40,12 @@ export async function writeDirectoryMeta(disk: Disk, directory: string, meta: Di
   const temporary = `${directory}/${FILE_NAME}.tmp`;
   const file = await disk.open(temporary, { lane: 'journal', mode: 'createOrOpen' });
   await file.truncate(0);
-  const fields = { version: VERSION, ...meta, crc32c: checksum(meta) };
+  const fields = {
+    version: VERSION,
+    ...meta,
+    crc32c: checksum(meta),
+    recoveryCrc32c: recoveryChecksum(meta.recoveryId),
+  };
   await file.write(0, [utf8Encode(`${JSON.stringify(fields, undefined, 2)}\n`)]);
   await file.sync();
   await file.close();
@@ -79,7 +86,14 @@ function parseMeta(path: string, bytes: Uint8Array): DirectoryMeta {
   }
   const meta = { nodeId, directoryId, clusterId };
   if (fields.get('crc32c') !== checksum(meta)) throw damaged(path);
-  return meta;
+  const recoveryId = fields.get('recoveryId');
+  if (recoveryId !== undefined && typeof recoveryId !== 'string') throw damaged(path);
+  if (fields.get('recoveryCrc32c') !== recoveryChecksum(recoveryId)) throw damaged(path);
+  return recoveryId === undefined ? meta : { ...meta, recoveryId };
+}
+
+function recoveryChecksum(recoveryId: string | undefined): string | undefined {
+  return recoveryId && crc32c(utf8Encode(recoveryId)).toString(16);
 }
 
 /** Checksum of the values, so that an editor may change the layout of the file. */

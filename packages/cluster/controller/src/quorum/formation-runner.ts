@@ -34,11 +34,19 @@ export class FormationRunner {
     this.#configuredVoters = configuredVoters;
   }
 
-  introduce(clusterId: ClusterId | undefined): Introduction | undefined {
+  introduce(clusterId: ClusterId | undefined, recoveryId?: string): Introduction | undefined {
     const { nodeId, directoryId } = this.#meta;
     const configuredVoters = this.#configuredVoters;
     if (configuredVoters === undefined) return undefined;
-    return { nodeId, directoryId, clusterId, configuredVoters, features: this.#features, startedMs: this.startedMs };
+    return {
+      nodeId,
+      directoryId,
+      clusterId,
+      recoveryId,
+      configuredVoters,
+      features: this.#features,
+      startedMs: this.startedMs,
+    };
   }
 
   /** Returns undefined when it was closed first. @throws RequestError when the voters belong to different clusters */

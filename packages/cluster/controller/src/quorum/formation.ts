@@ -1,4 +1,5 @@
 import { type ClusterId, type DirectoryId, type NodeId, RequestError } from '@moldau/base';
+import { recoveryEpochOf } from '@moldau/metadata';
 import type { FeatureRange } from '@moldau/proto';
 import type { Replica } from '@moldau/raft';
 
@@ -17,6 +18,8 @@ export interface Introduction {
   readonly directoryId: DirectoryId;
   /** Undefined when the node belongs to no cluster. */
   readonly clusterId: ClusterId | undefined;
+  /** Set in a quorum that a recovery has founded. */
+  readonly recoveryId?: string | undefined;
   readonly configuredVoters: string;
   /** Features that the node supports. */
   readonly features: readonly FeatureRange[];
@@ -30,7 +33,7 @@ export interface VoterAddress {
 }
 
 export type FormationStep =
-  | { readonly kind: 'join'; readonly clusterId: ClusterId }
+  | { readonly kind: 'join'; readonly clusterId: ClusterId; readonly recoveryId?: string | undefined }
   | { readonly kind: 'found'; readonly voters: readonly Replica[] }
   | { readonly kind: 'wait'; readonly reason: string };
 
@@ -51,6 +54,9 @@ export function nextFormationStep(
   voters: readonly VoterAddress[],
   responses: readonly Introduction[],
 ): FormationStep {
+  const recovered = lastRecovered(responses);
+  if (recovered?.clusterId !== undefined)
+    return { kind: 'join', clusterId: recovered.clusterId, recoveryId: recovered.recoveryId };
   const members = responses.filter(({ clusterId }) => clusterId !== undefined);
   const clusterId = members[0]?.clusterId;
   if (members.some((member) => member.clusterId !== clusterId)) {
@@ -75,4 +81,10 @@ export function nextFormationStep(
     replicas.push({ nodeId, directoryId: found.directoryId, address });
   }
   return { kind: 'found', voters: replicas };
+}
+
+/** A recovery replaces all earlier quorums of these nodes. */
+function lastRecovered(nodes: readonly Introduction[]): Introduction | undefined {
+  const epochOf = ({ recoveryId = '' }: Introduction): number => recoveryEpochOf(recoveryId);
+  return nodes.filter((node) => epochOf(node) > 0).sort((left, right) => epochOf(right) - epochOf(left))[0];
 }

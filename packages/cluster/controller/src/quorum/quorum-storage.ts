@@ -160,9 +160,9 @@ export class QuorumStorage {
   }
 
   /** Assigns this directory to the cluster, durably. */
-  async joinCluster(clusterId: ClusterId): Promise<void> {
+  async joinCluster(clusterId: ClusterId, recoveryId?: string): Promise<void> {
     assert(this.#meta.clusterId === undefined, 'a directory joins one cluster', { clusterId });
-    const meta = { ...this.#meta, clusterId };
+    const meta = { ...this.#meta, clusterId, recoveryId };
     await writeDirectoryMeta(this.#disk, this.#directory, meta);
     this.#meta = meta;
   }

@@ -11,7 +11,7 @@ import {
   type RpcHandler,
   randomUuid,
 } from '@moldau/base';
-import { PATIENCE_MS_MAX } from '@moldau/metadata';
+import { PATIENCE_MS_MAX, VOTER_SILENT_MS } from '@moldau/metadata';
 import type { FeatureRange, QuorumMessage } from '@moldau/proto';
 import {
   ANY_DIRECTORY,
@@ -104,6 +104,7 @@ export class RaftQuorumNode implements QuorumNode {
   /** Voters that did not answer the last question, although they follow this node. */
   readonly #slowVoters = new Set<NodeId>();
   #recovered: RecoveredState;
+  #forming: Promise<void> | undefined;
   #raft: Raft | undefined;
   #leading = false;
   #ledCommitIndex: MetadataOffset = 0;
@@ -114,6 +115,8 @@ export class RaftQuorumNode implements QuorumNode {
   readonly #snapshotPacer: SnapshotPacer;
   #takingSnapshot = false;
   #handoverWaiters: (() => void)[] = [];
+  /** Whether a recovery has replaced this quorum. The node then only answers questions. */
+  #isRetired = false;
   #closed = false;
 
   private constructor(
@@ -151,10 +154,16 @@ export class RaftQuorumNode implements QuorumNode {
       nodeId: config.nodeId,
       directory: `${config.directory}/quorum`,
       hasLeader: () => this.state.leaderId !== NO_LEADER,
+      missesVoter: () => this.state.followers.some(({ voter, silentMs }) => voter && silentMs > VOTER_SILENT_MS),
+      recoveryId: () => this.recoveryId,
+      retire: () => {
+        this.#isRetired = true;
+        this.#lead(false);
+      },
     });
     this.handlers = quorumHandlers(ports.timers, {
       nodeId: config.nodeId,
-      introduce: () => this.#formation.introduce(this.#storage.meta.clusterId),
+      introduce: () => this.#formation.introduce(this.#storage.meta.clusterId, this.#storage.meta.recoveryId),
       deliver: (message) => this.#deliver(message),
     });
   }
@@ -185,13 +194,16 @@ export class RaftQuorumNode implements QuorumNode {
     const { voters } = options;
     this.#links.configure(voters);
     this.#formation.configure(describeVoters(voters));
-    if (this.#storage.meta.clusterId === undefined) await this.#form(voters);
+    if (this.#storage.meta.clusterId === undefined) {
+      this.#forming = this.#form(voters);
+      await this.#forming;
+    }
     if (this.#closed) return;
     const { nodeId, directoryId, clusterId } = this.#storage.meta;
     assert(clusterId !== undefined, 'a formed node belongs to a cluster');
     const contacts = voters.map((voter) => ({ ...voter, directoryId: ANY_DIRECTORY }));
     const self: Replica = { nodeId, directoryId, address: options.address };
-    const config = { clusterId, self, contacts, limits: this.#limits };
+    const config = { clusterId: this.#quorumName, self, contacts, limits: this.#limits };
     this.#raft = new Raft(config, this.#ports.random, this.#recovered, this.#ports.clock.nowMs());
     this.#recovered = { ...this.#recovered, entries: [] };
     this.#clusterCheck.start(clusterId, voters);
@@ -218,7 +230,8 @@ export class RaftQuorumNode implements QuorumNode {
         followers: [],
       };
     }
-    const { role, leader, term, commitIndex, voters, lastIndex } = status;
+    const { term, commitIndex, voters, lastIndex } = status;
+    const { role, leader } = this.#isRetired ? ({ role: 'observer', leader: undefined } as const) : status;
     return {
       role,
       leaderId: leader?.nodeId ?? NO_LEADER,
@@ -233,6 +246,17 @@ export class RaftQuorumNode implements QuorumNode {
 
   get clusterId(): ClusterId | undefined {
     return this.#storage.meta.clusterId;
+  }
+
+  /** Empty unless a recovery has founded this quorum. */
+  get recoveryId(): string {
+    return this.#storage.meta.recoveryId ?? '';
+  }
+
+  /** What Raft takes for the cluster id. A recovered quorum and the replaced one thus drop each other's messages. */
+  get #quorumName(): string {
+    const { clusterId = '', recoveryId } = this.#storage.meta;
+    return recoveryId === undefined ? clusterId : `${clusterId}/${recoveryId}`;
   }
 
   get directoryId(): string {
@@ -323,6 +347,8 @@ export class RaftQuorumNode implements QuorumNode {
     this.#timer.close();
     this.#lead(false);
     this.#links.close();
+    // A formation must not write into the directory that takes the place of this one. `start` reports its failure.
+    await Promise.allSettled([this.#forming]);
     await this.#storageQueue.close();
     await this.#storage.close();
   }
@@ -359,7 +385,7 @@ export class RaftQuorumNode implements QuorumNode {
         );
       }
       await this.#storage.flush();
-      await this.#storage.joinCluster(step.clusterId);
+      await this.#storage.joinCluster(step.clusterId, step.recoveryId);
       return;
     }
     const entries = [foundingEntry(step.voters)];
@@ -402,7 +428,7 @@ export class RaftQuorumNode implements QuorumNode {
 
   #stepForOutputs(input: Input): readonly Output[] {
     const raft = this.#raft;
-    if (raft === undefined || this.#closed) return [];
+    if (raft === undefined || this.#closed || this.#isRetired) return [];
     try {
       const { stallMsMax, patienceMs } = this.#listener;
       raft.setPatience(stallMsMax);
@@ -541,7 +567,7 @@ export class RaftQuorumNode implements QuorumNode {
   #deliver(message: QuorumMessage): void {
     try {
       const received = fromWire(message);
-      if (received.clusterId === this.clusterId) {
+      if (received.clusterId === this.#quorumName) {
         this.#links.heard(received.from);
         this.#predecessor.heard(received, this.#raft?.status.term ?? 0, this.#ports.clock.nowMs());
       }

@@ -102,7 +102,7 @@ export function decodeSnapshot(bytes: Uint8Array): ClusterImage {
   return loader.finish();
 }
 
-function* imageToRecords(image: ClusterImage): IterableIterator<MetadataRecord> {
+export function* imageToRecords(image: ClusterImage): IterableIterator<MetadataRecord> {
   if (image.clusterId !== '') yield { record: { kind: 'cluster', value: { clusterId: image.clusterId } } };
   for (const [name, level] of image.features) yield featureRecord(name, level);
   if (image.storeId !== '') yield storeRecord(image);

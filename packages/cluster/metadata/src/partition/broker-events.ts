@@ -80,33 +80,47 @@ export function partitionsAtRegistration(
   isActive: IsActive,
 ): PartitionChangeRecord[] {
   const { brokerId, directories } = registration;
-  const before = image.brokers.get(brokerId);
-  // The metadata may name the directory from a time when the broker had only one.
-  const mayHaveMoved = allowsDiskMoves(image.features) && (before?.directories.length ?? 0) > 1;
-  return changePartitions(image, excluding(isActive, brokerId), (partition, topic) => {
+  return changePartitions(image, excluding(isActive, brokerId), (partition) => {
     const replica = partition.replicas.find((candidate) => candidate.brokerId === brokerId);
     if (replica === undefined) return undefined;
     const counted = partition.isr.includes(brokerId) || partition.elr.includes(brokerId);
-    const isKnownOnline = partition.isr.includes(brokerId) && before !== undefined;
-    const verdict = verdictForReplica(
-      mayHaveMoved && replica.directoryId !== OFFLINE_DIRECTORY ? { ...replica, directoryId: '' } : replica,
-      isKnownOnline ? withoutReturned(registration, before) : registration,
-      before,
-    );
-    const durability = topicDurability(image, topic.name);
-    const keeps = isSoleCopy(partition, brokerId)
-      ? servesWhatIsLeft(verdict, durability)
-      : !damaged.has(topicPartitionKey(partition.topicId, partition.partition)) && survivesRestart(verdict, durability);
     const moved =
       replica.directoryId !== '' && !directories.some(({ directoryId }) => directoryId === replica.directoryId);
     if (!counted && !moved) return undefined;
     return {
       election: 'when-needed',
       isr: without(partition.isr, brokerId),
-      ineligible: keeps ? [] : [brokerId],
+      ineligible: mayHaveLostRecords(image, registration, damaged, partition) ? [brokerId] : [],
       ...(moved && { moved: { brokerId, directoryId: directoryForReplica(directories) } }),
     };
   });
+}
+
+/** Whether a registration shows that the broker's replica may have lost records since its last one. */
+export function mayHaveLostRecords(
+  image: ClusterImage,
+  registration: { readonly brokerId: NodeId } & DirectoryClaims,
+  damaged: ReadonlySet<string>,
+  partition: PartitionState,
+): boolean {
+  const { brokerId } = registration;
+  const replica = partition.replicas.find((candidate) => candidate.brokerId === brokerId);
+  const topic = image.topics.get(partition.topicId);
+  if (replica === undefined || topic === undefined) return false;
+  const before = image.brokers.get(brokerId);
+  // The metadata may name the directory from a time when the broker had only one.
+  const mayHaveMoved = allowsDiskMoves(image.features) && (before?.directories.length ?? 0) > 1;
+  const isKnownOnline = partition.isr.includes(brokerId) && before !== undefined;
+  const verdict = verdictForReplica(
+    mayHaveMoved && replica.directoryId !== OFFLINE_DIRECTORY ? { ...replica, directoryId: '' } : replica,
+    isKnownOnline ? withoutReturned(registration, before) : registration,
+    before,
+  );
+  const durability = topicDurability(image, topic.name);
+  const keeps = isSoleCopy(partition, brokerId)
+    ? servesWhatIsLeft(verdict, durability)
+    : !damaged.has(topicPartitionKey(partition.topicId, partition.partition)) && survivesRestart(verdict, durability);
+  return !keeps;
 }
 
 /**

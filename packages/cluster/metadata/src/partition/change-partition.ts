@@ -40,7 +40,7 @@ export type ElectionKind = 'when-needed' | 'preferred' | 'unclean';
 
 export interface PartitionChangeRequest {
   readonly election: ElectionKind;
-  /** The replica that the election `preferred` chooses. Default: the first one. */
+  /** The replica that the elections `preferred` and `unclean` choose. Default: the first one. */
   readonly preferred?: NodeId;
   /** The ISR after the change. Default: unchanged. */
   readonly isr?: readonly NodeId[];
@@ -174,7 +174,7 @@ function elect(
     inSync.find((id) => !isInStoppedUnit(id)) ?? inSync[0] ?? known.find(isHealthy) ?? known.find(isActive);
   if (leader !== undefined) return { leader, unclean: false };
   const lastResort = [...order.filter((id) => !addingReplicas.includes(id)), ...addingReplicas];
-  const last = election === 'unclean' ? lastResort.find(isActive) : undefined;
+  const last = election === 'unclean' ? (chosen === undefined ? lastResort : [chosen]).find(isActive) : undefined;
   return last === undefined ? { leader: NO_LEADER, unclean: false } : { leader: last, unclean: true };
 }
 

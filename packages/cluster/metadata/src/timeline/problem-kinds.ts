@@ -3,6 +3,7 @@ import type { NodeId } from '@moldau/base';
 import { ClusterProblem } from '@moldau/proto';
 import { integerValue, NORMAL_WAIT_MS } from '@moldau/settings';
 import { clusterConfigValue, groupConfigValue } from '../configs/resolve.ts';
+import { RECOVERY_ADVICE } from '../history/history.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 
 export { NORMAL_WAIT_MS };
@@ -16,6 +17,7 @@ export const ABANDONED_MS: number = 3 * 86_400_000;
 const ERRORS = [
   'no-active-controller',
   'broker-out-of-touch',
+  'recovery-waiting',
   'offline',
   'coordinator-out-of-service',
   'catalog-unreadable',
@@ -37,6 +39,7 @@ const ERRORS = [
   'queue-refusing',
 ] as const;
 const WARNINGS = [
+  'metadata-lost',
   'broker-demoted',
   'repair-held',
   'repair-paused',
@@ -85,7 +88,10 @@ export type ProblemKind = (typeof ERRORS)[number] | (typeof WARNINGS)[number];
 
 /** For the kinds whose next step is always the same. */
 const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
-  'no-active-controller': 'start a majority of the controllers, or fix the network to them',
+  'no-active-controller': `start the controllers that are down, or fix the network to them; ${RECOVERY_ADVICE}`,
+  'recovery-waiting':
+    'start the missing brokers. If their records are gone, run `moldau cluster quorum recover --accept-loss`',
+  'metadata-lost': 'check topics, configs, users and ACLs, and repeat the last changes before the loss of the quorum',
   'voter-silent': 'start the controller, or fix the network to it',
   'voter-stalled': 'check that disk, and replace it if it is failing',
   'voter-unreachable': 'check the network between the two. The fault may be at either end',

@@ -10,7 +10,7 @@ import {
   ApiService,
   type BlockedPartition,
   type ClusterProblem,
-  type DescribeProblemsResponse,
+  DescribeProblemsResponse,
   type MergedReport,
   type ProblemSubject,
   TimelineService,
@@ -73,7 +73,12 @@ export class BrokerProblems {
             'INVALID_REQUEST',
             `no problem is about a ${quoted(kind)}: use ${SUBJECT_KINDS.join(', ')}`,
           );
-        this.#parts.broker.checkCurrent();
+        const { broker } = this.#parts;
+        if (!broker.isCurrent() && broker.link.lacksQuorum) {
+          const unchecked = [{ part: 'everything else', reason: `broker ${broker.nodeId} has no current metadata` }];
+          return DescribeProblemsResponse.create({ problems: [this.#noController('')], unchecked });
+        }
+        broker.checkCurrent();
         return await this.#describe(subject, request.about);
       }),
       unaryHandler(TimelineService.readFindings, async ({ groupId }) => {
@@ -139,9 +144,8 @@ export class BrokerProblems {
     if (silence !== undefined && !silence.isOld) {
       // Show this problem to every caller, whatever the ACLs say, because without a controller all other results may be
       // out of date.
-      const summary = `broker ${broker.nodeId} reaches no active controller, so its metadata may be old`;
       const cause = silence.nodeId < 0 ? '' : `controller ${silence.nodeId} was active, and ${silence.reason}`;
-      selected.unshift(problemOf('no-active-controller', { summary, cause }));
+      selected.unshift(this.#noController(cause));
     }
     unchecked.push(...controllers.silences.map(uncheckedNode));
     const seesCluster = access.allows('describeCluster', CLUSTER_RESOURCE);
@@ -170,6 +174,17 @@ export class BrokerProblems {
     const allNotes = [...controllers.notes, ...notes];
     const ownNotes = selectProblems({ problems: allNotes, reports: [] }, subject, about).slice(0, NOTES_MAX);
     return { problems: selected.slice(0, PROBLEMS_MAX), notes: ownNotes, unchecked, checked };
+  }
+
+  #noController(cause: string): ClusterProblem {
+    const { nodeId, link } = this.#parts.broker;
+    const summary = `broker ${nodeId} reaches no active controller, so its metadata may be old`;
+    if (link.refusal === undefined) return problemOf('no-active-controller', { summary, cause });
+    return problemOf('no-active-controller', {
+      summary: `broker ${nodeId} refuses the quorum`,
+      cause: link.refusal,
+      nextStep: 'see what each node has with `moldau cluster quorum recover --dry-run`',
+    });
   }
 
   async #askVoters(): Promise<ReturnType<typeof voterFindings> & Pick<Collected, 'notes'>> {

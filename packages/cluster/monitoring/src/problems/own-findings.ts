@@ -27,6 +27,8 @@ export interface WatchedParts {
     | 'nodeId'
     | 'image'
     | 'checkCurrent'
+    | 'isCurrent'
+    | 'link'
     | 'replicas'
     | 'directories'
     | 'witness'

@@ -5,7 +5,7 @@
  *     loaded ──the controller confirms──> ready <──> reloading, while the log is behind the saved cluster manifest
  */
 import { type LeaderEpoch, ObjectStoreError, type Offset, RequestError, Semaphore, splitBySize } from '@moldau/base';
-import { type ClusterImage, configResourceKey } from '@moldau/metadata';
+import { type ClusterImage, configResourceKey, hasRecoveredManifest } from '@moldau/metadata';
 import {
   ClusterManifestPart,
   type ClusterManifestTopic,
@@ -247,9 +247,20 @@ export class CoordinatorDuties implements ActiveCoordinator {
   }
 
   async #start(): Promise<void> {
-    await this.confirmedImage();
+    if (hasRecoveredManifest(await this.confirmedImage())) await this.#catchUpController();
     this.#isConfirmed = true;
     if (!this.isReady) await this.#recover(this.#image);
+  }
+
+  /** Tells a recovered quorum of a later cluster manifest. Only one that this log names is certainly this cluster's. */
+  async #catchUpController(): Promise<void> {
+    const { storeId, clusterManifest: previous } = this.#image;
+    const { folder, clusterManifests } = this.#log.state.summary;
+    const later = clusterManifests.filter((name) => name > previous);
+    if (folder !== storeId || later.length === 0) return;
+    const newest = await newestClusterManifests(folderAccess(this.context, storeId));
+    const clusterManifest = later.findLast((name) => newest.includes(name));
+    if (clusterManifest !== undefined) await this.#confirm({ storeId, previous, clusterManifest });
   }
 
   /**

@@ -7,7 +7,7 @@ import { brokerMetadataDirectory } from '../roles.ts';
 import { shardDirectory, shardIdOfDirectory } from './shard-plan.ts';
 
 /** Returns the ids of the shards after the first that have a directory, in ascending order. */
-export async function storedShardIds({ nodeDir, logDirs }: NodeConfig): Promise<NodeId[]> {
+export async function storedShardIds({ nodeDir, logDirs }: Pick<NodeConfig, 'nodeDir' | 'logDirs'>): Promise<NodeId[]> {
   const disk = new NodeDisk();
   const ids = new Set<NodeId>();
   for (const directory of [nodeDir, ...logDirs]) {
@@ -41,7 +41,8 @@ export async function shardsWithReplicas({ nodeDir }: NodeConfig, ids: readonly 
   return ids.filter((id) => newest === EMPTY_IMAGE || partitions.some((partition) => hasReplica(partition, id)));
 }
 
-async function storedImage(directory: string): Promise<ClusterImage> {
+/** Returns the metadata in the store of a stopped broker. @throws DiskError */
+export async function storedImage(directory: string): Promise<ClusterImage> {
   try {
     // Opening the store would create it.
     await new NodeDisk().list(directory);

@@ -16,6 +16,9 @@ export const listChangeCodec: EnumCodec<ListChange> = enumCodec([[0, 'unspecifie
 export type QuorumEntryKind = 'unspecified' | 'data' | 'noop' | 'voters';
 export const quorumEntryKindCodec: EnumCodec<QuorumEntryKind> = enumCodec([[0, 'unspecified'], [1, 'data'], [2, 'noop'], [3, 'voters']]);
 
+export type LogDoubt = 'unspecified' | 'incomplete' | 'damaged' | 'stray' | 'moved';
+export const logDoubtCodec: EnumCodec<LogDoubt> = enumCodec([[0, 'unspecified'], [1, 'incomplete'], [2, 'damaged'], [3, 'stray'], [4, 'moved']]);
+
 /** Result of one item of a request. error_code is 0 for success, otherwise Kafka's number. */
 export interface Outcome {
   readonly errorCode: number;
@@ -53,18 +56,22 @@ export interface RegisterBrokerRequest {
   readonly registration: RegisterBrokerRecord | undefined;
   /** Damaged replicas that recovery found. They leave ISR and ELR in the same batch that registers the broker. */
   readonly damaged: readonly ReplicaReport[];
+  /** Absent from versions that do not tell it. */
+  readonly history: MetadataHistory | undefined;
 }
 export const RegisterBrokerRequest: MessageCodec<RegisterBrokerRequest> = messageCodec<RegisterBrokerRequest>({
-  empty: () => ({ clusterId: '', registration: undefined, damaged: [] }),
+  empty: () => ({ clusterId: '', registration: undefined, damaged: [], history: undefined }),
   write(w, m) {
     if (m.clusterId !== '') w.uint32(10).string(m.clusterId);
     if (m.registration !== undefined) writeNested(w, 18, RegisterBrokerRecord, m.registration);
     for (const item of m.damaged) writeNested(w, 26, ReplicaReport, item);
+    if (m.history !== undefined) writeNested(w, 114, MetadataHistory, m.history);
   },
   read(r, end) {
     let clusterId: string = '';
     let registration: RegisterBrokerRecord | undefined = undefined;
     const damaged: ReplicaReport[] = [];
+    let history: MetadataHistory | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -77,11 +84,14 @@ export const RegisterBrokerRequest: MessageCodec<RegisterBrokerRequest> = messag
         case 26:
           damaged.push(readNested(r, ReplicaReport));
           break;
+        case 114:
+          history = readNested(r, MetadataHistory);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { clusterId, registration, damaged };
+    return { clusterId, registration, damaged, history };
   },
 });
 
@@ -135,13 +145,15 @@ export interface HeartbeatRequest {
   readonly stalls: Stalls | undefined;
   /** The last heartbeats of this stream got no response, so the broker searches for the active controller. */
   readonly unanswered: boolean;
+  /** Absent from versions that do not tell it. */
+  readonly history: MetadataHistory | undefined;
   /** How full the fullest disk of the data directories is, rounded up. */
   readonly diskUsedPercent: number;
   /** Present once after a response with `reports_space`. */
   readonly space: SpaceReport | undefined;
 }
 export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<HeartbeatRequest>({
-  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, diskUsedPercent: 0, space: undefined }),
+  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, history: undefined, diskUsedPercent: 0, space: undefined }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.brokerEpoch !== 0) int64Write(w.uint32(16), m.brokerEpoch);
@@ -152,6 +164,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     if (m.patienceMs !== 0) w.uint32(56).uint32(m.patienceMs);
     if (m.stalls !== undefined) writeNested(w, 66, Stalls, m.stalls);
     if (m.unanswered !== false) w.uint32(72).bool(m.unanswered);
+    if (m.history !== undefined) writeNested(w, 106, MetadataHistory, m.history);
     if (m.diskUsedPercent !== 0) w.uint32(112).uint32(m.diskUsedPercent);
     if (m.space !== undefined) writeNested(w, 122, SpaceReport, m.space);
   },
@@ -165,6 +178,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     let patienceMs: number = 0;
     let stalls: Stalls | undefined = undefined;
     let unanswered: boolean = false;
+    let history: MetadataHistory | undefined = undefined;
     let diskUsedPercent: number = 0;
     let space: SpaceReport | undefined = undefined;
     while (r.pos < end) {
@@ -197,6 +211,9 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
         case 72:
           unanswered = r.bool();
           break;
+        case 106:
+          history = readNested(r, MetadataHistory);
+          break;
         case 112:
           diskUsedPercent = r.uint32();
           break;
@@ -207,7 +224,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, diskUsedPercent, space };
+    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, history, diskUsedPercent, space };
   },
 });
 
@@ -627,15 +644,18 @@ export interface FollowMetadataRequest {
    * may be sent, whatever its size.
    */
   readonly creditBytes: number;
+  /** Absent from versions that do not tell it. */
+  readonly history: MetadataHistory | undefined;
 }
 export const FollowMetadataRequest: MessageCodec<FollowMetadataRequest> = messageCodec<FollowMetadataRequest>({
-  empty: () => ({ clusterId: '', nodeId: 0, appliedOffset: 0, appliedEpoch: 0, creditBytes: 0 }),
+  empty: () => ({ clusterId: '', nodeId: 0, appliedOffset: 0, appliedEpoch: 0, creditBytes: 0, history: undefined }),
   write(w, m) {
     if (m.clusterId !== '') w.uint32(10).string(m.clusterId);
     if (m.nodeId !== 0) w.uint32(16).int32(m.nodeId);
     if (m.appliedOffset !== 0) int64Write(w.uint32(24), m.appliedOffset);
     if (m.appliedEpoch !== 0) int64Write(w.uint32(32), m.appliedEpoch);
     if (m.creditBytes !== 0) w.uint32(40).uint32(m.creditBytes);
+    if (m.history !== undefined) writeNested(w, 114, MetadataHistory, m.history);
   },
   read(r, end) {
     let clusterId: string = '';
@@ -643,6 +663,7 @@ export const FollowMetadataRequest: MessageCodec<FollowMetadataRequest> = messag
     let appliedOffset: number = 0;
     let appliedEpoch: number = 0;
     let creditBytes: number = 0;
+    let history: MetadataHistory | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -661,11 +682,14 @@ export const FollowMetadataRequest: MessageCodec<FollowMetadataRequest> = messag
         case 40:
           creditBytes = r.uint32();
           break;
+        case 114:
+          history = readNested(r, MetadataHistory);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { clusterId, nodeId, appliedOffset, appliedEpoch, creditBytes };
+    return { clusterId, nodeId, appliedOffset, appliedEpoch, creditBytes, history };
   },
 });
 
@@ -3200,9 +3224,11 @@ export interface DescribeQuorumResponse {
   readonly observers: readonly QuorumReplica[];
   /** Id of the responding node. */
   readonly nodeId: number;
+  /** Only the leader tells it, and only to nodes. */
+  readonly history: MetadataHistory | undefined;
 }
 export const DescribeQuorumResponse: MessageCodec<DescribeQuorumResponse> = messageCodec<DescribeQuorumResponse>({
-  empty: () => ({ clusterId: '', leaderId: 0, epoch: 0, commitOffset: 0, voters: [], observers: [], nodeId: 0 }),
+  empty: () => ({ clusterId: '', leaderId: 0, epoch: 0, commitOffset: 0, voters: [], observers: [], nodeId: 0, history: undefined }),
   write(w, m) {
     if (m.clusterId !== '') w.uint32(10).string(m.clusterId);
     if (m.leaderId !== 0) w.uint32(16).int32(m.leaderId);
@@ -3211,6 +3237,7 @@ export const DescribeQuorumResponse: MessageCodec<DescribeQuorumResponse> = mess
     for (const item of m.voters) writeNested(w, 42, QuorumReplica, item);
     for (const item of m.observers) writeNested(w, 50, QuorumReplica, item);
     if (m.nodeId !== 0) w.uint32(56).int32(m.nodeId);
+    if (m.history !== undefined) writeNested(w, 114, MetadataHistory, m.history);
   },
   read(r, end) {
     let clusterId: string = '';
@@ -3220,6 +3247,7 @@ export const DescribeQuorumResponse: MessageCodec<DescribeQuorumResponse> = mess
     const voters: QuorumReplica[] = [];
     const observers: QuorumReplica[] = [];
     let nodeId: number = 0;
+    let history: MetadataHistory | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3244,11 +3272,102 @@ export const DescribeQuorumResponse: MessageCodec<DescribeQuorumResponse> = mess
         case 56:
           nodeId = r.int32();
           break;
+        case 114:
+          history = readNested(r, MetadataHistory);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { clusterId, leaderId, epoch, commitOffset, voters, observers, nodeId };
+    return { clusterId, leaderId, epoch, commitOffset, voters, observers, nodeId, history };
+  },
+});
+
+/** Identifies a node's metadata. Two quorums can reach the same cluster id, offset and epoch with different records. */
+export interface MetadataHistory {
+  readonly clusterId: string;
+  readonly offset: number;
+  readonly epoch: number;
+  /** The last recovery of the quorum; empty for none. */
+  readonly recoveryId: string;
+  /** In ascending order. The requests of brokers have only the first and the last. */
+  readonly marks: readonly TermMark[];
+}
+export const MetadataHistory: MessageCodec<MetadataHistory> = messageCodec<MetadataHistory>({
+  empty: () => ({ clusterId: '', offset: 0, epoch: 0, recoveryId: '', marks: [] }),
+  write(w, m) {
+    if (m.clusterId !== '') w.uint32(10).string(m.clusterId);
+    if (m.offset !== 0) int64Write(w.uint32(16), m.offset);
+    if (m.epoch !== 0) int64Write(w.uint32(24), m.epoch);
+    if (m.recoveryId !== '') w.uint32(34).string(m.recoveryId);
+    for (const item of m.marks) writeNested(w, 42, TermMark, item);
+  },
+  read(r, end) {
+    let clusterId: string = '';
+    let offset: number = 0;
+    let epoch: number = 0;
+    let recoveryId: string = '';
+    const marks: TermMark[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          clusterId = r.string();
+          break;
+        case 16:
+          offset = int64Read(r);
+          break;
+        case 24:
+          epoch = int64Read(r);
+          break;
+        case 34:
+          recoveryId = r.string();
+          break;
+        case 42:
+          marks.push(readNested(r, TermMark));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { clusterId, offset, epoch, recoveryId, marks };
+  },
+});
+
+/** The first batch of a term. */
+export interface TermMark {
+  readonly epoch: number;
+  readonly offset: number;
+  readonly id: string;
+}
+export const TermMark: MessageCodec<TermMark> = messageCodec<TermMark>({
+  empty: () => ({ epoch: 0, offset: 0, id: '' }),
+  write(w, m) {
+    if (m.epoch !== 0) int64Write(w.uint32(8), m.epoch);
+    if (m.offset !== 0) int64Write(w.uint32(16), m.offset);
+    if (m.id !== '') w.uint32(26).string(m.id);
+  },
+  read(r, end) {
+    let epoch: number = 0;
+    let offset: number = 0;
+    let id: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          epoch = int64Read(r);
+          break;
+        case 16:
+          offset = int64Read(r);
+          break;
+        case 26:
+          id = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { epoch, offset, id };
   },
 });
 
@@ -4076,9 +4195,11 @@ export interface QuorumIntroduceResponse {
   readonly features: readonly FeatureRange[];
   /** Wall-clock time at which this run of the node began, in ms; 0 from versions that do not tell it. */
   readonly startedMs: number;
+  /** The recovery to whose quorum this node belongs. */
+  readonly recoveryId: string | undefined;
 }
 export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = messageCodec<QuorumIntroduceResponse>({
-  empty: () => ({ nodeId: 0, directoryId: '', clusterId: '', configuredVoters: '', features: [], startedMs: 0 }),
+  empty: () => ({ nodeId: 0, directoryId: '', clusterId: '', configuredVoters: '', features: [], startedMs: 0, recoveryId: undefined }),
   write(w, m) {
     if (m.nodeId !== 0) w.uint32(8).int32(m.nodeId);
     if (m.directoryId !== '') w.uint32(18).string(m.directoryId);
@@ -4086,6 +4207,7 @@ export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = me
     if (m.configuredVoters !== '') w.uint32(34).string(m.configuredVoters);
     for (const item of m.features) writeNested(w, 42, FeatureRange, item);
     if (m.startedMs !== 0) int64Write(w.uint32(48), m.startedMs);
+    if (m.recoveryId !== undefined) w.uint32(114).string(m.recoveryId);
   },
   read(r, end) {
     let nodeId: number = 0;
@@ -4094,6 +4216,7 @@ export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = me
     let configuredVoters: string = '';
     const features: FeatureRange[] = [];
     let startedMs: number = 0;
+    let recoveryId: string | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4115,11 +4238,14 @@ export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = me
         case 48:
           startedMs = int64Read(r);
           break;
+        case 114:
+          recoveryId = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { nodeId, directoryId, clusterId, configuredVoters, features, startedMs };
+    return { nodeId, directoryId, clusterId, configuredVoters, features, startedMs, recoveryId };
   },
 });
 
@@ -4164,6 +4290,7 @@ export const QuorumPeer: MessageCodec<QuorumPeer> = messageCodec<QuorumPeer>({
 export interface QuorumMessage {
   /** Version of the message format. A node drops messages whose version it does not support. */
   readonly protocolVersion: number;
+  /** CLUSTER_ID/RECOVERY_ID in a recovered quorum, so that it and the replaced one drop each other's messages. */
   readonly clusterId: string;
   readonly from: QuorumPeer | undefined;
   readonly toNodeId: number;
@@ -4699,6 +4826,479 @@ export const QuorumLeaderHint: MessageCodec<QuorumLeaderHint> = messageCodec<Quo
   },
 });
 
+export interface SurveyNodeRequest {
+  readonly withSnapshot: boolean;
+}
+export const SurveyNodeRequest: MessageCodec<SurveyNodeRequest> = messageCodec<SurveyNodeRequest>({
+  empty: () => ({ withSnapshot: false }),
+  write(w, m) {
+    if (m.withSnapshot !== false) w.uint32(8).bool(m.withSnapshot);
+  },
+  read(r, end) {
+    let withSnapshot: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          withSnapshot = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { withSnapshot };
+  },
+});
+
+export interface NodeSurvey {
+  readonly nodeId: number;
+  readonly isController: boolean;
+  /** That of a controller includes the entries of its log that it does not know as committed. */
+  readonly history: MetadataHistory | undefined;
+  /** Without internal topics. */
+  readonly topicCount: number;
+  /** The registered brokers; they have no directory id here. */
+  readonly brokers: readonly QuorumPeer[];
+  /** The controllers that the node would ask. */
+  readonly controllerAddresses: readonly string[];
+  /** Whether a controller is the active one, or a broker has a lease from one. */
+  readonly hasQuorum: boolean;
+  /** The metadata, if it was requested. */
+  readonly snapshot: Uint8Array;
+  /** The remaining fields are those of a controller. */
+  readonly self: QuorumPeer | undefined;
+  readonly voters: readonly QuorumPeer[];
+  /** The recovery to whose quorum its directory belongs; empty for none. */
+  readonly recoveryId: string;
+  readonly term: number;
+}
+export const NodeSurvey: MessageCodec<NodeSurvey> = messageCodec<NodeSurvey>({
+  empty: () => ({ nodeId: 0, isController: false, history: undefined, topicCount: 0, brokers: [], controllerAddresses: [], hasQuorum: false, snapshot: NO_BYTES, self: undefined, voters: [], recoveryId: '', term: 0 }),
+  write(w, m) {
+    if (m.nodeId !== 0) w.uint32(8).int32(m.nodeId);
+    if (m.isController !== false) w.uint32(16).bool(m.isController);
+    if (m.history !== undefined) writeNested(w, 26, MetadataHistory, m.history);
+    if (m.topicCount !== 0) w.uint32(32).uint32(m.topicCount);
+    for (const item of m.brokers) writeNested(w, 42, QuorumPeer, item);
+    for (const item of m.controllerAddresses) w.uint32(50).string(item);
+    if (m.hasQuorum !== false) w.uint32(56).bool(m.hasQuorum);
+    if (m.snapshot.length > 0) w.uint32(66).bytes(m.snapshot);
+    if (m.self !== undefined) writeNested(w, 74, QuorumPeer, m.self);
+    for (const item of m.voters) writeNested(w, 82, QuorumPeer, item);
+    if (m.recoveryId !== '') w.uint32(90).string(m.recoveryId);
+    if (m.term !== 0) int64Write(w.uint32(96), m.term);
+  },
+  read(r, end) {
+    let nodeId: number = 0;
+    let isController: boolean = false;
+    let history: MetadataHistory | undefined = undefined;
+    let topicCount: number = 0;
+    const brokers: QuorumPeer[] = [];
+    const controllerAddresses: string[] = [];
+    let hasQuorum: boolean = false;
+    let snapshot: Uint8Array = NO_BYTES;
+    let self: QuorumPeer | undefined = undefined;
+    const voters: QuorumPeer[] = [];
+    let recoveryId: string = '';
+    let term: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          nodeId = r.int32();
+          break;
+        case 16:
+          isController = r.bool();
+          break;
+        case 26:
+          history = readNested(r, MetadataHistory);
+          break;
+        case 32:
+          topicCount = r.uint32();
+          break;
+        case 42:
+          brokers.push(readNested(r, QuorumPeer));
+          break;
+        case 50:
+          controllerAddresses.push(r.string());
+          break;
+        case 56:
+          hasQuorum = r.bool();
+          break;
+        case 66:
+          snapshot = r.ownBytes();
+          break;
+        case 74:
+          self = readNested(r, QuorumPeer);
+          break;
+        case 82:
+          voters.push(readNested(r, QuorumPeer));
+          break;
+        case 90:
+          recoveryId = r.string();
+          break;
+        case 96:
+          term = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { nodeId, isController, history, topicCount, brokers, controllerAddresses, hasQuorum, snapshot, self, voters, recoveryId, term };
+  },
+});
+
+export interface InstallQuorumRequest {
+  readonly clusterId: string;
+  readonly recoveryId: string;
+  /** The request is rejected unless the directory still has these two ids of the survey. */
+  readonly surveyedDirectoryId: string;
+  readonly surveyedRecoveryId: string;
+  /** The id of the new directory. */
+  readonly directoryId: string;
+  /** The first metadata and voters. Both are empty for a node that joins a quorum which has begun its work. */
+  readonly snapshot: Uint8Array;
+  readonly voters: readonly QuorumPeer[];
+}
+export const InstallQuorumRequest: MessageCodec<InstallQuorumRequest> = messageCodec<InstallQuorumRequest>({
+  empty: () => ({ clusterId: '', recoveryId: '', surveyedDirectoryId: '', surveyedRecoveryId: '', directoryId: '', snapshot: NO_BYTES, voters: [] }),
+  write(w, m) {
+    if (m.clusterId !== '') w.uint32(10).string(m.clusterId);
+    if (m.recoveryId !== '') w.uint32(18).string(m.recoveryId);
+    if (m.surveyedDirectoryId !== '') w.uint32(26).string(m.surveyedDirectoryId);
+    if (m.surveyedRecoveryId !== '') w.uint32(34).string(m.surveyedRecoveryId);
+    if (m.directoryId !== '') w.uint32(42).string(m.directoryId);
+    if (m.snapshot.length > 0) w.uint32(50).bytes(m.snapshot);
+    for (const item of m.voters) writeNested(w, 58, QuorumPeer, item);
+  },
+  read(r, end) {
+    let clusterId: string = '';
+    let recoveryId: string = '';
+    let surveyedDirectoryId: string = '';
+    let surveyedRecoveryId: string = '';
+    let directoryId: string = '';
+    let snapshot: Uint8Array = NO_BYTES;
+    const voters: QuorumPeer[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          clusterId = r.string();
+          break;
+        case 18:
+          recoveryId = r.string();
+          break;
+        case 26:
+          surveyedDirectoryId = r.string();
+          break;
+        case 34:
+          surveyedRecoveryId = r.string();
+          break;
+        case 42:
+          directoryId = r.string();
+          break;
+        case 50:
+          snapshot = r.ownBytes();
+          break;
+        case 58:
+          voters.push(readNested(r, QuorumPeer));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { clusterId, recoveryId, surveyedDirectoryId, surveyedRecoveryId, directoryId, snapshot, voters };
+  },
+});
+
+export interface InstallQuorumResponse {
+}
+export const InstallQuorumResponse: MessageCodec<InstallQuorumResponse> = messageCodec<InstallQuorumResponse>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+export interface DescribeLogsRequest {
+  readonly recoveryId: string;
+}
+export const DescribeLogsRequest: MessageCodec<DescribeLogsRequest> = messageCodec<DescribeLogsRequest>({
+  empty: () => ({ recoveryId: '' }),
+  write(w, m) {
+    if (m.recoveryId !== '') w.uint32(10).string(m.recoveryId);
+  },
+  read(r, end) {
+    let recoveryId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          recoveryId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { recoveryId };
+  },
+});
+
+export interface DescribeLogsResponse {
+  readonly brokerEpoch: number;
+  readonly logs: readonly SurvivingLog[];
+}
+export const DescribeLogsResponse: MessageCodec<DescribeLogsResponse> = messageCodec<DescribeLogsResponse>({
+  empty: () => ({ brokerEpoch: 0, logs: [] }),
+  write(w, m) {
+    if (m.brokerEpoch !== 0) int64Write(w.uint32(8), m.brokerEpoch);
+    for (const item of m.logs) writeNested(w, 18, SurvivingLog, item);
+  },
+  read(r, end) {
+    let brokerEpoch: number = 0;
+    const logs: SurvivingLog[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          brokerEpoch = int64Read(r);
+          break;
+        case 18:
+          logs.push(readNested(r, SurvivingLog));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { brokerEpoch, logs };
+  },
+});
+
+export interface SurvivingLog {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly endOffset: number;
+  /** The last leader epochs, in ascending order. The very last may have no records. */
+  readonly epochs: readonly SurvivingEpoch[];
+  readonly doubt: LogDoubt;
+}
+export const SurvivingLog: MessageCodec<SurvivingLog> = messageCodec<SurvivingLog>({
+  empty: () => ({ topicId: '', partition: 0, endOffset: 0, epochs: [], doubt: logDoubtCodec.empty }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.endOffset !== 0) int64Write(w.uint32(24), m.endOffset);
+    for (const item of m.epochs) writeNested(w, 34, SurvivingEpoch, item);
+    if (m.doubt !== logDoubtCodec.empty) w.uint32(40).int32(logDoubtCodec.number(m.doubt));
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let endOffset: number = 0;
+    const epochs: SurvivingEpoch[] = [];
+    let doubt: LogDoubt = logDoubtCodec.empty;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          endOffset = int64Read(r);
+          break;
+        case 34:
+          epochs.push(readNested(r, SurvivingEpoch));
+          break;
+        case 40:
+          doubt = logDoubtCodec.name(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, endOffset, epochs, doubt };
+  },
+});
+
+export interface SurvivingEpoch {
+  readonly epoch: number;
+  readonly startOffset: number;
+}
+export const SurvivingEpoch: MessageCodec<SurvivingEpoch> = messageCodec<SurvivingEpoch>({
+  empty: () => ({ epoch: 0, startOffset: 0 }),
+  write(w, m) {
+    if (m.epoch !== 0) w.uint32(8).int32(m.epoch);
+    if (m.startOffset !== 0) int64Write(w.uint32(16), m.startOffset);
+  },
+  read(r, end) {
+    let epoch: number = 0;
+    let startOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          epoch = r.int32();
+          break;
+        case 16:
+          startOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { epoch, startOffset };
+  },
+});
+
+/** What a broker stores before it replaces its metadata with that of a recovered quorum. */
+export interface RecoveryNotes {
+  readonly recoveryId: string;
+  /** The logs with a doubt that would not show afterwards. */
+  readonly logs: readonly SurvivingLog[];
+  /** What only the replaced metadata had; empty if it was not newer. */
+  readonly lostChanges: string;
+  readonly wallMs: number;
+}
+export const RecoveryNotes: MessageCodec<RecoveryNotes> = messageCodec<RecoveryNotes>({
+  empty: () => ({ recoveryId: '', logs: [], lostChanges: '', wallMs: 0 }),
+  write(w, m) {
+    if (m.recoveryId !== '') w.uint32(10).string(m.recoveryId);
+    for (const item of m.logs) writeNested(w, 18, SurvivingLog, item);
+    if (m.lostChanges !== '') w.uint32(26).string(m.lostChanges);
+    if (m.wallMs !== 0) int64Write(w.uint32(32), m.wallMs);
+  },
+  read(r, end) {
+    let recoveryId: string = '';
+    const logs: SurvivingLog[] = [];
+    let lostChanges: string = '';
+    let wallMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          recoveryId = r.string();
+          break;
+        case 18:
+          logs.push(readNested(r, SurvivingLog));
+          break;
+        case 26:
+          lostChanges = r.string();
+          break;
+        case 32:
+          wallMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { recoveryId, logs, lostChanges, wallMs };
+  },
+});
+
+export interface ListUnelectedRequest {
+}
+export const ListUnelectedRequest: MessageCodec<ListUnelectedRequest> = messageCodec<ListUnelectedRequest>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+export interface ListUnelectedResponse {
+  readonly partitions: readonly UnelectedPartition[];
+}
+export const ListUnelectedResponse: MessageCodec<ListUnelectedResponse> = messageCodec<ListUnelectedResponse>({
+  empty: () => ({ partitions: [] }),
+  write(w, m) {
+    for (const item of m.partitions) writeNested(w, 10, UnelectedPartition, item);
+  },
+  read(r, end) {
+    const partitions: UnelectedPartition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          partitions.push(readNested(r, UnelectedPartition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { partitions };
+  },
+});
+
+export interface UnelectedPartition {
+  readonly topic: string;
+  readonly partition: number;
+  readonly reason: string;
+  /** The brokers of its replicas that have not described their logs. */
+  readonly silentIds: readonly number[];
+}
+export const UnelectedPartition: MessageCodec<UnelectedPartition> = messageCodec<UnelectedPartition>({
+  empty: () => ({ topic: '', partition: 0, reason: '', silentIds: [] }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.reason !== '') w.uint32(26).string(m.reason);
+    if (m.silentIds.length > 0) {
+      w.uint32(34).fork();
+      for (const item of m.silentIds) w.int32(item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let topic: string = '';
+    let partition: number = 0;
+    let reason: string = '';
+    const silentIds: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 26:
+          reason = r.string();
+          break;
+        case 32:
+          silentIds.push(r.int32());
+          break;
+        case 34:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) silentIds.push(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, partition, reason, silentIds };
+  },
+});
+
 export const ControllerService: {
   /**
    * Registers a run of a broker. A new incarnation with the same node id and directory ids fences the previous run at
@@ -4829,4 +5429,20 @@ export const QuorumService: {
 } = {
   deliver: { kind: 'stream', path: '/moldau.controller.v1.Quorum/Deliver', request: QuorumMessage, response: QuorumDelivered },
   introduce: { kind: 'unary', path: '/moldau.controller.v1.Quorum/Introduce', request: QuorumIntroduceRequest, response: QuorumIntroduceResponse },
+};
+
+export const RecoveryService: {
+  /** Any broker or controller tells which metadata it has. */
+  readonly surveyNode: UnaryMethod<SurveyNodeRequest, NodeSurvey>;
+  /** A controller sets its files aside, and starts again as a member of the recovered quorum. */
+  readonly installQuorum: UnaryMethod<InstallQuorumRequest, InstallQuorumResponse>;
+  /** A broker describes its logs of the partitions that have had no leader since the recovery. */
+  readonly describeLogs: UnaryMethod<DescribeLogsRequest, DescribeLogsResponse>;
+  /** The active controller lists those partitions. */
+  readonly listUnelected: UnaryMethod<ListUnelectedRequest, ListUnelectedResponse>;
+} = {
+  surveyNode: { kind: 'unary', path: '/moldau.controller.v1.Recovery/SurveyNode', request: SurveyNodeRequest, response: NodeSurvey },
+  installQuorum: { kind: 'unary', path: '/moldau.controller.v1.Recovery/InstallQuorum', request: InstallQuorumRequest, response: InstallQuorumResponse },
+  describeLogs: { kind: 'unary', path: '/moldau.controller.v1.Recovery/DescribeLogs', request: DescribeLogsRequest, response: DescribeLogsResponse },
+  listUnelected: { kind: 'unary', path: '/moldau.controller.v1.Recovery/ListUnelected', request: ListUnelectedRequest, response: ListUnelectedResponse },
 };

@@ -31,7 +31,7 @@ const MISROUTED = (
 ).map(errorNumber);
 const NOT_COORDINATOR = errorNumber('NOT_COORDINATOR');
 
-const TO_CONTROLLER = /^(Controller|Quorum)\/|^Timeline\/(Write|List)/;
+const TO_CONTROLLER = /^(Controller|Quorum)\/|^Timeline\/(Write|List)|^Recovery\/(Install|List)/;
 const TO_LEADER =
   /Produce|Fetch$|Share$|ShareAck|ListOffsets|LeaderEpoch|DeleteRecords|Markers|Mirrored|^Lag|RecordTimes|Jobs?$|ShareRecords|InPartition/;
 const TO_SHARE_STATES = /^ShareCoordination\/\w+ShareStates?$/;

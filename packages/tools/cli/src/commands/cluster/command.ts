@@ -1,7 +1,7 @@
 import type { CliCommand } from '../../cli-command.ts';
 import { local, PREVIEWS, READS } from '../../declarations.ts';
 import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
-import { integer, nonEmpty } from '../../input/option-values.ts';
+import { collect, integer, integers, nonEmpty } from '../../input/option-values.ts';
 import { addConfig } from '../config/command.ts';
 
 /** Adds `moldau cluster`. */
@@ -67,6 +67,29 @@ export function addCluster(program: CliCommand): void {
     .requiredOption('--id <id>', 'node id', integer(0))
     .runs(PREVIEWS, async (context, options: { id: number }) =>
       (await import('./replace-voter.ts')).replaceVoter(context, options),
+    );
+  quorum
+    .command('recover')
+    .description(
+      'found a new quorum from the newest surviving metadata, after a majority of the controllers lost its data',
+    )
+    .option(
+      '--config <file>',
+      'properties file of a node on this machine, for its certificate, addresses and folders; repeatable',
+      collect,
+    )
+    .option('--set <name=value>', 'setting that overrides files and environment; repeatable', collect)
+    .option('--node <host:port>', 'a running node that the others do not name; repeatable', collect)
+    .option(
+      '--folder <directory>',
+      'metadata.log.dir of a stopped node, or a copy, as a further source; repeatable',
+      collect,
+    )
+    .option('--stopped <ids>', 'confirms that these nodes, which do not answer, are stopped', integers)
+    .option('--from <id>', 'a node of the history to recover, if the nodes have several', integer(0))
+    .option('--accept-loss', 'elect the best remaining log also where it may lack acknowledged records')
+    .runs(local(PREVIEWS), async (context, options) =>
+      (await import('./recover-quorum.ts')).recoverQuorum(context, options),
     );
   cluster
     .command('metadata-version')

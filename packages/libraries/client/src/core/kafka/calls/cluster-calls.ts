@@ -183,6 +183,7 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
       // Kafka returns the offset after the last committed entry.
       commitOffset: quorum.highWatermark - 1,
       voters: quorum.currentVoters.map(memberOf),
+      history: undefined,
       observers: quorum.observers.map(memberOf),
       nodeId: -1,
     };
