@@ -33,7 +33,6 @@ import type {
   MetadataHistory,
   MetadataRecord,
 } from '@moldau/proto';
-import type { BalanceStep } from './balance/balance-step.ts';
 import { Balancer } from './balance/balancer.ts';
 import { BrokerWatch, rejection, type WatchedCluster } from './brokers/broker-watch.ts';
 import { StartingBrokers } from './brokers/starting-brokers.ts';
@@ -47,6 +46,7 @@ import { type MetadataReactions, MetadataWriter } from './metadata-writer.ts';
 import type { ElectionCause } from './quorum-node.ts';
 import { LogElections } from './recovery/log-elections.ts';
 import { Absences } from './repair/absences.ts';
+import type { BalanceStep } from './repair/balance-step.ts';
 import type { Copies } from './repair/own-moves.ts';
 import { RepairLoop } from './repair/repair-loop.ts';
 import { ReplicaRepair } from './repair/replica-repair.ts';

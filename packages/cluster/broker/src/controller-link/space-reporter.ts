@@ -1,7 +1,11 @@
 import { getOrCreate, type TopicId } from '@moldau/base';
 import type { LogDirectory } from '@moldau/log';
 import type { DirectorySpace, HeartbeatRequest, HeartbeatResponse } from '@moldau/proto';
-import type { DataDirectories } from '../partitions/directories/data-directories.ts';
+
+interface DataDirectories {
+  readonly online: readonly LogDirectory[];
+  readonly offline: readonly unknown[];
+}
 
 /** Tells the controller in each heartbeat how full the disks are, and on request what fills them. */
 export class SpaceReporter {

@@ -4,7 +4,7 @@ import type { MetadataRecord } from '@moldau/proto';
 import type { ControllerTimes } from '../config.ts';
 import { partitionChanges } from '../managers/decision.ts';
 import { BALANCED_PER_BATCH_MAX, balanceLeaders, countPartitions } from '../managers/replication.ts';
-import { throttleRecord, throttlingConfigs } from './balance-step.ts';
+import { throttleRecord, throttlingConfigs } from './throttle.ts';
 
 /** Time between two checks of a throttle. A check visits all partitions. */
 const CHECK_INTERVAL_MS = 5_000;

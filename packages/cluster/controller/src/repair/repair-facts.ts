@@ -15,6 +15,8 @@ import type { RepairTurn } from './repair-loop.ts';
 
 /** Moves that are not urgent wait until a broker has run for this time, or for the delay if that is shorter. */
 const STEADY_MS_MAX = 300_000;
+/** A countdown is wrong by at most one part in this many. */
+const COUNTDOWN_STEPS = 20;
 
 /** Everything on which a step depends. */
 export interface StepInput extends RepairTurn {
@@ -60,6 +62,13 @@ export class RepairFacts {
   hasCome(wallMs: number): boolean {
     if (wallMs > this.input.wallMs) this.wakeMs = Math.min(this.wakeMs, wallMs);
     return wallMs <= this.input.wallMs;
+  }
+
+  /** Returns the time left until then, for a text. The step is repeated before the text is much out of date. */
+  countDown(wallMs: number): number {
+    const leftMs = wallMs - this.input.wallMs;
+    this.wakeMs = Math.min(this.wakeMs, this.input.wallMs + Math.ceil(leftMs / COUNTDOWN_STEPS));
+    return leftMs;
   }
 
   runs(brokerId: NodeId): boolean {

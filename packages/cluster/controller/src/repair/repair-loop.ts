@@ -1,4 +1,4 @@
-import { type Ports, RAISE_LEVEL_COMMAND, type Timer } from '@moldau/base';
+import { durationText, type Ports, RAISE_LEVEL_COMMAND, type Timer } from '@moldau/base';
 import {
   allowsSelfRepair,
   type ClusterImage,
@@ -9,7 +9,6 @@ import {
 } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { AUTO_REPAIR } from '@moldau/settings';
-import { timeText } from './repair-words.ts';
 
 /** Time between two turns. It is short, so that a controller that is active only briefly still gets one. */
 const TURN_INTERVAL_MS = 1_000;
@@ -89,8 +88,8 @@ function keyOf({ summary, cause }: ClusterProblem): string {
 /** Shows a pause, and tells a cluster of several brokers about the repair until somebody has decided on it. */
 function modeProblems({ image, config, mode, wallMs }: RepairTurn): ClusterProblem[] {
   if (wallMs < config.pausedUntilMs) {
-    const summary = `the controller starts no repair until ${timeText(config.pausedUntilMs)}`;
-    const nextStep = 'after the maintenance, run `moldau cluster repair resume`';
+    const summary = 'the controller starts no repair';
+    const nextStep = `wait ${durationText(config.pausedUntilMs - wallMs)} for the end of the pause, or run \`moldau cluster repair resume\``;
     return [problemOf('repair-paused', { summary, cause: 'it was paused for maintenance', nextStep })];
   }
   const isDecided = (['cluster', 'founding'] as const).some((type) =>

@@ -1,4 +1,4 @@
-import { getOrCreate, type NodeId, type TopicId } from '@moldau/base';
+import { durationText, getOrCreate, type NodeId, type TopicId } from '@moldau/base';
 import {
   AffectedTopics,
   aboutBroker,
@@ -10,7 +10,7 @@ import {
 } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { type RepairFacts, targetIdsOf } from './repair-facts.ts';
-import { OBSTACLES, type Obstacle, type Task, taskText, timeText } from './repair-words.ts';
+import { OBSTACLES, type Obstacle, type Task, taskText } from './repair-words.ts';
 import { type TargetRequest, Targets } from './targets.ts';
 
 /** Moves that one step starts. They must fit into one batch. */
@@ -84,7 +84,7 @@ export class RepairPlan {
   planned(task: Task, state: PartitionState, when: number | string): void {
     this.#note(task, state, 'planned', () =>
       problemOf('repair-planned', {
-        summary: `the controller plans to ${taskText(task)} ${typeof when === 'string' ? when : `at ${timeText(when)}`}`,
+        summary: `the controller plans to ${taskText(task)} ${typeof when === 'string' ? when : `in about ${durationText(this.facts.countDown(when))}`}`,
         nextStep: `${PAUSE_COMMAND} puts that off`,
       }),
     );

@@ -62,11 +62,3 @@ export function taskText({ reason, brokerId }: Task): string {
     balance: 'even out the replicas',
   }[reason];
 }
-
-/** The latest time that a `Date` holds. A config may name a later one. */
-const DATE_MS_MAX = 8.64e15;
-
-export function timeText(wallMs: number): string {
-  // biome-ignore lint/style/noRestrictedGlobals: it formats a given time, and reads no clock
-  return new Date(Math.min(wallMs, DATE_MS_MAX)).toISOString().replace(/\.\d+/, '');
-}

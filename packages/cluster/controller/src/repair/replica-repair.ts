@@ -1,10 +1,10 @@
 import { durationText, type NodeId, type Ports } from '@moldau/base';
 import { balanceConfig, type ClusterDelta, hasReplica, isActive, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
-import type { BalanceStep } from '../balance/balance-step.ts';
 import type { BalancedCluster } from '../balance/balancer.ts';
 import type { DecisionContext } from '../managers/decision.ts';
 import type { BrokerTimes } from './absences.ts';
+import type { BalanceStep } from './balance-step.ts';
 import type { Copies } from './own-moves.ts';
 import type { RepairPart, RepairTurn } from './repair-loop.ts';
 import { type ReplicaStep, replicaStep } from './replica-step.ts';

@@ -5,9 +5,9 @@
 import { groupBy, type NodeId, present } from '@moldau/base';
 import { aboutBroker, markedIncarnationId, type PartitionState, problemOf } from '@moldau/metadata';
 import type { ClusterProblem, MetadataRecord } from '@moldau/proto';
-import { type BalanceStep, balanceStep } from '../balance/balance-step.ts';
 import type { DecisionContext } from '../managers/decision.ts';
 import { alterPartitionReassignments } from '../managers/reassignments.ts';
+import { type BalanceStep, balanceStep } from './balance-step.ts';
 import { brakeOf } from './brakes.ts';
 import { type Copies, followOwnMoves, ownAdditions } from './own-moves.ts';
 import { rebuildReplicas } from './rebuild-replicas.ts';

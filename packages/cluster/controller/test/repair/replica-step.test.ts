@@ -21,10 +21,15 @@ describe('rebuild', () => {
     const model = new RepairModel('----')
       .create('123 412 234')
       .stop(4)
-      .wait(DELAY_MS - 1);
-    const summary = 'the controller plans to rebuild replicas of broker 4 on other brokers at 1970-01-01T00:30:00Z';
-    expect(model.step()).toMatchObject({ batches: [], wakeMs: DELAY_MS, needsSpace: false, problems: [{ summary }] });
-    expect(model.wait(1).settle()).toBe('123 312 231');
+      .wait(DELAY_MS - 600_000);
+    const summary = expect.stringMatching(/plans to rebuild replicas of broker 4 on other brokers in about 10 min/);
+    expect(model.step()).toMatchObject({
+      batches: [],
+      wakeMs: model.wallMs + 30_000,
+      needsSpace: false,
+      problems: [{ summary }],
+    });
+    expect(model.wait(600_000).settle()).toBe('123 312 231');
     expect(model.step().problems).toMatchObject([{ kind: 'broker-replaced', nodeIds: [4] }]);
     expect(
       model

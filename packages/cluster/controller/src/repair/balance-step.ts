@@ -1,20 +1,13 @@
-/** The automatic balancing of replicas. It is the last step of `repair/replica-step.ts`, and yields to all others. */
+/** The automatic balancing of replicas. It is the last step of `replica-step.ts`, and yields to all others. */
 import type { NodeId } from '@moldau/base';
-import {
-  balanceConfig,
-  balanceReplicas,
-  type ClusterImage,
-  type ConfigsImage,
-  configResourceKey,
-  hasReplica,
-  type PartitionState,
-} from '@moldau/metadata';
+import { balanceConfig, balanceReplicas, type ClusterImage, hasReplica, type PartitionState } from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
 import { AUTO_REPLICA_REBALANCE, REASSIGNMENT_RATE } from '@moldau/settings';
+import { throttleRecord, throttlingConfigs } from '../balance/throttle.ts';
 import { countPartitions } from '../managers/replication.ts';
-import { type RepairFacts, targetIdsOf } from '../repair/repair-facts.ts';
-import type { RepairPlan } from '../repair/repair-plan.ts';
-import { MARGINS } from '../repair/targets.ts';
+import { type RepairFacts, targetIdsOf } from './repair-facts.ts';
+import type { RepairPlan } from './repair-plan.ts';
+import { MARGINS } from './targets.ts';
 
 export type BalanceStep =
   /** `waiting`: reassignments are in progress or about to begin, whoever starts them. */
@@ -103,20 +96,4 @@ function book(facts: RepairFacts, state: PartitionState, brokerIds: readonly Nod
 function hasRoom({ room, config, input }: RepairFacts, brokerId: NodeId, bytes: number): boolean {
   const percentMax = config.diskPercentMax - MARGINS.balance;
   return input.reports.get(brokerId)?.impaired !== true && room.fits(brokerId, { bytes, percentMax });
-}
-
-/**
- * Returns the configs of the cluster if they have a rate for reassignments; each change of them gives another object. A
- * rate from the founding configuration is permanent, and does not count.
- */
-export function throttlingConfigs(image: ClusterImage): ConfigsImage | undefined {
-  const configs = image.configs.get(configResourceKey({ type: 'cluster', name: '' }));
-  return configs?.values.has(REASSIGNMENT_RATE) === true ? configs : undefined;
-}
-
-/** Sets the rate for reassignments, or removes it. */
-export function throttleRecord(value: string | undefined): MetadataRecord {
-  return {
-    record: { kind: 'config', value: { resourceType: 'cluster', resourceName: '', name: REASSIGNMENT_RATE, value } },
-  };
 }
