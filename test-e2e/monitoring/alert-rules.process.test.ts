@@ -122,6 +122,7 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauBrokerDemoted: found('broker-demoted'),
   MoldauDiskStalled: found('disk-stalled'),
   MoldauControllerSick: found('voter-stalled'),
+  MoldauQuorumRefused: found('no-active-controller'),
   MoldauStrayReplicas: found('stray-replicas'),
   MoldauBrokerFlapping: found('broker-flapping'),
   MoldauRepairHeld: threshold('moldau_controller_repair_held', { good: 0, bad: 1, minutes: 10 }),

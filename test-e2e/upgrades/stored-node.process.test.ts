@@ -1,11 +1,11 @@
-import { cpSync, rmSync, existsSync } from 'node:fs';
-import { sampled } from '@moldau/sim-host/test-tier';
+import { cpSync, existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { CopyHistory, createClient } from '@moldau/client';
 import { freePort } from '@moldau/harness';
 import { startRegistry } from '@moldau/registry';
 import { frame, RegistryClient } from '@moldau/registry-client';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { moldau } from '../support/command.ts';
 import { combined, LoneNodes } from '../support/lone-nodes.ts';

@@ -157,6 +157,14 @@ groups:
         annotations:
           summary: "Controller {{ $labels.name }} does not answer, or its disk stalls."
           description: "`moldau why` tells why, and what to do."
+      - alert: MoldauQuorumRefused
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="no-active-controller"}[3m]))
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Broker {{ $labels.name }} refuses the controllers, which have another history."
+          description: "`moldau why` tells why, and what to do."
       - alert: MoldauStrayReplicas
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="stray-replicas"}[3m]))
         for: 5m

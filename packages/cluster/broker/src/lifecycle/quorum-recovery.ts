@@ -6,13 +6,13 @@
  */
 import {
   counted,
+  groupBy,
   type KeyValueStore,
   type NodeId,
   RequestError,
   type RpcHandler,
   topicPartitionKey,
   unaryHandler,
-  groupBy,
 } from '@moldau/base';
 import type { PartitionLog } from '@moldau/log';
 import {

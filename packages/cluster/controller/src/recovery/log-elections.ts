@@ -5,6 +5,7 @@
 import {
   counted,
   getOrCreate,
+  groupBy,
   type NodeId,
   type Ports,
   present,
@@ -12,7 +13,6 @@ import {
   RpcError,
   type Timer,
   topicPartitionKey,
-  groupBy,
 } from '@moldau/base';
 import {
   AffectedTopics,

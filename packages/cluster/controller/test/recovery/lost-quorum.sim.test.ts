@@ -1,6 +1,7 @@
-import { recoveryIdOf, topicByName } from '@moldau/metadata';
+import { errorNumber, RequestError, RpcError, storageSecret } from '@moldau/base';
+import { briefHistoryOf, recoveryIdOf, topicByName } from '@moldau/metadata';
+import { ControllerService, FollowMetadataRequest, HeartbeatRequest, RegisterBrokerRequest } from '@moldau/proto';
 import { SimObjectStore } from '@moldau/sim-host';
-import { RequestError, RpcError, storageSecret } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import { stoppedController } from '../../src/index.ts';
 import { addressOf, CONTROLLERS, LostWorld } from './lost-world.ts';
@@ -44,6 +45,33 @@ describe('lost quorum', () => {
     expect(world.imageOf(11).brokers.size).toBe(0);
     expect(await world.recover()).toEqual(WHOLE);
     await world.expectWhole();
+  });
+
+  test('a controller rejects another history at registration, heartbeat and feed', async () => {
+    const world = await LostWorld.begin();
+    const activeId = CONTROLLERS.find((id) => world.controllers.get(id)?.node?.inspect().active) ?? 0;
+    const channel = world.host().ports.rpc.connect(addressOf(activeId), { purpose: 'test', clientId: 'test' });
+    const own = briefHistoryOf(world.imageOf(1));
+    const history = { ...own, marks: own.marks.map((mark) => ({ ...mark, id: 'other' })) };
+    const registration = world.imageOf(1).brokers.get(1);
+    const request = RegisterBrokerRequest.create({ registration, history });
+    await expect(
+      world.settle(channel.call(ControllerService.registerBroker, request, { timeoutMs: 1_000 })),
+    ).rejects.toThrow(COMMAND);
+
+    const heard: unknown[] = [];
+    const hear = (each: unknown) => void heard.push(each);
+    const events = { onMessage: hear, onClose: hear, onReady: () => undefined };
+    channel
+      .open(ControllerService.heartbeat, events)
+      .send(HeartbeatRequest.create({ brokerId: 1, brokerEpoch: registration?.brokerEpoch ?? 0, history }));
+    await world.run(500);
+    expect(heard.splice(0)[0]).toMatchObject({ errorCode: errorNumber('NOT_CONTROLLER') });
+    channel
+      .open(ControllerService.followMetadata, events)
+      .send(FollowMetadataRequest.create({ appliedOffset: own.offset, appliedEpoch: own.epoch, history }));
+    await world.run(500);
+    expect(heard).toMatchObject([{ message: expect.stringContaining(COMMAND) }]);
   });
 
   test('it is refused while the quorum answers, has a majority, or serves a broker', async () => {
@@ -221,6 +249,22 @@ describe('lost quorum, with metadata that is behind', () => {
     world.start(2, 3);
     await world.expectWhole();
     await world.until('a later save', () => world.imageOf(1).clusterManifest > last, 60_000);
+  });
+
+  test('a running broker that was cut off keeps the records of a topic that only it knows', async () => {
+    const world = await LostWorld.begin();
+    world.kill(2, 3);
+    await world.settle(world.admin.createTopics([{ name: 'late', assignments: [{ partition: 0, brokerIds: [1] }] }]));
+    await world.settle(world.client.producer().send('late', { value: null }));
+    world.kill(...CONTROLLERS);
+    world.start(2, 3);
+    await world.empty(...CONTROLLERS);
+    const apart = world.host();
+    world.network.partition(apart.process.name, 'node-1');
+    expect(await world.settle(world.recovering({}, apart))).toEqual(WHOLE);
+    await world.expectWhole();
+    await world.run(25_000);
+    expect(await world.problems()).toContain('stray-replicas');
   });
 
   test('a partition that has moved on without the survivors stays offline', async () => {

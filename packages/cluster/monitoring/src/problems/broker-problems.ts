@@ -5,7 +5,7 @@
  */
 import { counted, gauge, type MetricSample, quoted, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
-import { CLUSTER_RESOURCE, problemOf, topicByName } from '@moldau/metadata';
+import { aboutBroker, CLUSTER_RESOURCE, problemOf, topicByName } from '@moldau/metadata';
 import {
   ApiService,
   type BlockedPartition,
@@ -104,6 +104,8 @@ export class BrokerProblems {
     const ofVoters = controllers.problems
       .filter(({ kind }) => kind.startsWith('voter-'))
       .map((each) => ({ ...each, subject: { kind: 'controller', name: each.nodeIds.join() } }));
+    // The metrics of a refused quorum show an active controller.
+    if (broker.link.refusal !== undefined) problems.push({ ...this.#noController(''), ...aboutBroker(broker.nodeId) });
     for (const { kind, subject, topics } of withoutEffects([...problems, ...ofMetadata, ...ofVoters], reports)) {
       if (subject === undefined) continue;
       const topic = subject.kind === 'broker' ? '' : (topics[0]?.topic ?? '');

@@ -69,9 +69,9 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'unclean-broker-kept-in-elr': [
     {
       file: 'cluster/controller/src/managers/brokers.ts',
-      find: 'registration, damaged,',
+      find: 'registration, damaged, electable',
       replace:
-        "{ ...registration, directories: registration.directories.map((each) => ({ ...each, verdict: 'clean' })) }, damaged,",
+        "{ ...registration, directories: registration.directories.map((each) => ({ ...each, verdict: 'clean' })) }, damaged, electable",
     },
   ],
   /** A reassignment removes the old replicas at once, before the new ones are in the ISR. */

@@ -58,7 +58,8 @@ export class LoginGate {
   /** Resolves when the client may learn the outcome. */
   async pass(attempt: Attempt): Promise<LoginOutcome> {
     const host = peerHost(attempt.peer);
-    if (!this.#context.isCurrent()) return this.#postpone('the broker is loading the metadata');
+    if (!this.#context.isCurrent())
+      return this.#postpone('the broker is loading the metadata (if that lasts, its /readyz tells why)');
     if (!this.#pending.enter(host)) return this.#postpone('too many logins are being checked');
     try {
       return await this.#judge(attempt, host);

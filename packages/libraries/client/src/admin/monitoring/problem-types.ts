@@ -3,6 +3,8 @@ import type { AffectedTopic, SubjectFilter } from './timeline-types.ts';
 /** What can be wrong. docs/reference/monitoring.md explains each. A newer cluster may have further kinds. */
 export type ClusterProblemKind =
   | 'no-active-controller'
+  | 'recovery-waiting'
+  | 'metadata-lost'
   | 'voter-silent'
   | 'voter-stalled'
   | 'voter-unreachable'

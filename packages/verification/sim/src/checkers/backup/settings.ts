@@ -1,4 +1,4 @@
-import { type ClusterImage, imageToBatches } from '@moldau/metadata';
+import { type ClusterImage, imageToBatches, isHistoryNote } from '@moldau/metadata';
 
 /** A part of the metadata that a restore must bring back. */
 export interface Setting {
@@ -15,7 +15,8 @@ export function settingsOf(image: ClusterImage): Setting[] {
     { topic, name: 'partitions', value: String(partitions.length) },
   ]);
   for (const { type, name: owner, values } of image.configs.values()) {
-    if (type === 'broker') continue;
+    // A restored cluster has its own brokers, and its own history of the metadata.
+    if (type === 'broker' || isHistoryNote({ type, name: owner })) continue;
     for (const [name, value] of values)
       settings.push(
         type === 'topic' ? { topic: owner, name, value } : { topic: '', name: `${type} ${owner} ${name}`, value },
