@@ -2,6 +2,12 @@ import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from '../support/broker-world.ts';
 
+async function problemKinds(world: BrokerWorld): Promise<string[]> {
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 5000 });
+  return (await world.settle(asked)).problems.map(({ kind }) => kind);
+}
+
 test('metadata stream: a rejection is logged once, is shown in the health, and ends when the controller accepts', async () => {
   const world = new BrokerWorld('rejected feed');
   await world.settle(world.controller.open());
@@ -13,6 +19,7 @@ test('metadata stream: a rejection is logged once, is shown in the health, and e
   const warnings = world.ring.lines().filter((line) => line.includes('refuses to send metadata'));
   expect(warnings).toHaveLength(1);
   expect(warnings[0]).toMatch(/warn .*another history/);
+  expect(await problemKinds(world)).toEqual(['broker-out-of-touch']);
   world.controller.feedRejection = undefined;
   await world.until(() => broker.health().every(({ ok }) => ok));
 });
@@ -29,7 +36,5 @@ test('metadata stream: a rejection of a running broker is a problem', async () =
       .health()
       .some(({ detail }) => detail.includes('another history')),
   );
-  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
-  const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 5000 });
-  expect((await world.settle(asked)).problems.map(({ kind }) => kind)).toContain('broker-out-of-touch');
+  expect(await problemKinds(world)).toContain('broker-out-of-touch');
 });

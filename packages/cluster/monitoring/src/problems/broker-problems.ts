@@ -74,9 +74,10 @@ export class BrokerProblems {
             `no problem is about a ${quoted(kind)}: use ${SUBJECT_KINDS.join(', ')}`,
           );
         const { broker } = this.#parts;
-        if (!broker.isCurrent() && broker.link.lacksQuorum) {
+        const problems = broker.isCurrent() ? [] : this.#whyNotCurrent();
+        if (problems.length > 0) {
           const unchecked = [{ part: 'everything else', reason: `broker ${broker.nodeId} has no current metadata` }];
-          return DescribeProblemsResponse.create({ problems: [this.#noController('')], unchecked });
+          return DescribeProblemsResponse.create({ problems, unchecked });
         }
         broker.checkCurrent();
         return await this.#describe(subject, request.about);
@@ -176,6 +177,13 @@ export class BrokerProblems {
     const allNotes = [...controllers.notes, ...notes];
     const ownNotes = selectProblems({ problems: allNotes, reports: [] }, subject, about).slice(0, NOTES_MAX);
     return { problems: selected.slice(0, PROBLEMS_MAX), notes: ownNotes, unchecked, checked };
+  }
+
+  /** Returns nothing for a broker that is merely starting. */
+  #whyNotCurrent(): ClusterProblem[] {
+    const { broker, timeline } = this.#parts;
+    if (broker.link.lacksQuorum) return [this.#noController('')];
+    return timeline.ownProblems().filter(({ kind }) => kind === 'broker-out-of-touch');
   }
 
   #noController(cause: string): ClusterProblem {

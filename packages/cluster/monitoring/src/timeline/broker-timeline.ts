@@ -49,6 +49,10 @@ export class BrokerTimeline {
     return [...this.#parts.ownProblems(), ...this.queries.problems];
   }
 
+  ownProblems(): ClusterProblem[] {
+    return this.#parts.ownProblems();
+  }
+
   handlers(authorizer: Authorizer): RpcHandler[] {
     const { image, ownProblems } = this.#parts;
     const timeline = this.copy;
