@@ -42,7 +42,7 @@ describe('rebuild', () => {
   });
 
   test('a stored mark keeps its meaning', () => {
-    const replica = { brokerId: 1, directoryId: '', incarnationId: 'auto-rzik0zjAbCdEfGhIQ' };
+    const replica = { brokerId: 1, directoryId: '', incarnationId: 'AbCdEfGhIauto-rzik0zjQ' };
     expect(moveMarkOf(replica)).toEqual({ reason: 'rebuild', replacedId: 2 ** 31 - 1 });
   });
 
