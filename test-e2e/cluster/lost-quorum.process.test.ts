@@ -1,10 +1,14 @@
 import { readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createClient, string } from '@moldau/client';
+import { freePort } from '@moldau/harness';
 import { HOST, type LocalCluster } from '@moldau/local-cluster';
+import { readNodeInfo } from '@moldau/server';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { moldau, type Said } from '../support/command.ts';
 import { startLockedCluster } from '../support/locked-cluster.ts';
+import { combined, LoneNodes } from '../support/lone-nodes.ts';
+import { installOld, OLD_COMMIT } from '../support/old-version.ts';
 import { TestCluster } from '../support/test-cluster.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
 
@@ -127,4 +131,31 @@ test('lost quorum: a locked cluster is recovered with the certificate of a node,
   const { code, err } = await recover(local, '--yes');
   expect(code, err).toBe(0);
   expect(await client.producer().send('kept', { value: null })).toMatchObject({ offset: 1n });
+});
+
+test('lost quorum: a node with data of format 1 names the command in why, and is recovered', async (context) => {
+  const old = await installOld();
+  if (old.missing !== undefined) return context.skip(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
+  const nodes = new LoneNodes();
+  onTestFinished(() => nodes.close());
+  const directory = path.join(nodes.root, 'node');
+  const properties = combined(await freePort(), directory);
+  const before = nodes.start('node', properties, [], old.folder);
+  {
+    await using client = createClient({ bootstrap: [(await nodes.untilReady('node', before)).grpc] });
+    await client.admin().createTopics([{ name: 'kept', partitions: 1 }]);
+    await client.producer({ value: string() }).send('kept', { value: 'one' });
+  }
+  await before.kill();
+  rmSync(path.join(directory, 'quorum'), { recursive: true });
+
+  const node = nodes.start('node', properties);
+  await until('the node listens', async () => (await readNodeInfo(directory))?.pid === node.child.pid);
+  await until('the broker refuses', () => node.err.includes('refuses the quorum'));
+  const grpc = (await readNodeInfo(directory))?.grpc ?? '';
+  expect((await moldau(['-b', grpc, 'why'])).out).toContain(COMMAND);
+  const file = path.join(directory, 'node.properties');
+  const { code, err } = await moldau(['cluster', 'quorum', 'recover', '--yes', '--config', file]);
+  expect(code, err).toBe(0);
+  expect((await moldau(['-b', grpc, 'consume', 'kept', '--until-end'])).out).toBe('one\n');
 });

@@ -22,6 +22,7 @@ import {
   historyOf,
   historyRefusal,
   isHistoryNote,
+  isUncleanElection,
 } from '@moldau/metadata';
 import type {
   ClusterProblem,
@@ -248,7 +249,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     for (const { before, after } of delta.partitions) {
       if (before === undefined || before.leader === after.leader) continue;
       this.#counts.elections++;
-      const isUnclean = before.leader === NO_LEADER && ![...before.isr, ...before.elr].includes(after.leader);
+      const isUnclean = isUncleanElection(image, before, after.leader);
       if (isUnclean && this.writer.leading) this.#counts.uncleanElections++;
     }
     for (const { before, after } of delta.brokers)

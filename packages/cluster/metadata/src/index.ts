@@ -32,7 +32,15 @@ export {
 } from './history/history.ts';
 export * from './history/recovered-image.ts';
 export { surveyOf } from './history/survey.ts';
-export { allUnelected, electedRecords, incompleteRecords, type Unelected, unelectedOf } from './history/unelected.ts';
+export {
+  allUnelected,
+  electedRecords,
+  incompleteRecords,
+  isUncleanElection,
+  provenRecord,
+  type Unelected,
+  unelectedOf,
+} from './history/unelected.ts';
 export { advanceImage, applyBatch, decodeBatch, encodeBatch, METADATA_BATCH_VERSION } from './image/apply-batch.ts';
 export * from './image/client-quotas.ts';
 export type { BrokerDelta, ClusterDelta, ImageCopies, PartitionDelta } from './image/cluster-delta.ts';

@@ -27,6 +27,7 @@ import {
   type PartitionState,
   partitionContext,
   problemOf,
+  provenRecord,
   recoveryIdOf,
   type Unelected,
 } from '@moldau/metadata';
@@ -132,7 +133,7 @@ export class LogElections {
       if (change?.leader === undefined) this.#verdicts.set(keyOf(each.state), verdict);
       else changes.push(change);
     }
-    const records = [...electedRecords(image), ...partitionChanges(changes)];
+    const records = [...electedRecords(image), ...partitionChanges(changes), ...changes.map(provenRecord)];
     if (records.length > 0) this.#cluster.write(records, 'the quorum was recovered, and the logs were compared');
     this.#schedule();
   }

@@ -14,6 +14,7 @@ import {
   type Happening,
   isDemotedIn,
   isReassigning,
+  isUncleanElection,
   type PartitionState,
   targetReplicas,
   topicById,
@@ -63,7 +64,7 @@ export function batchEvents(
     const all = [
       ...reassignment(before, after),
       ...(isRecordedByLeader ? [] : isrChanges(before, after)),
-      ...election(before, after),
+      ...election(image, before, after),
     ];
     return all.map(({ kind, summary, nodeIds }) => {
       const key = `${orderOf(kind)}${hasEnded ? 'e' : ''}-${nodeIds.join('.')}-${summary}`;
@@ -164,14 +165,14 @@ function directoriesText({ directories, offlineDirectories }: BrokerState): stri
   return `it reports of its data directories ${counted.join(', ')}`;
 }
 
-function election(before: PartitionState, { leader }: PartitionState): Change[] {
+function election(image: ClusterImage, before: PartitionState, { leader }: PartitionState): Change[] {
   if (before.leader === leader) return [];
   if (leader === NO_LEADER) {
     const summary = `broker ${before.leader} stopped leading, and no replica could be elected`;
     return [{ kind: 'leader-lost', summary, nodeIds: [before.leader] }];
   }
   const hadLeader = before.leader !== NO_LEADER;
-  const isUnclean = !hadLeader && !before.isr.includes(leader) && !before.elr.includes(leader);
+  const isUnclean = isUncleanElection(image, before, leader);
   const how = hadLeader ? ` in place of broker ${before.leader}` : isUnclean ? ', though it may lack records' : '';
   const nodeIds = hadLeader ? [leader, before.leader] : [leader];
   return [{ kind: 'leader-elected', summary: `broker ${leader} became the leader${how}`, nodeIds }];

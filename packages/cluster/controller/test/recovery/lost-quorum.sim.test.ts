@@ -28,6 +28,7 @@ describe('lost quorum', () => {
     }
     await world.run(5_000);
     expect(await world.problems()).toBe('');
+    expect(await world.hasUncleanElection()).toBe(false);
   });
 
   test.each([
@@ -208,6 +209,7 @@ describe('lost quorum, with metadata that is behind', () => {
     await world.run(15_000);
     expect(world.partitionAt(1).leader).toBe(-1);
     expect(await world.recover({ acceptLoss: async () => true })).toEqual(WHOLE);
+    expect(await world.hasUncleanElection()).toBe(true);
     world.acknowledged.splice(3);
     await world.expectWhole();
   });

@@ -169,8 +169,18 @@ export class LostWorld extends World {
       until: 'end',
       value: string(),
     });
-    expect(await this.settle(Array.fromAsync(reading, ({ value }) => value))).toEqual(this.acknowledged);
+    const read = async () => {
+      const values: unknown[] = [];
+      for await (const { value } of reading) values.push(value);
+      return values;
+    };
+    expect(await this.settle(read())).toEqual(this.acknowledged);
     expect(this.stops).toEqual([]);
+  }
+
+  async hasUncleanElection(): Promise<boolean> {
+    const { events } = await this.settle(this.admin.describeEvents({ kinds: ['leader-elected'] }));
+    return events.some(({ summary }) => summary.includes('may lack records'));
   }
 
   async problems(): Promise<string> {

@@ -2,7 +2,7 @@
  * The partitions that have had no leader since a recovery. Their ISR and ELR are empty, so that no usual rule elects a
  * replica. A note for each keeps what the election from the logs must know: `TOPIC_ID/PARTITION` = `LISTED;INCOMPLETE`.
  */
-import type { NodeId } from '@moldau/base';
+import { NO_LEADER, type NodeId } from '@moldau/base';
 import type { MetadataRecord } from '@moldau/proto';
 import { type ClusterImage, partitionOf } from '../image/cluster-image.ts';
 import type { PartitionState } from '../image/partition-state.ts';
@@ -19,8 +19,7 @@ export interface Unelected {
 export function unelectedOf(image: ClusterImage, state: PartitionState | undefined): Unelected | undefined {
   const note = state && notesOf(image, 'unelected').get(keyOf(state));
   if (state === undefined || note === undefined || state.isr.length + state.elr.length > 0) return undefined;
-  // The failover of a mirror raises the epoch without an election.
-  if (![recoveryEpochOf(recoveryIdOf(image)), state.failoverEpoch].includes(state.leaderEpoch)) return undefined;
+  if (!isInRecoveryEpoch(image, state)) return undefined;
   const [listed = [], incomplete = []] = note.split(';').map((ids) => (ids === '' ? [] : ids.split(',').map(Number)));
   return { state, listed, incomplete };
 }
@@ -50,7 +49,24 @@ export function electedRecords(image: ClusterImage): MetadataRecord[] {
   return ended.map((key) => noteRecord('unelected', key));
 }
 
-function keyOf({ topicId, partition }: PartitionState): string {
+/** Belongs into the batch that elects a log with all acknowledged records. After an unclean election the note goes later. */
+export function provenRecord(partition: Pick<PartitionState, 'topicId' | 'partition'>): MetadataRecord {
+  return noteRecord('unelected', keyOf(partition));
+}
+
+/** Whether the batch that has made this image has elected a leader that may lack acknowledged records. */
+export function isUncleanElection(image: ClusterImage, before: PartitionState, leader: NodeId): boolean {
+  if (before.leader !== NO_LEADER || [...before.isr, ...before.elr].includes(leader)) return false;
+  const isFirst = before.leaderEpoch > 0 && before.leaderEpoch === recoveryEpochOf(recoveryIdOf(image));
+  return !isFirst || notesOf(image, 'unelected').has(keyOf(before));
+}
+
+/** The failover of a mirror raises the epoch without an election. */
+function isInRecoveryEpoch(image: ClusterImage, { leaderEpoch, failoverEpoch }: PartitionState): boolean {
+  return leaderEpoch === recoveryEpochOf(recoveryIdOf(image)) || leaderEpoch === failoverEpoch;
+}
+
+function keyOf({ topicId, partition }: Pick<PartitionState, 'topicId' | 'partition'>): string {
   return `${topicId}/${partition}`;
 }
 

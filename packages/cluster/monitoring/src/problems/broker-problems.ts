@@ -77,7 +77,8 @@ export class BrokerProblems {
         const problems = broker.isCurrent() ? [] : this.#whyNotCurrent();
         if (problems.length > 0) {
           const unchecked = [{ part: 'everything else', reason: `broker ${broker.nodeId} has no current metadata` }];
-          return DescribeProblemsResponse.create({ problems, unchecked });
+          // Clients take a response that has checked nothing for that of an older broker.
+          return DescribeProblemsResponse.create({ problems, unchecked, checked: [{ kind: 'group', count: 0 }] });
         }
         broker.checkCurrent();
         return await this.#describe(subject, request.about);
