@@ -136,6 +136,8 @@ test('lost quorum: a locked cluster is recovered with the certificate of a node,
 test('lost quorum: a node with data of format 1 names the command in why, and is recovered', async (context) => {
   const old = await installOld();
   if (old.missing !== undefined) return context.skip(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
+  // That version takes them for settings.
+  for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE']) vi.stubEnv(name, undefined);
   const nodes = new LoneNodes();
   onTestFinished(() => nodes.close());
   const directory = path.join(nodes.root, 'node');

@@ -210,8 +210,8 @@ describe('lost quorum, with metadata that is behind', () => {
     expect(world.partitionAt(1).leader).toBe(-1);
     expect(await world.recover({ acceptLoss: async () => true })).toEqual(WHOLE);
     expect(await world.hasUncleanElection()).toBe(true);
-    world.acknowledged.splice(3);
-    await world.expectWhole();
+    await world.until('a follower', () => world.partitionAt(1).isr.length === 2);
+    await world.expectRecords(world.acknowledged.slice(0, 3));
   });
 
   test('an accepted loss elects the best log, not the first replica', async () => {

@@ -164,6 +164,10 @@ export class LostWorld extends World {
   /** Checks that the producer goes on, and that the topic has each acknowledged record once. */
   async expectWhole(): Promise<void> {
     await this.send();
+    await this.expectRecords(this.acknowledged);
+  }
+
+  async expectRecords(expected: readonly string[]): Promise<void> {
     const reading = this.client.consumer({
       assignments: [{ topic: 't', from: 'earliest' }],
       until: 'end',
@@ -174,7 +178,7 @@ export class LostWorld extends World {
       for await (const { value } of reading) values.push(value);
       return values;
     };
-    expect(await this.settle(read())).toEqual(this.acknowledged);
+    expect(await this.settle(read())).toEqual(expected);
     expect(this.stops).toEqual([]);
   }
 
