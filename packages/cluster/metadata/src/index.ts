@@ -19,17 +19,6 @@ export * from './configs/topic-config-problems.ts';
 export * from './failure-domains.ts';
 export { isLevelTooLow } from './feature-level.ts';
 export * from './features.ts';
-export {
-  briefHistoryOf,
-  compareHistories,
-  historyOf,
-  historyRefusal,
-  isHistoryNote,
-  markRecords,
-  RECOVERY_ADVICE,
-  recoveryEpochOf,
-  recoveryIdOf,
-} from './history/history.ts';
 export * from './history/recovered-image.ts';
 export { surveyOf } from './history/survey.ts';
 export {
@@ -47,6 +36,17 @@ export type { BrokerDelta, ClusterDelta, ImageCopies, PartitionDelta } from './i
 export * from './image/cluster-image.ts';
 export * from './image/delegation-tokens.ts';
 export { diffImages } from './image/diff-images.ts';
+export {
+  briefHistoryOf,
+  compareHistories,
+  historyOf,
+  historyRefusal,
+  isHistoryNote,
+  markRecords,
+  RECOVERY_ADVICE,
+  recoveryEpochOf,
+  recoveryIdOf,
+} from './image/history.ts';
 export type { BatchPosition } from './image/image-builder.ts';
 export { lastRecoveryEpoch } from './image/last-recovery.ts';
 export { MetadataError } from './image/metadata-error.ts';

@@ -5,10 +5,10 @@
 import { type MetadataOffset, NO_LEADER, type Random, RequestError, randomUuid } from '@moldau/base';
 import type { MetadataRecord } from '@moldau/proto';
 import { allPartitions, type ClusterImage, EMPTY_IMAGE } from '../image/cluster-image.ts';
+import { historyOf, isHistoryNote, noteRecord, notesOf, recoveryEpochOf } from '../image/history.ts';
 import { ImageBuilder } from '../image/image-builder.ts';
 import { imageToRecords, producerIdsRecord } from '../image/snapshot.ts';
 import { failoverEpochAt, failoverEpochOfId, firstProducerIdOf } from '../partition/failover-epoch.ts';
-import { historyOf, isHistoryNote, noteRecord, notesOf, recoveryEpochOf } from './history.ts';
 import { unelectedOf, unelectedRecord } from './unelected.ts';
 
 /** The distance from the highest known epoch, for the case that the clock is not ahead of it. */

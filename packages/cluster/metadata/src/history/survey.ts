@@ -1,8 +1,8 @@
 import { NodeSurvey, type SurveyNodeRequest } from '@moldau/proto';
 import type { ClusterImage } from '../image/cluster-image.ts';
+import { historyOf } from '../image/history.ts';
 import { encodeSnapshot } from '../image/snapshot.ts';
 import { isInternalTopic } from '../topic-name.ts';
-import { historyOf } from './history.ts';
 
 /** Describes a node's copy of the metadata for a recovery. */
 export function surveyOf(image: ClusterImage, request: SurveyNodeRequest, node: Partial<NodeSurvey>): NodeSurvey {

@@ -5,8 +5,8 @@
 import { NO_LEADER, type NodeId } from '@moldau/base';
 import type { MetadataRecord } from '@moldau/proto';
 import { type ClusterImage, partitionOf } from '../image/cluster-image.ts';
+import { noteRecord, notesOf, recoveryEpochOf, recoveryIdOf } from '../image/history.ts';
 import type { PartitionState } from '../image/partition-state.ts';
-import { noteRecord, notesOf, recoveryEpochOf, recoveryIdOf } from './history.ts';
 
 export interface Unelected {
   readonly state: PartitionState;

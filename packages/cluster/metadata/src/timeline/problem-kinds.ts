@@ -3,8 +3,8 @@ import type { NodeId } from '@moldau/base';
 import { ClusterProblem } from '@moldau/proto';
 import { integerValue, NORMAL_WAIT_MS } from '@moldau/settings';
 import { clusterConfigValue, groupConfigValue } from '../configs/resolve.ts';
-import { RECOVERY_ADVICE } from '../history/history.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
+import { RECOVERY_ADVICE } from '../image/history.ts';
 
 export { NORMAL_WAIT_MS };
 

@@ -7,7 +7,7 @@
  * level of `metadata.version`.
  */
 import type { MetadataHistory, MetadataRecord, TermMark } from '@moldau/proto';
-import { type ClusterImage, type ConfigResource, configResourceKey } from '../image/cluster-image.ts';
+import { type ClusterImage, type ConfigResource, configResourceKey } from './cluster-image.ts';
 
 /** The first mark and the latest ones. A node that has missed more terms is compared only by the first. */
 const MARKS_MAX = 64;
@@ -17,7 +17,7 @@ const NO_NOTES: ReadonlyMap<string, string> = new Map();
 export const RECOVERY_ADVICE =
   'if a majority of the controllers has lost its data, run `moldau cluster quorum recover`';
 
-/** `terms`: the marks by term. `recovery`: the last recovery. `unelected`: see unelected.ts. */
+/** `terms`: the marks by term. `recovery`: the last recovery. `unelected`: see history/unelected.ts. */
 export type NoteKind = 'terms' | 'recovery' | 'unelected';
 
 export function notesOf({ configs }: ClusterImage, name: NoteKind): ReadonlyMap<string, string> {
