@@ -148,7 +148,9 @@ test('more controllers: two become voters and leave again', async () => {
   const { release, underLoad, upgrade } = await shared();
   const revision = await release.revision();
   await underLoad('from 3 to 5 controllers', () => upgrade({ controllers: { replicas: 5 } }));
-  await expect(release.helm('rollback', 'moldau', revision, TIMEOUT)).rejects.toThrow('confirmScaleIn=3');
+  const deployed = await release.revision();
+  await expect(release.helm('rollback', 'moldau', revision, TIMEOUT)).rejects.toThrow(/confirmScaleIn=3.*pending/s);
+  await release.helm('rollback', 'moldau', deployed, TIMEOUT);
   expect(await voters(release)).toHaveLength(5);
   await underLoad('from 5 to 3 controllers', () => upgrade({ controllers: { confirmScaleIn: 3 } }));
   expect(await voters(release)).toHaveLength(3);

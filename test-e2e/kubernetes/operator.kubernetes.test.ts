@@ -135,6 +135,24 @@ test('refusals: too few brokers, fewer voters and a class that cannot expand cha
   });
 });
 
+test('withdrawal: a scale-in waits for a broker that is down, and a rollback undoes it', async () => {
+  const { release, underLoad } = await fresh({ brokers: { replicas: 4 } });
+  const chart = release.chartArguments(await release.cluster.load(), [LOCKED]);
+  const isCordoned = async (): Promise<boolean> =>
+    (await release.list<{ cordoned: boolean }>('broker', 'list')).some(({ cordoned }) => cordoned);
+  const before = (await release.processes()).slice(1);
+  await underLoad('a scale-in that is withdrawn', async () => {
+    const attach = await detachVolume(release, 'moldau-broker-0');
+    await expect(release.helm('upgrade', '--timeout=30s', ...chart)).rejects.toThrow('pre-upgrade hooks failed');
+    expect(await isCordoned()).toBe(true);
+    await release.helm('rollback', 'moldau', '1', TIMEOUT);
+    attach();
+    await evict(release, 'moldau-broker-0');
+  });
+  expect(await isCordoned()).toBe(false);
+  expect((await release.processes()).slice(1)).toEqual(before);
+});
+
 test('operator down: the cluster runs on, a change waits, and a held budget stays held', async () => {
   const { release, load, underLoad } = await fresh({});
   const scale = (count: number) => release.kubectl('scale', 'deployment/moldau-operator', `--replicas=${count}`);

@@ -15,6 +15,8 @@ const WISH_MS = 240_000;
 /** Failed calls in a row. New rights take a moment, and a tool that gives up takes them away. */
 const FAILURES_MAX = 20;
 const EXIT_REFUSED = 2;
+const AFTER_ROLLBACK =
+  'If this was a rollback, helm leaves it pending and blocks upgrades: roll back to the revision that `helm history` shows as deployed.';
 
 const { WANTED = '' } = process.env;
 const roles: Readonly<Record<Role, Wanted>> = JSON.parse(WANTED);
@@ -42,6 +44,7 @@ async function until(attempt: () => Promise<Verdict | undefined>): Promise<void>
       say(`${verdict.phase}: ${verdict.message}`);
       if (verdict.phase !== 'Refused') continue;
       await withdraw();
+      say(AFTER_ROLLBACK);
       process.exit(EXIT_REFUSED);
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
