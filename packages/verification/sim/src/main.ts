@@ -17,7 +17,8 @@ import { runJob } from './command/run-job.ts';
 import { serveJobs } from './command/worker.ts';
 import { addCoverage, type Coverage, emptyCoverage, shortfalls, sumsBelow } from './coverage.ts';
 import { emptyJobCoverage, JOB_SUMS_MIN } from './jobs/job-coverage.ts';
-import { mixWithAbsence } from './mixed/mix.ts';
+import { emptyLossCoverage } from './mixed/losses/loss-coverage.ts';
+import { mixWithAbsence, mixWithLoss } from './mixed/mix.ts';
 import { Pairs } from './mixed/pairs.ts';
 import { FAULT_KINDS, mayDraw, TIERED_FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
@@ -42,7 +43,7 @@ const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 function jobOf(command: Command, seed: number): Job {
   const { only, planted, isTiered, isMixed, hasUnits, hasJobs, isLasting } = command;
-  const mix = command.hasAbsences ? mixWithAbsence(seed) : command.mix;
+  const mix = command.hasAbsences ? mixWithAbsence(seed) : command.hasLosses ? mixWithLoss(seed) : command.mix;
   return { seed, only, planted, isTiered, isMixed, hasUnits, hasJobs, isLasting, mix };
 }
 
@@ -96,6 +97,7 @@ async function runMany(command: Command): Promise<boolean> {
   const total = emptyCoverage();
   const tiered = { total: emptyTierCoverage(), count: 0 };
   const jobs = { total: emptyJobCoverage(), count: 0 };
+  const losses = { total: emptyLossCoverage(), count: 0 };
   const pairs = new Pairs();
   const hasTiered = command.isTiered || command.kind === 'nightly';
   const kinds =
@@ -114,7 +116,11 @@ async function runMany(command: Command): Promise<boolean> {
     planted: command.planted,
     workers: command.workers,
     onResult: (done) => {
-      const { failure, coverage, tierCoverage, isThin } = done.result;
+      const { failure, coverage, tierCoverage, lossCoverage, isThin } = done.result;
+      if (lossCoverage !== undefined) {
+        addCoverage(losses.total, lossCoverage);
+        losses.count++;
+      }
       if (tierCoverage !== undefined) {
         addCoverage(tiered.total, tierCoverage);
         tiered.count++;
@@ -148,6 +154,7 @@ async function runMany(command: Command): Promise<boolean> {
     if (unvisited.length > 0) say(`met by no seed: ${unvisited.join(', ')}`);
   }
   if (pairs.seedCount > 0) say(pairs.describe());
+  if (losses.count > 0) say(`${losses.count} seeds with losses met: ${describeCoverage(losses.total)}`);
   if (jobs.count > 0) say(`${jobs.count} seeds with jobs met: ${describeCoverage(jobs.total)}`);
   say(describePartitions(partitions));
   if (thin > 0) say(`${thin} seeds met too little to count`);

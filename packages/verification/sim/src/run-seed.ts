@@ -18,7 +18,8 @@ import { History, readRecords } from './history/history.ts';
 import { isEnoughForJobs, type JobCoverage, jobCoverageOf } from './jobs/job-coverage.ts';
 import { runQueues } from './jobs/run-queues.ts';
 import { type LastingOutcome, LastingPhase } from './lasting/lasting-phase.ts';
-import type { Mix } from './mixed/mix.ts';
+import type { LossCoverage } from './mixed/losses/loss-coverage.ts';
+import { hasLoss, type Mix } from './mixed/mix.ts';
 import { runMixed } from './mixed/run-mixed.ts';
 import { Stage } from './mixed/stage.ts';
 import type { FaultKind, SimOptions } from './options.ts';
@@ -91,6 +92,8 @@ export interface SeedResult {
   readonly tierCoverage?: TierCoverage;
   /** Only of a mixed seed: the features and actions that had an effect. */
   readonly mixed?: Mix;
+  /** Only of a mixed seed with a loss. */
+  readonly lossCoverage?: LossCoverage;
   /** Only of a seed with jobs. */
   readonly jobCoverage?: JobCoverage;
   /** Only of a seed with lasting faults. */
@@ -140,8 +143,10 @@ function metByKind(
   world: World,
   stage: Stage | undefined,
   lasting: LastingPhase | undefined,
-): Pick<SeedResult, 'isThin' | 'lasting' | 'mixed' | 'jobCoverage' | 'tierCoverage'> {
+): Pick<SeedResult, 'isThin' | 'lasting' | 'mixed' | 'lossCoverage' | 'jobCoverage' | 'tierCoverage'> {
   const { options, ghost, coverage } = world;
+  if (stage && hasLoss(stage.mix))
+    return { mixed: stage.met(), lossCoverage: stage.losses, isThin: !hasLoss(stage.met()) };
   if (stage) return { mixed: stage.met(), isThin: stage.met().length < 2 };
   if (lasting) return { lasting: lasting.outcome, isThin: lasting.outcome.judgedCount === 0 };
   if (options.jobs) return { jobCoverage: jobCoverageOf(world), isThin: !isEnoughForJobs(world) };

@@ -37,6 +37,7 @@ import { internalTopicsAreReplicated } from './metadata/internal-topics-are-repl
 import { isrAndElrSets } from './metadata/isr-and-elr-sets.ts';
 import { isrIsActive } from './metadata/isr-is-active.ts';
 import { leaderWasEligible } from './metadata/leader-was-eligible.ts';
+import { producerIdsGrow } from './metadata/producer-ids-grow.ts';
 import { reassignmentKeepsCopies } from './metadata/reassignment-keeps-copies.ts';
 import { uncleanIsExcluded } from './metadata/unclean-is-excluded.ts';
 import { deniedStaysUnread } from './mixed/denied-stays-unread.ts';
@@ -50,6 +51,7 @@ import { commitOwnTerm } from './quorum/commit-own-term.ts';
 import { electionSafety } from './quorum/election-safety.ts';
 import { leaderCompleteness } from './quorum/leader-completeness.ts';
 import { logMatching } from './quorum/log-matching.ts';
+import { noTwinVotes } from './quorum/no-twin-votes.ts';
 import { oneVotePerTerm } from './quorum/one-vote-per-term.ts';
 import { oneVoterChange } from './quorum/one-voter-change.ts';
 import { roles } from './quorum/roles.ts';
@@ -94,6 +96,7 @@ export const QUORUM_INVARIANTS: readonly Invariant[] = [
   commitOnMajority,
   commitOwnTerm,
   oneVoterChange,
+  noTwinVotes,
   snapshotAtLogStart,
   roles,
   isrAndElrSets,
@@ -102,6 +105,7 @@ export const QUORUM_INVARIANTS: readonly Invariant[] = [
   epochsGrow,
   reassignmentKeepsCopies,
   brokerEpochsAreUnique,
+  producerIdsGrow,
   internalTopicsAreReplicated,
   fewAreDemoted,
   demotedLeadsLast,
@@ -164,6 +168,7 @@ export const INVARIANTS: readonly Invariant[] = [
   commitOnMajority,
   commitOwnTerm,
   oneVoterChange,
+  noTwinVotes,
   snapshotAtLogStart,
   roles,
   isrAndElrSets,
@@ -173,6 +178,7 @@ export const INVARIANTS: readonly Invariant[] = [
   uncleanIsExcluded,
   reassignmentKeepsCopies,
   brokerEpochsAreUnique,
+  producerIdsGrow,
   internalTopicsAreReplicated,
   fewAreDemoted,
   demotedLeadsLast,

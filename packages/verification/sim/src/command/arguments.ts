@@ -29,6 +29,8 @@ export interface Command {
   readonly isMixed: boolean;
   /** Whether each mixed seed has a long absence. */
   readonly hasAbsences: boolean;
+  /** Whether each mixed seed loses a controller's disk, a broker or the quorum. */
+  readonly hasLosses: boolean;
   readonly hasUnits: boolean;
   readonly hasJobs: boolean;
   readonly isLasting: boolean;
@@ -69,6 +71,7 @@ and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS
      --lasting           keep the faults outside a healthy core, which must make progress beside them
      --mixed             let random features and operator actions meet on one topic, and count the pairs
      --absences          mixed seeds in which a broker and a copier stay away for longer than every retention
+     --losses            mixed seeds that lose a controller's disk, a broker for good, or the quorum
      --with ITEM[,ITEM]  with --mixed: exactly these, actions in this order: ${MIX_ITEMS.join(', ')}
      --workers N         run N seeds at a time, instead of one per core`;
 
@@ -90,7 +93,10 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   if (seeds !== undefined && range == null) throw new UsageError(`--seeds takes A..B, not ${seeds}`);
   const isTiered = values.tiered ?? false;
   const hasAbsences = values.absences ?? false;
-  const isMixed = values.mixed ?? hasAbsences;
+  const hasLosses = values.losses ?? false;
+  const isMixed = values.mixed ?? (hasAbsences || hasLosses);
+  if (hasLosses && (hasAbsences || values.with !== undefined))
+    throw new UsageError('--losses does not go with --absences or --with: name the actions in --with');
   if (hasAbsences && values.with !== undefined)
     throw new UsageError('--absences does not go with --with: name long-absence there');
   if (isMixed && isTiered) throw new UsageError('a seed is either --tiered or --mixed');
@@ -110,6 +116,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
     isTiered,
     isMixed,
     hasAbsences,
+    hasLosses,
     mix: values.with === undefined ? undefined : mixItems(values.with),
     workers:
       values.workers === undefined ? undefined : positive('workers', String(wholeNumber('workers', values.workers))),
@@ -148,6 +155,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
         values.nightly,
         values.mixed,
         values.absences,
+        values.losses,
         values.units,
         values.jobs,
         values.lasting,
@@ -194,6 +202,7 @@ type Values = Readonly<
         | 'tiered'
         | 'mixed'
         | 'absences'
+        | 'losses'
         | 'units'
         | 'jobs'
         | 'lasting',
@@ -220,6 +229,7 @@ function parse(args: readonly string[]): { readonly values: Values } {
     tiered: flag,
     mixed: flag,
     absences: flag,
+    losses: flag,
     units: flag,
     jobs: flag,
     lasting: flag,

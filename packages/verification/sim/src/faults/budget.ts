@@ -153,8 +153,10 @@ export class FaultBudget {
     const image = this.#image;
     const broker = image?.brokers.get(brokerId);
     const disk = this.#world.brokers.get(brokerId)?.disk;
+    // The broker is gone for good.
+    if (disk === undefined) return this.#hasFullIsr();
     // An error that has not struck yet outlives a restart.
-    if (disk?.isFailing || disk?.capacityBytes !== Infinity) return false;
+    if (disk.isFailing || disk.capacityBytes !== Infinity) return false;
     return broker !== undefined && broker.brokerEpoch > brokerEpoch && this.#hasFullIsr();
   }
 

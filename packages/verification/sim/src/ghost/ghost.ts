@@ -34,6 +34,8 @@ export class Ghost {
   readonly linkEnds: Set<NodeId> = new Set();
   /** Maps `term voter-replica` to the candidate, from votes that left a node. */
   readonly votes: Map<string, string> = new Map();
+  /** Directories of second processes with the id of a controller. */
+  readonly twins: Set<DirectoryId> = new Set();
   /** Maps `topicId:partition` to what is known of the partition. */
   readonly partitions: Map<string, PartitionGhost> = new Map();
   /** The same, also while a partition is recovering from the bucket, and after the request to delete it. */

@@ -1,7 +1,7 @@
 /** What the operator of a mixed seed does to the shared topic, under load and faults. Each action says whether it had an effect. */
 import { NO_LEADER, type NodeId, present } from '@moldau/base';
-import { type ClusterImage, isReassigning, type PartitionState, topicConfigValue } from '@moldau/metadata';
-import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
+import { isReassigning, type PartitionState, topicConfigValue } from '@moldau/metadata';
+import { partitionsOf } from '../checkers/partition-state.ts';
 import type { FaultBudget } from '../faults/budget.ts';
 import { holdDown, release } from '../faults/crash-after-truncation.ts';
 import { pick } from '../pick.ts';
@@ -12,6 +12,9 @@ import { runUntilContent } from '../world/guarantee.ts';
 import { BROKER_IDS } from '../world/names.ts';
 import { partitionsOfTopic } from '../world/topic-partitions.ts';
 import { stayAway } from './absence.ts';
+import { emptyControllers } from './losses/empty-controller.ts';
+import { loseBroker } from './losses/lose-broker.ts';
+import { loseQuorum } from './losses/lose-quorum.ts';
 import type { Action } from './mix.ts';
 import { CALL, deleteTopic, insistOn } from './operator-requests.ts';
 import { nameOf, SHARED_TOPIC, type Stage } from './stage.ts';
@@ -32,6 +35,9 @@ export const ACTS: Readonly<Record<Action, (stage: Stage, budget: FaultBudget) =
   'lose-bucket': loseBucket,
   'unclean-election': electLaggingReplica,
   'long-absence': stayAway,
+  'empty-controller': emptyControllers,
+  'lose-broker': loseBroker,
+  'lose-quorum': loseQuorum,
 };
 
 /** The new replica then leads. */
@@ -97,7 +103,7 @@ async function changeConfig(stage: Stage): Promise<boolean> {
     codes: ['UNKNOWN_TOPIC_OR_PARTITION'],
   });
   return entries.every(
-    ([name, value]) => value === undefined || topicConfigValue(imageOf(stage), SHARED_TOPIC, name) === value,
+    ([name, value]) => value === undefined || topicConfigValue(stage.image, SHARED_TOPIC, name) === value,
   );
 }
 
@@ -124,7 +130,7 @@ async function fork(stage: Stage): Promise<boolean> {
   const names = { source: SHARED_TOPIC, name: `${SHARED_TOPIC}-fork` };
   const points = ghost.backup.saved.filter(({ image }) => image.topicIds.has(SHARED_TOPIC));
   const point = random.chance(0.5) ? pick(random, points) : undefined;
-  const topicId = (point?.image ?? imageOf(stage)).topicIds.get(SHARED_TOPIC) ?? '';
+  const topicId = (point?.image ?? stage.image).topicIds.get(SHARED_TOPIC) ?? '';
   await stage.errand('forker', async ({ client, ports }) => {
     const isByTime = point === undefined && random.chance(0.5);
     const timeMs = isByTime ? ports.clock.wallMs() - Math.floor(random.between(0, BACK_MS_MAX)) : undefined;
@@ -146,12 +152,12 @@ async function loseBucket(stage: Stage): Promise<boolean> {
   const { world, random } = stage;
   const hasUploads = (): boolean => stage.partitions().some((each) => stage.lives(each).at(-1)?.safeEnd);
   if (!(await world.runUntil(hasUploads, STEP_MS_MAX)) || !(await awaitBucketRecoveries(stage))) return false;
-  const { storeId } = imageOf(stage);
+  const { storeId } = stage.image;
   world.bucket?.store.objects.clear();
   world.bucket?.ghosts.bucketLost();
   await world.runFor(random.between(0, PAUSE_MS_MAX));
   await insistOn(stage, 'resetter', (admin) => admin.resetStorage(storeId, { ...CALL, force: true }), {
-    isDone: () => imageOf(stage).storeId !== storeId,
+    isDone: () => stage.image.storeId !== storeId,
     codes: ['INVALID_REQUEST'],
   });
   return true;
@@ -179,7 +185,7 @@ async function electLaggingReplica(stage: Stage): Promise<boolean> {
   await world.runUntil(() => !state().isr.includes(lagging) && known.committedEnd > committedEnd + 1, STEP_MS_MAX);
   holdDown(world, others);
   release(world, [lagging]);
-  const isReady = (): boolean => state().leader === NO_LEADER && imageOf(stage).brokers.get(lagging)?.fenced === false;
+  const isReady = (): boolean => state().leader === NO_LEADER && stage.image.brokers.get(lagging)?.fenced === false;
   await world.runUntil(() => isReady() || others.some((brokerId) => world.brokers.get(brokerId)?.running), STEP_MS_MAX);
   const before = [...known.past.values()];
   if (isReady())
@@ -198,7 +204,7 @@ async function electLaggingReplica(stage: Stage): Promise<boolean> {
 
 function awaitBucketRecoveries(stage: Stage): Promise<boolean> {
   return stage.world.runUntil(
-    () => partitionsOf(imageOf(stage)).every(({ state }) => !state.isRecoveringFromBucket),
+    () => partitionsOf(stage.image).every(({ state }) => !state.isRecoveringFromBucket),
     STEP_MS_MAX,
   );
 }
@@ -207,13 +213,9 @@ function anyPartition(stage: Stage): number {
   return pick(stage.random, stage.partitions()) ?? 0;
 }
 
-function imageOf({ world }: Stage): ClusterImage {
-  return present(newestImage(world.watch.observation), 'the metadata');
-}
-
 function stateOf(stage: Stage, partition: number): PartitionState {
   const topicId = stage.world.ghost.topicIds.get(SHARED_TOPIC) ?? '';
-  return present(imageOf(stage).topics.get(topicId)?.partitions[partition], 'a partition of the shared topic');
+  return present(stage.image.topics.get(topicId)?.partitions[partition], 'a partition of the shared topic');
 }
 
 function brokersOf({ replicas }: PartitionState): NodeId[] {

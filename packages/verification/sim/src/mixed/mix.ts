@@ -25,9 +25,11 @@ const DRAWN_ACTIONS = [
   'unclean-election',
 ] as const;
 
-/** A long absence makes a seed slow, so only {@link mixWithAbsence} draws it. */
-export type Action = (typeof DRAWN_ACTIONS)[number] | 'long-absence';
-export const ACTIONS: readonly Action[] = [...DRAWN_ACTIONS, 'long-absence'];
+const LOSSES = ['empty-controller', 'lose-broker', 'lose-quorum'] as const;
+
+/** A long absence or a loss makes a seed slow, so only {@link mixWithAbsence} and {@link mixWithLoss} draw them. */
+export type Action = (typeof DRAWN_ACTIONS)[number] | 'long-absence' | (typeof LOSSES)[number];
+export const ACTIONS: readonly Action[] = [...DRAWN_ACTIONS, 'long-absence', ...LOSSES];
 export type MixItem = (typeof FEATURES)[number] | Action;
 export const MIX_ITEMS: readonly MixItem[] = [...FEATURES, ...ACTIONS];
 /** What every mixed seed may draw. */
@@ -77,9 +79,33 @@ const ABSENCE_STRETCH = 4;
 
 export function mixWithAbsence(seed: number): Mix {
   const random = new SimRandom(seed).fork('absence');
-  return [...FEATURES, ...shuffled(random, ACTIONS)].filter(
+  return [...FEATURES, ...shuffled<Action>(random, [...DRAWN_ACTIONS, 'long-absence'])].filter(
     (item) => item === 'long-absence' || random.chance(ABSENCE_SHARES[item] ?? ABSENCE_OTHER_SHARE),
   );
+}
+
+/** Seeds take turns at these. */
+const LOSS_TURNS: Mix = ['lose-quorum', 'empty-controller', 'lose-quorum', 'lose-broker'];
+const LOSS_OTHER_SHARE = 0.2;
+const LOSS_STRETCH = 6;
+
+export function mixWithLoss(seed: number): Mix {
+  const random = new SimRandom(seed).fork('loss');
+  const due = LOSS_TURNS[seed % LOSS_TURNS.length];
+  return [
+    ...FEATURES.filter(() => random.chance(ACTION_SHARE)),
+    ...shuffled(random, ACTIONS).filter((item) => item === due || random.chance(LOSS_OTHER_SHARE)),
+  ];
+}
+
+export function hasLoss(mix: Mix): boolean {
+  return LOSSES.some((item) => mix.includes(item));
+}
+
+/** Returns how many brokers a mix needs beyond three: one to move to, and one in place of a lost one. */
+export function spareCountOf(mix: Mix = []): number {
+  const moves = mix.includes('move-replica') || (mix.includes('lose-quorum') && !mix.includes('lose-broker'));
+  return Number(moves) + Number(mix.includes('lose-broker'));
 }
 
 /** @param chosen replaces the drawn features and actions */
@@ -94,7 +120,7 @@ export function mixedOptions(seed: number, only?: readonly FaultKind[], chosen?:
   const hasBucket = mix.some((item) => BUCKET_ITEMS.includes(item));
   const kinds = [pick(random, NODE_FAULT_KINDS), pick(random, NODE_FAULT_KINDS)];
   if (random.chance(BUCKET_FAULT_SHARE) && hasBucket) kinds.push(pick(random, BUCKET_FAULT_KINDS));
-  const stretch = mix.includes('long-absence') ? ABSENCE_STRETCH : 1;
+  const stretch = mix.includes('long-absence') || hasLoss(mix) ? ABSENCE_STRETCH : 1;
   return {
     ...usual,
     mix,
@@ -104,10 +130,10 @@ export function mixedOptions(seed: number, only?: readonly FaultKind[], chosen?:
         stretch * Math.round(random.between(1_000, 3_000)),
       ]),
     ),
-    faultPhaseMs: stretch * Math.round(random.between(2_000, 4_000)),
+    faultPhaseMs: (hasLoss(mix) ? LOSS_STRETCH : stretch) * Math.round(random.between(2_000, 4_000)),
     faultMsMax: Math.round(random.between(200, 1_200)),
     pace: PACE,
-    controllers: 1,
+    controllers: hasLoss(mix) ? 3 : 1,
     networkDelayMsMax: Math.min(usual.networkDelayMsMax, 5),
     wrongClockMs: 0,
     metadataSnapshotEntries: 100,

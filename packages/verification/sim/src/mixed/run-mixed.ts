@@ -87,7 +87,7 @@ export async function runMixed(stage: Stage): Promise<void> {
   if (stage.has('acls')) intruderMachine(stage).start();
   backups?.start();
   driver.start();
-  const faultsEndMs = world.nowMs + options.faultPhaseMs;
+  stage.faultsEndMs = world.nowMs + options.faultPhaseMs;
   world.scheduler.after(options.faultPhaseMs, () => driver.end());
   await world.runFor(LOAD_MS_MIN);
   for (const action of stage.mix.flatMap((item) => ACTIONS.filter((each) => each === item))) {
@@ -95,7 +95,7 @@ export async function runMixed(stage: Stage): Promise<void> {
     if (await ACTS[action](stage, driver.budget)) stage.effects.add(action);
     await world.runFor(random.between(0, PAUSE_MS_MAX));
   }
-  await world.runFor(Math.max(faultsEndMs - world.nowMs, PAUSE_MS_MAX));
+  await world.runFor(Math.max(stage.faultsEndMs - world.nowMs, PAUSE_MS_MAX));
 
   stage.loading = false;
   world.ring.add('world', 'info', 'the load ends', {});
@@ -115,7 +115,9 @@ export async function runMixed(stage: Stage): Promise<void> {
   if (stage.has('acls') && isTiered(stage)) await (random.chance(REUSE_SHARE) ? reuseName : forgeRecords)(stage);
   if (backups === undefined) return await useHeirs(world);
   await backups.settle();
-  if (options.seed % SEEDS_PER_OUTAGE === 1) await outlastOutage(stage).then(() => awaitWhole(stage));
+  // The outage needs brokers 1 and 2, and a repair that does not end it.
+  if (options.seed % SEEDS_PER_OUTAGE === 1 && !stage.has('lose-broker'))
+    await outlastOutage(stage).then(() => awaitWhole(stage));
   if (random.chance(RESTORE_SHARE)) await backups.restore();
 }
 

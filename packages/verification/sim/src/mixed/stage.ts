@@ -1,10 +1,13 @@
-import type { PartitionId, TopicId } from '@moldau/base';
+import { type PartitionId, present, type TopicId } from '@moldau/base';
+import type { ClusterImage } from '@moldau/metadata';
 import type { SimRandom } from '@moldau/sim-host';
+import { newestImage } from '../checkers/partition-state.ts';
 import type { PartitionGhost } from '../ghost/partition-ghost.ts';
 import { partitionKey } from '../ghost/partition-key.ts';
 import { type Errand, runErrand } from '../workloads/backup/errand.ts';
 import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
+import { emptyLossCoverage, type LossCoverage } from './losses/loss-coverage.ts';
 import { MIX_ITEMS, type Mix, type MixItem } from './mix.ts';
 
 /** The topic on which all features and actions of a mixed seed meet. */
@@ -33,12 +36,22 @@ export class Stage {
   partitionCount = 2;
   /** Clients start nothing new after this becomes false. */
   loading = true;
+  faultsEndMs = 0;
+  readonly losses: LossCoverage = emptyLossCoverage();
+  /** All committed metadata, in a seed that loses its quorum. */
+  readonly images: ClusterImage[] = [];
   #errandCount = 0;
 
   constructor(world: World, mix: Mix) {
     this.world = world;
     this.mix = mix;
     this.random = world.random.fork('stage');
+    if (this.has('lose-quorum')) world.watch.imageListeners.push((image) => this.images.push(image));
+  }
+
+  /** The newest committed metadata. */
+  get image(): ClusterImage {
+    return present(newestImage(this.world.watch.observation), 'the metadata');
   }
 
   has(item: MixItem): boolean {

@@ -33,7 +33,8 @@ async function operate(world: World, admin: Admin, ports: Ports): Promise<void> 
     await sleep(ports, LOOK_MS);
     await repairBrokers(world, admin, restarted);
     if (world.bucket) await reviveHeirs(world, admin);
-    const [repair] = voterRepairs(world);
+    // In a mixed seed the cluster must restore its voters by itself.
+    const [repair] = world.options.mix ? [] : voterRepairs(world);
     if (repair === undefined) continue;
     const { kind, nodeId, directoryId } = repair;
     const voter = { nodeId, directoryId };

@@ -25,17 +25,10 @@ function unreplicated(observation: Observation): ReadonlySet<string> {
 export function livenessProblems(world: World): string[] {
   const { observation } = world.watch;
   const { quorum, brokers } = observation;
-  const found: string[] = [];
   const image = newestImage(observation);
   const leader = quorum.find(({ role }) => role === 'leader');
   if (image === undefined || leader === undefined) return ['the quorum has no leader'];
-  for (const nodeId of world.controllers.keys()) {
-    const own = quorum.find((view) => view.nodeId === nodeId);
-    if (own === undefined) found.push(`controller ${nodeId} has not joined`);
-    else if (own.image.offset < leader.commitIndex) found.push(`controller ${nodeId} is at ${own.image.offset}`);
-    else if (!leader.voters.some((voter) => voter.nodeId === nodeId && voter.directoryId === own.directoryId))
-      found.push(`controller ${nodeId} is not a voter`);
-  }
+  const found = controllerProblems(world);
   for (const brokerId of world.brokers.keys()) {
     const view = brokers.find((broker) => broker.brokerId === brokerId);
     const state = image.brokers.get(brokerId);
@@ -58,6 +51,22 @@ export function livenessProblems(world: World): string[] {
       found.push(`${name()} is being reassigned, adding ${state.addingReplicas}, isr ${state.isr}`);
     else if (state.isr.length < state.replicas.length) found.push(`${name()} has isr ${state.isr} elr ${state.elr}`);
     else if (unreplicated(observation).has(key)) found.push(`${name()} has records that are not replicated yet`);
+  }
+  return found;
+}
+
+/** Returns the controllers that do not vote, or have not caught up. */
+export function controllerProblems(world: World): string[] {
+  const { quorum } = world.watch.observation;
+  const leader = quorum.find(({ role }) => role === 'leader');
+  if (leader === undefined) return ['the quorum has no leader'];
+  const found: string[] = [];
+  for (const nodeId of world.controllers.keys()) {
+    const own = quorum.find((view) => view.nodeId === nodeId);
+    if (own === undefined) found.push(`controller ${nodeId} has not joined`);
+    else if (own.image.offset < leader.commitIndex) found.push(`controller ${nodeId} is at ${own.image.offset}`);
+    else if (!leader.voters.some((voter) => voter.nodeId === nodeId && voter.directoryId === own.directoryId))
+      found.push(`controller ${nodeId} is not a voter`);
   }
   return found;
 }

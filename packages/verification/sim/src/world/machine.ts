@@ -69,6 +69,8 @@ export class Machine<Node> {
   readonly rottenPaths: Set<string> = new Set();
   /** Whether a fault holds the machine down. Only that fault starts it again. */
   held = false;
+  /** Whether an action has taken the machine away. Nothing starts it then, not even the end of all faults. */
+  isAway = false;
   /** Called for each log line of the node. Set by a fault while the log cannot be written. */
   onLogged: (() => void) | undefined;
   readonly #parts: MachineParts;
@@ -107,6 +109,7 @@ export class Machine<Node> {
   }
 
   start(): void {
+    if (this.isAway) return;
     assert(!this.running, 'a machine must run at most one process', { host: this.host });
     this.#parts.network.setDown(this.host, false);
     const life = this.process.start();

@@ -25,6 +25,9 @@ const SNAPSHOT_CHUNK_BYTES = 1024;
  */
 export const FREE_BYTES_MIN: number = 1024 * 1024;
 
+/** So short that the repair also replaces brokers that return. */
+const REPAIR_DELAY_MS = 2_000;
+
 /** Session timeout of groups with server-side assignment and of share groups. */
 export const ASSIGNED_SESSION_MS: number = 3_000;
 
@@ -32,7 +35,12 @@ export function controllerIds({ controllers }: SimOptions): readonly NodeId[] {
   return CONTROLLER_IDS.slice(0, controllers);
 }
 
-export function bootController(ports: Ports, nodeId: NodeId, options: SimOptions): Promise<Controller> {
+export function bootController(
+  ports: Ports,
+  nodeId: NodeId,
+  options: SimOptions,
+  address: string = controllerAddress(nodeId),
+): Promise<Controller> {
   const shortTimes = Object.entries({
     'replica.lag.time.max.ms': '2000',
     'replica.slow.time.max.ms': String(options.slowFollowerMs),
@@ -40,13 +48,15 @@ export function bootController(ports: Ports, nodeId: NodeId, options: SimOptions
   return startController(ports, {
     nodeId,
     directory: CONTROLLER_DIRECTORY,
-    listenAddress: controllerAddress(nodeId),
+    listenAddress: address,
+    advertisedAddress: address,
     initialVoters: controllerIds(options).map((voter) => ({ nodeId: voter, address: controllerAddress(voter) })),
     initialConfigs: new Map([
       ...(options.lasting?.hasDefaultTimes ? [] : shortTimes),
       ...(options.stallTimeMs === undefined
         ? []
         : [['broker.stall.time.max.ms', String(options.stallTimeMs)] as const]),
+      ...(options.mix?.includes('lose-broker') ? [['auto.repair.delay.ms', String(REPAIR_DELAY_MS)] as const] : []),
       // Also for the log of the groups.
       ['log.cleaner.backoff.ms', '500'],
       ['log.cleaner.min.cleanable.ratio', '0.1'],

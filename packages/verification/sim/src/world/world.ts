@@ -11,6 +11,7 @@ import { type Life, LogRing, Scheduler, SimDisk, SimNetwork, SimRandom, WALL_ORI
 import { type Coverage, emptyCoverage } from '../coverage.ts';
 import type { End } from '../ends.ts';
 import { Ghost } from '../ghost/ghost.ts';
+import { spareCountOf } from '../mixed/mix.ts';
 import type { FaultKind, SimOptions } from '../options.ts';
 import { pick } from '../pick.ts';
 import { LateMarkers } from './late-markers.ts';
@@ -153,9 +154,7 @@ export class World {
     }
     for (const [brokerId, unit] of options.units ?? []) this.ghost.units.set(brokerId, unit);
     const spareCount =
-      options.reassignEveryMs > 0 || options.units !== undefined
-        ? Infinity
-        : Number(!first && options.mix?.includes('move-replica') === true);
+      options.reassignEveryMs > 0 || options.units !== undefined ? Infinity : spareCountOf(first ? [] : options.mix);
     const spares = SPARE_BROKER_IDS.slice(0, spareCount);
     for (const nodeId of options.racks?.keys() ?? [...BROKER_IDS, ...spares])
       this.brokers.set(nodeId, this.#brokerMachine(nodeId));
@@ -270,6 +269,20 @@ export class World {
   crashed(host: string): void {
     this.coverage.crashes++;
     for (const listener of this.crashListeners) listener(host);
+  }
+
+  /** Ends a node until {@link bringBack}, by a loss of power unless it is only killed. */
+  takeAway(machine: Machine<unknown>, how: 'power' | 'kill' = 'power'): void {
+    this.ring.add('world', 'info', 'a machine is taken away', { host: machine.host, how });
+    if (machine.running) this.crashed(machine.host);
+    machine.isAway = true;
+    if (how === 'kill') machine.kill();
+    else machine.losePower();
+  }
+
+  bringBack(machine: Machine<unknown>): void {
+    machine.isAway = false;
+    this.startLater(machine, 0);
   }
 
   #brokerMachine(nodeId: NodeId): Machine<Broker> {

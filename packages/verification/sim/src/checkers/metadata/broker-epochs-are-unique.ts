@@ -15,7 +15,8 @@ export const brokerEpochsAreUnique: Invariant = {
     return (observation) => {
       for (const { after } of tracker.next(observation)) {
         for (const { brokerId, brokerEpoch, incarnationId } of after.brokers.values()) {
-          const owner = `${brokerId}/${incarnationId}`;
+          // A recovery gives all brokers one epoch, which no run may have.
+          const owner = incarnationId === '' ? 'no run' : `${brokerId}/${incarnationId}`;
           const known = owners.get(brokerEpoch);
           check(
             known === undefined || known === owner,

@@ -1,5 +1,5 @@
 import { NO_LEADER } from '@moldau/base';
-import { allPartitions, isActive, isReassigning, isReplicaOffline, partitionOf } from '@moldau/metadata';
+import { allPartitions, isActive, isReassigning, isReplicaOffline, partitionOf, unelectedOf } from '@moldau/metadata';
 import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 
@@ -8,7 +8,7 @@ export const leaderWasEligible: Invariant = {
   name: 'metadata/leader-was-eligible',
   // Limits of the check: if the entries between two checks were compacted, only the result is judged.
   sentence:
-    'A leader is in the ISR. It was elected while unfenced, from the ISR, from the ELR, or from the replicas whose joining of the ISR completed a reassignment or relieved a demoted leader. Any other replica is elected only in an unclean election that an operator requested, and only while no member of ISR or ELR is alive.',
+    'A leader is in the ISR. It was elected while unfenced, from the ISR, from the ELR, or from the replicas whose joining of the ISR completed a reassignment or relieved a demoted leader. The first leader after the recovery of a quorum is elected by its log. Any other replica is elected only in an unclean election that an operator requested, and only while no member of ISR or ELR is alive.',
   create() {
     const check = violationReporter(leaderWasEligible.name);
     const tracker = new ImageTracker();
@@ -25,6 +25,8 @@ export const leaderWasEligible: Invariant = {
             () => `${name}: broker ${state.leader} was elected while fenced`,
           );
           if (!isSingle) continue;
+          // `leader-candidate-completeness` judges the log of such a leader.
+          if (earlier && unelectedOf(earlier, before)) continue;
           // The entry that adds the last replica to the ISR completes a reassignment, and may elect a member that has
           // just joined.
           const hasJoined = isReassigning(before) && !isReassigning(state) && state.isr.includes(state.leader);

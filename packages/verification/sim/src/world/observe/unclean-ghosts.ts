@@ -1,5 +1,5 @@
 import { NO_LEADER } from '@moldau/base';
-import { type PartitionState, partitionOf } from '@moldau/metadata';
+import { type PartitionState, partitionOf, unelectedOf } from '@moldau/metadata';
 import { ImageTracker } from '../../checkers/image-tracker.ts';
 import { newestImage, partitionsOf, registeredBrokers, replicaOf } from '../../checkers/partition-state.ts';
 import type { Coverage } from '../../coverage.ts';
@@ -23,7 +23,8 @@ export function uncleanGhosts(
         if (before === undefined || before === state || !ghost.uncleanAsked.has(key)) continue;
         for (const brokerId of state.isr) ghost.partition(key)?.outdated.delete(brokerId);
         const partition = ghost.partition(key);
-        if (!wasUnclean(before, state)) continue;
+        // An earlier request excuses no loss in the recovery of a quorum.
+        if (!wasUnclean(before, state) || (earlier && unelectedOf(earlier, before))) continue;
         coverage.uncleanElections++;
         if (partition === undefined) continue;
         ghost.partitions.delete(key);

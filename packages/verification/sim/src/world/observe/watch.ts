@@ -1,7 +1,7 @@
 import type { NodeId } from '@moldau/base';
 import type { Broker } from '@moldau/broker';
 import type { Controller } from '@moldau/controller';
-import type { ClusterImage } from '@moldau/metadata';
+import { type ClusterImage, recoveryOf } from '@moldau/metadata';
 import {
   INVARIANTS,
   JOB_INVARIANTS,
@@ -52,6 +52,7 @@ export class Watch {
   #observation: Observation;
   #quorumChanged = false;
   #fullLookMs = 0;
+  #loss: { survivor: Machine<Controller> | undefined } | undefined;
   /** Changed partitions; undefined means all. */
   #changed: Set<string> | undefined = new Set();
 
@@ -108,7 +109,7 @@ export class Watch {
     ghost.touched.clear();
     this.#observation = {
       nowMs,
-      quorum: views(this.#controllers),
+      quorum: this.#quorumViews(),
       brokers: views(this.#brokers),
       ghost,
       newestImage: newestImage(this.#observation),
@@ -118,6 +119,22 @@ export class Watch {
     this.#quorumChanged = false;
     this.#changed = new Set();
     for (const check of checks) check(this.#observation);
+  }
+
+  /**
+   * From now on, the quorum consists of this survivor, and then of the controllers of a recovery. Emptied and old ones may
+   * write histories of their own. The ghost and the checkers keep all that they know, and judge the new history by it.
+   */
+  loseQuorum(survivor: Machine<Controller> | undefined): void {
+    this.#loss = { survivor };
+  }
+
+  #quorumViews(): SeenQuorumView[] {
+    const loss = this.#loss;
+    if (loss === undefined) return views(this.#controllers);
+    const recovered = views(this.#controllers).filter(({ image }) => recoveryOf(image) !== undefined);
+    if (recovered.length > 0) loss.survivor = undefined;
+    return [...recovered, ...views(this.#controllers.filter(({ machine }) => machine === loss.survivor))];
   }
 
   #renew(forced: boolean): void {

@@ -1,0 +1,36 @@
+/** What the seeds with losses have met. */
+export interface LossCoverage {
+  votersRestored: number;
+  twins: number;
+  brokersReplaced: number;
+  recoveries: number;
+  /** Recoveries in which no controller had metadata. */
+  recoveriesFromBrokers: number;
+  /** Recoveries whose source lacked a committed change of this kind. */
+  lostIsrChanges: number;
+  lostElections: number;
+  lostProducerIds: number;
+  lostMoves: number;
+  /** Recoveries after which the operator had to elect the best logs. No record may be missing then either. */
+  forcedElections: number;
+  returnedControllers: number;
+  /** Returns in which the old controllers elected a leader of their own. */
+  returnedQuorums: number;
+}
+
+export function emptyLossCoverage(): LossCoverage {
+  return {
+    votersRestored: 0,
+    twins: 0,
+    brokersReplaced: 0,
+    recoveries: 0,
+    recoveriesFromBrokers: 0,
+    lostIsrChanges: 0,
+    lostElections: 0,
+    lostProducerIds: 0,
+    lostMoves: 0,
+    forcedElections: 0,
+    returnedControllers: 0,
+    returnedQuorums: 0,
+  };
+}
