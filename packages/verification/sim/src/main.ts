@@ -17,7 +17,7 @@ import { runJob } from './command/run-job.ts';
 import { serveJobs } from './command/worker.ts';
 import { addCoverage, type Coverage, emptyCoverage, shortfalls, sumsBelow } from './coverage.ts';
 import { emptyJobCoverage, JOB_SUMS_MIN } from './jobs/job-coverage.ts';
-import { emptyLossCoverage } from './mixed/losses/loss-coverage.ts';
+import { emptyLossCoverage, LOSS_SUMS_MIN } from './mixed/losses/loss-coverage.ts';
 import { mixWithAbsence, mixWithLoss } from './mixed/mix.ts';
 import { Pairs } from './mixed/pairs.ts';
 import { FAULT_KINDS, mayDraw, TIERED_FAULT_KINDS } from './options.ts';
@@ -169,6 +169,7 @@ async function runMany(command: Command): Promise<boolean> {
           ...(hasAllFixed ? fixedShortfalls(sums) : []),
           ...pairs.shortfalls(),
           ...sumsBelow(TIER_SUMS_MIN, tiered.total, tiered.count),
+          ...sumsBelow(LOSS_SUMS_MIN, losses.total, losses.count),
           ...sumsBelow(JOB_SUMS_MIN, jobs.total, jobs.count),
         ];
   for (const each of missing) say(`FAILED coverage: ${each}`);

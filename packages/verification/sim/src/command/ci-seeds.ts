@@ -4,7 +4,7 @@ import { env } from 'node:process';
 import { chosenSeed } from '@moldau/sim-host/test-choice';
 import { type Coverage, namesOf, SEEDS_JUDGED, SUMS_MIN } from '../coverage.ts';
 import { JOB_SUMS_MIN, type JobCoverage } from '../jobs/job-coverage.ts';
-import { mixWithAbsence } from '../mixed/mix.ts';
+import { mixWithAbsence, mixWithLoss } from '../mixed/mix.ts';
 import { TIER_SUMS_MIN, type TierCoverage } from '../tiering.ts';
 import type { Job } from './job.ts';
 
@@ -13,8 +13,8 @@ type Seed = Omit<Job, 'only' | 'planted'>;
 /** The numbers of fixed seeds. Twelve ordinary ones take all turns at the loops. */
 const COUNTS =
   env['TEST_TIER'] === 'nightly'
-    ? { ordinary: SEEDS_JUDGED, units: 12, tiered: 12, mixed: 16, absences: 16, jobs: 48 }
-    : { ordinary: 12, units: 2, tiered: 4, mixed: 6, absences: 6, jobs: 4 };
+    ? { ordinary: SEEDS_JUDGED, units: 12, tiered: 12, mixed: 16, absences: 16, losses: 8, jobs: 48 }
+    : { ordinary: 12, units: 2, tiered: 4, mixed: 6, absences: 6, losses: 3, jobs: 4 };
 
 export const ORDINARY_SEEDS_CI: number = COUNTS.ordinary;
 
@@ -36,6 +36,7 @@ export const SPECIAL_SEEDS_CI: readonly Seed[] = [
   ...firstSeeds(COUNTS.tiered, { isTiered: true }),
   ...firstSeeds(COUNTS.mixed, { isMixed: true }),
   ...firstSeeds(COUNTS.absences, { isMixed: true }).map((each) => ({ ...each, mix: mixWithAbsence(each.seed) })),
+  ...firstSeeds(COUNTS.losses, { isMixed: true }).map((each) => ({ ...each, mix: mixWithLoss(each.seed) })),
   ...firstSeeds(COUNTS.jobs, { hasJobs: true }),
   ...ONCE_FAILED,
 ];

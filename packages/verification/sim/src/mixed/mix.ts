@@ -102,12 +102,6 @@ export function hasLoss(mix: Mix): boolean {
   return LOSSES.some((item) => mix.includes(item));
 }
 
-/** Returns how many brokers a mix needs beyond three: one to move to, and one in place of a lost one. */
-export function spareCountOf(mix: Mix = []): number {
-  const moves = mix.includes('move-replica') || (mix.includes('lose-quorum') && !mix.includes('lose-broker'));
-  return Number(moves) + Number(mix.includes('lose-broker'));
-}
-
 /** @param chosen replaces the drawn features and actions */
 export function mixedOptions(seed: number, only?: readonly FaultKind[], chosen?: Mix): SimOptions {
   const random = new SimRandom(seed).fork('mix');

@@ -967,6 +967,41 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'if (false &&',
     },
   ],
+  'recovery-elects-by-stale-isr': [
+    {
+      file: 'cluster/metadata/src/history/recovered-image.ts',
+      find: 'isr: [], elr: [],',
+      replace: 'isr: [], elr: [...record.value.isr, ...record.value.elr],',
+    },
+  ],
+  'recovery-takes-any-log': [
+    {
+      file: 'cluster/controller/src/recovery/judge-logs.ts',
+      find: 'contains(log, first) && contains(first, log)',
+      replace: 'true',
+    },
+  ],
+  'recovery-keeps-producer-ids': [
+    {
+      file: 'cluster/metadata/src/history/recovered-image.ts',
+      find: 'firstProducerIdOf(at.epoch)',
+      replace: 'source.nextProducerId',
+    },
+  ],
+  'recovery-raises-epochs-by-one': [
+    {
+      file: 'cluster/metadata/src/history/recovered-image.ts',
+      find: 'partitionEpoch: epoch',
+      replace: 'partitionEpoch: record.value.partitionEpoch + 1',
+    },
+  ],
+  'any-observer-gets-the-vote': [
+    {
+      file: 'cluster/controller/src/repair/voter-step.ts',
+      find: 'answeringId !== replica.directoryId',
+      replace: 'false',
+    },
+  ],
   'sick-broker-is-reinstated': [
     {
       file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',

@@ -616,6 +616,36 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     mix: ['compaction', 'long-absence'],
   },
   {
+    bug: 'recovery-elects-by-stale-isr',
+    inverts: 'a recovery elects by the ISR of the surviving metadata, without comparing the logs',
+    primary: 'replication/leader-candidate-completeness',
+    mix: ['lose-quorum'],
+  },
+  {
+    bug: 'recovery-takes-any-log',
+    inverts: 'a recovery takes the shorter logs for as good as the longest',
+    primary: 'replication/leader-candidate-completeness',
+    mix: ['lose-quorum'],
+  },
+  {
+    bug: 'recovery-keeps-producer-ids',
+    inverts: 'a recovery continues with the producer ids of the surviving metadata',
+    primary: 'metadata/producer-ids-grow',
+    mix: ['lose-quorum'],
+  },
+  {
+    bug: 'recovery-raises-epochs-by-one',
+    inverts: 'a recovery continues just above the partition epochs of the surviving metadata',
+    primary: 'metadata/epochs-grow',
+    mix: ['lose-quorum'],
+  },
+  {
+    bug: 'any-observer-gets-the-vote',
+    inverts: "the repair does not check who answers at a voter's address",
+    primary: 'quorum/no-twin-votes',
+    mix: ['empty-controller'],
+  },
+  {
     bug: 'key-is-freed-before-its-end-is-stored',
     inverts: 'the next job of a key is delivered before the end of the earlier one is stored',
     primary: 'jobs/keys-in-order',

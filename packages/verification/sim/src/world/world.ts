@@ -11,7 +11,6 @@ import { type Life, LogRing, Scheduler, SimDisk, SimNetwork, SimRandom, WALL_ORI
 import { type Coverage, emptyCoverage } from '../coverage.ts';
 import type { End } from '../ends.ts';
 import { Ghost } from '../ghost/ghost.ts';
-import { spareCountOf } from '../mixed/mix.ts';
 import type { FaultKind, SimOptions } from '../options.ts';
 import { pick } from '../pick.ts';
 import { LateMarkers } from './late-markers.ts';
@@ -378,4 +377,10 @@ export class World {
       if (!machine.running && !machine.held) machine.start();
     });
   }
+}
+
+/** Returns how many brokers a mix needs beyond three: one to move to, and one in place of a lost one. */
+function spareCountOf(mix: SimOptions['mix'] = []): number {
+  const moves = mix.includes('move-replica') || (mix.includes('lose-quorum') && !mix.includes('lose-broker'));
+  return Number(moves) + Number(mix.includes('lose-broker'));
 }

@@ -332,7 +332,10 @@ export const METADATA_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'metadata/producer-ids-grow': [
     {
       complaint: /from 2000 back to 1000/,
-      steps: committed({ ...image(4, partition()), nextProducerId: 2000 }, { ...image(5, partition()), nextProducerId: 1000 }),
+      steps: committed(
+        { ...image(4, partition()), nextProducerId: 2000 },
+        { ...image(5, partition()), nextProducerId: 1000 },
+      ),
     },
   ],
   'metadata/broker-epochs-are-unique': [

@@ -191,7 +191,11 @@ export const QUORUM_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'quorum/no-twin-votes': [
     {
       complaint: /the twin of controller 2 is a voter/,
-      steps: () => noted((ghost) => ghost.twins.add('other'), (ghost) => ghost.twins.add('d2')).map((ghost) => observation({ ghost, quorum: [node(1)] })),
+      steps: () =>
+        noted(
+          (ghost) => ghost.twins.add('other'),
+          (ghost) => ghost.twins.add('d2'),
+        ).map((ghost) => observation({ ghost, quorum: [node(1)] })),
     },
   ],
   'quorum/roles': [

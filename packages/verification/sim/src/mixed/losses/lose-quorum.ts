@@ -5,7 +5,7 @@
  *
  * No disk of a broker is harmed, so the ghost excuses no record.
  */
-import { present, RequestError, RpcError } from '@moldau/base';
+import { RequestError, RpcError } from '@moldau/base';
 import {
   type Controller,
   type RecoveryOptions,
@@ -13,7 +13,7 @@ import {
   type RecoveryPlan,
   recoverQuorum,
 } from '@moldau/controller';
-import { allUnelected, recoveryOf } from '@moldau/metadata';
+import { allUnelected } from '@moldau/metadata';
 import { shuffled } from '../../pick.ts';
 import { runUntilContent } from '../../world/guarantee.ts';
 import { controllerProblems } from '../../world/liveness.ts';
@@ -52,7 +52,7 @@ export async function loseQuorum(stage: Stage): Promise<boolean> {
     world.bringBack(machine);
   }
   await recover(stage, { approve: async (plan) => areSilentStopped(stage, plan) && stale.accepts(plan) });
-  stale.count(present(recoveryOf(stage.image), 'the recovery').sourceOffset);
+  stale.count();
   losses.recoveries++;
   if (survivor === undefined) losses.recoveriesFromBrokers++;
 

@@ -34,3 +34,19 @@ export function emptyLossCoverage(): LossCoverage {
     returnedQuorums: 0,
   };
 }
+
+/** The least sums of every 24 seeds with losses. A fraction counts only in longer runs. */
+export const LOSS_SUMS_MIN: Readonly<LossCoverage> = {
+  votersRestored: 4,
+  twins: 0.5,
+  brokersReplaced: 3,
+  recoveries: 8,
+  recoveriesFromBrokers: 1,
+  lostIsrChanges: 2,
+  lostElections: 2,
+  lostProducerIds: 1,
+  lostMoves: 0.25,
+  forcedElections: 0,
+  returnedControllers: 2,
+  returnedQuorums: 0.2,
+};

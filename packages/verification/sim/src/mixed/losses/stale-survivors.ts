@@ -32,6 +32,7 @@ export class StaleSurvivors {
   readonly #stage: Stage;
   /** The committed metadata up to the loss. */
   #images: readonly ClusterImage[] = [];
+  #sourceOffset: MetadataOffset = 0;
   #absent: readonly Machine<unknown>[] = [];
   #resumptions: (() => void)[] = [];
 
@@ -84,17 +85,18 @@ export class StaleSurvivors {
   }
 
   /** If a loss of power has cost the source a topic or a config, the operator first starts the other brokers. */
-  accepts({ source }: RecoveryPlan): boolean {
+  accepts({ kind, source }: RecoveryPlan): boolean {
+    if (kind === 'found' && source.history.recoveryId === '') this.#sourceOffset = source.history.offset;
     if (source.history.offset >= definedOffset(this.#images) || this.#absent.length === 0) return true;
     this.end();
     return false;
   }
 
-  /** Counts what the metadata at this offset lacks. */
-  count(sourceOffset: MetadataOffset): void {
+  /** Counts what the source of the recovery lacks. */
+  count(): void {
     const { losses } = this.#stage;
     const source = present(
-      this.#images.findLast(({ offset }) => offset <= sourceOffset),
+      this.#images.findLast(({ offset }) => offset <= this.#sourceOffset),
       'the source',
     );
     const last = present(this.#images.at(-1), 'the lost metadata');

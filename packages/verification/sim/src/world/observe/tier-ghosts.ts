@@ -1,6 +1,6 @@
 import { bytesEqual, type Offset, type PartitionId, type TopicId, utf8Decode } from '@moldau/base';
 import type { PartitionFrame } from '@moldau/log';
-import { type ClusterImage, partitionOf, TIER_STATE_TOPIC } from '@moldau/metadata';
+import { type ClusterImage, partitionOf, recoveryIdOf, TIER_STATE_TOPIC } from '@moldau/metadata';
 import { ManifestEntry, PointEntry, TierManifest } from '@moldau/proto';
 import { type BatchRecord, readBatchRecords, splitBatches } from '@moldau/records';
 import { changedReplicas } from '../../checkers/changes.ts';
@@ -97,7 +97,10 @@ export class TierGhosts {
       this.#image = after;
       this.#noteTiers(before ?? after, after);
       if (before?.storeId && after.storeId !== before.storeId) this.#noteReset();
-      if (after.clusterManifest !== '' && after.clusterManifest !== before?.clusterManifest)
+      // A recovered quorum may name an older one. All that the lost quorum has saved must stay all the same.
+      const isStale =
+        before && recoveryIdOf(before) !== recoveryIdOf(after) && after.clusterManifest < before.clusterManifest;
+      if (after.clusterManifest !== '' && after.clusterManifest !== before?.clusterManifest && !isStale)
         this.#noteClusterManifest(after);
       this.#ghost.backup.images.push({ atMs: observation.nowMs, image: after });
       noteHeirs(this.#ghost, after, observation.nowMs);

@@ -1,7 +1,7 @@
 import type { NodeId } from '@moldau/base';
 import type { Broker } from '@moldau/broker';
 import type { Controller } from '@moldau/controller';
-import { type ClusterImage, recoveryOf } from '@moldau/metadata';
+import { type ClusterImage, recoveryIdOf } from '@moldau/metadata';
 import {
   INVARIANTS,
   JOB_INVARIANTS,
@@ -132,7 +132,7 @@ export class Watch {
   #quorumViews(): SeenQuorumView[] {
     const loss = this.#loss;
     if (loss === undefined) return views(this.#controllers);
-    const recovered = views(this.#controllers).filter(({ image }) => recoveryOf(image) !== undefined);
+    const recovered = views(this.#controllers).filter(({ image }) => recoveryIdOf(image) !== '');
     if (recovered.length > 0) loss.survivor = undefined;
     return [...recovered, ...views(this.#controllers.filter(({ machine }) => machine === loss.survivor))];
   }
