@@ -155,8 +155,10 @@ function health(controller: QuorumController, quorum: QuorumNode): ControllerHea
 
 function inSync({ state, directoryId, isCaughtUp }: QuorumNode): ControllerHealth {
   const name = 'voter';
-  if (!state.voters.some((voter) => voter.directoryId === directoryId))
-    return { name, ok: false, detail: `directory ${directoryId} is no voter: add it with moldau cluster quorum add` };
+  if (!state.voters.some((voter) => voter.directoryId === directoryId)) {
+    const advice = 'after a lost disk, see moldau why; add a new controller with moldau cluster quorum add';
+    return { name, ok: false, detail: `directory ${directoryId} is no voter: ${advice}` };
+  }
   return { name, ok: isCaughtUp, detail: isCaughtUp ? 'caught up' : `catching up, at offset ${state.commitIndex}` };
 }
 

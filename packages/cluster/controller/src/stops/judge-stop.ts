@@ -82,7 +82,7 @@ export function judgeStop(question: StopQuestion): StopVerdict {
 /** Yields the groups that rely on the stopping nodes. */
 function* groupsOf({ image, voters, reserved }: StopQuestion, stopping: readonly NodeId[]): IterableIterator<Group> {
   const stops = (id: NodeId): boolean => stopping.includes(id);
-  if (voters.some((voter) => stops(voter.nodeId))) yield quorumGroup(voters);
+  if (voters.some((voter) => stops(voter.nodeId))) yield quorumGroup(voters, image);
   if (stopping.every((id) => image.brokers.get(id)?.fenced !== false)) return;
   for (const topic of image.topics.values()) {
     const minimum = inSyncMinimum(image, topic.name);
@@ -107,12 +107,14 @@ function mayStandIn(stops: (id: NodeId) => boolean, partition: PartitionState, r
   return members.some(stops) && members.some((id) => !stops(id) && reserved.has(id));
 }
 
-function quorumGroup(voters: readonly VoterState[]): Group {
+function quorumGroup(voters: readonly VoterState[], { voterSeats }: ClusterImage): Group {
+  // While its vote passes to a new directory, a controller is no voter. The others must still wait for it.
+  const returning = [...voterSeats.values()].filter(({ openAddress }) => openAddress !== '');
   const majority = Math.floor(voters.length / 2) + 1;
   return {
     name: 'the quorum',
     role: 'controller',
-    members: voters.map(({ nodeId }) => nodeId),
+    members: [...new Set([...voters, ...returning].map(({ nodeId }) => nodeId))],
     inSync: voters.filter(({ isCaughtUp }) => isCaughtUp).map(({ nodeId }) => nodeId),
     harm: (left) => (left.length < majority ? `lose its majority (${majority} of ${voters.length} voters)` : undefined),
   };

@@ -140,6 +140,20 @@ describe('voter repair', () => {
     await quorum.awaitVote(await quorum.swap());
   });
 
+  test('no other controller may stop between the steps', async () => {
+    const quorum = await Quorum.start();
+    await quorum.swap();
+    await quorum.awaitRemoval();
+    quorum.node.kill();
+    await loseLeaderAfterSending(quorum);
+    await quorum.report();
+    const mayStop = () => quorum.call(ControllerService.mayStop, { nodeId: 11, validateOnly: true });
+    const reasons = [expect.stringContaining(`controller ${quorum.nodeId} is not in sync`)];
+    expect(await mayStop()).toMatchObject({ allowed: false, reasons });
+    await quorum.awaitVote(await quorum.swap());
+    expect(await mayStop()).toMatchObject({ allowed: true, warnings: [] });
+  });
+
   test('an operator can give up a controller between the steps', async () => {
     const quorum = await Quorum.start();
     const old = { nodeId: quorum.nodeId, directoryId: quorum.vote() ?? '' };
@@ -208,13 +222,13 @@ describe('voter repair', () => {
   });
 
   test.each([
-    ['is off', { [AUTO_REPAIR]: 'false' }],
-    ['is paused', { [REPAIR_PAUSED_UNTIL]: '9000000000000' }],
-  ])('it only reports while it %s', async (cause, configs) => {
+    ['is off', { [AUTO_REPAIR]: 'false' }, []],
+    ['is paused', { [REPAIR_PAUSED_UNTIL]: '9000000000000' }, saying('repair-paused', 'maintenance')],
+  ])('it only reports while it %s', async (cause, configs, others) => {
     const quorum = await Quorum.start({ configs });
     const vote = quorum.vote();
     await quorum.swap();
-    expect(await quorum.report()).toMatchObject(saying('voter-emptied', cause));
+    expect(await quorum.report()).toMatchObject([...saying('voter-emptied', cause), ...others]);
     expect(quorum.vote()).toBe(vote);
   });
 });

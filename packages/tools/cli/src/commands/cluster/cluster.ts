@@ -128,7 +128,14 @@ export async function healthChecks(context: Context): Promise<readonly Check[]> 
   ];
 }
 
-const STALL_KINDS: readonly string[] = ['disk-stalled', 'voter-stalled', 'voter-unreachable'];
+/** Problems that fail the check also as warnings. The voters alone do not show a controller whose vote is vacant. */
+const SICK_KINDS: readonly string[] = [
+  'disk-stalled',
+  'voter-stalled',
+  'voter-unreachable',
+  'voter-emptied',
+  'voter-duplicated',
+];
 /** Errors with which reads or writes fail, although the metadata of the asked broker may look well. */
 const OUTAGE_KINDS: readonly string[] = [
   'no-active-controller',
@@ -150,7 +157,7 @@ async function stallChecks(context: Context): Promise<readonly Check[]> {
     return [{ ...(isDenied ? unchecked(check) : { check, ok: false }), detail: problems.message }];
   }
   const details = problems.flatMap(({ kind, severity, summary, cause }) =>
-    STALL_KINDS.includes(kind) || (severity === 'error' && OUTAGE_KINDS.includes(kind))
+    SICK_KINDS.includes(kind) || (severity === 'error' && OUTAGE_KINDS.includes(kind))
       ? [summary, cause].filter(Boolean).join(': ')
       : [],
   );
