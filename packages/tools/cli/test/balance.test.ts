@@ -3,6 +3,7 @@ import {
   type AlterConfigsRequest,
   type AlterPartitionReassignmentsRequest,
   ApiService,
+  ClusterProblem,
   type QuorumReplica,
 } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
@@ -160,6 +161,28 @@ test('broker drain: cordons the broker if the controller balances replicas', asy
   cluster.configs = [{ name: 'auto.replica.rebalance.enable', value: 'true' }];
   expect((await cluster.run(['broker', 'drain', '1', '-y'])).code).toBe(0);
   expect(calls(cluster)).toEqual(['cordoned.log.dirs=*', 'AlterPartitionReassignments']);
+});
+
+test('broker drain: cordons the last broker of a zone, which the repair would fill again', async () => {
+  const cluster = fourBrokers();
+  cluster.configs = [{ name: 'auto.repair.enable', value: 'true' }];
+  cluster.racks.set(1, 'alone');
+  expect((await cluster.run(['broker', 'drain', '1', '-y'])).code).toBe(0);
+  expect(calls(cluster)).toEqual(['cordoned.log.dirs=*', 'AlterPartitionReassignments']);
+});
+
+test.each([
+  ['cordons a broker that the repair is giving replicas back to', 1, ['cordoned.log.dirs=*'], 'gets no new replicas'],
+  ['warns that the repair may use any other broker', 2, [], 'the repair may put replicas on broker 1 again'],
+])('broker drain: %s', async (_, repairedId, cordons, text) => {
+  const cluster = fourBrokers();
+  cluster.configs = [{ name: 'auto.repair.enable', value: 'true' }];
+  cluster.problems = [ClusterProblem.create({ kind: 'repair-running', nodeIds: [repairedId] })];
+  expect(await cluster.run(['broker', 'drain', '1', '-y'])).toMatchObject({
+    code: 0,
+    err: expect.stringContaining(text),
+  });
+  expect(calls(cluster)).toEqual([...cordons, 'AlterPartitionReassignments']);
 });
 
 test.each<[string, number, Partial<QuorumReplica>, string[] | 'rejected']>([

@@ -7,6 +7,7 @@ import {
   planDrain,
   runningBrokerIds,
   targetOf,
+  unlessRejected,
   wholeUnits,
 } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
@@ -32,9 +33,8 @@ export async function drainBrokers(context: Context, named: readonly number[], o
   const brokerIds = selectBrokers(context, cluster, named, options);
   const moves = planDrain(cluster, ...brokerIds);
   const open = notCordoned(cluster, brokerIds);
-  // The repair would spread the partitions over the lost racks again.
-  const refills = [AUTO_REPLICA_REBALANCE, ...(rackWarning(cluster, moves) === '' ? [] : [AUTO_REPAIR])];
-  const cordons = open.length > 0 && (await isAnySet(context, admin, refills));
+  const losesRack = rackWarning(cluster, moves) !== '';
+  const cordons = open.length > 0 && (await wouldBeRefilled(context, admin, open, { losesRack }));
   const cost = `${await showPlan(context, admin, cluster.topics, moves)}${rackWarning(cluster, moves)}`;
   if (moves.length === 0) context.note('there is nothing to move');
   const isAsked = moves.length > 0 || cordons || context.options.dryRun === true;
@@ -125,15 +125,37 @@ async function cordon(context: Context, admin: Admin, brokerIds: readonly number
   return await describeAll(context, admin);
 }
 
+/** Whether the controller would undo a drain. Warns if it would do so only after a failure. */
+async function wouldBeRefilled(
+  context: Context,
+  admin: Admin,
+  brokerIds: readonly number[],
+  { losesRack }: { readonly losesRack: boolean },
+): Promise<boolean> {
+  const enabled = await enabledOf(context, admin, [AUTO_REPLICA_REBALANCE, AUTO_REPAIR]);
+  if (enabled.length === 0) return false;
+  // The repair would spread the partitions over the lost racks again, and give back the replicas that it has rebuilt.
+  if (enabled.includes(AUTO_REPLICA_REBALANCE) || losesRack) return true;
+  const found = await unlessRejected(context.call, admin.diagnose({}, context.call));
+  const repairedIds = (found instanceof Error ? [] : [...found.problems, ...found.notes]).flatMap(
+    ({ kind, nodeIds }) => (kind.startsWith('repair-') || kind === 'broker-replaced' ? nodeIds : []),
+  );
+  if (brokerIds.some((id) => repairedIds.includes(id))) return true;
+  context.note(
+    `the repair may put replicas on ${brokersText(brokerIds)} again, when another broker fails or fills; to prevent this: npx moldau broker config set ID '${CORDONED_LOG_DIRS}=*'`,
+  );
+  return false;
+}
+
 /** A user who may move replicas need not be allowed to read or change configs. */
-async function isAnySet(context: Context, admin: Admin, names: readonly string[]): Promise<boolean> {
+async function enabledOf(context: Context, admin: Admin, names: readonly string[]): Promise<string[]> {
   try {
     const [described] = await admin.describeConfigs([{ type: 'cluster', name: '' }], context.call);
-    return described?.entries.some(({ name, value }) => names.includes(name) && value === 'true') === true;
+    return names.filter((each) => described?.entries.some(({ name, value }) => name === each && value === 'true'));
   } catch (error) {
     if (explain(error)?.code !== 'CLUSTER_AUTHORIZATION_FAILED') throw error;
-    context.note(`you may not read ${names.join(' or ')}; if it is true, the controller fills the broker again`);
-    return false;
+    context.note(`you may not read ${names.join(' or ')}; if it is true, the controller may fill the broker again`);
+    return [];
   }
 }
 
