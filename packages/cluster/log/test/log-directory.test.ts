@@ -489,12 +489,34 @@ describe('replicas', () => {
     appended(log, batchOf(values(5)));
     await world.settle(directory.moveToStray([log.name]));
     await world.pass(5_000_000);
-    await world.settle(directory.expireStrays());
+    await world.settle(directory.expireStrays(75));
     expect(strays()).toBe(3);
     await world.settle(directory.strays.markObsolete(() => true));
-    await world.settle(directory.expireStrays());
+    await world.settle(directory.expireStrays(75));
     expect(strays()).toBe(1);
     expect(world.offline).toEqual([]);
+  });
+
+  test('obsolete strays go early if their replicas could not return beside them, and no others', async () => {
+    const world = new LogWorld(6);
+    const directory = await world.open();
+    for (const partition of [0, 1]) {
+      const log = await world.settle(directory.create({ ...REPLICA, partition }));
+      log.beginEpoch(0);
+      appended(log, batchOf(['x'.repeat(20_000)]));
+      await world.settle(directory.moveToStray([log.name]));
+    }
+    await world.settle(directory.strays.markObsolete(({ replica }) => replica.partition === 0));
+    const keptWithRoom = async (bytes: number): Promise<number> => {
+      world.disk.capacityBytes = 2 ** 40;
+      await world.pass(2000);
+      world.disk.capacityBytes = Math.ceil((2 ** 40 - world.disk.space().freeBytes + bytes) / 0.75);
+      directory.space();
+      await world.pass(100);
+      await world.settle(directory.expireStrays(75));
+      return (await world.settle(directory.strays.folders())).length;
+    };
+    expect([await keptWithRoom(40_000), await keptWithRoom(10_000), await keptWithRoom(-1000)]).toEqual([2, 1, 1]);
   });
 
   test('a replica that neither the journal nor the checkpoint knows is moved to stray/, not deleted', async () => {

@@ -21,7 +21,13 @@ export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
 export { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export { QUEUE_GROUP_CONFIGS, QUEUE_TOPIC_CONFIGS } from './configs/queue-configs.ts';
-export { AUTO_REPAIR, REPAIR_CONFIGS, REPAIR_PAUSED_UNTIL, REPAIR_RATE } from './configs/repair-configs.ts';
+export {
+  AUTO_REPAIR,
+  KEEP_ZONES_CONFIG,
+  REPAIR_CONFIGS,
+  REPAIR_PAUSED_UNTIL,
+  REPAIR_RATE,
+} from './configs/repair-configs.ts';
 export { SSE_ALGORITHMS, STORAGE_CONFIGS } from './configs/storage-configs.ts';
 export {
   FAILOVER_POINT_CONFIG,

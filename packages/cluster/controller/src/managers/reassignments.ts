@@ -34,6 +34,8 @@ const REPLICAS_PER_REQUEST_MAX = 100_000;
 interface ReassignmentContext extends DecisionContext {
   /** Returns the id of a new replica. Default: a random one. */
   readonly incarnationIdOf?: (partition: PartitionState, brokerId: NodeId) => string;
+  /** Whether replicas may stay on unregistered brokers, so that they can be replaced one by one. */
+  readonly keepsUnregistered?: boolean;
 }
 
 /** @throws RequestError when the request exceeds what one batch can hold */
@@ -43,6 +45,7 @@ export function alterPartitionReassignments(
   context: ReassignmentContext,
 ): Decision<AlterPartitionReassignmentsResponse> {
   const changes = new Map<string, PartitionChangeRecord>();
+  const rules = { ...request, keepsUnregistered: context.keepsUnregistered === true };
   let replicas = 0;
   const outcomes = request.reassignments.map((each): Outcome => {
     const partition = topicByName(image, each.topic)?.partitions[each.partition];
@@ -54,7 +57,7 @@ export function alterPartitionReassignments(
     if (changes.has(key)) {
       return rejection('INVALID_REQUEST', `The request moves ${each.topic}-${each.partition} twice. Name it once.`);
     }
-    const problem = assignmentRejection(image, partition, each, request.allowReplicationFactorChange);
+    const problem = assignmentRejection(image, partition, each, rules);
     if (problem !== undefined) return problem;
     const verdict = judge(image, partition, each, context);
     if (!verdict.ok) return rejection(verdict.error, `${each.topic}-${each.partition}: ${verdict.message}`);
@@ -86,7 +89,7 @@ function assignmentRejection(
   image: ClusterImage,
   partition: PartitionState,
   { topic, partition: number, replicas }: PartitionReassignment,
-  allowReplicationFactorChange: boolean,
+  rules: { readonly allowReplicationFactorChange: boolean; readonly keepsUnregistered: boolean },
 ): Outcome | undefined {
   if (replicas === undefined) return undefined;
   const { brokerIds } = replicas;
@@ -97,7 +100,9 @@ function assignmentRejection(
   if (new Set(brokerIds).size !== brokerIds.length) {
     return rejection('INVALID_REPLICA_ASSIGNMENT', `${name} is assigned to a broker twice. Name each broker once.`);
   }
-  const unknown = brokerIds.find((id) => !image.brokers.has(id));
+  const unknown = brokerIds.find(
+    (id) => !image.brokers.has(id) && !(rules.keepsUnregistered && hasReplica(partition, id)),
+  );
   if (unknown !== undefined) {
     const message = `${name} is assigned to broker ${unknown}, which is not registered. Name brokers of this cluster.`;
     return rejection('INVALID_REPLICA_ASSIGNMENT', message);
@@ -113,7 +118,7 @@ function assignmentRejection(
   }
   // During a reassignment the target's replication factor counts, so cancelling or redirecting it is no change.
   const today = targetReplicas(partition).length;
-  if (allowReplicationFactorChange || brokerIds.length === today) return undefined;
+  if (rules.allowReplicationFactorChange || brokerIds.length === today) return undefined;
   const message = `${name} would have ${brokerIds.length} replicas instead of ${today}. Keep their number, or allow the change.`;
   return rejection('INVALID_REPLICATION_FACTOR', message);
 }

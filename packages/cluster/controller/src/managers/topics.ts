@@ -28,6 +28,7 @@ import {
   mirrorConfigProblem,
   type PlacementRequest,
   placeReplicas,
+  repairConfigProblem,
   shardsRemark,
   type TopicImage,
   targetReplicas,
@@ -214,6 +215,7 @@ function planTopic(
     const problem =
       configProblem('topic', name, value) ??
       validationConfigProblem(image, { name, value }) ??
+      repairConfigProblem(image, { name, value }) ??
       mirrorConfigProblem(image, { name: topic.name, state: 'none' }, { name, value });
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
     checkZonesAllowed(image, name, value);

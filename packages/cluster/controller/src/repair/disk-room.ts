@@ -13,6 +13,12 @@ export interface Volume {
   readonly contents: { readonly brokerId: NodeId; readonly topics: readonly TopicSizes[] }[];
 }
 
+/** The size of a replica, and how full it may make a disk. */
+interface Need {
+  readonly bytes: number;
+  readonly percentMax: number;
+}
+
 /** Bytes by topic and partition. */
 type Sizes = Map<TopicId, number[]>;
 
@@ -54,11 +60,9 @@ export class DiskRoom {
     return sizeIn(this.#sizes, state) - sizeIn(this.#brokers.get(brokerId)?.sizes, state);
   }
 
-  fits(brokerId: NodeId, { bytes, percentMax }: { readonly bytes: number; readonly percentMax: number }): boolean {
+  fits(brokerId: NodeId, need: Need): boolean {
     const open = this.volumesOf(brokerId);
-    const hasRoom = (each: Volume): boolean =>
-      each.comingBytes + bytes <= Math.min(each.roomBytes, (each.totalBytes * percentMax) / 100 - each.usedBytes);
-    return open.length > 0 && open.every(hasRoom);
+    return open.length > 0 && open.every((each) => hasRoom(each, need));
   }
 
   book(brokerId: NodeId, bytes: number): void {
@@ -85,6 +89,13 @@ export class DiskRoom {
     const isMeasured = directories.every(({ totalBytes }) => totalBytes > 0);
     this.#brokers.set(brokerId, { open: isMeasured ? [...open] : [], sizes });
   }
+}
+
+export function hasRoom(
+  { comingBytes, roomBytes, totalBytes, usedBytes }: Volume,
+  { bytes, percentMax }: Need,
+): boolean {
+  return comingBytes + bytes <= Math.min(roomBytes, (totalBytes * percentMax) / 100 - usedBytes);
 }
 
 export function isFullerThan({ usedBytes, totalBytes }: Volume, percent: number): boolean {

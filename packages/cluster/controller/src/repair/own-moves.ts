@@ -1,6 +1,7 @@
 /** Follows the moves that the controller has started, and cancels those that cannot end or have lost their reason. */
 import { NO_LEADER } from '@moldau/base';
 import {
+  AffectedTopics,
   cancelReassignment,
   inSyncMinimum,
   isCordoned,
@@ -25,6 +26,11 @@ type AddedReplica = ReplicaState & MoveMark;
 export interface Copies {
   count: number;
   missingBytes: number;
+  readonly topics: AffectedTopics;
+}
+
+export function noCopies(): Copies {
+  return { count: 0, missingBytes: 0, topics: new AffectedTopics() };
 }
 
 /** Returns the replicas that a move of the controller adds; none if a client has started or changed the move. */
@@ -39,7 +45,7 @@ export function ownAdditions({ replicas, addingReplicas, removingReplicas }: Par
 
 export function followOwnMoves(plan: RepairPlan): Copies {
   const { facts } = plan;
-  const copies = { count: 0, missingBytes: 0 };
+  const copies = noCopies();
   for (const state of facts.partitions) {
     const added = ownAdditions(state);
     const [first] = added;
@@ -62,8 +68,9 @@ function mayCancel(facts: RepairFacts, state: PartitionState): boolean {
 }
 
 function count(plan: RepairPlan, state: PartitionState, added: readonly AddedReplica[], copies: Copies): void {
-  for (const replica of added) {
-    if (replica.reason === 'balance' || state.isr.includes(replica.brokerId)) continue;
+  const copied = added.filter(({ reason, brokerId }) => reason !== 'balance' && !state.isr.includes(brokerId));
+  if (copied.length > 0) copies.topics.add(plan.facts.topicOf(state), state.partition);
+  for (const replica of copied) {
     const bytes = plan.facts.room.missingBytes(state, replica.brokerId);
     plan.running(taskOf(replica), state);
     plan.targets.copying(replica.brokerId, bytes);

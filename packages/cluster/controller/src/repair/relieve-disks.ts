@@ -1,6 +1,6 @@
 import { NO_LEADER, type NodeId } from '@moldau/base';
 import { hasReplica, isReassigning, type PartitionState, partitionOf } from '@moldau/metadata';
-import { isFullerThan, type Volume } from './disk-room.ts';
+import { hasRoom, isFullerThan, type Volume } from './disk-room.ts';
 import { targetIdsOf } from './repair-facts.ts';
 import type { RepairPlan } from './repair-plan.ts';
 import type { Obstacle } from './repair-words.ts';
@@ -22,7 +22,10 @@ export function relieveDisks(plan: RepairPlan, brake: Obstacle | undefined): voi
   const { facts } = plan;
   const { diskPercentMax } = facts.config;
   if (![...facts.input.usedPercents].some(([id, percent]) => facts.runs(id) && percent > diskPercentMax)) return;
-  for (const volume of facts.room.volumes) if (isFullerThan(volume, diskPercentMax)) relieve(plan, volume, brake);
+  const volumes = [...facts.room.volumes];
+  // A cluster on one disk has nothing to repair, and `disk-filling` says all.
+  if (volumes.length < 2) return;
+  for (const volume of volumes) if (isFullerThan(volume, diskPercentMax)) relieve(plan, volume, brake);
 }
 
 function relieve(plan: RepairPlan, volume: Volume, brake: Obstacle | undefined): void {
@@ -30,7 +33,7 @@ function relieve(plan: RepairPlan, volume: Volume, brake: Obstacle | undefined):
   const { config, input } = facts;
   const admits = (id: NodeId): boolean => !facts.room.volumesOf(id).includes(volume);
   const stored = storedOn(plan, volume);
-  const movable = stored.filter((each) => isMovable(plan, each, admits));
+  const movable = stored.filter((each) => isMovable(plan, each));
   if (sumOf(movable) < volume.totalBytes * MOVABLE_SHARE_MIN) return;
   const leaving = stored.filter(
     ({ state, brokerId }) => !(plan.moves.get(state)?.brokerIds ?? targetIdsOf(state)).includes(brokerId),
@@ -44,14 +47,23 @@ function relieve(plan: RepairPlan, volume: Volume, brake: Obstacle | undefined):
     if (excessBytes <= 0) return;
     const { state, brokerId } = replica;
     const task = { reason: 'relieve', brokerId } as const;
+    const request = { state, reason: task.reason, brokerIds: targetIdsOf(state), fromId: brokerId, admits };
     let obstacle: Obstacle | undefined;
-    if (facts.hasCome(dueMs)) obstacle = brake ?? plan.replace(task, state, { fromId: brokerId, admits });
-    else plan.planned(task, state, dueMs);
+    if (facts.hasCome(dueMs)) obstacle = brake ?? plan.replace(task, state, request);
+    else if (plan.targets.exist(request)) plan.planned(task, state, dueMs);
+    else continue;
     if (obstacle === undefined) excessBytes -= replica.bytes;
     else refused.push([replica, obstacle]);
   }
-  for (const [{ state, brokerId }, obstacle] of excessBytes > 0 ? refused : [])
-    plan.held({ reason: 'relieve', brokerId }, state, obstacle);
+  for (const [replica, obstacle] of excessBytes > 0 ? refused : [])
+    plan.held({ reason: 'relieve', brokerId: replica.brokerId }, replica.state, explain(plan, replica, obstacle));
+}
+
+/** Returns the obstacle whose advice suits a full disk. Only an operator moves replicas within a broker. */
+function explain({ facts }: RepairPlan, { brokerId, bytes }: Stored, obstacle: Obstacle): Obstacle {
+  const need = { bytes, percentMax: facts.config.diskPercentMax - MARGINS.relieve };
+  if (facts.room.volumesOf(brokerId).some((each) => hasRoom(each, need))) return 'own-disk';
+  return obstacle === 'no-broker' ? 'no-relief' : obstacle;
 }
 
 /** The smallest replica that is enough alone comes first, and of the others the largest. */
@@ -62,11 +74,9 @@ function inOrder(replicas: readonly Stored[], excessBytes: number): Stored[] {
 }
 
 /** The replica on the full disk may have left the ISR. The others must be in it, or the move could not end. */
-function isMovable(plan: RepairPlan, { state, brokerId, bytes }: Stored, admits: (id: NodeId) => boolean): boolean {
+function isMovable(plan: RepairPlan, { state, brokerId, bytes }: Stored): boolean {
   if (bytes === 0 || state.leader === NO_LEADER || isReassigning(state) || plan.moves.has(state)) return false;
-  const brokerIds = targetIdsOf(state);
-  if (!hasReplica(state, brokerId) || !brokerIds.every((id) => id === brokerId || state.isr.includes(id))) return false;
-  return plan.targets.exist({ state, reason: 'relieve', brokerIds, fromId: brokerId, admits });
+  return hasReplica(state, brokerId) && targetIdsOf(state).every((id) => id === brokerId || state.isr.includes(id));
 }
 
 function storedOn({ facts }: RepairPlan, { contents }: Volume): Stored[] {

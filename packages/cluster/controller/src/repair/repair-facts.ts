@@ -7,14 +7,14 @@ import {
   type RepairConfig,
   type ReplicaState,
   targetReplicas,
+  topicConfigValue,
 } from '@moldau/metadata';
 import type { SpaceReport } from '@moldau/proto';
-import type { BrokerTimes } from './absences.ts';
+import { KEEP_ZONES_CONFIG } from '@moldau/settings';
+import { type BrokerTimes, steadyMs } from './absences.ts';
 import { DiskRoom } from './disk-room.ts';
 import type { RepairTurn } from './repair-loop.ts';
 
-/** Moves that are not urgent wait until a broker has run for this time, or for the delay if that is shorter. */
-const STEADY_MS_MAX = 300_000;
 /** A countdown is wrong by at most one part in this many. */
 const COUNTDOWN_STEPS = 20;
 
@@ -83,7 +83,7 @@ export class RepairFacts {
 
   /** Returns since when the broker or the directory of the replica is away; undefined if neither is. */
   awaySinceMs({ brokerId, directoryId }: ReplicaState): number | undefined {
-    if (!this.runs(brokerId)) return this.input.times.changedMs(brokerId);
+    if (!this.runs(brokerId)) return this.input.times.awayMs(brokerId);
     return directoryId === OFFLINE_DIRECTORY ? this.input.times.directoryLostMs(brokerId) : undefined;
   }
 
@@ -91,25 +91,26 @@ export class RepairFacts {
   lostAtMs(replica: ReplicaState): number | undefined {
     const sinceMs = this.awaySinceMs(replica);
     if (sinceMs === undefined) return undefined;
-    return Math.max(sinceMs + this.config.delayMs, this.input.times.outageEndMs + this.#steadyMs);
+    return Math.max(sinceMs + this.config.delayMs, this.input.times.outageEndMs + steadyMs(this.config));
   }
 
   steadyAtMs(brokerId: NodeId): number {
-    return this.input.times.changedMs(brokerId) + this.#steadyMs;
+    return this.input.times.changedMs(brokerId) + steadyMs(this.config);
   }
 
   /** Whether the broker is away beyond the delay, and no partition needs it. */
   isReplaced(brokerId: NodeId): boolean {
     if (!this.config.isEnabled || this.runs(brokerId) || this.replicaCounts.has(brokerId)) return false;
-    return this.hasCome(this.input.times.changedMs(brokerId) + this.config.delayMs);
+    return this.hasCome(this.input.times.awayMs(brokerId) + this.config.delayMs);
   }
 
   topicOf({ topicId }: PartitionState): string {
     return present(this.image.topics.get(topicId), 'the topic of a partition').name;
   }
 
-  get #steadyMs(): number {
-    return Math.min(this.config.delayMs, STEADY_MS_MAX);
+  /** Whether each replica of the partition must stay in its zone. */
+  keepsZones(state: PartitionState): boolean {
+    return topicConfigValue(this.image, this.topicOf(state), KEEP_ZONES_CONFIG.name) === 'true';
   }
 }
 

@@ -9,6 +9,18 @@ export const OBSTACLES = {
     'start the broker, or add one. Brokers that are cordoned, demoted, about to stop, or lack a disk take none',
   ],
   'no-zone': ['no broker can take them without the loss of a zone', 'start or add a broker in the same zone'],
+  'kept-zone': [
+    'no broker in the same zone can take them, and auto.repair.keep.zones is set',
+    'start or add a broker in that zone, or move the replicas with `moldau reassign apply`',
+  ],
+  'no-relief': [
+    'no other broker can take them and keep the copies as far apart',
+    'enlarge the disk, shorten the retention, or add a broker in the same zone',
+  ],
+  'own-disk': [
+    'no other broker can take them, but another disk of this broker has room',
+    'find it with `moldau broker directories ID`, and name it under log_dirs in a plan for `moldau reassign apply -f`',
+  ],
   'room-short': [
     'no broker that could take them has room',
     'add a broker, enlarge disks, shorten the retention, or raise auto.repair.disk.max.percent',

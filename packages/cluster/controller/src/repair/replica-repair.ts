@@ -30,8 +30,8 @@ export class ReplicaRepair implements RepairPart {
   readonly #leftMs = new Map<NodeId, number>();
   #last: { readonly step: ReplicaStep; readonly inputKey: string; readonly nowMs: number } | undefined;
   #askedMs = 0;
-  /** The copies when they last came closer to their end. */
-  #progress: (Copies & { readonly nowMs: number }) | undefined;
+  /** The copies when they last came closer to their end, or were last found stuck. */
+  #progress: (Copies & { readonly nowMs: number; readonly isStuck: boolean }) | undefined;
 
   constructor(ports: Pick<Ports, 'clock' | 'logger'>, cluster: RepairedCluster) {
     this.#ports = ports;
@@ -95,18 +95,21 @@ export class ReplicaRepair implements RepairPart {
     const before = this.#progress;
     if (step.batches.length > 0 || copies.count === 0) this.#progress = undefined;
     else if (copies.count !== before?.count || copies.missingBytes < before.missingBytes)
-      this.#progress = { ...copies, nowMs };
+      this.#progress = { ...copies, nowMs, isStuck: false };
+    // Copies that have fallen behind are compared with that, so the report ends soon after they gain again.
+    else if (nowMs - before.nowMs >= STUCK_MS) this.#progress = { ...copies, nowMs, isStuck: true };
     this.#last = { step, inputKey, nowMs };
   }
 
   #stuck(): ClusterProblem[] {
-    if (this.#progress === undefined || this.#ports.clock.nowMs() - this.#progress.nowMs < STUCK_MS) return [];
+    if (this.#progress?.isStuck !== true) return [];
     return [
       problemOf('repair-held', {
         summary: 'the replicas that the controller has added do not catch up',
         cause: `they have come no closer for ${durationText(STUCK_MS)}`,
+        topics: this.#progress.topics.sorted(),
         nextStep:
-          'raise auto.repair.rate above what producers write, and check the brokers in `moldau reassign status`',
+          'raise auto.repair.rate, and reassignment.throttled.rate if it is set, above what producers write. Check the brokers in `moldau reassign status`',
       }),
     ];
   }

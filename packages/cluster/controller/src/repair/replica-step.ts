@@ -9,7 +9,7 @@ import type { DecisionContext } from '../managers/decision.ts';
 import { alterPartitionReassignments } from '../managers/reassignments.ts';
 import { type BalanceStep, balanceStep } from './balance-step.ts';
 import { brakeOf } from './brakes.ts';
-import { type Copies, followOwnMoves, ownAdditions } from './own-moves.ts';
+import { type Copies, followOwnMoves, noCopies, ownAdditions } from './own-moves.ts';
 import { rebuildReplicas } from './rebuild-replicas.ts';
 import { relieveDisks } from './relieve-disks.ts';
 import { RepairFacts, type StepInput, targetIdsOf } from './repair-facts.ts';
@@ -32,7 +32,7 @@ export interface ReplicaStep {
 export function replicaStep(input: StepInput, context: DecisionContext): ReplicaStep {
   const facts = new RepairFacts(input);
   const plan = new RepairPlan(facts);
-  let copies = { count: 0, missingBytes: 0 };
+  let copies = noCopies();
   let isGivingBack = false;
   if (input.mode !== 'off') {
     const brake = brakeOf(input.image);
@@ -61,6 +61,7 @@ function batchesOf({ facts, moves }: RepairPlan, context: DecisionContext): Repl
     const failed = ownAdditions(state).find((each) => each.brokerId === replacedId);
     return markedIncarnationId(failed ?? { reason, replacedId }, context.random);
   };
+  const own = { ...context, incarnationIdOf, keepsUnregistered: true };
   return [...groupBy([...moves.values()], ({ cause }) => cause)]
     .map(([cause, alike]) => {
       const reassignments = alike.map(({ state, brokerIds }) => ({
@@ -69,7 +70,7 @@ function batchesOf({ facts, moves }: RepairPlan, context: DecisionContext): Repl
         replicas: brokerIds && { brokerIds },
       }));
       const request = { reassignments, allowReplicationFactorChange: false };
-      const { records } = alterPartitionReassignments(facts.image, request, { ...context, incarnationIdOf });
+      const { records } = alterPartitionReassignments(facts.image, request, own);
       return { cause, records };
     })
     .filter(({ records }) => records.length > 0);

@@ -21,6 +21,7 @@ export function spreadOverZones(plan: RepairPlan, brake: Obstacle | undefined): 
     const spare = brokerIds.filter((id, at) => own[at] !== '' && own.indexOf(zoneOf(id)) < at);
     const [fromId] = spare.sort((left, right) => countOf(right) - countOf(left));
     if (fromId === undefined || zones.every((zone) => own.includes(zone)) || !isAtRest(plan, state)) continue;
+    if (facts.keepsZones(state)) continue;
     const toIds = openIds.filter((id) => zoneOf(id) !== '' && !own.includes(zoneOf(id)));
     const obstacle = moveWhenSteady(plan, task, { state, fromId, toIds, brake });
     if (obstacle !== undefined) plan.held(task, state, obstacle);

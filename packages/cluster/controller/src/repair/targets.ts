@@ -7,6 +7,7 @@
 import { getOrCreate, type NodeId } from '@moldau/base';
 import {
   bestSeat,
+  CALM_MOVE_MARGIN,
   ChosenSeats,
   crowding,
   isCordoned,
@@ -25,8 +26,8 @@ export const MARGINS: Readonly<Record<MoveReason, number>> = {
   rebuild: 5,
   spread: 5,
   relieve: 5,
-  'give-back': 10,
-  balance: 10,
+  'give-back': CALM_MOVE_MARGIN,
+  balance: CALM_MOVE_MARGIN,
 };
 /**
  * A broker copies what the rate allows in this time, so that urgent replicas do not share the rate with all others. It
@@ -36,7 +37,7 @@ const COPY_SECONDS_MAX = 120;
 const [COPIES_MIN, COPIES_MAX] = [4, 200];
 
 /** Why a replica has no target. `busy` ends by itself. */
-export type NoTarget = 'no-broker' | 'no-zone' | 'room-unknown' | 'room-short' | 'busy';
+export type NoTarget = 'no-broker' | 'no-zone' | 'kept-zone' | 'room-unknown' | 'room-short' | 'busy';
 
 export interface TargetRequest {
   readonly state: PartitionState;
@@ -131,7 +132,11 @@ export class Targets {
         (!state.removingReplicas.includes(id) || state.isr.includes(id)) &&
         (!isTiered || bucketOf(id) === bucketOf(state.leader)),
     );
-    return admitted.length > 0 ? admitted : 'no-broker';
+    if (admitted.length === 0) return 'no-broker';
+    if (!this.#facts.keepsZones(state)) return admitted;
+    const zoneOf = zonesIn(image);
+    const near = admitted.filter(({ brokerId }) => zoneOf(brokerId) === zoneOf(fromId));
+    return near.length > 0 ? near : 'kept-zone';
   }
 
   #wellPlaced(request: TargetRequest): readonly Seat[] | NoTarget {

@@ -21,7 +21,8 @@ async function hintsOf(image: ClusterImage): Promise<string[]> {
 
 test('repair: an upgraded cluster gets a hint until somebody decides, and no setting below level 18', async () => {
   const off = { resourceType: 'cluster', resourceName: '', name: 'auto.repair.enable', value: 'false' } as const;
-  expect(repairConfigProblem(cluster(), off)).toContain('needs level 18');
+  for (const name of [off.name, 'auto.repair.keep.zones'])
+    expect(repairConfigProblem(cluster(), { ...off, name })).toContain('needs level 18');
   expect(await hintsOf(cluster())).toEqual([expect.stringMatching(/^repair-off.*metadata-version raise/)]);
   const raised = apply(cluster(), [
     { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 18 } } },

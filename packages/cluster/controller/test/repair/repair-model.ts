@@ -32,6 +32,8 @@ export class RepairModel {
   readonly otherBytes = new Map<number, number>();
   readonly silentIds = new Set<number>();
   readonly impairedIds = new Set<number>();
+  /** These brokers have a second disk, which is empty. */
+  readonly spareDiskIds = new Set<number>();
   sizeOf: (state: PartitionState) => number = () => 1;
 
   /** @param brokers a letter for the rack of each, or `-` */
@@ -60,9 +62,10 @@ export class RepairModel {
     return this;
   }
 
-  create(placement: string, name = 'prices'): this {
+  create(placement: string, name = 'prices', values: Record<string, string> = {}): this {
     const assignments = placement.split(' ').map((ids, partition) => ({ partition, brokerIds: [...ids].map(Number) }));
-    const request = { topics: [NewTopic.create({ name, assignments })], validateOnly: false };
+    const configs = new Map(Object.entries(values));
+    const request = { topics: [NewTopic.create({ name, assignments, configs })], validateOnly: false };
     return this.write(createTopics(this.image, request, context()).records);
   }
 
@@ -106,7 +109,7 @@ export class RepairModel {
     const ids = [...image.brokers.keys()].filter((id) => isActive(image.brokers.get(id)) && !this.silentIds.has(id));
     const mode = !config.isEnabled ? 'off' : wallMs < config.pausedUntilMs ? 'paused' : 'on';
     const usedPercents = new Map(ids.map((id) => [id, this.usedBytes(id)]));
-    const reports = new Map(ids.map((id) => [id, this.#report(id)]));
+    const reports = new Map(ids.map((id) => [id, this.report(id)]));
     const step = replicaStep(
       { image, wallMs, times, config, mode, usedPercents, reports, leftMs: new Map() },
       context(),
@@ -134,7 +137,7 @@ export class RepairModel {
     return this.partitions.filter((each) => hasReplica(each, brokerId) && !each.addingReplicas.includes(brokerId));
   }
 
-  #report(brokerId: number): SpaceReport {
+  report(brokerId: number): SpaceReport {
     const topics = this.#stored(brokerId).map((each) => ({
       topicId: each.topicId,
       partitions: [each.partition],
@@ -142,6 +145,8 @@ export class RepairModel {
     }));
     const freeBytes = 100 - this.usedBytes(brokerId);
     const directory = { fileSystem: '1', totalBytes: 100, freeBytes, roomBytes: freeBytes, cordoned: false, topics };
-    return { directories: [directory], impaired: this.impairedIds.has(brokerId) };
+    const spare = { ...directory, fileSystem: '2', freeBytes: 100, roomBytes: 100, topics: [] };
+    const directories = this.spareDiskIds.has(brokerId) ? [directory, spare] : [directory];
+    return { directories, impaired: this.impairedIds.has(brokerId) };
   }
 }

@@ -16,6 +16,12 @@ function reassign(model: RepairModel, brokerIds: number[]): RepairModel {
   return model.write(alterPartitionReassignments(model.image, request, context()).records);
 }
 
+function unregister(model: RepairModel, ...ids: number[]): RepairModel {
+  for (const brokerId of ids)
+    model.write(unregisterBroker(model.stop(brokerId).image, { brokerId, onlyIfEmpty: false }).records);
+  return model;
+}
+
 describe('rebuild', () => {
   test('it is announced, begins after the delay, and is given back after a return', () => {
     const model = new RepairModel('----')
@@ -64,6 +70,25 @@ describe('rebuild', () => {
     expect(moving.filter(({ isr }) => isr.length === 1)).toHaveLength(2);
     expect(model.step().batches).toEqual([]);
   }, 60_000);
+
+  test.each([
+    ['before it has caught up is replaced', false, '124'],
+    ['after it has caught up keeps its replicas', true, '123'],
+  ])('a broker that keeps crashing %s', (_, catchesUp, placement) => {
+    const model = new RepairModel('----').create('123').wait().stop(3);
+    for (let round = 0; round < 7; round++) {
+      model.wait(290_000).start(3).wait(10_000);
+      if (catchesUp) model.sync();
+      model.stop(3);
+    }
+    expect(model.settle()).toBe(placement);
+  });
+
+  test('two replicas are on unregistered brokers, and one broker is spare: it gets a copy', () => {
+    const model = unregister(new RepairModel('----').create('123'), 2, 3).wait();
+    expect(model.held()).toBe('no other broker can take them');
+    expect(first(model.sync()).isr).toEqual([1, 4]);
+  });
 
   test('a lost directory is rebuilt, and gets nothing back until it is replaced', () => {
     const model = new RepairModel('---').create('13 23').wait();
@@ -174,6 +199,20 @@ describe('brakes', () => {
     expect(model.placement).toBe('12 13 12');
   });
 
+  test('no replica is rebuilt in fewer zones than min.insync.zones', () => {
+    const model = new RepairModel('aabb').create('13', 'prices', { 'min.insync.zones': '2' });
+    expect(unregister(model, 3).set('cordoned.log.dirs', '*', 4).wait().held()).toContain('min.insync.zones');
+    expect(model.set('cordoned.log.dirs', '', 4).settle()).toBe('14');
+  });
+
+  test('a topic that keeps its zones is not spread, and is rebuilt and relieved only within them', () => {
+    const model = new RepairModel('aaabbb').create('12', 'prices', { 'auto.repair.keep.zones': 'true' }).wait();
+    expect(model.step()).toMatchObject({ batches: [], problems: [] });
+    expect(model.stop(2).wait().settle()).toBe('13');
+    model.otherBytes.set(1, 90);
+    expect([model.held(), model.placement]).toEqual([expect.stringContaining('auto.repair.keep.zones'), '13']);
+  });
+
   test('a restore, a pause and the switch each stop it', () => {
     const wounded = () => new RepairModel('---').create('13').stop(3).wait();
     const restoring = wounded();
@@ -193,6 +232,18 @@ describe('disks', () => {
     model.settle();
     expect([1, 2, 3].map((id) => model.usedBytes(id))).toEqual([78, 30, 90]);
     expect(model.step().balance).toMatchObject({ state: 'paused' });
+  });
+
+  test.each([
+    ['---', [], 'no other broker'],
+    ['abcc', [], 'no other broker'],
+    ['---', [1], 'another disk of this broker has room'],
+  ])('a full disk without a target is reported: racks %s, second disks %j', (racks, spareIds, cause) => {
+    const model = new RepairModel(racks).create('123 123').set('auto.repair.disk.max.percent', '60').wait();
+    model.sizeOf = () => 20;
+    model.otherBytes.set(1, 30);
+    for (const id of spareIds) model.spareDiskIds.add(id);
+    expect(model.held()).toContain(cause);
   });
 
   test('brokers on one full disk move nothing, and report no repair', () => {

@@ -53,9 +53,6 @@ const LOG_NUMBER_END = 2 ** 32 - 1;
  */
 const HOUR_MS = 60 * 60 * 1000;
 
-/** With less of its disk free, obsolete replicas under `stray/` are deleted at once. */
-const STRAY_FREE_SHARE_MIN = 0.25;
-
 const COPIED_ANEW = 'the replica is being copied anew from its leader; move it when it is in sync again';
 
 export interface LogDirectoryOptions {
@@ -372,13 +369,16 @@ export class LogDirectory {
     this.#checkpoints.ask();
   }
 
-  /** Deletes the obsolete replicas under `stray/` that are old, or all of them if space is short. @throws DiskError */
-  async expireStrays(): Promise<void> {
+  /**
+   * Deletes the obsolete replicas under `stray/` that are old. It deletes younger ones while new copies of them would fill the
+   * disk beyond this percentage: a broker that was away gets its replicas back only if they fit. @throws DiskError
+   */
+  async expireStrays(percentMax: number): Promise<void> {
     const { ageClock, config, logger } = this.#core;
-    for (const folder of await this.strays.folders()) {
-      if (!folder.isObsolete) continue;
+    const { folders, bytes } = await this.strays.obsolete();
+    for (const folder of folders) {
       const space = this.space();
-      const isShort = space !== undefined && space.freeBytes < space.totalBytes * STRAY_FREE_SHARE_MIN;
+      const isShort = space !== undefined && space.freeBytes - bytes < space.totalBytes * (1 - percentMax / 100);
       if (!isShort && folder.sinceMs >= ageClock.nowMs() - config.strayMs) continue;
       await this.strays.remove(folder);
       logger.info('obsolete replica deleted', { path: folder.path });

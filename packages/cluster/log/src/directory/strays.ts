@@ -24,6 +24,8 @@ export interface StrayFolder {
 export class Strays {
   readonly #disk: Disk;
   readonly #directory: string;
+  /** The sizes of the obsolete folders, by path. They never change. */
+  #obsoleteBytes: ReadonlyMap<string, number> = new Map();
 
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
@@ -67,6 +69,16 @@ export class Strays {
     for (const { path } of proven) await this.#disk.rename(path, `${path}.obsolete`);
     if (proven.size > 0) await this.#disk.syncDirectory(this.#path);
     return unmarked.filter((folder) => !proven.has(folder));
+  }
+
+  /** Returns the obsolete folders, and their total size. */
+  async obsolete(): Promise<{ readonly folders: readonly StrayFolder[]; readonly bytes: number }> {
+    const folders = (await this.folders()).filter(({ isObsolete }) => isObsolete);
+    const sizes = new Map<string, number>();
+    for (const folder of folders)
+      sizes.set(folder.path, this.#obsoleteBytes.get(folder.path) ?? (await this.sizeBytes(folder)));
+    this.#obsoleteBytes = sizes;
+    return { folders, bytes: [...sizes.values()].reduce((sum, each) => sum + each, 0) };
   }
 
   async sizeBytes({ path }: StrayFolder): Promise<number> {

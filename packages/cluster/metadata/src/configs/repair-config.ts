@@ -1,8 +1,18 @@
 import { requiredLevel } from '@moldau/base';
-import { AUTO_REPAIR, integerValue, REPAIR_CONFIGS, REPAIR_PAUSED_UNTIL, REPAIR_RATE } from '@moldau/settings';
+import {
+  AUTO_REPAIR,
+  integerValue,
+  KEEP_ZONES_CONFIG,
+  REPAIR_CONFIGS,
+  REPAIR_PAUSED_UNTIL,
+  REPAIR_RATE,
+} from '@moldau/settings';
 import { allowsSelfRepair } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { clusterConfigValue } from './resolve.ts';
+
+/** How many points below `auto.repair.disk.max.percent` a disk stays when it takes replicas that could wait. */
+export const CALM_MOVE_MARGIN = 10;
 
 /** Configs in force for what the controller repairs by itself, typed. */
 export interface RepairConfig {
@@ -31,5 +41,6 @@ export function repairConfigProblem(
   { name, value }: { readonly name: string; readonly value: string | undefined },
 ): string | undefined {
   if (value === undefined || allowsSelfRepair(features)) return undefined;
-  return REPAIR_CONFIGS.some((each) => each.name === name) ? `${name} needs ${requiredLevel(18)}` : undefined;
+  const isOfRepair = [...REPAIR_CONFIGS, KEEP_ZONES_CONFIG].some((each) => each.name === name);
+  return isOfRepair ? `${name} needs ${requiredLevel(18)}` : undefined;
 }

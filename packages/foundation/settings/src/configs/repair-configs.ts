@@ -41,6 +41,17 @@ export const REPAIR_CONFIGS: readonly ConfigDefinition[] = [
   ),
 ];
 
+/** The topic config for replicas that are in their zones on purpose. */
+export const KEEP_ZONES_CONFIG: ConfigDefinition = {
+  name: 'auto.repair.keep.zones',
+  defaultName: 'auto.repair.keep.zones',
+  type: { kind: 'boolean' },
+  defaultValue: 'false',
+  scopes: ['topic'],
+  isListedOnlyIfSet: true,
+  doc: 'Whether the repair moves each replica only within its zone, and so does not spread the topic. Needs level 18 of metadata.version.',
+};
+
 function ofCluster(name: string, type: ConfigType, defaultValue: string, doc: string): ConfigDefinition {
   return { name, defaultName: name, type, defaultValue, scopes: ['cluster'], doc };
 }

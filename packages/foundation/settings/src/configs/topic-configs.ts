@@ -2,6 +2,7 @@ import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 import { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS } from './mirror-configs.ts';
 import { QUEUE_TOPIC_CONFIGS } from './queue-configs.ts';
+import { KEEP_ZONES_CONFIG } from './repair-configs.ts';
 import { FAILOVER_POINT_CONFIG, TAKEOVERS_CONFIG } from './takeover-configs.ts';
 import { TIERING_CONFIGS } from './tiering-configs.ts';
 import { VALIDATION_CONFIGS } from './validation-configs.ts';
@@ -314,6 +315,7 @@ export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
   FAILOVER_POINT_CONFIG,
   TAKEOVERS_CONFIG,
   ...REPLICATION,
+  KEEP_ZONES_CONFIG,
   ...DEAD_LETTERS,
   ...WITHOUT_EFFECT,
   ...TIERING_CONFIGS,

@@ -1,6 +1,15 @@
 import { counted, DiskError, type Logger, type NodeId, quoted, RequestError, Semaphore } from '@moldau/base';
 import type { LogDirectory, PartitionLog, ReplicaName, StrayFolder } from '@moldau/log';
-import { aboutBroker, type ClusterImage, hasReplica, partitionOf, problemOf, topicById } from '@moldau/metadata';
+import {
+  aboutBroker,
+  CALM_MOVE_MARGIN,
+  type ClusterImage,
+  hasReplica,
+  partitionOf,
+  problemOf,
+  repairConfig,
+  topicById,
+} from '@moldau/metadata';
 import type { ClusterProblem, DescribeStraysResponse, StrayReplica } from '@moldau/proto';
 import type { DataDirectories } from '../directories/data-directories.ts';
 import type { ReleaseLedger } from './release-ledger.ts';
@@ -37,7 +46,9 @@ export class StrayReplicas {
   /** Reads `stray/` again, and deletes what has expired in the directories whose age clock is set. */
   async review(dated: readonly LogDirectory[]): Promise<void> {
     const { directories, image, logger, releases } = this.#parts;
-    if (this.#isReviewing || image() === undefined) return;
+    const current = image();
+    if (this.#isReviewing || current === undefined) return;
+    const percentMax = repairConfig(current).diskPercentMax - CALM_MOVE_MARGIN;
     this.#isReviewing = true;
     try {
       await this.#turns.run(async () => {
@@ -46,7 +57,7 @@ export class StrayReplicas {
         if (directories.offline.length > 0) return;
         const isSettled = directories.areRegistered && this.#unassigned().every((each) => !this.#isReleased(each));
         if (isSettled && image() !== undefined) releases.prune();
-        for (const directory of dated) await directory.expireStrays();
+        for (const directory of dated) await directory.expireStrays(percentMax);
       });
     } catch (err) {
       if (!(err instanceof DiskError)) throw err;
