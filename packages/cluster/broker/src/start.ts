@@ -50,7 +50,7 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
     }
     let broker: Broker | undefined;
     const roster = await withAdvice(DirectoryRoster.open(keyValues));
-    const ledger = await withAdvice(MoveLedger.open(keyValues));
+    const ledger = await withAdvice(MoveLedger.open(keyValues, Math.floor(ports.clock.wallMs())));
     const releases = await withAdvice(ReleaseLedger.open(ports, keyValues, config.nodeId));
     const recoveryNotes = await withAdvice(loadRecoveryNotes(keyValues));
     const disks = new DiskWatch(ports, logger, config.logDirectories);

@@ -139,6 +139,11 @@ export class MetadataObserver {
     return this.#image;
   }
 
+  /** When the controller wrote the batch that was just applied, in Unix ms; undefined after a snapshot. */
+  get writtenMs(): number | undefined {
+    return this.#written?.offset === this.#image.offset ? this.#written.unixMs : undefined;
+  }
+
   /** Number of committed entries that are not applied yet, as far as this broker knows. */
   get lag(): number {
     return Math.max(0, this.#committedOffset - this.#image.offset);

@@ -21,7 +21,7 @@ export function applyMetadata(
   delta: ClusterDelta,
 ): void {
   const { client, clientQuotas, config, coordinators, departures, replicas, timeline } = parts;
-  parts.releases.applied(delta);
+  parts.releases.applied(delta, parts.observer.writtenMs);
   for (const { brokerId, before, after } of delta.brokers) {
     if (brokerId === config.nodeId) {
       if (

@@ -67,6 +67,22 @@ test.each(['its disk', 'an empty disk'])(
   },
 );
 
+test('repair: a replaced broker that loses power soon after its return reports no stray replica', async () => {
+  for (const seed of ['a', 'b', 'c']) {
+    const cluster = await filled(seed, [1, 2, 3, 4]);
+    await cluster.configure({ 'auto.repair.delay.ms': '1000' });
+    const gone = present(cluster.brokers.get(4), 'broker 4');
+    gone.kill();
+    await cluster.until('the rebuild', () => isWhole(cluster) && countOn(cluster, 4) === 0);
+    gone.start();
+    await cluster.run(500);
+    gone.losePower();
+    gone.start();
+    await cluster.until('replicas on broker 4', () => isWhole(cluster) && countOn(cluster, 4) === 2);
+    expect((await cluster.scheduler.settle(cluster.admin.describeStrays(4))).strays).toEqual([]);
+  }
+});
+
 test('repair: partitions spread into a new zone after a pause, and wait while that zone is away', async () => {
   const cluster = await filled('zones', [1, 3]);
   await cluster.configure({

@@ -11,7 +11,7 @@ import type { LogDirectory } from '@moldau/log';
 
 /**
  *     ~moves/wanted/<topic id>/<partition>                the path of the target
- *     ~moves/void/<topic id>/<partition>/<directory id>   empty
+ *     ~moves/void/<topic id>/<partition>/<directory id>   empty, or the wall time in ms of the first start that found it
  */
 const KEYS = { from: '~moves/', to: '~moves0' };
 const EMPTY = new Uint8Array(0);
@@ -27,6 +27,8 @@ export interface WantedMove extends ReplicaId {
 
 interface VoidCopy extends ReplicaId {
   readonly directoryId: DirectoryId;
+  /** When a start first found the mark. That start may have crashed after it set the copy aside. */
+  readonly foundMs?: number;
 }
 
 /**
@@ -44,16 +46,17 @@ export class MoveLedger {
     this.#store = store;
   }
 
-  static async open(store: KeyValueStore): Promise<MoveLedger> {
+  static async open(store: KeyValueStore, wallMs: number): Promise<MoveLedger> {
     const ledger = new MoveLedger(store);
     for await (const [key, value] of store.entries(KEYS)) {
       const [, kind, topicId = '', number, directoryId = ''] = key.split('/');
       const partition = Number(number);
-      if (kind === 'void') ledger.#void.set(key, { topicId, partition, directoryId });
+      if (kind === 'void')
+        ledger.#void.set(key, { topicId, partition, directoryId, foundMs: Number(utf8Decode(value) || wallMs) });
       else ledger.unfinished.push({ topicId, partition, path: utf8Decode(value) });
     }
     // A killed process may not have synced its last mark. A loss of power would then bring back the one before it.
-    await ledger.#write([...ledger.#void.keys()].map((key) => ({ key, value: EMPTY })));
+    await ledger.#write([...ledger.#void].map(([key, { foundMs }]) => ({ key, value: utf8Encode(String(foundMs)) })));
     return ledger;
   }
 
@@ -92,10 +95,10 @@ export class MoveLedger {
     const copies = [...this.#void.values()].filter(({ directoryId }) => directoryId === directory.directoryId);
     if (copies.length === 0) return;
     await directory.moveToStray(copies);
-    await directory.strays.markObsolete(
-      ({ replica, sinceMs }) =>
-        sinceMs >= openedMs && this.#void.has(voidKey({ ...replica, directoryId: directory.directoryId })),
-    );
+    await directory.strays.markObsolete(({ replica, sinceMs }) => {
+      const copy = this.#void.get(voidKey({ ...replica, directoryId: directory.directoryId }));
+      return copy !== undefined && sinceMs >= Math.min(openedMs, copy.foundMs ?? openedMs);
+    });
     await directory.checkpoint();
     if (directory.isOffline) throw directory.failure;
     await this.mark(copies.map((copy) => ({ ...copy, isVoid: false })));

@@ -49,8 +49,13 @@ export class ReleaseLedger {
     return this.#proofs.get(keyOf(replica))?.wallMs;
   }
 
-  /** Must see each change of the metadata, also while the broker catches up. */
-  applied({ partitions, topicsDeleted, mayBeRewound }: ClusterDelta): void {
+  /**
+   * Must see each change of the metadata, also while the broker catches up.
+   *
+   * @param writtenMs the time of the change, if known. A proof that a crash has lost thus comes back with its old time,
+   * and still covers the folder that was set aside because of it.
+   */
+  applied({ partitions, topicsDeleted, mayBeRewound }: ClusterDelta, writtenMs = Infinity): void {
     const deleted = topicsDeleted.flatMap((topic) => topic.partitions.map((before) => ({ before, after: undefined })));
     const changes: KeyValueChange[] = [];
     for (const { before, after } of [...deleted, ...partitions]) {
@@ -58,7 +63,7 @@ export class ReleaseLedger {
       const [old, now] = [this.#ownKey(before), this.#ownKey(after)];
       if (now !== undefined && this.#proofs.delete(now)) changes.push({ key: now, value: undefined });
       if (old === undefined || old === now || mayBeRewound) continue;
-      const wallMs = Math.floor(this.#ports.clock.wallMs());
+      const wallMs = Math.floor(Math.min(writtenMs, this.#proofs.get(old)?.wallMs ?? this.#ports.clock.wallMs()));
       this.#proofs.set(old, { wallMs, nowMs: this.#ports.clock.nowMs() });
       changes.push({ key: old, value: utf8Encode(String(wallMs)) });
     }
