@@ -113,10 +113,15 @@ function awaitBrokers(stage: Stage): Promise<void> {
 async function letReturn(stage: Stage, old: readonly Machine<Controller>[]): Promise<void> {
   const { world, losses } = stage;
   world.ring.add('world', 'info', 'the old controllers return', {});
+  // An old majority stands down as soon as it meets the recovered quorum. Cut off from it, it tempts the brokers.
+  const recovered = old.length > 1 ? [...world.controllers.values()].filter((each) => !old.includes(each)) : [];
+  const links = old.flatMap(({ host }) => recovered.map((other) => [host, other.host] as const));
+  for (const [host, other] of links) world.network.partition(host, other);
   for (const machine of old) world.bringBack(machine);
   await world.runFor(ELECTION_MS);
   losses.returnedControllers += old.length;
   if (old.some(({ node }) => node?.inspect().active)) losses.returnedQuorums++;
+  for (const [host, other] of links) world.network.heal(host, other);
   await recover(stage);
 }
 
