@@ -78,7 +78,7 @@ function addMoves({ facts, moves }: RepairPlan, wanted: Moves): ReadonlySet<Node
     if (addedIds.length === 0) reordered.push(state);
     const lacking = facts.config.isEnabled && addedIds.length > 0 ? book(facts, state, addedIds) : [];
     for (const id of lacking) fullIds.add(id);
-    if (lacking.length === 0) moves.set(state, { state, reason: 'balance', brokerIds, cause });
+    if (lacking.length === 0) moves.set(state, { state, task: { reason: 'balance' }, brokerIds, cause });
   }
   // These leaders were chosen for a placement that does not come about.
   for (const state of fullIds.size > 0 ? reordered : []) moves.delete(state);

@@ -54,7 +54,7 @@ export function followOwnMoves(plan: RepairPlan): Copies {
     if (state.leader === NO_LEADER) plan.held(taskOf(first), state, 'no-leader');
     else if (cause === undefined || plan.isFull) count(plan, state, added, copies);
     else if (mayCancel(facts, state))
-      plan.moves.set(state, { state, reason: first.reason, brokerIds: undefined, cause });
+      plan.moves.set(state, { state, task: taskOf(first), brokerIds: undefined, cause });
     else plan.held(taskOf(first), state, 'only-copy');
   }
   return copies;

@@ -19,7 +19,7 @@ const PAUSE_COMMAND = '`moldau cluster repair pause`';
 
 export interface Move {
   readonly state: PartitionState;
-  readonly reason: Task['reason'];
+  readonly task: Task;
   /** Undefined cancels the move in progress. */
   readonly brokerIds: readonly NodeId[] | undefined;
   readonly cause: string;
@@ -64,7 +64,7 @@ export class RepairPlan {
     const target = this.isFull ? 'busy' : this.targets.take(request);
     if (typeof target === 'number') {
       const cause = `the controller began to ${taskText(task)}`;
-      this.moves.set(state, { state, reason: task.reason, brokerIds: withTarget(target), cause });
+      this.moves.set(state, { state, task, brokerIds: withTarget(target), cause });
     } else if (target !== 'busy') return target;
     this.running(task, state);
     return undefined;

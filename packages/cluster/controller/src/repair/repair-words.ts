@@ -50,6 +50,7 @@ export const OBSTACLES = {
     'start them, and remove those that are gone for good with `moldau broker remove`',
   ],
   restoring: ['a restore or a recovery from the bucket is in progress', 'wait for its end'],
+  rejected: ['the move breaks a rule of reassignments', 'move them with `moldau reassign apply`, which names the rule'],
   'only-copy': [
     'the move cannot be cancelled, because its new replica is one of too few copies',
     'start the brokers that have the replicas',

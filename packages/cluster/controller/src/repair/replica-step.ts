@@ -2,7 +2,7 @@
  * One step of everything that the controller moves by itself. It depends only on its input, and the marks of the replicas
  * tell which moves are its own. So another controller continues where this one ended.
  */
-import { groupBy, type NodeId, present } from '@moldau/base';
+import { groupBy, NO_ERROR, type NodeId, present } from '@moldau/base';
 import { aboutBroker, markedIncarnationId, type PartitionState, problemOf } from '@moldau/metadata';
 import type { ClusterProblem, MetadataRecord } from '@moldau/proto';
 import type { DecisionContext } from '../managers/decision.ts';
@@ -51,15 +51,16 @@ export function replicaStep(input: StepInput, context: DecisionContext): Replica
   return { batches, problems, balance, copies, needsSpace, wakeMs, partitionCount: partitions.length };
 }
 
-function batchesOf({ facts, moves }: RepairPlan, context: DecisionContext): ReplicaStep['batches'] {
+function batchesOf(plan: RepairPlan, context: DecisionContext): ReplicaStep['batches'] {
+  const { facts, moves } = plan;
   const incarnationIdOf = (state: PartitionState, brokerId: NodeId): string => {
-    const { reason, brokerIds: after = [] } = present(moves.get(state), 'the move of a partition');
+    const { task, brokerIds: after = [] } = present(moves.get(state), 'the move of a partition');
     const before = targetIdsOf(state);
     const at = after.filter((id) => !before.includes(id)).indexOf(brokerId);
     const replacedId = present(before.filter((id) => !after.includes(id))[at], 'a replica that a move replaces');
     // A replica that takes over from a failed target continues its move.
     const failed = ownAdditions(state).find((each) => each.brokerId === replacedId);
-    return markedIncarnationId(failed ?? { reason, replacedId }, context.random);
+    return markedIncarnationId(failed ?? { reason: task.reason, replacedId }, context.random);
   };
   const own = { ...context, incarnationIdOf, keepsUnregistered: true };
   return [...groupBy([...moves.values()], ({ cause }) => cause)]
@@ -70,7 +71,10 @@ function batchesOf({ facts, moves }: RepairPlan, context: DecisionContext): Repl
         replicas: brokerIds && { brokerIds },
       }));
       const request = { reassignments, allowReplicationFactorChange: false };
-      const { records } = alterPartitionReassignments(facts.image, request, own);
+      const { records, respond } = alterPartitionReassignments(facts.image, request, own);
+      const { outcomes } = respond(facts.image.offset);
+      for (const [index, { state, task }] of alike.entries())
+        if (outcomes[index]?.errorCode !== NO_ERROR) plan.held(task, state, 'rejected');
       return { cause, records };
     })
     .filter(({ records }) => records.length > 0);
