@@ -35,3 +35,16 @@ test.each<[string, (store: MetadataStore) => Promise<void>]>([
     expect(await memory.get(foreign.key)).toEqual(foreign.value);
   }
 });
+
+test('metadata store: a new partition is synced, and a failover is not', async () => {
+  const memory = new MemoryStore();
+  const store = new MetadataStore(memory);
+  const write = vi.spyOn(memory, 'write');
+  await store.replace(before);
+  expect(write).toHaveBeenLastCalledWith(expect.anything(), { sync: true });
+  await store.save([delta], image);
+  expect(write).toHaveBeenLastCalledWith(expect.anything(), { sync: false });
+  const grown = step(image, record.partition(partitionState('id', partitions.length, [2])));
+  await store.save([grown.delta], grown.image);
+  expect(write).toHaveBeenLastCalledWith(expect.anything(), { sync: true });
+});

@@ -1,6 +1,6 @@
 /**
- * The applied image on disk, so that a restart need not fetch the whole metadata. It can be rebuilt from the quorum, so
- * nothing is synced: a crash loses only the latest writes, each entirely, and the next start continues from an earlier
+ * The applied image on disk, so that a restart need not fetch the whole metadata. Changes of leaders and ISRs
+ * are not synced: a crash loses only the latest writes, each entirely, and the next start continues from an earlier
  * offset. A large change takes several writes, and a crash may come between them. Entries can also vanish from the store
  * without an error (one flipped bit in the store's own log removes others with it). The digest detects both: a broker
  * must never take a missing topic for a deleted one.
@@ -87,7 +87,7 @@ export class MetadataStore {
   save(deltas: readonly ClusterDelta[], image: ClusterImage): Promise<void> {
     const changes: Changes = new Map();
     for (const delta of deltas) deltaChanges(delta, image, changes);
-    return this.#write(changes, image);
+    return this.#write(changes, image, { sync: deltas.some(needsSync) });
   }
 
   /** Replaces all entries by those of `image`. */
@@ -110,10 +110,10 @@ export class MetadataStore {
       putTopic(topic, changes);
       for (const partition of topic.partitions) putPartition(partition, changes);
     }
-    await this.#write(changes, image);
+    await this.#write(changes, image, { sync: true });
   }
 
-  async #write(changes: Changes, { offset, epoch }: BatchPosition): Promise<void> {
+  async #write(changes: Changes, { offset, epoch }: BatchPosition, last: { readonly sync: boolean }): Promise<void> {
     changes.delete(APPLIED);
     let entries: KeyValueChange[] = [];
     for (const [key, records] of changes) {
@@ -127,8 +127,17 @@ export class MetadataStore {
     }
     const { count, sum } = this.#digest;
     entries.push({ key: APPLIED, value: encodeApplied({ offset, epoch, count, sum }) });
-    await this.#store.write(entries, { sync: false });
+    await this.#store.write(entries, last);
   }
+}
+
+/**
+ * Whether a loss of power must not take the change back. A broker that has forgotten a replica cannot prove its later
+ * removal, and a lost quorum is recovered from this copy.
+ */
+function needsSync({ acls, configs, credentials, partitions, topicsDeleted }: ClusterDelta): boolean {
+  if ([acls, configs, credentials, topicsDeleted].some(({ length }) => length > 0)) return true;
+  return partitions.some(({ before, after }) => before?.replicas !== after.replicas);
 }
 
 /** Incremental checksum of a set of entries: the sum of the checksums of its members. */
