@@ -5,7 +5,12 @@ import 'moldau/connectors';
 import { Client } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 
-void startCluster().then((cluster) => {
-  process.stdout.write(`is a Client: ${cluster.client() instanceof Client}\n`);
-  return cluster.close();
-});
+startCluster()
+  .then((cluster) => {
+    process.stdout.write(`is a Client: ${cluster.client() instanceof Client}\n`);
+    return cluster.close();
+  })
+  .catch((error) => {
+    process.stderr.write(`${error.stack}\n`);
+    process.exit(1);
+  });

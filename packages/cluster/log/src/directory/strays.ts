@@ -86,7 +86,11 @@ export class Strays {
     for (const { name, kind } of await this.#disk.list(path)) {
       if (kind !== 'file') continue;
       const file = await this.#disk.open(`${path}/${name}`, { lane: 'bulk', mode: 'existing' });
-      bytes += await file.size().finally(() => file.close());
+      try {
+        bytes += await file.size();
+      } finally {
+        await file.close();
+      }
     }
     return bytes;
   }
