@@ -20,7 +20,7 @@ export interface RecoveryPlan {
   readonly silent: readonly SilentNode[];
 }
 
-export interface SilentNode {
+interface SilentNode {
   readonly nodeId: NodeId;
   readonly isController: boolean;
   readonly address: string;

@@ -55,7 +55,7 @@ export class ReleaseLedger {
    * @param writtenMs the time of the change, if known. A proof that a crash has lost thus comes back with its old time,
    * and still covers the folder that was set aside because of it.
    */
-  applied({ partitions, topicsDeleted, mayBeRewound }: ClusterDelta, writtenMs = Infinity): void {
+  applied({ partitions, topicsDeleted, mayBeRewound }: ClusterDelta, writtenMs: number = Infinity): void {
     const deleted = topicsDeleted.flatMap((topic) => topic.partitions.map((before) => ({ before, after: undefined })));
     const changes: KeyValueChange[] = [];
     for (const { before, after } of [...deleted, ...partitions]) {
