@@ -1,10 +1,20 @@
-import { type BrokerEpoch, enforce, type NodeId, type ProducerId, RequestError, RpcError } from '@moldau/base';
+import {
+  type BrokerEpoch,
+  type ErrorCode,
+  enforce,
+  type NodeId,
+  type ProducerId,
+  RequestError,
+  RpcError,
+} from '@moldau/base';
 import { type ClusterImage, failoverEpochOfId } from '@moldau/metadata';
 import { AllocateProducerIdsRequest, ControllerService } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 
 const ALLOCATE_TIMEOUT_MS = 5000;
+/** They end when this broker has found the controller and registered again. A producer would take them for final. */
+const PASSING_CODES: readonly ErrorCode[] = ['STALE_BROKER_EPOCH', 'BROKER_ID_NOT_REGISTERED', 'NOT_CONTROLLER'];
 
 /** Assigns producer ids from blocks that the controller grants to this run of the broker. Each id is assigned once. */
 export class ProducerIds {
@@ -64,7 +74,8 @@ export class ProducerIds {
       this.#next = block.firstProducerId;
       this.#end = block.firstProducerId + block.count;
     } catch (error) {
-      if (!(error instanceof RpcError)) throw error;
+      const isPassing = error instanceof RequestError ? PASSING_CODES.includes(error.code) : error instanceof RpcError;
+      if (!isPassing) throw error;
       // If the controller has granted a block, its ids are lost, which is harmless.
       throw new RequestError('REQUEST_TIMED_OUT', 'the controller did not grant producer ids; try again', {
         cause: error,

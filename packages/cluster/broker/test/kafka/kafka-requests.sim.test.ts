@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type ErrorCode, errorNumber, utf8Decode } from '@moldau/base';
+import { type ErrorCode, errorNumber, RequestError, utf8Decode } from '@moldau/base';
 import {
   APIS,
   alterPartitionReassignments,
@@ -263,6 +263,11 @@ test('InitProducerId: before ids are available, it returns an error that every c
     errorCode: errorNumber('COORDINATOR_LOAD_IN_PROGRESS'),
     producerId: -1,
   });
+  for (const code of ['STALE_BROKER_EPOCH', 'BROKER_ID_NOT_REGISTERED', 'NOT_CONTROLLER'] as const) {
+    controller.intercept(ControllerService.allocateProducerIds, () => Promise.reject(new RequestError(code, 'no')));
+    const { errorCode } = await world.kafka(1).ask(initProducerId, 4, request);
+    expect(errorCode, code).toBe(errorNumber('COORDINATOR_LOAD_IN_PROGRESS'));
+  }
   controller.intercept(ControllerService.allocateProducerIds, undefined);
   expect(await world.kafka(1).ask(initProducerId, 4, request)).toMatchObject({ errorCode: 0 });
 });
