@@ -392,16 +392,17 @@ export class ClusterMetadata {
     // that lasts. The next request goes to another broker.
     if (response.metadataOffset === this.#metadataOffset) this.#calls.passOn();
     this.saw(response.metadataOffset);
+    const isNewest = response.metadataOffset > 0 && response.metadataOffset >= this.#cachedOffset;
     this.#cachedOffset = response.metadataOffset;
     const addresses = new Map(response.brokers.map((broker) => [broker.brokerId, broker.grpcAddress]));
     const healthy = response.brokers.filter(({ fenced, demotedFor }) => !fenced && demotedFor === undefined);
     this.#healthy = new Map(healthy.map((broker) => [broker.grpcAddress, broker.brokerId]));
     this.#calls.brokersAre(response.brokers);
-    for (const topic of response.topics) this.#mergeTopic(topic, addresses);
+    for (const topic of response.topics) this.#mergeTopic(topic, addresses, isNewest);
     this.#changed();
   }
 
-  #mergeTopic(topic: TopicInfo, addresses: ReadonlyMap<NodeId, string>): void {
+  #mergeTopic(topic: TopicInfo, addresses: ReadonlyMap<NodeId, string>, isNewest: boolean): void {
     const { name, topicId } = topic;
     if (topic.errorCode !== 0 || topic.partitions.length === 0) {
       const sinceMs = this.#missing.get(name)?.sinceMs ?? this.#ports.clock.nowMs();
@@ -415,9 +416,9 @@ export class ClusterMetadata {
     // Its lookup may have been given up meanwhile. A cached topic that no refresh requests would keep its leaders forever.
     this.#wanted.add(name);
     const before = this.#topics.get(name);
-    // A topic never shrinks, but a broker of Kafka may not know yet that it has grown. Where the name serves as id, it
-    // may be another topic.
-    const leaders: Leader[] = before?.topicId === topicId && topicId !== name ? [...before.leaders] : [];
+    // A topic shrinks only by the recovery of a quorum. A broker of Kafka tells no offset, and may not know yet that it has
+    // grown. Where the name serves as id, it may be another topic.
+    const leaders: Leader[] = !isNewest && before?.topicId === topicId && topicId !== name ? [...before.leaders] : [];
     for (const info of topic.partitions) leaders[info.partition] = leaderOf(info, addresses);
     for (let partition = 0; partition < leaders.length; partition++) {
       const known = before?.topicId === topicId ? before.leaders[partition] : undefined;
