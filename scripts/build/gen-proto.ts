@@ -18,6 +18,8 @@ const LISTS_OF_PARTITIONS = [
   'DescribeLogDirsResponse',
   'DescribeStorageResponse',
   'DescribeReplicaLogDirsResponse',
+  'DescribeLogsResponse',
+  'RecoveryNotes',
 ];
 
 type Scalar = {

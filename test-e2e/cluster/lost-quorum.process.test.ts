@@ -40,7 +40,7 @@ async function untilRecoverable(local: LocalCluster): Promise<void> {
   await vi.waitFor(
     async () => {
       const { out, err } = await recover(local, '--dry-run');
-      expect(err).toMatch(/rights may be stale.*nothing was changed/s);
+      expect(err).toMatch(/rights may be stale.*older retention.*nothing was changed/s);
       expect(out).not.toContain('silent');
     },
     { timeout: START_TIMEOUT_MS, interval: 500 },
@@ -160,4 +160,21 @@ test('lost quorum: a node with data of format 1 names the command in why, and is
   const { code, err } = await moldau(['cluster', 'quorum', 'recover', '--yes', '--config', file]);
   expect(code, err).toBe(0);
   expect((await moldau(['-b', grpc, 'consume', 'kept', '--until-end'])).out).toBe('one\n');
+});
+
+test('lost quorum: a stopped node is recovered in its folder, where --accept-loss fails', async () => {
+  const nodes = new LoneNodes();
+  onTestFinished(() => nodes.close());
+  const directory = path.join(nodes.root, 'node');
+  const properties = combined(await freePort(), directory);
+  const before = nodes.start('node', properties);
+  const { grpc } = await nodes.untilReady('node', before);
+  expect((await moldau(['-b', grpc, 'topic', 'create', 'kept'])).code).toBe(0);
+  await before.kill();
+  rmSync(path.join(directory, 'quorum'), { recursive: true });
+
+  const file = path.join(directory, 'node.properties');
+  const { code, err } = await moldau(['cluster', 'quorum', 'recover', '--yes', '--accept-loss', '--config', file]);
+  expect([code, err]).toEqual([1, expect.stringMatching(/older retention.*is installed.*had no effect/s)]);
+  await nodes.untilReady('node', nodes.start('node', properties));
 });

@@ -248,8 +248,10 @@ export class ControllerLink {
     // A controller of an older version tells no history.
     const differs = history !== undefined && compareHistories(history, broker) === 'differs';
     if (clusterId === broker.clusterId && epoch >= broker.epoch && !differs) return true;
-    // A lower term alone may be that of a controller which has just been deposed.
-    if (this.#search === undefined || !(differs || this.lacksQuorum)) return false;
+    // A controller that has just been deposed has a lower term, and its uncommitted end differs.
+    const mayBeDeposed = clusterId === broker.clusterId && epoch < broker.epoch;
+    const isCertain = differs && !mayBeDeposed;
+    if (this.#search === undefined || !(isCertain || this.lacksQuorum)) return false;
     const quorum = history ?? MetadataHistory.create({ clusterId, epoch, offset: commitOffset });
     const reason = historyRefusal({ quorum, broker });
     if (this.#refusal === undefined) this.#logger.error('broker refuses the quorum', { address, reason });

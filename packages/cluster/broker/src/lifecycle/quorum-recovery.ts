@@ -22,6 +22,7 @@ import {
   diffImages,
   encodeSnapshot,
   hasUnrecoveredBatches,
+  isOfEmptyQuorum,
   type PartitionState,
   partitionOf,
   problemOf,
@@ -100,13 +101,13 @@ export class QuorumRecovery {
       const doubt = doubtOf(own, state, { nodeId: config.nodeId, isNewer, isMissing });
       if (doubt !== undefined) logs.push(SurvivingLog.create({ topicId, partition, doubt }));
     }
-    const lostChanges = isNewer ? describeChanges(own, recovered) : '';
+    const lostChanges = isNewer && !isOfEmptyQuorum({ own, recovered }) ? describeChanges(own, recovered) : '';
     const notes = { recoveryId, logs, lostChanges, wallMs: Math.floor(ports.clock.wallMs()) };
     const kept = isNewer ? [{ key: `${NOTES_KEY}/${recoveryId}`, value: encodeSnapshot(own) }] : [];
     await keyValues.write([...kept, { key: NOTES_KEY, value: RecoveryNotes.encode(notes) }], { sync: true });
     this.#notes = notes;
     const fields = { recoveryId, ownOffset: own.offset };
-    if (!isNewer) logger.info('metadata continues from a recovered quorum', fields);
+    if (lostChanges === '') logger.info('metadata continues from a recovered quorum', fields);
     else
       logger.warn('the recovered quorum lacks metadata of this broker, which keeps a copy', { ...fields, lostChanges });
   }
@@ -161,6 +162,8 @@ function describeChanges(own: ClusterImage, recovered: ClusterImage): string {
   const delta = diffImages(recovered, own);
   const counts = {
     topic: delta.topicsCreated.length + delta.topicsDeleted.length,
+    'added partition': delta.partitions.filter(({ before, after }) => !before && recovered.topics.has(after.topicId))
+      .length,
     config: delta.configs.filter(({ type }) => type !== 'founding').length,
     ACL: delta.acls.length,
     login: delta.credentials.length + delta.tokens.length,

@@ -19,6 +19,7 @@ import {
   partitionsWithBroker,
   partitionsWithoutBroker,
   partitionsWithoutDemotedLeaders,
+  RECOVERY_ADVICE,
   supportsFeature,
 } from '@moldau/metadata';
 import type {
@@ -89,7 +90,7 @@ function validRegistration(
   if (clusterId !== '' && clusterId !== image.clusterId) {
     throw new RequestError(
       'INCONSISTENT_CLUSTER_ID',
-      `The broker belongs to cluster ${clusterId}; these controllers serve ${image.clusterId}. Point it at its own controllers, or give it empty data directories.`,
+      `The broker belongs to cluster ${clusterId}; these controllers serve ${image.clusterId}. Point it at its own controllers, and keep its data; ${RECOVERY_ADVICE}.`,
     );
   }
   if (registration === undefined) throw new RequestError('INVALID_REQUEST', 'The registration is missing.');

@@ -3,6 +3,7 @@
  */
 import { type NodeId, RequestError, randomUuid, topicPartitionKey } from '@moldau/base';
 import {
+  brokersText,
   type ClusterImage,
   cancelReassignment,
   changePartition,
@@ -17,6 +18,7 @@ import {
   reassign,
   targetReplicas,
   topicByName,
+  unelectedOf,
 } from '@moldau/metadata';
 import type {
   AlterPartitionReassignmentsRequest,
@@ -129,6 +131,12 @@ function judge(
   { topic, replicas }: PartitionReassignment,
   context: ReassignmentContext,
 ): ReassignmentVerdict {
+  // Until its first election after a recovery, no ISR tells which copies a partition needs.
+  const dropped = partition.addingReplicas.filter((id) => !replicas?.brokerIds.includes(id));
+  if (dropped.length > 0 && unelectedOf(image, partition) !== undefined) {
+    const message = `It has had no leader since the quorum was recovered, and records may be only on ${brokersText(dropped)}. Keep those replicas until it has one: see \`moldau why\`.`;
+    return { ok: false, error: 'INVALID_REPLICA_ASSIGNMENT', message };
+  }
   const minimum = inSyncMinimum(image, topic);
   if (replicas === undefined) return cancelReassignment(partition, minimum);
   return reassign(partition, replicas.brokerIds, minimum, (id) =>

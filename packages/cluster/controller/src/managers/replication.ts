@@ -190,7 +190,7 @@ function electUnclean(
   if (isUnelected && preferred === undefined)
     return rejection(
       'ELIGIBLE_LEADERS_NOT_AVAILABLE',
-      'None of its brokers has described its log since the quorum was recovered. Start one, or try again.',
+      'Its brokers have not described their logs since the quorum was recovered. See `moldau why`, or try again.',
     );
   const change = changePartition(
     partition,

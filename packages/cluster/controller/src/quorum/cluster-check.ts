@@ -1,5 +1,5 @@
 import { type ClusterId, type NodeId, type Ports, RequestError, type Timer } from '@moldau/base';
-import { recoveryEpochOf } from '@moldau/metadata';
+import { RECOVERY_ADVICE, recoveryEpochOf } from '@moldau/metadata';
 import type { MessageRejection } from '@moldau/raft';
 import type { Introduction, VoterAddress } from './formation.ts';
 import { fetchIntroduction } from './introduce.ts';
@@ -136,7 +136,7 @@ export class ClusterCheck {
     if (verdict.kind === 'same' || this.#self.hasLeader()) return;
     if (verdict.kind === 'foreign') {
       const { directory } = this.#self;
-      const message = `${directory} belongs to cluster ${clusterId}, the configured voters form cluster ${verdict.clusterId}: correct controller.quorum.voters or the directory`;
+      const message = `${directory} belongs to cluster ${clusterId}, the configured voters form cluster ${verdict.clusterId}: correct controller.quorum.voters or the directory. Keep it, since it may have the newest metadata; ${RECOVERY_ADVICE}`;
       this.#ports.stopProcess(new RequestError('INCONSISTENT_CLUSTER_ID', message));
       return;
     }

@@ -18,6 +18,7 @@ import {
   AffectedTopics,
   allUnelected,
   type BrokerState,
+  brokersText,
   type ClusterImage,
   changePartition,
   electedRecords,
@@ -122,6 +123,7 @@ export class LogElections {
       if (answer?.brokerEpoch !== broker.brokerEpoch || !isActive(broker)) silent.push(brokerId);
       else for (const log of answer.logs) getOrCreate(logs, keyOf(log), () => []).push({ ...log, brokerId });
     }
+    const unreached = asked.map(({ brokerId }) => brokerId).filter((id) => answers.get(id) === undefined);
     const waitsForAll = this.#ports.clock.nowMs() < this.#startMs + ALL_REPLICAS_WAIT_MS;
     const changes: PartitionChangeRecord[] = [];
     this.#verdicts = new Map();
@@ -130,7 +132,7 @@ export class LogElections {
       const verdict = judgeLogs(each, logs.get(keyOf(each.state)) ?? [], silent, minimum);
       const isDue = verdict.doubt === undefined && !(waitsForAll && verdict.silentIds.length > 0);
       const change = isDue ? election(image, each, verdict) : undefined;
-      if (change?.leader === undefined) this.#verdicts.set(keyOf(each.state), verdict);
+      if (change?.leader === undefined) this.#verdicts.set(keyOf(each.state), withUnreached(verdict, unreached));
       else changes.push(change);
     }
     const records = [...electedRecords(image), ...partitionChanges(changes), ...changes.map(provenRecord)];
@@ -151,6 +153,14 @@ export class LogElections {
       channel.close();
     }
   }
+}
+
+/** An active broker that has not answered may have the best log, so not even an unclean election passes it over. */
+function withUnreached(verdict: LogVerdict, unreached: readonly NodeId[]): LogVerdict {
+  const ids = verdict.silentIds.filter((id) => unreached.includes(id));
+  if (ids.length === 0 || verdict.doubt === undefined) return verdict;
+  const doubt = `the active controller cannot get the logs of ${brokersText(ids)}, despite heartbeats: let the controllers reach the brokers' gRPC addresses`;
+  return { ...verdict, best: [], doubt };
 }
 
 /** The best logs have every acknowledged record, as the members of an ELR do. */

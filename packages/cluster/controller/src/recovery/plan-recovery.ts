@@ -1,6 +1,6 @@
 /** Decides from a survey what a recovery does. */
-import { type NodeId, RequestError } from '@moldau/base';
-import { compareHistories, recoveryOffsetOf } from '@moldau/metadata';
+import { counted, type NodeId, RequestError } from '@moldau/base';
+import { brokersText, compareHistories, recoveryOffsetOf } from '@moldau/metadata';
 import type { QuorumPeer } from '@moldau/proto';
 import { VOTERS_MAX } from '@moldau/raft';
 import type { ClusterSurvey, SurveyedNode, SurveyStart } from './survey-cluster.ts';
@@ -55,6 +55,11 @@ export function planRecovery(
     throw refusal(
       `broker ${leased.nodeId} has heard from an active controller within its session. If that one has just stopped, try again in a few seconds`,
     );
+  const served = nodes.find((node) => node.hasQuorum && node.topicCount > 0 && isEstranged(node, newest));
+  if (served !== undefined)
+    throw refusal(
+      `${describe(served)}, and works with an active quorum that this would replace. If that is another cluster, correct controller.quorum.voters and --node. To give up its topics, stop its brokers first`,
+    );
   checkControllers(controllers);
   const kind = working === undefined ? 'found' : hasBegun ? 'join' : 'resume';
   const source = working ?? newest;
@@ -97,12 +102,22 @@ function hasMajority({ voters }: SurveyedNode, members: readonly SurveyedNode[])
   return found.length * 2 > voters.length;
 }
 
-function notLost({ nodeId, hasQuorum }: SurveyedNode, nodes: readonly SurveyedNode[]): RequestError {
+/** Whether the node is a broker whose history the other node does not continue. */
+function isEstranged(node: SurveyedNode, other: SurveyedNode): boolean {
+  return !node.isController && compareHistories(other.history, node.history) === 'differs';
+}
+
+function notLost(working: SurveyedNode, nodes: readonly SurveyedNode[]): RequestError {
+  const { nodeId, hasQuorum } = working;
   const state = hasQuorum
     ? `controller ${nodeId} is active`
     : 'a majority of its voters has its data. Start them, and check the network between them';
-  const hint = nodes.every(({ isController }) => isController) ? '. No broker was asked: name one with --node' : '';
-  return refusal(`the quorum is not lost: ${state}${hint}`);
+  // An emptied broker joins an empty quorum, and neither knows the brokers that have the records.
+  const asked = nodes.filter(({ isController }) => !isController).map((node) => node.nodeId);
+  const hint = `. It has ${counted(working.topicCount, 'topic')}, and ${asked.length === 0 ? 'no broker' : brokersText(asked)} answered. If emptied controllers have founded it, name a broker that has its data with --node`;
+  const ids = nodes.filter((node) => isEstranged(node, working)).map((node) => node.nodeId);
+  const others = `. Another history is on ${brokersText(ids)}. Such a broker joins only on new directories: keep its old ones`;
+  return refusal(`the quorum is not lost: ${state}${ids.length > 0 ? others : hint}`);
 }
 
 function checkControllers(controllers: readonly SurveyedNode[]): void {

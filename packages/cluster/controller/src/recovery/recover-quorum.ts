@@ -14,6 +14,7 @@ import {
   inSyncMinimum,
   newRecoveryId,
   recoveredImage,
+  recoveryIdOf,
   recoveryOffsetOf,
 } from '@moldau/metadata';
 import type { UnelectedPartition } from '@moldau/proto';
@@ -37,7 +38,13 @@ export type RecoveryOutcome =
   | { readonly kind: 'declined' }
   /** Too few of the controllers run. They go on by themselves when they are started. */
   | { readonly kind: 'installed' }
-  | { readonly kind: 'active'; readonly voterIds: readonly NodeId[]; readonly offline: readonly UnelectedPartition[] };
+  | {
+      readonly kind: 'active';
+      readonly voterIds: readonly NodeId[];
+      readonly offline: readonly UnelectedPartition[];
+      /** Set if brokers run, but have not joined. They may have the missing records, so no loss was accepted. */
+      readonly unjoinedIds?: readonly NodeId[];
+    };
 
 /** @throws RequestError, RpcError, DiskError, QuorumDirectoryError; it may then be called again */
 export async function recoverQuorum(
@@ -66,7 +73,8 @@ export async function recoverQuorum(
       'INVALID_REQUEST',
       'the nodes have changed since they were shown. Nothing was done: run the command again',
     );
-  await install(ports, plan, imageOf(plan));
+  const image = imageOf(plan);
+  await install(ports, plan, image);
 
   const running = plan.controllers.filter(({ survivor }) => survivor.isRunning);
   if (running.length * 2 <= plan.controllers.length && !plan.source.hasQuorum) return { kind: 'installed' };
@@ -75,7 +83,10 @@ export async function recoverQuorum(
   const brokers = plan.nodes.filter(
     (node) => !node.isController && node.survivor.isRunning && node.history.clusterId === source.clusterId,
   );
-  let offline = await quorum.awaitElections(brokers.map(({ nodeId }) => nodeId));
+  const unjoinedIds = await quorum.awaitBrokers(brokers, recoveryIdOf(image));
+  const joinedIds = brokers.map(({ nodeId }) => nodeId).filter((id) => !unjoinedIds.includes(id));
+  let offline = await quorum.awaitElections(joinedIds);
+  if (unjoinedIds.length > 0) return { kind: 'active', voterIds, offline, unjoinedIds };
   if (offline.length > 0 && (await options.acceptLoss(offline))) offline = await quorum.electBest(offline);
   return { kind: 'active', voterIds, offline };
 }

@@ -44,6 +44,17 @@ export class RecoveredQuorum {
     });
   }
 
+  /** Returns the brokers that run, but have no lease from this quorum when the time is over. */
+  async awaitBrokers(brokers: readonly SurveyedNode[], recoveryId: string): Promise<NodeId[]> {
+    const { clock, timers } = this.#ports;
+    let waiting = brokers;
+    for (const endMs = clock.nowMs() + this.#waitMs; ; await sleep(timers, POLL_MS)) {
+      const areApart = await Promise.all(waiting.map((broker) => runsApart(broker, recoveryId)));
+      waiting = waiting.filter((_, index) => areApart[index]);
+      if (waiting.length === 0 || clock.nowMs() >= endMs) return waiting.map(({ nodeId }) => nodeId);
+    }
+  }
+
   /** Returns the partitions that have no leader when the logs of these brokers have been compared. */
   async awaitElections(brokerIds: readonly NodeId[]): Promise<readonly UnelectedPartition[]> {
     const { clock, timers } = this.#ports;
@@ -86,5 +97,16 @@ export class RecoveredQuorum {
         throw new RequestError('REQUEST_TIMED_OUT', message, { cause });
       }
     }
+  }
+}
+
+async function runsApart({ survivor }: SurveyedNode, recoveryId: string): Promise<boolean> {
+  try {
+    const { hasQuorum, history } = await survivor.survey({ withSnapshot: false });
+    return !hasQuorum || history?.recoveryId !== recoveryId;
+  } catch (error) {
+    if (!(error instanceof RpcError)) throw error;
+    // A broker that does not answer in time may be busy with the new metadata.
+    return error.code !== 'refused';
   }
 }

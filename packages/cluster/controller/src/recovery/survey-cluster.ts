@@ -34,8 +34,8 @@ export async function surveyCluster(ports: Pick<Ports, 'rpc'>, start: SurveyStar
 
   async function add(survivor: Survivor): Promise<void> {
     const survey = await survivor.survey(BRIEF);
-    // One process may have several addresses.
-    const key = `${survivor.isRunning || survivor.place} ${survey.nodeId} ${survey.self?.directoryId}`;
+    // One process may have several addresses. A broker of another cluster may have the same id.
+    const key = `${survivor.isRunning || survivor.place} ${survey.nodeId} ${survey.self?.directoryId ?? survey.history?.clusterId}`;
     nodes.set(key, { ...survey, history: present(survey.history, 'the history of a node'), survivor });
     for (const { address } of [...survey.brokers, ...survey.voters]) addresses.add(address);
     for (const address of survey.controllerAddresses) addresses.add(address);

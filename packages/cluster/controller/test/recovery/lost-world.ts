@@ -98,6 +98,11 @@ export class LostWorld extends World {
     return { ports: this.ports(process, disk).ports, process };
   }
 
+  /** Returns a new client of the cluster to which this broker belongs. */
+  clientOf(id: NodeId): Client {
+    return new Client(this.host().ports, { bootstrap: [addressOf(id)] });
+  }
+
   start(...ids: readonly NodeId[]): void {
     for (const id of ids) this.machine(id).start();
   }

@@ -65,8 +65,19 @@ export function recoveredImage(source: ClusterImage, id: string): ClusterImage {
 
 /** Whether metadata from before a recovery has batches that the source of that recovery lacked. */
 export function hasUnrecoveredBatches({ own, recovered }: Record<'own' | 'recovered', ClusterImage>): boolean {
+  return own.offset > (sourceOffset({ own, recovered }) ?? 0);
+}
+
+/** Whether metadata from before a recovery is that of emptied controllers, and has no topic to lose. */
+export function isOfEmptyQuorum({ own, recovered }: Record<'own' | 'recovered', ClusterImage>): boolean {
+  return own.topics.size === 0 && sourceOffset({ own, recovered }) === undefined;
+}
+
+/** Returns up to where the history of `own` was recovered; undefined if no recovery was made from it. */
+function sourceOffset({ own, recovered }: Record<'own' | 'recovered', ClusterImage>): MetadataOffset | undefined {
   const { recoveryId, marks } = historyOf(own);
-  return own.offset > Number(notesOf(recovered, 'recovery').get(sourceKey(recoveryId, marks[0]?.id)) ?? 0);
+  const note = notesOf(recovered, 'recovery').get(sourceKey(recoveryId, marks[0]?.id));
+  return note === undefined ? undefined : Number(note);
 }
 
 /** Whether no cluster manifest was saved since a recovery. The lost quorum may then have stored a later name. */

@@ -5058,6 +5058,7 @@ export interface DescribeLogsResponse {
   readonly logs: readonly SurvivingLog[];
 }
 export const DescribeLogsResponse: MessageCodec<DescribeLogsResponse> = messageCodec<DescribeLogsResponse>({
+  listsPartitions: true,
   empty: () => ({ brokerEpoch: 0, logs: [] }),
   write(w, m) {
     if (m.brokerEpoch !== 0) int64Write(w.uint32(8), m.brokerEpoch);
@@ -5172,6 +5173,7 @@ export interface RecoveryNotes {
   readonly wallMs: number;
 }
 export const RecoveryNotes: MessageCodec<RecoveryNotes> = messageCodec<RecoveryNotes>({
+  listsPartitions: true,
   empty: () => ({ recoveryId: '', logs: [], lostChanges: '', wallMs: 0 }),
   write(w, m) {
     if (m.recoveryId !== '') w.uint32(10).string(m.recoveryId);

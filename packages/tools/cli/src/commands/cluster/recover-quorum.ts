@@ -49,18 +49,31 @@ export async function recoverQuorum(context: Context, options: RecoverOptions): 
   if (outcome.kind === 'declined') return EXIT.done;
   if (outcome.kind === 'installed') {
     context.note('the quorum is installed: start the controllers and the brokers, then check with moldau why');
-    if (options.acceptLoss === true) context.note('--accept-loss had no effect: repeat the command when the nodes run');
-    return EXIT.done;
+    if (options.acceptLoss !== true) return EXIT.done;
+    throw failure('--accept-loss had no effect', 'repeat the command when the nodes run');
   }
   context.note(`the quorum is active, with the voters ${outcome.voterIds.join(', ')}`);
+  if (outcome.unjoinedIds !== undefined) {
+    notePartitions(context, 'offline', outcome.offline);
+    const unaccepted = options.acceptLoss === true ? '. So --accept-loss had no effect' : '';
+    throw failure(
+      `these brokers run, but have not joined the quorum: ${outcome.unjoinedIds.join(', ')}${unaccepted}`,
+      'check their logs, their controller.quorum.voters and their network, or stop them. Then repeat the command',
+    );
+  }
   if (outcome.offline.length === 0) {
     context.note('every partition has got a leader');
     return EXIT.done;
   }
-  throw new CliError('FAILED', `${counted(outcome.offline.length, 'partition')} without a leader`, {
-    exitCode: EXIT.someFailed,
-    hint: 'start the missing brokers, with empty disks if theirs are lost. If records are gone for good, repeat this with --accept-loss',
-  });
+  if (options.acceptLoss === true) notePartitions(context, 'still offline', outcome.offline);
+  throw failure(
+    `${counted(outcome.offline.length, 'partition')} without a leader`,
+    'start the missing brokers, with empty disks if theirs are lost. If records are gone for good, repeat this with --accept-loss',
+  );
+}
+
+function failure(message: string, hint: string): CliError {
+  return new CliError('FAILED', message, { exitCode: EXIT.someFailed, hint });
 }
 
 async function approve(
@@ -81,12 +94,13 @@ async function approve(
     `${voters} found a quorum with the metadata of node ${source.nodeId}, at offset ${source.history.offset}`,
   );
   context.note('later changes are lost: topics, configs, users and rights may be stale, so a revoked right may return');
+  context.note('an older retention or cleanup.policy may apply again, and delete records that a later one kept');
   context.note('in-sync lists may be stale too, so all partitions pause until their logs have been compared');
   const silentIds = [...new Set(silent.map(({ nodeId }) => nodeId))];
   if (silentIds.some((id) => !stopped.includes(id))) {
     const message = 'some nodes do not answer. They may have newer metadata, or still serve clients';
     const hint = `start them; or make sure that they are stopped, and confirm it with --stopped ${silentIds.join()}`;
-    if (context.options.dryRun !== true) throw new CliError('FAILED', message, { exitCode: EXIT.someFailed, hint });
+    if (context.options.dryRun !== true) throw failure(message, hint);
     context.note(`${message}: ${hint}`);
   }
   return await context.mayChange(
@@ -135,7 +149,7 @@ async function showNodes(context: Context, { nodes, silent, source }: RecoveryPl
   for (const { nodeId, isController, history } of nodes) {
     if (isController || ['', source.history.clusterId].includes(history.clusterId)) continue;
     context.note(
-      `broker ${nodeId} has joined another cluster, and will refuse this one: restart it on new directories`,
+      `broker ${nodeId} has joined another cluster, and will refuse this one: restart it on new directories, and keep the old ones`,
     );
   }
 }
