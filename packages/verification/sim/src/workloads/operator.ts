@@ -1,6 +1,6 @@
 import type { NodeId, Ports } from '@moldau/base';
 import type { Admin, Client, ClientErrorCode } from '@moldau/client';
-import { topicConfigValue } from '@moldau/metadata';
+import { topicConfigValue, unelectedOf } from '@moldau/metadata';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { Machine } from '../world/machine.ts';
 import { controllerAddress } from '../world/names.ts';
@@ -59,7 +59,8 @@ async function reviveHeirs(world: World, admin: Admin): Promise<void> {
   const image = newestImage(world.watch.observation);
   if (image === undefined) return;
   for (const { key, topicId, partition, state } of partitionsOf(image)) {
-    if (state.isr.length + state.elr.length > 0) continue;
+    // After a recovery of the quorum both lists are empty, until the controller has compared the logs.
+    if (state.isr.length + state.elr.length > 0 || unelectedOf(image, state) !== undefined) continue;
     const topic = image.topics.get(topicId)?.name ?? '';
     const isUnflushedHeir = backup.origins.has(topic) && topicConfigValue(image, topic, 'durability') === 'replicated';
     if (everKnown.get(key)?.bornMs || isUnflushedHeir) await electUncleanly(world, admin, { key, topic, partition });
