@@ -27,7 +27,7 @@ async function ask(...argv: string[]): Promise<Envelope> {
 /** Returns the directory with which a controller votes. */
 async function voteOf(id: number): Promise<unknown> {
   const { items } = await ask('cluster', 'quorum');
-  return items.find(({ nodeId, role }) => nodeId === id && role !== 'observer')?['directoryId'];
+  return items.find(({ nodeId, role }) => nodeId === id && role !== 'observer')?.['directoryId'];
 }
 
 function quorumFolder(id: number): string {
