@@ -74,6 +74,7 @@ brokers:
 #   nodeSelector, tolerations: default: those of the controllers
 #   resources, priorityClassName
 #   apiEgress: []   # rules that lead to the API server, for networkPolicy.restrictEgress. Default: the ports 443 and 6443 of any address
+#   createRoles: false   # if you may not create Roles, and an admin has applied them
 operator: {}
 
 # The bucket of tiered topics: docs/guide/tiered-storage.md. A change restarts the brokers.

@@ -207,6 +207,50 @@ test('no quorum: a new template repairs controllers that all fail', async () => 
   expect(await load.during(() => load.progress())).toMatchObject({ ours: whole, librdkafka: whole });
 });
 
+test('lost quorum: the last voter is not evicted, and one command recovers from the loss of all their claims', async () => {
+  const { release, load } = await fresh({ stopWaitSeconds: 0 });
+  const rounds = await load.during(async () => {
+    await Promise.all([0, 1].map((each) => detachVolume(release, `moldau-controller-${each}`)));
+    await release.kubectl('wait', 'pod/moldau-controller-2', '--for=condition=Ready=false', TIMEOUT);
+    await release.untilStatus('evictions', /no controller may be evicted: the cluster does not answer/);
+    await expect(evict(release, 'moldau-controller-2')).rejects.toThrow(BUDGET_SAYS_NO);
+    await release.kubectl('delete', 'pvc,pods', '--selector=app.kubernetes.io/component=controller', TIMEOUT);
+    await release.kubectl('wait', 'pods', ...BROKERS, '--for=condition=Ready=false', TIMEOUT);
+    await release.kubectl('wait', 'statefulset/moldau-controller', '--for=jsonpath={.status.readyReplicas}=3', TIMEOUT);
+    await release.untilStatus('message', /the cluster does not answer/);
+    await expect.soft(release.moldau('why')).rejects.toThrow('quorum recover');
+    const recover = 'moldau cluster quorum recover --config /etc/moldau/pod/node.properties --yes';
+    await release.kubectl('exec', 'moldau-broker-0', '--', ...recover.split(' '));
+    await release.settle();
+  });
+  const whole = { violations: [], failures: [] };
+  expect(rounds).toMatchObject({ ours: whole, librdkafka: whole });
+});
+
+test('broker that crashes for good: only it can be evicted, and a rollout passes it once its replicas are rebuilt', async () => {
+  const { release, load, upgrade } = await fresh({ brokers: { replicas: 4 } });
+  const others = (await release.processes()).slice(0, 3);
+  const rounds = await load.during(async () => {
+    await expectReplicasOn(release, 3);
+    const folder = await volumeOf(release, 'moldau-broker-3');
+    renameSync(`${folder}/log`, `${folder}/lost`);
+    await release.kubectl('delete', 'pod', 'moldau-broker-3', TIMEOUT);
+    await release.untilStatus('evictions', /no broker may be evicted except moldau-broker-3/);
+    await expect(evict(release, 'moldau-broker-0')).rejects.toThrow(BUDGET_SAYS_NO);
+    await evict(release, 'moldau-broker-3');
+    await release.moldau('cluster', 'config', 'set', 'auto.repair.delay.ms=10000');
+    await release.untilStatus('evictions', /no budget is held/);
+    await upgrade({ brokers: CHANGED });
+    await eventually(
+      'the others are replaced',
+      async () => !(await release.processes()).some((one) => others.includes(one)),
+    );
+    await release.untilStatus('message', /^moldau-broker-3 fails/);
+  });
+  const whole = { violations: [], failures: [] };
+  expect(rounds).toMatchObject({ ours: whole, librdkafka: whole });
+});
+
 async function expectReplicasOn(release: Release, brokerId: number): Promise<void> {
   expect(await release.list('broker', 'drain', String(brokerId), '--dry-run')).not.toEqual([]);
 }
@@ -217,10 +261,14 @@ async function oldPods(release: Release): Promise<string[]> {
   );
 }
 
+async function volumeOf(release: Release, pod: string): Promise<string> {
+  const volume = await release.kubectl('get', `pvc/data-${pod}`, '--output=jsonpath={.spec.volumeName}');
+  return await release.kubectl('get', `pv/${volume}`, '--output=jsonpath={.spec.local.path}');
+}
+
 /** Keeps a node down, whatever its template. Returns what ends that. */
 async function detachVolume(release: Release, pod: string): Promise<() => void> {
-  const volume = await release.kubectl('get', `pvc/data-${pod}`, '--output=jsonpath={.spec.volumeName}');
-  const folder = await release.kubectl('get', `pv/${volume}`, '--output=jsonpath={.spec.local.path}');
+  const folder = await volumeOf(release, pod);
   renameSync(folder, `${folder}-detached`);
   await release.kubectl('delete', 'pod', pod, TIMEOUT);
   return () => renameSync(`${folder}-detached`, folder);

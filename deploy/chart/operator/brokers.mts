@@ -1,18 +1,31 @@
 /** Decides how brokers leave: cordoned, emptied, stopped, unregistered. Each shard is a broker. */
-import type { BrokerDescription } from '@moldau/client';
+import type { BrokerDescription, PartitionDescription } from '@moldau/client';
 import { type ClusterView, type Declared, type NodeSet, type Outcome, refused, waiting, working } from './view.mts';
 
 /** The default of `broker.shard.id.step`, which the chart does not let change. */
 const SHARD_ID_STEP = 10_000;
 
-/** Says which copies are missing, if any are. A copy that a move adds has never been relied on. */
+/** Says which copies are missing, if any are. */
 export function missingCopies({ topics }: ClusterView): string | undefined {
-  const behind = topics.flatMap(({ partitions }) =>
-    partitions.flatMap(({ replicas, isr, addingReplicas, leaderId }) =>
-      replicas.filter((id) => !addingReplicas.includes(id) && (leaderId < 0 || !isr.includes(id))),
-    ),
-  );
+  const behind = topics.flatMap(({ partitions }) => partitions.flatMap(behindIn));
   return behind.length === 0 ? undefined : `replicas on ${named(behind)} are not in sync`;
+}
+
+/** Whether other pods lead all partitions, and have all their copies. */
+export function hasCopiesWithout({ topics }: ClusterView, ordinal: number): boolean {
+  const isOwn = (id: number): boolean => ordinalOf(id) === ordinal;
+  return topics.every(({ partitions }) =>
+    partitions.every((each) => each.leaderId >= 0 && !isOwn(each.leaderId) && behindIn(each).every(isOwn)),
+  );
+}
+
+/** A copy that a move adds has never been relied on. */
+function behindIn({ replicas, isr, addingReplicas, leaderId }: PartitionDescription): number[] {
+  return replicas.filter((id) => !addingReplicas.includes(id) && (leaderId < 0 || !isr.includes(id)));
+}
+
+export function hasReplicasOn(cluster: ClusterView, ordinal: number): boolean {
+  return [...usedIds(cluster)].some((id) => ordinalOf(id) === ordinal);
 }
 
 export function brokerPodsNeeded(cluster: ClusterView, set: NodeSet): number {

@@ -1,10 +1,18 @@
 /** The operator's pure core: from what it sees to its next step. */
-import { brokerPodsNeeded, emptyBrokers, missingCopies, undoCordons, unregisterBrokers } from './brokers.mts';
-import { replaceBroken, rollOut } from './rollout.mts';
+import {
+  brokerPodsNeeded,
+  emptyBrokers,
+  hasCopiesWithout,
+  missingCopies,
+  undoCordons,
+  unregisterBrokers,
+} from './brokers.mts';
+import { downBefore, replaceBroken, rollOut } from './rollout.mts';
 import {
   type Answer,
   byRole,
   type Declared,
+  type NodePod,
   type Notes,
   type Outcome,
   ROLES,
@@ -13,12 +21,14 @@ import {
   waiting,
   working,
 } from './view.mts';
-import { addVoters, controllerPodsNeeded, missingVotes, removeVoters } from './voters.mts';
+import { addVoters, controllerPodsNeeded, hasVotesWithout, missingVotes, removeVoters } from './voters.mts';
 
 export interface Decision {
   readonly outcome: Outcome;
   /** Why the budget of a role must allow no eviction. */
   readonly holds: Readonly<Record<Role, string | undefined>>;
+  /** The pod that a held budget lets go all the same. */
+  readonly spare: Readonly<Record<Role, NodePod | undefined>>;
   readonly notes: Notes;
   readonly answer: Answer | undefined;
 }
@@ -56,9 +66,20 @@ export function decide(view: View): Decision {
     holds: cluster
       ? { controller: missingVotes(cluster, sets.controller), broker: missingCopies(cluster) }
       : byRole(() => SILENT),
+    spare: byRole((role) => sparePod(view, role)),
     notes: nextNotes(view, needed, outcome),
     answer: wish && { startedMs: wish.startedMs, phase, message },
   };
+}
+
+/** Returns the only pod that is not ready, if it has crashed and the cluster could lose its disk. */
+function sparePod({ sets, cluster }: View, role: Role): NodePod | undefined {
+  const set = sets[role];
+  const [pod, second] = set.pods.filter(({ state }) => state !== 'ready');
+  if (cluster === undefined || pod?.state !== 'failing' || second || set.pods.length !== set.replicas) return undefined;
+  const isSpare =
+    role === 'broker' ? hasCopiesWithout(cluster, pod.ordinal) : hasVotesWithout(cluster, set, pod.ordinal);
+  return isSpare ? pod : undefined;
 }
 
 /** No part of a wish is begun if another is refused. */
@@ -84,7 +105,8 @@ function correctCount({ sets, notes, cluster }: View, role: Role, needed: number
   return undefined;
 }
 
-function nextNotes({ sets, notes, cluster }: View, needed: Notes['needed'], { step }: Outcome): Notes {
+function nextNotes(view: View, needed: Notes['needed'], { step }: Outcome): Notes {
+  const { sets, notes, cluster } = view;
   // A broker with older metadata may not show a cordon yet, so a note ends only with the broker or with its undoing.
   const kept = notes.cordoned.filter((id) => cluster?.brokers.some(({ brokerId }) => brokerId === id) ?? true);
   const isUndone = (id: number): boolean =>
@@ -94,6 +116,7 @@ function nextNotes({ sets, notes, cluster }: View, needed: Notes['needed'], { st
   return {
     cordoned: [...new Set([...kept.filter((id) => !isUndone(id)), ...(step?.kind === 'cordon' ? step.brokerIds : [])])],
     needed,
+    downBefore: downBefore(view),
     isRestored: byRole((role) => {
       const set = sets[role];
       return (

@@ -1,4 +1,5 @@
 /** Decides which outdated pod is replaced next. */
+import { hasReplicasOn } from './brokers.mts';
 import {
   FIRST_ID,
   type NodePod,
@@ -21,8 +22,8 @@ export function replaceBroken(view: View): Outcome | undefined {
   for (const role of ROLES) {
     const set = view.sets[role];
     // With the old template a pod may recover, and with one that fails it cannot.
-    if (!set.isObserved || !set.isOnDelete || set.pods.some((pod) => !pod.isOutdated && pod.state === 'failing'))
-      continue;
+    const isBad = set.pods.some((pod) => !pod.isOutdated && pod.state === 'failing' && !isWrittenOff(view, role, pod));
+    if (!set.isObserved || !set.isOnDelete || isBad) continue;
     const pod = due(set).find(
       (each) => each.state === 'pending' || each.state === 'failing' || isStuck(view, role, each),
     );
@@ -65,13 +66,33 @@ export function rollOut(view: View): Outcome | undefined {
   );
 }
 
-function rollRole({ sets, cluster, nowMs }: View, role: Role): Outcome | undefined {
+/** Returns the next value of that note. */
+export function downBefore({ sets: { broker }, notes }: View): number[] {
+  const down = broker.pods.filter((pod) => pod.isOutdated && isDown(pod)).map(({ ordinal }) => ordinal);
+  return [...new Set([...notes.downBefore, ...down])].filter(
+    (each) =>
+      each < broker.replicas && !broker.pods.some(({ ordinal, state }) => ordinal === each && state === 'ready'),
+  );
+}
+
+/** Whether nothing relies on a broker that is down. One that the template broke must hold the rollout even then. */
+function isWrittenOff({ cluster, notes }: View, role: Role, pod: NodePod): boolean {
+  if (role !== 'broker' || cluster === undefined) return false;
+  return isDown(pod) && notes.downBefore.includes(pod.ordinal) && !hasReplicasOn(cluster, pod.ordinal);
+}
+
+function isDown({ state }: NodePod): boolean {
+  return state !== 'ready' && state !== 'terminating';
+}
+
+function rollRole(view: View, role: Role): Outcome | undefined {
+  const { sets, cluster, nowMs } = view;
   const set = sets[role];
   const count = set.pods.filter(({ ordinal }) => ordinal < set.replicas).length;
   if (count < set.replicas) return waiting(`${set.name} has ${count} of ${set.replicas} pods`);
   const isProven = (pod: NodePod): boolean => pod.state === 'ready' && nowMs - pod.sinceMs >= READY_MS_MIN;
-  // A lost pod says nothing about the template, and may-stop knows that it is down.
-  const present = set.pods.filter(({ state }) => state !== 'lost');
+  // The others say nothing about the template, and may-stop knows that they are down.
+  const present = set.pods.filter((pod) => pod.state !== 'lost' && !isWrittenOff(view, role, pod));
   const awaited = present.find((pod) => pod.state === 'terminating' || !(pod.isOutdated || isProven(pod)));
   const outdated = due(set).filter((pod) => present.includes(pod));
   const idOf = ({ ordinal }: NodePod): number => FIRST_ID[role] + ordinal;

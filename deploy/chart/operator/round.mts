@@ -3,7 +3,7 @@
  * Two operators may run at once. Each write names the version that it has seen, and the controllers reserve each stop.
  */
 import type { Cluster } from './cluster.mts';
-import { decide } from './decide.mts';
+import { type Decision, decide } from './decide.mts';
 import { ApiError, type Kubernetes } from './kubernetes.mts';
 import { declaredIn, imageOf, isWayBack, type Kinds, type Limit, nodeSetOf } from './resources.mts';
 import {
@@ -35,17 +35,31 @@ export async function runRound(api: Kubernetes, cluster: Cluster): Promise<Repor
   const before = await api.get('configmaps', `${api.name}-status`);
   if (before === undefined)
     throw new ApiError(404, `the ConfigMap ${api.name}-status is missing: apply the chart again`);
+  try {
+    return await advance(api, cluster, before);
+  } catch (error) {
+    // Otherwise the status would go on saying that all is settled. If this fails too, the log needs the first error.
+    if (error instanceof ApiError && !error.isConflict)
+      await Promise.allSettled([store(api, before, { phase: 'Waiting', message: error.message })]);
+    throw error;
+  }
+}
+
+async function advance(api: Kubernetes, cluster: Cluster, before: Status): Promise<Report> {
   const [seen] = await Promise.allSettled([cluster.look()]);
   const view = await look(api, before, seen.status === 'fulfilled' ? seen.value : undefined);
-  const { outcome, holds, notes, answer } = decide(view);
-  for (const role of ROLES) await setBudget(api, role, holds[role] !== undefined);
+  const decision = decide(view);
+  const { outcome, holds, spare, notes, answer } = decision;
+  for (const role of ROLES) await setBudget(api, role, decision);
   const status = await store(api, before, { notes: JSON.stringify(notes) });
   const verdict = await act(api, cluster, outcome);
   const { phase } = verdict;
   const message = verdict.message.slice(0, MESSAGE_LENGTH_MAX);
   const held = ROLES.filter((role) => holds[role] !== undefined);
+  const except = (role: Role): string => (spare[role] ? ` except ${spare[role].name}` : '');
   const evictions =
-    held.map((role) => `no ${role} may be evicted: ${holds[role]}`).join('; ') || 'the budgets allow evictions';
+    held.map((role) => `no ${role} may be evicted${except(role)}: ${holds[role]}`).join('; ') ||
+    'no budget is held, but a pod that is not ready counts against its limit';
   const clusterError = seen.status === 'rejected' ? String(seen.reason) : '';
   // Of two operators, only the one that has stored a change announces it.
   await store(api, status, { phase, message, evictions, clusterError, answer: JSON.stringify(answer ?? null) });
@@ -75,18 +89,19 @@ async function look(api: Kubernetes, { data = {} }: Status, cluster: ClusterView
     sets: { controller: controller.set, broker: broker.set },
     isWayBack: hasOtherImage && isWayBack(controller.template, pods, await api.list('controllerrevisions')),
     wish: wish ? JSON.parse(wish) : undefined,
-    notes: notes ? JSON.parse(notes) : NO_NOTES,
+    notes: { ...NO_NOTES, ...JSON.parse(notes || '{}') },
   };
 }
 
 /** The manifest of a budget has no limit, so no tool takes the operator's for a drift. */
-async function setBudget(api: Kubernetes, role: Role, isHeld: boolean): Promise<void> {
+async function setBudget(api: Kubernetes, role: Role, { holds, spare }: Decision): Promise<void> {
   const kind = 'poddisruptionbudgets';
   const budget = await api.get(kind, `${api.name}-${role}`);
   const declared = budget && declaredIn<Limit>(budget);
   if (!budget || !declared) return;
   const { name, resourceVersion } = budget.metadata;
-  const limit: Limit = isHeld ? { maxUnavailable: 0 } : declared;
+  // The spare pod uses up a limit of 1, so only it can go. Kubernetes itself ends that as soon as a second pod fails.
+  const limit: Limit = holds[role] === undefined ? declared : { maxUnavailable: spare[role] ? 1 : 0 };
   if (budget.spec.maxUnavailable === limit.maxUnavailable && budget.spec.minAvailable === limit.minAvailable)
     await api.disown(kind, budget);
   else

@@ -83,12 +83,15 @@ export interface Notes {
   readonly needed: Readonly<Record<Role, number>>;
   /** Whether a count above that of the values is the operator's. */
   readonly isRestored: Readonly<Record<Role, boolean>>;
+  /** The numbers of the brokers' pods that were down with an earlier template, and have not been ready since. */
+  readonly downBefore: readonly number[];
 }
 
 export const NO_NOTES: Notes = {
   cordoned: [],
   needed: { controller: 0, broker: 0 },
   isRestored: { controller: false, broker: false },
+  downBefore: [],
 };
 
 export interface View {

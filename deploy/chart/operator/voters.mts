@@ -15,12 +15,28 @@ import {
 const SILENT_MS = 5000;
 
 /** Says whose vote is missing, if one is. */
-export function missingVotes({ quorum }: ClusterView, { replicas }: Pick<NodeSet, 'replicas'>): string | undefined {
+export function missingVotes(cluster: ClusterView, set: Pick<NodeSet, 'replicas'>): string | undefined {
+  const [id] = idsWithoutVote(cluster, set);
+  if (id === undefined) return undefined;
+  const { voters, observers } = cluster.quorum;
+  const isEmptied = [voters, observers.filter(answers)].every((some) => some.some(({ nodeId }) => nodeId === id));
+  return isEmptied
+    ? `controller ${id} does not vote with its new disk. If that lasts, as it does while auto.repair.enable is off, see \`moldau why\` and run \`moldau cluster quorum replace --id ${id}\``
+    : `controller ${id} does not vote`;
+}
+
+/** Whether all other controllers vote, and are a majority. */
+export function hasVotesWithout(cluster: ClusterView, set: NodeSet, ordinal: number): boolean {
+  return (
+    cluster.quorum.voters.length > 2 && idsWithoutVote(cluster, set).every((id) => id === FIRST_ID.controller + ordinal)
+  );
+}
+
+function idsWithoutVote({ quorum }: ClusterView, { replicas }: Pick<NodeSet, 'replicas'>): number[] {
   const ids = Array.from({ length: replicas }, (_, ordinal) => FIRST_ID.controller + ordinal);
-  const missing = [...ids, ...quorum.voters.map(({ nodeId }) => nodeId)].find(
+  return [...ids, ...quorum.voters.map(({ nodeId }) => nodeId)].filter(
     (id) => !quorum.voters.some((voter) => voter.nodeId === id && answers(voter)),
   );
-  return missing === undefined ? undefined : `controller ${missing} does not vote`;
 }
 
 export function controllerPodsNeeded({ quorum }: ClusterView, set: NodeSet): number {

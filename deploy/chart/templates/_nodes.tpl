@@ -239,7 +239,8 @@ metadata:
   name: {{ quote $name }}
 spec:
   maxUnavailable: {{ ternary 1 ($own.maxUnavailable | default (include "moldau.spareControllers" $) | int) $isBroker }}
-  unhealthyPodEvictionPolicy: AlwaysAllow
+  # In an outage, the pod with the last copy or vote is not ready.
+  unhealthyPodEvictionPolicy: IfHealthyBudget
   selector:
     matchLabels: {{ $labels }}
 {{- end }}

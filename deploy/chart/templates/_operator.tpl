@@ -15,10 +15,12 @@ what a pod runs. The hook can, so its rights last only while it runs. The role "
 apiVersion: v1
 kind: ServiceAccount
 metadata: {{ toJson $metadata }}
+{{- if dig "createRoles" true $own }}
+{{- $rights := merge (dict "labels" (dict "app.kubernetes.io/component" "rights")) $metadata }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {{ toJson $metadata }}
+metadata: {{ toJson $rights }}
 rules:
   - { apiGroups: [""], resources: [configmaps], resourceNames: ["{{ $name }}-status"], verbs: [get, patch] }
   {{- if eq $part "operator" }}
@@ -36,10 +38,11 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {{ toJson $metadata }}
+metadata: {{ toJson $rights }}
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ quote $metadata.name }} }
 subjects:
   - { kind: ServiceAccount, name: {{ quote $metadata.name }}, namespace: {{ quote $.Release.Namespace }} }
+{{- end }}
 {{- if and $.Values.networkPolicy.enabled $.Values.networkPolicy.restrictEgress }}
 ---
 apiVersion: networking.k8s.io/v1
@@ -153,7 +156,6 @@ spec:
 {{- /* What the pod of the operator has beyond that. */ -}}
 {{- define "moldau.operatorProcess" }}
 {{- $hasTls := include "moldau.hasTls" . }}
-{{- $brokers := print (include "moldau.name" .) "-broker" }}
 containers:
   - name: moldau
     ports: [{ name: metrics, containerPort: 19644 }]
@@ -161,9 +163,7 @@ containers:
     livenessProbe: { httpGet: { path: /livez, port: metrics, scheme: HTTP }, timeoutSeconds: 5, failureThreshold: 6 }
     readinessProbe: { httpGet: { path: /readyz, port: metrics, scheme: HTTP }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 1 }
     env:
-      # The service leads only to brokers that are ready.
-      - name: MOLDAU_BOOTSTRAP_SERVER
-        value: "{{ include "moldau.bootstrapHost" . }}:19100,{{ $brokers }}-0.{{ $brokers }}.{{ include "moldau.domain" . }}:19100"
+      - {{ include "moldau.outageBootstrap" . }}
       {{- if $hasTls }}
       - { name: CERTIFICATES, value: /etc/moldau/tls }
       {{- end }}

@@ -30,8 +30,9 @@ spec:
     metadata:
       labels: {{ include "moldau.podLabels" (list . "admin") | nindent 8 }}
     spec:
+      {{- $env := append $access (include "moldau.outageBootstrap" . | fromYaml) }}
       {{- /* It only waits. The image need not have sleep. */}}
-      {{- include "moldau.toolPod" (dict "root" . "command" (list "node" "--eval" "setInterval(() => {}, 1e9)") "env" $access "mirrors" .Values.mirrors) | nindent 6 }}
+      {{- include "moldau.toolPod" (dict "root" . "command" (list "node" "--eval" "setInterval(() => {}, 1e9)") "env" $env "mirrors" .Values.mirrors) | nindent 6 }}
       terminationGracePeriodSeconds: 1
 {{- end }}
 {{- if and $provisioning (not (include "moldau.awaitsRestore" .)) }}
@@ -116,6 +117,12 @@ volumes:
   - { name: "source-{{ .name }}", secret: { secretName: {{ quote .sourceSecret }}, defaultMode: 0440 } }
   {{- end }}
   {{- end }}
+{{- end }}
+
+{{- /* The variable of pods that must connect in an outage. The service leads only to brokers that are ready. */ -}}
+{{- define "moldau.outageBootstrap" -}}
+{{- $brokers := print (include "moldau.name" .) "-broker" -}}
+{ name: MOLDAU_BOOTSTRAP_SERVER, value: "{{ include "moldau.bootstrapHost" . }}:19100,{{ $brokers }}-0.{{ $brokers }}.{{ include "moldau.domain" . }}:19100" }
 {{- end }}
 
 {{- define "moldau.clientProperties" }}

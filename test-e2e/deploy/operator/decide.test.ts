@@ -219,3 +219,43 @@ test.each<[string, ViewParts, string[]]>([
 ])('operator budgets: %s', (_, parts, held) => {
   expect(Object.entries(decide(viewOf(parts)).holds).flatMap(([role, why]) => (why ? role : []))).toEqual(held);
 });
+
+const CRASHED = brokers('ready', 'ready', 'failing');
+const WITHOUT_2 = { cluster: clusterOf({ isr: [0, 1] }) };
+const CRASHED_VOTER = controllers('failing', ...ready(4));
+
+test.each<[string, ViewParts, string[]]>([
+  ['a broker whose records the others have', { ...CRASHED, ...WITHOUT_2 }, ['broker-2']],
+  ['not the last copy', { ...CRASHED, cluster: clusterOf({ replicas: [2], isr: [], leaderId: -1 }) }, []],
+  ['not while it still leads', { ...CRASHED, cluster: clusterOf({ replicas: [10_002], leaderId: 10_002 }) }, []],
+  ['not while a ready broker lacks its copy', { ...CRASHED, cluster: clusterOf({ isr: [0] }) }, []],
+  ['not beside another that is down', { ...brokers('ready', 'unready', 'failing'), ...WITHOUT_2 }, []],
+  ['not one that may turn ready at any moment', { ...brokers('ready', 'ready', 'unready'), ...WITHOUT_2 }, []],
+  ['a controller while all others vote', { ...five(0), ...CRASHED_VOTER }, ['controller-0']],
+  ['not while another vote is missing', { ...five(1), ...CRASHED_VOTER }, []],
+  ['none in an outage', { ...CRASHED, ...CRASHED_VOTER, ...SILENT }, []],
+])('operator budgets, the crashed pod that may go: %s', (_, parts, names) => {
+  expect(Object.values(decide(viewOf(parts)).spare).flatMap((pod) => pod?.name ?? [])).toEqual(names);
+});
+
+test('operator budgets: the hold for an emptied controller names the command, which a provisioning would not reach', () => {
+  const voters = [memberOf(0, { lastContactMs: 9000 }), memberOf(1), memberOf(2)];
+  const holdWith = (...observers: typeof voters) => decide(viewOf({ cluster: clusterOf({ voters, observers }) })).holds;
+  expect(holdWith(memberOf(0, { directoryId: 'new' })).controller).toContain('moldau cluster quorum replace --id 1000');
+  expect(holdWith().controller).toBe('controller 1000 does not vote');
+});
+
+const REBUILT = { cluster: clusterOf({ moreBrokers: [brokerOf(3, { fenced: true })] }) };
+
+test.each<[string, PodText[], ViewParts, string]>([
+  ['is passed once its replicas are rebuilt', ['old pending', 'old terminating', 'pending'], REBUILT, '[asks for 2]'],
+  ['also if it crashes', ['old failing', 'failing'], REBUILT, '[asks for 2]'],
+  ['also if it runs between its crashes', ['old unready', 'failing'], REBUILT, '[asks for 2]'],
+  ['is awaited while it has replicas', ['old pending', 'pending'], USED, 'Waiting: broker-3'],
+  ['is awaited if the template broke it', ['old ready', 'old terminating', 'failing'], REBUILT, 'Waiting: broker-3'],
+  ['is awaited if it has run since', ['old pending', 'ready', 'failing'], REBUILT, 'Waiting: broker-3'],
+])('operator rollout: a broker that stays down %s', (name, history, parts, expected) => {
+  const rounds = history.map((pod) => ({ ...parts, ...brokers(...OLD, pod) }));
+  const notes = rounds.reduce((before, round) => decide(viewOf({ ...round, notes: before })).notes, NO_NOTES);
+  expectNext(name, { ...rounds.at(-1), notes }, expected);
+});

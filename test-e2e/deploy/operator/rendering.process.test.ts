@@ -78,7 +78,7 @@ test('operator rendering: the operator and the hook see the patches, and a budge
   });
   const { metadata, spec } = patched.one('PodDisruptionBudget', 'moldau-broker');
   expect(metadata.annotations).toEqual({ 'operator.moldau/declared': '{"minAvailable":4}' });
-  expect(spec).toEqual({ selector: spec.selector, unhealthyPodEvictionPolicy: 'AlwaysAllow' });
+  expect(spec).toEqual({ selector: spec.selector, unhealthyPodEvictionPolicy: 'IfHealthyBudget' });
 });
 
 test('operator rendering: Kubernetes replaces no pod, whatever updatePartition is', async () => {
@@ -89,4 +89,12 @@ test('operator rendering: Kubernetes replaces no pod, whatever updatePartition i
   expect(resources.one('StatefulSet', 'moldau-broker').spec).toMatchObject({
     updateStrategy: { rollingUpdate: { partition: 3 } },
   });
+});
+
+test('operator rendering: createRoles=false leaves out exactly what an admin can select by a label', async () => {
+  const [all, rest] = await Promise.all([render({}), render({ values: { operator: { createRoles: false } } })]);
+  expect(rest.list.filter(({ kind }) => kind.includes('Role'))).toEqual([]);
+  expect(rest.list).toEqual(
+    all.list.filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] !== 'rights'),
+  );
 });
