@@ -218,7 +218,7 @@ test('lost quorum: the last voter is not evicted, and one command recovers from 
     await release.kubectl('wait', 'pods', ...BROKERS, '--for=condition=Ready=false', TIMEOUT);
     await release.kubectl('wait', 'statefulset/moldau-controller', '--for=jsonpath={.status.readyReplicas}=3', TIMEOUT);
     await release.untilStatus('message', /the cluster does not answer/);
-    await expect.soft(release.moldau('why')).rejects.toThrow('quorum recover');
+    await expect.soft(release.moldau('why')).resolves.toContain('quorum recover');
     const recover = 'moldau cluster quorum recover --config /etc/moldau/pod/node.properties --yes';
     await release.kubectl('exec', 'moldau-broker-0', '--', ...recover.split(' '));
     await release.settle();
