@@ -36,6 +36,7 @@ type Stray = { readonly directory: LogDirectory; readonly path: string; readonly
 export class StrayReplicas {
   readonly #parts: StrayParts;
   readonly #folders = new WeakMap<LogDirectory, readonly StrayFolder[]>();
+  readonly #unassignedLogs = new WeakMap<LogDirectory, { offset: number; logs: readonly PartitionLog[] }>();
   readonly #turns = new Semaphore(1);
   #isReviewing = false;
 
@@ -154,14 +155,24 @@ export class StrayReplicas {
   }
 
   #unassigned(): Stray[] {
-    const { directories, nodeId } = this.#parts;
     const image = this.#parts.image();
     if (image === undefined) return [];
-    return directories.online.flatMap((directory) =>
-      [...directory.logs()].flatMap((log) => {
-        const state = partitionOf(image, log.name.topicId, log.name.partition);
-        return state && hasReplica(state, nodeId) ? [] : { directory, log, path: log.directory, replica: log.name };
-      }),
+    return this.#parts.directories.online.flatMap((directory) =>
+      this.#unassignedIn(directory, image)
+        .filter((log) => directory.get(log.name.topicId, log.name.partition) === log)
+        .map((log) => ({ directory, log, path: log.directory, replica: log.name })),
     );
+  }
+
+  /** Visits the logs only when the metadata has changed, so that idle partitions cost nothing. */
+  #unassignedIn(directory: LogDirectory, image: ClusterImage): readonly PartitionLog[] {
+    const known = this.#unassignedLogs.get(directory);
+    if (known?.offset === image.offset) return known.logs;
+    const logs = [...directory.logs()].filter(({ name }) => {
+      const state = partitionOf(image, name.topicId, name.partition);
+      return state === undefined || !hasReplica(state, this.#parts.nodeId);
+    });
+    this.#unassignedLogs.set(directory, { offset: image.offset, logs });
+    return logs;
   }
 }
