@@ -30,6 +30,9 @@ test.each<[string, (store: MetadataStore) => Promise<void>]>([
     await change(store);
     crash.mockRestore();
 
+    const { writes } = memory;
+    expect(contents(await new MetadataStore(memory).read())).toEqual(contents(expected));
+    expect(memory.writes).toBe(writes);
     const restarted = new MetadataStore(memory);
     expect(contents(await restarted.load())).toEqual(contents(expected));
     expect(await memory.get(foreign.key)).toEqual(foreign.value);

@@ -61,11 +61,18 @@ export class MetadataStore {
     this.#store = store;
   }
 
-  /**
-   * Returns the last saved image. Returns the empty image when nothing was saved, when another version of the store
-   * wrote it, or when the digest does not match. The store is only a copy, so it is then emptied and fetched again.
-   */
+  /** Returns what {@link read} does. It empties a store that is not usable, so that the metadata can be fetched again. */
   async load(): Promise<ClusterImage> {
+    const image = await this.read();
+    if (image === EMPTY_IMAGE && this.#digest.count > 0) await this.replace(EMPTY_IMAGE);
+    return image;
+  }
+
+  /**
+   * Returns the last saved image, and changes nothing. Returns the empty image when nothing was saved, when another
+   * version of the store wrote it, or when the digest does not match.
+   */
+  async read(): Promise<ClusterImage> {
     let applied: AppliedPosition | undefined;
     const entries: (readonly [string, Uint8Array])[] = [];
     for await (const [key, value] of this.#store.entries({ from: '', to: KEYS_END })) {
@@ -74,10 +81,7 @@ export class MetadataStore {
     }
     this.#digest.clear();
     for (const [key, value] of entries) this.#digest.set(key, value);
-    if (applied?.count !== this.#digest.count || applied.sum !== this.#digest.sum) {
-      if (entries.length > 0) await this.replace(EMPTY_IMAGE);
-      return EMPTY_IMAGE;
-    }
+    if (applied?.count !== this.#digest.count || applied.sum !== this.#digest.sum) return EMPTY_IMAGE;
     const builder = new ImageBuilder(EMPTY_IMAGE, applied);
     for (const [, value] of entries) for (const record of decodeBatch(value).records) builder.apply(record);
     return builder.finish().image;

@@ -52,7 +52,7 @@ export async function storedImage(directory: string): Promise<ClusterImage> {
   }
   const store = await openLevelStore(directory);
   try {
-    return await new MetadataStore(store).load();
+    return await new MetadataStore(store).read();
   } finally {
     await store.close();
   }
