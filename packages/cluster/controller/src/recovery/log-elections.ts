@@ -62,6 +62,8 @@ export class LogElections {
   readonly #startMs: number;
   /** Those of the last round, by partition. */
   #verdicts = new Map<string, LogVerdict>();
+  /** The brokers that were away for all or part of the last round. */
+  #awayIds: readonly NodeId[] = [];
   #timer: Timer | undefined;
   #hasEnded = false;
 
@@ -72,9 +74,12 @@ export class LogElections {
     this.#schedule();
   }
 
-  /** Returns the replica with the best log of those that have answered. */
+  /** Returns the replica with the best log of those that have answered; none while one that has returned is still to be asked. */
   bestOf(state: PartitionState): NodeId | undefined {
-    return this.#verdicts.get(keyOf(state))?.best.find(electable(this.#cluster.image()));
+    const isElectable = electable(this.#cluster.image());
+    if (state.replicas.some(({ brokerId }) => this.#awayIds.includes(brokerId) && isElectable(brokerId)))
+      return undefined;
+    return this.#verdicts.get(keyOf(state))?.best.find(isElectable);
   }
 
   list(): UnelectedPartition[] {
@@ -127,6 +132,7 @@ export class LogElections {
     const waitsForAll = this.#ports.clock.nowMs() < this.#startMs + ALL_REPLICAS_WAIT_MS;
     const changes: PartitionChangeRecord[] = [];
     this.#verdicts = new Map();
+    this.#awayIds = silent.filter((id) => !unreached.includes(id));
     for (const each of allUnelected(image)) {
       const minimum = inSyncMinimum(image, topicOf(image, each.state));
       const verdict = judgeLogs(each, logs.get(keyOf(each.state)) ?? [], silent, minimum);

@@ -214,6 +214,16 @@ describe('lost quorum, with metadata that is behind', () => {
     await world.expectRecords(world.acknowledged.slice(0, 3));
   });
 
+  test('an unclean election waits for the log of a broker that has just returned', async () => {
+    const world = await withDeposedSurvivor();
+    const admin = world.clientOf(1).admin();
+    world.start(3);
+    await world.until('its return', () => world.imageOf(11).brokers.get(3)?.fenced === false);
+    const election = world.settle(admin.electLeaders([{ topic: 't', partition: 0 }], { unclean: true }));
+    await expect(election).rejects.toThrow(/have not described their logs|already the leader/);
+    await world.expectWhole();
+  });
+
   test('an accepted loss elects the best log, not the first replica', async () => {
     const world = await LostWorld.begin();
     await world.empty(1, 2, ...CONTROLLERS.slice(1));
