@@ -35,7 +35,7 @@ interface ContainerStatus {
   readonly restartCount: number;
   readonly state: {
     readonly waiting?: { readonly reason?: string };
-    readonly running?: object;
+    readonly running?: { readonly startedAt?: string };
     readonly terminated?: { readonly exitCode: number };
   };
 }
@@ -136,10 +136,17 @@ export function nodeSetOf(
         ordinal: Number(pod.metadata.name.split('-').at(-1)),
         isOutdated: revisionOf(pod) !== status.updateRevision,
         sinceMs: Date.parse(conditionOf(pod, 'Ready')?.lastTransitionTime ?? pod.metadata.creationTimestamp),
+        hasServed: hasServed(pod),
         ...stateOf(pod, nowMs),
       }))
       .sort((a, b) => b.ordinal - a.ordinal),
   };
+}
+
+function hasServed(pod: Pod): boolean {
+  const startedAt = pod.status.containerStatuses?.find(({ name }) => name === NODE_CONTAINER)?.state.running?.startedAt;
+  const ready = conditionOf(pod, 'Ready');
+  return startedAt !== undefined && ready !== undefined && Date.parse(ready.lastTransitionTime) > Date.parse(startedAt);
 }
 
 function stateOf(pod: Pod, nowMs: number): Pick<NodePod, 'state' | 'detail'> {

@@ -36,8 +36,9 @@ export function replaceBroken(view: View): Outcome | undefined {
 function isStuck({ cluster, sets, nowMs }: View, role: Role, pod: NodePod): boolean {
   const isLong = ({ sinceMs }: NodePod): boolean => nowMs - sinceMs >= UNREADY_MS_MAX;
   if (cluster !== undefined || pod.state !== 'unready' || !isLong(pod)) return false;
-  // Without a quorum a broker still serves its partitions, but not after a restart.
-  if (role === 'broker' && !sets.controller.pods.some(({ state }) => state === 'ready')) return false;
+  // Without a quorum a broker still serves its partitions, but not after a restart. So does one that refuses a new quorum.
+  if (role === 'broker' && (pod.hasServed || !sets.controller.pods.some(({ state }) => state === 'ready')))
+    return false;
   const { pods, replicas } = sets[role];
   const hasHadItsTime = (each: NodePod): boolean => each.isOutdated || each.state === 'ready' || isLong(each);
   return pods.length >= replicas && pods.every((each) => each.state !== 'terminating' && hasHadItsTime(each));

@@ -30,6 +30,8 @@ export interface NodePod {
   readonly state: 'pending' | 'failing' | 'unready' | 'ready' | 'terminating' | 'lost';
   /** When it last became ready or unready. */
   readonly sinceMs: number;
+  /** Whether the process that runs now has been ready. */
+  readonly hasServed: boolean;
   /** Why it does not run, in the words of Kubernetes. */
   readonly detail: string;
 }

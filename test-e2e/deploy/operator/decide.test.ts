@@ -259,3 +259,11 @@ test.each<[string, PodText[], ViewParts, string]>([
   const notes = rounds.reduce((before, round) => decide(viewOf({ ...round, notes: before })).notes, NO_NOTES);
   expectNext(name, { ...rounds.at(-1), notes }, expected);
 });
+
+test.each([
+  [true, 'Waiting: the cluster does not answer'],
+  [false, 'replacing broker-0'],
+])('operator rollout: beside emptied controllers, an unready broker stays if it has served (%s)', (hasServed, next) => {
+  const set = setOf('broker', ['old unready']);
+  expectNext('', { ...SILENT, broker: { ...set, pods: set.pods.map((pod) => ({ ...pod, hasServed })) } }, next);
+});

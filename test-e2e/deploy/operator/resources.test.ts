@@ -114,3 +114,11 @@ test('operator hook: before all pods are held back, the present template becomes
   expect(successorOf(SET, WANTED)).toBeUndefined();
   expect(successorOf(SET, { ...WANTED, isOnDelete: false })).toMatchObject({ spec: SET.spec });
 });
+
+test('operator resources: a node has served if its readiness ended after its start', () => {
+  const containerStatuses = [{ ...RUNS, state: { running: { startedAt: '2020-01-02' } } }];
+  const pods = ['2020-01-01', '2020-01-03'].map((lastTransitionTime) =>
+    podOf({ containerStatuses, conditions: [{ type: 'Ready', status: 'False', lastTransitionTime }] }),
+  );
+  expect(nodeSetOf(SET, DECLARED, pods, 0).pods.map(({ hasServed }) => hasServed)).toEqual([false, true]);
+});

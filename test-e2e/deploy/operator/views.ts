@@ -44,6 +44,7 @@ export function setOf(role: Role, pods: readonly PodText[], declared: Partial<De
           isOutdated: text !== state,
           state,
           sinceMs,
+          hasServed: state === 'ready',
           detail: '',
         };
       })
