@@ -19,6 +19,8 @@ class FailoverWorld extends BrokerWorld {
     world.controller.setMetadataVersion(17);
     world.topicId = world.controller.createTopic('t', [[1, 2, 3]], configs);
     await world.until(() => world.replica(1, world.topicId)?.serves === true);
+    // Until its followers have connected, a leader may be deposed, and gives no final error.
+    await world.run(500);
     return world;
   }
 
