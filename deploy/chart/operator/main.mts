@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Cluster } from './cluster.mts';
 import { ApiError, Kubernetes } from './kubernetes.mts';
-import { metricsOf } from './metrics.mts';
+import { metricsOf, type Progress, progressAfter } from './metrics.mts';
 import { type Report, runRound } from './round.mts';
 
 const PORT = 19644;
@@ -43,7 +43,8 @@ const cluster = new Cluster({
 });
 
 let report: Report = { phase: 'Waiting', message: 'starting', checksum: '', held: [], partitionCount: 0 };
-let [roundAtMs, changedAtMs] = [performance.now(), performance.now()];
+let roundAtMs = performance.now();
+let progress: Progress = { atMs: roundAtMs, messages: [] };
 
 // Process 1 ignores a signal without a handler. A round may end at any point.
 process.on('SIGTERM', () => process.exit(0));
@@ -51,7 +52,7 @@ createServer(({ url }, response) => {
   const reply = (status: number, body: string): void => {
     response.writeHead(status, { 'content-type': 'text/plain; version=0.0.4' }).end(body);
   };
-  if (url === '/metrics') reply(200, metricsOf(report, performance.now() - changedAtMs));
+  if (url === '/metrics') reply(200, metricsOf(report, performance.now() - progress.atMs));
   else if (url === '/livez') reply(performance.now() - roundAtMs < ROUND_MS_MAX ? 200 : 503, '');
   else if (url === '/readyz')
     reply(report.phase === 'Settled' && report.checksum === CHECKSUM ? 200 : 503, report.phase);
@@ -64,8 +65,8 @@ for (;;) {
     return { ...report, phase: 'Waiting', message: error.isConflict ? report.message : error.message };
   });
   roundAtMs = performance.now();
+  progress = progressAfter(progress, next, roundAtMs);
   if (next.message !== report.message) {
-    changedAtMs = roundAtMs;
     const { phase, message } = next;
     process.stdout.write(`${JSON.stringify({ level: 'info', time: new Date(), phase, message, event: 'status' })}\n`);
   }

@@ -1,6 +1,21 @@
 import { ROLES, type Role, type Verdict } from './view.mts';
 
-/** Returns the operator's `/metrics`. `unchangedMs` is the age of the message. */
+/** More than the messages through which a crash loop cycles. */
+const MESSAGES_MAX = 50;
+
+/** When the operator last had something new to say, and what it has said since it was settled. */
+export interface Progress {
+  readonly atMs: number;
+  readonly messages: readonly string[];
+}
+
+export function progressAfter(before: Progress, { phase, message }: Verdict, nowMs: number): Progress {
+  if (phase === 'Settled') return { atMs: nowMs, messages: [] };
+  if (before.messages.includes(message)) return before;
+  return { atMs: nowMs, messages: [...before.messages, message].slice(-MESSAGES_MAX) };
+}
+
+/** Returns the operator's `/metrics`. `unchangedMs` is the time since its last progress. */
 export function metricsOf({ phase, held }: Verdict & { readonly held: readonly Role[] }, unchangedMs: number): string {
   return [
     '# HELP moldau_operator_waiting_seconds Time without progress; 0 when the nodes are as the values declare them.',
