@@ -38,15 +38,15 @@ export function emptyLossCoverage(): LossCoverage {
 /** The least sums of every 24 seeds with losses. A fraction counts only in longer runs. */
 export const LOSS_SUMS_MIN: Readonly<LossCoverage> = {
   votersRestored: 4,
-  twins: 0.5,
+  twins: 0.75,
   brokersReplaced: 3,
   recoveries: 8,
-  recoveriesFromBrokers: 1,
-  lostIsrChanges: 2,
+  recoveriesFromBrokers: 2,
+  lostIsrChanges: 3,
   lostElections: 2,
-  lostProducerIds: 1,
-  lostMoves: 0.25,
-  forcedElections: 0,
-  returnedControllers: 2,
-  returnedQuorums: 0.2,
+  lostProducerIds: 2,
+  lostMoves: 0.4,
+  forcedElections: 0.25,
+  returnedControllers: 3,
+  returnedQuorums: 0.5,
 };
