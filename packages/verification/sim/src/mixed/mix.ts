@@ -44,8 +44,8 @@ const FEATURE_SHARE = 0.45;
 const ACTION_SHARE = 0.3;
 
 /**
- * Faults that harm no disk, and leave the clocks right. So only `replace-disk` and `unclean-election` cost copies, and no
- * partition is ever exempt.
+ * Faults that harm no disk, and leave the clocks right. So only actions cost copies, and a partition can be exempt only
+ * after an `unclean-election`.
  */
 export const NODE_FAULT_KINDS: readonly FaultKind[] = [
   'kill',
