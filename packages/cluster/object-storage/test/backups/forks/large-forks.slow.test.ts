@@ -30,7 +30,9 @@ async function wideWorld(seed: string) {
 
 test('large forks: damage at the end of a partition makes the fork partial', async () => {
   const { world, spec } = await wideWorld('damaged');
-  world.bucket.objects.get(present(world.extents.at(-1), 'an extent'))?.fill(0);
+  // Only the longest extents have the last record of the fork. Another may have just a later one.
+  const extents = world.extents.map((key) => present(world.bucket.objects.get(key), key));
+  present(extents.toSorted((left, right) => left.length - right.length).at(-1), 'an extent').fill(0);
   expect(await world.fork(spec)).toMatchObject({
     isPartial: true,
     warnings: [expect.stringContaining('are damaged in')],
