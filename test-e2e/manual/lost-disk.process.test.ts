@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { until } from '../support/until.ts';
 import { PageRun } from './page-run.ts';
 
 const confirmed = (commands: string): string => `${commands.trimEnd()} --yes`;
@@ -16,8 +17,14 @@ test('lost disk: the guide brings back a broker and a controller', async () => {
   await page.run('replace-directory', { edit: confirmed, isAnyOrder: true });
   await page.run('dev start broker-2');
 
+  const votingDirectory = async () =>
+    /^12 +(?:voter|leader) .* (\S+)$/m.exec(await page.shell('npx moldau cluster quorum'))?.[1];
+  const lost = await votingDirectory();
+  expect(lost).toBeDefined();
   await page.run('dev kill controller-12');
   await page.run('dev start controller-12');
+  // Until the new directory has been heard, the list looks as it does at the end.
+  await until('the new directory votes', async () => ![undefined, lost].includes(await votingDirectory()));
   await page.retry('cluster quorum', {
     columns: ['LOG-END', 'CONTACT-MS'],
     isAnyOrder: true,
