@@ -1,4 +1,4 @@
-import { encodeBatch } from '@moldau/metadata';
+import { applyBatch, encodeBatch } from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
 import { Ghost } from '../../src/ghost/ghost.ts';
 import type { Observation } from '../../src/observation.ts';
@@ -94,6 +94,18 @@ function committedWith(prepare: (ghost: Ghost) => void, ...states: readonly Stat
   };
 }
 
+/** Returns an image after a recovery at epoch 100, whose partition has no leader and is noted as unelected. */
+function recovered(offset: number, leaderEpoch: number): State {
+  const before = image(offset - 1, partition({ leader: -1, isr: [], leaderEpoch }));
+  const noteRecord = (resourceName: string, name: string, value: string): MetadataRecord => ({
+    record: { kind: 'config', value: { resourceType: 'founding', resourceName, name, value } },
+  });
+  const records = [noteRecord('recovery', 'id', '100-x'), noteRecord('unelected', 'T/0', '1,2;')];
+  return applyBatch(before, { version: 1, records, timestampMs: 0 }, { offset, epoch: 1 }).image;
+}
+
+const withoutRun = (brokerId: number) => brokerState(brokerId, { brokerEpoch: 100, incarnationId: '' });
+
 export const METADATA_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'metadata/few-are-demoted': [
     {
@@ -186,6 +198,20 @@ export const METADATA_STORIES: Readonly<Record<string, readonly Story[]>> = {
     },
   ],
   'metadata/leader-was-eligible': [
+    {
+      complaint: /leader 2 was elected from outside isr {2}and elr/,
+      // Only the first election after a recovery is excused, even if its note stays.
+      steps: committed(
+        recovered(2, 100),
+        image(3, partition({ isr: [3], leader: 3, leaderEpoch: 101 })),
+        recovered(4, 102),
+        image(5, partition({ isr: [2], leader: 2, leaderEpoch: 103 })),
+      ),
+    },
+    {
+      complaint: /broker 3 was elected while fenced/,
+      steps: committed(recovered(2, 100), image(3, partition({ isr: [3], leader: 3, leaderEpoch: 101 }), fencedThird)),
+    },
     {
       complaint: /leader 3 was elected from outside isr 1,2 and elr/,
       steps: committed(
@@ -339,6 +365,13 @@ export const METADATA_STORIES: Readonly<Record<string, readonly Story[]>> = {
     },
   ],
   'metadata/broker-epochs-are-unique': [
+    {
+      complaint: /epoch 100 belongs to no run and to 2.i2/,
+      steps: committed(
+        image(100, partition(), [withoutRun(1), withoutRun(2)]),
+        image(101, partition(), [withoutRun(1), brokerState(2, { brokerEpoch: 100 })]),
+      ),
+    },
     {
       complaint: /epoch 4 belongs to 1.i1 and to 1.other/,
       steps: committed(
