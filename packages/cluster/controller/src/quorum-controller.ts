@@ -309,6 +309,15 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   onFollowing(): void {
     this.#ports.logger.info('no longer the active controller', { term: this.#term });
+    this.#endTerm();
+  }
+
+  close(): void {
+    this.#idleTimer?.cancel();
+    this.#endTerm();
+  }
+
+  #endTerm(): void {
     this.timeline.endWaits();
     this.#stops?.end();
     this.#stops = undefined;
@@ -346,21 +355,6 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   confirmLeadership(): Promise<void> {
     return this.writer.confirmLeadership();
-  }
-
-  close(): void {
-    this.timeline.endWaits();
-    this.#stops?.end();
-    this.#idleTimer?.cancel();
-    this.#balancer?.end();
-    this.#balancer = undefined;
-    this.#repair?.end();
-    this.#repair = undefined;
-    this.#elections?.end();
-    this.#elections = undefined;
-    this.#replicaRepair = undefined;
-    this.#watch?.end();
-    this.#watch = undefined;
   }
 
   /**

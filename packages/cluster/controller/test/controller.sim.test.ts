@@ -327,7 +327,7 @@ describe('controllers', () => {
         .channel(active)
         .call(
           ControllerService.removeVoter,
-          { nodeId: old.nodeId, directoryId: old.directoryId },
+          { nodeId: old.nodeId, directoryId: old.directoryId, isReplaced: false },
           { timeoutMs: 5_000 },
         ),
     );

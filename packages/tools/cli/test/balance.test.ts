@@ -219,6 +219,13 @@ test.each([
   };
   const { code } = await cluster.run(['cluster', 'quorum', 'replace', '--id', '12', '-y']);
   expect([code, calls(cluster)]).toEqual([expected, ['RemoveVoter', 'AddVoter']]);
+  expect(cluster.changes[0]?.[1]).toMatchObject({ isReplaced: true });
+});
+
+test('cluster health: asks for the problems once, also if a broker is fenced', async () => {
+  const cluster = fourBrokers();
+  cluster.fencedBroker = true;
+  expect([(await cluster.run(['cluster', 'health'])).code, cluster.problemRequestCount]).toEqual([3, 1]);
 });
 
 test('copy progress: the time left follows the last 30 s, and is unknown while the backlog grows', () => {

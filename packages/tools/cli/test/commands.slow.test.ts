@@ -176,7 +176,7 @@ describe('cluster', () => {
     expect((await cluster.run(['cluster', 'quorum', 'remove', ...voter, '-y'])).code).toBe(0);
     expect(cluster.changes).toEqual([
       [ApiService.addVoter.path, { nodeId: 14, directoryId: 'd', address: '127.0.0.1:1' }],
-      [ApiService.removeVoter.path, { nodeId: 14, directoryId: 'd' }],
+      [ApiService.removeVoter.path, { nodeId: 14, directoryId: 'd', isReplaced: false }],
     ]);
   });
 

@@ -46,6 +46,7 @@ export class ScriptedCluster {
   /** The evidence for which broker 2 is demoted. */
   demotedFor: string | undefined;
   problems: readonly ClusterProblem[] = [];
+  problemRequestCount = 0;
   readonly cordoned = new Set<number>();
   /** The configs that are described; undefined: `onChange` answers. */
   configs: readonly { readonly name: string; readonly value: string }[] | undefined;
@@ -137,6 +138,7 @@ export class ScriptedCluster {
         return { logDirs, replicas };
       }
       case ApiService.describeProblems.path:
+        this.problemRequestCount++;
         return DescribeProblemsResponse.create({ problems: this.problems });
       case ApiService.countRecords.path:
         throw new RpcError({ code: 'unimplemented', message: 'as an older broker' });

@@ -37,7 +37,8 @@ export class RecoveredQuorum {
       for (const self of all.flatMap((each) => each.self ?? [])) {
         const voter = voters.find(({ nodeId }) => nodeId === self.nodeId);
         if (voter?.directoryId === self.directoryId) continue;
-        if (voter !== undefined) await callNode(this.#ports, address, ControllerService.removeVoter, voter);
+        if (voter !== undefined)
+          await callNode(this.#ports, address, ControllerService.removeVoter, { ...voter, isReplaced: true });
         await callNode(this.#ports, address, ControllerService.addVoter, self);
       }
       return [...new Set([...voters, ...all].map(({ nodeId }) => nodeId))].sort((left, right) => left - right);

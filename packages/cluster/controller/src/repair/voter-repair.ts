@@ -1,7 +1,7 @@
 import { type DirectoryId, type NodeId, type Ports, RequestError } from '@moldau/base';
 import { allowsSelfRepair, problemOf } from '@moldau/metadata';
-import type { ClusterProblem, VoterSeatRecord } from '@moldau/proto';
-import type { Replica, ReplicaKey } from '@moldau/raft';
+import type { ClusterProblem, RemoveVoterRequest, VoterSeatRecord } from '@moldau/proto';
+import type { Replica } from '@moldau/raft';
 import { AUTO_REPAIR } from '@moldau/settings';
 import type { ControllerConfig } from '../config.ts';
 import type { MetadataWriter } from '../metadata-writer.ts';
@@ -34,6 +34,8 @@ export class VoterRepair implements RepairPart {
   readonly #writer: MetadataWriter;
   readonly #onReplaced: (voter: Replica) => void;
   readonly #waits = new Map<NodeId, VoterWait & { readonly sinceMs: number }>();
+  /** Seats at a level of `metadata.version` that cannot store them. They end with the term. */
+  readonly #unstoredSeats = new Map<NodeId, VoterSeatRecord>();
   /** Ids whose steps are in progress. */
   readonly #busy = new Set<NodeId>();
   /** The step that is not committed yet. */
@@ -48,10 +50,10 @@ export class VoterRepair implements RepairPart {
     this.#onReplaced = onReplaced;
   }
 
-  turn({ image, mode, wallMs }: RepairTurn): ClusterProblem[] {
+  turn({ mode, wallMs }: RepairTurn): ClusterProblem[] {
     this.#hold = HOLDS[mode];
     const voterIds = this.#writer.quorum.state.voters.map(({ nodeId }) => nodeId);
-    for (const nodeId of new Set([...voterIds, ...image.voterSeats.keys(), ...this.#waits.keys()])) {
+    for (const nodeId of new Set([...voterIds, ...this.returningIds, ...this.#waits.keys()])) {
       if (this.#next(nodeId, undefined) === undefined) this.#waits.delete(nodeId);
       else if (!this.#busy.has(nodeId)) this.#repair(nodeId).catch((error: unknown) => this.#ports.stopProcess(error));
     }
@@ -69,26 +71,33 @@ export class VoterRepair implements RepairPart {
     this.#isEnded = true;
   }
 
+  /** The controllers whose vote is passing to a new directory. */
+  get returningIds(): NodeId[] {
+    const seats = [...this.#writer.projected.voterSeats.values(), ...this.#unstoredSeats.values()];
+    return seats.filter(({ openAddress }) => openAddress !== '').map(({ nodeId }) => nodeId);
+  }
+
   /** Adds a voter for an operator. @throws RequestError */
   async add(voter: Replica): Promise<void> {
     while (this.#performing !== undefined) await this.#performing;
     await this.#writer.quorum.addVoter(voter);
+    this.#unstoredSeats.delete(voter.nodeId);
   }
 
-  /** Removes a voter for an operator, so that the repair adds no other in its place. @throws RequestError */
-  async remove({ nodeId, directoryId }: ReplicaKey): Promise<void> {
+  /** Removes a voter for an operator. Unless it is replaced, the repair adds no other in its place. @throws RequestError */
+  async remove({ nodeId, directoryId, isReplaced }: RemoveVoterRequest): Promise<void> {
     while (this.#performing !== undefined) await this.#performing;
     if (this.#isEnded) throw this.#writer.notController();
-    const { quorum, projected } = this.#writer;
-    const seat = this.#seat(nodeId);
-    const votes = this.#voter(nodeId)?.directoryId === directoryId;
-    const isReplaced = seat.openAddress !== '' && seat.retired.at(-1)?.directoryId === directoryId;
-    // Both are proposed in one turn and in this order, so no leader finds the voter gone and its seat open.
+    const [seat, voter] = [this.#seat(nodeId), this.#voter(nodeId)];
+    const votes = voter?.directoryId === directoryId;
+    const hasBegun = seat.openAddress !== '' && seat.retired.at(-1)?.directoryId === directoryId;
+    const openAddress = isReplaced ? (voter?.address ?? seat.openAddress) : '';
+    // Both are proposed in one turn and in this order, so a leader that finds the voter gone knows why.
     await Promise.all([
-      (votes || isReplaced) && allowsSelfRepair(projected.features)
-        ? this.#write(retire(seat, directoryId, this.#ports.clock.wallMs()))
+      votes || hasBegun
+        ? this.#write({ ...retire(seat, directoryId, this.#ports.clock.wallMs()), openAddress })
         : undefined,
-      votes || !isReplaced ? quorum.removeVoter({ nodeId, directoryId }) : undefined,
+      votes || !hasBegun ? this.#writer.quorum.removeVoter({ nodeId, directoryId }) : undefined,
     ]);
   }
 
@@ -157,12 +166,16 @@ export class VoterRepair implements RepairPart {
     return undefined;
   }
 
-  #write(value: VoterSeatRecord): Promise<void> {
-    return this.#writer.write([{ record: { kind: 'voterSeat', value } }]).settled;
+  async #write(value: VoterSeatRecord): Promise<void> {
+    this.#unstoredSeats.delete(value.nodeId);
+    if (allowsSelfRepair(this.#writer.projected.features))
+      await this.#writer.write([{ record: { kind: 'voterSeat', value } }]).settled;
+    else this.#unstoredSeats.set(value.nodeId, value);
   }
 
   #seat(nodeId: NodeId): VoterSeatRecord {
-    return this.#writer.projected.voterSeats.get(nodeId) ?? { nodeId, openAddress: '', retired: [] };
+    const seat = this.#unstoredSeats.get(nodeId) ?? this.#writer.projected.voterSeats.get(nodeId);
+    return seat ?? { nodeId, openAddress: '', retired: [] };
   }
 
   #voter(nodeId: NodeId): Replica | undefined {

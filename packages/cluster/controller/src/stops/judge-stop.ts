@@ -35,6 +35,8 @@ export interface StopQuestion {
   readonly nodeId: NodeId;
   readonly image: ClusterImage;
   readonly voters: readonly VoterState[];
+  /** While its vote passes to a new directory, a controller is no voter. The others must still wait for it. */
+  readonly returningIds?: readonly NodeId[];
   /** Nodes that count as stopped, because they were told that they may stop. */
   readonly reserved: ReadonlySet<NodeId>;
 }
@@ -80,9 +82,10 @@ export function judgeStop(question: StopQuestion): StopVerdict {
 }
 
 /** Yields the groups that rely on the stopping nodes. */
-function* groupsOf({ image, voters, reserved }: StopQuestion, stopping: readonly NodeId[]): IterableIterator<Group> {
+function* groupsOf(question: StopQuestion, stopping: readonly NodeId[]): IterableIterator<Group> {
+  const { image, voters, reserved } = question;
   const stops = (id: NodeId): boolean => stopping.includes(id);
-  if (voters.some((voter) => stops(voter.nodeId))) yield quorumGroup(voters, image);
+  if (voters.some((voter) => stops(voter.nodeId))) yield quorumGroup(question);
   if (stopping.every((id) => image.brokers.get(id)?.fenced !== false)) return;
   for (const topic of image.topics.values()) {
     const minimum = inSyncMinimum(image, topic.name);
@@ -107,14 +110,12 @@ function mayStandIn(stops: (id: NodeId) => boolean, partition: PartitionState, r
   return members.some(stops) && members.some((id) => !stops(id) && reserved.has(id));
 }
 
-function quorumGroup(voters: readonly VoterState[], { voterSeats }: ClusterImage): Group {
-  // While its vote passes to a new directory, a controller is no voter. The others must still wait for it.
-  const returning = [...voterSeats.values()].filter(({ openAddress }) => openAddress !== '');
+function quorumGroup({ voters, returningIds = [] }: StopQuestion): Group {
   const majority = Math.floor(voters.length / 2) + 1;
   return {
     name: 'the quorum',
     role: 'controller',
-    members: [...new Set([...voters, ...returning].map(({ nodeId }) => nodeId))],
+    members: [...new Set([...voters.map(({ nodeId }) => nodeId), ...returningIds])],
     inSync: voters.filter(({ isCaughtUp }) => isCaughtUp).map(({ nodeId }) => nodeId),
     harm: (left) => (left.length < majority ? `lose its majority (${majority} of ${voters.length} voters)` : undefined),
   };

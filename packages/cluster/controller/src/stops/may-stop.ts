@@ -15,7 +15,9 @@ export async function answerMayStop(
   if (!controller.writer.leading) throw controller.writer.notController();
   const voters = await quorum.voterStates();
   const observers = quorum.state.followers.filter(({ voter }) => !voter).map(({ replica }) => replica.nodeId);
-  return await controller.submit(() => controller.stops.decide(request, { voters, observers }));
+  return await controller.submit(() =>
+    controller.stops.decide(request, { voters, observers, returningIds: controller.voters.returningIds }),
+  );
 }
 
 /** Asks the active controller, which may be this node. @throws RequestError, also when it does not answer */

@@ -31,6 +31,7 @@ interface ReservingCluster {
 interface QuorumMembers {
   readonly voters: readonly VoterState[];
   readonly observers: readonly NodeId[];
+  readonly returningIds: readonly NodeId[];
 }
 
 export class StopReservations {
@@ -49,7 +50,10 @@ export class StopReservations {
   }
 
   /** Answers and reserves in one step, so the next question sees this one. @throws RequestError for an unknown node */
-  decide({ nodeId, validateOnly }: MayStopRequest, { voters, observers }: QuorumMembers): Decision<MayStopResponse> {
+  decide(
+    { nodeId, validateOnly }: MayStopRequest,
+    { voters, observers, returningIds }: QuorumMembers,
+  ): Decision<MayStopResponse> {
     const image = this.#cluster.projected();
     if (!image.brokers.has(nodeId) && !observers.includes(nodeId) && !voters.some((each) => each.nodeId === nodeId)) {
       throw new RequestError(
@@ -60,7 +64,7 @@ export class StopReservations {
     for (const { reservation } of this.#held.values()) {
       if (hasRestarted(reservation, image, voters)) this.#release(reservation.nodeId);
     }
-    const { reasons, warnings } = judgeStop({ nodeId, image, voters, reserved: this.#reserved(image) });
+    const { reasons, warnings } = judgeStop({ nodeId, image, voters, returningIds, reserved: this.#reserved(image) });
     const allowed = reasons.length === 0;
     const reserves = allowed && !validateOnly;
     if (!validateOnly) this.#log(nodeId, { reasons, warnings }, voters);

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { unregisterBroker } from '../../src/managers/brokers.ts';
 import { electable, partitionChanges } from '../../src/managers/decision.ts';
 import { alterPartitionReassignments } from '../../src/managers/reassignments.ts';
-import { context, demote } from '../images.ts';
+import { context, demote, registration } from '../images.ts';
 import { DELAY_MS, RepairModel } from './repair-model.ts';
 
 const first = (model: RepairModel) => present(model.partitions[0], 'a partition');
@@ -45,6 +45,19 @@ describe('rebuild', () => {
     ).toBe('123 312 231');
     expect(model.wait().settle()).toBe('123 412 234');
     expect(model.step().problems).toEqual([]);
+  });
+
+  test('a move that the rules of reassignments reject is reported, and holds up no other', () => {
+    const model = new RepairModel('----').create('123').create('13', 'pairs');
+    // Brokers 1 and 2 return as shards of one unit, which no new assignment may name together.
+    for (const id of [1, 2])
+      model
+        .stop(id)
+        .write([{ record: { kind: 'registerBroker', value: registration(id, { unit: 1 }) } }])
+        .start(id)
+        .sync();
+    expect(model.stop(3).wait().held()).toBe('the move breaks a rule of reassignments');
+    expect(model.settle().split(' ').sort()).toEqual(['123', '14']);
   });
 
   test('a stored mark keeps its meaning', () => {

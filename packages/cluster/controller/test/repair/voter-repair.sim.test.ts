@@ -1,7 +1,8 @@
 import { type NodeId, present, type UnaryMethod } from '@moldau/base';
 import { type ClusterProblem, ControllerService, TimelineService } from '@moldau/proto';
 import { AUTO_REPAIR, REPAIR_PAUSED_UNTIL } from '@moldau/settings';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import { MetadataWriter } from '../../src/metadata-writer.ts';
 import { ControllerNode, TestBroker, World } from '../world.ts';
 
 /** Three controllers, or more. One of the followers is the subject. */
@@ -154,6 +155,32 @@ describe('voter repair', () => {
     expect(await mayStop()).toMatchObject({ allowed: true, warnings: [] });
   });
 
+  test.each([
+    ['18', 'completed'],
+    ['18', 'given up'],
+    ['17', 'completed'],
+    ['17', 'given up'],
+  ])("at level %s no voter may stop until an operator's replacement is %s", async (level, end) => {
+    const writes = vi.spyOn(MetadataWriter.prototype, 'write');
+    const quorum = await Quorum.start();
+    // No request lowers the level.
+    const value = { name: 'metadata.version', level: Number(level) };
+    (writes.mock.contexts.at(-1) as MetadataWriter).write([{ record: { kind: 'featureLevel', value } }]);
+    writes.mockRestore();
+    const old = { nodeId: quorum.nodeId, directoryId: quorum.vote() ?? '' };
+    const mayStop = () => quorum.call(ControllerService.mayStop, { nodeId: 11, validateOnly: true });
+    quorum.node.kill();
+    await quorum.call(ControllerService.removeVoter, { ...old, isReplaced: true });
+    expect(quorum.world.active?.image.voterSeats.size).toBe(level === '18' ? 1 : 0);
+    const reasons = [expect.stringContaining(`controller ${quorum.nodeId} is not in sync`)];
+    expect(await mayStop()).toMatchObject({ allowed: false, reasons });
+    if (end === 'given up') await quorum.call(ControllerService.removeVoter, { ...old, isReplaced: false });
+    const directoryId = await quorum.swap();
+    expect(await quorum.report()).toEqual([]);
+    expect(quorum.vote()).toBe(end === 'completed' ? directoryId : undefined);
+    expect(await mayStop()).toMatchObject({ allowed: true });
+  });
+
   test('an operator can give up a controller between the steps', async () => {
     const quorum = await Quorum.start();
     const old = { nodeId: quorum.nodeId, directoryId: quorum.vote() ?? '' };
@@ -161,7 +188,7 @@ describe('voter repair', () => {
     await quorum.awaitRemoval();
     quorum.node.kill();
     await loseLeaderAfterSending(quorum);
-    await quorum.call(ControllerService.removeVoter, old);
+    await quorum.call(ControllerService.removeVoter, { ...old, isReplaced: false });
     await quorum.swap();
     expect([await quorum.report(), quorum.vote()]).toEqual([[], undefined]);
   });
@@ -170,7 +197,7 @@ describe('voter repair', () => {
     const quorum = await Quorum.start();
     const directoryId = await quorum.swap();
     await quorum.awaitVote(directoryId);
-    await quorum.call(ControllerService.removeVoter, { nodeId: quorum.nodeId, directoryId });
+    await quorum.call(ControllerService.removeVoter, { nodeId: quorum.nodeId, directoryId, isReplaced: false });
     await quorum.world.settle(quorum.world.addNode(14).start());
     expect([await quorum.report(), quorum.vote()]).toEqual([[], undefined]);
     await quorum.swap();
@@ -191,7 +218,7 @@ describe('voter repair', () => {
       expect(quorum.vote()).toBe(directoryId);
     }
     const old = first.controller?.inspect().directoryId ?? '';
-    await quorum.call(ControllerService.removeVoter, { nodeId, directoryId });
+    await quorum.call(ControllerService.removeVoter, { nodeId, directoryId, isReplaced: true });
     await quorum.call(ControllerService.addVoter, { nodeId, directoryId: old, address: first.address });
     await quorum.swap(second);
     expect(await quorum.report()).toMatchObject(saying('voter-duplicated', 'replaced earlier'));

@@ -2,10 +2,12 @@
  * The partitions that have had no leader since a recovery. Their ISR and ELR are empty, so that no usual rule elects a
  * replica. A note for each keeps what the election from the logs must know: `TOPIC_ID/PARTITION` = `LISTED;INCOMPLETE`.
  */
+
 import { NO_LEADER, type NodeId } from '@moldau/base';
 import type { MetadataRecord } from '@moldau/proto';
 import { type ClusterImage, partitionOf } from '../image/cluster-image.ts';
-import { noteRecord, notesOf, recoveryEpochOf, recoveryIdOf } from '../image/history.ts';
+import { noteRecord, notesOf } from '../image/history.ts';
+import { lastRecoveryEpoch } from '../image/last-recovery.ts';
 import type { PartitionState } from '../image/partition-state.ts';
 
 export interface Unelected {
@@ -57,13 +59,13 @@ export function provenRecord(partition: Pick<PartitionState, 'topicId' | 'partit
 /** Whether the batch that has made this image has elected a leader that may lack acknowledged records. */
 export function isUncleanElection(image: ClusterImage, before: PartitionState, leader: NodeId): boolean {
   if (before.leader !== NO_LEADER || [...before.isr, ...before.elr].includes(leader)) return false;
-  const isFirst = before.leaderEpoch > 0 && before.leaderEpoch === recoveryEpochOf(recoveryIdOf(image));
+  const isFirst = before.leaderEpoch > 0 && before.leaderEpoch === lastRecoveryEpoch(image);
   return !isFirst || notesOf(image, 'unelected').has(keyOf(before));
 }
 
 /** The failover of a mirror raises the epoch without an election. */
 function isInRecoveryEpoch(image: ClusterImage, { leaderEpoch, failoverEpoch }: PartitionState): boolean {
-  return leaderEpoch === recoveryEpochOf(recoveryIdOf(image)) || leaderEpoch === failoverEpoch;
+  return leaderEpoch === lastRecoveryEpoch(image) || leaderEpoch === failoverEpoch;
 }
 
 function keyOf({ topicId, partition }: Pick<PartitionState, 'topicId' | 'partition'>): string {

@@ -3485,16 +3485,20 @@ export const AddVoterResponse: MessageCodec<AddVoterResponse> = messageCodec<Add
 export interface RemoveVoterRequest {
   readonly nodeId: number;
   readonly directoryId: string;
+  /** Another directory of this node gets the vote next. Until then, no voter may stop whom the majority needs. */
+  readonly isReplaced: boolean;
 }
 export const RemoveVoterRequest: MessageCodec<RemoveVoterRequest> = messageCodec<RemoveVoterRequest>({
-  empty: () => ({ nodeId: 0, directoryId: '' }),
+  empty: () => ({ nodeId: 0, directoryId: '', isReplaced: false }),
   write(w, m) {
     if (m.nodeId !== 0) w.uint32(8).int32(m.nodeId);
     if (m.directoryId !== '') w.uint32(18).string(m.directoryId);
+    if (m.isReplaced !== false) w.uint32(24).bool(m.isReplaced);
   },
   read(r, end) {
     let nodeId: number = 0;
     let directoryId: string = '';
+    let isReplaced: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3504,11 +3508,14 @@ export const RemoveVoterRequest: MessageCodec<RemoveVoterRequest> = messageCodec
         case 18:
           directoryId = r.string();
           break;
+        case 24:
+          isReplaced = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { nodeId, directoryId };
+    return { nodeId, directoryId, isReplaced };
   },
 });
 

@@ -639,11 +639,15 @@ export class Admin {
   }
 
   /**
-   * Removes a controller from the voters of the metadata quorum.
+   * Removes a controller from the voters of the metadata quorum. Set `isReplaced` if another directory of the node
+   * gets the vote next: {@link mayStop} then waits for it, and the cluster may add it first. `kafka://` cannot say that.
    *
    * @throws MoldauError VOTER_NOT_FOUND, INVALID_REQUEST
    */
-  async removeVoter(voter: VoterIdentity, options: AdminOptions = {}): Promise<void> {
+  async removeVoter(
+    voter: VoterIdentity & { readonly isReplaced?: boolean },
+    options: AdminOptions = {},
+  ): Promise<void> {
     this.#checkChange('removeVoter', options, CALL_OPTIONS);
     await removeVoter(this.#source, voter, options);
   }

@@ -11,7 +11,7 @@ export function removeRaftVoterHandler(context: KafkaContext): KafkaHandler {
     const problem = voterProblem(context, request);
     if (problem !== undefined) return toErrorFields(problem);
     const voter = { nodeId: request.voterId, directoryId: request.voterDirectoryId };
-    const response = await changeCluster(context, call, forwardRemoveVoter, voter);
+    const response = await changeCluster(context, call, forwardRemoveVoter, { ...voter, isReplaced: false });
     return toErrorFields(response instanceof RequestError ? response : undefined);
   });
 }

@@ -551,7 +551,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   ],
   [
     'RemoveVoter',
-    ({ world }) => world.call(ApiService.removeVoter, { nodeId: 12, directoryId: DIRECTORY_ID }),
+    ({ world }) => world.call(ApiService.removeVoter, { nodeId: 12, directoryId: DIRECTORY_ID, isReplaced: false }),
     { gets: 'VOTER_NOT_FOUND' },
   ],
 ];

@@ -91,8 +91,12 @@ export async function addVoter(
   await askAnyBroker(source, ApiService.addVoter, voter, options);
 }
 
-export async function removeVoter(source: ClientParts, voter: VoterIdentity, options: AdminOptions): Promise<void> {
-  await askAnyBroker(source, ApiService.removeVoter, voter, options);
+export async function removeVoter(
+  source: ClientParts,
+  voter: VoterIdentity & { readonly isReplaced?: boolean },
+  options: AdminOptions,
+): Promise<void> {
+  await askAnyBroker(source, ApiService.removeVoter, { ...voter, isReplaced: voter.isReplaced ?? false }, options);
 }
 
 export async function describeFeatures(source: ClientParts, options: AdminOptions): Promise<FeaturesDescription> {

@@ -2,7 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { partitionFindings, silentVoters, unlessRejected, type ZoneFindings, zoneFindings } from '@moldau/admin-plans';
 import type {
   BrokerDescription,
+  Diagnosis,
   LogDirDescription,
+  MoldauError,
   QuorumDescription,
   QuorumMember,
   TopicDescription,
@@ -117,12 +119,15 @@ export async function healthChecks(context: Context): Promise<readonly Check[]> 
       if (explain(error)?.code !== 'UNSUPPORTED_VERSION') throw error;
     }),
   ]);
-  const [directories, stalls] = await Promise.all([directoryCheck(context, brokers), stallChecks(context)]);
+  const [directories, diagnosis] = await Promise.all([
+    directoryCheck(context, brokers),
+    unlessRejected(context.call, admin.diagnose({}, context.call)),
+  ]);
   return [
     quorum ? quorumCheck(quorum) : unchecked('controllers'),
-    brokerCheck(brokers, await replacedBrokerIds(context, brokers)),
+    brokerCheck(brokers, replacedBrokerIds(brokers, diagnosis instanceof Error ? [] : diagnosis.notes)),
     directories,
-    ...stalls,
+    ...stallChecks(diagnosis instanceof Error ? diagnosis : diagnosis.problems),
     ...partitionChecks(topics),
     ...zoneChecks(zoneFindings(brokers, topics)),
   ];
@@ -147,9 +152,8 @@ const OUTAGE_KINDS: readonly string[] = [
 ];
 
 /** Returns a failed check if parts are sick that the metadata does not show. */
-async function stallChecks(context: Context): Promise<readonly Check[]> {
+function stallChecks(problems: Diagnosis['problems'] | MoldauError): readonly Check[] {
   const check = 'sick-parts';
-  const problems = await unlessRejected(context.call, (await context.admin()).describeProblems({}, context.call));
   if (problems instanceof Error) {
     if (problems.code === 'UNSUPPORTED_VERSION') return [];
     // A broker without current metadata answers the other checks from its old copy, and fails only here.
@@ -177,12 +181,9 @@ function quorumCheck(quorum: QuorumDescription): Check {
 }
 
 /** Returns the fenced brokers that the repair has made needless. Without an answer, each one fails the check. */
-async function replacedBrokerIds(context: Context, brokers: readonly BrokerDescription[]): Promise<number[]> {
-  const fencedIds = brokers.filter(({ fenced }) => fenced).map(({ brokerId }) => brokerId);
-  if (fencedIds.length === 0) return [];
-  const found = await unlessRejected(context.call, (await context.admin()).diagnose({}, context.call));
-  const notes = found instanceof Error ? [] : found.notes.filter(({ kind }) => kind === 'broker-replaced');
-  return fencedIds.filter((id) => notes.some(({ nodeIds }) => nodeIds.includes(id)));
+function replacedBrokerIds(brokers: readonly BrokerDescription[], notes: Diagnosis['notes']): number[] {
+  const ids = notes.flatMap(({ kind, nodeIds }) => (kind === 'broker-replaced' ? nodeIds : []));
+  return brokers.filter(({ brokerId, fenced }) => fenced && ids.includes(brokerId)).map(({ brokerId }) => brokerId);
 }
 
 function brokerCheck(all: readonly BrokerDescription[], replacedIds: readonly number[]): Check {

@@ -27,7 +27,8 @@ export async function replaceVoter(context: Context, { id }: { readonly id: numb
       : `; its directory ${lost.directoryId} is given up for good, which cannot be undone`;
   if (await context.mayChange(`controller ${id} at ${address} votes with directory ${directoryId}${instead}`)) {
     if (lost !== undefined) {
-      await admin.removeVoter({ nodeId: id, directoryId: lost.directoryId }, context.call).catch((error: unknown) => {
+      const voter = { nodeId: id, directoryId: lost.directoryId, isReplaced: true };
+      await admin.removeVoter(voter, context.call).catch((error: unknown) => {
         if (explain(error)?.code !== 'VOTER_NOT_FOUND') throw error;
       });
       context.note(`directory ${lost.directoryId} no longer votes; if the next step fails, run this command again`);
