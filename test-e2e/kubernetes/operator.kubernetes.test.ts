@@ -195,6 +195,30 @@ test('bad template: it stops after one pod, helm --wait fails, and held pods kee
   expect(JSON.stringify((await release.pod('moldau-broker-0')).spec)).toContain('CHANGED');
 });
 
+test('some pods held: the others wait for a broker that is down, and a deleted one keeps its template', async () => {
+  const { release, load, underLoad, upgrade } = await fresh({});
+  const valueIn = async (pod: string) => /template-\d/.exec(JSON.stringify((await release.pod(pod)).spec))?.[0];
+  const change = (value: string, updatePartition: number) =>
+    upgrade({ brokers: { updatePartition, env: [{ name: 'CHANGED', value }] } });
+  // After a rollout by the operator, Kubernetes still takes the template of the install for the current one.
+  await underLoad('a new template for all brokers', () => change('template-1', 0));
+  const before = (await release.processes()).slice(1, 3);
+  await underLoad('a new template for the last broker, while the first is down', async () => {
+    const attach = await detachVolume(release, 'moldau-broker-0');
+    const watch = async (): Promise<void> => {
+      await release.untilStatus('message', /^Kubernetes must not replace pods of moldau-broker yet/);
+      await load.progress();
+      expect((await release.processes()).slice(1, 3)).toEqual(before);
+      expect((await release.pod('moldau-broker-2')).metadata.deletionTimestamp).toBeUndefined();
+      attach();
+      await evict(release, 'moldau-broker-0');
+    };
+    await Promise.all([change('template-2', 2), watch()]);
+  });
+  await underLoad('deletion of a held broker', () => release.kubectl('delete', 'pod', 'moldau-broker-1', TIMEOUT));
+  expect(await Promise.all(BROKERS.map(valueIn))).toEqual(['template-1', 'template-1', 'template-2']);
+});
+
 test('no quorum: a new template repairs controllers that all fail', async () => {
   const { release, load, upgrade } = await fresh({ stopWaitSeconds: 0 });
   await load.during(() => load.progress());

@@ -7,7 +7,7 @@ import {
   undoCordons,
   unregisterBrokers,
 } from './brokers.mts';
-import { downBefore, replaceBroken, rollOut } from './rollout.mts';
+import { delayPartial, downBefore, replaceBroken, rollOut } from './rollout.mts';
 import {
   type Answer,
   byRole,
@@ -50,7 +50,12 @@ export function decide(view: View): Decision {
         emptyBrokers(cluster, sets.broker, goals.broker),
       ])
     : waiting(SILENT);
+  const holds = cluster
+    ? { controller: missingVotes(cluster, sets.controller), broker: missingCopies(cluster) }
+    : byRole(() => SILENT);
+  const delayed = wish && mostUrgent(ROLES.map((role) => delayPartial(sets[role], goals[role], holds[role])));
   const next = [
+    delayed,
     ...ROLES.map((role) => correctCount(view, role, needed[role])),
     replaceBroken(view),
     cluster && undoCordons(cluster, view.notes.cordoned, goals.broker),
@@ -60,12 +65,10 @@ export function decide(view: View): Decision {
     cluster && unregisterBrokers(cluster, sets.broker, goalOf(view, 'broker')),
   ];
   const outcome = next.find((each) => each?.step) ?? next.find(Boolean) ?? SETTLED;
-  const { phase, message } = leaving ?? SETTLED;
+  const { phase, message } = mostUrgent([delayed, leaving]) ?? SETTLED;
   return {
     outcome,
-    holds: cluster
-      ? { controller: missingVotes(cluster, sets.controller), broker: missingCopies(cluster) }
-      : byRole(() => SILENT),
+    holds,
     spare: byRole((role) => sparePod(view, role)),
     notes: nextNotes(view, needed, outcome),
     answer: wish && { startedMs: wish.startedMs, phase, message },

@@ -1,6 +1,6 @@
 /** The hook's pure core: what must happen before a StatefulSet can be applied. */
 import { type Claim, declaredIn, isNumbered, type StatefulSet } from './resources.mts';
-import { type Declared, refused, type Verdict, waiting } from './view.mts';
+import { type Declared, isPartial, refused, type Verdict, waiting } from './view.mts';
 
 /** A role in the rendering that is about to be applied. */
 export interface Wanted extends Declared {
@@ -9,11 +9,12 @@ export interface Wanted extends Declared {
   readonly isOnDelete: boolean;
 }
 
-/** Whether the rendering ends nodes, and who can agree to that. */
+/** Whether the rendering ends nodes or lets Kubernetes replace them, and who can agree to that. */
 export function consentFor(set: StatefulSet, wanted: Wanted): 'needless' | 'of-operator' | 'impossible' {
   const declared = declaredIn(set);
   if (declared === undefined)
     return wanted.replicas < set.spec.replicas && wanted.confirmScaleIn !== wanted.replicas ? 'impossible' : 'needless';
+  if (isPartial(wanted) && wanted.checksum !== declared.checksum) return 'of-operator';
   return wanted.replicas < Math.max(set.spec.replicas, declared.replicas) || wanted.shards < declared.shards
     ? 'of-operator'
     : 'needless';
@@ -62,7 +63,10 @@ export function successorOf({ metadata, spec, status }: StatefulSet, wanted: Wan
     return { ...template, spec: { ...template.spec, resources: { ...resources, requests: { storage } } } };
   });
   const isStale =
-    spec.updateStrategy.type === 'OnDelete' && !wanted.isOnDelete && status.currentRevision !== status.updateRevision;
+    spec.updateStrategy.type === 'OnDelete' &&
+    !wanted.isOnDelete &&
+    status.currentRevision !== status.updateRevision &&
+    !status.currentReplicas;
   if (!isStale && volumeClaimTemplates.every((template) => before.includes(template))) return undefined;
   const { name, labels, annotations, ownerReferences } = metadata;
   return { metadata: { name, labels, annotations, ownerReferences }, spec: { ...spec, volumeClaimTemplates } };

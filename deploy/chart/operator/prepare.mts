@@ -1,6 +1,7 @@
 /**
  * The hook before an upgrade or a rollback. It ends with 0 once the rendering WANTED can be applied, and with 2 if that
- * is refused. Only a change that ends nodes needs the operator and the cluster, so a repair always gets through.
+ * is refused. Only a change that ends nodes, or lets Kubernetes replace them, needs the operator and the cluster. So a
+ * repair can always get through.
  */
 import process from 'node:process';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -71,6 +71,7 @@ export interface StatefulSet {
   readonly status: {
     readonly observedGeneration?: number;
     readonly currentRevision?: string;
+    readonly currentReplicas?: number;
     readonly updateRevision?: string;
   };
 }
@@ -119,6 +120,7 @@ export function nodeSetOf(
 ): NodeSet {
   const pods = all.filter((pod) => isNumbered(pod.metadata, metadata.name));
   const revisionOf = (pod: Pod): string | undefined => pod.metadata.labels?.[REVISION_LABEL];
+  const held = pods.filter((pod) => ordinalOf(pod) < declared.updatePartition);
   const isOnDelete = spec.updateStrategy.type === 'OnDelete';
   return {
     name: metadata.name,
@@ -128,12 +130,12 @@ export function nodeSetOf(
     isObserved: status.observedGeneration === metadata.generation && metadata.deletionTimestamp === undefined,
     isOnDelete,
     holdsStaleTemplate:
-      !isOnDelete && declared.updatePartition > 0 && !pods.some((pod) => revisionOf(pod) === status.currentRevision),
+      !isOnDelete && held.length > 0 && !held.some((pod) => revisionOf(pod) === status.currentRevision),
     pods: pods
       .map((pod) => ({
         name: pod.metadata.name,
         uid: pod.metadata.uid,
-        ordinal: Number(pod.metadata.name.split('-').at(-1)),
+        ordinal: ordinalOf(pod),
         isOutdated: revisionOf(pod) !== status.updateRevision,
         sinceMs: Date.parse(conditionOf(pod, 'Ready')?.lastTransitionTime ?? pod.metadata.creationTimestamp),
         hasServed: hasServed(pod),
@@ -141,6 +143,10 @@ export function nodeSetOf(
       }))
       .sort((a, b) => b.ordinal - a.ordinal),
   };
+}
+
+function ordinalOf({ metadata }: Pod): number {
+  return Number(metadata.name.split('-').at(-1));
 }
 
 function hasServed(pod: Pod): boolean {

@@ -1,7 +1,9 @@
 /** Decides which outdated pod is replaced next. */
 import { hasReplicasOn } from './brokers.mts';
 import {
+  type Declared,
   FIRST_ID,
+  isPartial,
   type NodePod,
   type NodeSet,
   type Outcome,
@@ -62,8 +64,24 @@ export function rollOut(view: View): Outcome | undefined {
   return (
     stale &&
     waiting(
-      `a deleted pod of ${stale.name} would get an earlier template, because the hook did not run first: lower updatePartition`,
+      `a deleted pod of ${stale.name} would not get its template again, because the hook did not run first or has created the StatefulSet again: set updatePartition to 0`,
     )
+  );
+}
+
+/** Holds back a rendering with which Kubernetes would stop a ready pod while copies or votes are `missing`. */
+export function delayPartial(
+  { name, pods, replicas }: NodeSet,
+  wanted: Declared,
+  missing?: string,
+): Outcome | undefined {
+  if (missing === undefined || !isPartial(wanted)) return undefined;
+  const ready = pods.filter(({ state }) => state === 'ready').map(({ ordinal }) => ordinal);
+  // Kubernetes begins with the last pod, and goes on only when that is ready.
+  const isRepair = ready.length === replicas - 1 && !ready.includes(replicas - 1);
+  if (isRepair || ready.every((ordinal) => ordinal < wanted.updatePartition)) return undefined;
+  return waiting(
+    `Kubernetes must not replace pods of ${name} yet: ${missing}; if this change is the repair, set updatePartition to 0`,
   );
 }
 

@@ -44,9 +44,9 @@ export interface NodeSet {
   readonly replicas: number;
   /** Whether Kubernetes has seen the template. Until then `isOutdated` is about the one before. */
   readonly isObserved: boolean;
-  /** False if all pods are held back, or a patch has chosen RollingUpdate. */
+  /** False if pods are held back, or a patch has chosen RollingUpdate. */
   readonly isOnDelete: boolean;
-  /** Whether Kubernetes would give a held pod a template that no pod has. */
+  /** Whether Kubernetes would give a held pod a template that no held pod has. */
   readonly holdsStaleTemplate: boolean;
   /** The highest number first. */
   readonly pods: readonly NodePod[];
@@ -130,6 +130,11 @@ export function waiting(message: string): Outcome {
 
 export function refused(message: string): Outcome {
   return { phase: 'Refused', message };
+}
+
+/** Whether only some pods are held back. Kubernetes replaces the others as soon as it has a new template. */
+export function isPartial({ updatePartition, replicas }: Declared): boolean {
+  return updatePartition > 0 && updatePartition < replicas;
 }
 
 export function byRole<Value>(of: (role: Role) => Value): Record<Role, Value> {

@@ -42,11 +42,11 @@ spec:
   # No controller is ready without the others. With OrderedReady, the loss of pod 0 would also keep all others down.
   podManagementPolicy: Parallel
   updateStrategy:
-    {{- if lt (int $own.updatePartition) (int $own.replicas) }}
+    {{- if not (int $own.updatePartition) }}
     # The operator replaces the pods.
     type: OnDelete
     {{- else }}
-    # It replaces no pod either, and gives a deleted one its old template again.
+    # Only this strategy gives a deleted pod its old template again. The hook asks the operator before it replaces any.
     type: RollingUpdate
     rollingUpdate: { partition: {{ int $own.updatePartition }} }
     {{- end }}

@@ -48,7 +48,7 @@ WARNING: Connectors reach no other system. Allow theirs in networkPolicy.extraEg
 {{- range list "controllers" "brokers" }}
 {{- if (get $.Values .).updatePartition }}
 WARNING: {{ . }}.updatePartition keeps the pods below it as they were.
-{{- with get $.Values . }}{{ if lt (int .updatePartition) (int .replicas) }} But one that is deleted or evicted gets the new template, unless all are held back.{{ end }}{{ end }}
+{{- with get $.Values . }}{{ if lt (int .updatePartition) (int .replicas) }} Kubernetes replaces the others. It does not wait for the other role, and once it has begun, an unsafe stop waits only for stopWaitSeconds.{{ end }}{{ end }}
 {{- end }}
 {{- end }}
 {{- range keys .Values.settings .Values.controllers.settings .Values.brokers.settings | uniq | sortAlpha }}

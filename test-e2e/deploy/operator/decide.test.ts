@@ -102,6 +102,19 @@ test('operator rollout: a ready pod stops only after may-stop, and while no othe
   );
 });
 
+test.each<[string, number, PodText[], number[], string]>([
+  ['passes in a whole cluster', 2, ready(3), [0, 1, 2], 'Settled'],
+  ['waits for a held pod', 2, ['pending', 'ready', 'ready'], [1, 2], 'Waiting'],
+  ['waits for the copies of a ready pod', 2, ready(3), [1, 2], 'Waiting'],
+  ['waits for a pod that Kubernetes would take second', 1, ['ready', 'failing', 'ready'], [0, 2], 'Waiting'],
+  ['repairs the last pod', 1, ['ready', 'ready', 'failing'], [0, 1], 'Settled'],
+  ['waits if that repair is not enough', 1, ['pending', 'ready', 'failing'], [1], 'Waiting'],
+  ['passes if it stops no ready pod', 2, ['pending', 'ready', 'failing'], [1], 'Settled'],
+])('operator rollout: a change that holds back some pods %s', (_, updatePartition, pods, isr, phase) => {
+  const wish = wishOf({ broker: { updatePartition } });
+  expect(decide(viewOf({ ...brokers(...pods), cluster: clusterOf({ isr }), wish })).answer?.phase).toBe(phase);
+});
+
 const FOUR = brokers(...ready(4));
 const TO_THREE = { ...FOUR, wish: wishOf({}) };
 const CORDONED = [brokerOf(3, { cordoned: true })];

@@ -81,13 +81,13 @@ test('operator rendering: the operator and the hook see the patches, and a budge
   expect(spec).toEqual({ selector: spec.selector, unhealthyPodEvictionPolicy: 'IfHealthyBudget' });
 });
 
-test('operator rendering: Kubernetes replaces no pod, whatever updatePartition is', async () => {
-  const resources = await render({ values: { controllers: { updatePartition: 2 }, brokers: { updatePartition: 3 } } });
+test.each([2, 3])('operator rendering: Kubernetes keeps the template of the pods below %i', async (partition) => {
+  const resources = await render({ values: { brokers: { updatePartition: partition } } });
   expect(resources.one('StatefulSet', 'moldau-controller').spec).toMatchObject({
     updateStrategy: { type: 'OnDelete' },
   });
   expect(resources.one('StatefulSet', 'moldau-broker').spec).toMatchObject({
-    updateStrategy: { rollingUpdate: { partition: 3 } },
+    updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition } },
   });
 });
 

@@ -74,7 +74,7 @@ test('operator resources: the way back leads to an image that the release had fi
   expect([leads('new', 'old'), leads('old', 'new'), leads('new', 'other')]).toEqual([true, false, false]);
 });
 
-test('operator hook: only fewer nodes need consent, which without an operator is the confirmation', () => {
+test('operator hook: fewer nodes need consent, which without an operator is the confirmation', () => {
   const changes = [{ replicas: 4 }, { shards: 1 }, { replicas: 2 }, { replicas: 2, confirmScaleIn: 2 }];
   const consents = (set: StatefulSet) => changes.map((change) => consentFor(set, { ...WANTED, ...change })).join();
   expect(consents(SET)).toBe('needless,of-operator,of-operator,of-operator');
@@ -110,9 +110,32 @@ test('operator hook: it waits for a volume, but not for its file system, and giv
   ]);
 });
 
-test('operator hook: before all pods are held back, the present template becomes the current one', () => {
+test('operator hook: before pods are held back, the present template becomes the current one', () => {
   expect(successorOf(SET, WANTED)).toBeUndefined();
   expect(successorOf(SET, { ...WANTED, isOnDelete: false })).toMatchObject({ spec: SET.spec });
+});
+
+test('operator hook: a current template that pods still have stays the current one', () => {
+  const halfway = { ...SET, status: { ...SET.status, currentReplicas: 2 } };
+  expect(successorOf(halfway, { ...WANTED, isOnDelete: false })).toBeUndefined();
+});
+
+test('operator hook: a change needs consent if it holds back only some pods', () => {
+  const consents = (checksum: string) =>
+    [0, 2, 3].map((updatePartition) => consentFor(SET, { ...WANTED, checksum, updatePartition })).join();
+  expect(consents('b')).toBe('needless,of-operator,needless');
+  expect(consents(DECLARED.checksum)).toBe('needless,needless,needless');
+});
+
+test('operator resources: the current template is stale unless a held pod has it', () => {
+  const set = { ...SET, spec: { ...SET.spec, updateStrategy: { type: 'RollingUpdate' } } };
+  const isStale = (...revisions: string[]) => {
+    const pods = revisions.map((each, index) =>
+      podOf({}, { name: `broker-${index}`, labels: { 'controller-revision-hash': each } }),
+    );
+    return nodeSetOf(set, { ...DECLARED, updatePartition: 1 }, pods, 0).holdsStaleTemplate;
+  };
+  expect([isStale('first', 'last'), isStale('other', 'first')]).toEqual([false, true]);
 });
 
 test('operator resources: a node has served if its readiness ended after its start', () => {
