@@ -174,6 +174,12 @@ export class RegistryClient {
     return maxId == null ? undefined : integerOf(maxId);
   }
 
+  /** Keeps Moldau's registry from giving out ids up to this one, in all contexts. Returns the highest reserved id. */
+  async reserveIds(highestId: number, options: RegistryCallOptions = {}): Promise<number> {
+    const response = await this.#transport.send('PUT', '/reserved-ids', { ...options, body: { highestId } });
+    return integerOf(objectOf(response)['highestId']);
+  }
+
   /** Returns the id of the cluster that has the registry's topic. */
   async clusterId(options: RegistryCallOptions = {}): Promise<string> {
     const { scope } = objectOf(await this.#get('/v1/metadata/id', options));

@@ -81,8 +81,10 @@ test('schema import: follows versions, references, contexts, deletes and configs
   await source.deleteSubject('json');
   await expectCopied();
   expect(await target.config({ subject: 'json' })).toEqual({ compatibilityLevel: 'FULL' });
-  await endImport(target, {});
-  expect(await target.register('new', record('New'))).toBe(4);
+  expect(await endImport(target, async (highestId) => highestId + 100, {})).toBe(true);
+  expect(await target.reserveIds(50)).toBe(103);
+  await expect(target.reserveIds(2 ** 31)).rejects.toThrow('highestId');
+  for (const subject of ['new', ':.later:new']) expect(await target.register(subject, record('New'))).toBe(104);
 });
 
 test.for([true, false])('schema import: what is refused holds up nothing else; pages: %s', async (hasPages) => {

@@ -557,7 +557,7 @@ export const MirroredGroupConfig: MessageCodec<MirroredGroupConfig> = messageCod
   },
 });
 
-/** Key acls/NAME: the ACLs that the link has created, and deletes when the source does. */
+/** Key acls/NAME: the ACLs that follow the source. The link deletes them when the source does. */
 export interface MirroredAcls {
   readonly acls: readonly Acl[];
 }
@@ -660,6 +660,66 @@ export const MirroredTeams: MessageCodec<MirroredTeams> = messageCodec<MirroredT
       }
     }
     return { memberships };
+  },
+});
+
+/**
+ * Keys withheld-acls/NAME, withheld-users/NAME and withheld-members/NAME, from level 18: what this cluster had revoked
+ * before a failback, and the new source still has.
+ */
+export interface WithheldRights {
+  readonly keys: readonly string[];
+}
+export const WithheldRights: MessageCodec<WithheldRights> = messageCodec<WithheldRights>({
+  empty: () => ({ keys: [] }),
+  write(w, m) {
+    for (const item of m.keys) w.uint32(10).string(item);
+  },
+  read(r, end) {
+    const keys: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          keys.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { keys };
+  },
+});
+
+/** Key schema-ids.TOPIC/NAME, from level 18: the last jump of a registry's ids. TOPIC is empty for an import. */
+export interface ReservedSchemaIds {
+  readonly highestId: number;
+  /** False if it is that of an earlier failover. */
+  readonly isOwn: boolean;
+}
+export const ReservedSchemaIds: MessageCodec<ReservedSchemaIds> = messageCodec<ReservedSchemaIds>({
+  empty: () => ({ highestId: 0, isOwn: false }),
+  write(w, m) {
+    if (m.highestId !== 0) w.uint32(8).int32(m.highestId);
+    if (m.isOwn !== false) w.uint32(16).bool(m.isOwn);
+  },
+  read(r, end) {
+    let highestId: number = 0;
+    let isOwn: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          highestId = r.int32();
+          break;
+        case 16:
+          isOwn = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { highestId, isOwn };
   },
 });
 

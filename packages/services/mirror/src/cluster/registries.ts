@@ -20,6 +20,9 @@ export interface Registries {
   compare(link: MirrorLink, call: RegistryCall): Promise<SchemaFinding[]>;
   /** Keeps the target's registry from giving out ids, and imports what it lacks. */
   copy(link: MirrorLink, mayChange: () => Promise<boolean>, call: RegistryCall): Promise<SchemaFinding[]>;
-  /** Lets the target's registry accept new schemas. It does not need the source. */
-  endImport(link: MirrorLink, call: RegistryCall): Promise<void>;
+  /**
+   * Lets the target's registry accept new schemas. It does not need the source. Returns whether their ids follow the result of
+   * `jump`, which gets the highest id of that registry.
+   */
+  endImport(link: MirrorLink, jump: (highestId: number) => Promise<number>, call: RegistryCall): Promise<boolean>;
 }

@@ -11,7 +11,8 @@ import type { StoredLink } from '../history/history-entries.ts';
 import { findLosses } from '../history/losses.ts';
 import { restoreOldCopies } from '../history/old-copies.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { importsSchemas, SCHEMAS_TOPIC } from '../sync/schema-sync.ts';
+import { reserveSchemaIds, SCHEMAS_TOPIC } from '../sync/schema-ids.ts';
+import { importsSchemas } from '../sync/schema-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { type HandoverOptions, handOver, problemText } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
@@ -101,7 +102,10 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
       },
       call,
     ),
-    eachTopic(stopped, { failures, call }, (copy) => promoteTopic(target, copy, call)),
+    eachTopic(stopped, { failures, call }, async (copy) => {
+      if (!isHandedOver) await reserveSchemaIds({ target, store, name }, copy, call);
+      await promoteTopic(target, copy, call);
+    }),
   ]);
   if (recovery.some(({ divergesAt }) => divergesAt !== undefined))
     await store.updateLink(name, (old) => withDivergences(old, recovery), call);
@@ -112,7 +116,8 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
   });
   await store.updateLink(name, ended, call);
   if (announces) await announceTakeover(options, store, call);
-  if (step === undefined) for (const sync of STATE_SYNCS) await sync.finish?.(options, link, call);
+  if (step === undefined)
+    for (const sync of STATE_SYNCS) await sync.finish?.(options, { ...options, link, store }, call);
   return recovery;
 }
 
@@ -121,7 +126,9 @@ function warnOfLosses(store: LinkStore, { name, note }: HandoverOptions): void {
   const { problems = [], topics = [] } = store.progress(name) ?? {};
   for (const problem of problems) note(`the copier has last reported: ${problemText(problem)}`);
   if (importsSchemas(store.link(name)) || topics.some(({ topic }) => topic === SCHEMAS_TOPIC))
-    note('the newest schemas of the source may be missing. Register them here first, or other schemas get their ids');
+    note(
+      'the newest schemas of the source may be missing. Records that name them cannot be decoded here, until you import them',
+    );
 }
 
 function begun({ movingTopics, movedGroups }: MirrorLink, step: Step): Partial<MirrorLink> {

@@ -2,7 +2,7 @@
 import { groupBy } from '@moldau/base';
 import type { Acl } from '@moldau/client';
 import { ACL_WILDCARD, ALL_USERS, aclKey, aclProblem, coversOperation, hostIncludes } from '@moldau/metadata';
-import type { MirrorLink } from '@moldau/proto';
+import type { MirrorLink, Acl as StoredAcl } from '@moldau/proto';
 import { movedTopics } from '../cluster/link-scope.ts';
 import { commonNames, includes, matches, type Names, namesOf } from '../cluster/name-patterns.ts';
 import { namesTeam } from './team-plan.ts';
@@ -44,7 +44,7 @@ export function mirroredAcls(acl: Acl, link: MirrorLink): Acl[] {
 }
 
 /** Returns a test for the ACLs that concern only moved topics or groups. They no longer follow the source. */
-export function movedAcls(link: MirrorLink): (acl: Acl) => boolean {
+export function movedAcls(link: MirrorLink): (acl: StoredAcl) => boolean {
   const topics = movedTopics(link);
   return (acl) =>
     acl.resourceType === 'topic'
@@ -104,7 +104,7 @@ function isWithin(names: Names, patterns: readonly string[]): boolean {
   return patterns.some((pattern) => includes(namesOf(pattern), names));
 }
 
-function resourcesOf({ resourceName, patternType }: Acl): Names {
+function resourcesOf({ resourceName, patternType }: StoredAcl): Names {
   const isAll = patternType === 'literal' && resourceName === ACL_WILDCARD;
   return { name: isAll ? '' : resourceName, isPrefix: isAll || patternType === 'prefixed' };
 }

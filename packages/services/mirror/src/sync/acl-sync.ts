@@ -6,9 +6,10 @@ import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import type { Entry, LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
 import { limitedGrants, matchesNoClient, movedAcls, placeholderFor, wantedAcls } from './acl-plan.ts';
-import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
 import { teamsOfBoth } from './team-sync.ts';
+import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
 
 /** Number of ACLs in one call: far below what a controller accepts. */
 const ACLS_PER_CALL = 500;
@@ -29,9 +30,20 @@ export const ACL_SYNC: StateSync = {
     ];
   },
 
-  /** The originals of the ACLs that the old link has created now follow the new source. */
-  reverse: (_, { link, store, oldStore }, call) =>
-    store.put(OWNED, link.name, { acls: ownedAcls(oldStore, link.name) }, call),
+  /** The ACLs that followed the old source now follow the new one. */
+  async reverse(clusters, reversal, call) {
+    const { link, store, oldStore } = reversal;
+    const acls = ownedAcls(oldStore, link.name);
+    await store.put(OWNED, link.name, { acls }, call);
+    const existing = link.copiesAcls ? await aclsOf(clusters.target, call) : undefined;
+    if (existing === undefined) return;
+    const held = byKey([...existing, ...wantedAcls(existing, link)]);
+    const keys = acls.filter((acl) => isGrant(acl) && !held.has(aclKey(acl))).map(aclKey);
+    await withhold(clusters.target, reversal, { kind: 'ACLs', keys }, call);
+    await store.refresh(call);
+    // The copier reports the problems of its own rounds.
+    await syncAcls(clusters, firstRound(reversal, call), call);
+  },
 };
 
 /** An ACL of the source that the target lacks, or cannot apply. */
@@ -41,12 +53,14 @@ interface Uncopied {
 }
 
 /**
- * Creates the ACLs of the source, and deletes those that the link has created and the source no longer has. An ACL that
- * the target rejects does not hold up the others, except that a denial holds up the grants which it limits.
+ * Creates the ACLs of the source, and deletes those that it no longer has: any grant, and the denials that the link has
+ * created. An ACL that the target rejects does not hold up the others, except that a denial holds up the grants which
+ * it limits.
  *
  * @throws MoldauError
  */
-async function syncAcls(clusters: Clusters, { link, store, mayChange }: SyncRound, call: Call): Promise<SyncProblem[]> {
+async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  const { link, store, mayChange } = round;
   if (!link.copiesAcls) return [];
   const { source, target } = clusters;
   // A managed service may keep its rights elsewhere. That is reported as a difference.
@@ -66,26 +80,49 @@ async function syncAcls(clusters: Clusters, { link, store, mayChange }: SyncRoun
   const update = new AclUpdate({ target, store, name: link.name, call }, existing);
   // Denials are created first and deleted last, so that no step allows what neither state does.
   const denials = [...(await update.ensure([...wantedDenials, ...standIns])), ...ineffective];
-  const grants = wanted.filter(({ permission }) => permission === 'allow');
+  const owned = byKey(ownedAcls(store, link.name));
+  const held = byKey([
+    ...existing,
+    ...wantedAcls(
+      existing.filter((acl) => !owned.has(aclKey(acl))),
+      link,
+    ),
+  ]);
+  const lacking = [...byKey(wanted).values()].filter((acl) => !held.has(aclKey(acl)));
+  const withheld = byKey(await withheldAmong(round, { kind: 'ACLs', lacking, keyOf: aclKey }, call));
+  const grants = wanted.filter((acl) => isGrant(acl) && !withheld.has(aclKey(acl)));
   const limited = byKey(
     limitedGrants(
       grants,
       denials.map(({ acl }) => acl),
     ),
   );
+  const free = grants.filter((acl) => !limited.has(aclKey(acl)));
+  // A narrowed twin of a wider grant of the target would outlive it, so it is only recorded.
+  await update.record([...free.filter((acl) => held.has(aclKey(acl))), ...withheld.values()]);
   const uncopied = [
     ...denials,
-    ...(await update.ensure(grants.filter((acl) => !limited.has(aclKey(acl))))),
+    ...(await update.ensure(free.filter((acl) => !held.has(aclKey(acl))))),
     ...Array.from(limited.values(), (acl) => ({ acl, why: 'A denial that limits it is not copied. Fix that one.' })),
   ];
   const placeholders = await update.ensure(uncopied.map(({ acl }) => placeholderFor(acl)));
-  await update.ensure(existing.filter(movedAcls(link)));
+  // A failback needs these records, also of those that the target has revoked since.
+  await update.record([...owned.values()].filter(movedAcls(link)));
   await update.deleteOthers();
-  return [...uncopied, ...placeholders].map(({ acl, why }) => ({
-    topic: '',
-    message: `the target ${ineffective.some((each) => each.acl === acl) ? 'cannot apply' : 'lacks'} the ACL "${aclText(acl)}": ${why}`,
-    severity: matchesNoClient(acl) ? 'harmless' : 'unsafe',
-  }));
+  const problems = [...uncopied, ...placeholders].map(
+    ({ acl, why }): SyncProblem => ({
+      topic: '',
+      message: `the target ${ineffective.some((each) => each.acl === acl) ? 'cannot apply' : 'lacks'} the ACL "${aclText(acl)}": ${why}`,
+      severity: matchesNoClient(acl) ? 'harmless' : 'unsafe',
+    }),
+  );
+  return [
+    ...problems,
+    ...withheldProblems(
+      'ACLs',
+      Array.from(withheld.values(), (acl) => `"${aclText(acl)}"`),
+    ),
+  ];
 }
 
 interface UpdateContext {
@@ -96,12 +133,12 @@ interface UpdateContext {
   readonly call: Call;
 }
 
-/** One round of changes to the target's ACLs. It records in the store which of them the link has created. */
+/** One round of changes to the target's ACLs. It records in the store which of them follow the source. */
 class AclUpdate {
   readonly #context: UpdateContext;
   readonly #existing: ReadonlyMap<string, Acl>;
   readonly #owned: Map<string, StoredAcl>;
-  /** Keys of the ACLs that are wanted and exist. */
+  /** Keys of the ACLs that stay recorded. */
   readonly #kept = new Set<string>();
 
   constructor(context: UpdateContext, existing: readonly Acl[]) {
@@ -112,7 +149,6 @@ class AclUpdate {
 
   /** Creates those of the ACLs that are missing, and returns the rejected ones. @throws MoldauError */
   async ensure(acls: readonly Acl[]): Promise<Uncopied[]> {
-    const { store, name, call } = this.#context;
     const rejected: Uncopied[] = [];
     const missing: Acl[] = [];
     for (const [key, acl] of byKey(acls)) {
@@ -122,16 +158,25 @@ class AclUpdate {
       if (why === undefined) missing.push(acl);
       else rejected.push({ acl, why });
     }
-    const ownedBefore = this.#owned.size;
-    for (const acl of missing) this.#owned.set(aclKey(acl), acl);
-    if (this.#owned.size > ownedBefore) await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
+    await this.record(missing);
     for (const part of inParts(missing, ACLS_PER_CALL)) rejected.push(...(await this.#create(part)));
     // A failback deletes the originals of recorded ACLs that this cluster lacks.
     for (const { acl } of rejected) this.#kept.delete(aclKey(acl));
     return rejected;
   }
 
-  /** Deletes the link's ACLs that were not passed to {@link ensure}, grants first. @throws MoldauError */
+  /** Notes that the ACLs follow the source. @throws MoldauError */
+  async record(acls: readonly StoredAcl[]): Promise<void> {
+    const { store, name, call } = this.#context;
+    const ownedBefore = this.#owned.size;
+    for (const [key, acl] of byKey(acls)) {
+      this.#owned.set(key, acl);
+      this.#kept.add(key);
+    }
+    if (this.#owned.size > ownedBefore) await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
+  }
+
+  /** Deletes the link's ACLs that this round has not named, grants first. @throws MoldauError */
   async deleteOthers(): Promise<void> {
     const { target, store, name, call } = this.#context;
     const others = [...this.#owned.keys()].filter((key) => !this.#kept.has(key));
@@ -161,12 +206,16 @@ class AclUpdate {
   }
 }
 
+function isGrant({ permission }: StoredAcl): boolean {
+  return permission === 'allow';
+}
+
 function ownedAcls(store: LinkStore, name: string): readonly StoredAcl[] {
   return store.get(OWNED, name)?.acls ?? [];
 }
 
 /** Returns undefined for a cluster without an authorizer. */
-async function aclsOf(client: Client, call: Call): Promise<readonly Acl[] | undefined> {
+export async function aclsOf(client: Client, call: Call): Promise<readonly Acl[] | undefined> {
   try {
     return await client.admin().describeAcls({}, call);
   } catch (error) {

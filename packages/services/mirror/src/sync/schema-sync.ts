@@ -6,10 +6,8 @@ import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
 import { selectsTopic } from '../cluster/link-scope.ts';
 import type { Registries } from '../cluster/registries.ts';
 import { configOf, listTopics, sourceTopics, withConfigs } from '../cluster/topics.ts';
+import { IMPORTED, inheritJumps, jumpOf, SCHEMAS_TOPIC } from './schema-ids.ts';
 import type { StateSync } from './state-sync.ts';
-
-/** The default of Moldau's registry and of Confluent's. */
-export const SCHEMAS_TOPIC = '_schemas';
 
 /** Imports the schemas of a registry. A link without one has them only if it copies the registry's topic. */
 export const SCHEMA_SYNC: StateSync = {
@@ -55,10 +53,19 @@ export const SCHEMA_SYNC: StateSync = {
     if (isAsked) await registriesOf(clusters).compare(link, call);
   },
 
-  async finish(clusters, link, call) {
+  reverse({ target }, { link: { name }, store, oldStore }, call) {
+    const topics = oldStore.link(name).failoverPoints.map(({ topic }) => topic);
+    return inheritJumps({ target, store, name }, { oldStore, topics }, call);
+  },
+
+  /** The ids also jump in a planned failover, because nothing closes the registry of the source. */
+  async finish(clusters, { link, store, note }, call) {
     if (!importsSchemas(link)) return;
     try {
-      await registriesOf(clusters).endImport(link, call);
+      const stored = { target: clusters.target, store, name: link.name };
+      const jump = (known: number): Promise<number> => jumpOf(stored, { registry: IMPORTED, known }, call);
+      if (!(await registriesOf(clusters).endImport(link, jump, call)))
+        note('the registry here is too old to skip ids, so new schemas may get ids that the source has given out');
     } catch (error) {
       const { code, message } = failureOf(error, call.signal);
       throw new MoldauError(

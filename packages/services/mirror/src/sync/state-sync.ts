@@ -11,14 +11,14 @@ export interface StateSync {
   readonly everyMs: number;
   /** Makes the target follow the source. An item that fails does not hold up the others. */
   copy(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]>;
-  /** Lists what the source has and the link does not copy. It changes nothing, and the link may not be stored yet. */
+  /** Lists what the link leaves different, on either side. It changes nothing, and the link may not be stored yet. */
   differences(clusters: Clusters, of: Pick<SyncRound, 'link' | 'store'>, call: Call): Promise<MirrorDifference[]>;
   /** Returns a new or changed link as it is to be stored: without a default for which the user lacks the rights. */
   admit?(clusters: Clusters, link: MirrorLink, call: Call): Promise<MirrorLink>;
   /** Refuses a new or changed link if what the user has `asked` for cannot work. */
   check?(clusters: Clusters, of: { link: MirrorLink; asked: Partial<MirrorLink> }, call: Call): Promise<void>;
   /** Ends the failover of a whole link, planned or forced. The topics are writable, and the source may be gone. */
-  finish?(clusters: Omit<Clusters, 'source'>, link: MirrorLink, call: Call): Promise<void>;
+  finish?(clusters: Omit<Clusters, 'source'>, of: Finished, call: Call): Promise<void>;
   /** In a failback, makes the state of the old source follow the new one. The topics are read-only, and have no tail. */
   reverse?(clusters: Clusters, reversal: Reversal, call: Call): Promise<void>;
 }
@@ -52,7 +52,16 @@ export interface SyncProblem extends MirrorProblem {
   readonly severity: 'harmless' | 'pending' | 'loss' | 'unsafe';
 }
 
-interface Reversal {
+interface Finished extends Pick<SyncRound, 'link' | 'store'> {
+  readonly note: (text: string) => void;
+}
+
+/** Returns a round for a link that a failback is about to store. A forced failover may come before its first copier. */
+export function firstRound({ link, store }: Reversal, call: Call): SyncRound {
+  return { link, store, copies: [], mayChange: () => store.refresh(call).then(() => true) };
+}
+
+export interface Reversal {
   /** The reversed link, which is not stored yet, and the store of the old source, which gets it. */
   readonly link: MirrorLink;
   readonly store: LinkStore;

@@ -3,6 +3,7 @@ import { GROUP_CONFIG_SYNC } from './group-config-sync.ts';
 import { GROUP_SYNC } from './group-sync.ts';
 import { QUEUE_SYNC } from './queue-sync.ts';
 import { QUOTA_SYNC } from './quota-sync.ts';
+import { RIGHTS_SYNC } from './rights-sync.ts';
 import { SCHEMA_SYNC } from './schema-sync.ts';
 import type { StateSync } from './state-sync.ts';
 import { USER_SYNC } from './user-sync.ts';
@@ -16,4 +17,5 @@ export const STATE_SYNCS: readonly StateSync[] = [
   GROUP_CONFIG_SYNC,
   SCHEMA_SYNC,
   USER_SYNC,
+  RIGHTS_SYNC,
 ];

@@ -1,18 +1,20 @@
 import type { Client, TeamMembership, TeamsDescription } from '@moldau/client';
-import { membershipsWithout } from '@moldau/metadata';
+import { membershipsWithout, membershipText } from '@moldau/metadata';
 import { MirroredTeams } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import type { Entry } from '../link/link-store.ts';
-import type { SyncRound } from './state-sync.ts';
+import type { Reversal, SyncProblem, SyncRound } from './state-sync.ts';
 import { type BothTeams, NO_TEAMS } from './team-plan.ts';
+import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
 
-/** The memberships that a link has copied. It removes only those. */
-export const OWNED_TEAMS: Entry<MirroredTeams> = { kind: 'teams', codec: MirroredTeams };
+/** The memberships that both clusters have had. A link removes only those. */
+const OWNED_TEAMS: Entry<MirroredTeams> = { kind: 'teams', codec: MirroredTeams };
 /** The controller's limit. */
 const MEMBERSHIPS_PER_CALL = 1000;
 
 /** Makes the stored memberships of the target follow the source, except in teams of super users. @throws MoldauError */
-export async function syncTeams(clusters: Clusters, { link, store, mayChange }: SyncRound, call: Call): Promise<void> {
+export async function syncTeams(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  const { link, store, mayChange } = round;
   const { source = NO_TEAMS, target = NO_TEAMS } = await teamsOfBoth(clusters, call);
   // After the memberships: another copier records one before it adds it.
   await store.refresh(call);
@@ -31,7 +33,15 @@ export async function syncTeams(clusters: Clusters, { link, store, mayChange }: 
     owned = membershipsWithout(owned, part);
     await store.put(OWNED_TEAMS, link.name, { memberships: owned }, call);
   };
-  const missing = membershipsWithout(source.memberships.filter(isCopied), target.memberships);
+  const wanted = source.memberships.filter(isCopied);
+  const lacking = membershipsWithout(wanted, target.memberships);
+  const withheld = await withheldAmong(round, { kind: 'members', lacking, keyOf }, call);
+  const missing = membershipsWithout(lacking, withheld);
+  const common = membershipsWithout(wanted, [...lacking, ...owned]);
+  if (common.length > 0 && (await mayChange())) {
+    owned = [...owned, ...common];
+    await store.put(OWNED_TEAMS, link.name, { memberships: owned }, call);
+  }
   const revoked = membershipsWithout(owned, source.memberships);
   // Additions come first, so that a user who changes teams is never free of the denials of both.
   try {
@@ -39,6 +49,21 @@ export async function syncTeams(clusters: Clusters, { link, store, mayChange }: 
   } finally {
     for (const part of inParts(revoked, MEMBERSHIPS_PER_CALL)) if (await mayChange()) await remove(part);
   }
+  return withheldProblems('members', withheld.map(membershipText));
+}
+
+/** The memberships that followed the old source now follow the new one. @throws MoldauError */
+export async function reverseTeams(target: Client, reversal: Reversal, call: Call): Promise<void> {
+  const { link, store, oldStore } = reversal;
+  const owned = oldStore.get(OWNED_TEAMS, link.name);
+  if (owned === undefined) return;
+  await store.put(OWNED_TEAMS, link.name, owned, call);
+  const revoked = membershipsWithout(owned.memberships, (await target.admin().describeTeams(call)).memberships);
+  await withhold(target, reversal, { kind: 'members', keys: revoked.map(keyOf) }, call);
+}
+
+function keyOf({ team, user }: TeamMembership): string {
+  return JSON.stringify([team, user]);
 }
 
 /** @throws MoldauError */

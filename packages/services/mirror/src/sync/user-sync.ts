@@ -1,6 +1,6 @@
 import { type ErrorCode, errorNumber, groupBy, NO_ERROR } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { partsOf } from '@moldau/client/parts';
+import { partsOf, unlessError } from '@moldau/client/parts';
 import {
   ApiService,
   type ExportUsersResponse,
@@ -15,8 +15,10 @@ import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
-import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
-import { OWNED_TEAMS, syncTeams } from './team-sync.ts';
+import type { RightsOfBoth } from './excess-rights.ts';
+import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
+import { reverseTeams, syncTeams } from './team-sync.ts';
+import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
 
 const OWNED: Entry<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
 /** The controller's limit. */
@@ -84,22 +86,45 @@ export const USER_SYNC: StateSync = {
     }
   },
 
-  async reverse(_, { link, store, oldStore }, call) {
-    const owned = oldStore.get(OWNED, link.name);
-    if (link.copiesUsers && owned !== undefined) await store.put(OWNED, link.name, owned, call);
-    const teams = oldStore.get(OWNED_TEAMS, link.name);
-    if (link.copiesUsers && teams !== undefined) await store.put(OWNED_TEAMS, link.name, teams, call);
+  async reverse(clusters, reversal, call) {
+    const { link, store, oldStore } = reversal;
+    if (!link.copiesUsers) return;
+    const users = oldStore.get(OWNED, link.name)?.users ?? [];
+    await store.put(OWNED, link.name, { users }, call);
+    const existing = new Set(await namesIn(clusters.target, call));
+    const keys = users.map(({ user }) => user).filter((user) => !existing.has(user));
+    await withhold(clusters.target, reversal, { kind: 'users', keys }, call);
+    await reverseTeams(clusters.target, reversal, call);
+    // Whoever runs a failback need not have the right to copy keys. The copier repeats the round, and reports its problems.
+    await USER_SYNC.copy(clusters, firstRound(reversal, call), call);
   },
 };
+
+/** Returns the users of the target whom the source lacks, and those whose password the link cannot replace. */
+export async function ownUsers(
+  clusters: Clusters,
+  of: Pick<SyncRound, 'link' | 'store'>,
+  call: Call,
+): Promise<RightsOfBoth['users']> {
+  const ours = await namesIn(clusters.target, call);
+  if (ours.length === 0) return { user: [], password: [] };
+  const theirs = new Set(await unlessError('UNSUPPORTED_VERSION', namesIn(clusters.source, call)));
+  const user = ours.filter((name) => !theirs.has(name));
+  // A source without SCRAM users has another kind of login.
+  if (!of.link.copiesUsers) return { user: theirs.size === 0 ? [] : user, password: [] };
+  const password = (await compareUsers(clusters, of, call)).results
+    .filter((each) => theirs.has(each.user) && each.outcome?.errorCode === errorNumber('DUPLICATE_RESOURCE'))
+    .map((each) => each.user);
+  return { user, password };
+}
 
 async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
   const { wanted, results } = await compareUsers(clusters, round, call);
   // Before the keys, so that the denials of a team hold from a user's first login.
-  const ofTeams = await syncTeams(clusters, round, call).then(
-    () => [],
-    (error: unknown) => [loss(`teams are not copied: ${failureOf(error, call.signal).message}`)],
-  );
+  const ofTeams = await syncTeams(clusters, round, call).catch((error: unknown) => [
+    loss(`teams are not copied: ${failureOf(error, call.signal).message}`),
+  ]);
   const users = results.flatMap(({ user, fingerprints }) => (fingerprints.length > 0 ? { user, fingerprints } : []));
   const isRecorded = JSON.stringify(users) === JSON.stringify(store.get(OWNED, link.name)?.users ?? []);
   // The old and the new fingerprint are recorded first, so the user stays the link's wherever this round ends.
@@ -108,6 +133,10 @@ async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Prom
     await store.put(OWNED, link.name, { users }, call);
   }
   const changed = new Set(results.filter(({ isChanged }) => isChanged).map(({ user }) => user));
+  const existing = new Set(changed.size === 0 ? [] : await namesIn(clusters.target, call));
+  const lacking = [...changed].filter((user) => !existing.has(user));
+  const withheld = await withheldAmong(round, { kind: 'users', lacking, keyOf: (user) => user }, call);
+  for (const user of withheld) changed.delete(user);
   for (const part of inParts(
     wanted.filter(({ user }) => changed.has(user)),
     USERS_PER_CALL,
@@ -121,7 +150,7 @@ async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Prom
       ? []
       : loss(`user ${user} is not copied: ${outcome.message}`),
   );
-  return [...ofTeams, ...ofUsers];
+  return [...ofTeams, ...ofUsers, ...withheldProblems('users', withheld)];
 }
 
 /** Asks the target what an import would do. Its own keys never leave it. */
@@ -146,9 +175,8 @@ async function compareUsers(
 }
 
 async function missingUsers({ source, target }: Clusters, call: Call): Promise<MirrorDifference[]> {
-  const namesIn = async (client: Client) => (await client.admin().describeUsers([], call)).map(({ name }) => name);
-  const wanted = await namesIn(source);
-  const existing = new Set(wanted.length === 0 ? [] : await namesIn(target));
+  const wanted = await namesIn(source, call);
+  const existing = new Set(wanted.length === 0 ? [] : await namesIn(target, call));
   return inParts(
     wanted.filter((name) => !existing.has(name)),
     NAMES_PER_LINE,
@@ -157,6 +185,10 @@ async function missingUsers({ source, target }: Clusters, call: Call): Promise<M
     message: `this cluster lacks these users of the source: ${names.join(', ')}`,
     remedy: 'run moldau user create NAME here. Between Moldau clusters, --users copies them',
   }));
+}
+
+async function namesIn(client: Client, call: Call): Promise<string[]> {
+  return (await client.admin().describeUsers([], call)).map(({ name }) => name);
 }
 
 async function exportUsers(source: Client, call: Call): Promise<ExportUsersResponse> {

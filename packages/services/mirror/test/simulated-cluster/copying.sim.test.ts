@@ -371,7 +371,7 @@ test('mirror: copies the offsets of a streams group', () =>
     expect((await world.west.admin.describeGroup('app')).partitions[0]?.committedOffset).toBe(1n);
   }));
 
-test('mirror: copies ACLs for its own names only, and revokes only those that it has created', () =>
+test('mirror: copies ACLs for its own names only, and revokes only those that the source has had', () =>
   MirrorWorld.run({ superUsers: { east: ['User:ANONYMOUS'], west: ['User:ANONYMOUS'] } }, async (world) => {
     const { east, west } = world;
     const acl = (user: string, resourceName: string) =>
@@ -383,11 +383,11 @@ test('mirror: copies ACLs for its own names only, and revokes only those that it
         .join();
     await east.admin.createAcls([acl('all', '*'), acl('one', 'app.a'), acl('both', 'app.a'), acl('else', 'other')]);
     await east.admin.createAcls([{ ...acl('admin', 'kafka-cluster'), resourceType: 'cluster', operation: 'alter' }]);
-    await west.admin.createAcls([acl('both', 'app.a')]);
+    await west.admin.createAcls([acl('both', 'app.a'), acl('own', 'app.a')]);
     await world.link({ topics: ['app.*'] });
     world.copier();
-    const all = 'User:all prefixed app.,User:both literal app.a,User:one literal app.a';
+    const all = 'User:all prefixed app.,User:both literal app.a,User:one literal app.a,User:own literal app.a';
     await world.until('they are copied', async () => (await ofWest()) === all);
     await east.admin.deleteAcls([{}]);
-    await world.until('they are revoked', async () => (await ofWest()) === 'User:both literal app.a');
+    await world.until('they are revoked', async () => (await ofWest()) === 'User:own literal app.a');
   }));

@@ -11,7 +11,10 @@ import { checkReferencesLive, pinReferences } from './references.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
 import { Rejection } from './rejection.ts';
 import { checkWritable, type EffectiveConfig, effectiveConfig, effectiveMode } from './settings.ts';
-import { checkSubject } from './subject-name.ts';
+import { checkSubject, GLOBAL_SCOPE } from './subject-name.ts';
+
+/** This context has no schemas. Its highest id counts for all others. */
+const ALL = contextOf(GLOBAL_SCOPE);
 
 /** A schema that a caller sends for a subject. */
 export interface Submission {
@@ -145,7 +148,7 @@ export function planVersion(
   const context = contextOf(subject);
   const version = versionNumber(state, proposal);
   const { content, twin } = storedContent(state, proposal, forms, version);
-  const id = proposal.id ?? twin?.id ?? nextNumber(state.highestId(context), 'id');
+  const id = proposal.id ?? twin?.id ?? nextNumber(Math.max(state.highestId(context), state.highestId(ALL)), 'id');
   const owner = state.withId(context, id).find((each) => !isSame(each, content));
   if (owner !== undefined && proposal.id !== undefined)
     throw notPermitted(
@@ -156,6 +159,13 @@ export function planVersion(
   if (context !== DEFAULT_CONTEXT && !state.hasContextRecord(context))
     changes.unshift({ kind: 'context', context, value: true });
   return { changes, result: value };
+}
+
+/** Plans that no new schema gets an id up to this one. An import still can. The result is the highest reserved id. */
+export function planReservation(state: RegistryState, wanted: number): Plan<{ readonly highestId: number }> {
+  const reserved = state.highestId(ALL);
+  const changes: Change[] = wanted > reserved ? [{ kind: 'highest-id', context: ALL, value: wanted }] : [];
+  return { changes, result: { highestId: Math.max(wanted, reserved) } };
 }
 
 /** Returns what to store, and a version of the context that has it already. */

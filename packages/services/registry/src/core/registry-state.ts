@@ -2,7 +2,7 @@ import { getOrCreate, unreachable } from '@moldau/base';
 import type { CompatibilityLevel, Mode, RegistryConfig, SubjectVersion } from '@moldau/registry-client';
 import { contextOf, DEFAULT_CONTEXT, qualified } from '@moldau/registry-client';
 import type { Content, Fields } from './fields.ts';
-import { isInScope } from './subject-name.ts';
+import { GLOBAL_SCOPE, isInScope } from './subject-name.ts';
 
 /** A version of a subject. It is immutable. */
 export interface Version extends SubjectVersion, Content {
@@ -124,7 +124,8 @@ export class RegistryState {
         this.#seen.takeover = change.value === true;
         return;
       case 'highest-id':
-        this.#seen.own = true;
+        // A mirror reserves ids also in the topic of another registry.
+        this.#seen.own ||= change.context !== contextOf(GLOBAL_SCOPE);
         this.#useId(change.context, change.value ?? 0);
         return;
       default:

@@ -166,9 +166,20 @@ export class SchemaImport {
   }
 }
 
-/** Lets the target of an import accept new schemas. Their ids follow the highest imported one. @throws RegistryError */
-export async function endImport(target: RegistryClient, call: Call): Promise<void> {
+/**
+ * Lets the target of an import accept new schemas. Their ids follow the result of `jump`, which gets the highest id in use.
+ * Returns false for an older registry, which continues after that id. @throws RegistryError
+ */
+export async function endImport(
+  target: RegistryClient,
+  jump: (highestId: number) => Promise<number>,
+  call: Call,
+): Promise<boolean> {
+  const contexts = [...(await readListing(target, undefined, call)).values()];
+  const highestId = await jump(contexts.reduce((max, each) => Math.max(max, each.highestId ?? 0), 0));
+  const reserved = await unlessNotFound(target.reserveIds(highestId, call));
   if ((await globalMode(target, call)) === 'IMPORT') await target.deleteMode({ ...call, subject: GLOBAL_SCOPE });
+  return reserved !== undefined;
 }
 
 function globalMode(registry: RegistryClient, call: Call): Promise<string> {

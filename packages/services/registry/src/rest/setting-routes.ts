@@ -1,5 +1,6 @@
 import { planContextDeletion } from '../core/deletion.ts';
-import { configOf, modeOf } from '../core/fields.ts';
+import { configOf, integerOf, modeOf } from '../core/fields.ts';
+import { planReservation } from '../core/registration.ts';
 import type { Plan } from '../core/registry-state.ts';
 import { Rejection } from '../core/rejection.ts';
 import {
@@ -35,8 +36,14 @@ export const SETTING_ROUTES: readonly Route[] = [
   ]),
 ];
 
-/** The routes of contexts. They do not exist below `/contexts/NAME`. */
+/** The routes that concern all contexts. They do not exist below `/contexts/NAME`. */
 export const CONTEXT_ROUTES: readonly Route[] = [
+  {
+    method: 'PUT',
+    path: '/reserved-ids',
+    right: 'AlterConfigs',
+    plan: ({ request, state }) => planReservation(state, integerOf(request.body['highestId'], 'highestId')),
+  },
   {
     method: 'GET',
     path: '/contexts',

@@ -11,7 +11,8 @@
  *   {"keytype":"NOOP","subject":"__takeover","magic":0}         {}
  *   {"keytype":"NOOP","subject":":C:__highest_id","magic":0}    {"highestId"}
  *
- * The last two are Moldau's own. They are NOOPs, which other registries skip.
+ * The last two are Moldau's own. They are NOOPs, which other registries skip. The forced failover of a mirror writes the
+ * last one for the context `.__GLOBAL`.
  */
 import { unreachable } from '@moldau/base';
 import { contextOf, guidText, qualified, SCHEMA_TYPES, split } from '@moldau/registry-client';

@@ -73,8 +73,10 @@ export function openRegistries(
     compare: (link, limits) => overHttp(limits, async (call) => (await importOf(link, call)).compare(call)),
     copy: (link, mayChange, limits) =>
       overHttp(limits, async (call) => (await importOf(link, call)).copy(mayChange, call)),
-    endImport: (link, limits) =>
-      overHttp(limits, async (call) => (await import('@moldau/registry')).endImport(await targetOf(link, call), call)),
+    endImport: (link, jump, limits) =>
+      overHttp(limits, async (call) =>
+        (await import('@moldau/registry')).endImport(await targetOf(link, call), jump, call),
+      ),
   };
 }
 

@@ -1,0 +1,48 @@
+/**
+ * A link records the rights that follow its source. In a failback that record is the common past of both clusters. What it
+ * has, and the old source lacks, was revoked there after the last copy. The reversed link withholds such a right, until the
+ * new source has revoked it too, or somebody grants it again in the target. All calls throw MoldauError.
+ */
+import type { Client } from '@moldau/client';
+import { WithheldRights } from '@moldau/proto';
+import type { Call } from '../cluster/call.ts';
+import { hasMirrorRepairs } from '../cluster/level.ts';
+import { someNames } from '../cluster/some-names.ts';
+import type { Entry } from '../link/link-store.ts';
+import type { SyncProblem, SyncRound } from './state-sync.ts';
+
+type Kind = 'ACLs' | 'users' | 'members';
+type Stored = Pick<SyncRound, 'link' | 'store'>;
+
+/** Stores the keys of the rights that a reversed link must not copy back. */
+export async function withhold(
+  target: Client,
+  { link, store }: Stored,
+  { kind, keys }: { readonly kind: Kind; readonly keys: readonly string[] },
+  call: Call,
+): Promise<void> {
+  if (keys.length > 0 && (await hasMirrorRepairs(target, call)))
+    await store.put(entryOf(kind), link.name, { keys }, call);
+}
+
+/** Returns the withheld ones among the rights that the target lacks, and releases all others. */
+export async function withheldAmong<Right>(
+  { link, store, mayChange }: SyncRound,
+  of: { readonly kind: Kind; readonly lacking: readonly Right[]; readonly keyOf: (right: Right) => string },
+  call: Call,
+): Promise<Right[]> {
+  const stored = new Set(store.get(entryOf(of.kind), link.name)?.keys);
+  const withheld = of.lacking.filter((right) => stored.has(of.keyOf(right)));
+  if (withheld.length < stored.size && (await mayChange()))
+    await store.put(entryOf(of.kind), link.name, { keys: withheld.map(of.keyOf) }, call);
+  return withheld;
+}
+
+export function withheldProblems(kind: Kind, names: readonly string[]): SyncProblem[] {
+  const message = `these ${kind} were removed in this cluster before the failback, and are not copied back. Remove them in the source too, or create them here again: ${someNames(names)}`;
+  return names.length === 0 ? [] : [{ topic: '', message, severity: 'loss' }];
+}
+
+function entryOf(kind: Kind): Entry<WithheldRights> {
+  return { kind: `withheld-${kind.toLowerCase()}`, codec: WithheldRights };
+}
