@@ -1,10 +1,14 @@
 export type { Call, Clusters } from './cluster/call.ts';
 export type { Registries } from './cluster/registries.ts';
+export { someNames } from './cluster/some-names.ts';
+export type { RecoveryPoint } from './compare/recovery-points.ts';
+export type { PartitionStatus } from './compare/reported-partitions.ts';
+export { findSplits, type SplitTransactions } from './compare/split-transactions.ts';
 export { Copier } from './copy/copier.ts';
 export type { SavedRecords } from './failback/saved-topics.ts';
 export { type Drill, drill } from './operations/drill.ts';
 export { type FailbackPlan, failBack, planFailback, type Surplus } from './operations/failback.ts';
-export { failOver, type RecoveryPoint } from './operations/failover.ts';
+export { failOver } from './operations/failover.ts';
 export {
   changeLink,
   compareClusters,
@@ -22,7 +26,6 @@ export {
   isLagKnown,
   type LinkStatus,
   type MirrorLag,
-  type PartitionStatus,
   topicLags,
   totalLag,
 } from './operations/status.ts';

@@ -278,15 +278,21 @@ export interface MirrorProgress {
   readonly differences: readonly MirrorDifference[];
   /** From level 17. The source has records beyond the failover points. Copiers update this after a failover too. */
   readonly lateWrites: readonly MirrorProblem[];
+  /** From level 18. The partitions of the source that had no copy at the last comparison. */
+  readonly uncopied: readonly UncopiedPartition[];
+  /** From level 18. Names and patterns under which the source may have further topics. */
+  readonly unlistedTopics: readonly string[];
 }
 export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorProgress>({
-  empty: () => ({ reportedMs: 0, topics: [], problems: [], differences: [], lateWrites: [] }),
+  empty: () => ({ reportedMs: 0, topics: [], problems: [], differences: [], lateWrites: [], uncopied: [], unlistedTopics: [] }),
   write(w, m) {
     if (m.reportedMs !== 0) int64Write(w.uint32(8), m.reportedMs);
     for (const item of m.topics) writeNested(w, 18, TopicProgress, item);
     for (const item of m.problems) writeNested(w, 26, MirrorProblem, item);
     for (const item of m.differences) writeNested(w, 34, MirrorDifference, item);
     for (const item of m.lateWrites) writeNested(w, 42, MirrorProblem, item);
+    for (const item of m.uncopied) writeNested(w, 162, UncopiedPartition, item);
+    for (const item of m.unlistedTopics) w.uint32(170).string(item);
   },
   read(r, end) {
     let reportedMs: number = 0;
@@ -294,6 +300,8 @@ export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorP
     const problems: MirrorProblem[] = [];
     const differences: MirrorDifference[] = [];
     const lateWrites: MirrorProblem[] = [];
+    const uncopied: UncopiedPartition[] = [];
+    const unlistedTopics: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -312,11 +320,74 @@ export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorP
         case 42:
           lateWrites.push(readNested(r, MirrorProblem));
           break;
+        case 162:
+          uncopied.push(readNested(r, UncopiedPartition));
+          break;
+        case 170:
+          unlistedTopics.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { reportedMs, topics, problems, differences, lateWrites };
+    return { reportedMs, topics, problems, differences, lateWrites, uncopied, unlistedTopics };
+  },
+});
+
+export interface UncopiedPartition {
+  readonly topic: string;
+  readonly partition: number;
+  /** Both are -1 if they are unknown. */
+  readonly sourceStart: number;
+  readonly sourceEnd: number;
+  /** When a copier first saw it. */
+  readonly sinceMs: number;
+  /** The id of the topic that has its name here, and is no copy of it; empty if there is none. */
+  readonly otherTopicId: string;
+}
+export const UncopiedPartition: MessageCodec<UncopiedPartition> = messageCodec<UncopiedPartition>({
+  empty: () => ({ topic: '', partition: 0, sourceStart: 0, sourceEnd: 0, sinceMs: 0, otherTopicId: '' }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.sourceStart !== 0) int64Write(w.uint32(24), m.sourceStart);
+    if (m.sourceEnd !== 0) int64Write(w.uint32(32), m.sourceEnd);
+    if (m.sinceMs !== 0) int64Write(w.uint32(40), m.sinceMs);
+    if (m.otherTopicId !== '') w.uint32(50).string(m.otherTopicId);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let partition: number = 0;
+    let sourceStart: number = 0;
+    let sourceEnd: number = 0;
+    let sinceMs: number = 0;
+    let otherTopicId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          sourceStart = int64Read(r);
+          break;
+        case 32:
+          sourceEnd = int64Read(r);
+          break;
+        case 40:
+          sinceMs = int64Read(r);
+          break;
+        case 50:
+          otherTopicId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, partition, sourceStart, sourceEnd, sinceMs, otherTopicId };
   },
 });
 
@@ -403,20 +474,24 @@ export interface PartitionProgress {
   readonly completeMs: number;
   /** Offsets that the source deleted before they were copied. */
   readonly skippedOffsets: number;
+  /** From level 18. The source has not named its end for this report. */
+  readonly isSourceUnknown: boolean;
 }
 export const PartitionProgress: MessageCodec<PartitionProgress> = messageCodec<PartitionProgress>({
-  empty: () => ({ sourceEnd: 0, copyEnd: 0, completeMs: 0, skippedOffsets: 0 }),
+  empty: () => ({ sourceEnd: 0, copyEnd: 0, completeMs: 0, skippedOffsets: 0, isSourceUnknown: false }),
   write(w, m) {
     if (m.sourceEnd !== 0) int64Write(w.uint32(8), m.sourceEnd);
     if (m.copyEnd !== 0) int64Write(w.uint32(16), m.copyEnd);
     if (m.completeMs !== 0) int64Write(w.uint32(24), m.completeMs);
     if (m.skippedOffsets !== 0) int64Write(w.uint32(32), m.skippedOffsets);
+    if (m.isSourceUnknown !== false) w.uint32(40).bool(m.isSourceUnknown);
   },
   read(r, end) {
     let sourceEnd: number = 0;
     let copyEnd: number = 0;
     let completeMs: number = 0;
     let skippedOffsets: number = 0;
+    let isSourceUnknown: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -432,11 +507,14 @@ export const PartitionProgress: MessageCodec<PartitionProgress> = messageCodec<P
         case 32:
           skippedOffsets = int64Read(r);
           break;
+        case 40:
+          isSourceUnknown = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { sourceEnd, copyEnd, completeMs, skippedOffsets };
+    return { sourceEnd, copyEnd, completeMs, skippedOffsets, isSourceUnknown };
   },
 });
 

@@ -16,23 +16,23 @@ export interface EndOffsets {
 /**
  * Asks each leader once, so that one which is down does not hide the others.
  *
- * @param end `stable` for the last stable offsets instead of the high watermarks
+ * @param end `stable` for the last stable offsets instead of the high watermarks, or the timestamp to look up in a topic
  */
 export async function endOffsets(
   client: Client,
   topics: readonly Topic[],
   call: Call,
-  end: 'replicated' | 'stable' = 'replicated',
+  end: 'replicated' | 'stable' | ((topic: string) => number) = 'replicated',
 ): Promise<EndOffsets> {
   const { metadata, connections } = partsOf(client);
   const ends = new Map<string, Offset>();
   let failure: MoldauError | undefined;
   const ask = async (address: string, partitions: readonly CopyPartition[]): Promise<void> => {
-    const items = partitions.map(({ topicId, partition }) => ({
+    const items = partitions.map(({ topic, topicId, partition }) => ({
       topicId,
       partition,
       leaderEpoch: -1,
-      timestamp: LATEST,
+      timestamp: typeof end === 'function' ? end(topic) : LATEST,
     }));
     const request = { items, readCommitted: end === 'stable' };
     const { results } = await connections

@@ -6,8 +6,7 @@ import { type Clusters, failureOf } from '../cluster/call.ts';
 import { isWorking } from '../cluster/link-scope.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { type CopierState, LinkRun } from './link-run.ts';
-import { mirrorReport } from './mirror-report.ts';
-import { lagRecords, lagSeconds } from './partition-lag.ts';
+import { lagSamples, mirrorReport } from './mirror-report.ts';
 import { SourceWatch } from './source-watch.ts';
 
 /** Time within which a copier follows a pause or a failover. */
@@ -93,29 +92,7 @@ export class Copier implements MetricsSource {
     const problemCount =
       (progress?.problems.length ?? 0) + watch.findings.lateWrites.length + Number(this.#unreadable !== undefined);
     yield gauge('moldau_mirror_problems', 'Problems that moldau mirror status shows.', problemCount, { mirror });
-    for (const { topic, partitions } of progress?.topics ?? []) {
-      for (const [partition, each] of partitions.entries()) {
-        const labels = { mirror, topic, partition: String(partition) };
-        yield gauge(
-          'moldau_mirror_lag_records',
-          'Offsets of the source that the copy lacks.',
-          lagRecords(each),
-          labels,
-        );
-        yield gauge(
-          'moldau_mirror_lag_seconds',
-          'Time since the copy last had all records of the source.',
-          lagSeconds(each, nowMs),
-          labels,
-        );
-        yield counter(
-          'moldau_mirror_skipped_records_total',
-          'Offsets that the source deleted before they were copied.',
-          each.skippedOffsets,
-          labels,
-        );
-      }
-    }
+    if (progress !== undefined) yield* lagSamples(mirror, progress, nowMs);
   }
 
   /** Returns undefined when the target does not answer. */

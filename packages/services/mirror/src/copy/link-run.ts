@@ -326,7 +326,9 @@ export class LinkRun {
       topics: copies.map(({ topic: { name, topicId }, lags }) => ({
         topic: name,
         topicId,
-        partitions: lags.map(({ progress }) => progress),
+        partitions: lags.map(({ progress }) =>
+          this.#storesHistory ? progress : { ...progress, isSourceUnknown: false },
+        ),
       })),
       problems: problems
         .slice(0, PROBLEMS_MAX)

@@ -1,7 +1,9 @@
+import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { OwnReport } from '@moldau/client';
-import type { MirrorLink } from '@moldau/proto';
+import type { MirrorLink, MirrorProgress } from '@moldau/proto';
+import { reportedPartitions } from '../compare/reported-partitions.ts';
+import { totalLag } from '../operations/status.ts';
 import type { CopierState } from './link-run.ts';
-import { lagRecords, lagSeconds } from './partition-lag.ts';
 
 /** Problems of a mirror that the brokers learn. `moldau mirror status` shows the others. */
 const REPORTED_PROBLEMS_MAX = 10;
@@ -10,7 +12,8 @@ const REPORTED_PROBLEMS_MAX = 10;
 export function mirrorReport(link: MirrorLink, { progress, copiedRecords }: CopierState, nowMs: number): OwnReport {
   const { topics = [] } = progress ?? {};
   const problems = progress === undefined ? [] : [...progress.problems, ...progress.lateWrites];
-  const partitions = topics.flatMap((each) => each.partitions);
+  const lag = progress && totalLag(reportedPartitions(progress, nowMs));
+  const isKnown = lag?.isLagKnown && progress?.unlistedTopics.length === 0;
   const reasons = new Map(problems.slice(0, REPORTED_PROBLEMS_MAX).map((it) => [it.topic || 'copier', it.message]));
   const waiting = [...reasons].map(([id, reason]) => ({ id, state: 'waiting' as const, reason }));
   const isActive = link.state === 'active';
@@ -21,7 +24,33 @@ export function mirrorReport(link: MirrorLink, { progress, copiedRecords }: Copi
       isActive && waiting.length > 0 ? waiting : [{ id: 'copier', state: isActive ? 'running' : 'paused', reason: '' }],
     recordsIn: copiedRecords,
     recordsOut: copiedRecords,
-    lag: progress && partitions.reduce((sum, each) => sum + lagRecords(each), 0),
-    lagSeconds: progress && Math.floor(partitions.reduce((most, each) => Math.max(most, lagSeconds(each, nowMs)), 0)),
+    lag: isKnown || lag?.lagRecords ? lag?.lagRecords : undefined,
+    lagSeconds: lag && Math.floor(lag.lagSeconds),
   };
+}
+
+/** A lag that is unknown has no sample, so that it cannot be taken for 0. */
+export function* lagSamples(mirror: string, progress: MirrorProgress, nowMs: number): Iterable<MetricSample> {
+  const partitions = reportedPartitions(progress, nowMs);
+  const unknown = partitions.filter(({ isLagKnown }) => !isLagKnown).length + progress.unlistedTopics.length;
+  yield gauge('moldau_mirror_unknown_lags', 'Partitions and patterns whose lag is not known now.', unknown, { mirror });
+  const uncopied = partitions.filter(({ hasCopy }) => !hasCopy).length;
+  yield gauge('moldau_mirror_uncopied_partitions', 'Partitions of the source that have no copy.', uncopied, { mirror });
+  for (const { topic, partition, lagRecords, isLagKnown, lagSeconds, skippedRecords } of partitions) {
+    const labels = { mirror, topic, partition: String(partition) };
+    if (isLagKnown || lagRecords > 0)
+      yield gauge('moldau_mirror_lag_records', 'Offsets of the source that the copy lacks.', lagRecords, labels);
+    yield gauge(
+      'moldau_mirror_lag_seconds',
+      'Time since the copy last had all records of the source.',
+      lagSeconds,
+      labels,
+    );
+    yield counter(
+      'moldau_mirror_skipped_records_total',
+      'Offsets that the source deleted before they were copied.',
+      skippedRecords,
+      labels,
+    );
+  }
 }

@@ -18,7 +18,13 @@ export class PartitionLag {
 
   /** @param earlier the last report of any copier */
   constructor(earlier: PartitionProgress | undefined, nowMs: number) {
-    this.#progress = earlier ?? { sourceEnd: -1, copyEnd: -1, completeMs: nowMs, skippedOffsets: 0 };
+    this.#progress = earlier ?? {
+      sourceEnd: -1,
+      copyEnd: -1,
+      completeMs: nowMs,
+      skippedOffsets: 0,
+      isSourceUnknown: true,
+    };
   }
 
   get progress(): PartitionProgress {
@@ -37,7 +43,13 @@ export class PartitionLag {
     }
     const completeMs = this.#marks.findLast((mark) => mark.end <= copyEnd)?.atMs ?? this.#progress.completeMs;
     this.#marks = this.#marks.filter((mark) => mark.end > copyEnd);
-    this.#progress = { ...this.#progress, sourceEnd: sourceEnd ?? this.#progress.sourceEnd, copyEnd, completeMs };
+    this.#progress = {
+      ...this.#progress,
+      sourceEnd: sourceEnd ?? this.#progress.sourceEnd,
+      copyEnd,
+      completeMs,
+      isSourceUnknown: sourceEnd === undefined,
+    };
   }
 
   skipped(count: number): void {
@@ -55,6 +67,6 @@ export function lagRecords({ sourceEnd, copyEnd }: Pick<PartitionProgress, 'sour
   return Math.max(sourceEnd - Math.max(copyEnd, 0), 0);
 }
 
-export function lagSeconds({ completeMs }: PartitionProgress, nowMs: number): number {
+export function lagSeconds({ completeMs }: Pick<PartitionProgress, 'completeMs'>, nowMs: number): number {
   return Math.max(Math.round(nowMs - completeMs), 0) / 1000;
 }

@@ -1,11 +1,13 @@
 import type { AbortSignalLike } from '@moldau/base';
-import { delay, partsOf } from '@moldau/client/parts';
+import { delay, partitionKey, partsOf } from '@moldau/client/parts';
 import { type MirrorLink, MirrorProgress } from '@moldau/proto';
-import { findDifferences } from '../check/differences.ts';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
-import { hasFullMirrors } from '../cluster/level.ts';
+import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { isWorking } from '../cluster/link-scope.ts';
 import { sourceTopics } from '../cluster/topics.ts';
+import { findDifferences } from '../compare/differences.ts';
+import { lacksCopy } from '../compare/judgement.ts';
+import { compareSides } from '../compare/sides.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { findLateWrites } from './late-writes.ts';
 
@@ -14,8 +16,10 @@ const DIFFERENCES_EVERY_MS = 60_000;
 const CALL_MS = 10_000;
 /** Number of findings of each kind in a report, which must stay small. `moldau mirror check` lists all differences. */
 const FINDINGS_MAX = 50;
+/** Their lag is a lower bound in any case, so further ones may be left out. */
+const UNCOPIED_MAX = 1_000;
 
-type Findings = Pick<MirrorProgress, 'differences' | 'lateWrites'>;
+type Findings = Pick<MirrorProgress, 'differences' | 'lateWrites' | 'uncopied' | 'unlistedTopics'>;
 
 /** Looks at the source for what the link does not copy. While the source is gone, the last findings stand. */
 export class SourceWatch {
@@ -23,7 +27,7 @@ export class SourceWatch {
   readonly #store: LinkStore;
   readonly #name: string;
   #found: Partial<Findings> = {};
-  #compared: { readonly link: MirrorLink; readonly atMs: number } | undefined;
+  #compared: { readonly link: MirrorLink; readonly atMs: number; readonly shape: string } | undefined;
 
   constructor(clusters: Clusters, store: LinkStore, name: string) {
     this.#clusters = clusters;
@@ -32,8 +36,13 @@ export class SourceWatch {
   }
 
   get findings(): Findings {
-    const { differences = [], lateWrites = [] } = { ...this.#store.progress(this.#name), ...this.#found };
-    return { differences, lateWrites };
+    const {
+      differences = [],
+      lateWrites = [],
+      uncopied = [],
+      unlistedTopics = [],
+    } = { ...this.#store.progress(this.#name), ...this.#found };
+    return { differences, lateWrites, uncopied, unlistedTopics };
   }
 
   /** @throws MoldauError when the signal aborts */
@@ -68,11 +77,35 @@ export class SourceWatch {
   async #compare(link: MirrorLink, call: Call): Promise<void> {
     const atMs = partsOf(this.#clusters.target).ports.clock.nowMs();
     const last = this.#compared;
-    if (last !== undefined && this.#store.isCurrent(last.link) && atMs - last.atMs < DIFFERENCES_EVERY_MS) return;
-    const differences = await findDifferences(this.#clusters, { link, store: this.#store }, call);
-    // Fails if the source has gone meanwhile. A forced failover then needs the earlier findings.
-    await sourceTopics(this.#clusters.source, link, call);
-    this.#found = { ...this.#found, differences: differences.slice(0, FINDINGS_MAX) };
-    this.#compared = { link, atMs };
+    const shape = JSON.stringify(await sourceTopics(this.#clusters.source, link, call));
+    const isDue = last === undefined || !this.#store.isCurrent(last.link) || atMs - last.atMs >= DIFFERENCES_EVERY_MS;
+    if (isDue || shape !== last.shape || this.findings.uncopied.length > 0) await this.#findUncopied(link, call);
+    if (isDue) {
+      const differences = await findDifferences(this.#clusters, { link, store: this.#store }, call);
+      // Fails if the source has gone meanwhile. A forced failover then needs the earlier findings.
+      await sourceTopics(this.#clusters.source, link, call);
+      this.#found = { ...this.#found, differences: differences.slice(0, FINDINGS_MAX) };
+    }
+    this.#compared = { link, shape, atMs: isDue ? atMs : last.atMs };
+  }
+
+  async #findUncopied(link: MirrorLink, call: Call): Promise<void> {
+    if (!(await hasMirrorRepairs(this.#clusters.target, call))) return;
+    const nowMs = partsOf(this.#clusters.target).ports.clock.wallMs();
+    const { partitions, source, target } = await compareSides(this.#clusters, { link }, call);
+    const since = new Map(this.findings.uncopied.map((each) => [partitionKey(each), each.sinceMs]));
+    const ids = new Map(target.topics.map(({ name, topicId }) => [name, topicId]));
+    const uncopied = partitions
+      .filter(lacksCopy)
+      .slice(0, UNCOPIED_MAX)
+      .map((each) => ({
+        topic: each.topic,
+        partition: each.partition,
+        sourceStart: each.source?.start ?? -1,
+        sourceEnd: each.source?.end ?? -1,
+        sinceMs: since.get(partitionKey(each)) ?? nowMs,
+        otherTopicId: each.relation === 'unrelated' ? (ids.get(each.topic) ?? '') : '',
+      }));
+    this.#found = { ...this.#found, uncopied, unlistedTopics: source?.hidden.slice(0, FINDINGS_MAX) ?? [] };
   }
 }

@@ -27,11 +27,11 @@ interface Losses {
 /**
  * Returns the losses below failover points that a copier has noted, or that the source shows now.
  *
- * @param sourceEnds has the partitions whose leaders answer
+ * @param answered has the partitions whose leaders answer
  */
 export async function findLosses(
   { source, name, store }: StoredLink & { readonly source: Client | undefined },
-  { points, sourceEnds }: { points: readonly FailoverPoint[]; sourceEnds: ReadonlyMap<string, Offset> | undefined },
+  { points, answered }: { points: readonly FailoverPoint[]; answered: ReadonlySet<string> },
   call: Call,
 ): Promise<Losses> {
   const offsets = new Map<string, Offset>();
@@ -52,7 +52,7 @@ export async function findLosses(
   const reader = new BatchReader(partsOf(source));
   const asks = ends.map(async (end) => {
     const key = partitionKey(end);
-    if (!sourceEnds?.has(key) || offsets.has(key) || end.lastEpoch < 0) return;
+    if (!answered.has(key) || offsets.has(key) || end.lastEpoch < 0) return;
     try {
       const diverging = await divergenceAt({ source, reader }, end, call);
       if (diverging !== undefined) offsets.set(key, agreedOffset(end.epochs, end.endOffset, diverging));

@@ -5,10 +5,10 @@ import type { MirroredResult } from '@moldau/proto';
 import { type Call, mapConcurrently, withDeadline } from '../cluster/call.ts';
 import { appendMirrored, type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
 import { inSource, listCopies, listTopics, partitionsOf, type Topic } from '../cluster/topics.ts';
+import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
 import { readRange } from '../failback/read-range.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { copyConfigs } from '../sync/topic-plan.ts';
-import { type RecoveryPoint, recoveryPoints } from './failover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { statusOf } from './status.ts';
 

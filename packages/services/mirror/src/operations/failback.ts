@@ -161,7 +161,7 @@ function agreedPoints({ failoverPoints, divergences }: MirrorLink): FailoverPoin
 /** Tells the new copiers since when the topics lack records. They compare that with `delete.retention.ms`. */
 function reversedProgress(old: MirrorProgress | undefined, originals: readonly Original[]): MirrorProgress {
   if (old === undefined) return MirrorProgress.create({});
-  const unknown = { sourceEnd: -1, copyEnd: -1, completeMs: old.reportedMs, skippedOffsets: 0 };
+  const unknown = { sourceEnd: -1, copyEnd: -1, completeMs: old.reportedMs, skippedOffsets: 0, isSourceUnknown: false };
   const topics = originals.map(({ name: topic, topicId, partitionCount: length }) => ({
     topic,
     topicId,

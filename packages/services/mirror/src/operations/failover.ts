@@ -2,13 +2,10 @@ import { type Client, MoldauError } from '@moldau/client';
 import { partitionKey, partsOf } from '@moldau/client/parts';
 import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
-import { endOffsets } from '../cluster/end-offsets.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
 import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
-import { lagRecords } from '../copy/partition-lag.ts';
-import type { StoredLink } from '../history/history-entries.ts';
-import { findLosses } from '../history/losses.ts';
+import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
 import { restoreOldCopies } from '../history/old-copies.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { reserveSchemaIds, SCHEMAS_TOPIC } from '../sync/schema-ids.ts';
@@ -16,30 +13,9 @@ import { importsSchemas } from '../sync/schema-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { type HandoverOptions, handOver, problemText } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
-import { type PartitionStatus, statusOf } from './status.ts';
+import { statusOf } from './status.ts';
 import { resolveStep, type Step } from './step.ts';
 import { announceTakeover, failoverGeneration } from './takeover.ts';
-
-/** Timeout of calls to the source. It may be gone, and a failover must not wait for it. */
-const SOURCE_MS = 2_000;
-
-/** Where the copy of a partition ends, and what it lacks. */
-export interface RecoveryPoint {
-  readonly topic: string;
-  readonly partition: number;
-  /** Below this offset the copy has the records of the source. */
-  readonly endOffset: number;
-  /** Set if the source has lost records: from this offset on, the copy has other ones. */
-  readonly divergesAt?: number;
-  /** Offsets that the source has beyond `divergesAt`, or else beyond `endOffset`. */
-  readonly missingRecords: number;
-  /** False if the source did not answer. `missingRecords` is then from the last report, and more may be missing. */
-  readonly isExact: boolean;
-  /** Unix ms; null if no copier has reported. Records that the source got before this time are not missing. */
-  readonly completeMs: number | null;
-  /** Transactions that are open at the end of the copy. A failover aborts them. */
-  readonly abortedTransactions: number;
-}
 
 export type FailoverOptions = HandoverOptions &
   Omit<Clusters, 'source'> &
@@ -95,6 +71,7 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
       options,
       {
         points: failoverPoints.filter(({ topic }) => moves(topic) && selectsTopic(link, topic)),
+        moves,
         reported,
         aborted,
         stored: { name, store },
@@ -150,52 +127,6 @@ function withDivergences({ divergences }: MirrorLink, points: readonly RecoveryP
     offset === undefined ? [] : { topic, partition, offset },
   );
   return { divergences: [...new Map([...divergences, ...found].map((each) => [partitionKey(each), each])).values()] };
-}
-
-/** Compares the ends of the copies with those of the source, or else with the last report. */
-export async function recoveryPoints(
-  { source, target }: { readonly source: Client | undefined; readonly target: Client },
-  of: {
-    readonly points: readonly FailoverPoint[];
-    readonly reported: readonly PartitionStatus[];
-    readonly aborted: ReadonlyMap<string, number>;
-    readonly stored: StoredLink;
-    /** The source has just confirmed the copies, and need not be asked for losses again. */
-    readonly isCompared?: boolean;
-  },
-  call: Call,
-): Promise<RecoveryPoint[]> {
-  const askedMs = partsOf(target).ports.clock.wallMs();
-  const originals = of.points.map((each) => ({
-    name: each.topic,
-    topicId: each.sourceTopicId,
-    partitionCount: each.endOffsets.length,
-  }));
-  const found = source && (await endOffsets(source, originals, { ...call, timeoutMs: SOURCE_MS }));
-  const losses = await findLosses(
-    { ...of.stored, source: of.isCompared ? undefined : source },
-    { points: of.points, sourceEnds: found?.ends },
-    { ...call, timeoutMs: SOURCE_MS },
-  );
-  const reported = new Map(of.reported.map((each) => [partitionKey(each), each]));
-  return of.points.flatMap(({ topic, endOffsets: ends }) =>
-    ends.map((end, partition) => {
-      const key = partitionKey({ topic, partition });
-      const [sourceEnd, last] = [found?.ends.get(key), reported.get(key)];
-      const lostOffset = losses.offsets.get(key);
-      const completeMs = sourceEnd === end ? askedMs : (last?.completeMs ?? null);
-      return {
-        topic,
-        partition,
-        endOffset: end,
-        missingRecords: lagRecords({ sourceEnd: sourceEnd ?? last?.sourceEndOffset ?? -1, copyEnd: lostOffset ?? end }),
-        isExact: sourceEnd !== undefined && !losses.unanswered.has(key),
-        completeMs: lostOffset === undefined ? completeMs : null,
-        ...(lostOffset !== undefined && { divergesAt: lostOffset }),
-        abortedTransactions: of.aborted.get(key) ?? 0,
-      };
-    }),
-  );
 }
 
 /** Returns the topics that succeeded. A partition without a leader must not keep other topics read-only. */

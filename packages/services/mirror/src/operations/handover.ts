@@ -16,6 +16,7 @@ import {
   targetTopics,
   withConfigs,
 } from '../cluster/topics.ts';
+import { HandoverCheck } from '../compare/handover-check.ts';
 import { copyFindings, findingText } from '../history/findings.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { fenceGroups } from '../sync/group-fence.ts';
@@ -23,7 +24,6 @@ import type { SyncProblem } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
 import { closeSource, reopenSource } from './fence.ts';
-import { HistoryCheck } from './history-check.ts';
 import { statusOf } from './status.ts';
 import type { Step } from './step.ts';
 
@@ -76,10 +76,7 @@ export async function handOver(
   const originals = await withConfigs(source, moving, call);
   const topics = new Set(moving.map((topic) => topic.name));
   const movesGroup = (groupId: string): boolean => step === undefined || matches(step.groups, groupId);
-  const history = new HistoryCheck(
-    { ...clusters, name, store },
-    copies.filter((copy) => topics.has(copy.name)),
-  );
+  const check = new HandoverCheck({ ...clusters, name, store }, moves);
   const copyState = async (isFinal: boolean): Promise<SyncProblem[]> => {
     const mayChange = (): Promise<boolean> => store.refresh(call).then(() => true);
     const round = {
@@ -89,7 +86,7 @@ export async function handOver(
       mayChange,
       handover: { isFinal, isStep: step !== undefined, topics, movesGroup },
     };
-    const problems = await history.problems(call);
+    const problems = await check.problems({ isFinal }, call);
     problems.push(...(await mapConcurrently(STATE_SYNCS, (sync) => sync.copy(clusters, round, call))).flat());
     throwFirst(problems.filter(({ severity }) => severity === 'unsafe'));
     const loss = problems.find(({ severity }) => severity === 'loss');

@@ -4,28 +4,8 @@ import { partsOf } from '@moldau/client/parts';
 import type { MirrorDifference, MirrorLink, MirrorProblem } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import { isWorking, movedTopics } from '../cluster/link-scope.ts';
-import { lagRecords, lagSeconds } from '../copy/partition-lag.ts';
+import { type PartitionStatus, REPORT_AGE_MS_MAX, reportedPartitions } from '../compare/reported-partitions.ts';
 import { LinkStore } from '../link/link-store.ts';
-
-/**
- * Age at which a report counts as missing. A copier reports every second, and every few seconds while a cluster does
- * not answer.
- */
-const REPORT_AGE_MS_MAX = 15_000;
-
-export interface PartitionStatus {
-  readonly topic: string;
-  readonly partition: number;
-  /** The last known ends; -1 if none is known. */
-  readonly sourceEndOffset: number;
-  readonly endOffset: number;
-  readonly lagRecords: number;
-  readonly lagSeconds: number;
-  /** Unix ms. The copy has all records that the source had at this time. */
-  readonly completeMs: number;
-  /** Offsets that the source deleted before they were copied. */
-  readonly skippedRecords: number;
-}
 
 export interface LinkStatus {
   readonly link: MirrorLink;
@@ -33,6 +13,8 @@ export interface LinkStatus {
   readonly isCopierRunning: boolean;
   /** As of the last report. After a failover, the last report before it. */
   readonly partitions: readonly PartitionStatus[];
+  /** Names and patterns under which the source may have further topics, as of the last report. */
+  readonly unlistedTopics: readonly string[];
   readonly problems: readonly MirrorProblem[];
   /** What the link does not copy, as of the last report. */
   readonly differences: readonly MirrorDifference[];
@@ -52,22 +34,14 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
   const isCopierRunning = isWorking(link) && progress !== undefined && nowMs - progress.reportedMs <= REPORT_AGE_MS_MAX;
   // While a copier runs, only its own clock counts. Without one, the copies fall behind unseen.
   const atMs = isWorking(link) && !isCopierRunning ? nowMs : (progress?.reportedMs ?? nowMs);
-  const partitions = (progress?.topics ?? []).flatMap(({ topic, partitions: all }) =>
-    all.map((each, partition) => ({
-      topic,
-      partition,
-      sourceEndOffset: each.sourceEnd,
-      endOffset: each.copyEnd,
-      lagRecords: lagRecords(each),
-      lagSeconds: lagSeconds(each, atMs),
-      completeMs: each.completeMs,
-      skippedRecords: each.skippedOffsets,
-    })),
+  const partitions = (progress === undefined ? [] : reportedPartitions(progress, atMs)).map((each) =>
+    isWorking(link) && !isCopierRunning ? { ...each, isLagKnown: false } : each,
   );
   return {
     link,
     isCopierRunning,
     partitions,
+    unlistedTopics: progress?.unlistedTopics ?? [],
     problems: [
       ...(isCopierRunning ? (progress?.problems ?? []) : idleProblems(link)),
       ...unfinishedSteps(link),
@@ -80,27 +54,24 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
 export interface MirrorLag {
   /** The sum of the partitions. */
   readonly lagRecords: number;
+  /** If false, `lagRecords` is a lower bound. */
+  readonly isLagKnown: boolean;
   /** That of the partition which is furthest behind. */
   readonly lagSeconds: number;
   readonly skippedRecords: number;
 }
 
 /** Whether the lag in records is current. Otherwise the source may have more records than the last report knows. */
-export function isLagKnown({ link, isCopierRunning, partitions }: LinkStatus): boolean {
+export function isLagKnown({ link, isCopierRunning, partitions, unlistedTopics }: LinkStatus): boolean {
   return (
-    link.state === 'failed-over' ||
-    (isCopierRunning &&
-      partitions.every(
-        ({ sourceEndOffset, lagRecords: records, lagSeconds: seconds }) =>
-          // A copy that seems whole, but was not found so for long, has lost sight of its source.
-          sourceEndOffset >= 0 && (records > 0 || seconds * 1000 <= REPORT_AGE_MS_MAX),
-      ))
+    (isCopierRunning || link.state === 'failed-over') && unlistedTopics.length === 0 && totalLag(partitions).isLagKnown
   );
 }
 
 export function totalLag(partitions: readonly PartitionStatus[]): MirrorLag {
   return {
     lagRecords: partitions.reduce((sum, each) => sum + each.lagRecords, 0),
+    isLagKnown: partitions.every((each) => each.isLagKnown),
     lagSeconds: partitions.reduce((most, each) => Math.max(most, each.lagSeconds), 0),
     skippedRecords: partitions.reduce((sum, each) => sum + each.skippedRecords, 0),
   };

@@ -1,31 +1,13 @@
 import { counted } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import {
-  compareClusters,
-  describeLinks,
-  drill,
-  failOver,
-  type RecoveryPoint,
-  readLink,
-  resolveStep,
-} from '@moldau/mirror';
+import { compareClusters, describeLinks, drill, failOver, readLink, resolveStep } from '@moldau/mirror';
 import type { MirrorLink } from '@moldau/proto';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import type { Column } from '../../output/table.ts';
-import { timeText } from '../../output/time-text.ts';
 import { noteDifferences } from './check.ts';
+import { missingText, POINTS, pointRow, showFailover } from './recovery-points.ts';
 import { openRegistries } from './registries.ts';
 import { openSource, openTarget, type SourceOptions } from './source.ts';
-
-const POINTS: readonly Column<RecoveryPoint>[] = [
-  { header: 'TOPIC', value: (each) => each.topic },
-  { header: 'PARTITION', value: (each) => each.partition, right: true },
-  { header: 'END', value: (each) => each.endOffset, right: true },
-  { header: 'MISSING', value: (each) => `${each.missingRecords}${each.isExact ? '' : '+'}`, right: true },
-  { header: 'COMPLETE-UNTIL', value: (each) => (each.completeMs === null ? '-' : timeText(each.completeMs)) },
-  { header: 'ABORTED', value: (each) => each.abortedTransactions, right: true },
-];
 
 interface FailoverOptions extends SourceOptions {
   readonly force?: boolean;
@@ -77,13 +59,7 @@ export async function failOverMirror(context: Context, name: string, options: Fa
     await context.showNothing(kind);
     return EXIT.done;
   }
-  context.note(`${done}; ${missingText(items)}`);
-  const errors = (isForced ? [] : items.filter(({ missingRecords }) => missingRecords > 0)).map((each) => ({
-    code: 'FAILED',
-    message: `${each.topic}/${each.partition} has moved, but a producer has written to the source from offset ${each.endOffset} on`,
-    hint: 'move that producer here, and send these records again',
-  }));
-  return await context.show({ kind, items, columns: POINTS, errors });
+  return await showFailover(context, { source, target }, items, { done, isForced, acceptsLoss });
 }
 
 export async function drillMirror(context: Context, name: string, options: SourceOptions): Promise<number> {
@@ -95,9 +71,9 @@ export async function drillMirror(context: Context, name: string, options: Sourc
   const age = oldestMs === -Infinity ? '' : `, from the last ${((startedMs - oldestMs) / 1000).toFixed(1)} s at most`;
   context.note(`recovery point: ${missingText(points)}${age}`);
   context.note(
-    `recovery time: temporary topics with ${counted(points.length, 'partition')} were writable after ${recoveryMs} ms`,
+    `recovery time: temporary topics with ${counted(points.filter(({ hasCopy }) => hasCopy).length, 'partition')} were writable after ${recoveryMs} ms`,
   );
-  const items = points.map((point) => ({ ...point, recoveryMs }));
+  const items = points.map((point) => ({ ...pointRow(point), recoveryMs }));
   return await context.show({
     kind: 'DrillList',
     items,
@@ -119,19 +95,4 @@ async function sourceIfAny(context: Context, options: SourceOptions, link: Mirro
     context.note(`the source is not asked for its ends: ${error.message}`);
     return undefined;
   }
-}
-
-function missingText(points: readonly RecoveryPoint[]): string {
-  const missing = counted(
-    points.reduce((sum, each) => sum + each.missingRecords, 0),
-    'record',
-  );
-  const count = points.every(({ isExact }) => isExact)
-    ? `${missing} missing`
-    : `at least ${missing} missing (the source does not answer)`;
-  const diverged = points.filter(({ divergesAt }) => divergesAt !== undefined);
-  const [first] = diverged;
-  if (first === undefined) return count;
-  const example = `${first.topic}/${first.partition} from offset ${first.divergesAt}`;
-  return `the clusters have different records in ${counted(diverged.length, 'partition')} (${example}); ${count}`;
 }

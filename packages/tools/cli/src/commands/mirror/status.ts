@@ -11,10 +11,13 @@ import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { noteDifferences } from './check.ts';
+import { boundText, unlessUnknown } from './lower-bound.ts';
 import { openTarget } from './source.ts';
 
-const LAG: readonly Column<MirrorLag>[] = [
-  { header: 'LAG', value: (each) => each.lagRecords, right: true },
+type Shown<T extends MirrorLag> = Omit<T, 'lagRecords'> & { readonly lagRecords: number | null };
+
+const LAG: readonly Column<Shown<MirrorLag>>[] = [
+  { header: 'LAG', value: (each) => boundText(each.lagRecords, each.isLagKnown), right: true },
   { header: 'SECONDS', value: (each) => each.lagSeconds.toFixed(1), right: true },
   { header: 'SKIPPED', value: (each) => each.skippedRecords, right: true },
 ];
@@ -30,7 +33,7 @@ const MIRRORS: readonly Column<ReturnType<typeof mirrorRow>>[] = [
 ];
 
 const TOPICS: readonly Column<
-  MirrorLag & { readonly topic: string; readonly state: string; readonly partitions: number }
+  Shown<MirrorLag> & { readonly topic: string; readonly state: string; readonly partitions: number }
 >[] = [
   { header: 'TOPIC', value: (each) => each.topic },
   { header: 'STATE', value: (each) => each.state },
@@ -38,7 +41,7 @@ const TOPICS: readonly Column<
   ...LAG,
 ];
 
-const PARTITIONS: readonly Column<PartitionStatus>[] = [
+const PARTITIONS: readonly Column<Shown<PartitionStatus>>[] = [
   { header: 'TOPIC', value: (each) => each.topic },
   { header: 'PARTITION', value: (each) => each.partition, right: true },
   { header: 'SOURCE-END', value: (each) => (each.sourceEndOffset < 0 ? '-' : each.sourceEndOffset), right: true },
@@ -67,7 +70,7 @@ export async function mirrorStatus(
     })),
   );
   if (options.partitions === true) {
-    const items = found.flatMap(({ partitions }) => partitions);
+    const items = found.flatMap(({ partitions }) => partitions.map(shown));
     await context.show({ kind: 'MirrorPartitionList', items, columns: PARTITIONS, errors });
   } else await context.show({ kind: 'MirrorTopicList', items: found.flatMap(topicRows), columns: TOPICS, errors });
   return errors.length === 0 ? EXIT.done : EXIT.no;
@@ -80,12 +83,18 @@ async function findLinks(context: Context, name: string | undefined): Promise<Li
   return found;
 }
 
-function mirrorRow({ link, isCopierRunning, partitions, problems }: LinkStatus) {
+function shown<T extends MirrorLag>(lag: T): Shown<T> {
+  return { ...lag, lagRecords: unlessUnknown(lag.lagRecords, lag.isLagKnown) };
+}
+
+function mirrorRow(status: LinkStatus) {
+  const { link, isCopierRunning, partitions, problems } = status;
+  const lag = shown({ ...totalLag(partitions), isLagKnown: isLagKnown(status) });
   const { name, state, sourceAddresses: source, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax } = link;
   const settings = { source, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax };
   const { excludedTopics, excludedGroups, movedGroups, copiesQuotas } = link;
   const scope = { excludedTopics, excludedGroups, movedGroups, copiesQuotas };
-  return { name, state, ...settings, ...scope, isCopierRunning, ...totalLag(partitions), problems: problems.length };
+  return { name, state, ...settings, ...scope, isCopierRunning, ...lag, problems: problems.length };
 }
 
 function topicRows({ link, partitions, problems }: LinkStatus) {
@@ -99,5 +108,5 @@ function topicRows({ link, partitions, problems }: LinkStatus) {
       ...lags.get(topic),
       state: 'failed-over',
     });
-  return [...lags.values()].map((row) => ({ ...row, state: troubled.has(row.topic) ? 'problem' : row.state }));
+  return [...lags.values()].map((row) => ({ ...shown(row), state: troubled.has(row.topic) ? 'problem' : row.state }));
 }

@@ -2,7 +2,7 @@ import type { MirrorDifference } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import type { StateSync, SyncRound } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import { historyDifferences, savedDifferences } from './history-differences.ts';
+import { recordDifferences, savedDifferences } from './record-differences.ts';
 import { settingDifferences } from './setting-differences.ts';
 import { topicDifferences } from './topic-differences.ts';
 
@@ -11,9 +11,8 @@ const CHECKS: readonly Pick<StateSync, 'name' | 'differences'>[] = [
   { name: 'settings', differences: settingDifferences },
   { name: 'saved records', differences: savedDifferences },
   ...STATE_SYNCS,
+  { name: 'records', differences: recordDifferences },
 ];
-/** A copier leaves this one out: it checks each partition as it copies, and reports what it finds as problems. */
-const HISTORY_CHECK = { name: 'records', differences: historyDifferences };
 
 /** Lists what programs will find different in the target after a failover, and what could not be compared. */
 export async function findDifferences(
@@ -21,7 +20,7 @@ export async function findDifferences(
   of: Pick<SyncRound, 'link' | 'store'> & { readonly withHistory?: boolean },
   call: Call,
 ): Promise<MirrorDifference[]> {
-  const found = [...CHECKS, ...(of.withHistory ? [HISTORY_CHECK] : [])].map(async ({ name, differences }) => {
+  const found = CHECKS.map(async ({ name, differences }) => {
     try {
       return await differences(clusters, of, call);
     } catch (error) {

@@ -1,0 +1,60 @@
+/**
+ * A list of topics silently lacks those that the login may not describe. A question for one name is refused, whether the
+ * topic exists or not. So the source is asked for a name of each pattern, and of each ACL that could make an exception.
+ */
+import { errorNumber } from '@moldau/base';
+import type { Client } from '@moldau/client';
+import { partsOf } from '@moldau/client/parts';
+import { ApiService, type MirrorLink } from '@moldau/proto';
+import { type Call, failureOf, inParts } from '../cluster/call.ts';
+import { selectsTopic } from '../cluster/link-scope.ts';
+import { matches } from '../cluster/name-patterns.ts';
+import type { Topic } from '../cluster/topics.ts';
+
+const NAMES_PER_CALL = 1_000;
+const NAME_LENGTH_MAX = 249;
+const NO_ACLS = ['SECURITY_DISABLED', 'UNSUPPORTED_VERSION', 'CLUSTER_AUTHORIZATION_FAILED'];
+
+interface Listing {
+  readonly link: MirrorLink;
+  readonly selects: (topic: string) => boolean;
+  readonly seen: readonly Topic[];
+  readonly expected: readonly Topic[];
+}
+
+/** Returns the names and patterns under which the source may have further topics. @throws MoldauError */
+export async function hiddenTopics(source: Client, of: Listing, call: Call): Promise<string[]> {
+  const hidden = await refused(source, of, of.link.topics, call);
+  const others = [...of.expected.map(({ name }) => name), ...(await patternsOfAcls(source, call))];
+  const open = others.filter((pattern) => !matches(hidden, pattern));
+  return [...hidden, ...(await refused(source, of, open, call))];
+}
+
+async function refused(source: Client, of: Listing, patterns: readonly string[], call: Call): Promise<string[]> {
+  const seen = new Set(of.seen.map(({ name }) => name));
+  const samples = new Map(patterns.map((it) => [it.replace(/\*$/, '-mirror-probe').slice(0, NAME_LENGTH_MAX), it]));
+  const names = [...samples.keys()].filter(
+    (name) => !seen.has(name) && selectsTopic(of.link, name) && of.selects(name),
+  );
+  const found: string[] = [];
+  for (const topics of inParts(names, NAMES_PER_CALL)) {
+    const request = { topics, brokersOnly: false, minMetadataOffset: 0 };
+    const { calls } = partsOf(source);
+    const answer = await calls.any((channel, limits) => channel.call(ApiService.metadata, request, limits), call);
+    for (const { name, errorCode } of answer.topics)
+      if (errorCode === errorNumber('TOPIC_AUTHORIZATION_FAILED')) found.push(samples.get(name) ?? name);
+  }
+  return found;
+}
+
+async function patternsOfAcls(source: Client, call: Call): Promise<string[]> {
+  try {
+    const acls = await source.admin().describeAcls({ resourceType: 'topic' }, call);
+    return acls.map(({ resourceName, patternType }) =>
+      patternType === 'prefixed' ? `${resourceName}*` : resourceName,
+    );
+  } catch (error) {
+    if (NO_ACLS.includes(failureOf(error, call.signal).code)) return [];
+    throw error;
+  }
+}

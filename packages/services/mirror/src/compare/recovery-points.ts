@@ -1,0 +1,121 @@
+/** What a failover or a drill leaves behind in the source. */
+import type { Client } from '@moldau/client';
+import { partitionKey, partsOf } from '@moldau/client/parts';
+import type { FailoverPoint } from '@moldau/proto';
+import type { Call } from '../cluster/call.ts';
+import { lagRecords } from '../copy/partition-lag.ts';
+import { gapSet, type StoredLink } from '../history/history-entries.ts';
+import { findLosses } from '../history/losses.ts';
+import { type ComparedPartition, HIDDEN, lacksCopy, SILENT } from './judgement.ts';
+import type { PartitionStatus } from './reported-partitions.ts';
+import { compareSides } from './sides.ts';
+
+/** Timeout of calls to the source. It may be gone, and a failover must not wait for it. */
+const SOURCE_MS = 2_000;
+
+/** Where the copy of a partition ends, and what it lacks. */
+export interface RecoveryPoint {
+  /** With the partition -1, a name or pattern under which the source could not be listed. */
+  readonly topic: string;
+  readonly partition: number;
+  readonly hasCopy: boolean;
+  /** Below this offset the copy has the records of the source. */
+  readonly endOffset: number;
+  /** Set if the source has lost records: from this offset on, the copy has other ones. */
+  readonly divergesAt?: number;
+  /** Offsets that the source has beyond `divergesAt`, or else beyond `endOffset`. Transaction markers have offsets too. */
+  readonly missingRecords: number;
+  /** If false, more may be missing, and `unknown` says why. */
+  readonly isExact: boolean;
+  readonly unknown?: string;
+  /** Retained offsets that the source has below the start of the copy; null if that is unknown. */
+  readonly earlierOffsets: number | null;
+  /** Unix ms; null if no copier has reported. Records that the source got before this time are not missing. */
+  readonly completeMs: number | null;
+  /** Transactions that are open at the end of the copy. A failover aborts them. */
+  readonly abortedTransactions: number;
+}
+
+interface Failover {
+  readonly points: readonly FailoverPoint[];
+  /** Selects the topics of a step. Default: all. */
+  readonly moves?: (topic: string) => boolean;
+  readonly reported: readonly PartitionStatus[];
+  readonly aborted: ReadonlyMap<string, number>;
+  readonly stored: StoredLink;
+  /** The source has just confirmed the copies, and need not be asked for losses again. */
+  readonly isCompared?: boolean;
+}
+
+/** Compares the failover points with the whole source, or else with the last report. @throws MoldauError */
+export async function recoveryPoints(
+  clusters: { readonly source: Client | undefined; readonly target: Client },
+  of: Failover,
+  call: Call,
+): Promise<RecoveryPoint[]> {
+  const { points, stored, moves = () => true } = of;
+  const link = stored.store.link(stored.name);
+  const askedMs = partsOf(clusters.target).ports.clock.wallMs();
+  const patienceMs = of.isCompared ? SOURCE_MS : 0;
+  const sides = await compareSides(clusters, { link, points, moves, sourceMs: SOURCE_MS, patienceMs }, call);
+  const answered = sides.partitions.filter(({ relation, source }) => relation === 'pair' && source !== undefined);
+  const losses = await findLosses(
+    { ...stored, source: of.isCompared ? undefined : clusters.source },
+    { points, answered: new Set(answered.map(partitionKey)) },
+    { ...call, timeoutMs: SOURCE_MS },
+  );
+  const reported = new Map(of.reported.map((each) => [partitionKey(each), each]));
+  const pointed = new Map(points.map((point) => [point.topic, point]));
+  const rowsOf = (compared: ComparedPartition): RecoveryPoint[] => {
+    const { topic, partition, source, missingOffsets, relation } = compared;
+    const [key, point] = [partitionKey(compared), pointed.get(topic)];
+    const [end, last, lostOffset] = [point?.endOffsets[partition], reported.get(key), losses.offsets.get(key)];
+    if (lacksCopy(compared) || (relation === 'pair' && point !== undefined && end === undefined))
+      return [withoutCopy(compared, missingOffsets ?? 0, compared.unknown)];
+    if (point === undefined || end === undefined || (relation === 'unseen' && last?.hasCopy === false)) return [];
+    const isUnconfirmed =
+      losses.unanswered.has(key) ||
+      (lostOffset === undefined && source !== undefined && source.end < end) ||
+      stored.store.members(gapSet(stored.name, point)).some((gap) => gap.partition === partition);
+    const unknown = compared.unknown ?? (isUnconfirmed ? 'the source has not confirmed its history' : undefined);
+    const beyond = lagRecords({ sourceEnd: source?.end ?? last?.sourceEndOffset ?? -1, copyEnd: lostOffset ?? end });
+    const completeMs = missingOffsets === 0 && unknown === undefined ? askedMs : (last?.completeMs ?? null);
+    return [
+      {
+        ...withoutCopy(compared, lostOffset === undefined ? (missingOffsets ?? beyond) : beyond, unknown),
+        hasCopy: true,
+        endOffset: end,
+        earlierOffsets: relation === 'only in target' ? 0 : (compared.earlierOffsets?.source ?? null),
+        ...(lostOffset === undefined ? { completeMs } : { divergesAt: lostOffset }),
+        abortedTransactions: of.aborted.get(key) ?? 0,
+      },
+    ];
+  };
+  const rows = sides.partitions.flatMap(rowsOf);
+  const named = new Set(rows.map(({ topic }) => topic));
+  const unlisted = (patterns: readonly string[], why: string): RecoveryPoint[] =>
+    patterns.filter((it) => !named.has(it)).map((topic) => withoutCopy({ topic, partition: -1 }, 0, why));
+  if (sides.source !== undefined) return [...rows, ...unlisted(sides.source.hidden, HIDDEN)];
+  for (const last of of.reported)
+    if (!last.hasCopy && moves(last.topic)) rows.push(withoutCopy(last, last.lagRecords, SILENT));
+  return rows.length > 0 ? rows : unlisted(link.topics.filter(moves), SILENT);
+}
+
+function withoutCopy(
+  { topic, partition }: Pick<RecoveryPoint, 'topic' | 'partition'>,
+  missingRecords: number,
+  unknown: string | undefined,
+): RecoveryPoint {
+  return {
+    topic,
+    partition,
+    hasCopy: false,
+    endOffset: 0,
+    missingRecords,
+    isExact: unknown === undefined,
+    ...(unknown !== undefined && { unknown }),
+    earlierOffsets: 0,
+    completeMs: null,
+    abortedTransactions: 0,
+  };
+}
