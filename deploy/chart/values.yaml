@@ -70,6 +70,20 @@ brokers:
   tolerations: []
   priorityClassName: ""
 
+# One cluster from several releases, one in each Kubernetes cluster: docs/guide/kubernetes-sites.md.
+# All have the same list, and only its first entry has provisioning.
+# - name: west                           # also the zone of its brokers
+#   firstId: 100                         # added to the node ids of its brokers and controllers
+#   controllers: 1                       # its controllers.replicas; may be 0
+#   brokers: 2                           # its brokers.replicas; may be 0
+#   shards: 1                            # its brokers.shards; default: 1
+#   host: moldau-{id}.west.example.com   # in place of external.host
+#   grpcPort: 19100                      # in place of external.grpc.port
+#   nodePorts: true                      # if its external.type is NodePort
+sites: []
+# The entry that is this release.
+site: ""
+
 # The process that replaces pods, holds the budgets and empties brokers, and its hook: docs/reference/operator.md.
 #   nodeSelector, tolerations: default: those of the controllers
 #   resources, priorityClassName
@@ -88,7 +102,8 @@ operator: {}
 #   awaitRestore: true            # starts no services and provisions nothing, for docs/guide/restore.md. It restarts no broker
 objectStorage: {}
 
-# Whether a machine must not have two brokers, or two controllers. With false, the scheduler only prefers that.
+# Whether a machine must not have two brokers, two controllers, or two copiers of a mirror.
+# With false, the scheduler only prefers that.
 onePerMachine: true
 # How long a terminating pod waits until the controllers allow its stop. After that it stops without their consent.
 stopWaitSeconds: 300
@@ -123,22 +138,28 @@ tls:
     admin: ""
     metrics: ""
 
-# Access for Kafka clients outside of Kubernetes: one service for each broker, and one for the first connection.
+# Access for clients outside of Kubernetes: one service for each broker, and one for the first connection.
 external:
   # none, LoadBalancer, NodePort, or TLSRoute of the Gateway API.
   type: none
   # The name that clients dial, such as kafka-{id}.example.com. {id} is the id of a broker, or "bootstrap".
   # Default for NodePort without TLS: the address of the broker's machine.
   host: ""
-  # The port that clients dial. With NodePort it is that of the first connection, and broker N has port + 1 + N.
+  # The port that Kafka clients dial. With NodePort it is that of the first connection, and broker N has port + 1 + N.
   port: 9094
-  # Annotations of the services. {id} is replaced in their values.
+  # gRPC on the same hosts, for queues and standby clients. Brokers and inner gRPC clients then use these addresses too.
+  #   port: 19100        # counted like the port above
+  #   parentRefs: []     # for TLSRoute: another listener of the gateway than that of the Kafka protocol
+  #   advertise: false   # keeps the ports open while brokers return to their inner addresses
+  grpc: {}
+  # Annotations of the services. {id} and {host} are replaced in their values.
   annotations: {}
   # Address ranges that the load balancers and the network policy admit. Default: all.
+  # With gRPC they must cover the pods and machines of all sites.
   sourceRanges: []
   # The gateways of the routes.
   parentRefs: []
-  # A secret with tls.crt and tls.key for these clients, such as one of a public authority. Default: that of the nodes.
+  # A secret with tls.crt and tls.key for Kafka clients, such as one of a public authority. Default: that of the nodes.
   tlsSecret: ""
   # Allows external access, also to the services below, with "tls.source: none".
   allowOpen: false
@@ -229,6 +250,7 @@ provisioning:
 
 # A pod with `moldau mirror run` for each mirror that copies into this cluster.
 # - name: east
+#   replicas: 2                  # a second copier, which takes over when the first is lost; default: 1
 #   sourceSecret: east-login     # has client.properties for the source, and the files that it names
 #   resources: { limits: { memory: 2Gi } }
 mirrors: []

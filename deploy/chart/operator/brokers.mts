@@ -1,9 +1,7 @@
 /** Decides how brokers leave: cordoned, emptied, stopped, unregistered. Each shard is a broker. */
 import type { BrokerDescription, PartitionDescription } from '@moldau/client';
+import { ordinalOf, ownBrokers, shardOf } from './sites.mts';
 import { type ClusterView, type Declared, type NodeSet, type Outcome, refused, waiting, working } from './view.mts';
-
-/** The default of `broker.shard.id.step`, which the chart does not let change. */
-const SHARD_ID_STEP = 10_000;
 
 /** Says which copies are missing, if any are. */
 export function missingCopies({ topics }: ClusterView): string | undefined {
@@ -12,8 +10,8 @@ export function missingCopies({ topics }: ClusterView): string | undefined {
 }
 
 /** Whether other pods lead all partitions, and have all their copies. */
-export function hasCopiesWithout({ topics }: ClusterView, ordinal: number): boolean {
-  const isOwn = (id: number): boolean => ordinalOf(id) === ordinal;
+export function hasCopiesWithout({ topics }: ClusterView, set: NodeSet, ordinal: number): boolean {
+  const isOwn = (id: number): boolean => podOf(set, id) === ordinal;
   return topics.every(({ partitions }) =>
     partitions.every((each) => each.leaderId >= 0 && !isOwn(each.leaderId) && behindIn(each).every(isOwn)),
   );
@@ -24,15 +22,15 @@ function behindIn({ replicas, isr, addingReplicas, leaderId }: PartitionDescript
   return replicas.filter((id) => !addingReplicas.includes(id) && (leaderId < 0 || !isr.includes(id)));
 }
 
-export function hasReplicasOn(cluster: ClusterView, ordinal: number): boolean {
-  return [...usedIds(cluster)].some((id) => ordinalOf(id) === ordinal);
+export function hasReplicasOn(cluster: ClusterView, set: NodeSet, ordinal: number): boolean {
+  return [...usedIds(cluster)].some((id) => podOf(set, id) === ordinal);
 }
 
 export function brokerPodsNeeded(cluster: ClusterView, set: NodeSet): number {
   const used = usedIds(cluster);
   return Math.max(
     0,
-    ...ownBrokers(cluster, set).map(({ brokerId }) => (used.has(brokerId) ? ordinalOf(brokerId) + 1 : 0)),
+    ...ownBrokers(cluster, set).map(({ brokerId }) => (used.has(brokerId) ? podOf(set, brokerId) + 1 : 0)),
   );
 }
 
@@ -58,7 +56,10 @@ export function emptyBrokers(cluster: ClusterView, set: NodeSet, goal: Declared)
 
 function whyNeeded({ brokers, topics }: ClusterView, leaving: readonly number[], goal: Declared): string | undefined {
   const zonesOf = (some: readonly BrokerDescription[]): number => new Set(some.map(({ rack }) => rack)).size;
-  const staying = brokers.filter(({ brokerId }) => !leaving.includes(brokerId));
+  // Another site may be emptying its brokers at the same time.
+  const leavesElsewhere = ({ cordoned, rack }: BrokerDescription): boolean =>
+    cordoned === true && goal.site !== undefined && rack !== goal.site.name;
+  const staying = brokers.filter((each) => !leaving.includes(each.brokerId) && !leavesElsewhere(each));
   const units = new Set(staying.map(({ unit, brokerId }) => unit ?? brokerId)).size;
   const zones = zonesOf(staying);
   const losesZone = zones < zonesOf(brokers);
@@ -93,8 +94,8 @@ export function undoCordons(
 export function unregisterBrokers(cluster: ClusterView, set: NodeSet, goal: Declared): Outcome | undefined {
   const used = usedIds(cluster);
   const gone = ownBrokers(cluster, set).filter(({ brokerId }) => {
-    const pod = set.pods.find(({ ordinal }) => ordinal === ordinalOf(brokerId));
-    const hasNoPod = ordinalOf(brokerId) >= set.replicas && (pod === undefined || pod.state === 'lost');
+    const pod = set.pods.find(({ ordinal }) => ordinal === podOf(set, brokerId));
+    const hasNoPod = podOf(set, brokerId) >= set.replicas && (pod === undefined || pod.state === 'lost');
     const hasNoShard = shardOf(brokerId) >= goal.shards && set.isObserved && pod?.isOutdated === false;
     return isBeyond(brokerId, goal) && !used.has(brokerId) && (hasNoPod || hasNoShard);
   });
@@ -103,25 +104,16 @@ export function unregisterBrokers(cluster: ClusterView, set: NodeSet, goal: Decl
   return gone.length === 0 ? undefined : waiting(`the session of ${named(idsOf(gone))} has not expired yet`);
 }
 
-/** Brokers that run elsewhere are not the operator's. */
-function ownBrokers({ brokers }: ClusterView, { name }: NodeSet): BrokerDescription[] {
-  return brokers.filter(({ brokerId, grpcAddress }) => grpcAddress.startsWith(`${name}-${ordinalOf(brokerId)}.`));
-}
-
 function usedIds({ topics }: ClusterView): ReadonlySet<number> {
   return new Set(topics.flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas)));
 }
 
-function isBeyond(brokerId: number, { replicas, shards }: Declared): boolean {
-  return ordinalOf(brokerId) >= replicas || shardOf(brokerId) >= shards;
+function isBeyond(brokerId: number, goal: Declared): boolean {
+  return ordinalOf('broker', goal, brokerId) >= goal.replicas || shardOf(brokerId) >= goal.shards;
 }
 
-function ordinalOf(brokerId: number): number {
-  return brokerId % SHARD_ID_STEP;
-}
-
-function shardOf(brokerId: number): number {
-  return Math.floor(brokerId / SHARD_ID_STEP);
+function podOf({ declared }: NodeSet, brokerId: number): number {
+  return ordinalOf('broker', declared, brokerId);
 }
 
 function idsOf(brokers: readonly BrokerDescription[]): number[] {

@@ -1,5 +1,6 @@
 /** The calls of the cluster. They use only what the client and the command of version 0.2.0 have. */
 import type { Admin, Client } from '@moldau/client';
+import { Addresses } from './addresses.mts';
 import type { ClusterStep, ClusterView } from './view.mts';
 
 const LOOK = { timeoutMs: 5000 };
@@ -8,16 +9,20 @@ const CORDONS = 'cordoned.log.dirs';
 
 export interface ClusterAccess {
   connect(): Client;
+  /** Reads the present files. Absent without TLS. */
+  readonly certificates?: (() => Readonly<Record<'ca' | 'cert' | 'key', string>>) | undefined;
   /** Runs `moldau`, which has the planner of moves. */
   command(argv: readonly string[]): Promise<void>;
 }
 
 export class Cluster {
+  readonly addresses: Addresses;
   readonly #access: ClusterAccess;
   #client: Client | undefined;
 
   constructor(access: ClusterAccess) {
     this.#access = access;
+    this.addresses = new Addresses(() => access.certificates?.());
   }
 
   async look(): Promise<ClusterView> {

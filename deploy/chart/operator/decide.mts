@@ -8,6 +8,7 @@ import {
   unregisterBrokers,
 } from './brokers.mts';
 import { delayPartial, downBefore, replaceBroken, rollOut } from './rollout.mts';
+import { compareSites } from './sites.mts';
 import {
   type Answer,
   byRole,
@@ -60,6 +61,7 @@ export function decide(view: View): Decision {
     replaceBroken(view),
     cluster && undoCordons(cluster, view.notes.cordoned, goals.broker),
     cluster && addVoters(cluster, sets.controller, goals.controller),
+    cluster && compareSites(cluster, sets.controller),
     // A new template may lack shards or voters that are still needed.
     leaving ?? rollOut(view),
     cluster && unregisterBrokers(cluster, sets.broker, goalOf(view, 'broker')),
@@ -81,7 +83,7 @@ function sparePod({ sets, cluster }: View, role: Role): NodePod | undefined {
   const [pod, second] = set.pods.filter(({ state }) => state !== 'ready');
   if (cluster === undefined || pod?.state !== 'failing' || second || set.pods.length !== set.replicas) return undefined;
   const isSpare =
-    role === 'broker' ? hasCopiesWithout(cluster, pod.ordinal) : hasVotesWithout(cluster, set, pod.ordinal);
+    role === 'broker' ? hasCopiesWithout(cluster, set, pod.ordinal) : hasVotesWithout(cluster, set, pod.ordinal);
   return isSpare ? pod : undefined;
 }
 

@@ -26,10 +26,14 @@ const CLIENT_OF_IMAGE = '/opt/moldau/lib/client.js';
 const { CHECKSUM, CERTIFICATES, MOLDAU_BOOTSTRAP_SERVER = '' } = process.env;
 const { createClient }: typeof import('@moldau/client') = await import(CLIENT_OF_IMAGE);
 const api = new Kubernetes(process.env);
+const read = (file: string): string => readFileSync(`${CERTIFICATES}/${file}`, 'utf8');
+const certificates = CERTIFICATES
+  ? () => ({ ca: read('ca.crt'), cert: read('tls.crt'), key: read('tls.key') })
+  : undefined;
 const cluster = new Cluster({
+  certificates,
   connect() {
-    const read = (file: string): string => readFileSync(`${CERTIFICATES}/${file}`, 'utf8');
-    const locked = CERTIFICATES ? { tls: { ca: read('ca.crt'), cert: read('tls.crt'), key: read('tls.key') } } : {};
+    const locked = certificates ? { tls: certificates() } : {};
     return createClient({ bootstrap: MOLDAU_BOOTSTRAP_SERVER.split(','), clientId: 'moldau-operator', ...locked });
   },
   async command(argv) {

@@ -20,6 +20,23 @@ export function consentFor(set: StatefulSet, wanted: Wanted): 'needless' | 'of-o
     : 'needless';
 }
 
+/** Refuses other ids than the volumes have, and the end of an address at which the running nodes reach each other. */
+export function judgePlace(set: StatefulSet, wanted: Declared): Verdict | undefined {
+  const declared = declaredIn(set);
+  const placeOf = ({ site, outside }: Partial<Declared> = {}): string =>
+    site ? `the site ${site.name} with firstId ${site.firstId} at ${outside?.address}` : 'a whole cluster';
+  if (placeOf(declared) !== placeOf(wanted))
+    return refused(
+      `the release is ${placeOf(declared)}, and cannot become ${placeOf(wanted)}: its volumes and the quorum keep the ids and addresses. If its nodes have never joined a cluster, uninstall it and delete its claims`,
+    );
+  const { outside } = declared ?? {};
+  if (outside?.isAdvertised && outside.address !== wanted.outside?.address)
+    return refused(
+      `the brokers reach each other at ${outside.address}, which this change would close: first upgrade with external.grpc.advertise=false, and wait for that rollout`,
+    );
+  return undefined;
+}
+
 /** Returns the bound claims of the templates that grow, also those of removed pods. */
 export function growingClaims(
   { metadata, spec }: StatefulSet,

@@ -1,8 +1,8 @@
 /** Decides which outdated pod is replaced next. */
 import { hasReplicasOn } from './brokers.mts';
+import { nodeIdOf, ordinalOf } from './sites.mts';
 import {
   type Declared,
-  FIRST_ID,
   isPartial,
   type NodePod,
   type NodeSet,
@@ -38,9 +38,10 @@ export function replaceBroken(view: View): Outcome | undefined {
 function isStuck({ cluster, sets, nowMs }: View, role: Role, pod: NodePod): boolean {
   const isLong = ({ sinceMs }: NodePod): boolean => nowMs - sinceMs >= UNREADY_MS_MAX;
   if (cluster !== undefined || pod.state !== 'unready' || !isLong(pod)) return false;
+  const { controller } = sets;
+  const mayHaveQuorum = controller.declared.replicas === 0 || controller.pods.some(({ state }) => state === 'ready');
   // Without a quorum a broker still serves its partitions, but not after a restart. So does one that refuses a new quorum.
-  if (role === 'broker' && (pod.hasServed || !sets.controller.pods.some(({ state }) => state === 'ready')))
-    return false;
+  if (role === 'broker' && (pod.hasServed || !mayHaveQuorum)) return false;
   const { pods, replicas } = sets[role];
   const hasHadItsTime = (each: NodePod): boolean => each.isOutdated || each.state === 'ready' || isLong(each);
   return pods.length >= replicas && pods.every((each) => each.state !== 'terminating' && hasHadItsTime(each));
@@ -95,9 +96,9 @@ export function downBefore({ sets: { broker }, notes }: View): number[] {
 }
 
 /** Whether nothing relies on a broker that is down. One that the template broke must hold the rollout even then. */
-function isWrittenOff({ cluster, notes }: View, role: Role, pod: NodePod): boolean {
+function isWrittenOff({ cluster, notes, sets }: View, role: Role, pod: NodePod): boolean {
   if (role !== 'broker' || cluster === undefined) return false;
-  return isDown(pod) && notes.downBefore.includes(pod.ordinal) && !hasReplicasOn(cluster, pod.ordinal);
+  return isDown(pod) && notes.downBefore.includes(pod.ordinal) && !hasReplicasOn(cluster, sets.broker, pod.ordinal);
 }
 
 function isDown({ state }: NodePod): boolean {
@@ -114,16 +115,27 @@ function rollRole(view: View, role: Role): Outcome | undefined {
   const present = set.pods.filter((pod) => pod.state !== 'lost' && !isWrittenOff(view, role, pod));
   const awaited = present.find((pod) => pod.state === 'terminating' || !(pod.isOutdated || isProven(pod)));
   const outdated = due(set).filter((pod) => present.includes(pod));
-  const idOf = ({ ordinal }: NodePod): number => FIRST_ID[role] + ordinal;
+  const idOf = ({ ordinal }: NodePod): number => nodeIdOf(role, set.declared, ordinal);
   // The active controller goes last, which takes only one election.
   const pod =
     outdated.find(({ state }) => state !== 'ready') ??
+    outdated.find((each) => addressFault(view, role, each)) ??
     outdated.find((each) => idOf(each) !== cluster?.quorum.leaderId) ??
     outdated[0];
   if (awaited) return waiting(`${awaited.name} ${stateOf(awaited)}`);
+  const fault = present.map((each) => !each.isOutdated && addressFault(view, role, each)).find(Boolean);
+  if (fault) return waiting(fault);
   if (pod === undefined) return undefined;
   if (!set.isOnDelete) return waiting(`Kubernetes has not replaced ${pod.name} yet`);
   return working(`replacing ${pod.name}`, { kind: 'replace', pod, askFor: idOf(pod) });
+}
+
+function addressFault({ unreachable, sets }: View, role: Role, { name, ordinal }: NodePod): string | undefined {
+  if (role !== 'broker') return undefined;
+  const fault = [...unreachable].find(([id]) => ordinalOf(role, sets.broker.declared, id) === ordinal)?.[1];
+  return (
+    fault && `${name} cannot be reached at ${fault}: check its DNS record, its external service and the certificate`
+  );
 }
 
 function due({ pods, declared, replicas }: NodeSet): NodePod[] {

@@ -6,6 +6,7 @@ import type { Cluster } from './cluster.mts';
 import { type Decision, decide } from './decide.mts';
 import { ApiError, type Kubernetes } from './kubernetes.mts';
 import { declaredIn, imageOf, isWayBack, type Kinds, type Limit, nodeSetOf } from './resources.mts';
+import { ownBrokers } from './sites.mts';
 import {
   type ClusterView,
   NO_NOTES,
@@ -48,7 +49,9 @@ export async function runRound(api: Kubernetes, cluster: Cluster): Promise<Repor
 async function advance(api: Kubernetes, cluster: Cluster, before: Status): Promise<Report> {
   const [seen] = await Promise.allSettled([cluster.look()]);
   const view = await look(api, before, seen.status === 'fulfilled' ? seen.value : undefined);
-  const decision = decide(view);
+  const { broker } = view.sets;
+  const exposed = view.cluster && broker.declared.outside ? ownBrokers(view.cluster, broker) : [];
+  const decision = decide({ ...view, unreachable: await cluster.addresses.faults(exposed) });
   const { outcome, holds, spare, notes, answer } = decision;
   for (const role of ROLES) await setBudget(api, role, decision);
   const status = await store(api, before, { notes: JSON.stringify(notes) });
@@ -69,7 +72,11 @@ async function advance(api: Kubernetes, cluster: Cluster, before: Status): Promi
   return { phase, message, held, partitionCount, checksum: view.sets.broker.declared.checksum };
 }
 
-async function look(api: Kubernetes, { data = {} }: Status, cluster: ClusterView | undefined): Promise<View> {
+async function look(
+  api: Kubernetes,
+  { data = {} }: Status,
+  cluster: ClusterView | undefined,
+): Promise<Omit<View, 'unreachable'>> {
   // The pods come first. One that is newer than the StatefulSet that was read would seem outdated.
   const pods = await api.list('pods');
   const nowMs = Date.now();

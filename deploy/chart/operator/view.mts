@@ -3,8 +3,20 @@ import type { BrokerDescription, QuorumDescription, QuorumMember, TopicDescripti
 
 export type Role = 'controller' | 'broker';
 export const ROLES: readonly Role[] = ['controller', 'broker'];
-/** The node id of pod 0. */
-export const FIRST_ID: Readonly<Record<Role, number>> = { controller: 1000, broker: 0 };
+
+/** This release as one of several that form a cluster. */
+export interface Site {
+  /** Also the rack of its brokers. */
+  readonly name: string;
+  /** What it adds to the node ids of both roles. */
+  readonly firstId: number;
+  /** Of each controller that it could have, by the number of the pod. */
+  readonly controllerAddresses: readonly string[];
+  /** Of all sites, by their names. */
+  readonly firstIds: Readonly<Record<string, number>>;
+  /** Of all sites, as `id@address`. */
+  readonly voters: readonly string[];
+}
 
 /** What the values say about a role, after the patches. */
 export interface Declared {
@@ -16,6 +28,9 @@ export interface Declared {
   readonly confirmScaleIn: number;
   readonly zonesMin: number;
   readonly moveRate: string;
+  readonly site?: Site;
+  /** The type, host and port at which gRPC is exposed, and whether the nodes reach each other there. */
+  readonly outside?: { readonly address: string; readonly isAdvertised: boolean };
 }
 
 export interface NodePod {
@@ -101,6 +116,8 @@ export interface View {
   readonly sets: Readonly<Record<Role, NodeSet>>;
   /** Undefined if it does not answer. */
   readonly cluster: ClusterView | undefined;
+  /** The outside addresses of own brokers that have not answered yet, with the reason, by node id. */
+  readonly unreachable: ReadonlyMap<number, string>;
   /** Whether the templates have an image that the release had before the one that runs. */
   readonly isWayBack: boolean;
   readonly wish: Wish | undefined;

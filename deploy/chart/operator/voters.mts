@@ -1,21 +1,13 @@
 /** Decides how the voters follow the number of controllers. The quorum itself replaces the vote of an emptied one. */
 import type { QuorumMember } from '@moldau/client';
-import {
-  type ClusterView,
-  type Declared,
-  FIRST_ID,
-  type NodeSet,
-  type Outcome,
-  refused,
-  waiting,
-  working,
-} from './view.mts';
+import { nodeIdOf, ordinalOf, ownControllers } from './sites.mts';
+import { type ClusterView, type Declared, type NodeSet, type Outcome, refused, waiting, working } from './view.mts';
 
 /** As in `moldau cluster health`. */
 const SILENT_MS = 5000;
 
 /** Says whose vote is missing, if one is. */
-export function missingVotes(cluster: ClusterView, set: Pick<NodeSet, 'replicas'>): string | undefined {
+export function missingVotes(cluster: ClusterView, set: Pick<NodeSet, 'replicas' | 'declared'>): string | undefined {
   const [id] = idsWithoutVote(cluster, set);
   if (id === undefined) return undefined;
   const { voters, observers } = cluster.quorum;
@@ -28,25 +20,29 @@ export function missingVotes(cluster: ClusterView, set: Pick<NodeSet, 'replicas'
 /** Whether all other controllers vote, and are a majority. */
 export function hasVotesWithout(cluster: ClusterView, set: NodeSet, ordinal: number): boolean {
   return (
-    cluster.quorum.voters.length > 2 && idsWithoutVote(cluster, set).every((id) => id === FIRST_ID.controller + ordinal)
+    cluster.quorum.voters.length > 2 &&
+    idsWithoutVote(cluster, set).every((id) => id === nodeIdOf('controller', set.declared, ordinal))
   );
 }
 
-function idsWithoutVote({ quorum }: ClusterView, { replicas }: Pick<NodeSet, 'replicas'>): number[] {
-  const ids = Array.from({ length: replicas }, (_, ordinal) => FIRST_ID.controller + ordinal);
+function idsWithoutVote(
+  { quorum }: ClusterView,
+  { replicas, declared }: Pick<NodeSet, 'replicas' | 'declared'>,
+): number[] {
+  const ids = Array.from({ length: replicas }, (_, ordinal) => nodeIdOf('controller', declared, ordinal));
   return [...ids, ...quorum.voters.map(({ nodeId }) => nodeId)].filter(
     (id) => !quorum.voters.some((voter) => voter.nodeId === id && answers(voter)),
   );
 }
 
 export function controllerPodsNeeded({ quorum }: ClusterView, set: NodeSet): number {
-  return Math.max(0, ...own(quorum.voters, set).map((voter) => ordinalOf(voter) + 1));
+  return Math.max(0, ...ownControllers(quorum.voters, set).map((voter) => podOf(set, voter) + 1));
 }
 
 export function addVoters({ quorum }: ClusterView, set: NodeSet, goal: Declared): Outcome | undefined {
-  const voter = own(quorum.observers, set).find(
+  const voter = ownControllers(quorum.observers, set).find(
     (each) =>
-      ordinalOf(each) < Math.min(goal.replicas, set.replicas) &&
+      podOf(set, each) < Math.min(goal.replicas, set.replicas) &&
       answers(each) &&
       !quorum.voters.some(({ nodeId }) => nodeId === each.nodeId),
   );
@@ -56,24 +52,19 @@ export function addVoters({ quorum }: ClusterView, set: NodeSet, goal: Declared)
 /** Returns undefined once no controller beyond the goal votes. */
 export function removeVoters(cluster: ClusterView, set: NodeSet, goal: Declared): Outcome | undefined {
   const { quorum } = cluster;
-  const leaving = own(quorum.voters, set).filter((each) => ordinalOf(each) >= goal.replicas);
+  const leaving = ownControllers(quorum.voters, set).filter((each) => podOf(set, each) >= goal.replicas);
   // While a silent voter stays, the removal of another one can take the majority.
   const voter =
     leaving.find((each) => !answers(each)) ?? leaving.find(({ nodeId }) => nodeId !== quorum.leaderId) ?? leaving[0];
   if (voter === undefined) return undefined;
   if (goal.confirmScaleIn !== goal.replicas)
     return refused(
-      `the quorum would shrink from ${quorum.voters.length} voters to ${goal.replicas}: if you want that, upgrade with controllers.confirmScaleIn=${goal.replicas}`,
+      `the quorum would shrink from ${quorum.voters.length} voters to ${quorum.voters.length - leaving.length}: if you want that, upgrade with controllers.confirmScaleIn=${goal.replicas}`,
     );
   const voters = quorum.voters.filter((each) => !leaving.includes(each));
-  const missing = missingVotes({ ...cluster, quorum: { ...quorum, voters } }, goal);
+  const missing = missingVotes({ ...cluster, quorum: { ...quorum, voters } }, { ...set, replicas: goal.replicas });
   if (missing !== undefined) return waiting(`no voter is removed while ${missing}`);
   return working(`taking the vote of controller ${voter.nodeId}`, { kind: 'remove-voter', voter });
-}
-
-/** Controllers that run elsewhere are not the operator's. */
-function own(members: readonly QuorumMember[], { name }: NodeSet): QuorumMember[] {
-  return members.filter((each) => each.address.startsWith(`${name}-${ordinalOf(each)}.`));
 }
 
 function answers({ lastContactMs, logEndOffset }: QuorumMember): boolean {
@@ -81,6 +72,6 @@ function answers({ lastContactMs, logEndOffset }: QuorumMember): boolean {
   return lastContactMs >= 0 && lastContactMs <= SILENT_MS && logEndOffset > 0n;
 }
 
-function ordinalOf({ nodeId }: QuorumMember): number {
-  return nodeId - FIRST_ID.controller;
+function podOf({ declared }: NodeSet, { nodeId }: QuorumMember): number {
+  return ordinalOf('controller', declared, nodeId);
 }

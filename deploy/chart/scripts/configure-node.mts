@@ -19,6 +19,7 @@ const id = Number(FIRST_NODE_ID) + ordinal;
 const advertised = ADVERTISED_LISTENERS.replaceAll('{pod}', POD_NAME)
   .replaceAll('{id}', String(id))
   .replaceAll('{hostIp}', HOST_IP.includes(':') ? `[${HOST_IP}]` : HOST_IP)
+  .replaceAll(/\{(\d+)\+ordinal\}/g, (_, first) => String(Number(first) + ordinal))
   .replaceAll('{nodePort}', String(Number(FIRST_NODE_PORT) + ordinal));
 const lines = [`node.id=${id}`, `advertised.listeners=${advertised}`];
 if (IS_BROKER === 'true') lines.push(`broker.host=${NODE_NAME}`, ...(await rackLines()));

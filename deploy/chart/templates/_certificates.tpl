@@ -5,9 +5,10 @@
   {{- $inNamespace := printf "%s.%s" $name .Release.Namespace }}
   {{- $hosts := list (include "moldau.bootstrapHost" .) (print $inNamespace ".svc") $inNamespace $name }}
   {{- range list "broker" "controller" }}{{ $hosts = append $hosts (printf "*.%s-%s.%s" $name . $domain) }}{{ end }}
-  {{- if and (include "moldau.hasExternal" .) (not .Values.external.tlsSecret) }}
-    {{- range include "moldau.externalIds" . | splitList " " }}
-      {{- $hosts = append $hosts ($.Values.external.host | replace "{id}" .) }}
+  {{- $site := include "moldau.site" . | fromJson }}
+  {{- if or $site.grpcPort (not .Values.external.tlsSecret) }}
+    {{- range include "moldau.externalServices" . | fromJsonArray }}
+      {{- $hosts = append $hosts ($site.host | replace "{id}" .id) }}
     {{- end }}
   {{- end }}
   {{- uniq $hosts | join "," }}

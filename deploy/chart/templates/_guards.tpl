@@ -5,10 +5,12 @@
   {{- if not (regexMatch "^[a-z]([a-z0-9-]{0,39}[a-z0-9])?$" $name) }}
     {{- fail (printf "%s cannot be the name of a service: set fullnameOverride to at most 41 letters, digits and -, with a letter first" $name) }}
   {{- end }}
+  {{- include "moldau.guardSites" . }}
   {{- include "moldau.guardQuorum" . }}
   {{- include "moldau.guardZones" . }}
   {{- include "moldau.guardExternal" . }}
   {{- include "moldau.guardShards" . }}
+  {{- include "moldau.guardGrpc" . }}
   {{- include "moldau.guardFewerShards" . }}
   {{- include "moldau.guardProvisioning" . }}
   {{- include "moldau.guardMirrors" . }}
@@ -22,7 +24,7 @@
 {{- end }}
 
 {{- define "moldau.guardQuorum" }}
-  {{- $replicas := int .Values.controllers.replicas }}
+  {{- $replicas := include "moldau.total" (list . "controllers") | int }}
   {{- $spare := include "moldau.spareControllers" . | int }}
   {{- if gt (int .Values.controllers.maxUnavailable) $spare }}
     {{- fail (printf "controllers.maxUnavailable would let evictions take the quorum: %d controllers can spare %d" $replicas $spare) }}
@@ -57,6 +59,7 @@
 
 {{- define "moldau.guardExternal" }}
   {{- $external := .Values.external }}
+  {{- $host := (include "moldau.site" . | fromJson).host }}
   {{- $hasTls := include "moldau.hasTls" . }}
   {{- if and $external.tlsSecret (not (and $hasTls (include "moldau.hasExternal" .))) }}
     {{- fail "external.tlsSecret needs TLS and external access: set tls.source and external.type" }}
@@ -65,13 +68,13 @@
     {{- fail "external access with tls.source=none lets everybody outside read, write and delete everything: use TLS, or set external.allowOpen" }}
   {{- end }}
   {{- if eq $external.type "NodePort" }}
-    {{- if and $hasTls (not $external.host) }}
+    {{- if and $hasTls (not $host) }}
       {{- fail "the certificate cannot name the addresses of the machines: set external.host" }}
     {{- end }}
-    {{- if or (lt (int $external.port) 30000) (gt (add (int $external.port) (int .Values.brokers.replicas)) 32767) }}
+    {{- if and (int .Values.brokers.replicas) (or (lt (int $external.port) 30000) (gt (add (int $external.port) (int .Values.brokers.replicas)) 32767)) }}
       {{- fail "node ports are 30000 to 32767: set external.port so that it and one more port for each broker are among them" }}
     {{- end }}
-  {{- else if and (include "moldau.hasExternal" .) (not (contains "{id}" $external.host)) }}
+  {{- else if and (include "moldau.hasExternal" .) (not (contains "{id}" $host)) }}
     {{- fail "each broker needs a name of its own: set external.host, such as kafka-{id}.example.com" }}
   {{- end }}
   {{- if and (eq $external.type "TLSRoute") (not (and $hasTls $external.parentRefs)) }}
@@ -88,7 +91,7 @@
     {{- fail "provisioning.users would have no effect, because tls.source=none has no logins and no ACLs" }}
   {{- end }}
   {{- range $provisioning.topics }}
-    {{- if gt (int .replicationFactor) (int $.Values.brokers.replicas) }}
+    {{- if gt (int .replicationFactor) (include "moldau.total" (list $ "brokers") | int) }}
       {{- fail (printf "the topic %s has more replicas than there are brokers: lower its replicationFactor" .name) }}
     {{- end }}
   {{- end }}
@@ -103,7 +106,7 @@
     {{- end }}
   {{- end }}
   {{- $factor := pluck "default.replication.factor" .Values.provisioning.config .Values.controllers.settings .Values.settings | first | default 3 }}
-  {{- if and (or (omit $all "console") (include "moldau.oidc" . | fromJson)) (gt (int $factor) (int .Values.brokers.replicas)) }}
+  {{- if and (or (omit $all "console") (include "moldau.oidc" . | fromJson)) (include "moldau.provisions" .) (gt (int $factor) (include "moldau.total" (list . "brokers") | int)) }}
     {{- fail "the topics of the services would have more replicas than there are brokers: set default.replication.factor in provisioning.config" }}
   {{- end }}
   {{- range $service, $own := $all }}

@@ -45,4 +45,4 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- end }}
 
 {{- /* The controllers that may be down while a majority runs. */ -}}
-{{- define "moldau.spareControllers" }}{{ div (sub (int .Values.controllers.replicas) 1) 2 }}{{ end }}
+{{- define "moldau.spareControllers" }}{{ div (sub (include "moldau.total" (list . "controllers")) 1) 2 }}{{ end }}

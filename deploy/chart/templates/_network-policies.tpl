@@ -6,6 +6,8 @@ admits everybody, so such a rule is left out.
 {{- $policy := .Values.networkPolicy }}
 {{- if $policy.enabled }}
 {{- $name := include "moldau.name" . }}
+{{- $outside := list }}
+{{- range .Values.external.sourceRanges }}{{ $outside = append $outside (dict "ipBlock" (dict "cidr" .)) }}{{ end }}
 {{- $release := dict "matchLabels" (include "moldau.releaseLabels" . | fromYaml) }}
 {{- $brokers := dict "matchLabels" (include "moldau.podLabels" (list . "broker") | fromYaml) }}
 {{- $controllers := dict "matchLabels" (include "moldau.podLabels" (list . "controller") | fromYaml) }}
@@ -43,6 +45,12 @@ spec:
   ingress:
     - from: [{ podSelector: {{ toJson $controllers }} }, { podSelector: {{ toJson $brokers }} }]
       ports: [{ port: 19090 }]
+    {{- if .Values.sites }}
+    - ports: [{ port: 19090 }]
+      {{- with $outside }}
+      from: {{ toJson . }}
+      {{- end }}
+    {{- end }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -63,12 +71,12 @@ spec:
     - ports:
         {{- range include "moldau.shardPorts" $ | fromYamlArray }}
         - port: {{ add 9094 .offset }}
+        {{- if (include "moldau.site" $ | fromJson).grpcPort }}
+        - port: {{ add 19100 .offset }}
         {{- end }}
-      {{- with .Values.external.sourceRanges }}
-      from:
-        {{- range . }}
-        - ipBlock: { cidr: {{ quote . }} }
         {{- end }}
+      {{- with $outside }}
+      from: {{ toJson . }}
       {{- end }}
     {{- end }}
 {{- with $egress := and $policy.restrictEgress (include "moldau.oidc" . | fromJson).egress }}

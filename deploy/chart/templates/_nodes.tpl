@@ -2,6 +2,7 @@
 {{- define "moldau.nodes" }}
 {{- $hasTls := include "moldau.hasTls" . }}
 {{- $scheme := ternary "HTTP" "HTTPS" (empty $hasTls) }}
+{{- $site := include "moldau.site" . | fromJson }}
 {{- $zones := .Values.zones }}
 {{- range $role := list "controller" "broker" }}
 {{- $name := printf "%s-%s" (include "moldau.name" $) $role }}
@@ -73,14 +74,7 @@ spec:
       {{ $field }}: {{ toJson . }}
       {{- end }}
       {{- end }}
-      affinity:
-        podAntiAffinity:
-          {{- $term := printf "{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: %s } }" $labels }}
-          {{- if $.Values.onePerMachine }}
-          requiredDuringSchedulingIgnoredDuringExecution: [{{ $term }}]
-          {{- else }}
-          preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: {{ $term }} }]
-          {{- end }}
+      {{- include "moldau.apart" (list $ $labels) | nindent 6 }}
       topologySpreadConstraints:
         - topologyKey: {{ quote $zones.label }}
           maxSkew: 1
@@ -98,14 +92,18 @@ spec:
           resources: {{ toJson $own.resources }}
           env:
             - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-            - { name: FIRST_NODE_ID, value: {{ ternary 0 1000 $isBroker | quote }} }
+            - { name: FIRST_NODE_ID, value: {{ include "moldau.firstId" (list $site $role) | quote }} }
             - { name: ADVERTISED_LISTENERS, value: {{ include "moldau.advertisedListeners" (list $ $role) | quote }} }
             {{- if $isBroker }}
             - { name: IS_BROKER, value: "true" }
             - { name: NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
             - { name: ZONE_LABEL, value: {{ quote $zones.label }} }
             - { name: IS_ZONE_REQUIRED, value: {{ not (empty $zones.minimum) | quote }} }
-            {{- if $asksApi }}
+            {{- if $site.name }}
+            - { name: POD_ZONE, value: {{ quote $site.name }} }
+            # Machines of two sites may have the same name.
+            - { name: NODE_NAME, value: "$(NODE_NAME).{{ $site.name }}" }
+            {{- else if $asksApi }}
             - { name: API_CREDENTIALS, value: /etc/moldau/api }
             {{- else }}
             - { name: POD_ZONE, valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } } }
@@ -230,8 +228,8 @@ spec:
         {{- with $own.storage.className }}
         storageClassName: {{ quote . }}
         {{- end }}
-{{- /* A budget for a single pod would protect nothing, or block the drain of its machine for ever. */}}
-{{- if gt (int $own.replicas) 1 }}
+{{- /* A budget for the only pod of the cluster would protect nothing, or block the drain of its machine for ever. */}}
+{{- if and (int $own.replicas) (gt (include "moldau.total" (list $ (print $role "s")) | int) 1) }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

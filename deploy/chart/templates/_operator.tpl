@@ -70,7 +70,7 @@ metadata:
   name: "{{ $name }}-operator"
 data:
   client.properties: {{ include "moldau.clientProperties" . | toJson }}
-  {{- range list "main" "round" "decide" "rollout" "brokers" "voters" "view" "resources" "kubernetes" "cluster" "metrics" }}
+  {{- range list "main" "round" "decide" "rollout" "brokers" "voters" "sites" "addresses" "view" "resources" "kubernetes" "cluster" "metrics" }}
   {{ . }}.mts: {{ $.Files.Get (printf "operator/%s.mts" .) | toJson }}
   {{- end }}
 {{- $template := include "moldau.operatorPod" (list . "operator" "main") | fromYaml }}
@@ -199,6 +199,7 @@ volumes:
       "zonesMin" (int $root.Values.zones.minimum)
       "moveRate" ($root.Values.provisioning.moveRate | default "" | toString)
     ) }}
+    {{- range $field, $value := include "moldau.declaredPlace" $root | fromJson }}{{ $_ := set (get $roles $role) $field $value }}{{ end }}
     {{- /* A patch may set only the options of the strategy that earlier charts had. */}}
     {{- if dig "updateStrategy" "rollingUpdate" "" $spec }}{{ $_ := set $spec.updateStrategy "type" "RollingUpdate" }}{{ end }}
   {{- end }}

@@ -2,7 +2,7 @@
 {{- define "moldau.platformPods" }}
 {{- $hasTls := include "moldau.hasTls" . }}
 {{- $all := include "moldau.platform" . | fromJson }}
-{{- $bootstrap := dict "name" "MOLDAU_BOOTSTRAP_SERVER" "value" (print (include "moldau.bootstrapHost" .) ":19100") | toJson }}
+{{- $bootstrap := dict "name" "MOLDAU_BOOTSTRAP_SERVER" "value" (include "moldau.bootstrap" .) | toJson }}
 {{- range $service, $own := $all }}
 {{- $labels := include "moldau.podLabels" (list $ $service) | fromYaml | toJson }}
 {{- $isConnect := eq $service "connect" }}

@@ -56,3 +56,15 @@ projected:
     - serviceAccountToken: { path: token, expirationSeconds: 600 }
     - configMap: { name: kube-root-ca.crt, items: [{ key: ca.crt, path: ca.crt }] }
 {{- end }}
+
+{{- /* Keeps pods on different machines. Takes the root, and their labels as JSON. */ -}}
+{{- define "moldau.apart" -}}
+affinity:
+  podAntiAffinity:
+    {{- $term := printf "{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: %s } }" (last .) }}
+    {{- if (first .).Values.onePerMachine }}
+    requiredDuringSchedulingIgnoredDuringExecution: [{{ $term }}]
+    {{- else }}
+    preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: {{ $term }} }]
+    {{- end }}
+{{- end }}

@@ -6,18 +6,12 @@ number of brokers, so a new broker restarts no other node.
   {{- $root := first . }}
   {{- $role := last . }}
   {{- $values := $root.Values }}
-  {{- $name := include "moldau.name" $root }}
   {{- $any := ternary "[::]" "0.0.0.0" $values.ipv6 }}
   {{- $hasTls := include "moldau.hasTls" $root }}
 
-  {{- $voters := list }}
-  {{- range until (int $values.controllers.replicas) }}
-    {{- $host := printf "%s-controller-%d.%s-controller.%s" $name . $name (include "moldau.domain" $root) }}
-    {{- $voters = append $voters (printf "%d@%s:19090" (add 1000 .) $host) }}
-  {{- end }}
   {{- $settings := dict
     "process.roles" $role
-    "controller.quorum.voters" (join "," $voters)
+    "controller.quorum.voters" (include "moldau.voters" $root)
     "listeners" (printf "CONTROLLER://%s:19090" $any)
     "admin.listener" (printf "%s%s:19644" (ternary "" "https://" (empty $hasTls)) $any)
     "metadata.log.dir" "/var/lib/moldau"
@@ -77,14 +71,17 @@ number of brokers, so a new broker restarts no other node.
 {{- define "moldau.advertisedListeners" }}
   {{- $root := first . }}
   {{- $host := printf "{pod}.%s-%s.%s" (include "moldau.name" $root) (last .) (include "moldau.domain" $root) }}
+  {{- $site := include "moldau.site" $root | fromJson }}
+  {{- $outside := $site.host | default "{hostIp}" }}
+  {{- $port := include "moldau.grpcPort" (list $site (last .) 0) }}
+  {{- $grpc := printf (ternary "%s:%s" "%s:{%s+ordinal}" (empty $site.nodePorts)) $outside $port }}
+  {{- $kafka := printf "%s:%v" $outside (ternary (int $root.Values.external.port) "{nodePort}" (empty $site.nodePorts)) }}
   {{- if eq (last .) "controller" }}
-    {{- printf "CONTROLLER://%s:19090" $host }}
+    {{- print "CONTROLLER://" (ternary (print $host ":19090") $grpc (empty $site.name)) }}
   {{- else }}
-    {{- printf "GRPC://%s:19100,KAFKA://%s:9092" $host $host }}
-    {{- if include "moldau.hasExternal" $root }}
-      {{- with $root.Values.external }}
-        {{- printf ",EXTERNAL://%s:%v" (.host | default "{hostIp}") (ternary "{nodePort}" (int .port) (eq .type "NodePort")) }}
-      {{- end }}
-    {{- end }}
+    {{- print "GRPC://" (ternary (print $host ":19100") $grpc (empty (include "moldau.advertisesGrpc" $root))) }}
+    {{- /* A client within one site also needs the brokers of the others. */}}
+    {{- print ",KAFKA://" (ternary (print $host ":9092") $kafka (empty $site.name)) }}
+    {{- if include "moldau.hasExternal" $root }},EXTERNAL://{{ $kafka }}{{ end }}
   {{- end }}
 {{- end }}

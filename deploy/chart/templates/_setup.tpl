@@ -25,15 +25,15 @@ services are ready. It also makes the passwords, because a template would choose
 {{- end }}
 {{- $template := dict "metadata" (dict "labels" (include "moldau.podLabels" (list . "setup") | fromYaml)) "spec" $pod }}
 {{- include "moldau.embedFiles" (dict "template" $template "files" $files) }}
+{{- $spec := dict "backoffLimit" 20 "template" $template }}
+{{- if .Values.sites }}{{ include "moldau.awaitSites" $spec }}{{ end }}
 ---
 apiVersion: batch/v1
 kind: Job
 metadata:
   # A job cannot be changed or repeated, so each revision has another.
   name: "{{ $name }}-{{ list $template .Values.patches .Values.podLabels .Values.podAnnotations .Release.Revision | toJson | sha256sum | trunc 8 }}"
-spec:
-  backoffLimit: 20
-  template: {{ toJson $template }}
+spec: {{ toJson $spec }}
 {{- if $makesPasswords }}
 ---
 apiVersion: v1

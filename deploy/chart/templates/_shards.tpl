@@ -4,7 +4,11 @@
 {{- define "moldau.shards" }}{{ .Values.brokers.shards | default 1 | int }}{{ end }}
 
 {{- /* The brokers of the cluster: each shard of each pod. */ -}}
-{{- define "moldau.brokerCount" }}{{ mul (int .Values.brokers.replicas) (include "moldau.shards" .) }}{{ end }}
+{{- define "moldau.brokerCount" }}
+  {{- $count := 0 }}
+  {{- range include "moldau.sites" . | fromJsonArray }}{{ $count = add $count (mul .brokers (.shards | default 1)) }}{{ end }}
+  {{- $count }}
+{{- end }}
 
 {{- /* A list with what each shard adds to the number and to the name of a port. */ -}}
 {{- define "moldau.shardPorts" }}

@@ -6,7 +6,7 @@
 {{- range list "registry" "connect" }}
   {{- $access = concat $access (include "moldau.serviceAccess" (dict "root" $ "service" . "login" "admin") | fromYamlArray) }}
 {{- end }}
-{{- $brokers := int .Values.brokers.replicas }}
+{{- $brokers := include "moldau.total" (list . "brokers") | int }}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -35,12 +35,24 @@ spec:
       {{- include "moldau.toolPod" (dict "root" . "command" (list "node" "--eval" "setInterval(() => {}, 1e9)") "env" $env "mirrors" .Values.mirrors) | nindent 6 }}
       terminationGracePeriodSeconds: 1
 {{- end }}
-{{- if and $provisioning (not (include "moldau.awaitsRestore" .)) }}
+{{- if and $provisioning (include "moldau.provisions" .) (not (include "moldau.awaitsRestore" .)) }}
 {{- $args := list }}
 {{- with .Values.provisioning.moveRate }}{{ $args = list "--rate" . }}{{ end }}
+{{- $labels := include "moldau.podLabels" (list . "provision") | fromYaml }}
+{{- $pod := include "moldau.applyPod" (dict "root" . "declared" $provisioning "args" $args "env" $access) | fromYaml }}
+{{- $template := dict "metadata" (dict "labels" $labels) "spec" $pod }}
 ---
 apiVersion: batch/v1
 kind: Job
+{{- if and .Values.sites .Release.IsInstall }}
+{{- /* A hook would fail the install of this site unless all others followed within its timeout. */}}
+{{- $spec := dict "template" $template }}
+{{- include "moldau.awaitSites" $spec }}
+metadata:
+  name: "{{ $name }}-provision-{{ list $template $provisioning .Values.patches .Values.podLabels .Values.podAnnotations | toJson | sha256sum | trunc 8 }}"
+  labels: {{ toJson $labels }}
+spec: {{ toJson $spec }}
+{{- else }}
 metadata:
   name: "{{ $name }}-provision"
   annotations:
@@ -58,11 +70,8 @@ spec:
     rules:
       - { action: FailJob, onExitCodes: { operator: In, values: [2] } }
   {{- end }}
-  template:
-    metadata:
-      labels: {{ include "moldau.podLabels" (list . "provision") | nindent 8 }}
-    spec:
-      {{- include "moldau.applyPod" (dict "root" . "declared" $provisioning "args" $args "env" $access) | nindent 6 }}
+  template: {{ toJson $template }}
+{{- end }}
 {{- end }}
 {{- $command := list "sh" "/etc/moldau/chart/test.sh" "/etc/moldau/chart/client.properties" (include "moldau.brokerCount" $) (min 3 $brokers | toString) }}
 ---
@@ -91,7 +100,7 @@ containers:
     {{- omit . "root" "env" "mirrors" "resources" | toYaml | nindent 4 }}
     resources: {{ .resources | default (fromYaml "{ requests: { cpu: 10m, memory: 128Mi }, limits: { memory: 512Mi } }") | toJson }}
     env:
-      - { name: MOLDAU_BOOTSTRAP_SERVER, value: "{{ include "moldau.bootstrapHost" .root }}:19100" }
+      - { name: MOLDAU_BOOTSTRAP_SERVER, value: {{ include "moldau.bootstrap" .root | quote }} }
       {{- range .env }}
       - {{ toJson . }}
       {{- end }}
@@ -120,9 +129,17 @@ volumes:
 {{- end }}
 
 {{- /* The variable of pods that must connect in an outage. The service leads only to brokers that are ready. */ -}}
-{{- define "moldau.outageBootstrap" -}}
-{{- $brokers := print (include "moldau.name" .) "-broker" -}}
-{ name: MOLDAU_BOOTSTRAP_SERVER, value: "{{ include "moldau.bootstrapHost" . }}:19100,{{ $brokers }}-0.{{ $brokers }}.{{ include "moldau.domain" . }}:19100" }
+{{- define "moldau.outageBootstrap" }}
+  {{- $brokers := print (include "moldau.name" .) "-broker" }}
+  {{- $addresses := list (include "moldau.bootstrap" .) }}
+  {{- if int .Values.brokers.replicas }}
+    {{- $addresses = append $addresses (printf "%s-0.%s.%s:19100" $brokers $brokers (include "moldau.domain" .)) }}
+  {{- else }}
+    {{- range include "moldau.sites" . | fromJsonArray }}
+      {{- if .brokers }}{{ $addresses = append $addresses (include "moldau.grpcAddress" (list . "broker" 0)) }}{{ end }}
+    {{- end }}
+  {{- end }}
+  {{- dict "name" "MOLDAU_BOOTSTRAP_SERVER" "value" (join "," $addresses) | toJson }}
 {{- end }}
 
 {{- define "moldau.clientProperties" }}

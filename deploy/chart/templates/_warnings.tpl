@@ -20,19 +20,21 @@ data:
 {{- if not $hasTls }}
 WARNING: There is no TLS and no login. Whoever reaches a pod can read, write and delete everything.
 {{- end }}
-{{- if eq (int .Values.controllers.replicas) 1 }}
+{{- if eq (include "moldau.total" (list . "controllers")) "1" }}
 WARNING: While the only controller is down, no leader is elected. Its volume has the only copy of the metadata.
 {{- end }}
-{{- if lt (int .Values.brokers.replicas) 3 }}
-WARNING: With fewer than 3 brokers, the restart of one interrupts producers. Topics need a replication factor of at most {{ int .Values.brokers.replicas }}.
+{{- $brokers := include "moldau.total" (list . "brokers") | int }}
+{{- if lt $brokers 3 }}
+WARNING: With fewer than 3 brokers, the restart of one interrupts producers. Topics need a replication factor of at most {{ $brokers }}.
 {{- end }}
-{{- if and (eq .Values.zones.from "pod") (not (include "moldau.hasPodZones" .)) }}
+{{- include "moldau.siteWarnings" . }}
+{{- if and (eq .Values.zones.from "pod") (not .Values.sites) (not (include "moldau.hasPodZones" .)) }}
 WARNING: Kubernetes before 1.35 does not tell pods their zone, so replicas are not spread over zones. Set zones.from=node.
 {{- end }}
 {{- if and .Values.networkPolicy.enabled (not .Values.networkPolicy.clients) }}
 WARNING: The network policy admits no client within Kubernetes. Name them in networkPolicy.clients.
 {{- end }}
-{{- if and $hasTls $services.console (not .Values.provisioning.users) }}
+{{- if and $hasTls $services.console (include "moldau.provisions" .) (not .Values.provisioning.users) }}
 WARNING: Viewers of the console have the rights of users of the cluster, and provisioning.users has none.
 {{- end }}
 {{- if and $hasTls (gt (dig "console" "replicas" 1 $services | int) 1) (not (dig "console" "oidc" "only" false $services)) }}

@@ -56,7 +56,13 @@ export class LocalPod {
   }
 
   variables({ env }: Container = this.container): Record<string, string> {
-    return Object.fromEntries(env.map((variable) => [variable.name, this.localized(this.#valueOf(variable))]));
+    const values: Record<string, string> = {};
+    for (const variable of env)
+      values[variable.name] = this.localized(this.#valueOf(variable)).replaceAll(
+        /\$\((\w+)\)/g,
+        (all, name) => values[name] ?? all,
+      );
+    return values;
   }
 
   /** Returns a text with the paths that the pod has on this machine. */

@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { OPERATION_FLAGS } from '../../../packages/tools/cli/src/input/acl-rights.ts';
 import { sampled } from '../../support/tier.ts';
-import { CHART, EXAMPLES, HELM, OIDC, type Release, render } from './render.ts';
+import { CHART, EXAMPLES, HELM, OIDC, type Release, render, siteRelease } from './render.ts';
 import type { Resources } from './resources.ts';
 import { findKubernetesValidate, VALIDATE } from './tools.ts';
 
@@ -58,6 +58,11 @@ const RELEASES: Readonly<Record<string, Release>> = {
       networkPolicy: { enabled: true },
     },
   },
+  'a site': siteRelease('west', {
+    networkPolicy: { enabled: true },
+    mirrors: [{ name: 'far', replicas: 2 }],
+    provisioning: { topics: [{ name: 'orders', replicationFactor: 4 }] },
+  }),
   'a gateway': { values: { external: { ...GATEWAY, tlsSecret: 'public' }, zones: { minimum: 3 } } },
 };
 
@@ -70,7 +75,7 @@ const CHOICES: Readonly<Record<string, readonly string[]>> = {
   fsGroupChangePolicy: ['OnRootMismatch'],
   imagePullPolicy: ['IfNotPresent'],
   terminationMessagePolicy: ['FallbackToLogsOnError'],
-  restartPolicy: ['Never'],
+  restartPolicy: ['Never', 'OnFailure'],
   externalTrafficPolicy: ['Local'],
   accessModes: ['ReadWriteOnce'],
   policyTypes: ['Ingress', 'Egress'],

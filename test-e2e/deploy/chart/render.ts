@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { Resources } from './resources.ts';
 import { findHelm, type Program } from './tools.ts';
 
@@ -21,13 +22,23 @@ export const OIDC = {
 export interface Release {
   /** The folder of a changed copy of the chart. */
   readonly chart?: string;
-  readonly example?: (typeof EXAMPLES)[number];
+  readonly example?: (typeof EXAMPLES)[number] | 'sites';
   /** They override the example. */
   readonly values?: object;
   readonly name?: string;
   readonly kubeVersion?: string;
   /** Further flags of helm. */
   readonly flags?: readonly string[];
+}
+
+/** The list of the example: west, east, and north without brokers. */
+export const SITES: readonly { readonly name: string; readonly brokers: number; readonly host: string }[] = parse(
+  readFileSync(path.join(CHART, 'examples/sites.yaml'), 'utf8'),
+).sites;
+
+export function siteRelease(site: string, values: object = {}): Release {
+  const replicas = SITES.find(({ name }) => name === site)?.brokers;
+  return { example: 'sites', values: { site, brokers: { replicas }, ...values } };
 }
 
 /** Returns the manifests of a release in the namespace `streams`. @throws an error with the message of helm */

@@ -1,53 +1,20 @@
-/** Runs the init container of a pod, and gives what it wrote to the reader of a node's settings. */
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { initAuthority, lockedNodeSettings } from '@moldau/cli/authority';
 import { freePort } from '@moldau/harness';
 import { HOST } from '@moldau/local-cluster';
-import { type NodeConfig, nodeConfig } from '@moldau/server/composition';
-import { readSettings } from '@moldau/settings';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { allListeners } from '../../../packages/cluster/server/src/listeners.ts';
-import { planShards } from '../../../packages/cluster/server/src/unit/shard-plan.ts';
 import { Recipe } from '../../console/sso/recipes/recipe.ts';
-import { LocalPod, type Surroundings } from './local-pod.ts';
+import type { Surroundings } from './local-pod.ts';
+import { advertised, configOf, shardsOf } from './node-config.ts';
 import { CHART, HELM, OIDC, render } from './render.ts';
-import type { Resources } from './resources.ts';
 import { tlsSecret } from './secrets.ts';
 
 beforeEach((context) => context.skip(HELM.missing !== undefined, HELM.missing));
-
-/** Also checks that the pod declares the ports of the listeners, and leaves time for the hook and the clean stop. */
-async function configOf(resources: Resources, name: string, surroundings?: Surroundings): Promise<NodeConfig> {
-  const pod = new LocalPod(resources, name, surroundings);
-  onTestFinished(() => pod.close());
-  await pod.initialize();
-  const file = pod.localized(pod.container.args?.at(-1) ?? '');
-  const text = readFileSync(file, 'utf8');
-  const { settings, warnings } = readSettings({ file: { path: file, text }, env: pod.variables(), sets: [] });
-  expect(warnings).toEqual([]);
-  const config = nodeConfig(settings);
-  const ports = [
-    ...new Set(shardsOf(config).flatMap(({ listeners }) => allListeners(listeners).map(({ listen }) => listen.port))),
-  ];
-  expect(pod.container.ports?.map(({ containerPort }) => containerPort)).toEqual(ports);
-  const stopSeconds =
-    Number(pod.container.lifecycle?.preStop.exec.command[4]) +
-    settings.integer('controlled.shutdown.timeout.ms') / 1000;
-  expect(pod.spec.terminationGracePeriodSeconds).toBeGreaterThan(stopSeconds);
-  return config;
-}
-
-function shardsOf(unit: NodeConfig): NodeConfig[] {
-  if (unit.shards === 1) return [unit];
-  return planShards(unit, Number(unit.shards)).map(({ sets }) => nodeConfig(readSettings({ env: {}, sets }).settings));
-}
-
-const advertised = ({ listeners }: NodeConfig) => listeners.kafka.map((listener) => listener.advertised);
 
 /** Starts an API server that knows the machine of broker 5, and rejects all other requests. */
 async function startApi(): Promise<NonNullable<Surroundings['api']>> {

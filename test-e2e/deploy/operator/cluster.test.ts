@@ -3,6 +3,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { missingCopies } from '../../../deploy/chart/operator/brokers.mts';
 import { Cluster } from '../../../deploy/chart/operator/cluster.mts';
 import { missingVotes } from '../../../deploy/chart/operator/voters.mts';
+import { DECLARED } from './views.ts';
 
 const nodes = await startCluster({ brokers: 3 });
 afterAll(() => nodes.close());
@@ -14,7 +15,10 @@ const WAIT = { timeout: 10_000 };
 
 test('operator calls: a whole cluster misses nothing, and spares one broker of two, and one that has never joined', async () => {
   const view = await cluster.look();
-  expect([missingCopies(view), missingVotes(view, { replicas: 0 })]).toEqual([undefined, undefined]);
+  expect([missingCopies(view), missingVotes(view, { replicas: 0, declared: DECLARED })]).toEqual([
+    undefined,
+    undefined,
+  ]);
   expect([await cluster.whyNotStop(first), await cluster.whyNotStop(77)]).toEqual([undefined, undefined]);
   expect(await cluster.whyNotStop(second)).toContain('has reserved a stop');
 });

@@ -3,6 +3,7 @@ import {
   consentFor,
   growingClaims,
   growthOf,
+  judgePlace,
   successorOf,
   type Wanted,
 } from '../../../deploy/chart/operator/preparation.mts';
@@ -13,7 +14,7 @@ import {
   type Pod,
   type StatefulSet,
 } from '../../../deploy/chart/operator/resources.mts';
-import { DECLARED } from './views.ts';
+import { DECLARED, EAST } from './views.ts';
 
 const named = (name: string, year = 2020) => ({
   name,
@@ -144,4 +145,23 @@ test('operator resources: a node has served if its readiness ended after its sta
     podOf({ containerStatuses, conditions: [{ type: 'Ready', status: 'False', lastTransitionTime }] }),
   );
   expect(nodeSetOf(SET, DECLARED, pods, 0).pods.map(({ hasServed }) => hasServed)).toEqual([false, true]);
+});
+
+const at = (address: string, isAdvertised = true) => ({ outside: { address, isAdvertised } });
+const SITE = { ...at('a'), site: EAST };
+
+test.each<[string, object, object, string?]>([
+  ['gRPC can be exposed', {}, at('a')],
+  ['brokers can return to their inner addresses', at('a'), at('a', false)],
+  ['the port can be closed after that', at('a', false), {}],
+  ['it cannot be closed before', at('a'), {}, 'advertise=false'],
+  ['nor can it move', at('a'), at('b'), 'advertise=false'],
+  ['the other sites can change', SITE, { ...SITE, site: { ...EAST, voters: [] } }],
+  ['a site keeps its ids', SITE, { ...SITE, site: { ...EAST, firstId: 0 } }, 'cannot become'],
+  ['a site keeps its address', SITE, { ...SITE, ...at('b') }, 'cannot become'],
+  ['a whole cluster does not become a site', at('a'), SITE, 'cannot become'],
+])('hook: %s', (_, before, after, refusal) => {
+  const annotations = { 'operator.moldau/declared': JSON.stringify({ ...DECLARED, ...before }) };
+  const verdict = judgePlace({ ...SET, metadata: { ...SET.metadata, annotations } }, { ...DECLARED, ...after });
+  expect(verdict).toEqual(refusal && { phase: 'Refused', message: expect.stringContaining(refusal) });
 });

@@ -7,6 +7,7 @@ import {
   type NodePod,
   type NodeSet,
   type Role,
+  type Site,
   type View,
   type Wish,
 } from '../../../deploy/chart/operator/view.mts';
@@ -20,6 +21,14 @@ export const DECLARED: Declared = {
   confirmScaleIn: 0,
   zonesMin: 0,
   moveRate: '',
+};
+
+export const EAST: Site = {
+  name: 'east',
+  firstId: 100,
+  controllerAddresses: ['east-0:1', 'east-1:1'],
+  firstIds: { west: 0, east: 100, north: 200 },
+  voters: ['1000@west-0:1', '1100@east-0:1', '1200@north-0:1'],
 };
 
 /** A pod is its state, with `old` before it if it is outdated. */
@@ -112,6 +121,7 @@ export function viewOf({
     nowMs: NOW_MS,
     sets: { controller, broker },
     cluster: clusterOf(),
+    unreachable: new Map(),
     isWayBack: false,
     wish: undefined,
     notes: NO_NOTES,

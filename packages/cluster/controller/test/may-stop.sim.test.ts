@@ -1,4 +1,4 @@
-import { present, RequestError } from '@moldau/base';
+import { present, RequestError, RpcError } from '@moldau/base';
 import { ControllerService, type MayStopResponse } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { CONTROLLER_TIMES } from '../src/index.ts';
@@ -116,6 +116,42 @@ describe('stop reservations', () => {
     await cluster.world.until('the time is over', () => next.image.stopReservations.size === 0, 10_100);
     expect((await cluster.ask(2)).allowed).toBe(true);
   });
+
+  test.each(['killed', 'cut off'])(
+    'two who ask around an election never both get a yes (controller %s)',
+    async (fault) => {
+      const winners = new Set<string>();
+      for (const faultAfterMs of [0, 1, 2, 3, 4, 6, 8, 12, 20, 200]) {
+        const cluster = await new Cluster(20 + faultAfterMs).start();
+        const { world, active: old, followers } = cluster;
+        const isAllowed = (node: ControllerNode, nodeId: number): Promise<boolean> =>
+          cluster
+            .broker(3)
+            .channel(node)
+            .call(ControllerService.mayStop, { nodeId, validateOnly: false }, LIMITS)
+            .then(
+              ({ allowed }) => allowed,
+              (error: unknown) => {
+                if (error instanceof RequestError || error instanceof RpcError) return false;
+                throw error;
+              },
+            );
+        const first = [isAllowed(old, 1)];
+        await world.run(faultAfterMs);
+        if (fault === 'killed') old.kill();
+        else
+          for (const { nodeId } of followers)
+            world.network.partition(`controller-${old.nodeId}`, `controller-${nodeId}`);
+        // The repetition finds its reservation in memory, and has nothing to write.
+        first.push(isAllowed(old, 1));
+        await world.until('another controller is active', () => followers.some((node) => node === world.active));
+        for (const broker of cluster.brokers) broker.connect(cluster.active);
+        const [second, ...firsts] = await world.settle(Promise.all([isAllowed(cluster.active, 2), ...first]));
+        winners.add(`${firsts.includes(true) ? 'first' : ''}${second ? 'second' : ''}`);
+      }
+      expect([...winners].filter(Boolean).sort()).toEqual(['first', 'second']);
+    },
+  );
 
   test('a broker that is back holds up the others only until it is in sync', async () => {
     const cluster = await new Cluster(6).start();
