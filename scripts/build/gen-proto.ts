@@ -178,11 +178,17 @@ function messageCode(type: protobuf.Type, refer: (target: protobuf.ReflectionObj
     name: oneof.name,
     fields: oneof.fieldsArray.map((field) => fieldModel(field, refer)),
   }));
+  // A message that is declared `optional` may be left out of a literal.
+  const mayBeLeftOut = (field: FieldModel): boolean =>
+    'message' in field.type && type.fields[field.name]?.partOf?.name.startsWith('_') === true;
   // Each field becomes a variable beside this parameter.
   const end = fields.some(({ name }) => name === 'end') ? 'messageEnd' : 'end';
   const lines = [
     `${doc(type.comment)}export interface ${type.name} {`,
-    ...fields.map((field) => `${doc(field.doc, '  ')}  readonly ${field.name}: ${fieldType(field)};`),
+    ...fields.map(
+      (field) =>
+        `${doc(field.doc, '  ')}  readonly ${field.name}${mayBeLeftOut(field) ? '?' : ''}: ${fieldType(field)};`,
+    ),
     ...unions.map(
       (union) =>
         `  readonly ${union.name}:\n${union.fields.map((field) => `    | { readonly kind: '${field.name}'; readonly value: ${elementType(field)} }\n`).join('')}    | undefined;`,

@@ -20,6 +20,7 @@ import type { Decision, DecisionContext } from './managers/decision.ts';
 import { createDelegationToken, setDelegationTokenExpiry } from './managers/delegation-tokens.ts';
 import { withFailovers } from './managers/failovers.ts';
 import { describeFeatures, updateFeatures } from './managers/features.ts';
+import { alterMirror } from './managers/mirrors.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
 import { renewLeaders } from './managers/renewals.ts';
@@ -91,6 +92,7 @@ export function controllerHandlers(
     decided(service.alterClientQuotas, alterClientQuotas),
     decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
     decided(service.importUsers, (image, request) => importUsers(image, request, ports.crypto)),
+    decided(service.alterMirror, (image, request) => alterMirror(image, request, ports.clock.wallMs())),
     decided(service.alterTeams, alterTeams),
     decided(service.prepareRepair, prepareRepair, ({ brokerId }) =>
       requested(`a repair of the replica on broker ${brokerId}`),

@@ -243,6 +243,11 @@ export function allowsMirrorRepairs(features: ReadonlyMap<string, number>): bool
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
+/** Whether the metadata may have the records of mirrors: every controller then keeps their fences. */
+export function allowsMirrorRecords(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}
+
 /** Whether the state of a share partition may store the epochs of its leader's log. */
 export function allowsShareEpochs(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;

@@ -61,6 +61,9 @@ export {
   SnapshotLoader,
   storeRecord,
 } from './image/snapshot.ts';
+export * from './mirrors/mirror-records.ts';
+export * from './mirrors/mirror-scope.ts';
+export * from './mirrors/transitions.ts';
 export * from './partition/alter-partition.ts';
 export * from './partition/broker-events.ts';
 export * from './partition/change-partition.ts';

@@ -2,6 +2,7 @@ import { errorNumber, RequestError, type RpcHandler, type UnaryMethod, unaryHand
 import { MirrorApiService, type MirroredPartition, MirroredResult } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { checkCurrent, leaderInstead } from '../requests/leadership.ts';
+import { alterMirror, describeMirror } from '../requests/mirror-records.ts';
 import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrored-partitions.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
@@ -32,6 +33,12 @@ export function mirrorHandlers(services: Services): RpcHandler[] {
       checkCurrent(context.isCurrent);
       return Promise.resolve(describeTakeovers(context.image(), access, request));
     }),
+    unaryHandler(MirrorApiService.describeMirror, (request, call) =>
+      Promise.resolve(describeMirror(context, authorizer.admit(call), request)),
+    ),
+    unaryHandler(MirrorApiService.alterMirror, (request, call) =>
+      alterMirror(services, authorizer.admit(call), request),
+    ),
     handler(MirrorApiService.describeMirrored, describeMirrored),
     handler(MirrorApiService.truncateMirrored, (_, access, request) => truncateMirrored(services, access, request)),
     handler(MirrorApiService.appendMirrored, appendMirrored),

@@ -1,6 +1,6 @@
 import { type ErrorCode, enforce, type Offset, RequestError } from '@moldau/base';
 import type { AppendResult } from '@moldau/log';
-import { allowsFullMirrors } from '@moldau/metadata';
+import { allowsFullMirrors, checkMirrorGuard } from '@moldau/metadata';
 import type { AppendMirroredRequest, MirroredPartition, MirroredResult } from '@moldau/proto';
 import {
   type BatchHeader,
@@ -128,6 +128,7 @@ function writablePartition(
 ): LedPartition {
   // The batches include markers, and name any producer.
   enforce(access.clusterRejection('writeMirrored') ?? access.topicIdRejection('produce', at.topicId));
+  checkMirrorGuard(context.image(), at.guard);
   const partition = ledPartition(context, at);
   const { topic, config, leader } = partition;
   if (config.mirrorState !== state)

@@ -1,14 +1,13 @@
 /** Tells clients with a standby from which clusters this one has taken over. `moldau mirror failover` writes the configs. */
-import { listValue } from '@moldau/base';
 import {
   allowsFullMirrors,
+  announcedTakeovers,
   type ClusterImage,
-  MIRRORS_TOPIC,
   topicConfigValue,
   topicMirrorState,
 } from '@moldau/metadata';
 import type { DescribeTakeoversRequest, DescribeTakeoversResponse, Takeover, TakeoverPoint } from '@moldau/proto';
-import { FAILOVER_POINT_CONFIG, TAKEOVERS_CONFIG, takeoverValue } from '@moldau/settings';
+import { FAILOVER_POINT_CONFIG, takeoverValue } from '@moldau/settings';
 import type { Access } from '../access/authorization/access.ts';
 
 interface Takeovers {
@@ -29,6 +28,7 @@ export function describeTakeovers(
   found.set(image.configs, known);
   return {
     ...known,
+    takeovers: known.takeovers.map((each) => ({ ...each, isInForce: each.isInForce && !hasEnded(image, each) })),
     clusterId: image.clusterId,
     isSupported: allowsFullMirrors(image.features),
     points: known.points.filter(
@@ -37,11 +37,15 @@ export function describeTakeovers(
   };
 }
 
+/** Whether a mirror from that cluster has begun since. Its copies are read-only, so clients belong in its source. */
+function hasEnded({ mirrors }: ClusterImage, { fromClusterId, generation }: Takeover): boolean {
+  return [...mirrors.values()].some(
+    ({ peerClusterId, target }) => peerClusterId === fromClusterId && generation <= (target?.endedTakeover ?? 0),
+  );
+}
+
 function takeoversOf(image: ClusterImage): Takeovers {
-  const generations = new Map<string, number>();
-  const items = listValue(topicConfigValue(image, MIRRORS_TOPIC, TAKEOVERS_CONFIG.name));
-  for (const { clusterId, numbers } of items.flatMap((item) => takeoverValue(item) ?? []))
-    generations.set(clusterId, Math.max(numbers[0] ?? 0, generations.get(clusterId) ?? 0));
+  const generations = announcedTakeovers(image);
   const topics = generations.size === 0 ? [] : [...image.topics.values()].map(({ name }) => name);
   const points = topics.flatMap((topic) => {
     const point = takeoverValue(topicConfigValue(image, topic, FAILOVER_POINT_CONFIG.name));

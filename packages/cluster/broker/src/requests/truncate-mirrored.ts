@@ -16,7 +16,7 @@ import type { Services } from './services.ts';
 export async function truncateMirrored(
   services: Services,
   access: Access,
-  { topicId, partition, offset, expectedEnd, isMirroring }: TruncateMirroredRequest,
+  { topicId, partition, offset, expectedEnd, isMirroring, guard }: TruncateMirroredRequest,
 ): Promise<Partial<MirroredResult>> {
   enforce(access.clusterRejection('truncateMirrored') ?? access.topicIdRejection('deleteRecords', topicId));
   const led = ledPartition(services.requests, { topicId, partition });
@@ -36,7 +36,14 @@ export async function truncateMirrored(
   await withAudit(
     access,
     () =>
-      changeMetadata(services, ControllerService.removeTail, { topicId, partition, leaderEpoch, offset, isMirroring }),
+      changeMetadata(services, ControllerService.removeTail, {
+        topicId,
+        partition,
+        leaderEpoch,
+        offset,
+        isMirroring,
+        guard,
+      }),
     () => [{ action: 'truncateMirrored', resource }],
   );
   return { endOffset };

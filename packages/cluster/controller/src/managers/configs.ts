@@ -5,6 +5,7 @@ import {
   applyBatch,
   type ClusterImage,
   type ConfigResource,
+  checkMirrorGuard,
   configResourceKey,
   cordonProblem,
   describeConfigs,
@@ -40,6 +41,7 @@ import {
   rejection,
 } from './decision.ts';
 import { addedRiskProblem } from './internal-configs.ts';
+import { keptByConfigs, openingProblem } from './mirror-fences.ts';
 import { changedQueueProblem, GROUP_ID_LENGTH_MAX } from './queues.ts';
 import { tierChanges, tieringProblem, withStore } from './tiers.ts';
 import { checkZonesAllowed, raisedZonesProblem } from './zones.ts';
@@ -50,6 +52,7 @@ export function alterConfigs(
   request: Omit<AlterConfigsRequest, 'force'>,
   { random }: DecisionContext,
 ): Decision<AlterConfigsResponse> {
+  checkMirrorGuard(image, request.guard);
   const rejections = new Map<string, Outcome>();
   const taken: ConfigChange[] = [];
   let changed = image;
@@ -70,7 +73,8 @@ export function alterConfigs(
           zonesProblem(changed, after, changes) ??
           changedQueueProblem({ before: changed, after }, changes) ??
           (type === 'topic'
-            ? tieringProblem(changed, name, (config) => topicConfigValue(after, name, config))
+            ? (openingProblem({ before: changed, after }, name) ??
+              tieringProblem(changed, name, (config) => topicConfigValue(after, name, config)))
             : undefined) ??
           addedRiskProblem({ before: changed, after }));
     if (problem !== undefined || changes instanceof RequestError) {
@@ -87,7 +91,12 @@ export function alterConfigs(
   return {
     records: request.validateOnly
       ? []
-      : [...configRecords(taken), ...clearedElrs(changed, taken), ...withStore(image, tiers, random)],
+      : [
+          ...configRecords(taken),
+          ...keptByConfigs(image, taken),
+          ...clearedElrs(changed, taken),
+          ...withStore(image, tiers, random),
+        ],
     respond: (metadataOffset) => ({
       metadataOffset,
       outcomes: request.changes.map((change) => rejections.get(keyOf(change)) ?? OK),

@@ -1,5 +1,12 @@
 import { RequestError, requiredLevel } from '@moldau/base';
-import { allowsFullMirrors, type ClusterImage, topicById, topicConfigValue, topicMirrorState } from '@moldau/metadata';
+import {
+  allowsFullMirrors,
+  type ClusterImage,
+  checkMirrorGuard,
+  topicById,
+  topicConfigValue,
+  topicMirrorState,
+} from '@moldau/metadata';
 import { PartitionChangeRecord, type RemoveTailRequest, type RemoveTailResponse } from '@moldau/proto';
 import { bucketRecoveryStart } from './bucket-recoveries.ts';
 import { type Decision, partitionChanges } from './decision.ts';
@@ -16,6 +23,7 @@ export function removeTail(image: ClusterImage, request: RemoveTailRequest): Dec
       'UNSUPPORTED_VERSION',
       `Removing the last records of a partition needs ${requiredLevel(17)}`,
     );
+  checkMirrorGuard(image, request.guard);
   const topic = topicById(image, topicId);
   const state = topic?.partitions[partition];
   if (topic === undefined || state === undefined)

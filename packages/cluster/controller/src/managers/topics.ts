@@ -62,6 +62,7 @@ import { configProblem, integerValue, keptValue, TIERING } from '@moldau/setting
 import { isTieredForBackups } from './backup-switch.ts';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { safeInternalConfigs } from './internal-configs.ts';
+import { fenceProblem } from './mirror-fences.ts';
 import { checkQueueGrowth, queueProblem } from './queues.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
@@ -222,6 +223,8 @@ function planTopic(
   }
   const inForce = (config: string): string =>
     values.find(({ name }) => name === config)?.value ?? topicConfigValue(image, topic.name, config);
+  const ofFence = inForce('mirror.state') === 'none' ? fenceProblem(image, topic.name) : undefined;
+  if (ofFence !== undefined) throw ofFence;
   const ofTiering = tieringProblem(image, topic.name, inForce, { hasHistory: Boolean(topic.tierId) });
   if (isChecked && ofTiering !== undefined) throw ofTiering;
   const ofQueues = queueProblem(topic.name, inForce);

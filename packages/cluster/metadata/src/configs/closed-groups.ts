@@ -3,6 +3,8 @@
  * `*`. Each begins with `+` for groups that are stopped, or `-` for exceptions.
  */
 import type { ClusterImage } from '../image/cluster-image.ts';
+import { closingMirrors, isMirrorCopy } from '../mirrors/mirror-records.ts';
+import { matchesPattern } from '../mirrors/mirror-scope.ts';
 import { topicConfigValue } from './resolve.ts';
 
 export type GroupKind = 'groups' | 'queues';
@@ -14,18 +16,28 @@ export function closedGroupsValue(of: {
   return [...of.closed.map((each) => `+${escaped(each)}`), ...of.open.map((each) => `-${escaped(each)}`)].join(',');
 }
 
-/** Returns the value in force. It is empty unless the topic is stopped, so opening a topic opens it for groups too. */
+/**
+ * Returns the values in force, of the config and of fences, with spaces between them. There are none unless the topic is
+ * stopped, so opening a topic opens it for groups too.
+ */
 export function closedGroups(image: ClusterImage, topic: string, kind: GroupKind): string {
-  const isStopped = topicConfigValue(image, topic, 'mirror.state') === 'stopped';
-  return isStopped ? topicConfigValue(image, topic, `mirror.closed.${kind}`) : '';
+  if (topicConfigValue(image, topic, 'mirror.state') !== 'stopped') return '';
+  const ofFences = (isMirrorCopy(image, topic) ? [] : closingMirrors(image, topic)).flatMap(({ fence }) => {
+    if (!fence?.scope?.groups.length || fence.state === 'open') return [];
+    const { groups, excludedGroups, copiesQueues } = fence.scope;
+    const isClosed = kind === 'queues' ? copiesQueues : fence.state !== 'closing';
+    return isClosed ? closedGroupsValue({ closed: groups, open: excludedGroups }) : [];
+  });
+  return [topicConfigValue(image, topic, `mirror.closed.${kind}`), ...ofFences].join(' ').trim();
 }
 
-/** @param value of {@link closedGroups} */
-export function closesGroup(value: string, groupId: string): boolean {
-  if (value === '') return false;
-  const names = (name: string): boolean =>
-    value.split(',').some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each));
-  return names(`+${escaped(groupId)}`) && !names(`-${escaped(groupId)}`);
+/** @param values of {@link closedGroups} */
+export function closesGroup(values: string, groupId: string): boolean {
+  if (values === '') return false;
+  return values
+    .split(' ')
+    .map((value) => value.split(','))
+    .some((items) => matchesPattern(items, `+${escaped(groupId)}`) && !matchesPattern(items, `-${escaped(groupId)}`));
 }
 
 function escaped(name: string): string {

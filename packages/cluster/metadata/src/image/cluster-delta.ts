@@ -39,6 +39,8 @@ export interface ClusterDelta {
   readonly partitions: readonly PartitionDelta[];
   /** Resources with a changed value. Includes the configs of deleted topics, and topics with another tier id. */
   readonly configs: readonly ConfigResource[];
+  /** Keys of mirrors whose record changed. */
+  readonly mirrors: readonly string[];
   /** ACLs that were added or removed. */
   readonly acls: readonly Acl[];
   /** Names of users whose teams changed. */

@@ -11,6 +11,7 @@ import type {
 import type {
   ConfigResourceType,
   Demotion,
+  MirrorRecord,
   RegisterBrokerRecord,
   StopReservationRecord,
   VoterSeatRecord,
@@ -76,6 +77,8 @@ export interface ClusterImage {
   readonly topicIds: ShardedMap<TopicId>;
   /** Values that are set, by {@link configResourceKey}. Configs at their default are not included. */
   readonly configs: ReadonlyMap<string, ConfigsImage>;
+  /** By {@link mirrorKey}. */
+  readonly mirrors: ReadonlyMap<string, MirrorRecord>;
   readonly acls: AclSet;
   readonly teams: TeamsByUser;
   /** By {@link quotaEntityKey}. */
@@ -113,6 +116,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   topics: ShardedMap.empty<TopicImage>(),
   topicIds: ShardedMap.empty<TopicId>(),
   configs: new Map(),
+  mirrors: new Map(),
   acls: AclSet.EMPTY,
   teams: new Map(),
   quotas: new Map(),
@@ -123,6 +127,10 @@ export const EMPTY_IMAGE: ClusterImage = {
 
 export function configResourceKey(resource: ConfigResource): string {
   return `${resource.type}/${resource.name}`;
+}
+
+export function mirrorKey({ name, peerClusterId }: Pick<MirrorRecord, 'name' | 'peerClusterId'>): string {
+  return `${name}/${peerClusterId}`;
 }
 
 export function topicById(image: ClusterImage, topicId: TopicId): TopicImage | undefined {

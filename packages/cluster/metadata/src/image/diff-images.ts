@@ -1,5 +1,5 @@
 import { bytesEqual, type NodeId } from '@moldau/base';
-import type { Acl } from '@moldau/proto';
+import { type Acl, MirrorRecord } from '@moldau/proto';
 import type { BrokerDelta, ClusterDelta, PartitionDelta } from './cluster-delta.ts';
 import { type ClusterImage, type ConfigResource, type TopicImage, topicByName } from './cluster-image.ts';
 import { lastRecoveryEpoch } from './last-recovery.ts';
@@ -37,6 +37,7 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     mayBeRewound: mayBeRewound(before, after),
     partitions,
     configs: diffConfigs(before, after),
+    mirrors: diffMirrors(before, after),
     acls: diffAcls(before, after),
     teamMembers: diffTeams(before, after),
     quotas: diffQuotas(before, after),
@@ -104,6 +105,13 @@ function diffConfigs(before: ClusterImage, after: ClusterImage): ConfigResource[
   }
   for (const [key, configs] of before.configs) if (!after.configs.has(key)) changed.push(configs);
   return changed.map(({ type, name }) => ({ type, name }));
+}
+
+function diffMirrors({ mirrors: before }: ClusterImage, { mirrors: after }: ClusterImage): string[] {
+  return changedKeys(before, after).filter((key) => {
+    const [old, now] = [before.get(key), after.get(key)];
+    return old === undefined || now === undefined || !bytesEqual(MirrorRecord.encode(old), MirrorRecord.encode(now));
+  });
 }
 
 function diffAcls({ acls: before }: ClusterImage, { acls: after }: ClusterImage): Acl[] {

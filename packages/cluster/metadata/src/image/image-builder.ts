@@ -22,6 +22,7 @@ import type {
   FeatureLevelRecord,
   Membership,
   MetadataRecord,
+  MirrorRecord,
   PartitionChangeRecord,
   PartitionRecord,
   RegisterBrokerRecord,
@@ -44,6 +45,7 @@ import {
   type ConfigResource,
   type ConfigsImage,
   configResourceKey,
+  mirrorKey,
   type TopicImage,
 } from './cluster-image.ts';
 import type { DelegationToken } from './delegation-tokens.ts';
@@ -91,6 +93,8 @@ export class ImageBuilder {
     { readonly resource: ConfigResource; readonly values: Map<string, string> }
   >();
 
+  #mirrors: Map<string, MirrorRecord> | undefined;
+  readonly #mirrorsChanged = new Set<string>();
   #acls: AclSetEdit | undefined;
   readonly #aclsChanged: Acl[] = [];
   #teams: Map<string, readonly string[]> | undefined;
@@ -161,6 +165,9 @@ export class ImageBuilder {
       case 'config':
         this.#config(record.value);
         return;
+      case 'mirror':
+        this.#mirror(record.value);
+        return;
       case 'acl':
         this.#editAcls(record.value).add(record.value);
         return;
@@ -230,6 +237,7 @@ export class ImageBuilder {
       topics: this.#topics.finish(),
       topicIds: this.#topicIds.finish(),
       configs: this.#finishConfigs(),
+      mirrors: this.#mirrors ?? this.#base.mirrors,
       acls: this.#acls?.finish() ?? this.#base.acls,
       teams: this.#teams ?? this.#base.teams,
       quotas: this.#quotas ?? this.#base.quotas,
@@ -249,6 +257,7 @@ export class ImageBuilder {
       mayBeRewound: false,
       partitions,
       configs: [...this.#configsChanged.values()].map(({ resource }) => resource),
+      mirrors: [...this.#mirrorsChanged],
       acls: this.#aclsChanged,
       teamMembers: [...this.#teamMembersChanged],
       quotas: [...this.#quotasChanged],
@@ -444,6 +453,14 @@ export class ImageBuilder {
     if (values.size === 0) this.#quotas.delete(key);
     else this.#quotas.set(key, { entity, values });
     this.#quotasChanged.add(key);
+  }
+
+  #mirror(record: MirrorRecord): void {
+    const key = mirrorKey(record);
+    this.#mirrors ??= new Map(this.#base.mirrors);
+    if (record.target === undefined && record.fence === undefined) this.#mirrors.delete(key);
+    else this.#mirrors.set(key, record);
+    this.#mirrorsChanged.add(key);
   }
 
   #membership({ team, user }: Membership, { isMember }: { readonly isMember: boolean }): void {

@@ -11,6 +11,7 @@
  *     cluster, producer-ids    one record each
  *     config/TYPE/NAME         the resource's config records
  *     feature/NAME             featureLevel
+ *     mirror/NAME/PEER         mirror
  *     quota/ENTITY             the entity's clientQuota records
  *     scram/MECHANISM/USER     scramCredential
  *     stop/ID                  stopReservation
@@ -105,6 +106,7 @@ export class MetadataStore {
     for (const nodeId of image.stopReservations.keys()) putStopReservation(image, nodeId, changes);
     for (const nodeId of image.voterSeats.keys()) putVoterSeat(image, nodeId, changes);
     for (const configs of image.configs.values()) putConfigs(image, configResourceKey(configs), changes);
+    for (const key of image.mirrors.keys()) putMirror(image, key, changes);
     for (const acl of image.acls.values()) putAcl(image, acl, changes);
     for (const user of image.teams.keys()) putTeams(image, user, changes);
     for (const key of image.quotas.keys()) putQuotas(image, key, changes);
@@ -139,8 +141,8 @@ export class MetadataStore {
  * Whether a loss of power must not take the change back. A broker that has forgotten a replica cannot prove its later
  * removal, and a lost quorum is recovered from this copy.
  */
-function needsSync({ acls, configs, credentials, partitions, topicsDeleted }: ClusterDelta): boolean {
-  if ([acls, configs, credentials, topicsDeleted].some(({ length }) => length > 0)) return true;
+function needsSync({ acls, configs, credentials, mirrors, partitions, topicsDeleted }: ClusterDelta): boolean {
+  if ([acls, configs, credentials, mirrors, topicsDeleted].some(({ length }) => length > 0)) return true;
   return partitions.some(({ before, after }) => before?.replicas !== after.replicas);
 }
 
@@ -181,6 +183,7 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
   for (const nodeId of delta.stopReservations) putStopReservation(image, nodeId, changes);
   for (const nodeId of delta.voterSeats) putVoterSeat(image, nodeId, changes);
   for (const resource of delta.configs) putConfigs(image, configResourceKey(resource), changes);
+  for (const key of delta.mirrors) putMirror(image, key, changes);
   for (const acl of delta.acls) putAcl(image, acl, changes);
   for (const user of delta.teamMembers) putTeams(image, user, changes);
   for (const key of delta.quotas) putQuotas(image, key, changes);
@@ -229,6 +232,11 @@ function putVoterSeat(image: ClusterImage, nodeId: number, changes: Changes): vo
 function putConfigs(image: ClusterImage, key: string, changes: Changes): void {
   const configs = image.configs.get(key);
   changes.set(`config/${key}`, configs === undefined ? undefined : configRecords(configs));
+}
+
+function putMirror(image: ClusterImage, key: string, changes: Changes): void {
+  const value = image.mirrors.get(key);
+  changes.set(`mirror/${key}`, value === undefined ? undefined : [{ record: { kind: 'mirror', value } }]);
 }
 
 function putAcl(image: ClusterImage, value: Acl, changes: Changes): void {

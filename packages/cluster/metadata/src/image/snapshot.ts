@@ -114,6 +114,7 @@ export function* imageToRecords(image: ClusterImage): IterableIterator<MetadataR
     for (const partition of topic.partitions) yield { record: { kind: 'partition', value: partition } };
   }
   for (const configs of image.configs.values()) yield* configRecords(configs);
+  for (const value of image.mirrors.values()) yield { record: { kind: 'mirror', value } };
   // A restore keeps this order, so the denials of a team never lack their members.
   yield* allMemberships(image.teams).map(membershipRecord);
   for (const value of image.acls.values()) yield { record: { kind: 'acl', value } };

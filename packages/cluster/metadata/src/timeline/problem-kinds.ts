@@ -31,6 +31,7 @@ const ERRORS = [
   'storage-adopting',
   'storage-mismatch',
   'storage-damaged',
+  'failover-unfinished',
   'task-failed',
   'worker-silent',
   'dead-letters-waiting',

@@ -20,6 +20,7 @@ import type { Authorizer } from '../broker-view.ts';
 import type { Silence } from '../timeline/node-queries.ts';
 import { Subject } from '../timeline/subject.ts';
 import { demotedProblems } from './demotion-rules.ts';
+import { unfinishedFailovers } from './failover-rules.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';
 import { withoutEffects } from './one-cause.ts';
 import { OwnFindings, type WatchedParts } from './own-findings.ts';
@@ -222,6 +223,7 @@ export class BrokerProblems {
       ...queues.problems,
       ...workFacts(reports, image, wallMs).flatMap(stoppedWorkProblems),
       ...work,
+      ...unfinishedFailovers(image, wallMs),
       ...flappingBrokers({ image, timeline: timeline.copy }, wallMs),
     ];
     const unchecked = [

@@ -28,6 +28,8 @@ export const describeShareGroupOffsets = defineApi({
     },
     /** A protobuf DescribePositionsRequest, for mirrors. Only Moldau has it, so its tag is far from Kafka's. */
     positions: { type: 'bytes', nullable: '0+', tag: 19_779, default: null },
+    /** A protobuf MirrorSourceRequest, for failovers. */
+    failover: { type: 'bytes', nullable: '0+', tag: 19_790, default: null },
   },
   response: {
     /** How long a quota delayed the request, in ms. */
@@ -74,5 +76,7 @@ export const describeShareGroupOffsets = defineApi({
     },
     /** A protobuf DescribePositionsResponse, for mirrors. Only Moldau has it, so its tag is far from Kafka's. */
     positions: { type: 'bytes', nullable: '0+', tag: 19_779, default: null },
+    /** A protobuf MirrorSourceResponse, for failovers. */
+    failover: { type: 'bytes', nullable: '0+', tag: 19_790, default: null },
   },
 });

@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, AlterTeamsRequest, AlterTeamsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, Outcome, RemoveVoterRequest, RemoveVoterResponse, RepairReplicaRequest, RepairReplicaResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
+import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterMirrorRequest, AlterMirrorResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, AlterTeamsRequest, AlterTeamsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, MirrorGuard, Outcome, RemoveVoterRequest, RemoveVoterResponse, RepairReplicaRequest, RepairReplicaResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
 import { Acl, Membership, QuotaEntityPart, ScramCredentialRecord, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
@@ -8459,16 +8459,19 @@ export const TakeoverPoint: MessageCodec<TakeoverPoint> = messageCodec<TakeoverP
 export interface MirroredPartition {
   readonly topicId: string;
   readonly partition: number;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const MirroredPartition: MessageCodec<MirroredPartition> = messageCodec<MirroredPartition>({
-  empty: () => ({ topicId: '', partition: 0 }),
+  empty: () => ({ topicId: '', partition: 0, guard: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.guard !== undefined) writeNested(w, 122, MirrorGuard, m.guard);
   },
   read(r, end) {
     let topicId: string = '';
     let partition: number = 0;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8478,11 +8481,14 @@ export const MirroredPartition: MessageCodec<MirroredPartition> = messageCodec<M
         case 16:
           partition = r.int32();
           break;
+        case 122:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition };
+    return { topicId, partition, guard };
   },
 });
 
@@ -8499,9 +8505,10 @@ export interface AppendMirroredRequest {
   readonly isStopped: boolean;
   /** Tombstones and markers below it were never copied. It becomes the log's purge offset once the log reaches it. */
   readonly purgeOffset: number;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messageCodec<AppendMirroredRequest>({
-  empty: () => ({ topicId: '', partition: 0, expectedEnd: 0, records: NO_BYTES, logStartOffset: 0, isStopped: false, purgeOffset: 0 }),
+  empty: () => ({ topicId: '', partition: 0, expectedEnd: 0, records: NO_BYTES, logStartOffset: 0, isStopped: false, purgeOffset: 0, guard: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -8510,6 +8517,7 @@ export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messag
     if (m.logStartOffset !== 0) int64Write(w.uint32(40), m.logStartOffset);
     if (m.isStopped !== false) w.uint32(48).bool(m.isStopped);
     if (m.purgeOffset !== 0) int64Write(w.uint32(56), m.purgeOffset);
+    if (m.guard !== undefined) writeNested(w, 122, MirrorGuard, m.guard);
   },
   read(r, end) {
     let topicId: string = '';
@@ -8519,6 +8527,7 @@ export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messag
     let logStartOffset: number = 0;
     let isStopped: boolean = false;
     let purgeOffset: number = 0;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8543,11 +8552,14 @@ export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messag
         case 56:
           purgeOffset = int64Read(r);
           break;
+        case 122:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, expectedEnd, records, logStartOffset, isStopped, purgeOffset };
+    return { topicId, partition, expectedEnd, records, logStartOffset, isStopped, purgeOffset, guard };
   },
 });
 
@@ -8560,15 +8572,17 @@ export interface TruncateMirroredRequest {
   readonly expectedEnd: number;
   /** From level 18. Needs mirror.state=mirroring instead, so that a copier removes nothing after a failover has begun. */
   readonly isMirroring: boolean;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const TruncateMirroredRequest: MessageCodec<TruncateMirroredRequest> = messageCodec<TruncateMirroredRequest>({
-  empty: () => ({ topicId: '', partition: 0, offset: 0, expectedEnd: 0, isMirroring: false }),
+  empty: () => ({ topicId: '', partition: 0, offset: 0, expectedEnd: 0, isMirroring: false, guard: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
     if (m.offset !== 0) int64Write(w.uint32(24), m.offset);
     if (m.expectedEnd !== 0) int64Write(w.uint32(32), m.expectedEnd);
     if (m.isMirroring !== false) w.uint32(40).bool(m.isMirroring);
+    if (m.guard !== undefined) writeNested(w, 122, MirrorGuard, m.guard);
   },
   read(r, end) {
     let topicId: string = '';
@@ -8576,6 +8590,7 @@ export const TruncateMirroredRequest: MessageCodec<TruncateMirroredRequest> = me
     let offset: number = 0;
     let expectedEnd: number = 0;
     let isMirroring: boolean = false;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8594,11 +8609,14 @@ export const TruncateMirroredRequest: MessageCodec<TruncateMirroredRequest> = me
         case 40:
           isMirroring = r.bool();
           break;
+        case 122:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, offset, expectedEnd, isMirroring };
+    return { topicId, partition, offset, expectedEnd, isMirroring, guard };
   },
 });
 
@@ -8749,6 +8767,210 @@ export const BatchIdentity: MessageCodec<BatchIdentity> = messageCodec<BatchIden
       }
     }
     return { baseOffset, lastOffsetDelta, crc, attributes, recordCount, maxTimestamp, producerId, producerEpoch, baseSequence };
+  },
+});
+
+export interface DescribeMirrorRequest {
+  readonly name: string;
+  readonly peerClusterId: string;
+}
+export const DescribeMirrorRequest: MessageCodec<DescribeMirrorRequest> = messageCodec<DescribeMirrorRequest>({
+  empty: () => ({ name: '', peerClusterId: '' }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
+  },
+  read(r, end) {
+    let name: string = '';
+    let peerClusterId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          peerClusterId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, peerClusterId };
+  },
+});
+
+/** What a target asks its source, in a tagged field of Kafka's DescribeShareGroupOffsets. */
+export interface MirrorSourceRequest {
+  /** The request is refused by any other cluster. */
+  readonly clusterId: string;
+  readonly question:
+    | { readonly kind: 'alter'; readonly value: AlterMirrorRequest }
+    | { readonly kind: 'ends'; readonly value: FinalEndsRequest }
+    | undefined;
+}
+export const MirrorSourceRequest: MessageCodec<MirrorSourceRequest> = messageCodec<MirrorSourceRequest>({
+  empty: () => ({ clusterId: '', question: undefined }),
+  write(w, m) {
+    if (m.clusterId !== '') w.uint32(10).string(m.clusterId);
+    switch (m.question?.kind) {
+      case 'alter':
+        writeNested(w, 18, AlterMirrorRequest, m.question.value);
+        break;
+      case 'ends':
+        writeNested(w, 26, FinalEndsRequest, m.question.value);
+        break;
+    }
+  },
+  read(r, end) {
+    let clusterId: string = '';
+    let question: MirrorSourceRequest['question'];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          clusterId = r.string();
+          break;
+        case 18:
+          question = { kind: 'alter', value: readNested(r, AlterMirrorRequest) };
+          break;
+        case 26:
+          question = { kind: 'ends', value: readNested(r, FinalEndsRequest) };
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { clusterId, question };
+  },
+});
+
+/** Asks a leader to confirm a fence. Without partitions, asks any broker that has the fence for its topics. */
+export interface FinalEndsRequest {
+  readonly name: string;
+  readonly peerClusterId: string;
+  readonly generation: number;
+  readonly partitions: readonly MirroredPartition[];
+}
+export const FinalEndsRequest: MessageCodec<FinalEndsRequest> = messageCodec<FinalEndsRequest>({
+  empty: () => ({ name: '', peerClusterId: '', generation: 0, partitions: [] }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
+    if (m.generation !== 0) int64Write(w.uint32(24), m.generation);
+    for (const item of m.partitions) writeNested(w, 34, MirroredPartition, item);
+  },
+  read(r, end) {
+    let name: string = '';
+    let peerClusterId: string = '';
+    let generation: number = 0;
+    const partitions: MirroredPartition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          peerClusterId = r.string();
+          break;
+        case 24:
+          generation = int64Read(r);
+          break;
+        case 34:
+          partitions.push(readNested(r, MirroredPartition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, peerClusterId, generation, partitions };
+  },
+});
+
+export interface MirrorSourceResponse {
+  readonly errorCode: number;
+  readonly message: string;
+  readonly altered?: AlterMirrorResponse | undefined;
+  /** For each partition: `end_offset` and `open_transactions`, once the leader is closed and its log is replicated. */
+  readonly ends: readonly MirroredResult[];
+  /** Those in the scope of the fence. */
+  readonly topics: readonly FencedTopic[];
+}
+export const MirrorSourceResponse: MessageCodec<MirrorSourceResponse> = messageCodec<MirrorSourceResponse>({
+  empty: () => ({ errorCode: 0, message: '', altered: undefined, ends: [], topics: [] }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.altered !== undefined) writeNested(w, 26, AlterMirrorResponse, m.altered);
+    for (const item of m.ends) writeNested(w, 34, MirroredResult, item);
+    for (const item of m.topics) writeNested(w, 42, FencedTopic, item);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let message: string = '';
+    let altered: AlterMirrorResponse | undefined = undefined;
+    const ends: MirroredResult[] = [];
+    const topics: FencedTopic[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 26:
+          altered = readNested(r, AlterMirrorResponse);
+          break;
+        case 34:
+          ends.push(readNested(r, MirroredResult));
+          break;
+        case 42:
+          topics.push(readNested(r, FencedTopic));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, message, altered, ends, topics };
+  },
+});
+
+export interface FencedTopic {
+  readonly name: string;
+  readonly topicId: string;
+  readonly partitionCount: number;
+}
+export const FencedTopic: MessageCodec<FencedTopic> = messageCodec<FencedTopic>({
+  empty: () => ({ name: '', topicId: '', partitionCount: 0 }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partitionCount !== 0) w.uint32(24).int32(m.partitionCount);
+  },
+  read(r, end) {
+    let name: string = '';
+    let topicId: string = '';
+    let partitionCount: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partitionCount = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, topicId, partitionCount };
   },
 });
 
@@ -10899,6 +11121,9 @@ export const BackupApiService: {
 export const MirrorApiService: {
   /** Goes to any broker. Clients with a standby ask both clusters, and use the one that has taken over last. */
   readonly describeTakeovers: UnaryMethod<DescribeTakeoversRequest, DescribeTakeoversResponse>;
+  /** Both go to any broker, and need level 18 of metadata.version. The first is answered without the controller. */
+  readonly describeMirror: UnaryMethod<DescribeMirrorRequest, AlterMirrorResponse>;
+  readonly alterMirror: UnaryMethod<AlterMirrorRequest, AlterMirrorResponse>;
   /** Answered when all records of the leader are replicated. */
   readonly describeMirrored: UnaryMethod<MirroredPartition, MirroredResult>;
   /**
@@ -10912,6 +11137,8 @@ export const MirrorApiService: {
   readonly promoteMirrored: UnaryMethod<MirroredPartition, MirroredResult>;
 } = {
   describeTakeovers: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeTakeovers', request: DescribeTakeoversRequest, response: DescribeTakeoversResponse },
+  describeMirror: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeMirror', request: DescribeMirrorRequest, response: AlterMirrorResponse },
+  alterMirror: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/AlterMirror', request: AlterMirrorRequest, response: AlterMirrorResponse },
   describeMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeMirrored', request: MirroredPartition, response: MirroredResult },
   truncateMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/TruncateMirrored', request: TruncateMirroredRequest, response: MirroredResult },
   appendMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/AppendMirrored', request: AppendMirroredRequest, response: MirroredResult },

@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorMove, MirrorRecord, MirrorScope, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -12,6 +12,10 @@ export const replicaFaultCodec: EnumCodec<ReplicaFault> = enumCodec([[0, 'unspec
 
 export type ListChange = 'unspecified' | 'append' | 'subtract';
 export const listChangeCodec: EnumCodec<ListChange> = enumCodec([[0, 'unspecified'], [1, 'append'], [2, 'subtract']]);
+
+/** packages/cluster/metadata/src/mirrors/transitions.ts has their table. */
+export type MirrorEvent = 'unspecified' | 'adopt' | 'begin' | 'close-groups' | 'commit' | 'abort' | 'force' | 'opened' | 'fail-back' | 'failed-back' | 'delete' | 'claim' | 'renew' | 'release' | 'followed' | 'leave-source';
+export const mirrorEventCodec: EnumCodec<MirrorEvent> = enumCodec([[0, 'unspecified'], [1, 'adopt'], [2, 'begin'], [3, 'close-groups'], [4, 'commit'], [5, 'abort'], [6, 'force'], [7, 'opened'], [8, 'fail-back'], [9, 'failed-back'], [10, 'delete'], [11, 'claim'], [12, 'renew'], [13, 'release'], [14, 'followed'], [15, 'leave-source']]);
 
 export type QuorumEntryKind = 'unspecified' | 'data' | 'noop' | 'voters';
 export const quorumEntryKindCodec: EnumCodec<QuorumEntryKind> = enumCodec([[0, 'unspecified'], [1, 'data'], [2, 'noop'], [3, 'voters']]);
@@ -1656,20 +1660,23 @@ export interface AlterConfigsRequest {
   readonly resources: readonly AlteredResource[];
   /** Turns tiering off even if older records that only some replicas have may be lost. The forwarding broker checks that. */
   readonly force: boolean;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const AlterConfigsRequest: MessageCodec<AlterConfigsRequest> = messageCodec<AlterConfigsRequest>({
-  empty: () => ({ changes: [], validateOnly: false, resources: [], force: false }),
+  empty: () => ({ changes: [], validateOnly: false, resources: [], force: false, guard: undefined }),
   write(w, m) {
     for (const item of m.changes) writeNested(w, 10, ConfigChange, item);
     if (m.validateOnly !== false) w.uint32(16).bool(m.validateOnly);
     for (const item of m.resources) writeNested(w, 26, AlteredResource, item);
     if (m.force !== false) w.uint32(32).bool(m.force);
+    if (m.guard !== undefined) writeNested(w, 42, MirrorGuard, m.guard);
   },
   read(r, end) {
     const changes: ConfigChange[] = [];
     let validateOnly: boolean = false;
     const resources: AlteredResource[] = [];
     let force: boolean = false;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1685,11 +1692,14 @@ export const AlterConfigsRequest: MessageCodec<AlterConfigsRequest> = messageCod
         case 32:
           force = r.bool();
           break;
+        case 42:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { changes, validateOnly, resources, force };
+    return { changes, validateOnly, resources, force, guard };
   },
 });
 
@@ -2175,15 +2185,17 @@ export interface RemoveTailRequest {
   readonly offset: number;
   /** From level 18. The topic must have mirror.state=mirroring, and not stopped. */
   readonly isMirroring: boolean;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const RemoveTailRequest: MessageCodec<RemoveTailRequest> = messageCodec<RemoveTailRequest>({
-  empty: () => ({ topicId: '', partition: 0, leaderEpoch: 0, offset: 0, isMirroring: false }),
+  empty: () => ({ topicId: '', partition: 0, leaderEpoch: 0, offset: 0, isMirroring: false, guard: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
     if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
     if (m.offset !== 0) int64Write(w.uint32(32), m.offset);
     if (m.isMirroring !== false) w.uint32(40).bool(m.isMirroring);
+    if (m.guard !== undefined) writeNested(w, 50, MirrorGuard, m.guard);
   },
   read(r, end) {
     let topicId: string = '';
@@ -2191,6 +2203,7 @@ export const RemoveTailRequest: MessageCodec<RemoveTailRequest> = messageCodec<R
     let leaderEpoch: number = 0;
     let offset: number = 0;
     let isMirroring: boolean = false;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2209,11 +2222,14 @@ export const RemoveTailRequest: MessageCodec<RemoveTailRequest> = messageCodec<R
         case 40:
           isMirroring = r.bool();
           break;
+        case 50:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, leaderEpoch, offset, isMirroring };
+    return { topicId, partition, leaderEpoch, offset, isMirroring, guard };
   },
 });
 
@@ -4145,6 +4161,257 @@ export const ScramOutcome: MessageCodec<ScramOutcome> = messageCodec<ScramOutcom
   },
 });
 
+/** Without a change it only reads the record. */
+export interface AlterMirrorRequest {
+  readonly name: string;
+  /** May be empty for `opening`, if only one peer has closed topics under this name. */
+  readonly peerClusterId: string;
+  readonly validateOnly: boolean;
+  readonly change:
+    | { readonly kind: 'transition'; readonly value: MirrorTransition }
+    | { readonly kind: 'fence'; readonly value: MirrorFence }
+    | { readonly kind: 'opening'; readonly value: MirrorOpening }
+    | undefined;
+}
+export const AlterMirrorRequest: MessageCodec<AlterMirrorRequest> = messageCodec<AlterMirrorRequest>({
+  empty: () => ({ name: '', peerClusterId: '', validateOnly: false, change: undefined }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
+    if (m.validateOnly !== false) w.uint32(48).bool(m.validateOnly);
+    switch (m.change?.kind) {
+      case 'transition':
+        writeNested(w, 26, MirrorTransition, m.change.value);
+        break;
+      case 'fence':
+        writeNested(w, 34, MirrorFence, m.change.value);
+        break;
+      case 'opening':
+        writeNested(w, 42, MirrorOpening, m.change.value);
+        break;
+    }
+  },
+  read(r, end) {
+    let name: string = '';
+    let peerClusterId: string = '';
+    let validateOnly: boolean = false;
+    let change: AlterMirrorRequest['change'];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          peerClusterId = r.string();
+          break;
+        case 48:
+          validateOnly = r.bool();
+          break;
+        case 26:
+          change = { kind: 'transition', value: readNested(r, MirrorTransition) };
+          break;
+        case 34:
+          change = { kind: 'fence', value: readNested(r, MirrorFence) };
+          break;
+        case 42:
+          change = { kind: 'opening', value: readNested(r, MirrorOpening) };
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, peerClusterId, validateOnly, change };
+  },
+});
+
+export interface MirrorTransition {
+  readonly event: MirrorEvent;
+  readonly turn: number;
+  readonly runner: string;
+  /** ADOPT and FAIL_BACK: that of the last takeover. BEGIN: one to exceed. FOLLOWED: that of the fence. */
+  readonly generation: number;
+  readonly scope?: MirrorScope | undefined;
+  readonly move?: MirrorMove | undefined;
+  readonly failure: string;
+  /** ADOPT only. */
+  readonly phase: MirrorPhase;
+  readonly movedTopics: readonly string[];
+  readonly movedGroups: readonly string[];
+}
+export const MirrorTransition: MessageCodec<MirrorTransition> = messageCodec<MirrorTransition>({
+  empty: () => ({ event: mirrorEventCodec.empty, turn: 0, runner: '', generation: 0, scope: undefined, move: undefined, failure: '', phase: mirrorPhaseCodec.empty, movedTopics: [], movedGroups: [] }),
+  write(w, m) {
+    if (m.event !== mirrorEventCodec.empty) w.uint32(8).int32(mirrorEventCodec.number(m.event));
+    if (m.turn !== 0) int64Write(w.uint32(16), m.turn);
+    if (m.runner !== '') w.uint32(26).string(m.runner);
+    if (m.generation !== 0) int64Write(w.uint32(32), m.generation);
+    if (m.scope !== undefined) writeNested(w, 42, MirrorScope, m.scope);
+    if (m.move !== undefined) writeNested(w, 50, MirrorMove, m.move);
+    if (m.failure !== '') w.uint32(58).string(m.failure);
+    if (m.phase !== mirrorPhaseCodec.empty) w.uint32(64).int32(mirrorPhaseCodec.number(m.phase));
+    for (const item of m.movedTopics) w.uint32(74).string(item);
+    for (const item of m.movedGroups) w.uint32(82).string(item);
+  },
+  read(r, end) {
+    let event: MirrorEvent = mirrorEventCodec.empty;
+    let turn: number = 0;
+    let runner: string = '';
+    let generation: number = 0;
+    let scope: MirrorScope | undefined = undefined;
+    let move: MirrorMove | undefined = undefined;
+    let failure: string = '';
+    let phase: MirrorPhase = mirrorPhaseCodec.empty;
+    const movedTopics: string[] = [];
+    const movedGroups: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          event = mirrorEventCodec.name(r.int32());
+          break;
+        case 16:
+          turn = int64Read(r);
+          break;
+        case 26:
+          runner = r.string();
+          break;
+        case 32:
+          generation = int64Read(r);
+          break;
+        case 42:
+          scope = readNested(r, MirrorScope);
+          break;
+        case 50:
+          move = readNested(r, MirrorMove);
+          break;
+        case 58:
+          failure = r.string();
+          break;
+        case 64:
+          phase = mirrorPhaseCodec.name(r.int32());
+          break;
+        case 74:
+          movedTopics.push(r.string());
+          break;
+        case 82:
+          movedGroups.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { event, turn, runner, generation, scope, move, failure, phase, movedTopics, movedGroups };
+  },
+});
+
+export interface MirrorOpening {
+  /** Patterns. Empty: lifts the whole fence. */
+  readonly topics: readonly string[];
+}
+export const MirrorOpening: MessageCodec<MirrorOpening> = messageCodec<MirrorOpening>({
+  empty: () => ({ topics: [] }),
+  write(w, m) {
+    for (const item of m.topics) w.uint32(10).string(item);
+  },
+  read(r, end) {
+    const topics: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topics.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topics };
+  },
+});
+
+export interface AlterMirrorResponse {
+  readonly metadataOffset: number;
+  /** After the change. */
+  readonly record?: MirrorRecord | undefined;
+  /** Unix ms, by the clock of the node that has read the record. */
+  readonly nowMs: number;
+  /** For `opening`. */
+  readonly openedTopics: readonly string[];
+}
+export const AlterMirrorResponse: MessageCodec<AlterMirrorResponse> = messageCodec<AlterMirrorResponse>({
+  empty: () => ({ metadataOffset: 0, record: undefined, nowMs: 0, openedTopics: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.record !== undefined) writeNested(w, 18, MirrorRecord, m.record);
+    if (m.nowMs !== 0) int64Write(w.uint32(24), m.nowMs);
+    for (const item of m.openedTopics) w.uint32(34).string(item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let record: MirrorRecord | undefined = undefined;
+    let nowMs: number = 0;
+    const openedTopics: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          record = readNested(r, MirrorRecord);
+          break;
+        case 24:
+          nowMs = int64Read(r);
+          break;
+        case 34:
+          openedTopics.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, record, nowMs, openedTopics };
+  },
+});
+
+/** From level 18. Makes a request fail if the mirror has had a transition since this turn. */
+export interface MirrorGuard {
+  readonly name: string;
+  readonly peerClusterId: string;
+  readonly turn: number;
+}
+export const MirrorGuard: MessageCodec<MirrorGuard> = messageCodec<MirrorGuard>({
+  empty: () => ({ name: '', peerClusterId: '', turn: 0 }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
+    if (m.turn !== 0) int64Write(w.uint32(24), m.turn);
+  },
+  read(r, end) {
+    let name: string = '';
+    let peerClusterId: string = '';
+    let turn: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          peerClusterId = r.string();
+          break;
+        case 24:
+          turn = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, peerClusterId, turn };
+  },
+});
+
 /** Confirms that the connection works and that earlier messages arrived at the node that they are for. */
 export interface QuorumDelivered {
 }
@@ -5346,6 +5613,8 @@ export const ControllerService: {
   /** From level 17 of metadata.version. */
   readonly importUsers: UnaryMethod<ImportUsersRequest, ImportUsersResponse>;
   readonly alterTeams: UnaryMethod<AlterTeamsRequest, AlterTeamsResponse>;
+  /** From level 18 of metadata.version. */
+  readonly alterMirror: UnaryMethod<AlterMirrorRequest, AlterMirrorResponse>;
   readonly describeFeatures: UnaryMethod<DescribeFeaturesRequest, DescribeFeaturesResponse>;
   readonly updateFeatures: UnaryMethod<UpdateFeaturesRequest, UpdateFeaturesResponse>;
   readonly unregisterBroker: UnaryMethod<UnregisterBrokerRequest, UnregisterBrokerResponse>;
@@ -5403,6 +5672,7 @@ export const ControllerService: {
   alterScramCredentials: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterScramCredentials', request: AlterScramCredentialsRequest, response: AlterScramCredentialsResponse },
   importUsers: { kind: 'unary', path: '/moldau.controller.v1.Controller/ImportUsers', request: ImportUsersRequest, response: ImportUsersResponse },
   alterTeams: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterTeams', request: AlterTeamsRequest, response: AlterTeamsResponse },
+  alterMirror: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterMirror', request: AlterMirrorRequest, response: AlterMirrorResponse },
   describeFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/DescribeFeatures', request: DescribeFeaturesRequest, response: DescribeFeaturesResponse },
   updateFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/UpdateFeatures', request: UpdateFeaturesRequest, response: UpdateFeaturesResponse },
   unregisterBroker: { kind: 'unary', path: '/moldau.controller.v1.Controller/UnregisterBroker', request: UnregisterBrokerRequest, response: UnregisterBrokerResponse },

@@ -30,6 +30,12 @@ export const aclPermissionCodec: EnumCodec<AclPermission> = enumCodec([[0, 'unsp
 export type ScramMechanism = 'unspecified' | 'sha-256' | 'sha-512';
 export const scramMechanismCodec: EnumCodec<ScramMechanism> = enumCodec([[0, 'unspecified'], [1, 'sha-256'], [2, 'sha-512']]);
 
+export type MirrorPhase = 'unspecified' | 'copying' | 'handing-over' | 'opening' | 'taken-over' | 'failing-back';
+export const mirrorPhaseCodec: EnumCodec<MirrorPhase> = enumCodec([[0, 'unspecified'], [1, 'copying'], [2, 'handing-over'], [3, 'opening'], [4, 'taken-over'], [5, 'failing-back']]);
+
+export type MirrorFenceState = 'unspecified' | 'open' | 'closing' | 'closed' | 'final';
+export const mirrorFenceStateCodec: EnumCodec<MirrorFenceState> = enumCodec([[0, 'unspecified'], [1, 'open'], [2, 'closing'], [3, 'closed'], [4, 'final']]);
+
 /** One entry of the metadata log. Its records take effect together or not at all. */
 export interface MetadataBatch {
   /** Format version of the batch: 1. */
@@ -97,6 +103,7 @@ export interface MetadataRecord {
     | { readonly kind: 'membership'; readonly value: Membership }
     | { readonly kind: 'removeMembership'; readonly value: Membership }
     | { readonly kind: 'voterSeat'; readonly value: VoterSeatRecord }
+    | { readonly kind: 'mirror'; readonly value: MirrorRecord }
     | undefined;
 }
 export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<MetadataRecord>({
@@ -177,6 +184,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
         break;
       case 'voterSeat':
         writeNested(w, 202, VoterSeatRecord, m.record.value);
+        break;
+      case 'mirror':
+        writeNested(w, 210, MirrorRecord, m.record.value);
         break;
     }
   },
@@ -259,6 +269,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
           break;
         case 202:
           record = { kind: 'voterSeat', value: readNested(r, VoterSeatRecord) };
+          break;
+        case 210:
+          record = { kind: 'mirror', value: readNested(r, MirrorRecord) };
           break;
         default:
           r.skipType(tag & 7);
@@ -1853,5 +1866,351 @@ export const RemoveScramCredentialRecord: MessageCodec<RemoveScramCredentialReco
       }
     }
     return { user, mechanism };
+  },
+});
+
+/**
+ * Who may write to the topics of a mirror between this cluster and another one (docs/design/mirror.md#state). It replaces
+ * the record with the same name and peer. Without either part it removes that record.
+ */
+export interface MirrorRecord {
+  readonly name: string;
+  readonly peerClusterId: string;
+  /** Set once this cluster has been the mirror's target. */
+  readonly target?: MirrorTarget | undefined;
+  /** Set once the peer has closed topics here. */
+  readonly fence?: MirrorFence | undefined;
+}
+export const MirrorRecord: MessageCodec<MirrorRecord> = messageCodec<MirrorRecord>({
+  empty: () => ({ name: '', peerClusterId: '', target: undefined, fence: undefined }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
+    if (m.target !== undefined) writeNested(w, 26, MirrorTarget, m.target);
+    if (m.fence !== undefined) writeNested(w, 34, MirrorFence, m.fence);
+  },
+  read(r, end) {
+    let name: string = '';
+    let peerClusterId: string = '';
+    let target: MirrorTarget | undefined = undefined;
+    let fence: MirrorFence | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          peerClusterId = r.string();
+          break;
+        case 26:
+          target = readNested(r, MirrorTarget);
+          break;
+        case 34:
+          fence = readNested(r, MirrorFence);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, peerClusterId, target, fence };
+  },
+});
+
+/** The part that decides about a failover. */
+export interface MirrorTarget {
+  readonly phase: MirrorPhase;
+  /** Rises with each transition. A request names the turn that it expects. */
+  readonly turn: number;
+  /** Rises with each decision about who may write, and is at least its time in Unix ms. */
+  readonly generation: number;
+  /** The generation of the last whole failover in either direction; 0 before the first. */
+  readonly takeoverGeneration: number;
+  /** The generation in which this cluster began to copy. */
+  readonly term: number;
+  /** Clients no longer follow the takeovers from the peer up to this generation. */
+  readonly endedTakeover: number;
+  readonly scope?: MirrorScope | undefined;
+  /** What has moved on its own: names of topics, and patterns of groups. */
+  readonly movedTopics: readonly string[];
+  readonly movedGroups: readonly string[];
+  /** The current or last failover. */
+  readonly move?: MirrorMove | undefined;
+  /** Unix ms, by the controller's clock: when a handover gives up. */
+  readonly deadlineMs: number;
+  /** What the source must close, and whether that has still to reach it. */
+  readonly wantedFence?: MirrorFence | undefined;
+  readonly isFenceDue: boolean;
+  /** The random id of the process that made the last transition, and whether it still works on the phase. */
+  readonly runner: string;
+  readonly isRunning: boolean;
+  /** Unix ms, by the controller's clock: the runner's last sign of life. */
+  readonly renewedMs: number;
+  /** Why the last runner gave up. */
+  readonly failure: string;
+}
+export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarget>({
+  empty: () => ({ phase: mirrorPhaseCodec.empty, turn: 0, generation: 0, takeoverGeneration: 0, term: 0, endedTakeover: 0, scope: undefined, movedTopics: [], movedGroups: [], move: undefined, deadlineMs: 0, wantedFence: undefined, isFenceDue: false, runner: '', isRunning: false, renewedMs: 0, failure: '' }),
+  write(w, m) {
+    if (m.phase !== mirrorPhaseCodec.empty) w.uint32(8).int32(mirrorPhaseCodec.number(m.phase));
+    if (m.turn !== 0) int64Write(w.uint32(16), m.turn);
+    if (m.generation !== 0) int64Write(w.uint32(24), m.generation);
+    if (m.takeoverGeneration !== 0) int64Write(w.uint32(32), m.takeoverGeneration);
+    if (m.term !== 0) int64Write(w.uint32(40), m.term);
+    if (m.endedTakeover !== 0) int64Write(w.uint32(48), m.endedTakeover);
+    if (m.scope !== undefined) writeNested(w, 58, MirrorScope, m.scope);
+    for (const item of m.movedTopics) w.uint32(66).string(item);
+    for (const item of m.movedGroups) w.uint32(74).string(item);
+    if (m.move !== undefined) writeNested(w, 82, MirrorMove, m.move);
+    if (m.deadlineMs !== 0) int64Write(w.uint32(88), m.deadlineMs);
+    if (m.wantedFence !== undefined) writeNested(w, 98, MirrorFence, m.wantedFence);
+    if (m.isFenceDue !== false) w.uint32(104).bool(m.isFenceDue);
+    if (m.runner !== '') w.uint32(114).string(m.runner);
+    if (m.isRunning !== false) w.uint32(120).bool(m.isRunning);
+    if (m.renewedMs !== 0) int64Write(w.uint32(128), m.renewedMs);
+    if (m.failure !== '') w.uint32(138).string(m.failure);
+  },
+  read(r, end) {
+    let phase: MirrorPhase = mirrorPhaseCodec.empty;
+    let turn: number = 0;
+    let generation: number = 0;
+    let takeoverGeneration: number = 0;
+    let term: number = 0;
+    let endedTakeover: number = 0;
+    let scope: MirrorScope | undefined = undefined;
+    const movedTopics: string[] = [];
+    const movedGroups: string[] = [];
+    let move: MirrorMove | undefined = undefined;
+    let deadlineMs: number = 0;
+    let wantedFence: MirrorFence | undefined = undefined;
+    let isFenceDue: boolean = false;
+    let runner: string = '';
+    let isRunning: boolean = false;
+    let renewedMs: number = 0;
+    let failure: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          phase = mirrorPhaseCodec.name(r.int32());
+          break;
+        case 16:
+          turn = int64Read(r);
+          break;
+        case 24:
+          generation = int64Read(r);
+          break;
+        case 32:
+          takeoverGeneration = int64Read(r);
+          break;
+        case 40:
+          term = int64Read(r);
+          break;
+        case 48:
+          endedTakeover = int64Read(r);
+          break;
+        case 58:
+          scope = readNested(r, MirrorScope);
+          break;
+        case 66:
+          movedTopics.push(r.string());
+          break;
+        case 74:
+          movedGroups.push(r.string());
+          break;
+        case 82:
+          move = readNested(r, MirrorMove);
+          break;
+        case 88:
+          deadlineMs = int64Read(r);
+          break;
+        case 98:
+          wantedFence = readNested(r, MirrorFence);
+          break;
+        case 104:
+          isFenceDue = r.bool();
+          break;
+        case 114:
+          runner = r.string();
+          break;
+        case 120:
+          isRunning = r.bool();
+          break;
+        case 128:
+          renewedMs = int64Read(r);
+          break;
+        case 138:
+          failure = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { phase, turn, generation, takeoverGeneration, term, endedTakeover, scope, movedTopics, movedGroups, move, deadlineMs, wantedFence, isFenceDue, runner, isRunning, renewedMs, failure };
+  },
+});
+
+/** Names, or prefixes that end with "*". */
+export interface MirrorScope {
+  readonly topics: readonly string[];
+  readonly excludedTopics: readonly string[];
+  readonly groups: readonly string[];
+  readonly excludedGroups: readonly string[];
+  readonly copiesQueues: boolean;
+}
+export const MirrorScope: MessageCodec<MirrorScope> = messageCodec<MirrorScope>({
+  empty: () => ({ topics: [], excludedTopics: [], groups: [], excludedGroups: [], copiesQueues: false }),
+  write(w, m) {
+    for (const item of m.topics) w.uint32(10).string(item);
+    for (const item of m.excludedTopics) w.uint32(18).string(item);
+    for (const item of m.groups) w.uint32(26).string(item);
+    for (const item of m.excludedGroups) w.uint32(34).string(item);
+    if (m.copiesQueues !== false) w.uint32(40).bool(m.copiesQueues);
+  },
+  read(r, end) {
+    const topics: string[] = [];
+    const excludedTopics: string[] = [];
+    const groups: string[] = [];
+    const excludedGroups: string[] = [];
+    let copiesQueues: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topics.push(r.string());
+          break;
+        case 18:
+          excludedTopics.push(r.string());
+          break;
+        case 26:
+          groups.push(r.string());
+          break;
+        case 34:
+          excludedGroups.push(r.string());
+          break;
+        case 40:
+          copiesQueues = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topics, excludedTopics, groups, excludedGroups, copiesQueues };
+  },
+});
+
+/** What an operator has asked for, so that another process can go on with it. */
+export interface MirrorMove {
+  /** Names of topics, and patterns of groups. Both are empty if the whole mirror moves. */
+  readonly topics: readonly string[];
+  readonly groups: readonly string[];
+  readonly acceptsLoss: boolean;
+  /** True: also close Apache Kafka. False: leave the source alone. */
+  readonly fences: boolean | undefined;
+  readonly timeoutMs: number;
+  readonly isForced: boolean;
+}
+export const MirrorMove: MessageCodec<MirrorMove> = messageCodec<MirrorMove>({
+  empty: () => ({ topics: [], groups: [], acceptsLoss: false, fences: undefined, timeoutMs: 0, isForced: false }),
+  write(w, m) {
+    for (const item of m.topics) w.uint32(10).string(item);
+    for (const item of m.groups) w.uint32(18).string(item);
+    if (m.acceptsLoss !== false) w.uint32(24).bool(m.acceptsLoss);
+    if (m.fences !== undefined) w.uint32(32).bool(m.fences);
+    if (m.timeoutMs !== 0) int64Write(w.uint32(40), m.timeoutMs);
+    if (m.isForced !== false) w.uint32(48).bool(m.isForced);
+  },
+  read(r, end) {
+    const topics: string[] = [];
+    const groups: string[] = [];
+    let acceptsLoss: boolean = false;
+    let fences: boolean | undefined = undefined;
+    let timeoutMs: number = 0;
+    let isForced: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topics.push(r.string());
+          break;
+        case 18:
+          groups.push(r.string());
+          break;
+        case 24:
+          acceptsLoss = r.bool();
+          break;
+        case 32:
+          fences = r.bool();
+          break;
+        case 40:
+          timeoutMs = int64Read(r);
+          break;
+        case 48:
+          isForced = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topics, groups, acceptsLoss, fences, timeoutMs, isForced };
+  },
+});
+
+/** The part that follows the peer's decisions. Only a higher generation replaces it. */
+export interface MirrorFence {
+  readonly generation: number;
+  /** See MirrorTarget. */
+  readonly term: number;
+  /** What the current or last failover moves, and how far that is closed. */
+  readonly scope?: MirrorScope | undefined;
+  readonly state: MirrorFenceState;
+  /** Topics that have moved on their own. They are closed in every state. */
+  readonly movedTopics: readonly string[];
+  /** Set by the source: topics that something else has closed too, so that an abort must not open them. */
+  readonly keptTopics: readonly string[];
+}
+export const MirrorFence: MessageCodec<MirrorFence> = messageCodec<MirrorFence>({
+  empty: () => ({ generation: 0, term: 0, scope: undefined, state: mirrorFenceStateCodec.empty, movedTopics: [], keptTopics: [] }),
+  write(w, m) {
+    if (m.generation !== 0) int64Write(w.uint32(8), m.generation);
+    if (m.term !== 0) int64Write(w.uint32(16), m.term);
+    if (m.scope !== undefined) writeNested(w, 26, MirrorScope, m.scope);
+    if (m.state !== mirrorFenceStateCodec.empty) w.uint32(32).int32(mirrorFenceStateCodec.number(m.state));
+    for (const item of m.movedTopics) w.uint32(42).string(item);
+    for (const item of m.keptTopics) w.uint32(50).string(item);
+  },
+  read(r, end) {
+    let generation: number = 0;
+    let term: number = 0;
+    let scope: MirrorScope | undefined = undefined;
+    let state: MirrorFenceState = mirrorFenceStateCodec.empty;
+    const movedTopics: string[] = [];
+    const keptTopics: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          generation = int64Read(r);
+          break;
+        case 16:
+          term = int64Read(r);
+          break;
+        case 26:
+          scope = readNested(r, MirrorScope);
+          break;
+        case 32:
+          state = mirrorFenceStateCodec.name(r.int32());
+          break;
+        case 42:
+          movedTopics.push(r.string());
+          break;
+        case 50:
+          keptTopics.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { generation, term, scope, state, movedTopics, keptTopics };
   },
 });

@@ -49,6 +49,7 @@ export const PERMISSIONS = {
 
   initProducerId: { operation: 'idempotent-write', on: 'cluster' },
   writeMarkers: { operation: 'alter', on: 'cluster', orOnCluster: 'cluster-action' },
+  alterMirror: { operation: 'alter', on: 'cluster' },
   truncateMirrored: { operation: 'alter', on: 'cluster' },
   writeMirrored: { operation: 'alter', on: 'cluster' },
   verifyTransactions: { operation: 'cluster-action', on: 'cluster' },

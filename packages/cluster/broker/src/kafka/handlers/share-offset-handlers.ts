@@ -7,9 +7,15 @@ import {
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
-import { DescribePositionsRequest, DescribePositionsResponse } from '@moldau/proto';
+import {
+  DescribePositionsRequest,
+  DescribePositionsResponse,
+  MirrorSourceRequest,
+  MirrorSourceResponse,
+} from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import { mapGroups } from '../../requests/map-groups.ts';
+import { answerTarget } from '../../requests/mirror-records.ts';
 import { describePositions } from '../../requests/mirrored-positions.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { toErrorFields } from '../administration.ts';
@@ -30,12 +36,13 @@ type DescribedGroup = ResponseInput<typeof describeShareGroupOffsets>['groups'][
 /** Handlers for tools that inspect and change the positions of share groups. */
 export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
   return [
-    kafkaHandler(describeShareGroupOffsets, async ({ groups, positions }, call) => {
+    kafkaHandler(describeShareGroupOffsets, async ({ groups, failover, positions }, call) => {
       const repeats = new Repeats();
       for (const { groupId } of groups) repeats.count(groupId, () => GROUP_BYTES);
       const access = context.authorizer.admit(call);
       return {
         positions: positions && DescribePositionsResponse.encode(positionsFor(context, access, positions)),
+        failover: failover && MirrorSourceResponse.encode(await failoverFor(context, access, failover)),
         groups: await mapGroups(groups, ({ groupId, topics }) => describe(context, access, groupId, topics)),
       };
     }),
@@ -94,6 +101,16 @@ function positionsFor(context: KafkaContext, access: Access, request: Uint8Array
   } catch (error) {
     if (!(error instanceof RequestError || error instanceof MalformedBytesError)) throw error;
     return DescribePositionsResponse.create({ errorCode: outcomeNumber('INVALID_REQUEST') });
+  }
+}
+
+async function failoverFor(context: KafkaContext, access: Access, request: Uint8Array): Promise<MirrorSourceResponse> {
+  try {
+    return MirrorSourceResponse.create(await answerTarget(context, access, MirrorSourceRequest.decode(request)));
+  } catch (error) {
+    if (!(error instanceof RequestError || error instanceof MalformedBytesError)) throw error;
+    const errorCode = outcomeNumber(error instanceof RequestError ? error.code : 'INVALID_REQUEST');
+    return MirrorSourceResponse.create({ errorCode, message: error.message });
   }
 }
 

@@ -123,6 +123,12 @@ export const GRPC_PROBES: readonly Probe[] = [
       world.call(MirrorGroupsApiService.claimPositions, { topics: [{ topicId, endOffsets: [] }] }),
   ],
   ['DescribeTakeovers', ({ world }) => world.call(MirrorApiService.describeTakeovers, {})],
+  ['DescribeMirror', ({ world }) => world.call(MirrorApiService.describeMirror, { name: 'dr' })],
+  [
+    'AlterMirror',
+    ({ world }) => world.call(MirrorApiService.alterMirror, { name: 'dr', change: { kind: 'opening', value: { topics: [] } } }),
+    { gets: 'RESOURCE_NOT_FOUND' },
+  ],
   ['DescribeMirrored', ({ world, topicId }) => world.call(MirrorApiService.describeMirrored, { topicId })],
   [
     'TruncateMirrored',

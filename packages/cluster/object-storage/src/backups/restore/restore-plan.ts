@@ -135,6 +135,15 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
       // another.
       case 'delegationToken':
         return drop('Delegation tokens are not restored. Their owners are', record.value.owner);
+      // The peer knows only the old cluster, and the restored topics are writable.
+      case 'mirror':
+        return (
+          record.value.fence?.state === 'final' &&
+          drop(
+            'Another cluster had taken over the topics of these mirrors, and may have newer records',
+            record.value.name,
+          )
+        );
       case 'featureLevel': {
         const { name, level } = record.value;
         if (level <= (image.features.get(name) ?? 0)) return false;

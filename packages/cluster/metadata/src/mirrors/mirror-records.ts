@@ -1,0 +1,92 @@
+/** What the records of mirrors mean for a cluster (docs/design/mirror.md#state). */
+import { listValue, RequestError } from '@moldau/base';
+import type { MirrorFence, MirrorGuard, MirrorRecord } from '@moldau/proto';
+import { TAKEOVERS_CONFIG, takeoverValue } from '@moldau/settings';
+import { topicConfigValue } from '../configs/resolve.ts';
+import { type ClusterImage, mirrorKey } from '../image/cluster-image.ts';
+import { isInternalTopic, MIRRORS_TOPIC } from '../topic-name.ts';
+import { isInScope } from './mirror-scope.ts';
+
+/** Whether the peer has yet to decide about the failover. */
+export function isUndecided(fence: MirrorFence | undefined): boolean {
+  return fence?.state === 'closing' || fence?.state === 'closed';
+}
+
+export function closesTopic(fence: MirrorFence | undefined, topic: string): boolean {
+  if (fence === undefined || isInternalTopic(topic)) return false;
+  return fence.movedTopics.includes(topic) || (fence.state !== 'open' && isInScope(fence.scope, topic));
+}
+
+/** Returns the mirrors whose fence names the topic, unless this cluster has since taken it over by another mirror. */
+export function closingMirrors({ mirrors }: ClusterImage, topic: string): MirrorRecord[] {
+  const all = [...mirrors.values()];
+  const isBack = ({ generation }: MirrorFence): boolean =>
+    all.some(
+      ({ target }) => target?.phase === 'taken-over' && target.term > generation && isInScope(target.scope, topic),
+    );
+  return all.filter(({ fence }) => fence && closesTopic(fence, topic) && (isUndecided(fence) || !isBack(fence)));
+}
+
+/** Whether the topic is a copy. No fence applies to one: only its own mirror can make it writable. */
+export function isMirrorCopy(image: ClusterImage, topic: string): boolean {
+  return topicConfigValue(image, topic, 'mirror.source.topic.id') !== '';
+}
+
+/** Returns the generation of the last takeover that this cluster has announced, by the id of the other cluster. */
+export function announcedTakeovers(image: ClusterImage): Map<string, number> {
+  const generations = new Map<string, number>();
+  const items = listValue(topicConfigValue(image, MIRRORS_TOPIC, TAKEOVERS_CONFIG.name));
+  for (const { clusterId, numbers } of items.flatMap((item) => takeoverValue(item) ?? []))
+    generations.set(clusterId, Math.max(numbers[0] ?? 0, generations.get(clusterId) ?? 0));
+  return generations;
+}
+
+/** Refuses a step of a command that is late, or has lost a race. @throws RequestError */
+export function checkMirrorGuard({ mirrors }: ClusterImage, guard: MirrorGuard | undefined): void {
+  const target = guard && mirrors.get(mirrorKey(guard))?.target;
+  if (guard === undefined || target === undefined || target.turn <= guard.turn) return;
+  const message = `another command has changed mirror ${guard.name} meanwhile: see moldau mirror status ${guard.name}`;
+  throw new RequestError('POLICY_VIOLATION', message);
+}
+
+/** Time without progress after which a transition is a problem. A copier takes over well within it. */
+const STALLED_MS = 30_000;
+
+/** Returns what an operator must know about a mirror's failover, and what to do. */
+export function failoverProblems(
+  { name, peerClusterId, target, fence }: MirrorRecord,
+  wallMs: number,
+): { readonly summary: string; readonly nextStep: string }[] {
+  const problems: { summary: string; nextStep: string }[] = [];
+  if (fence !== undefined && isUndecided(fence) && wallMs - fence.generation > STALLED_MS)
+    problems.push({
+      summary: `a failover of mirror ${name} has closed topics here, and cluster ${peerClusterId} has not ended it`,
+      nextStep: `see moldau mirror status ${name} there. If that cluster is gone for good, run moldau mirror open ${name} here`,
+    });
+  if (target === undefined || (target.isRunning && wallMs - target.renewedMs <= STALLED_MS)) return problems;
+  const { phase, failure, wantedFence, isFenceDue } = target;
+  if (phase === 'handing-over' || phase === 'opening' || phase === 'failing-back') {
+    const command = phase === 'failing-back' ? 'failback' : 'failover';
+    const flags = (['topics', 'groups'] as const).map((kind) =>
+      target.move?.[kind].length ? ` --${kind} ${target.move[kind].join()}` : '',
+    );
+    problems.push({
+      summary: `the ${command} of mirror ${name} has not ended${failure && ` (${failure})`}`,
+      nextStep: `run moldau mirror ${command} ${name}${flags.join('')} again`,
+    });
+  } else if (isFenceDue) {
+    const copier = `keep moldau mirror run ${name} running, with AlterConfigs on the source's topics`;
+    problems.push(
+      failure === '' || wantedFence?.state === 'final'
+        ? {
+            summary: `the old source of mirror ${name} is not fenced yet, so it may accept records`,
+            nextStep: `${copier}. If the source is gone for good, repeat the failover with --force --no-fence`,
+          }
+        : {
+            summary: `a failover of mirror ${name} was given up, but its source may still be read-only`,
+            nextStep: copier,
+          },
+    );
+  }
+  return problems;
+}
