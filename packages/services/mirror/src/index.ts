@@ -20,6 +20,7 @@ export {
   newLink,
   readLink,
 } from './operations/links.ts';
+export { openSource } from './operations/open-source.ts';
 export { type RepairedPartition, repairCopies } from './operations/repair.ts';
 export {
   describeLinks,

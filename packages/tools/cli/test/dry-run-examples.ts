@@ -87,6 +87,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'mirror failback': 'taken --source OTHER_KAFKA',
   'mirror failover': 'copies',
   'mirror list': '',
+  'mirror open': 'taken',
   'mirror pause': 'copies',
   'mirror repair': 'copies --topics * --anew',
   'mirror resume': 'idle',

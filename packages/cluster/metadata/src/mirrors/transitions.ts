@@ -104,7 +104,7 @@ const RULES: Readonly<Record<Exclude<MirrorEvent, 'unspecified'>, Rule>> = {
     keepsTurn: true,
     change: (old, { generation }) => (generation === old.wantedFence?.generation ? { isFenceDue: false } : {}),
   },
-  'leave-source': { from: ['copying', 'taken-over'], change: () => NO_FENCE },
+  'leave-source': { from: ['copying', 'opening', 'taken-over'], keepsTurn: true, change: () => NO_FENCE },
 };
 
 /** The target's part of a mirror that has none yet. */

@@ -1,12 +1,15 @@
 import { type AbortSignalLike, splitBySize } from '@moldau/base';
 import { type Client, type ClientErrorCode, MoldauError } from '@moldau/client';
 import { abortable, LinkedAbortController, partsOf } from '@moldau/client/parts';
+import type { MirrorGuard } from '@moldau/proto';
 import type { Registries } from './registries.ts';
 
 /** Time limit of each call to a cluster, and the signal that ends it. */
 export interface Call {
   readonly timeoutMs: number;
   readonly signal?: AbortSignalLike | undefined;
+  /** Goes with each change of a config or a log in the target, which refuses it after a later transition. */
+  readonly guard?: MirrorGuard | undefined;
 }
 
 /** Both ends of a link. */

@@ -1,5 +1,5 @@
 import { type Client, MoldauError } from '@moldau/client';
-import { allowsFullMirrors, allowsMirrorRepairs } from '@moldau/metadata';
+import { allowsFullMirrors, allowsMirrorRecords, allowsMirrorRepairs } from '@moldau/metadata';
 import { type Call, hasCode } from './call.ts';
 
 export const RAISE_LEVEL = 'upgrade all nodes and copiers, and raise metadata.version of this cluster to 17';
@@ -14,6 +14,11 @@ export function hasFullMirrors(target: Client, call: Call): Promise<boolean> {
 /** Whether the target's `metadata.version` allows the records and requests of level 18. @throws MoldauError */
 export function hasMirrorRepairs(target: Client, call: Call): Promise<boolean> {
   return hasLevel(target, allowsMirrorRepairs, call);
+}
+
+/** Whether the target's metadata has the records of mirrors. @throws MoldauError */
+export function hasMirrorRecords(target: Client, call: Call): Promise<boolean> {
+  return hasLevel(target, allowsMirrorRecords, call);
 }
 
 async function hasLevel(target: Client, allows: typeof allowsFullMirrors, call: Call): Promise<boolean> {

@@ -99,7 +99,11 @@ async function askLeader<Request extends MirroredPartition, Result extends { rea
     ...call,
     what: `answer for ${request.topic}/${request.partition}`,
     call: async (channel) => [
-      { message: '', currentLeader: undefined, ...(await channel.call(method, request, { timeoutMs: ATTEMPT_MS })) },
+      {
+        message: '',
+        currentLeader: undefined,
+        ...(await channel.call(method, { ...request, guard: call.guard }, { timeoutMs: ATTEMPT_MS })),
+      },
     ],
   });
   return present(results.get(request), 'the result');

@@ -3,9 +3,7 @@ import { INTERNAL_TOPICS, MIRRORS_TOPIC } from '@moldau/metadata';
 // A pattern is a name, or a prefix followed by "*". ACLs have the same two kinds, so the names that a link and an ACL
 // have in common are a pattern again.
 
-export function matches(patterns: readonly string[], name: string): boolean {
-  return patterns.some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern));
-}
+export { matchesPattern as matches, matchesTopicPattern as matchesTopic } from '@moldau/metadata';
 
 /** Topics in which Moldau, Kafka and mirrors keep the state of one cluster. */
 const RESERVED_TOPICS = [
@@ -21,11 +19,6 @@ const RESERVED_TOPICS = [
 export function reservedTopicIn(pattern: string): string | undefined {
   if (!pattern.startsWith('__')) return undefined;
   return RESERVED_TOPICS.find((reserved) => commonNames(namesOf(reserved), namesOf(pattern)) !== undefined);
-}
-
-/** Whether the patterns name the topic. A name that begins with `__` needs a pattern that does too. */
-export function matchesTopic(patterns: readonly string[], name: string): boolean {
-  return matches(name.startsWith('__') ? patterns.filter((each) => each.startsWith('__')) : patterns, name);
 }
 
 /** The names of a pattern, in the terms of ACLs. All names are the empty prefix. */

@@ -1,6 +1,6 @@
 import { listValue, NO_ERROR } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
-import { partsOf } from '@moldau/client/parts';
+import { alterConfigs, partsOf } from '@moldau/client/parts';
 import { ApiService, type MirrorLink } from '@moldau/proto';
 import type { Call } from './call.ts';
 import { selectsTopic } from './link-scope.ts';
@@ -117,6 +117,6 @@ export async function setConfigs<T extends Topic>(
     Object.entries(valuesOf(topic)).map(([setting, value]) => ({ type: 'topic', name: topic.name, setting, value }));
   for (let at = 0; at < topics.length; at += TOPICS_PER_CALL) {
     const changes = topics.slice(at, at + TOPICS_PER_CALL).flatMap(changesOf);
-    if (changes.length > 0) await client.admin().alterConfigs(changes, call);
+    if (changes.length > 0) await alterConfigs(partsOf(client), changes, call);
   }
 }

@@ -4,6 +4,7 @@ import { delay, LinkedAbortController, partsOf } from '@moldau/client/parts';
 import type { MirrorLink } from '@moldau/proto';
 import { type Clusters, failureOf } from '../cluster/call.ts';
 import { isWorking } from '../cluster/link-scope.ts';
+import { FailoverKeeper } from '../failover/failover-keeper.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { type CopierState, LinkRun } from './link-run.ts';
 import { lagSamples, mirrorReport } from './mirror-report.ts';
@@ -19,6 +20,7 @@ export class Copier implements MetricsSource {
   readonly #clusters: Clusters;
   readonly #name: string;
   readonly #state: CopierState;
+  readonly #keeper: FailoverKeeper;
   #link: MirrorLink | undefined;
   #unreadable: string | undefined = 'the link is not read yet';
 
@@ -27,6 +29,7 @@ export class Copier implements MetricsSource {
     this.#name = name;
     const store = new LinkStore(clusters.target);
     const watch = new SourceWatch(clusters, store, name);
+    this.#keeper = new FailoverKeeper({ ...clusters, store, name });
     this.#state = { store, watch, copiedBytes: 0, copiedRecords: 0, progress: undefined };
   }
 
@@ -38,15 +41,17 @@ export class Copier implements MetricsSource {
   /** Resolves when the signal aborts or the link is deleted. Failures of either cluster do not end it. */
   async run(signal: AbortSignalLike): Promise<void> {
     const aborter = new LinkedAbortController(signal);
-    const tasks = [this.#follow(aborter), this.#state.watch.run(aborter)].map(async (task) => {
-      try {
-        await task;
-      } catch (error) {
-        if (!(aborter.aborted && error instanceof MoldauError)) throw error;
-      } finally {
-        aborter.abort(new MoldauError('CLOSED', 'the copier has ended'));
-      }
-    });
+    const tasks = [this.#follow(aborter), this.#state.watch.run(aborter), this.#keeper.run(aborter)].map(
+      async (task) => {
+        try {
+          await task;
+        } catch (error) {
+          if (!(aborter.aborted && error instanceof MoldauError)) throw error;
+        } finally {
+          aborter.abort(new MoldauError('CLOSED', 'the copier has ended'));
+        }
+      },
+    );
     await Promise.allSettled(tasks);
     await this.#state.store.close();
     await Promise.all(tasks);
@@ -89,8 +94,12 @@ export class Copier implements MetricsSource {
     yield counter('moldau_mirror_copied_bytes_total', 'Bytes of batches that this copier has appended.', copiedBytes, {
       mirror,
     });
+    yield* this.#keeper.samples();
     const problemCount =
-      (progress?.problems.length ?? 0) + watch.findings.lateWrites.length + Number(this.#unreadable !== undefined);
+      (progress?.problems.length ?? 0) +
+      watch.findings.lateWrites.length +
+      this.#keeper.problemCount +
+      Number(this.#unreadable !== undefined);
     yield gauge('moldau_mirror_problems', 'Problems that moldau mirror status shows.', problemCount, { mirror });
     if (progress !== undefined) yield* lagSamples(mirror, progress, nowMs);
   }

@@ -7,9 +7,9 @@ import { appendMirrored, type CopyPartition, describeMirrored } from '../cluster
 import { inSource, listCopies, listTopics, partitionsOf, type Topic } from '../cluster/topics.ts';
 import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
 import { readRange } from '../failback/read-range.ts';
+import { finalEnds, promoteTopic, stopTopics } from '../failover/promotion.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { copyConfigs } from '../sync/topic-plan.ts';
-import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { statusOf } from './status.ts';
 
 /** Number of last offsets that a drill copies to its stand-in topic, as far as one read returns them. */

@@ -9,12 +9,13 @@ import { configOf, setConfigs, sourceTopics, targetTopics } from '../cluster/top
 import { finishRecreations, recreateTopic } from '../failback/recreation.ts';
 import { countSaved, listSavedTopics, needsDenial, type SavedRecords, saveTails } from '../failback/saved-topics.ts';
 import { findTails, type Original, type Tail } from '../failback/tails.ts';
+import { finalEnds, stopTopics } from '../failover/promotion.ts';
+import { withFailback } from '../failover/reversal.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { copyConfigs } from '../sync/topic-plan.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
 import { admitLink, checkClusters } from './links.ts';
-import { finalEnds, stopTopics } from './promotion.ts';
 
 // In a failback the old source is the target, and the cluster that took over is the source. The configs of each topic say
 // how far it has come (docs/design/mirror.md#failback):
@@ -122,25 +123,26 @@ export async function failBack(clusters: Clusters, plan: FailbackPlan, call: Cal
   const { link, points, oldStore } = plan;
   await using store = await LinkStore.open(target, call);
   const own = store.find(link.name);
-  if (own === undefined || own.state === 'failed-over') {
-    await closeOriginals(target, plan, call);
-    await removeTails(clusters, plan, call);
-    await finishRecreations(target, points, call);
-    const topics = await listOriginals(target, plan, call);
-    await setConfigs(target, topics, ({ point }) => copyConfigs(link.name, point.topicId), call);
-    await store.create(call);
-    await store.clear(link.name, call);
-    await store.putProgress(link.name, reversedProgress(oldStore.progress(link.name), topics), call);
-    const reversal = { link, store, oldStore, points: topics.map(({ point }) => point) };
-    for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);
-    await store.putLink(link, call);
-    // Soon, or a producer could create a new topic of the source as an ordinary one. The copier repeats and reports what fails.
-    await applyTopicPlan(
-      target,
-      await compareTopics(clusters, link, await targetTopics(target, link, call), call),
-      call,
-    );
-  }
+  if (own === undefined || own.state === 'failed-over')
+    await withFailback(clusters, { link, store }, call, async (call) => {
+      await closeOriginals(target, plan, call);
+      await removeTails(clusters, plan, call);
+      await finishRecreations(target, points, call);
+      const topics = await listOriginals(target, plan, call);
+      await setConfigs(target, topics, ({ point }) => copyConfigs(link.name, point.topicId), call);
+      await store.create(call);
+      await store.clear(link.name, call);
+      await store.putProgress(link.name, reversedProgress(oldStore.progress(link.name), topics), call);
+      const reversal = { link, store, oldStore, points: topics.map(({ point }) => point) };
+      for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);
+      await store.putLink(link, call);
+      // Soon, or a producer could create a new topic of the source as an ordinary one. The copier repeats and reports what fails.
+      await applyTopicPlan(
+        target,
+        await compareTopics(clusters, link, await targetTopics(target, link, call), call),
+        call,
+      );
+    });
   const saves = await unfinishedSaves(target, points, call);
   const saved: SavedRecords[] = [];
   for (const each of saves)

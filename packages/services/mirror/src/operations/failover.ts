@@ -1,153 +1,215 @@
 import { type Client, MoldauError } from '@moldau/client';
-import { partitionKey, partsOf } from '@moldau/client/parts';
-import type { FailoverPoint, MirrorLink } from '@moldau/proto';
-import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
-import { hasFullMirrors } from '../cluster/level.ts';
-import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
-import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
-import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
-import { restoreOldCopies } from '../history/old-copies.ts';
+import { partsOf } from '@moldau/client/parts';
+import { closesTopic, isUnderWay, movesAll } from '@moldau/metadata';
+import { MirrorMove, type MirrorTarget } from '@moldau/proto';
+import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
+import { isWorking } from '../cluster/link-scope.ts';
+import {
+  type ConfiguredTopic,
+  configOf,
+  inSource,
+  isOfMoldau,
+  listCopies,
+  sourceTopics,
+  withConfigs,
+} from '../cluster/topics.ts';
+import type { RecoveryPoint } from '../compare/recovery-points.ts';
+import { advance } from '../failover/advance.ts';
+import { Handover, handoverError, problemText } from '../failover/handover.ts';
+import { fenceAndCount, finishTakeover, lastReport } from '../failover/opening.ts';
+import { adoptionOf, controlOf } from '../link/adoption.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { reserveSchemaIds, SCHEMAS_TOPIC } from '../sync/schema-ids.ts';
+import { type Runner, topicFilter } from '../link/move.ts';
+import { SCHEMAS_TOPIC } from '../sync/schema-ids.ts';
 import { importsSchemas } from '../sync/schema-sync.ts';
-import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import { type HandoverOptions, handOver, problemText } from './handover.ts';
-import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { statusOf } from './status.ts';
 import { resolveStep, type Step } from './step.ts';
-import { announceTakeover, failoverGeneration } from './takeover.ts';
 
-export type FailoverOptions = HandoverOptions &
-  Omit<Clusters, 'source'> &
-  (
+/** Each further attempt means that another process has made a transition. */
+const ATTEMPTS_MAX = 8;
+/** Timeout of calls to the source of a failover that has ended. It may be gone. */
+const SOURCE_MS = 2_000;
+
+export type FailoverOptions = Omit<Clusters, 'source'> & {
+  readonly name: string;
+  /** Without it, the whole link moves. */
+  readonly step?: Step | undefined;
+  /** True: also closes Apache Kafka, by an ACL. False: leaves the source alone. Default: closes a Moldau source. */
+  readonly fences?: boolean | undefined;
+  /** Goes on if offsets, jobs or schemas are not copied. */
+  readonly acceptsLoss?: boolean | undefined;
+  /** That of the link when the operator decided. After a failover and a failback since, the command is refused. */
+  readonly generation?: number | undefined;
+  readonly note: (text: string) => void;
+} & (
     | { readonly isForced: false; readonly source: Client }
     | { readonly isForced: true; readonly source: Client | undefined }
   );
 
 /**
- * Makes the copies of a link writable, or those of one step. A failover that was interrupted continues when it is run again.
+ * Makes the copies of a link writable, or those of one step. If that failover is under way, it watches it, or goes on
+ * with it. If it has ended, it only reports it.
  *
+ * @param call its time is also the limit of a planned failover's wait
  * @throws MoldauError
  */
 export async function failOver(options: FailoverOptions, call: Call): Promise<RecoveryPoint[]> {
-  const { name, target } = options;
+  const { name, target, isForced, fences, acceptsLoss = false } = options;
   await using store = await LinkStore.open(target, call);
+  const { generation = store.link(name).generation } = options;
   const step = options.step && (await resolveStep(target, store.link(name), options.step, call));
-  const announces = step === undefined && (await hasFullMirrors(target, call));
-  const isHandedOver = !options.isForced && isWorking(store.link(name));
-  if (isHandedOver) await handOver(options, store, { ...options, step }, call);
-  await store.refresh(call);
-  const wallMs = partsOf(target).ports.clock.wallMs();
-  const { partitions: reported } = statusOf(store, name, wallMs);
-  if (options.isForced && isWorking(store.link(name))) warnOfLosses(store, options);
-  const whole = (old: MirrorLink): Partial<MirrorLink> => ({
-    state: 'failing-over',
-    ...(announces && { generation: failoverGeneration(old, wallMs) }),
-  });
-  const link = await store.updateLink(name, (old) => (step ? begun(old, step) : whole(old)), call);
+  const move = MirrorMove.create({ ...step, isForced, fences, acceptsLoss, timeoutMs: Math.ceil(call.timeoutMs) });
+  const noted = new Set<string>();
+  const note = (text: string): void => {
+    if (!noted.has(text)) options.note(text);
+    noted.add(text);
+  };
+  for (let attempts = 1; ; attempts++) {
+    const control = await controlOf({ target, store, name }, call);
+    const link = store.link(name);
+    if (attempts > ATTEMPTS_MAX || (isWorking(link) && link.generation > generation)) throw control.overtaken();
+    const points = await attempt({ ...options, store, control, note }, move, call);
+    if (points !== undefined) return points;
+  }
+}
 
-  const named = new Set(step?.topics);
-  const moves = (topic: string): boolean => step === undefined || named.has(topic);
-  const copies = (await listCopies(target, link, call)).filter((copy) => moves(copy.name));
-  await stopTopics(target, copies, call);
-  // No copier can empty a stopped copy, so the store now names all that are partial.
-  await store.refresh(call);
-  const pointed = new Set(link.failoverPoints.map(({ topicId }) => topicId));
-  const failures: string[] = [];
-  const aborted = new Map<string, number>();
-  const found: FailoverPoint[] = [];
-  const stopped = await eachTopic(copies, { failures, call }, async (copy) => {
-    if (!pointed.has(copy.topicId)) await restoreOldCopies({ ...options, store }, copy, call);
-    const ends = await finalEnds(target, copy, call);
-    const { name: topic, topicId } = copy;
-    for (const [partition, end] of ends.entries())
-      aborted.set(partitionKey({ topic, partition }), end.openTransactions);
-    found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets: ends.map((it) => it.endOffset) });
-  });
-  const { failoverPoints } = await store.updateLink(name, (old) => withPoints(old, found), call);
+/** Returns undefined if the state has changed, and must be looked at again. */
+async function attempt(runner: Runner, move: MirrorMove, call: Call): Promise<RecoveryPoint[] | undefined> {
+  const { control, name } = runner;
+  const { state } = control;
+  if (state.phase === 'failing-back') {
+    if (state.isRunning && !control.hasLapsed) return await control.awaitRunner(call).then(() => undefined);
+    const message = `the failback of mirror ${name} has not ended: run moldau mirror failback ${name} again`;
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
+  if (isDecided(state, move)) return await (state.phase === 'opening' ? join : report)(runner, move, call);
+  if (move.isForced) {
+    warnOfLosses(runner);
+    return (await control.tryTo('force', { move }, call)) ? await advance(runner, call) : undefined;
+  }
+  return await (isUnderWay(state) ? join : begin)(runner, move, call);
+}
 
-  const [recovery] = await Promise.all([
-    recoveryPoints(
-      options,
+async function begin(runner: Runner, move: MirrorMove, call: Call): Promise<RecoveryPoint[] | undefined> {
+  const { control, target, store, name } = runner;
+  if (store.link(name).state === 'paused') throw handoverError(`mirror ${name} is paused: resume it`);
+  if (!statusOf(store, name, partsOf(target).ports.clock.wallMs()).isCopierRunning)
+    throw handoverError(`no copier is running: start moldau mirror run ${name}`);
+  const handover = await Handover.open(runner, move, call);
+  const { turn } = control.state;
+  try {
+    if (!(await handover.begin(call))) return undefined;
+  } catch (error) {
+    const failure = failureOf(error, call.signal);
+    // What the checks have found may be the work of another failover.
+    if (failure.code === 'POLICY_VIOLATION' && (await controlOf(runner, call)).state.turn > turn) return undefined;
+    throw failure;
+  }
+  return await advance(runner, call, handover);
+}
+
+/** Waits for the failover that is under way, or takes it over from a runner that is gone. */
+async function join(runner: Runner, move: MirrorMove, call: Call): Promise<RecoveryPoint[] | undefined> {
+  const { control } = runner;
+  const isSame = ({ move: other }: MirrorTarget): boolean =>
+    JSON.stringify([other?.topics, other?.groups]) === JSON.stringify([move.topics, move.groups]);
+  const { turn } = control.state;
+  await control.awaitRunner(call);
+  const { state } = control;
+  if (state.turn !== turn || state.move === undefined) return undefined;
+  const isUnwanted = state.phase === 'handing-over' && !(isSame(state) && state.move.fences === move.fences);
+  // The operator's flags apply only to the topics that they were given for.
+  if (!(await control.tryTo('claim', isSame(state) ? { move } : {}, call))) return undefined;
+  if (isUnwanted) {
+    await (await Handover.open(runner, state.move, call)).abort('another failover was asked for', call);
+    return undefined;
+  }
+  const points = await advance(runner, call);
+  return isSame(state) && state.move.isForced === move.isForced ? points : undefined;
+}
+
+/** Reports a failover that has ended, and completes what may be left of it. */
+async function report(runner: Runner, move: MirrorMove, call: Call): Promise<RecoveryPoint[] | undefined> {
+  const { control, target, store, name } = runner;
+  const [{ state, ownFence }, link, moves] = [control, store.link(name), topicFilter(move)];
+  const isLater = ownFence !== undefined && ownFence.generation > state.takeoverGeneration;
+  if (
+    state.phase === 'taken-over' &&
+    isLater &&
+    link.failoverPoints.some(({ topic }) => closesTopic(ownFence, topic))
+  ) {
+    const message = `mirror ${name} has failed over to the other cluster since. To copy from there: moldau mirror failback ${name}`;
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
+  // A slow copier may have created a copy, or a recovered quorum may have forgotten that one was opened.
+  if (!isUnderWay(state) && (await listCopies(target, link, call)).some((copy) => moves(copy.name))) {
+    await control.tryTo(
+      'adopt',
       {
-        points: failoverPoints.filter(({ topic }) => moves(topic) && selectsTopic(link, topic)),
-        moves,
-        reported,
-        aborted,
-        stored: { name, store },
-        isCompared: isHandedOver,
+        ...adoptionOf(link),
+        movedTopics: state.movedTopics,
+        phase: 'opening',
+        move: state.phase === 'taken-over' ? state.move : move,
       },
       call,
-    ),
-    eachTopic(stopped, { failures, call }, async (copy) => {
-      if (!isHandedOver) await reserveSchemaIds({ target, store, name }, copy, call);
-      await promoteTopic(target, copy, call);
-    }),
-  ]);
-  if (recovery.some(({ divergesAt }) => divergesAt !== undefined))
-    await store.updateLink(name, (old) => withDivergences(old, recovery), call);
-  if (failures.length > 0) throw unfinishedError(link, failures);
-  const ended = ({ state, movingTopics }: MirrorLink): Partial<MirrorLink> => ({
-    state: step ? state : 'failed-over',
-    movingTopics: movingTopics.filter((topic) => !moves(topic)),
-  });
-  await store.updateLink(name, ended, call);
-  if (announces) await announceTakeover(options, store, call);
-  if (step === undefined)
-    for (const sync of STATE_SYNCS) await sync.finish?.(options, { ...options, link, store }, call);
-  return recovery;
+    );
+    return undefined;
+  }
+  if (state.phase === 'taken-over') await finishTakeover(runner, control.guarded(call));
+  if (move.fences === false && state.isFenceDue) await control.tryTo('leave-source', {}, call);
+  const points = await fenceAndCount(
+    runner,
+    { moves, reported: lastReport(runner), aborted: new Map(), isCompared: false },
+    call,
+  );
+  await checkOldSource(runner, move, call);
+  return points;
+}
+
+/** Refuses to call a repeated failover a success if the other cluster has moved on, or may accept records. */
+async function checkOldSource({ source, control, store, name }: Runner, move: MirrorMove, call: Call): Promise<void> {
+  const [link, moves] = [store.link(name), topicFilter(move)];
+  const refusal = (why: string): MoldauError =>
+    new MoldauError('POLICY_VIOLATION', `mirror ${name} has already failed over, ${why}`);
+  const needsFence = !move.isForced && move.fences !== false;
+  const moved = new Map(link.failoverPoints.flatMap((it) => (moves(it.topic) ? [[it.topic, it.topicId]] : [])));
+  let originals: ConfiguredTopic[];
+  try {
+    const quick = { ...call, timeoutMs: SOURCE_MS };
+    const listed = source ? (await sourceTopics(source, link, quick)).filter((topic) => moved.has(topic.name)) : [];
+    originals = source ? await withConfigs(source, listed, quick) : [];
+  } catch (error) {
+    const { message } = failureOf(error, call.signal);
+    if (needsFence)
+      throw refusal(
+        `but its source does not say whether it accepts records (${message}). To see the result all the same, add --force`,
+      );
+    return;
+  }
+  if (originals.some((topic) => inSource(topic).topicId === moved.get(topic.name)))
+    throw refusal('and the other cluster now copies from this one. To move the producers back, run the failover there');
+  const isOpen = originals.some((topic) => isOfMoldau(topic) && ['', 'none'].includes(configOf(topic, 'mirror.state')));
+  if (needsFence && (isOpen || (control.isStored && control.state.isFenceDue)))
+    throw refusal(
+      'but its source is not fenced. A failback there closes it. To see the result all the same, add --force',
+    );
+}
+
+function isDecided({ phase, move: last, movedTopics, movedGroups }: MirrorTarget, move: MirrorMove): boolean {
+  if (phase === 'taken-over' || (phase === 'opening' && movesAll(last))) return true;
+  return (
+    !movesAll(move) &&
+    move.topics.every((topic) => movedTopics.includes(topic)) &&
+    move.groups.every((group) => movedGroups.includes(group))
+  );
 }
 
 /** Names what a forced failover may lose besides the records in its table. */
-function warnOfLosses(store: LinkStore, { name, note }: HandoverOptions): void {
+function warnOfLosses({ store, name, note }: Runner): void {
   const { problems = [], topics = [] } = store.progress(name) ?? {};
   for (const problem of problems) note(`the copier has last reported: ${problemText(problem)}`);
   if (importsSchemas(store.link(name)) || topics.some(({ topic }) => topic === SCHEMAS_TOPIC))
     note(
       'the newest schemas of the source may be missing. Records that name them cannot be decoded here, until you import them',
     );
-}
-
-function begun({ movingTopics, movedGroups }: MirrorLink, step: Step): Partial<MirrorLink> {
-  return {
-    movingTopics: [...new Set([...movingTopics, ...step.topics])],
-    movedGroups: [...new Set([...movedGroups, ...step.groups])],
-  };
-}
-
-/** A stored point stays: the attempt that stored it may have appended markers since. */
-function withPoints({ failoverPoints }: MirrorLink, found: readonly FailoverPoint[]): Partial<MirrorLink> {
-  const points = new Map([...found, ...failoverPoints].map((point) => [point.topicId, point]));
-  return { failoverPoints: [...points.values()].sort((left, right) => (left.topic < right.topic ? -1 : 1)) };
-}
-
-/** A failback must save the source's records from these offsets on. */
-function withDivergences({ divergences }: MirrorLink, points: readonly RecoveryPoint[]): Partial<MirrorLink> {
-  const found = points.flatMap(({ topic, partition, divergesAt: offset }) =>
-    offset === undefined ? [] : { topic, partition, offset },
-  );
-  return { divergences: [...new Map([...divergences, ...found].map((each) => [partitionKey(each), each])).values()] };
-}
-
-/** Returns the topics that succeeded. A partition without a leader must not keep other topics read-only. */
-async function eachTopic<T extends Topic>(
-  topics: readonly T[],
-  { failures, call }: { readonly failures: string[]; readonly call: Call },
-  work: (topic: T) => Promise<void>,
-): Promise<T[]> {
-  const done = await mapConcurrently(topics, async (topic) => {
-    try {
-      await work(topic);
-      return [topic];
-    } catch (error) {
-      failures.push(`${topic.name}: ${failureOf(error, call.signal).message}`);
-      return [];
-    }
-  });
-  return done.flat();
-}
-
-function unfinishedError({ name }: MirrorLink, failures: readonly string[]): MoldauError {
-  const message = `the failover of ${name} has not ended for ${failures.length} of its topics (${failures[0]}); the others are writable. Run it again`;
-  return new MoldauError('REQUEST_TIMED_OUT', message);
 }

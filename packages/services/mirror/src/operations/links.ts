@@ -1,6 +1,6 @@
 import { topicNameProblem } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { MIRRORS_TOPIC } from '@moldau/metadata';
+import { MIRRORS_TOPIC, movesAll } from '@moldau/metadata';
 import { type MirrorDifference, MirrorLink } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { requireFullMirrors } from '../cluster/level.ts';
@@ -8,7 +8,10 @@ import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
 import { configOf, listCopies, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
+import { withdrawTakeovers } from '../failover/takeover.ts';
+import { controlOf } from '../link/adoption.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { MirrorControl } from '../link/mirror-control.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
 
@@ -41,6 +44,8 @@ export type LinkScope = Pick<
   | (typeof SCOPE_FLAGS)[number][0]
 >;
 
+type Stored = Parameters<typeof controlOf>[0];
+
 interface StoreOptions extends Call {
   readonly validateOnly?: boolean;
   /** Gets the result of {@link compareClusters}. That runs before the link is stored, so its failure changes nothing. */
@@ -60,6 +65,7 @@ export async function createLink(
 ): Promise<readonly { readonly name: string; readonly partitions?: number | undefined }[]> {
   const { target } = clusters;
   const link = await newLink(clusters, wanted, call);
+  const control = await MirrorControl.open(target, link, call);
   await using store = await LinkStore.open(target, call);
   if (store.find(wanted.name) !== undefined)
     throw new MoldauError('DUPLICATE_RESOURCE', `mirror ${wanted.name} exists: delete it, or choose another name`);
@@ -69,7 +75,12 @@ export async function createLink(
   onDifferences?.(await compareClusters(clusters, link, call));
   if (validateOnly === true) return plan.created;
   await store.create(call);
+  // This ends what an earlier mirror of the name has left, and refuses the later of two commands.
+  if (!(await control.tryTo('delete', {}, call))) throw control.overtaken();
+  if (!control.isStored) await withdrawTakeovers(target, link.sourceClusterId, call);
   await store.putLink(link, call);
+  await store.refresh(call);
+  await controlOf({ target, store, name: link.name }, call);
   const [failure] = await applyTopicPlan(target, plan, call);
   if (failure === undefined) return plan.created;
   const message = `mirror ${link.name} is created, but not the copy of ${failure.topic}; its copier will try again: ${failure.message}`;
@@ -125,7 +136,7 @@ export async function editLink(
   onDifferences?.(await compareClusters(clusters, link, call));
   if (validateOnly === true) return link;
   // A failover may have begun during the comparison.
-  return await store.updateLink(name, () => ({ ...workingLink(store, name), ...change }), call);
+  return await updateWorkingLink({ target, store, name }, change, call);
 }
 
 /** Lists what programs will find different after a failover. The link need not be stored. @throws MoldauError */
@@ -171,7 +182,28 @@ export async function changeLink(
     );
     await setConfigs(target, halted, () => ({ 'mirror.error': undefined }), call);
   }
-  await store.updateLink(name, () => change, call);
+  await updateWorkingLink({ target, store, name }, change, call);
+}
+
+async function updateWorkingLink(of: Stored, change: Partial<MirrorLink>, call: Call): Promise<MirrorLink> {
+  const { store, name } = of;
+  await changeableControl(of, call);
+  await store.updateLink(name, () => ({ ...workingLink(store, name), ...change }), call);
+  await controlOf(of, call);
+  return workingLink(store, name);
+}
+
+/** Returns the record of a mirror that copies. A step that has failed does not hold up the rest. @throws MoldauError */
+export async function changeableControl(of: Stored, call: Call): Promise<MirrorControl> {
+  const control = await controlOf(of, call);
+  const { name } = workingLink(of.store, of.name);
+  const { phase, move, isRunning, failure } = control.state;
+  if (phase === 'copying' || (phase === 'opening' && !movesAll(move) && (!isRunning || failure !== ''))) return control;
+  const command = phase === 'failing-back' ? 'failback' : 'failover';
+  throw new MoldauError(
+    'POLICY_VIOLATION',
+    `a ${command} of mirror ${name} is under way: see moldau mirror status ${name}`,
+  );
 }
 
 /** Deletes a link that has no copies left. The ACLs and offsets that it has copied stay. @throws MoldauError */
@@ -179,15 +211,21 @@ export async function deleteLink(
   target: Client,
   name: string,
   { validateOnly, ...call }: Call & { readonly validateOnly?: boolean },
-): Promise<void> {
+): Promise<{ readonly isFenceDue: boolean }> {
   await using store = await LinkStore.open(target, call);
+  const control = await MirrorControl.open(target, store.link(name), call);
   const link = store.link(name);
+  const { isFenceDue } = control.state;
   const [copy] = await listCopies(target, link, call);
   if (copy !== undefined) {
     const message = `mirror ${name} still has read-only copies, such as ${copy.name}: fail it over, or pause it and delete them`;
     throw new MoldauError('POLICY_VIOLATION', message);
   }
-  if (validateOnly !== true) await store.remove(name, call);
+  if (validateOnly !== true) {
+    if (!(await control.tryTo('delete', {}, call))) throw control.overtaken();
+    await store.remove(name, call);
+  }
+  return { isFenceDue };
 }
 
 /** @throws MoldauError */

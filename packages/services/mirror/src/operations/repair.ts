@@ -4,12 +4,12 @@ import { hasMirrorRepairs, REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { unmoved } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
 import { type ConfiguredTopic, configOf, inSource, listCopies, setConfigs, sourceTopics } from '../cluster/topics.ts';
+import { finalEnds } from '../failover/promotion.ts';
 import { type Comparison, compareCopies, subjectsOf } from '../history/comparison.ts';
 import { gapSet, type StoredLink } from '../history/history-entries.ts';
 import { cutOffsetOf, repairPartitions } from '../history/repair.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { workingLink } from './links.ts';
-import { finalEnds } from './promotion.ts';
+import { changeableControl, workingLink } from './links.ts';
 
 export interface RepairOptions {
   /** Of the link. */
@@ -71,8 +71,9 @@ async function chosenCopies({ source, target, store, name, topics }: Context, ca
   throw new MoldauError('INVALID_ARGUMENT', message);
 }
 
-async function repairTopic(context: Context, topic: ConfiguredTopic, call: Call): Promise<RepairedPartition[]> {
+async function repairTopic(context: Context, topic: ConfiguredTopic, limits: Call): Promise<RepairedPartition[]> {
   const { target, store, name } = context;
+  const call = (await changeableControl(context, limits)).guarded(limits);
   const setState = async (state: string, error: string | undefined): Promise<void> => {
     await store.refresh(call);
     if (unmoved(workingLink(store, name), [topic]).length === 0)

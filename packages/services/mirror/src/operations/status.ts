@@ -1,11 +1,13 @@
 import { getOrCreate } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
+import { failoverProblems } from '@moldau/metadata';
 import type { MirrorDifference, MirrorLink, MirrorProblem } from '@moldau/proto';
-import type { Call } from '../cluster/call.ts';
+import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { isWorking, movedTopics } from '../cluster/link-scope.ts';
 import { type PartitionStatus, REPORT_AGE_MS_MAX, reportedPartitions } from '../compare/reported-partitions.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { describeMirror } from '../link/mirror-control.ts';
 
 export interface LinkStatus {
   readonly link: MirrorLink;
@@ -24,7 +26,15 @@ export interface LinkStatus {
 export async function describeLinks(target: Client, name: string | undefined, call: Call): Promise<LinkStatus[]> {
   const store = await LinkStore.open(target, call);
   const nowMs = partsOf(target).ports.clock.wallMs();
-  return (name === undefined ? store.names() : [name]).map((each) => statusOf(store, each, nowMs));
+  return await mapConcurrently(name === undefined ? store.names() : [name], async (each) => {
+    const status = statusOf(store, each, nowMs);
+    const found = await describeMirror(target, status.link, call);
+    const ofRecord = (found?.record ? failoverProblems(found.record, found.nowMs) : []).map((it) => ({
+      topic: '',
+      message: `${it.summary}: ${it.nextStep}`,
+    }));
+    return { ...status, problems: [...ofRecord, ...status.problems] };
+  });
 }
 
 /** @throws MoldauError RESOURCE_NOT_FOUND */

@@ -33,7 +33,7 @@ async function split(world: MirrorWorld): Promise<void> {
   const copier = world.copier();
   await world.expectEqual('t');
   copier.kill();
-  await world.failOver(true);
+  await world.failOver(true, { fences: false });
   await world.west.send('t', ['b']);
 }
 
@@ -264,7 +264,7 @@ test.each(SEEDS)('failback: seed %i: continues after kills of the command and of
     expect([await east.read(SAVED), await copyBack(world)]).toEqual([ONLY_EAST, OF_WEST]);
     expect((await east.admin.listTopics()).filter((name) => name.startsWith('__failback'))).toEqual([SAVED]);
     // What was copied since stays through a restart.
-    await world.failOver(true, { from: west, to: east });
+    await world.failOver(true, { fences: false, from: west, to: east });
     for (const broker of east.brokers) broker.kill();
     for (const broker of east.brokers) broker.start();
     await world.until(
@@ -287,7 +287,7 @@ test('failback: each one has its own saved topic, which no mirror copies', () =>
       const copier = world.copier(`copier-${to.name}${savedTopic}`, from, to);
       await world.expectEqual('t');
       copier.kill();
-      await world.failOver(true, { from, to });
+      await world.failOver(true, { fences: false, from, to });
       await from.send('t', ['lost']);
       const clusters = world.clusters(to, from);
       const planned = await planFailback(clusters, { name: LINK, sourceAddresses: to.kafka, sourceProfile: '' }, CALL);

@@ -46,7 +46,7 @@ test('mirror failover: a planned one under load loses nothing, and so does the w
     expect(await east.admin.describeTopics(['t'])).toMatchObject([{ topicId }]);
     await expect(reverse(world)).rejects.toThrow('this cluster has taken over last');
     // The first link must not open the topic that the second one has closed.
-    await world.failOver(true);
+    await expect(world.failOver(true)).rejects.toThrow('has failed over to the other cluster since');
     await expect(west.send('t', ['x'])).rejects.toThrow('read-only because of a failover');
     await deleteLink(west.client, LINK, CALL);
     await expect(world.status()).rejects.toMatchObject({ code: 'RESOURCE_NOT_FOUND' });
@@ -121,7 +121,7 @@ test('mirror failover: a forced one aborts open transactions and says what is mi
     expect([await west.range('t'), await west.config('t', 'mirror.state')]).toEqual([[0, 2], 'mirroring']);
 
     for (const broker of east.brokers) broker.losePower();
-    const [point] = await world.failOver(true);
+    const [point] = await world.failOver(true, { fences: false });
     expect(world.notes.join()).toContain('the copier has last reported: the source does not answer');
     expect(point).toMatchObject({ topic: 't', endOffset: 2, isExact: false, abortedTransactions: 1 });
     expect(cutMs - (point?.completeMs ?? 0)).toSatisfy((ms: number) => ms >= 0 && ms < 2_500);
@@ -171,7 +171,7 @@ test('mirror failover: the rights that the guide names for the target are enough
 
     // They are also enough for a failback into that cluster.
     await failBack(world.clusters(west, east), await reverse(world), CALL);
-    await world.failOver(true, { from: west, to: east });
+    await world.failOver(true, { fences: false, from: west, to: east });
     await west.send('t', ['stray']);
     const wanted = { name: LINK, sourceAddresses: east.kafka, sourceProfile: '' };
     await failBack(world.clusters(), await planFailback(world.clusters(), wanted, CALL), CALL);

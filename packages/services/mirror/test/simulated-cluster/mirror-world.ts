@@ -24,7 +24,7 @@ export interface WorldOptions {
   readonly userCopies?: Readonly<Record<string, Parameters<typeof startBroker>[1]['userCopies']>>;
 }
 
-interface FailoverOptions extends Pick<Parameters<typeof failOver>[0], 'step' | 'acceptsLoss'> {
+interface FailoverOptions extends Pick<Parameters<typeof failOver>[0], 'step' | 'acceptsLoss' | 'fences'> {
   readonly from?: Site;
   readonly to?: Site;
   readonly timeoutMs?: number;

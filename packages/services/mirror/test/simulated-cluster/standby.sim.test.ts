@@ -110,7 +110,7 @@ describe('a client with a standby', () => {
       );
       expect([await stored(east), await stored(east, 'out'), read]).toEqual([sent, sent, sent]);
       // A repeated command is no new takeover.
-      await world.failOver(true);
+      await expect(world.failOver(true)).rejects.toThrow('has failed over to the other cluster since');
       await world.sleep(2_000);
       expect(moves).toEqual(['standby', 'bootstrap']);
       expect(await idOf(await follower(world, 'late'))).toBe(await idOf(east));
@@ -229,7 +229,7 @@ describe('a client with a standby', () => {
       world.cut('alone', west);
       expect(await outcomeOf(idOf(early))).toMatch(/TIMED_OUT|UNREACHABLE/);
       expect(await idOf(alone)).toBe(await idOf(east));
-      await world.failOver(true);
+      await world.failOver(true, { fences: false });
       await world.sleep(100);
       const late = await follower(world, 'late');
       await late.client.producer({ value: string() }).send('t', { value: 'a' });

@@ -67,10 +67,10 @@ test('mirror steps: a producer that still writes to a moved topic is reported, a
   MirrorWorld.run({}, async (world) => {
     const reports = (text: string) => world.until(text, async () => (await world.problems()).includes(text));
     await start(world);
-    await world.failOver(true, { step: { topics: ['a'], groups: [] } });
+    await world.failOver(true, { fences: false, step: { topics: ['a'], groups: [] } });
     await world.east.send('a', ['late']);
     await reports('a: the topic has moved here, but the source has 1 offset beyond');
-    await world.failOver(true);
+    await world.failOver(true, { fences: false });
     await world.east.send('b', ['late', 'later']);
     await reports('b: the topic has moved here, but the source has 2 offsets beyond');
   }));

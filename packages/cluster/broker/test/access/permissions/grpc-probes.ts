@@ -126,7 +126,8 @@ export const GRPC_PROBES: readonly Probe[] = [
   ['DescribeMirror', ({ world }) => world.call(MirrorApiService.describeMirror, { name: 'dr' })],
   [
     'AlterMirror',
-    ({ world }) => world.call(MirrorApiService.alterMirror, { name: 'dr', change: { kind: 'opening', value: { topics: [] } } }),
+    ({ world }) =>
+      world.call(MirrorApiService.alterMirror, { name: 'dr', change: { kind: 'opening', value: { topics: [] } } }),
     { gets: 'RESOURCE_NOT_FOUND' },
   ],
   ['DescribeMirrored', ({ world, topicId }) => world.call(MirrorApiService.describeMirrored, { topicId })],

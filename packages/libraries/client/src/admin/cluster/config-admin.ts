@@ -1,7 +1,7 @@
 /** The admin's calls for configs. */
 
 import { withoutUnit } from '@moldau/base';
-import { ApiService } from '@moldau/proto';
+import { type AlterConfigsRequest, ApiService } from '@moldau/proto';
 import { checkList } from '../../core/base/checks.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { TopicConfigsReader } from '../../core/producer/delay-retention.ts';
@@ -35,7 +35,7 @@ export function topicConfigsReader(source: ClientParts): TopicConfigsReader {
 export async function alterConfigs(
   source: ClientParts,
   changes: readonly ConfigAlteration[],
-  options: ChangeOptions & ForceOptions,
+  options: ChangeOptions & ForceOptions & Pick<AlterConfigsRequest, 'guard'>,
   listChange: 'unspecified' | 'append' = 'unspecified',
 ): Promise<void> {
   checkList('changes', changes);
@@ -50,6 +50,7 @@ export async function alterConfigs(
     resources: [],
     validateOnly: options.validateOnly ?? false,
     force: options.force === true,
+    guard: options.guard,
   };
   const { outcomes } = await changeCluster(source, ApiService.alterConfigs, request, options);
   throwRejected(

@@ -93,12 +93,13 @@ export function addMirror(program: CliCommand): void {
   withSource('failover', 'close the source to producers, wait up to --timeout for lag 0, and make the copies writable')
     .option('--topics <patterns>', 'move only these topics; the rest goes on being copied', list)
     .option('--groups <patterns>', 'move only these groups; the rest goes on being copied', list)
-    .option('--fence', 'close the topics of Apache Kafka by an ACL; fail if the source cannot be closed')
+    .option('--fence', 'close the topics of Apache Kafka by an ACL')
+    .option('--no-fence', 'leave the source writable; stop its producers yourself')
     .option(
       '--accept-loss',
       'wait only for the records, and go on if offsets, jobs, schemas or deletions are not copied',
     )
-    .option('--force', 'do not wait, and leave the source alone: for a source that is gone')
+    .option('--force', 'do not wait: for a source that is gone. It is closed when it answers')
     .runs(PREVIEWS, async (context, name: string, options) =>
       (await recovery()).failOverMirror(context, name, options),
     );
@@ -106,6 +107,14 @@ export function addMirror(program: CliCommand): void {
     PREVIEWS,
     async (context, name: string, options) => (await import('./failback.ts')).failBackMirror(context, name, options),
   );
+  mirror
+    .command('open <name>')
+    .description('on the old source: make the topics that a failover has closed writable, if the other cluster is gone')
+    .option('--topics <patterns>', 'open only these topics', list)
+    .option('--peer <id>', 'id of the other cluster, if several have a mirror of this name')
+    .runs(PREVIEWS, async (context, name: string, options) =>
+      (await import('./open.ts')).openMirror(context, name, options),
+    );
   mirror
     .command('delete <name>')
     .description('delete a mirror that has no read-only copies left')

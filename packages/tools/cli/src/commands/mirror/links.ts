@@ -106,7 +106,9 @@ export async function changeMirror(
 
 export async function deleteMirror(context: Context, name: string): Promise<number> {
   const target = await openTarget(context);
-  await deleteLink(target, name, { ...context.call, validateOnly: true });
+  const { isFenceDue } = await deleteLink(target, name, { ...context.call, validateOnly: true });
+  if (isFenceDue)
+    context.warn('the source has not learnt how the last failover ended, and without the mirror it never will');
   noteImportMode(context, await readLink(target, name, context.call));
   const what = `this deletes mirror ${name} and its failover points, which a failback needs`;
   const isDry = context.options.dryRun === true;

@@ -27,7 +27,7 @@ export async function failOverMirror(context: Context, name: string, options: Fa
     ? await sourceIfAny(context, options, link)
     : (await openSource(context, options, link)).client;
   const { topics, groups, fence: fences, acceptLoss: acceptsLoss } = options;
-  if (isForced && fences) throw usageError('--force leaves the source alone, so it excludes --fence');
+  if (isForced && fences) throw usageError('--force changes no ACLs of the source, so it excludes --fence');
   const wanted = (topics ?? groups) && { topics: topics ?? [], groups: groups ?? [] };
   const step = wanted && (await resolveStep(target, link, wanted, context.call));
   // An interrupted failover continues without the source.
@@ -36,10 +36,10 @@ export async function failOverMirror(context: Context, name: string, options: Fa
   const ended = step
     ? `the mirroring of ${[...step.topics.map((it) => `topic ${it}`), ...step.groups.map((it) => `group ${it}`)].join(', ')}`
     : `mirror ${name}`;
-  const closing =
-    step?.topics.length === 0 ? '' : ': the topics of the source become read-only, and their copies writable';
+  const ofSource = fences === false ? 'the source stays writable' : 'the topics of the source become read-only';
+  const closing = step?.topics.length === 0 ? '' : `: ${ofSource}, and the copies become writable`;
   const what = isForced
-    ? `this ends ${ended} at once: records that are not copied yet will be missing, and the source stays writable`
+    ? `this ends ${ended} at once: records that are not copied yet will be missing, and ${ofSource}${fences === false ? '' : ' if it can be fenced'}`
     : `this ends ${ended}${closing}`;
   if (context.options.dryRun === true) {
     context.note(`${what}: --dry-run, nothing was changed; see also moldau mirror drill`);
@@ -50,7 +50,17 @@ export async function failOverMirror(context: Context, name: string, options: Fa
   const how =
     isForced || source === undefined ? ({ isForced: true, source } as const) : ({ isForced, source } as const);
   const items = await failOver(
-    { name, target, registries, step, fences, acceptsLoss, note: (text) => context.warn(text), ...how },
+    {
+      name,
+      target,
+      registries,
+      step,
+      fences,
+      acceptsLoss,
+      generation: link.generation,
+      note: (text) => context.warn(text),
+      ...how,
+    },
     context.call,
   );
   const done = `failed over in ${Math.round(context.io.nowMs() - startedMs)} ms`;

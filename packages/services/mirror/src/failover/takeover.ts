@@ -6,7 +6,6 @@ import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { AlterConfigsRequest, ApiService, ConfigChange, type MirrorLink } from '@moldau/proto';
 import { FAILOVER_POINT_CONFIG, TAKEOVERS_CONFIG, takeoverText, takeoverValue } from '@moldau/settings';
 import type { Call } from '../cluster/call.ts';
-import { isWorking } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listTopics, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
@@ -19,14 +18,6 @@ interface Announcement {
   /** Of the link that has failed over. */
   readonly name: string;
   readonly note: (text: string) => void;
-}
-
-/**
- * Returns the generation of a whole failover. A repeated command keeps it, or it would call clients back from a later
- * takeover. The clock only orders the failovers of links that no failback connects.
- */
-export function failoverGeneration(link: MirrorLink, wallMs: number): number {
-  return isWorking(link) ? Math.max(link.generation + 1, Math.floor(wallMs)) : link.generation;
 }
 
 /** Announces the takeover once all links from the same source have failed over: a client moves as a whole. @throws MoldauError */
@@ -45,18 +36,32 @@ export async function announceTakeover(of: Announcement, store: LinkStore, call:
   const generation = Math.max(...links.map((link) => link.generation));
   if (generation === 0) return;
   for (const link of links) await storePoints(of, link, call);
-  const [described] = await target.admin().describeConfigs([{ type: 'topic', name: MIRRORS_TOPIC }], call);
-  const stored = listValue(described?.entries.find((entry) => entry.name === TAKEOVERS_CONFIG.name)?.value ?? '');
-  const older = stored.filter((item) => {
-    const value = takeoverValue(item);
-    return value?.clusterId === clusterId && (value.numbers[0] ?? 0) < generation;
-  });
+  const older = await takeoversBefore(target, { clusterId, generation }, call);
   await changeTakeovers(
     target,
     { listChange: 'append', value: takeoverText({ clusterId, numbers: [generation] }) },
     call,
   );
   if (older.length > 0) await changeTakeovers(target, { listChange: 'subtract', value: older.join() }, call);
+}
+
+/** Ends the takeovers from a cluster that is mirrored again. From level 18 the mirror's record does that. @throws MoldauError */
+export async function withdrawTakeovers(target: Client, clusterId: string, call: Call): Promise<void> {
+  const items = await takeoversBefore(target, { clusterId, generation: Infinity }, call);
+  if (items.length > 0) await changeTakeovers(target, { listChange: 'subtract', value: items.join() }, call);
+}
+
+async function takeoversBefore(
+  target: Client,
+  { clusterId, generation }: { readonly clusterId: string; readonly generation: number },
+  call: Call,
+): Promise<string[]> {
+  const [described] = await target.admin().describeConfigs([{ type: 'topic', name: MIRRORS_TOPIC }], call);
+  const stored = listValue(described?.entries.find((entry) => entry.name === TAKEOVERS_CONFIG.name)?.value ?? '');
+  return stored.filter((item) => {
+    const value = takeoverValue(item);
+    return value?.clusterId === clusterId && (value.numbers[0] ?? 0) < generation;
+  });
 }
 
 async function storePoints({ target, note }: Announcement, link: MirrorLink, call: Call): Promise<void> {
@@ -90,7 +95,7 @@ async function changeTakeovers(
       ...change,
     }),
   ];
-  const request = AlterConfigsRequest.create({ changes });
+  const request = AlterConfigsRequest.create({ changes, guard: call.guard });
   const response = await calls.any((channel, limits) => channel.call(ApiService.alterConfigs, request, limits), call);
   metadata.saw(response.metadataOffset);
   const failure = response.outcomes.find(({ errorCode }) => errorCode !== NO_ERROR);

@@ -15,27 +15,22 @@ export interface Fence {
   readonly name: string;
   readonly store: LinkStore;
   readonly topics: readonly ConfiguredTopic[];
-  /** Whether the user has asked for a fence. Only then ACLs are changed, and a failure ends the failover. */
-  readonly isRequired: boolean;
+  /** Whether the user has asked for a fence. Only then ACLs are changed. */
+  readonly usesAcls: boolean;
   readonly note: (text: string) => void;
 }
 
 /** Some topics may be closed even if this fails. @throws MoldauError */
 export async function closeSource(clusters: Clusters, fence: Fence, call: Call): Promise<void> {
-  const { name, topics, isRequired, note } = fence;
+  const { name, topics, usesAcls, note } = fence;
   if (topics.length === 0) return;
   if (!topics.some(isOfMoldau)) {
-    if (isRequired) return await denyWrites(clusters, fence, call);
+    if (usesAcls) return await denyWrites(clusters, fence, call);
     return note(
       'the source is not closed to producers (it has no read-only topics): stop them yourself, or use --fence',
     );
   }
-  try {
-    await setConfigs(clusters.source, topics, () => ({ 'mirror.state': 'stopped', 'mirror.link': name }), call);
-  } catch (error) {
-    if (isRequired) throw error;
-    note(`the source is not closed to producers (${failureOf(error, call.signal).message}): stop them yourself`);
-  }
+  await setConfigs(clusters.source, topics, () => ({ 'mirror.state': 'stopped', 'mirror.link': name }), call);
 }
 
 /** Undoes {@link closeSource}, or tells the user how to. */

@@ -1,0 +1,167 @@
+/** The second half of a failover, after it is decided: makes the copies writable. It can be repeated from any point. */
+import { present } from '@moldau/base';
+import { MoldauError } from '@moldau/client';
+import { partitionKey } from '@moldau/client/parts';
+import { movesAll } from '@moldau/metadata';
+import type { FailoverPoint, MirrorLink } from '@moldau/proto';
+import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
+import { hasFullMirrors } from '../cluster/level.ts';
+import { selectsTopic } from '../cluster/link-scope.ts';
+import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
+import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
+import { type PartitionStatus, reportedPartitions } from '../compare/reported-partitions.ts';
+import { restoreOldCopies } from '../history/old-copies.ts';
+import { decidedLink } from '../link/adoption.ts';
+import { type Runner, topicFilter } from '../link/move.ts';
+import { reserveSchemaIds } from '../sync/schema-ids.ts';
+import { STATE_SYNCS } from '../sync/state-syncs.ts';
+import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
+import { informSource } from './source-record.ts';
+import { announceTakeover } from './takeover.ts';
+
+/** Time for fencing the source, which may be gone. A copier does it later if this fails. */
+const FENCE_MS = 1_500;
+
+/** @param isCompared whether this process has just found both sides equal @throws MoldauError */
+export async function openCopies(runner: Runner, isCompared: boolean, unguarded: Call): Promise<RecoveryPoint[]> {
+  const { control, target, store, name } = runner;
+  const { state } = control;
+  const call = control.guarded(unguarded);
+  const move = present(state.move, 'the move of a failover');
+  const isWhole = movesAll(move);
+  const announces = isWhole && (await hasFullMirrors(target, call));
+  await store.refresh(call);
+  const reported = lastReport(runner);
+  // A forced step also ends an earlier one that has failed.
+  const moves = isWhole ? () => true : (topic: string) => state.movedTopics.includes(topic);
+  let [points, divergences] = [store.link(name).failoverPoints, store.link(name).divergences];
+  // Each write has all that is decided, because another command may have overwritten the one before.
+  const write = async (hasEnded: boolean): Promise<MirrorLink> => {
+    await control.proceed('renew', call);
+    const change = (old: MirrorLink): Partial<MirrorLink> => {
+      if (old.generation > state.takeoverGeneration && control.isStored && old.state === 'active')
+        throw control.overtaken();
+      return {
+        ...state.scope,
+        ...(isWhole && { state: hasEnded || old.state === 'failed-over' ? 'failed-over' : 'failing-over' }),
+        ...(announces && { generation: state.takeoverGeneration }),
+        movingTopics: [...new Set([...old.movingTopics, ...move.topics])].filter((it) => !(hasEnded && moves(it))),
+        movedGroups: [...new Set([...old.movedGroups, ...state.movedGroups])],
+        failoverPoints: mergedPoints(old.failoverPoints, points),
+        divergences,
+      };
+    };
+    return await store.updateLink(name, change, call);
+  };
+
+  const copies = (await listCopies(target, await write(false), call)).filter((copy) => moves(copy.name));
+  await stopTopics(target, copies, call);
+  // No copier can empty a stopped copy, so the store now names all that are partial.
+  await store.refresh(call);
+  const pointed = new Set(points.map(({ topicId }) => topicId));
+  const failures: string[] = [];
+  const aborted = new Map<string, number>();
+  const found: FailoverPoint[] = [];
+  const stopped = await eachTopic(copies, { failures, call }, async (copy) => {
+    if (!pointed.has(copy.topicId)) await restoreOldCopies({ ...runner, acceptsLoss: move.acceptsLoss }, copy, call);
+    const ends = await finalEnds(target, copy, call);
+    const { name: topic, topicId } = copy;
+    for (const [partition, end] of ends.entries())
+      aborted.set(partitionKey({ topic, partition }), end.openTransactions);
+    found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets: ends.map((it) => it.endOffset) });
+  });
+  points = mergedPoints(points, found);
+  await write(false);
+
+  const [recovery] = await Promise.all([
+    fenceAndCount(runner, { moves: topicFilter(move), reported, aborted, isCompared }, call),
+    eachTopic(stopped, { failures, call }, async (copy) => {
+      if (move.isForced) await reserveSchemaIds(runner, copy, call);
+      await promoteTopic(target, copy, call);
+    }),
+  ]);
+  divergences = withDivergences(divergences, recovery);
+  const link = await write(failures.length === 0);
+  if (failures.length > 0) {
+    const message = `the failover of ${name} has not ended for ${failures.length} of its topics (${failures[0]}); the others are writable. Run it again`;
+    throw new MoldauError('REQUEST_TIMED_OUT', message);
+  }
+  if (control.isStored) await store.put(decidedLink(state), name, link, call);
+  if (isWhole) await finishTakeover(runner, call);
+  await control.proceed('opened', call);
+  return recovery;
+}
+
+/** Calls the clients, and hands over the rest of the state. @throws MoldauError */
+export async function finishTakeover(runner: Runner, call: Call): Promise<void> {
+  const { target, store, name } = runner;
+  if (await hasFullMirrors(target, call)) await announceTakeover(runner, store, call);
+  for (const sync of STATE_SYNCS) await sync.finish?.(runner, { ...runner, link: store.link(name) }, call);
+}
+
+/** Closes the source if it answers, so that what it has beyond the failover points is final. @throws MoldauError */
+export async function fenceAndCount(
+  runner: Runner,
+  of: Required<Omit<Parameters<typeof recoveryPoints>[1], 'points' | 'stored'>>,
+  call: Call,
+): Promise<RecoveryPoint[]> {
+  const { control, target, store, name, note } = runner;
+  const { wantedFence, move, isFenceDue } = control.state;
+  try {
+    await withDeadline(target, { ...call, timeoutMs: FENCE_MS }, async (signal) => {
+      const record = await informSource(runner, { ...call, signal });
+      if (!(wantedFence && isFenceDue && move?.isForced)) return;
+      if (record !== undefined) await record.confirm(wantedFence, { ...call, signal });
+      else note('the source stays writable: a fence needs two Moldau clusters with level 18 of metadata.version');
+    });
+  } catch (error) {
+    const { message } = failureOf(error, call.signal);
+    if (control.state.isFenceDue && move?.isForced)
+      note(
+        `the source is not fenced yet (${message}). To fence it when it answers, keep this running: moldau mirror run ${name}`,
+      );
+  }
+  const link = store.link(name);
+  const points = link.failoverPoints.filter(({ topic }) => of.moves(topic) && selectsTopic(link, topic));
+  return await recoveryPoints(runner, { ...of, points, stored: runner }, call);
+}
+
+export function lastReport({ store, name }: Runner): PartitionStatus[] {
+  const progress = store.progress(name);
+  return progress === undefined ? [] : reportedPartitions(progress, progress.reportedMs);
+}
+
+/** A stored point stays: the attempt that stored it may have appended markers since. */
+function mergedPoints(stored: readonly FailoverPoint[], found: readonly FailoverPoint[]): FailoverPoint[] {
+  const points = new Map([...found, ...stored].map((point) => [point.topicId, point]));
+  return [...points.values()].sort((left, right) => (left.topic < right.topic ? -1 : 1));
+}
+
+/** A failback must save the source's records from these offsets on. */
+function withDivergences(
+  known: MirrorLink['divergences'],
+  points: readonly RecoveryPoint[],
+): MirrorLink['divergences'] {
+  const found = points.flatMap(({ topic, partition, divergesAt: offset }) =>
+    offset === undefined ? [] : { topic, partition, offset },
+  );
+  return [...new Map([...known, ...found].map((each) => [partitionKey(each), each])).values()];
+}
+
+/** Returns the topics that succeeded. A partition without a leader must not keep other topics read-only. */
+async function eachTopic<T extends Topic>(
+  topics: readonly T[],
+  { failures, call }: { readonly failures: string[]; readonly call: Call },
+  work: (topic: T) => Promise<void>,
+): Promise<T[]> {
+  const done = await mapConcurrently(topics, async (topic) => {
+    try {
+      await work(topic);
+      return [topic];
+    } catch (error) {
+      failures.push(`${topic.name}: ${failureOf(error, call.signal).message}`);
+      return [];
+    }
+  });
+  return done.flat();
+}
