@@ -254,7 +254,8 @@ export class Context {
   async #firstContact(client: Client): Promise<void> {
     const contact = client.admin().describeCluster(this.call);
     const ended = Promise.allSettled([contact]).then(() => undefined);
-    const isSlow = await Promise.race([ended, sleep(SILENCE_MS_MAX, true, { ref: false })]);
+    const silence = this.io.sleep?.(SILENCE_MS_MAX) ?? sleep(SILENCE_MS_MAX, undefined, { ref: false });
+    const isSlow = await Promise.race([ended, silence.then(() => true)]);
     if (isSlow && !this.#saidWaiting) {
       this.#saidWaiting = true;
       const addresses = (await this.target()).bootstrap.join(', ');

@@ -18,6 +18,8 @@ export interface CliIo {
   readonly inputBytes?: () => number | undefined;
   /** Monotonic time in ms, for the progress of long commands. */
   readonly nowMs: () => number;
+  /** Waits by the clock of `nowMs`, without keeping the process alive. Default: a timer of Node. */
+  readonly sleep?: (ms: number) => Promise<void>;
   /**
    * Aborts at Ctrl-C. Only commands that stop cleanly call this. In the others, the code that they run handles the
    * signals.
