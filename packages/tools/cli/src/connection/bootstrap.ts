@@ -1,4 +1,4 @@
-import { readdir } from 'node:fs/promises';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { type NodeInfo, readNodeInfo } from '@moldau/server';
 import { usageError } from '../cli-error.ts';
@@ -51,7 +51,7 @@ export function withSchemes(addresses: readonly string[], fallback = ''): readon
 /** Brokers of the local cluster in `directory`. */
 async function localBrokers(directory: string): Promise<readonly NodeInfo[]> {
   const data = path.join(directory, DATA_DIRECTORY);
-  const names = await namesIn(data);
+  const names = namesIn(data);
   const nodes = await Promise.all(names.map((name) => readNodeInfo(path.join(data, name))));
   return nodes.filter((node) => node !== undefined).filter(({ role }) => role !== 'controller');
 }
@@ -61,9 +61,10 @@ function isSameHere(address: string, kafka: string | undefined): boolean {
   return kafka !== undefined && address.replace(/^(localhost|\[::1\]):/, '127.0.0.1:') === kafka;
 }
 
-async function namesIn(directory: string): Promise<readonly string[]> {
+/** Is synchronous, so that a command on simulated ports waits for nothing in real time. */
+function namesIn(directory: string): readonly string[] {
   try {
-    return (await readdir(directory)).sort();
+    return readdirSync(directory).sort();
   } catch (error) {
     if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ENOTDIR')) return [];
     throw error;
