@@ -1,0 +1,43 @@
+import {
+  type Command,
+  commandsOf,
+  concerns,
+  type History,
+  isForced,
+  otherSide,
+  overlap,
+  type Side,
+  type Span,
+} from '../history.ts';
+
+/** Time in which a copier must fence an old source that it can reach. It includes a call that hangs from before. */
+export const FENCE_MS = 15_000;
+
+/** Returns the times in which a forced failover of the topic to this side may leave the other side writable. */
+export function unfencedSpans(history: History, side: Side, topic: string): Span[] {
+  return commandsOf(history, 'failover')
+    .filter((each) => each.side === side && isForced(each) && concerns(each, topic) && !wasRefused(each))
+    .map((each) => ({ startMs: each.startMs, endMs: fenceDueMs(history, each) }));
+}
+
+/** Whether the command has said that it changed nothing. */
+export function wasRefused({ code, err }: Command): boolean {
+  return code !== undefined && code !== 0 && /RESOURCE_NOT_FOUND|nothing was (failed over|changed)/.test(err);
+}
+
+/** The old source must be closed once a copier has had its time, or a failback has succeeded there. */
+function fenceDueMs(history: History, forced: Command): number {
+  const { cuts, copiers } = history;
+  const byCopiers = copiers
+    .filter(({ side }) => side === forced.side)
+    .flatMap((copier) =>
+      [0, ...cuts.map(({ endMs }) => endMs)]
+        .map((healedMs) => Math.max(healedMs + 1, copier.startMs, forced.endMs))
+        .map((startMs) => ({ startMs, endMs: startMs + FENCE_MS }))
+        .filter((calm) => calm.endMs <= copier.endMs && !cuts.some((cut) => overlap(cut, calm))),
+    );
+  const byFailbacks = commandsOf(history, 'failback').filter(
+    ({ side, code, startMs }) => side === otherSide(forced.side) && code === 0 && startMs > forced.endMs,
+  );
+  return Math.min(...[...byCopiers, ...byFailbacks].map(({ endMs }) => endMs));
+}

@@ -1,0 +1,24 @@
+import type { History } from '../history.ts';
+import { countsAreTrue } from './counts.ts';
+import { adviceLeadsToAMirror } from './ending.ts';
+import { noRecordVanishes } from './records.ts';
+import { revokedStaysRevoked } from './rights.ts';
+import { fencedAfterForce, oneWriter, sourceStaysClosed } from './writers.ts';
+
+export const CHECKERS = {
+  oneWriter,
+  sourceStaysClosed,
+  fencedAfterForce,
+  countsAreTrue,
+  noRecordVanishes,
+  revokedStaysRevoked,
+  adviceLeadsToAMirror,
+};
+
+/** Returns the first violation that each checker finds. */
+export function violationsOf(history: History): string[] {
+  return Object.entries(CHECKERS).flatMap(([name, check]) => {
+    const [first] = check(history);
+    return first === undefined ? [] : `${name}: ${first}`;
+  });
+}

@@ -1,0 +1,35 @@
+import { printedCounts } from './checkers/counts.ts';
+import { isBinding } from './checkers/rights.ts';
+import { type Command, commandsOf, isForced, overlap } from './history.ts';
+import type { Run } from './run-seed.ts';
+
+/** Names each thing that a seed has exercised, as often as it has. */
+export function* exercised({ history, events }: Run): Generator<string> {
+  yield* events.map(({ what }) => what);
+  for (const command of history.commands.filter(({ code }) => code !== undefined))
+    yield `${kindOf(command)} ends with ${command.code === 0 ? '0' : 'another code'}`;
+  const moves = [...commandsOf(history, 'failover'), ...commandsOf(history, 'failback')];
+  for (const move of moves) {
+    const others = moves.filter((other) => other !== move && overlap(other, move));
+    if (others.length > 0) yield 'a failover or failback runs beside another';
+    if (
+      others.some(
+        ({ side, code, startMs, endMs }) =>
+          side !== move.side && code === 0 && startMs > move.startMs && endMs < move.endMs,
+      )
+    )
+      yield 'a failover or failback is overtaken by one on the other side';
+  }
+  for (const { printed } of printedCounts(history)) yield `a count is checked: ${printed.replace(/^[1-9]\d*/, 'N')}`;
+  for (const right of history.rights) if (isBinding(history, right)) yield 'a revocation is checked';
+  for (const { topic, stays } of history.writes.filter(({ isAcknowledged }) => isAcknowledged)) {
+    yield 'a record is acknowledged';
+    if (stays.some((stay) => stay.topic !== topic)) yield 'a record is saved';
+  }
+}
+
+function kindOf(command: Command): string {
+  const [noun, verb] = command.line.split(' ');
+  if (verb !== 'failover') return `${noun} ${verb}${command.line.includes('--dry-run') ? ' --dry-run' : ''}`;
+  return `mirror failover${isForced(command) ? ' --force' : ''}${command.line.includes('--topics') ? ' --topics' : ''}`;
+}
