@@ -10,6 +10,8 @@ export interface InitialVoter {
 
 export interface ControllerConfig {
   readonly nodeId: NodeId;
+  /** The zone of the node, if it names one. */
+  readonly rack?: string | undefined;
   /** Directory of the quorum's log. Created when missing; rejected if it belongs to another cluster or node. */
   readonly directory: string;
   /** `host:port` to listen on; port 0 lets the system choose. */

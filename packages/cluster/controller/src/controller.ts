@@ -108,6 +108,7 @@ async function listen(ports: Ports, config: ControllerConfig, run: ReplaceableRu
 
 function quorumConfig({
   nodeId,
+  rack,
   directory,
   clusterId,
   raftLimits,
@@ -118,6 +119,7 @@ function quorumConfig({
     nodeId,
     directory,
     clusterId,
+    rack,
     features: SUPPORTED_FEATURES,
     ...(raftLimits === undefined ? {} : { limits: raftLimits }),
     ...(snapshotEntries === undefined ? {} : { snapshotEntries }),

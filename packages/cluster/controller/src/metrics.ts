@@ -1,5 +1,5 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
-import { isActive } from '@moldau/metadata';
+import { drainedZones, isActive } from '@moldau/metadata';
 import { countPartitions } from './managers/replication.ts';
 import type { QuorumController } from './quorum-controller.ts';
 import type { QuorumNode } from './quorum-node.ts';
@@ -26,9 +26,15 @@ export function* controllerMetrics(controller: QuorumController, quorum: QuorumN
   yield gauge(`${prefix}_offlinepartitionscount`, 'Partitions without a leader.', partitions.offline);
   yield gauge(
     `${prefix}_preferredreplicaimbalancecount`,
-    'Partitions not led by their first replica.',
+    'Partitions not led by their preferred leader.',
     partitions.notPreferred,
   );
+  yield gauge(
+    'moldau_controller_leaders_outside_preferred_zone',
+    'Partitions whose leader is in a drained zone, or not in the best zone that their topic prefers.',
+    partitions.outranked,
+  );
+  yield gauge('moldau_controller_drained_zones', 'Zones that are to have no leaders.', drainedZones(committed).length);
   yield gauge(
     'moldau_controller_underreplicatedpartitions',
     'Partitions whose ISR lacks a replica.',

@@ -2,6 +2,7 @@
  * Connects the parts of one controller: decisions of the managers go to the writer, and committed batches to the feeds
  * and the broker watch. It takes no decisions itself.
  */
+
 import {
   assert,
   type ClusterId,
@@ -35,6 +36,8 @@ import type {
   MetadataRecord,
 } from '@moldau/proto';
 import { Balancer } from './balance/balancer.ts';
+import { ZoneDrain } from './balance/zone-drain.ts';
+import { zoneFindings } from './balance/zone-findings.ts';
 import { BrokerWatch, rejection, type WatchedCluster } from './brokers/broker-watch.ts';
 import { StartingBrokers } from './brokers/starting-brokers.ts';
 import type { ControllerConfig, ControllerTimes } from './config.ts';
@@ -87,6 +90,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   readonly handover: Handover;
   readonly space: SpaceReports;
   readonly #absences = new Absences();
+  readonly #drain: ZoneDrain;
   readonly #ports: Ports;
   readonly #config: ControllerConfig;
   readonly #times: ControllerTimes;
@@ -120,6 +124,11 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       nodeId: config.nodeId,
       quorum: () => this.writer.quorum,
       visitorIds: () => this.visitors.list(ports.clock.nowMs()),
+    });
+    this.#drain = new ZoneDrain(ports, {
+      zone: config.rack ?? '',
+      quorum: () => this.writer.quorum,
+      write: (records, cause) => this.#write(records, cause),
     });
     this.#idleAfter();
   }
@@ -187,6 +196,11 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   /** Empty unless this node is the active controller. */
   get repairProblems(): readonly ClusterProblem[] {
     return this.#repair?.problems ?? [];
+  }
+
+  /** Empty unless this node is the active controller. */
+  get zoneProblems(): readonly ClusterProblem[] {
+    return this.writer.leading ? zoneFindings(this.committed, this.#config) : [];
   }
 
   /** Undefined unless this node is the active controller. */
@@ -258,7 +272,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#counts.batchesApplied++;
     this.#counts.imageCopies += delta.copies.images;
     this.#watch?.applied(delta);
-    if (!delta.configs.every(isHistoryNote)) this.#balancer?.schedule();
+    if (!delta.configs.every(isHistoryNote)) this.#balancer?.configsChanged(delta.configs);
     this.#pumpAtEndOfTurn();
   }
 
@@ -302,7 +316,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#repair = new RepairLoop(
       this.#ports,
       () => this.projected,
-      [this.#voters, this.#replicaRepair],
+      [this.#voters, this.#replicaRepair, this.#drain],
       (held) => this.timeline.repairHeld(held),
     );
   }

@@ -33,6 +33,8 @@ export interface VoterFeatures {
 /** A voter as the leader finds it now. */
 export interface VoterState {
   readonly nodeId: NodeId;
+  /** The zone of the node, if it names one. */
+  readonly rack?: string | undefined;
   /** Wall-clock time at which its run began; undefined when it did not answer. */
   readonly startedMs: number | undefined;
   /** Whether it has answered, and had the leader's whole log within the last election timeout. */

@@ -131,7 +131,12 @@ export function controllerHandlers(
       setDelegationTokenExpiry(image, request, ports.clock.wallMs()),
     ),
     ...controller.timeline.handlers(
-      () => [...quorum.problems, ...controller.repairProblems, ...(controller.elections?.problems ?? [])],
+      () => [
+        ...quorum.problems,
+        ...controller.repairProblems,
+        ...controller.zoneProblems,
+        ...(controller.elections?.problems ?? []),
+      ],
       () => requireLeading(controller),
     ),
     unaryHandler(RecoveryService.listUnelected, async () => {

@@ -258,6 +258,11 @@ export function allowsDemotions(features: ReadonlyMap<string, number>): boolean 
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
+/** Whether the levels in force allow preferred and drained zones. An older controller would elect without them. */
+export function allowsLeaderZones(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}
+
 /** Whether the levels in force let the controller repair the cluster by itself: every node then knows its records. */
 export function allowsSelfRepair(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;

@@ -228,6 +228,7 @@ function changed(
     ...minimumOf(min),
     isActive: (id) => active.includes(id),
     lostPeersOf: () => [],
+    rankOf: () => 0,
     isDemoted: () => false,
   });
   if (change === undefined) return before;

@@ -63,6 +63,7 @@ describe('demotion', () => {
       ...minimumOf(2),
       isActive: () => true,
       lostPeersOf: () => [],
+      rankOf: () => 0,
       isDemoted: (id: number) => id === 1,
     };
     expect(changePartition(state, { election }, context)?.leader ?? state.leader).toBe(leader);

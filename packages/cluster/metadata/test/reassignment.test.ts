@@ -30,6 +30,7 @@ function changed(before: PartitionState, request: PartitionChangeRequest, active
     ...minimumOf(min),
     isActive: (id) => active.includes(id),
     lostPeersOf: () => [],
+    rankOf: () => 0,
     isDemoted: () => false,
   });
   if (change === undefined) return before;
@@ -248,7 +249,7 @@ describe('reassignment', () => {
     const change = changePartition(
       moving,
       { election: 'when-needed', isr: [1, 2, 3] },
-      { ...minimumOf(2), isActive: () => true, lostPeersOf: () => [], isDemoted: () => false },
+      { ...minimumOf(2), isActive: () => true, lostPeersOf: () => [], rankOf: () => 0, isDemoted: () => false },
     );
     expect(change).toMatchObject({ addingReplicas: { brokerIds: [] }, removingReplicas: { brokerIds: [] } });
     if (change === undefined) return;

@@ -195,7 +195,6 @@ function checkRoles(
     );
   }
   for (const name of [
-    'broker.rack',
     'broker.host',
     'broker.unit',
     'broker.shards',

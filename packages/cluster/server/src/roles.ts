@@ -26,6 +26,7 @@ export function controllerConfig(config: NodeConfig): ControllerConfig {
   const electionTimeoutMs = settings.integer('controller.quorum.election.timeout.ms');
   return {
     nodeId: config.nodeId,
+    rack: config.rack,
     directory: config.nodeDir,
     ...addresses(listenerOf(config, 'controller')),
     ...(clusterId !== undefined && { clusterId }),

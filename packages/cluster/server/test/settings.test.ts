@@ -177,8 +177,9 @@ metadata.log.dir=/meta
     expect(configOf(CONTROLLER, { sets: mapped }).nodeId).toBe(11);
   });
 
-  test.each(['broker.rack', 'broker.host'])('%s of a controller is rejected', (name) => {
-    expect(() => configOf(CONTROLLER, { sets: [`${name}=a`] })).toThrow(`${name} is for brokers`);
+  test('a controller may have a rack, but no host', () => {
+    expect(configOf(CONTROLLER, { sets: ['broker.rack=a'] }).rack).toBe('a');
+    expect(() => configOf(CONTROLLER, { sets: ['broker.host=a'] })).toThrow('broker.host is for brokers');
   });
 
   test('the error of a missing required setting contains its name', () => {

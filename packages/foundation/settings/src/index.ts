@@ -18,6 +18,7 @@ export { type ConfigDefinition, type ConfigScope, type ConfigType, isSecret } fr
 export { configDefinition, configProblem, integerValue, keptValue } from './configs/config-value.ts';
 export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10, NORMAL_WAIT_MS } from './configs/group-configs.ts';
 export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
+export { DRAINED_ZONES, PREFERRED_ZONES } from './configs/leader-zone-configs.ts';
 export { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export { QUEUE_GROUP_CONFIGS, QUEUE_TOPIC_CONFIGS } from './configs/queue-configs.ts';

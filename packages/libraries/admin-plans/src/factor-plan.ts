@@ -1,7 +1,8 @@
 /** Plans another replication factor. Replicas are only added or only removed, so the leaders stay. */
+
 import { present } from '@moldau/base';
 import { type BrokerDescription, type PartitionDescription, partitionKey, type TopicDescription } from '@moldau/client';
-import { countDomains, moveReplicas } from '@moldau/metadata';
+import { countDomains, moveReplicas, preferenceRank } from '@moldau/metadata';
 import {
   eligibleBrokerIds,
   isMoving,
@@ -11,6 +12,7 @@ import {
   shortageRemark,
   targetOf,
 } from './move-plans.ts';
+import { preferredZonesOf } from './preferred-leaders.ts';
 
 /**
  * Returns no move for a partition that has the factor, or is moving to it.
@@ -42,14 +44,16 @@ export function planFactor(
     );
   if (factor > countDomains(brokers)) throw tooFew();
   const byId = new Map(brokers.map((broker) => [broker.brokerId, broker]));
+  const preferred = preferredZonesOf(topic);
   const counts = new Map<number, number>();
   const placed = moveReplicas({
     brokers,
     targets: eligibleBrokerIds(brokers),
     leaving: new Set(),
-    partitions: changing.map((each) => keptReplicas(each, factor, { byId, counts })),
+    partitions: changing.map((each) => keptReplicas(each, factor, { byId, counts, preferred })),
     existing: topic.partitions.map(targetOf).filter((ids) => ids.length === factor),
     replicationFactor: factor,
+    preferredZones: [preferred],
     even: false,
     start,
   });
@@ -65,10 +69,12 @@ interface Holders {
   readonly byId: ReadonlyMap<number, BrokerDescription>;
   /** The followers that each broker has kept so far. */
   readonly counts: Map<number, number>;
+  /** The zones that the topic prefers for its leaders. */
+  readonly preferred: readonly string[];
 }
 
 /** Zones count before the ISR: a replica that lags catches up, and the controller removes no other until then. */
-function keptReplicas(partition: PartitionDescription, factor: number, { byId, counts }: Holders): number[] {
+function keptReplicas(partition: PartitionDescription, factor: number, { byId, counts, preferred }: Holders): number[] {
   const origin = originOf(partition);
   const kept = origin.filter((id) => id === partition.leaderId);
   const sharing = (place: 'rack' | 'host') => (id: number) =>
@@ -76,6 +82,7 @@ function keptReplicas(partition: PartitionDescription, factor: number, { byId, c
   const costs: readonly ((id: number) => number)[] = [
     (id) => Number(!byId.has(id)),
     sharing('rack'),
+    (id) => preferenceRank(preferred, byId.get(id)?.rack ?? ''),
     (id) => Number(!partition.isr.includes(id)),
     sharing('host'),
     (id) => Number(id !== origin[0]),

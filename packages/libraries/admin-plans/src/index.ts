@@ -30,6 +30,7 @@ export {
 } from './move-plans.ts';
 export { alterMoves, setMoveRate } from './moves.ts';
 export { offsetRanges } from './offset-ranges.ts';
+export { ranksOf, unpreferredPartitions } from './preferred-leaders.ts';
 export { deleteQueue, planQueueDeletion } from './queue-deletion.ts';
 export { findQueue, findSchedules, jobRefusal, noQueue, noSchedule, topicOfQueue, topicsOf } from './queues.ts';
 export { type Copy, type CopySize, copyOf, sumOf, withSizes } from './replica-sizes.ts';

@@ -1,4 +1,5 @@
 /** Plans moves of replicas from the state of the cluster and the request. It sends no requests and changes nothing. */
+
 import {
   type BrokerDescription,
   type PartitionDescription,
@@ -18,6 +19,7 @@ import {
   sharedUnitText,
 } from '@moldau/metadata';
 import type { ClusterLoads } from './measure-loads.ts';
+import { preferredZonesOf } from './preferred-leaders.ts';
 
 /** Brokers that do not tell their space count as equal. */
 const UNKNOWN_SPACE: BrokerSpace = { capacityBytes: 1, roomBytes: Number.POSITIVE_INFINITY };
@@ -94,6 +96,7 @@ export function planMoves(
       partitions: moving.map(targetOf),
       existing: topic.partitions.filter((each) => !isWanted(each)).map(targetOf),
       replicationFactor,
+      preferredZones: [preferredZonesOf(topic)],
       even: true,
       start: index,
     });
@@ -130,6 +133,7 @@ export function planDrain({ brokers, topics }: Cluster, ...brokerIds: readonly n
       leaving,
       partitions: moving.map(targetOf),
       existing: topic.partitions.filter((each) => !isOnThem(each)).map(targetOf),
+      preferredZones: [preferredZonesOf(topic)],
       even: false,
       start,
     });
@@ -160,10 +164,12 @@ export function wholeUnits(brokers: readonly BrokerDescription[], brokerIds: rea
 export function planBalance({ brokers, topics }: Cluster, loads: ClusterLoads): BalancePlan {
   rejectWhileDown({ brokers, topics });
   const targets = eligibleBrokerIds(brokers);
+  const preferredZones = topics.map(preferredZonesOf);
   const counted = balanceReplicas({
     brokers,
     targets,
     topics: topics.map(({ partitions }) => partitions.map(targetOf)),
+    preferredZones,
     start: 0,
   });
   const { placed, isComplete } = evenLoads({
@@ -172,6 +178,7 @@ export function planBalance({ brokers, topics }: Cluster, loads: ClusterLoads): 
     partitions: topics.flatMap(({ name, partitions }, index) =>
       partitions.map((each, at) => ({
         replicas: counted[index]?.[at] ?? targetOf(each),
+        preferredZones: preferredZones[index] ?? [],
         holders: each.replicas,
         load: loads.partitions.get(partitionKey({ topic: name, partition: each.partition })) ?? noLoad(),
       })),

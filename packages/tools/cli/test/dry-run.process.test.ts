@@ -25,9 +25,11 @@ const placeholders: Record<string, string> = {
   NEW_DIRECTORY: join(directory, 'new'),
   SCRIPTED_CLUSTER: 'scripted:19100',
 };
-/** It has what `startCluster` cannot cause: an offline data directory, and a controller with a new disk. */
+/** It has what `startCluster` cannot cause: zones, an offline data directory, and a controller with a new disk. */
 const scripted = new ScriptedCluster();
 scripted.directoryProblem = 'its disk is full';
+scripted.racks.set(1, 'a').set(2, 'b');
+scripted.configs = [{ name: 'leader.drained.zones', value: 'a' }];
 scripted.observers = [
   { nodeId: 12, directoryId: 'new', address: '127.0.0.1:19091', logEndOffset: 500, lastContactMs: 5, behindMs: 0 },
 ];
@@ -216,7 +218,8 @@ async function state(): Promise<unknown> {
     return [file, each.isFile() ? readFileSync(file, 'latin1') : ''];
   });
   const clusters = await Promise.all(admins.map(stateOf));
-  return { clusters, files, devActions: [...devActions], scripted: [...scripted.changes] };
+  const changes = scripted.changes.filter(([, request]) => !(request as { validateOnly?: boolean }).validateOnly);
+  return { clusters, files, devActions: [...devActions], scripted: changes };
 }
 
 async function nextState(): Promise<unknown> {

@@ -251,7 +251,7 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly units?: ReadonlyMap<NodeId, NodeId>;
   /** Replaces the default of `broker.stall.time.max.ms`. No seed draws it. */
   readonly stallTimeMs?: number;
-  /** The brokers with their racks, instead of the usual ones. No seed draws a rack with a name. */
+  /** The brokers with their racks, instead of the usual ones. */
   readonly racks?: ReadonlyMap<NodeId, string>;
   /** Brokers save the timeline and exchange it, as in production. No seed draws it. */
   readonly keepsTimeline?: boolean;

@@ -3,6 +3,7 @@ import {
   type ClusterImage,
   isCordoned,
   isReplicaOffline,
+  leaderZonesOf,
   type TopicImage,
   topicByName,
   topicMinInsyncZones,
@@ -107,11 +108,13 @@ function topicInfos(image: ClusterImage, access: Access, names: readonly string[
 }
 
 function topicInfo(image: ClusterImage, topic: TopicImage): TopicInfo {
+  const leaderZones = leaderZonesOf(image, topic.name);
   const zones = topicMinInsyncZones(image, topic.name);
   return TopicInfo.create({
     name: topic.name,
     topicId: topic.topicId,
     minInsyncZones: zones > 1 ? zones : 0,
+    leaderZones: leaderZones.preferred.length + leaderZones.drained.length > 0 ? leaderZones : undefined,
     partitions: topic.partitions.map((state) =>
       PartitionInfo.create({
         partition: state.partition,

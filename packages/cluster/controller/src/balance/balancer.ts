@@ -1,8 +1,16 @@
 import type { Ports, Timer } from '@moldau/base';
-import { balanceConfig, type ClusterImage, type ConfigsImage } from '@moldau/metadata';
+import {
+  balanceConfig,
+  type ClusterImage,
+  type ConfigResource,
+  type ConfigsImage,
+  configResourceKey,
+  partitionsToBetterZones,
+} from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
+import { DRAINED_ZONES, PREFERRED_ZONES } from '@moldau/settings';
 import type { ControllerTimes } from '../config.ts';
-import { partitionChanges } from '../managers/decision.ts';
+import { electable, partitionChanges } from '../managers/decision.ts';
 import { BALANCED_PER_BATCH_MAX, balanceLeaders, countPartitions } from '../managers/replication.ts';
 import { throttleRecord, throttlingConfigs } from './throttle.ts';
 
@@ -31,6 +39,8 @@ export class Balancer {
   #leaders: { readonly intervalMs: number; readonly timer: Timer } | undefined;
   /** Offset of the last image in which no leader could move back. */
   #leadersEvenOffset = -1;
+  /** The zones for leaders of each resource that names any. */
+  readonly #zones = new Map<string, string>();
   /** Runs only while a throttle is set. */
   #throttle: Timer | undefined;
   /** A throttle without a reassignment. When a client sets it again, the time begins again. */
@@ -40,7 +50,7 @@ export class Balancer {
     this.#ports = ports;
     this.#times = times;
     this.#cluster = cluster;
-    this.schedule();
+    this.configsChanged(cluster.image().configs.values());
   }
 
   end(): void {
@@ -48,8 +58,24 @@ export class Balancer {
     this.#throttle?.cancel();
   }
 
-  /** Sets the timers that the configs in force need. Called after each change of configs. */
-  schedule(): void {
+  /** New zones for leaders apply at once. So do all at the start of a term: the last one may have ended too early. */
+  configsChanged(resources: Iterable<ConfigResource>): void {
+    this.#schedule();
+    const { configs } = this.#cluster.image();
+    for (const resource of resources) {
+      const key = configResourceKey(resource);
+      const lists = [PREFERRED_ZONES, DRAINED_ZONES].map((name) => configs.get(key)?.values.get(name));
+      const zones = lists.some((list) => list !== undefined) ? JSON.stringify(lists) : undefined;
+      if (zones === this.#zones.get(key)) continue;
+      if (zones === undefined) this.#zones.delete(key);
+      else this.#zones.set(key, zones);
+      this.#leadersEvenOffset = -1;
+      this.#checkLeadersAfter(0);
+    }
+  }
+
+  /** Sets the timers that the configs in force need. */
+  #schedule(): void {
     const { timers } = this.#ports;
     const image = this.#cluster.image();
     const { leaderIntervalMs } = balanceConfig(image);
@@ -63,26 +89,45 @@ export class Balancer {
   }
 
   #checkLeaders(): void {
+    const { offset } = this.#cluster.image();
+    const count = offset === this.#leadersEvenOffset ? 0 : this.#moveLeaders();
+    if (count === 0) this.#leadersEvenOffset = offset;
+    if (count < BALANCED_PER_BATCH_MAX) this.#leaders = undefined;
+    else this.#checkLeadersAfter(LEADERS_PAUSE_MS);
+    this.#schedule();
+  }
+
+  #checkLeadersAfter(delayMs: number): void {
+    this.#leaders?.timer.cancel();
+    this.#leaders &&= { ...this.#leaders, timer: this.#ports.timers.after(delayMs, () => this.#checkLeaders()) };
+  }
+
+  /** Returns how many have moved. Whoever names zones wants them, so they apply without auto.leader.rebalance.enable. */
+  #moveLeaders(): number {
     const image = this.#cluster.image();
-    const isDue = balanceConfig(image).balancesLeaders && image.offset !== this.#leadersEvenOffset;
-    const changes = isDue ? balanceLeaders(image) : [];
-    this.#leaders =
-      this.#leaders !== undefined && changes.length === BALANCED_PER_BATCH_MAX
-        ? { ...this.#leaders, timer: this.#ports.timers.after(LEADERS_PAUSE_MS, () => this.#checkLeaders()) }
-        : undefined;
-    if (changes.length === 0) this.#leadersEvenOffset = image.offset;
-    else
+    const zoned =
+      this.#zones.size === 0
+        ? []
+        : partitionsToBetterZones(image, electable(image), { changesMax: BALANCED_PER_BATCH_MAX });
+    if (zoned.length > 0)
+      this.#cluster.write(
+        partitionChanges(zoned),
+        `a better zone has an in-sync replica, by ${PREFERRED_ZONES} and ${DRAINED_ZONES}`,
+      );
+    if (zoned.length === BALANCED_PER_BATCH_MAX || !balanceConfig(image).balancesLeaders) return zoned.length;
+    const changes = balanceLeaders(this.#cluster.image());
+    if (changes.length > 0)
       this.#cluster.write(
         partitionChanges(changes),
         'the preferred leader is in sync, and auto.leader.rebalance.enable is set',
       );
-    this.schedule();
+    return zoned.length + changes.length;
   }
 
   #checkThrottle(): void {
     this.#throttle = undefined;
     this.#removeIdleThrottle();
-    this.schedule();
+    this.#schedule();
   }
 
   #removeIdleThrottle(): void {

@@ -10,6 +10,7 @@ import {
   cordonProblem,
   describeConfigs,
   groupConfigProblem,
+  leaderZonesProblem,
   METADATA_BATCH_VERSION,
   mirrorConfigProblem,
   partitionsAfterMinIsrChange,
@@ -138,6 +139,7 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
       validationConfigProblem(image, { name, value }) ??
       skippedRecordsProblem(image, { name, value }) ??
       repairConfigProblem(image, { name, value }) ??
+      leaderZonesProblem(image, resource.name, { name, value }) ??
       cordonProblem(image, { name, value }) ??
       stallTimeProblem(image.features, { name, value }) ??
       groupConfigProblem(image, { name, value }) ??

@@ -2,6 +2,7 @@ import { RequestError } from '@moldau/base';
 import {
   type ClusterImage,
   changePartition,
+  drainedZones,
   hasReplica,
   isReassigning,
   meetsMinimum,
@@ -43,6 +44,14 @@ export function prepareRepair(image: ClusterImage, request: RepairReplicaRequest
       `${name} is being reassigned, which may remove the chosen replica. Wait for the move, or cancel it.`,
     );
   const others = partition.isr.filter((id) => id !== brokerId);
+  // The repaired replica leaves the ISR, but a drain could elect it before that.
+  const rivals = drainedZones(image).includes(context.zoneOf(sourceId)) ? partition.isr : others;
+  const better = rivals.find((id) => context.rankOf(id) < context.rankOf(sourceId) && !context.isDemoted(id));
+  if (better !== undefined)
+    throw new RequestError(
+      'INVALID_REQUEST',
+      `Broker ${better} is in a better zone for the leader of ${name}, and would take over from broker ${sourceId} during the copy. Choose it if its replica is right, or change leader.preferred.zones or leader.drained.zones first.`,
+    );
   if (others.length < partition.isr.length && !meetsMinimum(others, partition, context) && !request.allowWritePause)
     throw new RequestError(
       'POLICY_VIOLATION',

@@ -1,7 +1,6 @@
 /** ISR changes, reports of damaged replicas, and requested elections. */
 import { type ErrorCode, errorNumber, NO_ERROR, NO_LEADER, type TopicId, topicPartitionKey } from '@moldau/base';
 import {
-  allPartitions,
   type ClusterImage,
   changePartition,
   domainsIn,
@@ -12,10 +11,12 @@ import {
   isSoleCopy,
   isUnderReplicated,
   judgeAlterPartition,
+  leaderRanks,
   type PartitionState,
   partitionContext,
   partitionsToPreferredLeaders,
   partitionsWithoutReplicas,
+  preferredLeader,
   type TopicImage,
   topicById,
   topicByName,
@@ -156,15 +157,13 @@ function beginsNewHistory({ restoreId }: ClusterImage, { name, partitions }: Top
 function electPreferred(image: ClusterImage, name: PartitionName): PartitionChangeRecord | Outcome {
   const partition = namedPartition(image, name);
   if (partition === undefined) return unknownPartition(name);
-  const preferred = partition.replicas[0]?.brokerId;
+  const context = partitionContext(image, name.topic, electable(image));
+  const preferred = preferredLeader(partition, context.rankOf);
   if (partition.leader === preferred)
     return rejection('ELECTION_NOT_NEEDED', `Broker ${preferred} is already the leader.`);
-  const change = changePartition(
-    partition,
-    { election: 'preferred' },
-    partitionContext(image, name.topic, electable(image)),
-  );
-  if (change?.leader === preferred && change !== undefined) return change;
+  const change = changePartition(partition, { election: 'preferred' }, context);
+  // While the preferred leader cannot lead, a replica in the next zone stands in.
+  if (change?.leader !== undefined) return change;
   if (preferred !== undefined && (isDemotedIn(image, preferred) || partition.isr.includes(preferred)))
     return rejection(
       'PREFERRED_LEADER_NOT_AVAILABLE',
@@ -217,29 +216,42 @@ export interface PartitionCounts {
   readonly offline: number;
   readonly underReplicated: number;
   readonly notPreferred: number;
+  /** Those whose leader is not in the best zone that the cluster has for them. */
+  readonly outranked: number;
   readonly reassigning: number;
 }
 
 /** Metrics and the balancer ask at intervals, mostly about the same topics. */
-const counted = new WeakMap<ClusterImage['topics'], PartitionCounts>();
+const counted = new WeakMap<
+  ClusterImage['topics'],
+  Pick<ClusterImage, 'brokers' | 'configs'> & { readonly counts: PartitionCounts }
+>();
 
 export function countPartitions(image: ClusterImage): PartitionCounts {
+  const { brokers, configs } = image;
   const known = counted.get(image.topics);
-  if (known !== undefined) return known;
+  if (known?.brokers === brokers && known.configs === configs) return known.counts;
   const domainOf = domainsIn(image);
+  const zoneBrokerIds = [...new Map([...brokers.values()].map(({ rack, brokerId }) => [rack, brokerId])).values()];
   let partitions = 0;
   let offline = 0;
   let underReplicated = 0;
   let notPreferred = 0;
   let reassigning = 0;
-  for (const partition of allPartitions(image)) {
-    partitions++;
-    if (partition.leader === NO_LEADER) offline++;
-    if (isUnderReplicated(partition.isr, partition, domainOf)) underReplicated++;
-    if (isReassigning(partition)) reassigning++;
-    if (partition.leader !== partition.replicas[0]?.brokerId) notPreferred++;
+  let outranked = 0;
+  for (const topic of image.topics.values()) {
+    const rankOf = leaderRanks(image, topic.name);
+    const bestRank = Math.min(...zoneBrokerIds.map(rankOf));
+    for (const partition of topic.partitions) {
+      partitions++;
+      if (partition.leader === NO_LEADER) offline++;
+      if (isUnderReplicated(partition.isr, partition, domainOf)) underReplicated++;
+      if (isReassigning(partition)) reassigning++;
+      if (partition.leader !== preferredLeader(partition, rankOf)) notPreferred++;
+      if (partition.leader !== NO_LEADER && rankOf(partition.leader) > bestRank) outranked++;
+    }
   }
-  const counts = { partitions, offline, underReplicated, notPreferred, reassigning };
-  counted.set(image.topics, counts);
+  const counts = { partitions, offline, underReplicated, notPreferred, outranked, reassigning };
+  counted.set(image.topics, { brokers, configs, counts });
   return counts;
 }

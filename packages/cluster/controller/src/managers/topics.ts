@@ -1,5 +1,6 @@
 /** Creates, deletes and grows topics. The number of partitions never decreases, because keys would move. */
 import {
+  listValue,
   NO_LEADER,
   type NodeId,
   type Random,
@@ -17,17 +18,24 @@ import {
   countDomains,
   directoryForReplica,
   domainsIn,
+  drainedZones,
   type InSyncMinimum,
+  inLeaderOrder,
   inSyncMinimum,
   isActive,
   isCordoned,
   isDemotedIn,
   isInternalTopic,
   isKeptAfterDeletion,
+  leaderRanks,
+  leaderZonesProblem,
   meetsMinimum,
   mirrorConfigProblem,
   type PlacementRequest,
   placeReplicas,
+  preferredZones,
+  type RankOf,
+  ranksBy,
   repairConfigProblem,
   shardsRemark,
   type TopicImage,
@@ -58,7 +66,7 @@ import type {
   ReplicaAssignment,
   TopicFromManifests,
 } from '@moldau/proto';
-import { configProblem, integerValue, keptValue, TIERING } from '@moldau/settings';
+import { configProblem, integerValue, keptValue, PREFERRED_ZONES, TIERING } from '@moldau/settings';
 import { isTieredForBackups } from './backup-switch.ts';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { safeInternalConfigs } from './internal-configs.ts';
@@ -216,6 +224,7 @@ function planTopic(
     const problem =
       configProblem('topic', name, value) ??
       validationConfigProblem(image, { name, value }) ??
+      leaderZonesProblem(image, topic.name, { name, value }) ??
       repairConfigProblem(image, { name, value }) ??
       mirrorConfigProblem(image, { name: topic.name, state: 'none' }, { name, value });
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
@@ -242,7 +251,9 @@ function planTopic(
     ...inherited,
     minInsyncReplicas: own('min.insync.replicas') ?? inherited.minInsyncReplicas,
     minInsyncZones: own('min.insync.zones') ?? inherited.minInsyncZones,
+    preferredZones: listValue(inForce(PREFERRED_ZONES)),
   };
+  const rankOf = ranksBy({ preferred: zoned.preferredZones, drained: drainedZones(image) }, zoned.zoneOf);
   const placement =
     topic.assignments.length > 0 ? explicitAssignment(image, topic) : automaticAssignment(image, zoned, budget, random);
   checkPlacementZones(image, zoned, placement);
@@ -258,7 +269,7 @@ function planTopic(
     records: [
       { record: { kind: 'topic', value: { topicId, name: topic.name } } },
       ...placement.map((ids, index) =>
-        partitionRecord(image, { topicId, partition: index, recovery: recoveries?.[index] }, ids, random),
+        partitionRecord(image, { topicId, partition: index, rankOf, recovery: recoveries?.[index] }, ids, random),
       ),
       ...configs,
       ...(inForce(TIERING) === 'true' ? [newTier(topicId, random, topic.tierId)] : []),
@@ -281,7 +292,7 @@ function explicitAssignment(image: ClusterImage, topic: NewTopic): (readonly Nod
 
 function automaticAssignment(
   image: ClusterImage,
-  topic: NewTopic & InSyncMinimum,
+  topic: NewTopic & InSyncMinimum & { readonly preferredZones: readonly string[] },
   budget: PartitionBudget,
   random: Random,
 ): NodeId[][] {
@@ -296,7 +307,13 @@ function automaticAssignment(
     throw new RequestError('INVALID_PARTITIONS', `A topic cannot have ${partitionCount} partitions. Give at least 1.`);
   budget.check(partitionCount);
   return placeReplicas(
-    { ...placementBrokers(image, factor, topic), partitionCount, replicationFactor: factor, existing: [] },
+    {
+      ...placementBrokers(image, factor, topic),
+      partitionCount,
+      replicationFactor: factor,
+      existing: [],
+      preferredZones: topic.preferredZones,
+    },
     random,
   );
 }
@@ -335,7 +352,11 @@ function placementBrokers(
   // Placement takes the brokers without a rack for one more rack, but they add no zone.
   const inZones = brokers.filter(({ rack }) => rack !== '');
   const candidates = minimum.minInsyncZones > 1 && countDomains(inZones) >= replicationFactor ? inZones : brokers;
-  return { brokers: withoutDemoted(candidates, replicationFactor) };
+  const healthy = withoutDemoted(candidates, replicationFactor);
+  // A placement outlasts a drain too, but a single replica could not hand over its leadership.
+  const drained = replicationFactor === 1 ? drainedZones(image) : [];
+  const undrained = healthy.filter(({ rack }) => !drained.includes(rack));
+  return { brokers: undrained.length > 0 ? undrained : healthy };
 }
 
 /** A placement outlasts a demotion, so demoted brokers are left out only if that costs no replica and no rack. */
@@ -397,13 +418,19 @@ function inOrder(
  */
 function partitionRecord(
   image: ClusterImage,
-  { topicId, partition, recovery }: { topicId: string; partition: number; recovery?: BucketRecovery | undefined },
+  {
+    topicId,
+    partition,
+    rankOf,
+    recovery,
+  }: { topicId: string; partition: number; rankOf: RankOf; recovery?: BucketRecovery | undefined },
   ids: readonly NodeId[],
   random: Random,
 ): MetadataRecord {
   const isRecoveringFromBucket = recovery !== undefined;
   const active = ids.filter((id) => isActive(image.brokers.get(id)));
-  const leader = active.find((id) => !isDemotedIn(image, id)) ?? active[0] ?? NO_LEADER;
+  const ranked = inLeaderOrder(active, rankOf);
+  const leader = ranked.find((id) => !isDemotedIn(image, id)) ?? ranked[0] ?? NO_LEADER;
   const isr = isRecoveringFromBucket ? active.filter((id) => id === leader) : active;
   const replicas = ids.map((brokerId) => ({
     brokerId,
@@ -538,13 +565,20 @@ function planGrowth(
     given > 0
       ? inOrder(image, grow.assignments, { firstPartition: today, replicationFactor })
       : placeReplicas(
-          { ...placementBrokers(image, replicationFactor, zoned), partitionCount, replicationFactor, existing },
+          {
+            ...placementBrokers(image, replicationFactor, zoned),
+            partitionCount,
+            replicationFactor,
+            existing,
+            preferredZones: preferredZones(image, topic.name),
+          },
           random,
         );
   checkPlacementZones(image, zoned, placement);
   budget.take(partitionCount);
+  const rankOf = leaderRanks(image, topic.name);
   return placement.map((ids, index) =>
-    partitionRecord(image, { topicId: topic.topicId, partition: today + index }, ids, random),
+    partitionRecord(image, { topicId: topic.topicId, partition: today + index, rankOf }, ids, random),
   );
 }
 

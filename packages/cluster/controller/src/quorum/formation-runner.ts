@@ -1,5 +1,4 @@
 import type { ClusterId, Ports, Timer } from '@moldau/base';
-import type { FeatureRange } from '@moldau/proto';
 import type { DirectoryMeta } from './directory-meta.ts';
 import { type FormationStep, type Introduction, nextFormationStep, type VoterAddress } from './formation.ts';
 import { fetchIntroduction } from './introduce.ts';
@@ -13,7 +12,7 @@ const ROUNDS_PER_WARNING = 100;
 export class FormationRunner {
   readonly #ports: Pick<Ports, 'timers' | 'rpc' | 'logger'>;
   readonly #meta: DirectoryMeta;
-  readonly #features: readonly FeatureRange[];
+  readonly #self: Pick<Introduction, 'features' | 'rack'>;
   readonly startedMs: number;
   #configuredVoters: string | undefined;
   #pause: { readonly timer: Timer; readonly end: () => void } | undefined;
@@ -22,11 +21,11 @@ export class FormationRunner {
   constructor(
     ports: Pick<Ports, 'clock' | 'timers' | 'rpc' | 'logger'>,
     meta: DirectoryMeta,
-    features: readonly FeatureRange[],
+    { features, rack }: Pick<Introduction, 'features' | 'rack'>,
   ) {
     this.#ports = ports;
     this.#meta = meta;
-    this.#features = features;
+    this.#self = { features, rack };
     this.startedMs = Math.floor(ports.clock.wallMs());
   }
 
@@ -44,7 +43,7 @@ export class FormationRunner {
       clusterId,
       recoveryId,
       configuredVoters,
-      features: this.#features,
+      ...this.#self,
       startedMs: this.startedMs,
     };
   }

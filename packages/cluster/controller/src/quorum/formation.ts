@@ -20,6 +20,8 @@ export interface Introduction {
   readonly clusterId: ClusterId | undefined;
   /** Set in a quorum that a recovery has founded. */
   readonly recoveryId?: string | undefined;
+  /** The zone of the node, if it names one. */
+  readonly rack?: string | undefined;
   readonly configuredVoters: string;
   /** Features that the node supports. */
   readonly features: readonly FeatureRange[];

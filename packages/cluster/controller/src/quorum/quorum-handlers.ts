@@ -17,7 +17,12 @@ export function quorumHandlers(
       const introduction = node.introduce();
       if (introduction === undefined)
         throw new RequestError('LEADER_NOT_AVAILABLE', 'this node is starting: ask again');
-      return { ...introduction, clusterId: introduction.clusterId ?? '', recoveryId: introduction.recoveryId };
+      return {
+        ...introduction,
+        clusterId: introduction.clusterId ?? '',
+        recoveryId: introduction.recoveryId,
+        rack: introduction.rack,
+      };
     }),
     streamHandler(QuorumService.deliver, (stream) => {
       let confirming = false;

@@ -59,6 +59,8 @@ export interface RaftQuorumConfig {
   readonly clusterId: ClusterId | undefined;
   /** Features that the state machine above supports. Other nodes ask for them. */
   readonly features: readonly FeatureRange[];
+  /** The zone of the node, if it names one. */
+  readonly rack?: string | undefined;
   readonly limits?: Partial<RaftLimits>;
   /** Approximate size of a log file. The log is trimmed by whole files. Default 16 MiB. */
   readonly logFileBytes?: number;
@@ -149,7 +151,7 @@ export class RaftQuorumNode implements QuorumNode {
       entries: config.snapshotEntries,
       bytes: config.snapshotBytes,
     });
-    this.#formation = new FormationRunner(ports, disk.storage.meta, config.features);
+    this.#formation = new FormationRunner(ports, disk.storage.meta, config);
     this.#clusterCheck = new ClusterCheck(ports, {
       nodeId: config.nodeId,
       directory: `${config.directory}/quorum`,
@@ -320,6 +322,7 @@ export class RaftQuorumNode implements QuorumNode {
       const behindMs = directoryId === this.directoryId ? 0 : (follower?.behindMs ?? Infinity);
       return {
         nodeId,
+        rack: responses[index]?.rack,
         startedMs,
         isCaughtUp: startedMs !== undefined && behindMs <= this.#limits.electionTimeoutMsMin,
       };
@@ -354,10 +357,10 @@ export class RaftQuorumNode implements QuorumNode {
   }
 
   /** Returns undefined when the voter does not answer, or when its node has another directory now. */
-  async #ask(voter: Replica): Promise<Pick<Introduction, 'features' | 'startedMs'> | undefined> {
+  async #ask(voter: Replica): Promise<Pick<Introduction, 'features' | 'rack' | 'startedMs'> | undefined> {
     const { nodeId, directoryId } = voter;
     if (directoryId === this.directoryId)
-      return { features: this.#config.features, startedMs: this.#formation.startedMs };
+      return { features: this.#config.features, rack: this.#config.rack, startedMs: this.#formation.startedMs };
     const timeoutMs = this.#slowVoters.delete(nodeId) ? SLOW_ASK_TIMEOUT_MS : undefined;
     const address = this.#links.addressOf(voter);
     const response = await fetchIntroduction(this.#ports, this.#config, { nodeId, address }, timeoutMs);

@@ -1,6 +1,13 @@
 /** The automatic balancing of replicas. It is the last step of `replica-step.ts`, and yields to all others. */
 import type { NodeId } from '@moldau/base';
-import { balanceConfig, balanceReplicas, type ClusterImage, hasReplica, type PartitionState } from '@moldau/metadata';
+import {
+  balanceConfig,
+  balanceReplicas,
+  type ClusterImage,
+  hasReplica,
+  type PartitionState,
+  preferredZones,
+} from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
 import { AUTO_REPLICA_REBALANCE, REASSIGNMENT_RATE } from '@moldau/settings';
 import { throttleRecord, throttlingConfigs } from '../balance/throttle.ts';
@@ -54,6 +61,7 @@ function nextMoves(image: ClusterImage, targetIds: readonly NodeId[], changedMax
     brokers: [...image.brokers.values()],
     targets: new Set(targetIds),
     topics: topics.map(({ partitions }) => partitions.map(targetIdsOf)),
+    preferredZones: topics.map(({ name }) => preferredZones(image, name)),
     // Each step compares other partitions.
     start: image.offset,
     changedMax,

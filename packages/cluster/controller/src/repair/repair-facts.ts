@@ -4,6 +4,7 @@ import {
   isActive,
   OFFLINE_DIRECTORY,
   type PartitionState,
+  preferredZones,
   type RepairConfig,
   type ReplicaState,
   targetReplicas,
@@ -106,6 +107,10 @@ export class RepairFacts {
 
   topicOf({ topicId }: PartitionState): string {
     return present(this.image.topics.get(topicId), 'the topic of a partition').name;
+  }
+
+  preferredZones(state: PartitionState): string[] {
+    return preferredZones(this.image, this.topicOf(state));
   }
 
   /** Whether each replica of the partition must stay in its zone. */

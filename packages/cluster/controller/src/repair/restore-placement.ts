@@ -1,6 +1,13 @@
 /** The moves that follow an outage and are not urgent: over more zones, and back to a broker that has returned. */
 import type { NodeId } from '@moldau/base';
-import { isReassigning, moveMarkOf, type PartitionState, zonesIn, zonesOf } from '@moldau/metadata';
+import {
+  isReassigning,
+  leavesPreferredZone,
+  moveMarkOf,
+  type PartitionState,
+  zonesIn,
+  zonesOf,
+} from '@moldau/metadata';
 import { targetIdsOf } from './repair-facts.ts';
 import type { RepairPlan } from './repair-plan.ts';
 import type { Obstacle, Task } from './repair-words.ts';
@@ -54,8 +61,12 @@ interface CalmMove {
   readonly brake: Obstacle | undefined;
 }
 
-function isPossible({ targets }: RepairPlan, { reason }: Task, { state, fromId, toIds }: CalmMove): boolean {
-  return targets.exist({ state, reason, brokerIds: targetIdsOf(state), fromId, admits: (id) => toIds.includes(id) });
+function isPossible({ facts, targets }: RepairPlan, { reason }: Task, { state, fromId, toIds }: CalmMove): boolean {
+  const [brokerIds, zoneOf, preferred] = [targetIdsOf(state), zonesIn(facts.image), facts.preferredZones(state)];
+  const admits = (id: NodeId): boolean =>
+    toIds.includes(id) &&
+    !leavesPreferredZone(preferred, brokerIds.map(zoneOf), { from: zoneOf(fromId), to: zoneOf(id) });
+  return targets.exist({ state, reason, brokerIds, fromId, admits });
 }
 
 function moveWhenSteady(plan: RepairPlan, task: Task, { state, fromId, toIds, brake }: CalmMove): Obstacle | undefined {

@@ -2,6 +2,7 @@
  * Chooses the broker for a replica. All steps choose here, which keeps them from undoing each other:
  *
  * - No move leaves a partition in fewer zones. Only a rebuild may make it share racks or hosts more.
+ * - Among equally safe places, a zone that the topic prefers for its leaders comes first.
  * - No move fills a disk up to where it would be relieved, and moves that only even out stay below a relieved disk.
  */
 import { getOrCreate, type NodeId } from '@moldau/base';
@@ -14,6 +15,7 @@ import {
   isDemotedIn,
   type MoveReason,
   type PartitionState,
+  preferenceRank,
   type Seat,
   takeSeats,
   zonesIn,
@@ -104,13 +106,19 @@ export class Targets {
 
   /** A better place is worth waiting for: a later step would move the replica there. */
   #best(roomy: readonly Seat[], request: TargetRequest): Seat | undefined {
-    const free = roomy.filter(({ brokerId }) => !this.#isBusy(brokerId));
-    if (free.length === 0) return undefined;
+    if (roomy.every(({ brokerId }) => this.#isBusy(brokerId))) return undefined;
     const others = { seats: this.#others(request) };
     const chosen = new ChosenSeats(this.#seats.size);
     for (const seat of others.seats) chosen.add(seat);
     const least = Math.min(...roomy.map((seat) => crowding(others, seat, seat)));
-    const best = free.filter((seat) => crowding(others, seat, seat) === least);
+    const safest = roomy.filter((seat) => crowding(others, seat, seat) === least);
+    const lacking = this.#facts
+      .preferredZones(request.state)
+      .filter((zone) => !others.seats.some((seat) => seat.zone === zone));
+    const rank = Math.min(...safest.map(({ zone }) => preferenceRank(lacking, zone)));
+    const best = safest.filter(
+      ({ brokerId, zone }) => !this.#isBusy(brokerId) && preferenceRank(lacking, zone) === rank,
+    );
     return bestSeat(best, request.state.partition, chosen);
   }
 

@@ -3,8 +3,10 @@
  * sees a fenced broker that leads. Each function visits all partitions of the cluster, which takes about a millisecond
  * for 10,000. An index by broker would cost more to keep correct.
  */
-import { type NodeId, topicPartitionKey } from '@moldau/base';
+
+import { getOrCreate, type NodeId, topicPartitionKey } from '@moldau/base';
 import type { PartitionChangeRecord, ReplicaFault } from '@moldau/proto';
+import { leaderRanks } from '../configs/leader-zone-config.ts';
 import { topicDurability } from '../configs/topic-config.ts';
 import { allowsDiskMoves } from '../features.ts';
 import { type ClusterImage, isDemotedIn, type TopicImage } from '../image/cluster-image.ts';
@@ -25,6 +27,7 @@ import {
   withoutReturned,
 } from './directory-verdict.ts';
 import { inSyncMinimum } from './in-sync-minimum.ts';
+import { preferredLeader, type RankOf } from './leader-zones.ts';
 import { isReassigning } from './reassignment.ts';
 
 export type IsActive = (brokerId: NodeId) => boolean;
@@ -184,9 +187,30 @@ export function partitionsToPreferredLeaders(
   isActive: IsActive,
   changesMax?: number,
 ): PartitionChangeRecord[] {
-  const request = ({ leader, replicas }: PartitionState): PartitionChangeRequest | undefined =>
-    leader !== replicas[0]?.brokerId ? { election: 'preferred' } : undefined;
+  const ranksOf = ranksByTopic(image);
+  const request = (partition: PartitionState, topic: TopicImage): PartitionChangeRequest | undefined =>
+    partition.leader !== preferredLeader(partition, ranksOf(topic)) ? { election: 'preferred' } : undefined;
   return changePartitions(image, isActive, request, changesMax);
+}
+
+/** Moves leadership to zones that rank better, `changesMax` times at most. @param gives default: all brokers do */
+export function partitionsToBetterZones(
+  image: ClusterImage,
+  isActive: IsActive,
+  { changesMax, gives }: { readonly changesMax: number; readonly gives?: (leaderId: NodeId) => boolean },
+): PartitionChangeRecord[] {
+  const ranksOf = ranksByTopic(image);
+  const request = ({ leader, isr }: PartitionState, topic: TopicImage): PartitionChangeRequest | undefined => {
+    if (gives?.(leader) === false) return undefined;
+    const rankOf = ranksOf(topic);
+    return isr.some((id) => rankOf(id) < rankOf(leader)) ? { election: 'better-zone' } : undefined;
+  };
+  return changePartitions(image, isActive, request, changesMax);
+}
+
+function ranksByTopic(image: ClusterImage): (topic: TopicImage) => RankOf {
+  const ranks = new Map<TopicImage, RankOf>();
+  return (topic) => getOrCreate(ranks, topic, () => leaderRanks(image, topic.name));
 }
 
 /** Returns the state that {@link changePartition} needs for a partition of this topic. */
@@ -196,6 +220,7 @@ export function partitionContext(image: ClusterImage, topic: string, isActive: I
     isActive,
     isDemoted: (id) => isDemotedIn(image, id),
     lostPeersOf: (id) => image.brokers.get(id)?.demotion?.peerIds ?? [],
+    rankOf: leaderRanks(image, topic),
   };
 }
 

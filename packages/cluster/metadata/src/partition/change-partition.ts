@@ -2,7 +2,7 @@
  * Rules for changes of leader, ISR and ELR of a partition: KIP-966, as Moldau interprets it. This is the only place
  * that elects leaders. The controller writes its results, and the simulator's checkers compare against it.
  *
- * Election order: the current leader if it may continue, then the ISR, then the ELR, each in the order of the replicas.
+ * Election order: the current leader if it may continue, then the ISR, then the ELR, each in the order of leader-zones.ts.
  * A replica whose directory is offline is skipped, and stays in the ELR meanwhile. No other replica is elected unless
  * an unclean election names the partition. The last known leader is not elected automatically, because it may lack
  * acknowledged records. In the ISR, a shard in the unit of a stopped leader comes last: it is likely to stop too.
@@ -15,10 +15,12 @@
  * leaves the ISR then still has every acknowledged record, and may lead. When the ISR reaches the minimum again, the
  * high watermark advances without those replicas, and the ELR is emptied.
  */
+
 import { assert, NO_LEADER, type NodeId } from '@moldau/base';
 import type { PartitionChangeRecord, ReplicaDirectory } from '@moldau/proto';
 import { isReplicaOffline, OFFLINE_DIRECTORY, type PartitionState } from '../image/partition-state.ts';
 import { type InSyncMinimum, meetsMinimum } from './in-sync-minimum.ts';
+import { inLeaderOrder, type RankOf } from './leader-zones.ts';
 import { partitionViolation } from './partition-invariants.ts';
 import { type ReplicaAssignmentState, settledWith } from './reassignment.ts';
 
@@ -29,18 +31,19 @@ export interface PartitionContext extends InSyncMinimum {
   readonly isDemoted: (brokerId: NodeId) => boolean;
   /** Returns the brokers at the other end of the link for which this one is demoted. */
   readonly lostPeersOf: (brokerId: NodeId) => readonly NodeId[];
+  readonly rankOf: RankOf;
 }
 
 /**
- * `when-needed`: only if the current leader cannot continue. `preferred`: also to the preferred replica, if it is in
- * the ISR. `unclean`: also, as a last resort, to a replica that is known to be behind, which can lose acknowledged
- * records.
+ * `when-needed`: only if the current leader cannot continue. `better-zone`: also to a member of the ISR whose zone ranks
+ * better. `preferred`: that too, and to the preferred replica, if it is in the ISR. `unclean`: when needed, and as a last
+ * resort to a replica that is known to be behind, which can lose acknowledged records.
  */
-export type ElectionKind = 'when-needed' | 'preferred' | 'unclean';
+export type ElectionKind = 'when-needed' | 'better-zone' | 'preferred' | 'unclean';
 
 export interface PartitionChangeRequest {
   readonly election: ElectionKind;
-  /** The replica that the elections `preferred` and `unclean` choose. Default: the first one. */
+  /** The replica that the elections `preferred` and `unclean` choose. Default: the first in the order of election. */
   readonly preferred?: NodeId;
   /** The ISR after the change. Default: unchanged. */
   readonly isr?: readonly NodeId[];
@@ -100,10 +103,12 @@ function decide(
       context,
     );
   };
+  const ranked = inLeaderOrder(order, context.rankOf);
   const candidates = {
-    order,
+    order: ranked,
+    rankOf: context.rankOf,
     isr: target,
-    known,
+    known: ranked.filter((id) => known.includes(id)),
     addingReplicas,
     isActive,
     isDemoted: context.isDemoted,
@@ -139,6 +144,7 @@ function decide(
 
 interface Candidates {
   readonly order: readonly NodeId[];
+  readonly rankOf: RankOf;
   readonly isr: readonly NodeId[];
   /** The ISR and all other replicas that have every record below the high watermark, in `order`. */
   readonly known: readonly NodeId[];
@@ -155,7 +161,7 @@ interface Candidates {
 function elect(
   partition: PartitionState,
   { election, preferred: chosen }: PartitionChangeRequest,
-  { order, isr, known, addingReplicas, isActive, isDemoted, reachesTooFew, isInStoppedUnit }: Candidates,
+  { order, rankOf, isr, known, addingReplicas, isActive, isDemoted, reachesTooFew, isInStoppedUnit }: Candidates,
 ): { readonly leader: NodeId; readonly unclean: boolean } {
   const isHealthy = (id: NodeId): boolean => isActive(id) && !isDemoted(id);
   let inSync = order.filter((id) => isr.includes(id) && isHealthy(id));
@@ -169,7 +175,9 @@ function elect(
   if (election === 'preferred' && preferred !== undefined && inSync.includes(preferred)) {
     return { leader: preferred, unclean: false };
   }
-  if (inSync.includes(partition.leader)) return { leader: partition.leader, unclean: false };
+  const seeksZone = election === 'better-zone' || (election === 'preferred' && chosen === undefined);
+  const isOutranked = seeksZone && inSync.some((id) => rankOf(id) < rankOf(partition.leader));
+  if (inSync.includes(partition.leader) && !isOutranked) return { leader: partition.leader, unclean: false };
   const leader =
     inSync.find((id) => !isInStoppedUnit(id)) ?? inSync[0] ?? known.find(isHealthy) ?? known.find(isActive);
   if (leader !== undefined) return { leader, unclean: false };

@@ -1,7 +1,8 @@
 import type { NodeId } from '@moldau/base';
 import { type MoveRequest, moveReplicas } from './move-replicas.ts';
 
-export interface BalanceRequest extends Pick<MoveRequest, 'brokers' | 'targets' | 'start' | 'changedMax'> {
+export interface BalanceRequest
+  extends Pick<MoveRequest, 'brokers' | 'targets' | 'start' | 'changedMax' | 'preferredZones'> {
   /** For each topic and each of its partitions the brokers, the preferred leader first. */
   readonly topics: readonly (readonly (readonly NodeId[])[])[];
 }

@@ -3,8 +3,10 @@
  * a broker with a replica of it. So a leadership may have to pass along a chain of brokers, each of which takes one
  * partition and gives another. When no such chain leads to a broker with two leaders less, no order is more even.
  */
+
 import { getOrCreate, present } from '@moldau/base';
 import type { Seat } from './place-replicas.ts';
+import { rankOfSeat } from './preferred-zones.ts';
 import { CANDIDATES_MAX, type Movable, type Shares } from './shares.ts';
 
 /** For each preferred leader and each other replica, the partitions that they share. */
@@ -68,7 +70,11 @@ function handOver(offers: Offers, { from, to }: Link, shares: Shares): void {
   for (const offered of offersOf(offers, partition)) offered.add(partition);
 }
 
-function offersOf(offers: Offers, { seats }: Movable): Set<Movable>[] {
-  const ofLeader = getOrCreate(offers, present(seats[0], 'a preferred leader'), () => new Map<Seat, Set<Movable>>());
-  return seats.slice(1).map((seat) => getOrCreate(ofLeader, seat, () => new Set<Movable>()));
+/** A replica in a worse zone would not be elected, so it gets no offer. */
+function offersOf(offers: Offers, partition: Movable): Set<Movable>[] {
+  const leader = present(partition.seats[0], 'a preferred leader');
+  const ofLeader = getOrCreate(offers, leader, () => new Map<Seat, Set<Movable>>());
+  return partition.seats
+    .filter((seat) => seat !== leader && rankOfSeat(partition, seat) === rankOfSeat(partition, leader))
+    .map((seat) => getOrCreate(ofLeader, seat, () => new Set<Movable>()));
 }

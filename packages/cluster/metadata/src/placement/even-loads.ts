@@ -4,9 +4,11 @@
  *
  * The loop ends, because each swap lowers the sum of the squares of all loads.
  */
+
 import { type NodeId, present } from '@moldau/base';
 import { crowding } from './even-replicas.ts';
 import { type PlacementBroker, type Seat, takeSeats } from './place-replicas.ts';
+import { rankOfSeat } from './preferred-zones.ts';
 
 /** Swaps begin if two brokers differ by the first share of the mean, and go on down to the second. */
 const [GAP_TO_BEGIN, GAP_TO_END] = [0.15, 0.05];
@@ -32,6 +34,8 @@ interface LoadedPartition {
   readonly holders: readonly NodeId[];
   /** Its size, and the traffic of its clients. */
   readonly load: Load;
+  /** Only brokers whose zones rank alike change places in it. */
+  readonly preferredZones?: readonly string[];
 }
 
 export interface BrokerSpace {
@@ -48,7 +52,7 @@ export interface LoadRequest {
   readonly partitions: readonly LoadedPartition[];
 }
 
-interface Placed extends Omit<LoadedPartition, 'replicas'> {
+interface Placed extends Required<Omit<LoadedPartition, 'replicas'>> {
   readonly index: number;
   seats: Seat[];
 }
@@ -91,7 +95,8 @@ export function evenLoads(
 ): { readonly placed: NodeId[][]; readonly isComplete: boolean } {
   const seats = new Map(takeSeats(brokers).map((seat) => [seat.brokerId, seat]));
   const seatOf = (id: NodeId): Seat => present(seats.get(id), 'a known broker');
-  const placed = partitions.map(({ replicas, holders, load }, index) => ({
+  const placed = partitions.map(({ replicas, holders, load, preferredZones = [] }, index) => ({
+    preferredZones,
     index,
     holders,
     load,
@@ -163,6 +168,7 @@ class Swaps {
     for (const measure of MEASURES) worth[measure] = this.#gap(giver, taker, measure) / this.#mean[measure];
     for (const partition of nextSample(giver)) {
       this.stepsLeft--;
+      if (rankOfSeat(partition, giver.seat) !== rankOfSeat(partition, taker.seat)) continue;
       const { seats } = partition;
       const [index, isShared] = [seats.indexOf(giver.seat), seats.includes(taker.seat)];
       if (

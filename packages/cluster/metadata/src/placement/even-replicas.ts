@@ -6,8 +6,10 @@
  * The loop ends: a move either spreads a partition over more racks or hosts, or keeps that spread and brings the counts
  * of two brokers closer.
  */
+
 import { getOrCreate, present } from '@moldau/base';
 import type { Seat } from './place-replicas.ts';
+import { losesZone } from './preferred-zones.ts';
 import { CANDIDATES_MAX, type Movable, type Shares } from './shares.ts';
 
 /** Above any number of replicas, so that one neighbour in the rack outweighs all neighbours on the host. */
@@ -49,6 +51,7 @@ function moveApart(partition: Movable, donor: Seat, open: readonly Seat[], share
   for (const seat of open) {
     const shared = crowding(partition, donor, seat);
     if (shared > least || (shared === least && (best === donor || seat.replicas >= best.replicas))) continue;
+    if (losesZone(partition, donor, seat)) continue;
     best = seat;
     least = shared;
   }
@@ -112,6 +115,7 @@ function give(donor: Donor, taker: Seat, shares: Shares): boolean {
     donor.at %= held.length;
     const partition = present(held[donor.at], 'a partition of the donor');
     if (crowding(partition, seat, taker) > crowding(partition, seat, seat)) continue;
+    if (losesZone(partition, seat, taker)) continue;
     found++;
     const merit = meritOf(partition, seat, taker, shares);
     if (merit <= best) continue;

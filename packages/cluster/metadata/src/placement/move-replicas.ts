@@ -4,6 +4,7 @@
  * A replica that must leave goes where a replica of a new partition would be placed. The moves that even out follow the
  * same order of concerns: racks, then hosts, then the number of replicas.
  */
+
 import { type NodeId, present } from '@moldau/base';
 import { evenLeaders } from './even-leaders.ts';
 import { evenReplicas } from './even-replicas.ts';
@@ -13,9 +14,13 @@ import {
   countReplica,
   countReplicas,
   type PlacementBroker,
+  preferredSeat,
   type Seat,
+  seatsByZone,
   takeSeats,
+  type ZoneSeats,
 } from './place-replicas.ts';
+import { putLeaderFirst, rankOfSeat, reachZones } from './preferred-zones.ts';
 import { type Movable, Shares } from './shares.ts';
 
 export interface MoveRequest {
@@ -29,6 +34,8 @@ export interface MoveRequest {
   readonly partitions: readonly (readonly NodeId[])[];
   /** A number for the topic of each partition. Default: they belong to one topic. */
   readonly topics?: readonly number[] | undefined;
+  /** By the number of a topic, the zones that it prefers for its leaders. */
+  readonly preferredZones?: readonly (readonly string[])[];
   /** Replicas of the topic's other partitions. */
   readonly existing: readonly (readonly NodeId[])[];
   /** Default: each partition keeps its replication factor. */
@@ -50,20 +57,31 @@ export function moveReplicas(request: MoveRequest): (readonly NodeId[] | undefin
   const byId = new Map(seats.map((seat) => [seat.brokerId, seat]));
   const open = seats.filter(({ brokerId }) => request.targets.has(brokerId) && !request.leaving.has(brokerId));
   for (const ids of request.existing) countReplicas(ids.map((id) => byId.get(id)));
-  const kept = request.partitions.map((ids) => {
+  const topicOf = (index: number): number => request.topics?.[index] ?? 0;
+  const zonesOf = (index: number): readonly string[] => request.preferredZones?.[topicOf(index)] ?? [];
+  const preferred = request.preferredZones?.map((zones) => seatsByZone(open, zones)) ?? [];
+  const kept = request.partitions.map((ids, index) => {
     const stays = ids.map((id) => (request.leaving.has(id) ? undefined : byId.get(id)));
-    return withFactor(stays, request.replicationFactor ?? ids.length);
+    return withFactor(stays, request.replicationFactor ?? ids.length, zonesOf(index));
   });
   for (const slots of kept) countReplicas(slots);
-  const filled = kept.map((slots, index) => fill(slots, { seats, open, start: request.start + index }));
+  const filled = kept.map((slots, index) =>
+    fill(slots, { seats, open, preferred: preferred[topicOf(index)] ?? [], start: request.start + index }),
+  );
   if (request.even) {
-    const placed = filled.map((slots, index) => slots && { topic: request.topics?.[index] ?? 0, seats: slots });
+    const placed = filled.map(
+      (slots, index) => slots && { topic: topicOf(index), seats: slots, preferredZones: zonesOf(index) },
+    );
     const movable = scatterPartitions(
       placed.filter((each) => each !== undefined),
       request.start,
     );
     const shares = new Shares(movable, request.changedMax ?? Number.POSITIVE_INFINITY);
+    const zoned = movable.filter(({ preferredZones }) => preferredZones.length > 0);
+    for (const each of zoned)
+      reachZones(each, { preferred: preferred[each.topic] ?? [], seatCount: seats.length }, shares);
     evenReplicas(movable, { seats, open }, shares);
+    for (const each of zoned) putLeaderFirst(each, shares);
     evenLeaders(movable, open, shares);
   }
   return filled.map((slots) => slots?.map(({ brokerId }) => brokerId));
@@ -72,13 +90,19 @@ export function moveReplicas(request: MoveRequest): (readonly NodeId[] | undefin
 /** Replicas of a partition in order; undefined where a broker is needed. */
 type Slots = readonly (Seat | undefined)[];
 
-function withFactor(slots: Slots, replicationFactor: number): Slots {
+function withFactor(slots: Slots, replicationFactor: number, preferredZones: readonly string[]): Slots {
   const result = [...slots];
   while (result.length < replicationFactor) result.push(undefined);
   while (result.length > replicationFactor) {
     // Drop replicas first that would have to move.
     const hole = result.lastIndexOf(undefined);
-    result.splice(hole < 0 ? result.length - 1 : hole, 1);
+    // A further replica in a preferred zone is worth no more than one elsewhere.
+    const ranks = result.map((seat, at) =>
+      seat && result.findIndex((other) => other?.rack === seat.rack) === at
+        ? rankOfSeat({ preferredZones }, seat)
+        : preferredZones.length,
+    );
+    result.splice(hole < 0 ? ranks.lastIndexOf(Math.max(...ranks)) : hole, 1);
   }
   return result;
 }
@@ -86,17 +110,18 @@ function withFactor(slots: Slots, replicationFactor: number): Slots {
 interface Ring {
   readonly seats: readonly Seat[];
   readonly open: readonly Seat[];
+  readonly preferred: ZoneSeats;
   readonly start: number;
 }
 
 /** Assigns a broker to each empty slot. The other replicas keep their positions. */
-function fill(slots: Slots, { seats, open, start }: Ring): Seat[] | undefined {
+function fill(slots: Slots, { seats, open, preferred, start }: Ring): Seat[] | undefined {
   if (slots.every((seat) => seat !== undefined)) return [...slots];
   const taken = takenBy(slots, seats.length);
   const result = [...slots];
   for (const [index, slot] of slots.entries()) {
     if (slot !== undefined) continue;
-    const seat = bestSeat(open, start, taken);
+    const seat = preferredSeat(preferred, start, taken) ?? bestSeat(open, start, taken);
     if (seat === undefined) return undefined;
     taken.add(seat);
     result[index] = seat;

@@ -6,6 +6,7 @@
  * rack has the fewest replicas of the partition, then whose host has the fewest, then to the one with the fewest
  * replicas of the topic, then to the next in the ring. Racks come before hosts, because losing a rack also loses its
  * hosts. Neither is required: three brokers on one host still get three replicas. But a unit never gets two.
+ * The first replicas go to the zones that the topic prefers for its leaders, one to each.
  */
 import { assert, getOrCreate, groupBy, type NodeId, present, type Random, randomFraction } from '@moldau/base';
 import { countDomains, type DomainMember, failureDomain } from '../failure-domains.ts';
@@ -29,6 +30,8 @@ export interface PlacementRequest {
   readonly replicationFactor: number;
   /** Replicas of the topic's existing partitions, so that the topic stays even as it grows. */
   readonly existing: readonly (readonly NodeId[])[];
+  /** The zones that the topic prefers for its leaders. */
+  readonly preferredZones?: readonly string[];
 }
 
 /** Returns the broker ids of each new partition, the preferred leader first. */
@@ -46,12 +49,13 @@ export function placeReplicas(request: PlacementRequest, random: Random): NodeId
   const seats = new Map(all.map((seat) => [seat.brokerId, seat]));
   for (const ids of request.existing) countReplicas(ids.map((id) => seats.get(id)));
 
+  const preferred = seatsByZone(ring, request.preferredZones ?? []);
   const position = randomFraction(random) * ring.length;
   const start = Math.floor(position);
   const successors = new Successors(request.existing, position - start);
   const placed: NodeId[][] = [];
   for (let partition = 0; partition < request.partitionCount; partition++) {
-    const chosen = placePartition({ ring, all }, start + partition, replicationFactor);
+    const chosen = placePartition({ preferred, ring, all }, start + partition, replicationFactor);
     const active = chosen.filter(({ brokerId }) => !reserveIds.has(brokerId));
     const ids = [...successors.order(active), ...chosen.slice(active.length).map(({ brokerId }) => brokerId)];
     countReplicas(ids.map((id) => seats.get(id)));
@@ -69,6 +73,8 @@ export interface Seat {
   /** The shards of a unit share one object. */
   readonly domain: Domain;
   readonly rack: number;
+  /** The name of the rack. */
+  readonly zone: string;
   /** A number of its domain alone when the host is unknown. */
   readonly host: number;
   /** Leaders and replicas of the topic on this broker. */
@@ -97,6 +103,7 @@ export function takeSeats(brokers: readonly PlacementBroker[]): Seat[] {
     brokerId: broker.brokerId,
     domain: getOrCreate(domains, failureDomain(broker), () => ({ leaders: 0 })),
     rack: numberOf(broker.rack, racks),
+    zone: broker.rack,
     host: numberOf(broker.host === '' ? `of domain ${failureDomain(broker)} alone` : `host ${broker.host}`, hosts),
     leaders: 0,
     replicas: 0,
@@ -105,16 +112,36 @@ export function takeSeats(brokers: readonly PlacementBroker[]): Seat[] {
 
 /** @param seats `all` has the seats of `ring` and those of the reserves */
 function placePartition(
-  { ring, all }: { readonly ring: readonly Seat[]; readonly all: readonly Seat[] },
+  {
+    preferred,
+    ring,
+    all,
+  }: { readonly preferred: ZoneSeats; readonly ring: readonly Seat[]; readonly all: readonly Seat[] },
   start: number,
   replicationFactor: number,
 ): Seat[] {
   const taken = new ChosenSeats(all.length);
   while (taken.chosen.length < replicationFactor) {
-    const seat = bestSeat(ring, start, taken) ?? bestSeat(all, start, taken);
+    const seat = preferredSeat(preferred, start, taken) ?? bestSeat(ring, start, taken) ?? bestSeat(all, start, taken);
     taken.add(present(seat, 'a broker in a domain that is not chosen'));
   }
   return taken.chosen;
+}
+
+/** The seats in each preferred zone, the best zone first. */
+export type ZoneSeats = readonly (readonly Seat[])[];
+
+export function seatsByZone(ring: readonly Seat[], zones: readonly string[]): ZoneSeats {
+  return zones.map((zone) => ring.filter((seat) => seat.zone === zone));
+}
+
+/** Returns a seat in the best preferred zone that has no replica yet, and can take one. */
+export function preferredSeat(preferred: ZoneSeats, start: number, taken: ChosenSeats): Seat | undefined {
+  for (const seats of preferred) {
+    const seat = bestSeat(seats, start, taken);
+    if (seat !== undefined && taken.inRack[seat.rack] === 0) return seat;
+  }
+  return undefined;
 }
 
 /** The seats chosen for a partition, and their number per rack and per host. */

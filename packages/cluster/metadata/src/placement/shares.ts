@@ -7,6 +7,7 @@ export interface Movable {
   readonly topic: number;
   /** The preferred leader first. */
   readonly seats: Seat[];
+  readonly preferredZones: readonly string[];
 }
 
 interface Share {

@@ -76,11 +76,14 @@ const WARNINGS = [
   'under-replicated',
   'unit-in-several-racks',
   'in-too-few-zones',
+  'zone-still-leads',
+  'leader-zone-unmet',
   'replicas-share-host',
   'internal-topic-unsafe',
   'queue-holding',
   'group-unused',
   'broker-replaced',
+  'zone-drained',
   'repair-off',
 ] as const;
 const ORDER: readonly string[] = [...ERRORS, ...WARNINGS];

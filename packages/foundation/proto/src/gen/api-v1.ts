@@ -1438,9 +1438,11 @@ export interface TopicInfo {
   readonly partitions: readonly PartitionInfo[];
   /** The config `min.insync.zones` if it is above 1, otherwise 0. */
   readonly minInsyncZones: number;
+  /** Absent if both of its lists are empty. */
+  readonly leaderZones: LeaderZones | undefined;
 }
 export const TopicInfo: MessageCodec<TopicInfo> = messageCodec<TopicInfo>({
-  empty: () => ({ errorCode: 0, message: '', name: '', topicId: '', partitions: [], minInsyncZones: 0 }),
+  empty: () => ({ errorCode: 0, message: '', name: '', topicId: '', partitions: [], minInsyncZones: 0, leaderZones: undefined }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
@@ -1448,6 +1450,7 @@ export const TopicInfo: MessageCodec<TopicInfo> = messageCodec<TopicInfo>({
     if (m.topicId !== '') w.uint32(34).string(m.topicId);
     for (const item of m.partitions) writeNested(w, 42, PartitionInfo, item);
     if (m.minInsyncZones !== 0) w.uint32(48).int32(m.minInsyncZones);
+    if (m.leaderZones !== undefined) writeNested(w, 98, LeaderZones, m.leaderZones);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -1456,6 +1459,7 @@ export const TopicInfo: MessageCodec<TopicInfo> = messageCodec<TopicInfo>({
     let topicId: string = '';
     const partitions: PartitionInfo[] = [];
     let minInsyncZones: number = 0;
+    let leaderZones: LeaderZones | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1477,11 +1481,45 @@ export const TopicInfo: MessageCodec<TopicInfo> = messageCodec<TopicInfo>({
         case 48:
           minInsyncZones = r.int32();
           break;
+        case 98:
+          leaderZones = readNested(r, LeaderZones);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, name, topicId, partitions, minInsyncZones };
+    return { errorCode, message, name, topicId, partitions, minInsyncZones, leaderZones };
+  },
+});
+
+/** The configs `leader.preferred.zones` and `leader.drained.zones` in force. */
+export interface LeaderZones {
+  readonly preferred: readonly string[];
+  readonly drained: readonly string[];
+}
+export const LeaderZones: MessageCodec<LeaderZones> = messageCodec<LeaderZones>({
+  empty: () => ({ preferred: [], drained: [] }),
+  write(w, m) {
+    for (const item of m.preferred) w.uint32(10).string(item);
+    for (const item of m.drained) w.uint32(18).string(item);
+  },
+  read(r, end) {
+    const preferred: string[] = [];
+    const drained: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          preferred.push(r.string());
+          break;
+        case 18:
+          drained.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { preferred, drained };
   },
 });
 

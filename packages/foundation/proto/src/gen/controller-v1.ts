@@ -4469,11 +4469,13 @@ export interface QuorumIntroduceResponse {
   readonly features: readonly FeatureRange[];
   /** Wall-clock time at which this run of the node began, in ms; 0 from versions that do not tell it. */
   readonly startedMs: number;
+  /** Its `broker.rack`. */
+  readonly rack: string | undefined;
   /** The recovery to whose quorum this node belongs. */
   readonly recoveryId: string | undefined;
 }
 export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = messageCodec<QuorumIntroduceResponse>({
-  empty: () => ({ nodeId: 0, directoryId: '', clusterId: '', configuredVoters: '', features: [], startedMs: 0, recoveryId: undefined }),
+  empty: () => ({ nodeId: 0, directoryId: '', clusterId: '', configuredVoters: '', features: [], startedMs: 0, rack: undefined, recoveryId: undefined }),
   write(w, m) {
     if (m.nodeId !== 0) w.uint32(8).int32(m.nodeId);
     if (m.directoryId !== '') w.uint32(18).string(m.directoryId);
@@ -4481,6 +4483,7 @@ export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = me
     if (m.configuredVoters !== '') w.uint32(34).string(m.configuredVoters);
     for (const item of m.features) writeNested(w, 42, FeatureRange, item);
     if (m.startedMs !== 0) int64Write(w.uint32(48), m.startedMs);
+    if (m.rack !== undefined) w.uint32(58).string(m.rack);
     if (m.recoveryId !== undefined) w.uint32(114).string(m.recoveryId);
   },
   read(r, end) {
@@ -4490,6 +4493,7 @@ export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = me
     let configuredVoters: string = '';
     const features: FeatureRange[] = [];
     let startedMs: number = 0;
+    let rack: string | undefined = undefined;
     let recoveryId: string | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
@@ -4512,6 +4516,9 @@ export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = me
         case 48:
           startedMs = int64Read(r);
           break;
+        case 58:
+          rack = r.string();
+          break;
         case 114:
           recoveryId = r.string();
           break;
@@ -4519,7 +4526,7 @@ export const QuorumIntroduceResponse: MessageCodec<QuorumIntroduceResponse> = me
           r.skipType(tag & 7);
       }
     }
-    return { nodeId, directoryId, clusterId, configuredVoters, features, startedMs, recoveryId };
+    return { nodeId, directoryId, clusterId, configuredVoters, features, startedMs, rack, recoveryId };
   },
 });
 

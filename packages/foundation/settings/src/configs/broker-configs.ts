@@ -2,6 +2,7 @@ import { INT32_MAX } from '@moldau/base';
 import { BACKUP_CONFIGS, CLAIM_CONFIG } from './backup-configs.ts';
 import { BALANCE_CONFIGS } from './balance-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
+import { DRAINED_ZONES_CONFIG } from './leader-zone-configs.ts';
 import { REPAIR_CONFIGS } from './repair-configs.ts';
 import { REFILL_CONFIG } from './tiering-configs.ts';
 
@@ -55,6 +56,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
   },
   ...BALANCE_CONFIGS,
   ...REPAIR_CONFIGS,
+  DRAINED_ZONES_CONFIG,
   REFILL_CONFIG,
   ...BACKUP_CONFIGS,
   CLAIM_CONFIG,

@@ -55,7 +55,12 @@ const IDENTITY: readonly ConfigDefinition[] = [
     'false',
     'Allows listeners without TLS or without authentication on addresses that other machines can reach: only for a network where everybody may read, write and delete everything.',
   ),
-  ofNode('broker.rack', TEXT, undefined, 'Rack or zone of the broker; replicas of a partition are spread over racks.'),
+  ofNode(
+    'broker.rack',
+    TEXT,
+    undefined,
+    'Rack or zone of the node. Replicas of a partition are spread over racks, and the active controller leaves a drained zone.',
+  ),
   ofNode(
     'broker.host',
     TEXT,

@@ -1,5 +1,6 @@
 import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
+import { PREFERRED_ZONES_CONFIG } from './leader-zone-configs.ts';
 import { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS } from './mirror-configs.ts';
 import { QUEUE_TOPIC_CONFIGS } from './queue-configs.ts';
 import { KEEP_ZONES_CONFIG } from './repair-configs.ts';
@@ -316,6 +317,7 @@ export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
   TAKEOVERS_CONFIG,
   ...REPLICATION,
   KEEP_ZONES_CONFIG,
+  PREFERRED_ZONES_CONFIG,
   ...DEAD_LETTERS,
   ...WITHOUT_EFFECT,
   ...TIERING_CONFIGS,

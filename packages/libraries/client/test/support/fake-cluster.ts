@@ -377,7 +377,15 @@ export class FakeCluster {
         const topic = this.topics.get(name);
         if (topic === undefined) {
           const errorCode = errorNumber('UNKNOWN_TOPIC_OR_PARTITION');
-          return { errorCode, message: '', name, topicId: '', partitions: [], minInsyncZones: 0 };
+          return {
+            errorCode,
+            message: '',
+            name,
+            topicId: '',
+            partitions: [],
+            minInsyncZones: 0,
+            leaderZones: undefined,
+          };
         }
         const partitions = topic.partitions.map(({ leaderId, leaderEpoch, assignment }, partition) => ({
           partition,
@@ -389,7 +397,15 @@ export class FakeCluster {
           elr: [],
           offlineReplicas: [],
         }));
-        return { errorCode: NO_ERROR, message: '', name, topicId: topic.topicId, partitions, minInsyncZones: 0 };
+        return {
+          errorCode: NO_ERROR,
+          message: '',
+          name,
+          topicId: topic.topicId,
+          partitions,
+          minInsyncZones: 0,
+          leaderZones: undefined,
+        };
       }),
     };
   }

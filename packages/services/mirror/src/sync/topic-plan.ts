@@ -26,7 +26,7 @@ const COPIED_DEFAULTS: ReadonlySet<string> = new Set([
 
 /** Configs that are not copied, because they depend on the brokers of a cluster. */
 const OWN_CONFIGS =
-  /^(remote|backup)\.|^(local|undelete)\.retention\.|^(min\.insync\..*|durability|batch\.validation\.enable|confluent\.(key|value)\..*|.*\.throttled\.replicas)$/;
+  /^(remote|backup)\.|^(local|undelete)\.retention\.|^(min\.insync\..*|leader\.preferred\.zones|durability|batch\.validation\.enable|confluent\.(key|value)\..*|.*\.throttled\.replicas)$/;
 
 /** The changes that make the topics of the target follow those of the source. */
 export interface TopicPlan {

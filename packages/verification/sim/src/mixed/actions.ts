@@ -1,4 +1,5 @@
 /** What the operator of a mixed seed does to the shared topic, under load and faults. Each action says whether it had an effect. */
+
 import { NO_LEADER, type NodeId, present } from '@moldau/base';
 import { isReassigning, type PartitionState, topicConfigValue } from '@moldau/metadata';
 import { partitionsOf } from '../checkers/partition-state.ts';
@@ -12,6 +13,7 @@ import { runUntilContent } from '../world/guarantee.ts';
 import { BROKER_IDS } from '../world/names.ts';
 import { partitionsOfTopic } from '../world/topic-partitions.ts';
 import { stayAway } from './absence.ts';
+import { preferAndDrainZones } from './leader-zones.ts';
 import { emptyControllers } from './losses/empty-controller.ts';
 import { loseBroker } from './losses/lose-broker.ts';
 import { loseQuorum } from './losses/lose-quorum.ts';
@@ -34,6 +36,7 @@ export const ACTS: Readonly<Record<Action, (stage: Stage, budget: FaultBudget) =
   fork,
   'lose-bucket': loseBucket,
   'unclean-election': electLaggingReplica,
+  'leader-zones': preferAndDrainZones,
   'long-absence': stayAway,
   'empty-controller': emptyControllers,
   'lose-broker': loseBroker,

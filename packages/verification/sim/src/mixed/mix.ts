@@ -28,12 +28,13 @@ const DRAWN_ACTIONS = [
 const LOSSES = ['empty-controller', 'lose-broker', 'lose-quorum'] as const;
 
 /** A long absence or a loss makes a seed slow, so only {@link mixWithAbsence} and {@link mixWithLoss} draw them. */
-export type Action = (typeof DRAWN_ACTIONS)[number] | 'long-absence' | (typeof LOSSES)[number];
-export const ACTIONS: readonly Action[] = [...DRAWN_ACTIONS, 'long-absence', ...LOSSES];
+export type Action = (typeof DRAWN_ACTIONS)[number] | 'leader-zones' | 'long-absence' | (typeof LOSSES)[number];
+const ZONELESS_ACTIONS: readonly Action[] = [...DRAWN_ACTIONS, 'long-absence', ...LOSSES];
+export const ACTIONS: readonly Action[] = [...ZONELESS_ACTIONS, 'leader-zones'];
 export type MixItem = (typeof FEATURES)[number] | Action;
 export const MIX_ITEMS: readonly MixItem[] = [...FEATURES, ...ACTIONS];
 /** What every mixed seed may draw. */
-export const DRAWN_ITEMS: readonly MixItem[] = [...FEATURES, ...DRAWN_ACTIONS];
+export const DRAWN_ITEMS: readonly MixItem[] = [...FEATURES, ...DRAWN_ACTIONS, 'leader-zones'];
 
 /** The features of a seed, and then its actions in their order. */
 export type Mix = readonly MixItem[];
@@ -94,7 +95,7 @@ export function mixWithLoss(seed: number): Mix {
   const due = LOSS_TURNS[seed % LOSS_TURNS.length];
   return [
     ...FEATURES.filter(() => random.chance(ACTION_SHARE)),
-    ...shuffled(random, ACTIONS).filter((item) => item === due || random.chance(LOSS_OTHER_SHARE)),
+    ...shuffled(random, ZONELESS_ACTIONS).filter((item) => item === due || random.chance(LOSS_OTHER_SHARE)),
   ];
 }
 
@@ -107,6 +108,8 @@ export function mixedOptions(seed: number, only?: readonly FaultKind[], chosen?:
   const random = new SimRandom(seed).fork('mix');
   const drawn = [
     ...FEATURES.filter(() => random.chance(FEATURE_SHARE)),
+    // It comes first, so that the other actions meet its preferences.
+    ...(new SimRandom(seed).fork('zones').chance(ACTION_SHARE) ? (['leader-zones'] as const) : []),
     ...shuffled(random, DRAWN_ACTIONS).filter(() => random.chance(ACTION_SHARE)),
   ];
   const mix = chosen ?? drawn;

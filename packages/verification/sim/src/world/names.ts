@@ -29,3 +29,8 @@ export function brokerAddress(nodeId: NodeId): string {
 export function kafkaAddress(nodeId: NodeId): string {
   return `${brokerHost(nodeId)}:${KAFKA_PORT}`;
 }
+
+/** Each of the usual brokers has its own zone, and the spare ones share those. */
+export function zoneName(brokerId: NodeId): string {
+  return `zone-${brokerId % BROKER_IDS.length}`;
+}

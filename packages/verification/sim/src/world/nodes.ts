@@ -6,7 +6,7 @@ import type { GroupSettings, ShareSettings } from '@moldau/coordinators';
 import type { LogObserver } from '@moldau/log';
 import type { SimOptions } from '../options.ts';
 import { accessConfig } from './logins.ts';
-import { BROKER_IDS, brokerAddress, CONTROLLER_IDS, controllerAddress, kafkaAddress } from './names.ts';
+import { BROKER_IDS, brokerAddress, CONTROLLER_IDS, controllerAddress, kafkaAddress, zoneName } from './names.ts';
 
 export const CONTROLLER_DIRECTORY = '/controller';
 const BROKER_LOG_DIRECTORY = '/broker/log';
@@ -96,7 +96,7 @@ export function bootBroker(
     controllers: controllerIds(options).map(controllerAddress),
     host: `host-${unit ?? nodeId}`,
     ...(unit !== undefined && { unit }),
-    rack: options.racks?.get(nodeId) ?? '',
+    rack: options.racks?.get(nodeId) ?? (options.mix?.includes('leader-zones') ? zoneName(nodeId) : ''),
     ...(options.quickGroups && { share: quickShareGroups(options) }),
     keepsTimeline: options.keepsTimeline ?? false,
     seriesStepMs: options.seriesStepMs,

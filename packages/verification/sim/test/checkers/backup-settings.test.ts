@@ -5,6 +5,8 @@ import { differences, settingsOf } from '../../src/checkers/backup/settings.ts';
 test.each([
   ['founding', 'recovery', 'id', 0],
   ['founding', '', 'id', 1],
+  ['cluster', '', 'leader.drained.zones', 0],
+  ['cluster', '', 'leader.preferred.zones', 1],
   ['group', 'recovery', 'id', 1],
 ] as const)(
   'backup settings: a restore without %s "%s" %s has %i differences',

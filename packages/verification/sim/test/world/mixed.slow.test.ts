@@ -23,3 +23,9 @@ test.each([1, 2, 3])(
     expect(mixed).toEqual(['streams', 'undelete']);
   },
 );
+
+test('mixed seeds: the leaders of a topic and of its coordinators follow preferred and drained zones', async () => {
+  const { failure, mixed } = await run(1, ['transactions', 'leader-zones', 'add-partitions']);
+  expect(failure?.message).toBeUndefined();
+  expect(mixed).toContain('leader-zones');
+});

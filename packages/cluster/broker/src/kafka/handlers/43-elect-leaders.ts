@@ -1,6 +1,6 @@
 import { enforce, errorNumber, NO_ERROR, NO_LEADER, RequestError } from '@moldau/base';
 import { electLeaders, type ResponseInput } from '@moldau/kafka-protocol';
-import type { ClusterImage, PartitionState } from '@moldau/metadata';
+import { leaderRanks, type PartitionState, preferredLeader } from '@moldau/metadata';
 import type { PartitionName } from '@moldau/proto';
 import { forwardElectLeaders } from '../../requests/forwarding/cluster-changes.ts';
 import { checkCurrent } from '../../requests/leadership.ts';
@@ -61,13 +61,11 @@ function namesOf(of: { readonly topic: string; readonly partitions: readonly num
 /** Returns the partitions that need an election. @throws RequestError */
 function electable({ requests }: KafkaContext, unclean: boolean): PartitionName[] {
   checkCurrent(requests.isCurrent);
-  const needsLeader = ({ leader, replicas }: PartitionState): boolean =>
-    unclean ? leader === NO_LEADER : leader !== replicas[0]?.brokerId;
-  return partitionsWhere(requests.image(), needsLeader);
-}
-
-function partitionsWhere(image: ClusterImage, holds: (partition: PartitionState) => boolean): PartitionName[] {
-  return [...image.topics.values()].flatMap(({ name: topic, partitions }) =>
-    partitions.filter(holds).map(({ partition }) => ({ topic, partition })),
-  );
+  const image = requests.image();
+  return [...image.topics.values()].flatMap(({ name: topic, partitions }) => {
+    const rankOf = leaderRanks(image, topic);
+    const needsLeader = (state: PartitionState): boolean =>
+      unclean ? state.leader === NO_LEADER : state.leader !== preferredLeader(state, rankOf);
+    return partitions.filter(needsLeader).map(({ partition }) => ({ topic, partition }));
+  });
 }

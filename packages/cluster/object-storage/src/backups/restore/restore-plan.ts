@@ -18,6 +18,7 @@ import {
   METADATA_BATCH_VERSION,
   quotaEntityKey,
   quotaEntityOf,
+  registeredZones,
   scramKey,
   shardsRemark,
   skippedOffsets,
@@ -28,7 +29,7 @@ import {
   topicMirrorState,
 } from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
-import { integerValue, SKIPPED_RECORDS, TOPIC_CONFIGS } from '@moldau/settings';
+import { DRAINED_ZONES, integerValue, PREFERRED_ZONES, SKIPPED_RECORDS, TOPIC_CONFIGS } from '@moldau/settings';
 import type { OpenPoint } from '../points/point-access.ts';
 import { portableConfigs, type TopicOfManifests } from '../topic-maker.ts';
 import { retentionAfterReturn } from '../topic-template.ts';
@@ -196,6 +197,10 @@ function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterIm
     if (own === undefined) configs.set(name, value);
     else if (own !== value) warn('These cluster configs keep the value that they have here', name);
   }
+  for (const zone of listValue(configs.get(DRAINED_ZONES) ?? '')) warn('These zones are no longer drained', zone);
+  configs.delete(DRAINED_ZONES);
+  if (dropForeignZones(configs, image))
+    warn('This cluster has other zones, so these cluster configs are not restored', PREFERRED_ZONES);
   const { brokers, zones } = roomOf(image);
   for (const [name, max] of Object.entries({ 'default.replication.factor': brokers, [ZONES]: zones })) {
     if (integerValue(configs.get(name) ?? '0') <= max) continue;
@@ -217,6 +222,14 @@ function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterIm
   return configs.set(SKIPPED_RECORDS, skipped.join());
 }
 
+/** Removes a preference for leaders that names a zone which this cluster lacks. Returns whether it did. */
+function dropForeignZones(configs: Map<string, string>, image: ClusterImage): boolean {
+  const isForeign = listValue(configs.get(PREFERRED_ZONES) ?? '').some(
+    (zone) => !registeredZones(image).includes(zone),
+  );
+  return isForeign && configs.delete(PREFERRED_ZONES);
+}
+
 /** Plans the topics to create. @param target the new cluster, with the restored cluster configs already applied */
 function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target, warn: Warn): RestorePlan['topics'] {
   const { image, ageMs } = target;
@@ -224,6 +237,7 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
   const otherDefaults = TOPIC_CONFIGS.filter(
     ({ scopes, defaultName, defaultValue }) =>
       scopes.includes('cluster') &&
+      defaultName !== PREFERRED_ZONES &&
       defaultValue !== undefined &&
       clusterConfigValue(old, defaultName) !== clusterConfigValue(image, defaultName),
   );
@@ -236,6 +250,8 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
       configs.set(name, before(name));
       warn('This cluster has other defaults, so these configs are set on the topics with their old values', name);
     }
+    if (dropForeignZones(configs, image))
+      warn(`This cluster has other zones, so these topics lose their ${PREFERRED_ZONES}`, topic);
     if (integerValue(before(ZONES)) > zonesMax) {
       configs.set(ZONES, String(zonesMax));
       warn(`This cluster has fewer zones, so these topics have a lower ${ZONES}`, topic);

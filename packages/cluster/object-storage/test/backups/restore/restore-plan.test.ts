@@ -82,6 +82,16 @@ describe('plan of a restore', () => {
     });
   });
 
+  test('preferred zones come back only where they exist, and a drain never does', () => {
+    const preferred = { 'leader.preferred.zones': 'a,b' };
+    const ofCluster = configs('cluster', '', { ...preferred, 'leader.drained.zones': 'c' });
+    const old = [...ofCluster, ...configs('topic', 't', preferred)];
+    const [alike, other] = [plan(old), plan(old, [], { racks: ['a', 'x', 'y'] })];
+    expect([alike.cluster, alike.topic, alike.named]).toEqual([preferred, preferred, ['c']]);
+    expect([other.cluster, other.topic, other.named]).toEqual([{}, {}, ['c', 'leader.preferred.zones', 't']]);
+    expect(plan(ofCluster, configs('cluster', '', { 'leader.preferred.zones': 'c' })).topic).toEqual({});
+  });
+
   test('members of teams come before ACLs and users, and further ones are named', () => {
     const member = (team: string): Records[0] => ({ kind: 'membership', value: { team, user: 'ann' } });
     expect(plan([acl, user('ann', 1), member('old'), member('both')], [member('both'), member('own')])).toMatchObject({

@@ -137,10 +137,11 @@ export async function describeTopics(
       message: isUnknownTopic(errorCode) ? `topic ${name} does not exist: check its name` : message,
     })),
   );
-  return topics.map(({ name, topicId, partitions, minInsyncZones }) => ({
+  return topics.map(({ name, topicId, partitions, minInsyncZones, leaderZones }) => ({
     name,
     topicId,
     ...(minInsyncZones > 1 && { minInsyncZones }),
+    ...(leaderZones && { leaderZones }),
     ...(reassignmentsUnknown && { reassignmentsUnknown }),
     partitions: [...partitions].sort((left, right) => left.partition - right.partition),
   }));

@@ -8,13 +8,13 @@ import {
   measureLoads,
   PlanError,
   type PlannedMove,
-  partitionFindings,
   partitionsByKey,
   planBalance,
   planDrain,
   planMoves,
   rejectWhileDown,
   setMoveRate,
+  unpreferredPartitions,
   wholeUnits,
   withSizes,
 } from '@moldau/admin-plans';
@@ -109,7 +109,7 @@ async function elect({ admin, call }: AdminScope, { type, partitions }: Election
     throw new MoldauError('INVALID_ARGUMENT', 'an unclean election can lose records, so it needs a list of partitions');
   const names: readonly PartitionName[] =
     partitions === 'all'
-      ? partitionFindings(await admin.describeTopics([], call)).all.filter((each) => each.leaderId !== each.replicas[0])
+      ? unpreferredPartitions((await admin.describeCluster(call)).brokers, await admin.describeTopics([], call))
       : partitions.map(partitionName);
   // For the brokers, an empty list means all partitions.
   if (names.length === 0) return { data: [] };

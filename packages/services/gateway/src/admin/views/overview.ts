@@ -1,4 +1,4 @@
-import { sumOf } from '@moldau/admin-plans';
+import { sumOf, unpreferredPartitions } from '@moldau/admin-plans';
 import type { BrokerDescription, LogDirDescription, QuorumDescription, QuorumMember } from '@moldau/client';
 import type { AdminScope } from '../admin-route.ts';
 import type { BrokerSummary, Overview, Quorum } from '../shapes/cluster.ts';
@@ -61,8 +61,7 @@ export async function overviewOf(scope: AdminScope): Promise<Overview> {
     topics_count: topics.length,
     partitions_count: partitions.length,
     ...partitionCounts(partitions),
-    unpreferred_leaders_count: partitions.filter((each) => each.leaderId >= 0 && each.leaderId !== each.replicas[0])
-      .length,
+    unpreferred_leaders_count: unpreferredPartitions(brokers, topics).filter(({ leaderId }) => leaderId >= 0).length,
     size_bytes: sizes.length === 0 ? null : sumOf(sizes),
     traffic: rates?.total ?? null,
     problems: told?.data ?? [],

@@ -10,7 +10,7 @@ import {
   targetOf,
 } from '@moldau/admin-plans';
 import { bytesText, counted, getOrCreate } from '@moldau/base';
-import { addLoad, type Load, noLoad, replicaLoad } from '@moldau/metadata';
+import { addLoad, inLeaderOrder, type Load, noLoad, ranksBy, replicaLoad } from '@moldau/metadata';
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { durationMs } from '../../input/duration.ts';
@@ -45,7 +45,12 @@ export async function balanceCluster(
 
 /** What each broker has before and after the moves. */
 function loadLines({ brokers, topics }: Cluster, moves: readonly PlannedMove[], loads: ClusterLoads): string[] {
-  const now = [...partitionsByKey(topics)].map(([key, each]) => [key, targetOf(each)] as const);
+  // The plan puts the leaders first, by the preferred zones. It looks beyond a drain.
+  const zones = new Map(brokers.map(({ brokerId, rack }) => [brokerId, rack]));
+  const now = topics.flatMap((topic) => {
+    const rankOf = ranksBy({ preferred: topic.leaderZones?.preferred ?? [], drained: [] }, (id) => zones.get(id) ?? '');
+    return [...partitionsByKey([topic])].map(([key, each]) => [key, inLeaderOrder(targetOf(each), rankOf)] as const);
+  });
   const before = totalsOf(new Map(now), loads);
   const after = totalsOf(new Map([...now, ...moves.map((move) => [keyOf(move), move.to] as const)]), loads);
   return brokers.flatMap(({ brokerId, cordoned }) => {

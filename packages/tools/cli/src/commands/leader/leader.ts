@@ -1,4 +1,4 @@
-import { isMoving, partitionsByKey } from '@moldau/admin-plans';
+import { type Cluster, isMoving, unpreferredPartitions } from '@moldau/admin-plans';
 import { counted, shortened } from '@moldau/base';
 import type { Admin, PartitionName, TopicDescription } from '@moldau/client';
 import { EXIT, usageError } from '../../cli-error.ts';
@@ -41,7 +41,7 @@ export async function electLeaders(context: Context, given: readonly string[], o
     ? rows.filter(({ leaderBefore, leaderId }) => leaderBefore !== leaderId)
     : rows.filter((row) => named.some((each) => keyOf(each) === keyOf(row)));
   context.note(`${counted(rows.filter((row) => row.leaderBefore !== row.leaderId).length, 'leader')} changed`);
-  const skipped = all ? withoutPreferred(after) : [];
+  const skipped = all ? withoutPreferred({ ...(await admin.describeCluster(context.call)), topics: after }) : [];
   if (skipped.length > 0)
     context.warn(
       `the preferred leader is not in sync in ${counted(skipped.length, 'partition')}: ${shortened(skipped.join(', '))}`,
@@ -61,10 +61,10 @@ export async function electLeaders(context: Context, given: readonly string[], o
 }
 
 /** The controller passes over these when it elects all. A partition that moves gets its leader at the end of the move. */
-function withoutPreferred(topics: readonly TopicDescription[]): readonly string[] {
-  return [...partitionsByKey(topics)]
-    .filter(([, each]) => !isMoving(each) && !each.isr.includes(each.replicas[0] ?? -1))
-    .map(([key]) => key);
+function withoutPreferred({ brokers, topics }: Cluster): readonly string[] {
+  return unpreferredPartitions(brokers, topics)
+    .filter((each) => !isMoving(each) && !each.isr.includes(each.preferredId))
+    .map(keyOf);
 }
 
 async function elect(

@@ -1,7 +1,8 @@
 /** `replica repair`. It keeps no state: each run compares the replicas, and does what is left. */
+import { ranksOf } from '@moldau/admin-plans';
 import { present } from '@moldau/base';
 import type { ReplicaComparison, ReplicaRepair } from '@moldau/client';
-import { brokersText } from '@moldau/metadata';
+import { brokersText, inLeaderOrder } from '@moldau/metadata';
 import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { isWholeTopic, keyOf, partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
@@ -26,7 +27,8 @@ export async function repairReplicas(
   if (!replicas.includes(from))
     throw usageError(`broker ${from} has no replica of ${name}`, `choose one of ${brokersText(replicas)}`);
   const before = await admin.compareReplicas(partition, context.call);
-  const wrong = wrongReplicas(before, replicas, from);
+  const { brokers } = await admin.describeCluster(context.call);
+  const wrong = wrongReplicas(before, inLeaderOrder(replicas, ranksOf(brokers, topics[0])), from);
   if (wrong.length === 0) return await finish(context, before);
   const repairOf = (brokerId: number): ReplicaRepair => ({ ...partition, brokerId, sourceId: from });
   const options = { ...context.call, allowWritePause };
@@ -58,7 +60,7 @@ export async function repairReplicas(
 }
 
 /**
- * Returns the replicas to repair: first those whose copy has begun, then the others in the order of the assignment. So the
+ * Returns the replicas to repair: first those whose copy has begun, then the others in the order of election. So the
  * preferred leader is right before the controller can elect it again.
  */
 function wrongReplicas(comparison: ReplicaComparison, replicas: readonly number[], from: number): number[] {

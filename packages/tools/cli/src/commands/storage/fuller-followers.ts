@@ -1,5 +1,7 @@
 /** A reset keeps what the leaders have. So the followers that have older records must lead before it, and the others copy them. */
+
 import { setTimeout as delay } from 'node:timers/promises';
+import { ranksOf } from '@moldau/admin-plans';
 import type { PartitionName, ReplicaRepair, TopicStorage } from '@moldau/client';
 import { type Context, itemErrors } from '../../context.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
@@ -52,12 +54,16 @@ async function compare(
     for (const each of [...partitions, ...diskOnlyPartitions]) disks.set(keyOf({ topic, ...each }), each);
   const result: Comparison = { electable: [], stuck: [], shorter: [], uncompared: [] };
   // Naming the topics would fail for one that the operator may not describe.
+  const described = await admin.describeTopics([], context.call);
+  const { brokers } = await admin.describeCluster(context.call);
+  const byName = new Map(described.map((each) => [each.name, each]));
   const states = new Map(
-    (await admin.describeTopics([], context.call)).flatMap(({ name: topic, partitions }) =>
+    described.flatMap(({ name: topic, partitions }) =>
       partitions.map((each) => [keyOf({ topic, ...each }), each] as const),
     ),
   );
   for (const { name: topic, partitions, unknownPartitions } of topics) {
+    const rankOf = ranksOf(brokers, byName.get(topic));
     for (let partition = 0; partition < partitions.length + unknownPartitions.length; partition++) {
       const key = keyOf({ topic, partition });
       const { leaderId, replicas = [], isr = [], addingReplicas = [], removingReplicas = [] } = states.get(key) ?? {};
@@ -76,7 +82,8 @@ async function compare(
         .filter(({ start }) => start < leaderStart && start < (earlierStarts.get(key) ?? leaderStart))
         .sort((left, right) => Number(left.start - right.start));
       const isMoving = addingReplicas.length + removingReplicas.length > 0;
-      const best = fuller.find(({ brokerId }) => !isMoving && isr.includes(brokerId));
+      const bestRank = Math.min(...replicas.map(rankOf));
+      const best = fuller.find(({ brokerId }) => !isMoving && isr.includes(brokerId) && rankOf(brokerId) === bestRank);
       if (best !== undefined) result.electable.push(best);
       if (fuller[0] !== undefined && fuller[0].start !== best?.start) result.stuck.push(fuller[0]);
     }

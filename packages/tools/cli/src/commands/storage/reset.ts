@@ -74,7 +74,7 @@ function acceptLoss(context: Context, followers: readonly FullerFollower[], forc
     `nothing was reset: that would delete records of ${counted(followers.length, 'partition')} from the disks`,
     {
       exitCode: EXIT.someFailed,
-      hint: 'wait until those replicas are in sync and no reassignment moves them, or give the records up with --force',
+      hint: 'wait until those replicas are in sync and no reassignment moves them, and let leader.preferred.zones and leader.drained.zones favour their zones; or give the records up with --force',
     },
   );
 }

@@ -17,7 +17,8 @@ export function settingsOf(image: ClusterImage): Setting[] {
   for (const { type, name: owner, values } of image.configs.values()) {
     // A restored cluster has its own brokers, and its own history of the metadata.
     if (type === 'broker' || isHistoryNote({ type, name: owner })) continue;
-    for (const [name, value] of values)
+    // A drain is maintenance of the old cluster.
+    for (const [name, value] of [...values].filter(([each]) => each !== 'leader.drained.zones'))
       settings.push(
         type === 'topic' ? { topic: owner, name, value } : { topic: '', name: `${type} ${owner} ${name}`, value },
       );

@@ -95,6 +95,7 @@ function topicOf({ errorCode, name, topicId, partitions }: KafkaTopic): TopicInf
     topicId: isKnown ? idOf(topic, topicId) : '',
     // Kafka's metadata contains no configs.
     minInsyncZones: 0,
+    leaderZones: undefined,
     partitions: partitions.map(
       ({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes, offlineReplicas }): PartitionInfo => ({
         partition: partitionIndex,
