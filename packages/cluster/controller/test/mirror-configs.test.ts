@@ -50,6 +50,9 @@ test.each([
   ['a copy continues at the second of its failover', 17, STOPPED_COPY, IN_2027, 220_924_800],
   ['a clock that is far behind lowers no epoch', 17, STOPPED_COPY, 0, 2],
   ['a clock that is far ahead leaves epochs', 17, STOPPED_COPY, 10 * IN_2027, 2e9],
+  ['it is above a noted one', 18, { ...STOPPED_COPY, 'mirror.source.epoch': '220925800' }, IN_2027, 220_925_900],
+  ['a note counts for a day', 18, { ...STOPPED_COPY, 'mirror.source.epoch': '2147483647' }, IN_2027, 221_011_200],
+  ['level 17 takes no note', 17, { ...STOPPED_COPY, 'mirror.source.epoch': '220925800' }, IN_2027, 220_924_800],
   ['nothing is written below level 17', 16, STOPPED_COPY, IN_2027, undefined],
   ['a source that is opened again has none', 17, { 'mirror.state': 'stopped' }, IN_2027, undefined],
 ])('failover epoch: %s', (_, level, configs, wallMs, failoverEpoch) => {

@@ -32,6 +32,7 @@ export {
 export { SSE_ALGORITHMS, STORAGE_CONFIGS } from './configs/storage-configs.ts';
 export {
   FAILOVER_POINT_CONFIG,
+  SOURCE_EPOCH_CONFIG,
   TAKEOVERS_CONFIG,
   takeoverText,
   takeoverValue,

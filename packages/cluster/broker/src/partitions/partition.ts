@@ -23,6 +23,7 @@ import type { Accepted, LeaderLineage, Push, StartAt } from '@moldau/proto';
 import { batchEndOffset, type RecordBatches } from '@moldau/records';
 import type { TurnTask } from '../turn.ts';
 import { AckQueue, type WaitingAck } from './ack-queue.ts';
+import { AwaitedRetries } from './awaited-retries.ts';
 import type { TopicCounters } from './counters.ts';
 import type { FollowerLog } from './divergence.ts';
 import { FirstBatch } from './first-batch.ts';
@@ -108,6 +109,7 @@ export class Partition implements TurnTask {
   #subscriberHolds: SubscriberHolds | undefined;
   #state: PartitionState;
   #config: TopicConfig;
+  #awaitedRetries: AwaitedRetries | undefined;
   #role: PartitionRole = IDLE;
   #ledSinceMs = 0;
   #tierId = '';
@@ -163,6 +165,12 @@ export class Partition implements TurnTask {
 
   get role(): PartitionRole {
     return this.#role;
+  }
+
+  /** Is made when a producer from before a failover first comes. */
+  get awaitedRetries(): AwaitedRetries {
+    this.#awaitedRetries ??= new AwaitedRetries();
+    return this.#awaitedRetries;
   }
 
   /** Producer ids below this one are from before the partition's failover, and may be those of another cluster. */

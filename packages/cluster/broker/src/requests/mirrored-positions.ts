@@ -1,7 +1,7 @@
 /** The broker's side of the groups and queues of a mirror (docs/reference/mirrored-groups.md). */
 import { checkCount, enforce, outcomeNumber, RequestError, requiredLevel } from '@moldau/base';
 import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState, encodeRecords } from '@moldau/coordinators';
-import { allowsFullMirrors, closedGroups, isLevelTooLow, topicById } from '@moldau/metadata';
+import { allowsFullMirrors, allowsMirrorRepairs, closedGroups, isLevelTooLow, topicById } from '@moldau/metadata';
 import {
   type ActiveGroup,
   type ClaimPositionsRequest,
@@ -44,14 +44,24 @@ export function describePositions(
     .filter(({ name }) => access.allows('describeTopicOffsets', name));
   const names = new Set(topics.map(({ name }) => name));
   const sees = ({ groupId }: { readonly groupId: string }): boolean => access.allows('describeGroupOffsets', groupId);
-  const queues = withStates ? coordinatedQueues(coordinators.shareStates, image) : [];
+  const queues = withStates || ofQueues ? coordinatedQueues(coordinators.shareStates, image) : [];
+  const hidden = new Set(
+    ofQueues
+      ? queues.flatMap(({ key, topic }) => (sees(key) ? [] : topic))
+      : [...coordinators.groups.shards]
+          .flatMap((shard) => [...shard.offsets])
+          .flatMap(([groupId, offsets]) => (sees({ groupId }) ? [] : [...offsets.topics()])),
+  );
   return DescribePositionsResponse.create({
     coverage: (ofQueues ? coordinators.shareStates : coordinators.groups).shards.coverage,
     closedTopicIds: topics
       .filter(({ name }) => closedGroups(image, name, ofQueues ? 'queues' : 'groups') !== '')
       .map(({ topicId }) => topicId),
+    hiddenTopicIds: topics.filter(({ name }) => hidden.has(name)).map(({ topicId }) => topicId),
     active: (ofQueues ? context.share.activeIn(names) : committingIn(coordinators, names)).filter(sees),
-    ...pageOf(queues.filter(({ key, topic }) => names.has(topic) && coordinatorKey(key) >= page && sees(key))),
+    ...pageOf(
+      queues.filter(({ key, topic }) => withStates && names.has(topic) && coordinatorKey(key) >= page && sees(key)),
+    ),
   });
 }
 
@@ -84,6 +94,8 @@ export async function mirrorOffsets(
 ): Promise<CommitOffsetsResponse> {
   checkWriter(context, access, offsets);
   enforce(access.rejection('alterGroupOffsets', groupId));
+  if (offsets.some(({ isDeleted }) => isDeleted) && isLevelTooLow(context.requests.image(), allowsMirrorRepairs))
+    throw new RequestError('UNSUPPORTED_VERSION', `a mirror that deletes offsets needs ${requiredLevel(18)}`);
   return { errorCodes: (await context.coordinators.groups.commitMirrored(groupId, offsets)).map(outcomeNumber) };
 }
 

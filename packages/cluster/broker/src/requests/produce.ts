@@ -19,7 +19,7 @@ import { notLedHere, replicationWaitMs } from './leadership.ts';
 import { ACKS_LEADER, ACKS_NONE, leaderRejection } from './produce-leader.ts';
 import { checkBatches, type ProduceRejection, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
-import { explainRejection, verifyDuplicate } from './sequence-checks.ts';
+import { awaitRetry, explainRejection, overtakingRejection, verifyDuplicate } from './sequence-checks.ts';
 import { joinBatch, startKey, type TransactionAsk, tryAgain } from './transaction-starts.ts';
 
 // The batches of a producer take four steps:
@@ -92,8 +92,8 @@ export function produce(
   const partition = context.partition(ask.topicId, ask.partition);
   if (partition === undefined) return { kind: 'rejected', ...notLedHere(context, ask) };
   const outcome = checkAndAdmit(context, access, ask, partition);
-  if (outcome instanceof Promise) return outcome.then((later) => countOutcome(partition, later));
-  return countOutcome(partition, outcome);
+  if (outcome instanceof Promise) return outcome.then((later) => noteOutcome(context, ask, partition, later));
+  return noteOutcome(context, ask, partition, outcome);
 }
 
 /**
@@ -110,8 +110,15 @@ const OUTCOMES: Partial<Record<ErrorCode, string>> = {
   REQUEST_TIMED_OUT: 'the batch was appended but not replicated in time; send it again, or use a longer timeout',
 };
 
-function countOutcome(partition: Partition, outcome: ProduceOutcome): ProduceOutcome {
-  if (outcome.kind === 'rejected') partition.counters.failedProduceRequests++;
+function noteOutcome(
+  context: RequestContext,
+  ask: ProduceAsk,
+  partition: Partition,
+  outcome: ProduceOutcome,
+): ProduceOutcome {
+  if (outcome.kind !== 'rejected') return outcome;
+  partition.counters.failedProduceRequests++;
+  awaitRetry(context, partition, ask.records, outcome.code);
   return outcome;
 }
 
@@ -181,6 +188,8 @@ function append(
   const header = checked.batches[0]?.header;
   if (header !== undefined && isTransactional(header) && beginsUnjoined(partition, header, ask.joinedAfter))
     return tryAgain('the transaction ended while the batch was prepared');
+  const overtaking = overtakingRejection(context, partition, header);
+  if (overtaking !== undefined) return overtaking;
   const hasAppendTime = timeMs !== undefined || config.messageTimestampType === 'LogAppendTime';
   const appendTimeMs = hasAppendTime ? (timeMs ?? context.clock.wallMs()) : -1;
   const records = hasAppendTime ? withAppendTime(checked, appendTimeMs, context.checksum) : checked;

@@ -1,6 +1,12 @@
 import { errorNumber, pureChecksum, utf8Encode } from '@moldau/base';
 import { initProducerId, offsetForLeaderEpoch, produce } from '@moldau/kafka-protocol';
-import { AlterConfigsRequest, ConfigChange, ControllerService } from '@moldau/proto';
+import {
+  AlterConfigsRequest,
+  ConfigChange,
+  ControllerService,
+  MirrorApiService,
+  MirroredPartition,
+} from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from '../support/broker-world.ts';
@@ -70,6 +76,37 @@ test('after a failover: a producer of the source continues its sequence, and a n
   expect(id).toBeGreaterThan(2 ** 47);
   expect(await world.send('y', id, 1)).toMatchObject(OUT_OF_ORDER);
   expect(await world.send('x', id, 0)).toMatchObject({ errorCode: 0, baseOffset: 1 });
+});
+
+test('after a failover: the second batch of a producer does not overtake its rejected first one', async () => {
+  const world = await FailoverWorld.start();
+  await world.failOver();
+  world.leader = 2;
+  for (const id of [1, 2])
+    expect(await world.send('a', id, 40)).toMatchObject({ errorCode: errorNumber('NOT_LEADER_OR_FOLLOWER') });
+  await world.moveLeader(2);
+  expect(await world.send('b', 1, 41)).toMatchObject({ errorCode: errorNumber('NOT_ENOUGH_REPLICAS') });
+  expect(await world.send('a', 1, 40)).toMatchObject({ errorCode: 0, baseOffset: 0 });
+  expect(await world.send('b', 1, 41)).toMatchObject({ errorCode: 0, baseOffset: 1 });
+  await world.run(10_000);
+  expect(await world.send('b', 2, 41)).toMatchObject({ errorCode: 0, baseOffset: 2 });
+});
+
+test('after a failover: a retry of a copied batch is a duplicate at each leader, and a namesake is not', async () => {
+  const world = await FailoverWorld.start();
+  for (const id of [1, 2]) await world.send('east', id, 0);
+  world.controller.setConfig('t', 'mirror.state', 'stopped');
+  await world.run(500);
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'test', clientId: 'test' });
+  const at = MirroredPartition.create({ topicId: world.topicId });
+  for (const _ of [1, 2]) await world.settle(channel.call(MirrorApiService.promoteMirrored, at, { timeoutMs: 5000 }));
+  await world.failOver();
+  expect(await world.send('west', 2, 0)).toMatchObject({ errorCode: 0, baseOffset: 4 });
+  for (const leader of [1, 2]) {
+    await world.moveLeader(leader);
+    expect(await world.send('east', 1, 0)).toMatchObject({ errorCode: 0, baseOffset: 0 });
+    expect(await world.send('next', 1, 1)).toMatchObject({ errorCode: 0, baseOffset: 5 });
+  }
 });
 
 test.for([{}, { 'message.timestamp.type': 'LogAppendTime' }, { 'compression.type': 'gzip' }] as Record<

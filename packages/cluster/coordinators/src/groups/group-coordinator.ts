@@ -341,7 +341,7 @@ export class GroupCoordinator {
     return outcomes.map((outcome) => outcome ?? error);
   }
 
-  /** Commits for a mirror, where nobody else has. Returns the outcomes that `MirrorOffsets` describes, in order. */
+  /** Commits or deletes for a mirror, where nobody else has committed. Returns the outcomes of `MirrorOffsets`. */
   async commitMirrored(
     groupId: string,
     wanted: readonly OffsetToMirror[],
@@ -358,14 +358,21 @@ export class GroupCoordinator {
       const isExpected = (last?.offset ?? -1) === expectedOffset && stored?.isPending(topic, partition) !== true;
       return isExpected ? undefined : 'INVALID_RECORD_STATE';
     });
-    const offsets = wanted.flatMap((each, index) => (faults[index] ? [] : { ...each, topic: '', leaderEpoch: -1 }));
+    const sound = wanted.filter((_, index) => faults[index] === undefined);
+    const going = sound
+      .filter(({ isDeleted }) => isDeleted)
+      .map(({ topicId, partition }) => ({ topic: topicById(this.#topic.image, topicId)?.name ?? '', partition }))
+      .filter(({ topic, partition }) => stored?.has(topic, partition));
+    const deleting = new Promise<ErrorCode | undefined>((resolve) => shard.delete(groupId, going, resolve));
+    const offsets = sound.flatMap((each) => (each.isDeleted ? [] : { ...each, topic: '', leaderEpoch: -1 }));
     const { accepted, outcomes } = this.#check(groupId, shard, { offsets });
     const marked = accepted.map((each): CommittedOffset => ({ ...each, entry: { ...each.entry, isMirrored: true } }));
     const error = await new Promise<ErrorCode | undefined>((resolve) => {
       shard.commit(groupId, { memberId: '', instanceId: null, generation: -1 }, marked, resolve);
     });
     const rest = outcomes.values();
-    return faults.map((fault) => fault ?? rest.next().value ?? error);
+    const ofDeletion = await deleting;
+    return wanted.map(({ isDeleted }, at) => faults[at] ?? (isDeleted ? ofDeletion : (rest.next().value ?? error)));
   }
 
   /** Returns the outcomes in the order of the offsets. The offsets are pending until the transaction ends. */

@@ -29,6 +29,8 @@ interface RememberedBatch {
   readonly lastSequence: number;
   readonly baseOffset: Offset;
   readonly endOffset: Offset;
+  /** As a signed number, which takes no memory of its own. It is kept in memory only. */
+  readonly crc: number | undefined;
 }
 
 /** The end of a producer's last transaction. */
@@ -140,6 +142,11 @@ const ACCEPTED: SequenceVerdict = { kind: 'accepted' };
 export class ProducerState {
   /** The producers, in the order of their last appends. */
   #producers = new Map<ProducerId, ProducerEntry>();
+  /**
+   * The producers from before the last producer reset, until that expires. Their ids may be those of other producers now, so they
+   * only recognise the retry of a mirrored batch, by its checksum. They are kept in memory only.
+   */
+  #mirrored: ReadonlyMap<ProducerId, ProducerEntry> | undefined;
   /** Highest id of a producer that was, or may have been, forgotten. Ids are never reused, so one number is enough. */
   #forgottenMax: ProducerId = NO_PRODUCER_ID;
   readonly #transactions = new OpenTransactions();
@@ -212,7 +219,8 @@ export class ProducerState {
    */
   check(header: BatchHeader, foreignIdEnd: ProducerId = 0): SequenceVerdict {
     if (header.producerId === NO_PRODUCER_ID || isControl(header)) return ACCEPTED;
-    const verdict = this.#checkProducer(header, foreignIdEnd);
+    const retry = header.producerId < foreignIdEnd ? this.#checkMirrored(header) : undefined;
+    const verdict = retry ?? this.#checkProducer(header, foreignIdEnd);
     if (verdict.kind !== 'accepted' || (this.#transactions.size === 0 && !isTransactional(header))) return verdict;
     const isOpen = this.#transactions.firstOffsetOf(header.producerId) !== undefined;
     if (isOpen && !isTransactional(header))
@@ -245,6 +253,15 @@ export class ProducerState {
       'TRANSACTION_COORDINATOR_FENCED',
       `has the old coordinator epoch ${coordinatorEpoch}; the newest is ${newestEpoch}`,
     );
+  }
+
+  #checkMirrored(header: BatchHeader): SequenceVerdict | undefined {
+    // The failover has aborted the transactions that were open.
+    if (isTransactional(header)) return undefined;
+    const same = this.#mirrored
+      ?.get(header.producerId)
+      ?.batches.find(({ baseSequence, crc }) => baseSequence === header.baseSequence && crc === (header.crc | 0));
+    return same && { kind: 'duplicate', baseOffset: same.baseOffset, endOffset: same.endOffset };
   }
 
   #checkProducer(header: BatchHeader, foreignIdEnd: ProducerId): SequenceVerdict {
@@ -293,6 +310,7 @@ export class ProducerState {
       lastSequence: sequenceAfter(header.baseSequence, header.lastOffsetDelta),
       baseOffset: header.baseOffset,
       endOffset: batchEndOffset(header),
+      crc: header.crc | 0,
     };
     if (isTransactional(header)) this.#transactions.observe(header.producerId, header.baseOffset);
     const { producerId, producerEpoch: epoch } = header;
@@ -324,7 +342,13 @@ export class ProducerState {
     const known = this.#producers.get(producerId);
     const batches = known?.epoch === producerEpoch ? known.batches : [];
     if (known === undefined && producerId <= this.#forgottenMax)
-      batches.push({ baseSequence: SEQUENCE_UNKNOWN, lastSequence: SEQUENCE_UNKNOWN, baseOffset, endOffset });
+      batches.push({
+        baseSequence: SEQUENCE_UNKNOWN,
+        lastSequence: SEQUENCE_UNKNOWN,
+        baseOffset,
+        endOffset,
+        crc: undefined,
+      });
     this.#transactions.end(producerId, baseOffset);
     this.#hasMarkers = true;
     const marker = { coordinatorEpoch, endOffset };
@@ -338,7 +362,10 @@ export class ProducerState {
    */
   #reset({ baseOffset }: BatchHeader): void {
     for (const { producerId } of this.#transactions.open) this.#transactions.end(producerId, baseOffset);
-    this.#producers.clear();
+    this.#producers.delete(RESET_PRODUCER_ID);
+    // A repeated failover appends a second reset.
+    if (this.#producers.size > 0) this.#mirrored = this.#producers;
+    this.#producers = new Map();
   }
 
   #put(producerId: ProducerId, entry: ProducerEntry): void {
@@ -399,6 +426,7 @@ export class ProducerState {
   }
 
   clear(): void {
+    this.#mirrored = undefined;
     this.#producers.clear();
     this.#transactions.clear();
     this.#hasMarkers = false;
@@ -508,6 +536,7 @@ export class ProducerState {
     const { open, ended } = reader.remaining > 0 ? readTransactions(reader, producers) : { open: [], ended: [] };
     if (reader.remaining > 0) throw new MalformedBytesError(`${reader.remaining} extra bytes after the producers`);
     this.#producers = producers;
+    this.#mirrored = undefined;
     this.#forgottenMax = forgottenMax;
     this.#transactions.replaceWith(open, ended);
     this.#hasMarkers = hasMarkers;
@@ -523,7 +552,8 @@ export class ProducerState {
 
   #forget(producerId: ProducerId): void {
     this.#producers.delete(producerId);
-    if (producerId !== RESET_PRODUCER_ID) this.#forgottenMax = Math.max(this.#forgottenMax, producerId);
+    if (producerId === RESET_PRODUCER_ID) this.#mirrored = undefined;
+    else this.#forgottenMax = Math.max(this.#forgottenMax, producerId);
   }
 }
 
@@ -616,5 +646,6 @@ function readBatch(reader: ByteReader): RememberedBatch {
     lastSequence: reader.int32(),
     baseOffset: reader.int64(),
     endOffset: reader.int64(),
+    crc: undefined,
   };
 }

@@ -14,6 +14,7 @@ import {
   QUEUE_GROUP_CONFIGS,
   QUEUE_TOPIC_CONFIGS,
   SCHEMA_CONFIGS,
+  SOURCE_EPOCH_CONFIG,
   TAKEOVERS_CONFIG,
   TIERING_CONFIGS,
   UNDELETE_CONFIG,
@@ -24,6 +25,7 @@ import {
   allowsFormatValidation,
   allowsFullMirrors,
   allowsJobs,
+  allowsMirrorRepairs,
   allowsSchemaValidation,
   allowsTiering,
   allowsTuningConfigs,
@@ -56,6 +58,7 @@ export function validationConfigProblem(
 ): string | undefined {
   if (value === undefined) return undefined;
   const needs = (level: number): string => `${name} needs ${requiredLevel(level)}`;
+  if (name === SOURCE_EPOCH_CONFIG.name) return allowsMirrorRepairs(features) ? undefined : needs(18);
   if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
   if (name === FORMAT_VALIDATION) return allowsFormatValidation(features) ? undefined : needs(13);
   if (name === CLAIM_CONFIG.name) return noticesCopiedDisks(features) ? undefined : needs(17);

@@ -1,6 +1,12 @@
 import { randomUuid, type TopicId } from '@moldau/base';
 import { ControllerService, NewTopicsEntry } from '@moldau/proto';
-import { CLOSED_GROUP_CONFIGS, FAILOVER_POINT_CONFIG, MIRROR_CONFIGS, TIERING } from '@moldau/settings';
+import {
+  CLOSED_GROUP_CONFIGS,
+  FAILOVER_POINT_CONFIG,
+  MIRROR_CONFIGS,
+  SOURCE_EPOCH_CONFIG,
+  TIERING,
+} from '@moldau/settings';
 import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { askAsCoordinator, Proposals } from './proposals.ts';
@@ -13,6 +19,7 @@ import { askAsCoordinator, Proposals } from './proposals.ts';
 const UNPORTABLE: ReadonlySet<string> = new Set([
   ...MIRROR_CONFIGS.map(({ name }) => name),
   ...CLOSED_GROUP_CONFIGS.map(({ name }) => name),
+  SOURCE_EPOCH_CONFIG.name,
   'leader.replication.throttled.replicas',
   'follower.replication.throttled.replicas',
   FAILOVER_POINT_CONFIG.name,

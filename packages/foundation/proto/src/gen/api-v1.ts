@@ -9066,9 +9066,11 @@ export interface DescribePositionsResponse {
   readonly states: readonly QueueState[];
   /** Empty after the last states. */
   readonly nextPage: string;
+  /** Topics in which a group that the client may not describe has a position. */
+  readonly hiddenTopicIds: readonly string[];
 }
 export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> = messageCodec<DescribePositionsResponse>({
-  empty: () => ({ errorCode: 0, coverage: undefined, closedTopicIds: [], active: [], states: [], nextPage: '' }),
+  empty: () => ({ errorCode: 0, coverage: undefined, closedTopicIds: [], active: [], states: [], nextPage: '', hiddenTopicIds: [] }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.coverage !== undefined) writeNested(w, 18, Coverage, m.coverage);
@@ -9076,6 +9078,7 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
     for (const item of m.active) writeNested(w, 34, ActiveGroup, item);
     for (const item of m.states) writeNested(w, 42, QueueState, item);
     if (m.nextPage !== '') w.uint32(50).string(m.nextPage);
+    for (const item of m.hiddenTopicIds) w.uint32(58).string(item);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -9084,6 +9087,7 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
     const active: ActiveGroup[] = [];
     const states: QueueState[] = [];
     let nextPage: string = '';
+    const hiddenTopicIds: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9105,11 +9109,14 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
         case 50:
           nextPage = r.string();
           break;
+        case 58:
+          hiddenTopicIds.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, coverage, closedTopicIds, active, states, nextPage };
+    return { errorCode, coverage, closedTopicIds, active, states, nextPage, hiddenTopicIds };
   },
 });
 
@@ -9226,15 +9233,18 @@ export interface OffsetToMirror {
   readonly metadata: string;
   /** -1: none is stored. */
   readonly expectedOffset: number;
+  /** From level 18: deletes the stored offset. */
+  readonly isDeleted: boolean;
 }
 export const OffsetToMirror: MessageCodec<OffsetToMirror> = messageCodec<OffsetToMirror>({
-  empty: () => ({ topicId: '', partition: 0, offset: 0, metadata: '', expectedOffset: 0 }),
+  empty: () => ({ topicId: '', partition: 0, offset: 0, metadata: '', expectedOffset: 0, isDeleted: false }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
     if (m.offset !== 0) int64Write(w.uint32(24), m.offset);
     if (m.metadata !== '') w.uint32(34).string(m.metadata);
     if (m.expectedOffset !== 0) int64Write(w.uint32(40), m.expectedOffset);
+    if (m.isDeleted !== false) w.uint32(48).bool(m.isDeleted);
   },
   read(r, end) {
     let topicId: string = '';
@@ -9242,6 +9252,7 @@ export const OffsetToMirror: MessageCodec<OffsetToMirror> = messageCodec<OffsetT
     let offset: number = 0;
     let metadata: string = '';
     let expectedOffset: number = 0;
+    let isDeleted: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9260,11 +9271,14 @@ export const OffsetToMirror: MessageCodec<OffsetToMirror> = messageCodec<OffsetT
         case 40:
           expectedOffset = int64Read(r);
           break;
+        case 48:
+          isDeleted = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, offset, metadata, expectedOffset };
+    return { topicId, partition, offset, metadata, expectedOffset, isDeleted };
   },
 });
 

@@ -574,6 +574,31 @@ export const MarkedOffsets: MessageCodec<MarkedOffsets> = messageCodec<MarkedOff
   },
 });
 
+/** Key groups/NAME, from level 18: the groups that have had offsets in the source. The link deletes only their offsets. */
+export interface MirroredGroups {
+  readonly groupIds: readonly string[];
+}
+export const MirroredGroups: MessageCodec<MirroredGroups> = messageCodec<MirroredGroups>({
+  empty: () => ({ groupIds: [] }),
+  write(w, m) {
+    for (const item of m.groupIds) w.uint32(10).string(item);
+  },
+  read(r, end) {
+    const groupIds: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupIds.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupIds };
+  },
+});
+
 /** Key group-configs/NAME, from level 17: the values that the link has set or is about to set. */
 export interface MirroredGroupConfigs {
   readonly configs: readonly MirroredGroupConfig[];

@@ -16,6 +16,13 @@ export const FAILOVER_POINT_CONFIG: ConfigDefinition = managedConfig(
   'The cluster from which the topic was last taken over, and where its partitions ended then, as CLUSTER:OFFSET:OFFSET and so on. Set by moldau mirror.',
 );
 
+export const SOURCE_EPOCH_CONFIG: ConfigDefinition = managedConfig(
+  'mirror.source.epoch',
+  { kind: 'integer', bits: 32, min: 0, max: 2 ** 31 - 1 },
+  '0',
+  'A leader epoch of the source that was ahead of the clock. A failover continues above it. Set by moldau mirror.',
+);
+
 /** A failover point, or an item of the takeovers. */
 interface TakeoverValue {
   readonly clusterId: string;

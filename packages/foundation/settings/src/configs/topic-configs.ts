@@ -4,7 +4,7 @@ import { PREFERRED_ZONES_CONFIG } from './leader-zone-configs.ts';
 import { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS } from './mirror-configs.ts';
 import { QUEUE_TOPIC_CONFIGS } from './queue-configs.ts';
 import { KEEP_ZONES_CONFIG } from './repair-configs.ts';
-import { FAILOVER_POINT_CONFIG, TAKEOVERS_CONFIG } from './takeover-configs.ts';
+import { FAILOVER_POINT_CONFIG, SOURCE_EPOCH_CONFIG, TAKEOVERS_CONFIG } from './takeover-configs.ts';
 import { TIERING_CONFIGS } from './tiering-configs.ts';
 import { VALIDATION_CONFIGS } from './validation-configs.ts';
 
@@ -314,6 +314,7 @@ export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
   ...CLOSED_GROUP_CONFIGS,
   ...MIRROR_CONFIGS,
   FAILOVER_POINT_CONFIG,
+  SOURCE_EPOCH_CONFIG,
   TAKEOVERS_CONFIG,
   ...REPLICATION,
   KEEP_ZONES_CONFIG,

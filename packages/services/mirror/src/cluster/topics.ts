@@ -23,7 +23,7 @@ export interface ConfiguredTopic extends Topic {
 export async function listTopics(
   client: Client,
   call: Call,
-): Promise<{ readonly clusterId: string; readonly topics: readonly Topic[] }> {
+): Promise<{ readonly clusterId: string; readonly topics: readonly Topic[]; readonly leaderEpochMax: number }> {
   const { calls, metadata } = partsOf(client);
   const request = { topics: [], brokersOnly: false, minMetadataOffset: metadata.metadataOffset };
   const found = await calls.any((channel, limits) => channel.call(ApiService.metadata, request, limits), call);
@@ -31,7 +31,14 @@ export async function listTopics(
   const topics = found.topics
     .filter(({ errorCode }) => errorCode === NO_ERROR)
     .map(({ name, topicId, partitions }) => ({ name, topicId, partitionCount: partitions.length }));
-  return { clusterId: found.clusterId, topics: topics.sort((left, right) => (left.name < right.name ? -1 : 1)) };
+  const leaderEpochMax = found.topics
+    .flatMap(({ partitions }) => partitions)
+    .reduce((max, { leaderEpoch }) => Math.max(max, leaderEpoch), -1);
+  return {
+    clusterId: found.clusterId,
+    leaderEpochMax,
+    topics: topics.sort((left, right) => (left.name < right.name ? -1 : 1)),
+  };
 }
 
 /** Returns the topics of the source that the link selects. @throws MoldauError INCONSISTENT_CLUSTER_ID */

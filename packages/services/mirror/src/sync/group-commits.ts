@@ -17,6 +17,8 @@ export interface StoredOffset extends CommittedOffset {
 export interface OffsetChange extends CopyPartition {
   readonly offset: bigint;
   readonly metadata: string;
+  /** From level 18: the source has no offset any more. */
+  readonly isDeleted: boolean;
   /** What the target had before the source was read. */
   readonly before: StoredOffset | undefined;
 }

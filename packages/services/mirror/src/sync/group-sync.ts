@@ -5,14 +5,14 @@
 import type { Offset } from '@moldau/base';
 import type { GroupListing } from '@moldau/client';
 import { partitionKey } from '@moldau/client/parts';
-import { MarkedOffsets, type MirrorDifference } from '@moldau/proto';
+import { MarkedOffsets, type MirrorDifference, MirroredGroups } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
-import { hasFullMirrors } from '../cluster/level.ts';
+import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { copiesGroup } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { partitionsOf } from '../cluster/topics.ts';
+import { partitionsOf, sourceTopics } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import {
   type CommitOutcome,
@@ -29,6 +29,8 @@ import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } f
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 
 const MARKED: Entry<MarkedOffsets> = { kind: 'offsets', codec: MarkedOffsets };
+/** The mark alone allows no deletion: a failback also marks the offsets of groups that the new source never had. */
+const KNOWN: Entry<MirroredGroups> = { kind: 'groups', codec: MirroredGroups };
 /** Time for which one round waits for the transactions of a group. */
 const STABLE_MS_MAX = 3_000;
 const FOREIGN_REMEDY =
@@ -68,7 +70,9 @@ export const GROUP_SYNC: StateSync = {
 
   admit: async ({ target }, link, call) => ({ ...link, marksOffsets: await hasFullMirrors(target, call) }),
 
-  async reverse(clusters, { link, points }, call) {
+  async reverse(clusters, { link, points, store, oldStore }, call) {
+    const known = oldStore.get(KNOWN, link.name);
+    if (known && (await hasMirrorRepairs(clusters.target, call))) await store.put(KNOWN, link.name, known, call);
     if (!link.marksOffsets) return await claimUnmarked(clusters.target, points, call);
     await claimPositions(clusters.target, { topics: claimedTopics(points), ofQueues: false, isUpgrade: false }, call);
     await removeGroupFence(clusters, link, call);
@@ -108,23 +112,25 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
   const read = async (groupId: string): Promise<StoredOffset[]> =>
     (await offsetsOf(source, groupId, call)).filter(({ topic }) => topics.has(topic));
   // The mirror may have no right in the target on a group that reads none of its topics.
-  const copied = await eachGroup(
-    work,
-    groups.map(({ groupId }) => groupId),
-    read,
-  );
-  const readers = [...copied].flatMap(([groupId, offsets]) => (offsets.length > 0 ? groupId : []));
+  const known = round.store.get(KNOWN, link.name)?.groupIds ?? [];
+  const selected = new Set(known.filter((groupId) => copiesGroup(link, groupId)));
+  const copied = await eachGroup(work, [...new Set([...groups.map(({ groupId }) => groupId), ...selected])], read);
+  const readers = [...copied].flatMap(([id, offsets]) => (offsets.length > 0 || selected.has(id) ? id : []));
+  const gone = new Set<string>();
   if (readers.length > 0) {
+    await changeKnown(work, { added: readers.filter((groupId) => !selected.has(groupId)), gone });
     const existing = await eachGroup(work, readers, (groupId) => offsetsOf(target, groupId, call));
     const ends = await copiedEnds(clusters, topics, call);
     await eachGroup(work, [...existing.keys()], async (groupId) => {
       const of = { groupId, existing: existing.get(groupId) ?? [], ends };
       const isEqual =
         textOf(copied.get(groupId) ?? []) === textOf(of.existing.filter(({ topic }) => topics.has(topic)));
+      if (isEqual && copied.get(groupId)?.length === 0) gone.add(groupId);
       if (isEqual) return;
       const wanted = await read(groupId);
       copied.set(groupId, wanted);
       const changes = changesOf(work, { ...of, wanted });
+      if (selected.has(groupId)) changes.push(...(await deletionsOf(work, { ...of, wanted })));
       if (changes.length === 0 || !(await round.mayChange())) return;
       const outcomes = await commit(target, groupId, changes, call);
       for (const [index, change] of changes.entries()) {
@@ -133,6 +139,7 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       }
     });
   }
+  await changeKnown(work, { added: [], gone });
   if (activity !== undefined) await checkFinal(work, { activity, groups, copied });
   return [...general, ...syncProblems('group', work.problems, round)];
 }
@@ -173,15 +180,44 @@ function changesOf(
     if (topic === undefined || end === undefined) return [];
     const offset = each.offset < end ? each.offset : BigInt(end);
     if (before?.offset === offset && before.metadata === each.metadata) return [];
-    return [{ ...each, topicId: topic.topicId, offset, before }];
+    return [{ ...each, topicId: topic.topicId, offset, before, isDeleted: false }];
   });
 }
 
+/** Those of a topic that has moved stay: whoever tidies up the source does not mean them. */
+async function deletionsOf(
+  { clusters, round, topics, call }: Work,
+  { wanted, existing }: Readonly<Record<'wanted' | 'existing', readonly StoredOffset[]>>,
+): Promise<OffsetChange[]> {
+  const kept = new Set(wanted.map(partitionKey));
+  const deletions = existing.flatMap((before) => {
+    const topic = topics.get(before.topic);
+    if (topic === undefined || topic.point !== undefined || kept.has(partitionKey(before))) return [];
+    return { ...before, topicId: topic.topicId, before, isDeleted: true };
+  });
+  if (deletions.length === 0) return [];
+  // Offsets also go with their topic. Its copy stays, and keeps them.
+  const left = new Set((await sourceTopics(clusters.source, round.link, call)).map(({ topicId }) => topicId));
+  return deletions.filter(({ topic }) => left.has(topics.get(topic)?.sourceTopicId ?? ''));
+}
+
+async function changeKnown(
+  { clusters, round: { link, store, mayChange }, call }: Work,
+  { added, gone }: { readonly added: readonly string[]; readonly gone: ReadonlySet<string> },
+): Promise<void> {
+  if (added.length + gone.size === 0 || !(await hasMirrorRepairs(clusters.target, call)) || !(await mayChange()))
+    return;
+  const all = new Set([...(store.get(KNOWN, link.name)?.groupIds ?? []), ...added]);
+  await store.put(KNOWN, link.name, { groupIds: [...all].filter((groupId) => !gone.has(groupId)) }, call);
+}
+
 function problemOf(
-  { offset, before }: OffsetChange,
+  { offset, before, isDeleted }: OffsetChange,
   outcome: CommitOutcome | undefined,
   isLast: boolean,
 ): Pick<GroupProblem, 'text' | 'severity'> | undefined {
+  // The group now lives in the target alone.
+  if (isDeleted && outcome === 'members') return undefined;
   if (outcome === 'members') {
     const text =
       'its offsets are not copied while it has members in this cluster. Stop them, or wait until their sessions have expired';

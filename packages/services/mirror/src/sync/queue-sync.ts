@@ -9,7 +9,7 @@ import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
 import { matches } from '../cluster/name-patterns.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { sourceTopics, type Topic } from '../cluster/topics.ts';
+import { listCopies, sourceTopics, type Topic } from '../cluster/topics.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
@@ -45,6 +45,11 @@ export const QUEUE_SYNC: StateSync = {
     const names = groupIdsOf(found.queues).filter((groupId) => !matches(link.movedGroups, groupId));
     const uncopied = names.filter((groupId) => !copiesQueue(link, groupId));
     const coarse = found.offers === 'states' ? [] : names.filter((groupId) => copiesQueue(link, groupId));
+    const isCopying = link.copiesQueues && (await hasFullMirrors(clusters.target, call));
+    const here = isCopying ? await targetQueues(clusters, await listCopies(clusters.target, link, call), call) : [];
+    const stale = groupIdsOf(here.filter(({ isMirrored, startOffset }) => isMirrored && startOffset >= 0)).filter(
+      (groupId) => copiesQueue(link, groupId) && !names.includes(groupId),
+    );
     const when = (applies: boolean, message: string, remedy: string) =>
       applies ? [{ kind: 'queues', message, remedy }] : [];
     return [
@@ -53,6 +58,11 @@ export const QUEUE_SYNC: StateSync = {
         coarse.length > 0,
         `${someNames(coarse)}: ${REPEATS}`,
         'let the workers finish all jobs before they move',
+      ),
+      ...when(
+        stale.length > 0,
+        `the source does not show these queues, and this cluster still has their state: ${someNames(stale)}`,
+        'if they were deleted, run moldau group delete here too',
       ),
       ...when(await hidesQueues(clusters, found, topics, call), HIDDEN, HIDDEN_REMEDY),
       ...found.problems.flatMap(({ groupId, text }) =>

@@ -1,6 +1,8 @@
 import { ACL_SYNC } from './acl-sync.ts';
+import { EPOCH_SYNC } from './epoch-sync.ts';
 import { GROUP_CONFIG_SYNC } from './group-config-sync.ts';
 import { GROUP_SYNC } from './group-sync.ts';
+import { HIDDEN_POSITIONS } from './hidden-positions.ts';
 import { QUEUE_SYNC } from './queue-sync.ts';
 import { QUOTA_SYNC } from './quota-sync.ts';
 import { RIGHTS_SYNC } from './rights-sync.ts';
@@ -18,4 +20,6 @@ export const STATE_SYNCS: readonly StateSync[] = [
   SCHEMA_SYNC,
   USER_SYNC,
   RIGHTS_SYNC,
+  HIDDEN_POSITIONS,
+  EPOCH_SYNC,
 ];
