@@ -34,7 +34,7 @@ test('failover: the guides force a failover, and fail back with the record that 
   page.leaveOut('failover dr --yes', 'the test above runs it');
   await copier.stop();
   await page.run('order-late');
-  await page.run('--force', { lines: [/^warning: the copier has last reported/] });
+  await page.run('--force', { lines: [/^warning: (the copier has last reported|the source is not fenced yet)/] });
   await page.run('order-4');
   page.assertAllRun();
 

@@ -115,10 +115,13 @@ test('mirror command: creates, copies, reports, drills, fails over and fails bac
   await west.run(['mirror', 'resume', 'dr']);
 
   expect(await west.run(['mirror', 'failover', 'dr', ...source])).toMatchObject({ code: 2 });
-  const failover = await west.run(['mirror', 'failover', 'dr', '-y', ...source]);
-  expect(failover).toMatchObject({ code: 0, err: expect.stringContaining('0 records missing') });
   // This user may not change configs there.
-  expect(failover.err).toContain('the source is not closed to producers');
+  expect(await west.run(['mirror', 'failover', 'dr', '-y', ...source])).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/the source cannot be closed.*--no-fence/),
+  });
+  const failover = await west.run(['mirror', 'failover', 'dr', '-y', '--no-fence', ...source]);
+  expect(failover).toMatchObject({ code: 0, err: expect.stringContaining('0 records missing') });
   // The partition now ends with a marker.
   expect((await west.run(['consume', 'orders', '--until-end'])).out).toBe('a\nb\nc\nd\n');
   await west.send('orders', ['e']);

@@ -154,6 +154,7 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauQueueRefusing: found('queue-refusing'),
   MoldauTransactionHanging: found('transaction-hanging'),
   MoldauWorkStopped: found('task-failed', 'task-waiting', 'worker-silent'),
+  MoldauFailoverUnfinished: found('failover-unfinished'),
   MoldauMirrorBehind: found('mirror-behind'),
   MoldauRecordsGivenUp: found('dead-letters-growing', 'late-records-dropped'),
   MoldauStorageUnreadable: found('storage-damaged', 'storage-mismatch', 'storage-adopting', 'catalog-unreadable'),

@@ -327,6 +327,14 @@ groups:
         annotations:
           summary: "The {{ $labels.subject }} {{ $labels.name }} has failed, waits or is silent."
           description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
+      - alert: MoldauFailoverUnfinished
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="failover-unfinished"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A failover of the mirror {{ $labels.name }} has not ended, or its old source is not fenced."
+          description: "`moldau why` tells which, and what to do."
       - alert: MoldauMirrorBehind
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="mirror-behind"}[3m]))
         for: 10m

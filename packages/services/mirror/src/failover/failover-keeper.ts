@@ -10,6 +10,8 @@ import { advance } from './advance.ts';
 import { informSource } from './source-record.ts';
 
 const ROUND_MS = 1_000;
+/** Each denial is a line in the audit log of its cluster. */
+const DENIED_PAUSE_MS = 10_000;
 const CALL_MS = 10_000;
 /** Timeout of one attempt to reach the source. It is short, so that no back-off delays the fence of one that returns. */
 const SOURCE_MS = 3_000;
@@ -49,6 +51,7 @@ export class FailoverKeeper {
         const { code, message: reason } = failureOf(error, signal);
         if (code !== this.#failure) logger.warn('the state of the failover cannot be kept up', { reason });
         this.#failure = code;
+        if (code.endsWith('AUTHORIZATION_FAILED')) await delay(timers, DENIED_PAUSE_MS, signal);
       }
     }
   }

@@ -37,7 +37,6 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   let [points, divergences] = [store.link(name).failoverPoints, store.link(name).divergences];
   // Each write has all that is decided, because another command may have overwritten the one before.
   const write = async (hasEnded: boolean): Promise<MirrorLink> => {
-    await control.proceed('renew', call);
     const change = (old: MirrorLink): Partial<MirrorLink> => {
       if (old.generation > state.takeoverGeneration && control.isStored && old.state === 'active')
         throw control.overtaken();

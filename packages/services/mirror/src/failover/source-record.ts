@@ -118,6 +118,8 @@ export async function informSource(runner: Runner, call: Call): Promise<SourceRe
     await control.tryTo('leave-source', {}, call);
     return undefined;
   }
+  if (isFenceDue && record.generation > control.state.generation)
+    throw new MoldauError('POLICY_VIOLATION', `the source has a later fence of mirror ${name} than this cluster knows`);
   await record.follow(wantedFence, call);
   if (isFenceDue) await control.tryTo('followed', { generation: wantedFence.generation }, call);
   return record;

@@ -13,6 +13,7 @@ import { EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
 import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { type MessageCodec, MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, hasCode, mapConcurrently, withDeadline } from '../cluster/call.ts';
+import { checkGuard } from './mirror-control.ts';
 
 /** The partition with the links into a cluster. Its values are in proto/moldau/mirror/v1/records.proto. */
 const AT = { topic: MIRRORS_TOPIC, partition: 0 };
@@ -140,6 +141,7 @@ export class LinkStore {
   }
 
   async removeKeys(keys: readonly string[], call: Call): Promise<void> {
+    await checkGuard(this.#client, call);
     await mapConcurrently(keys, (key) => this.#put(key, null, call));
   }
 
@@ -155,8 +157,9 @@ export class LinkStore {
     await createInternalTopics(this.#client, [topic], call);
   }
 
-  putLink(link: MirrorLink, call: Call): Promise<void> {
-    return this.#put(`link/${link.name}`, MirrorLink.encode(link), call);
+  async putLink(link: MirrorLink, call: Call): Promise<void> {
+    await checkGuard(this.#client, call);
+    await this.#put(`link/${link.name}`, MirrorLink.encode(link), call);
   }
 
   putProgress(name: string, progress: MirrorProgress, call: Call): Promise<void> {

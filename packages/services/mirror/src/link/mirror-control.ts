@@ -88,9 +88,7 @@ export class MirrorControl {
   }
 
   overtaken(): MoldauError {
-    const { name } = this.#key;
-    const message = `another command has changed mirror ${name} meanwhile: see moldau mirror status ${name}`;
-    return new MoldauError('POLICY_VIOLATION', message);
+    return overtakenError(this.#key.name);
   }
 
   /** Waits until no other process works on a transition. @throws MoldauError */
@@ -162,6 +160,18 @@ export class MirrorControl {
       throw errorFromCall(error);
     }
   }
+}
+
+/** Comes before a change that cannot carry the call's guard. @throws MoldauError if the mirror has had a transition since */
+export async function checkGuard(target: Client, { guard, ...call }: Call): Promise<void> {
+  if (guard === undefined) return;
+  const { record } = await alterMirror(target, guard, call);
+  if (record?.target?.turn !== guard.turn) throw overtakenError(guard.name);
+}
+
+function overtakenError(name: string): MoldauError {
+  const message = `another command has changed mirror ${name} meanwhile: see moldau mirror status ${name}`;
+  return new MoldauError('POLICY_VIOLATION', message);
 }
 
 /** @throws MoldauError */

@@ -78,7 +78,7 @@ export async function createLink(
   // This ends what an earlier mirror of the name has left, and refuses the later of two commands.
   if (!(await control.tryTo('delete', {}, call))) throw control.overtaken();
   if (!control.isStored) await withdrawTakeovers(target, link.sourceClusterId, call);
-  await store.putLink(link, call);
+  await store.putLink(link, control.guarded(call));
   await store.refresh(call);
   await controlOf({ target, store, name: link.name }, call);
   const [failure] = await applyTopicPlan(target, plan, call);
@@ -187,8 +187,8 @@ export async function changeLink(
 
 async function updateWorkingLink(of: Stored, change: Partial<MirrorLink>, call: Call): Promise<MirrorLink> {
   const { store, name } = of;
-  await changeableControl(of, call);
-  await store.updateLink(name, () => ({ ...workingLink(store, name), ...change }), call);
+  const control = await changeableControl(of, call);
+  await store.updateLink(name, () => ({ ...workingLink(store, name), ...change }), control.guarded(call));
   await controlOf(of, call);
   return workingLink(store, name);
 }

@@ -47,7 +47,10 @@ async function held(world: MirrorWorld, work: () => Promise<void>): Promise<void
 
 async function killFailover(world: MirrorWorld, timeoutMs: number): Promise<void> {
   const command = world.machine('operator', (ports) => {
-    const [source, target] = [new Client(ports, { bootstrap: world.east.kafka }), new Client(ports, { bootstrap: world.west.grpc })];
+    const [source, target] = [
+      new Client(ports, { bootstrap: world.east.kafka }),
+      new Client(ports, { bootstrap: world.west.grpc }),
+    ];
     failOver({ name: LINK, source, target, isForced: false, note: vi.fn() }, { timeoutMs }).catch(ports.stopProcess);
     return Promise.resolve();
   });
@@ -179,7 +182,9 @@ test('failover record: late commands, late steps and a late write of the link ch
     await expect(failBack(world.clusters(west, east), plan, CALL)).rejects.toThrow('newest records');
     for (const copy of copies) await expect(promoteTopic(west.client, copy, late)).rejects.toThrow('another command');
     for (const at of copies.slice(0, 1).flatMap(partitionsOf))
-      await expect(truncateMirrored(west.client, at, { offset: 0, expectedEnd: 2 }, late)).rejects.toThrow('another command');
+      await expect(truncateMirrored(west.client, at, { offset: 0, expectedEnd: 2 }, late)).rejects.toThrow(
+        'another command',
+      );
     expect(await writable(world)).toEqual(['east']);
   }));
 

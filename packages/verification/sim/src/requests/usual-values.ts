@@ -66,6 +66,10 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
     isUndoing ? null : oneOf(random, [brokerIds, brokerIds.toReversed(), brokerIds.slice(-2)]),
   allowReplicationFactorChange: () => true,
 
+  // The records of mirrors. Their fences close no topic that a story uses.
+  'AlterMirror.name DescribeMirror.name AlterMirror.topics': () => 'fenced',
+  'AlterMirror.generation': (_, { wallMs }) => Math.floor(wallMs),
+
   // Forks and undeletes.
   'ForkTopic.source UndeleteTopic.name': (f) => f.topic,
   'ForkTopic.name': (f) => `${f.topic}-fork`,

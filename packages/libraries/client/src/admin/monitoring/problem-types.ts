@@ -64,6 +64,7 @@ export type ClusterProblemKind =
   | 'dead-letters-waiting'
   | 'dead-letters-growing'
   | 'transaction-hanging'
+  | 'failover-unfinished'
   | 'task-failed'
   | 'task-waiting'
   | 'worker-silent'

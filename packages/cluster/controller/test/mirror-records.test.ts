@@ -1,0 +1,132 @@
+import { RequestError } from '@moldau/base';
+import {
+  type ClusterImage,
+  closedGroups,
+  closesGroup,
+  decodeBatch,
+  decodeSnapshot,
+  diffImages,
+  encodeSnapshot,
+  topicMirrorState,
+} from '@moldau/metadata';
+import {
+  AlterConfigsRequest,
+  AlterMirrorRequest,
+  ConfigChange,
+  MirrorFence,
+  MirrorMove,
+  MirrorScope,
+  MirrorTransition,
+  NewTopic,
+} from '@moldau/proto';
+import { SimRandom } from '@moldau/sim-host';
+import { expect, test } from 'vitest';
+import { alterConfigs } from '../src/managers/configs.ts';
+import { attempt } from '../src/managers/decision.ts';
+import { alterMirror } from '../src/managers/mirrors.ts';
+import { createTopics } from '../src/managers/topics.ts';
+import { apply, cluster, context } from './images.ts';
+
+const TOPICS = ['t', 'u'];
+const scope = MirrorScope.create({ topics: ['*'], groups: ['*'], excludedGroups: ['own'], copiesQueues: true });
+
+function atLevel(level = 18): ClusterImage {
+  const image = apply(cluster(), [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level } } }]);
+  const topics = TOPICS.map((name) => NewTopic.create({ name, partitions: 1, replicationFactor: 1 }));
+  return apply(image, createTopics(image, { topics, validateOnly: false }, context()).records);
+}
+
+function alter(
+  image: ClusterImage,
+  change: AlterMirrorRequest['change'],
+  peerClusterId = 'p',
+  wallMs = 0,
+): ClusterImage {
+  return apply(
+    image,
+    alterMirror(image, AlterMirrorRequest.create({ name: 'dr', peerClusterId, change }), wallMs).records,
+  );
+}
+
+function fenced(image: ClusterImage, fields: Partial<MirrorFence>, peer?: string): ClusterImage {
+  return alter(image, { kind: 'fence', value: MirrorFence.create({ scope, ...fields }) }, peer);
+}
+
+function transit(image: ClusterImage, fields: Partial<MirrorTransition>, wallMs?: number): ClusterImage {
+  const turn = image.mirrors.get('dr/p')?.target?.turn ?? 0;
+  return alter(image, { kind: 'transition', value: MirrorTransition.create({ turn, scope, ...fields }) }, 'p', wallMs);
+}
+
+const closed = (image: ClusterImage): string[] => TOPICS.filter((topic) => topicMirrorState(image, topic) !== 'none');
+
+test('mirror records: none is written below level 18', () => {
+  expect(() => fenced(atLevel(17), { generation: 1, state: 'final' })).toThrow('level 18');
+});
+
+test('mirror records: the sample of level 18 is applied, and a snapshot keeps it', () => {
+  const sample = '0801 121d d2011a 0a026472 120170 1a06 0804 1003 1805 2209 0807 1a030a012a 2004';
+  const image = apply(atLevel(), decodeBatch(Buffer.from(sample.replaceAll(' ', ''), 'hex')).records);
+  expect(image.mirrors.get('dr/p')).toMatchObject({
+    target: { phase: 'taken-over', turn: 3, generation: 5 },
+    fence: { generation: 7, scope: { topics: ['*'] }, state: 'final' },
+  });
+  const loaded = decodeSnapshot(encodeSnapshot(image));
+  expect([diffImages(atLevel(), loaded).mirrors, diffImages(image, loaded).mirrors]).toEqual([['dr/p'], []]);
+});
+
+test('mirror records: queues stop before groups, and an excluded group goes on', () => {
+  const stopped = (state: MirrorFence['state'], group: string): string[] =>
+    (['queues', 'groups'] as const).filter((kind) =>
+      closesGroup(closedGroups(fenced(atLevel(), { generation: 1, state }), 't', kind), group),
+    );
+  expect([stopped('closing', 'g'), stopped('final', 'g'), stopped('final', 'own')]).toEqual([
+    ['queues'],
+    ['queues', 'groups'],
+    [],
+  ]);
+});
+
+test('mirror records: an abort opens nothing that another mirror, an earlier one or an older command has closed', () => {
+  const closing = fenced(atLevel(), { generation: 1, state: 'closing' });
+  const abort = { generation: 3, state: 'open' } as const;
+  expect(closed(fenced(closing, abort))).toEqual([]);
+  expect(closed(fenced(closing, abort, 'other'))).toEqual(TOPICS);
+  expect(closed(fenced(closing, { ...abort, term: 2 }))).toEqual(TOPICS);
+  expect(closed(fenced(fenced(closing, { generation: 2, state: 'final' }, 'other'), abort))).toEqual(TOPICS);
+  expect(() => fenced(closing, { generation: 2, state: 'closing' }, 'other')).toThrow('two clusters');
+  const changes = [
+    ConfigChange.create({ resourceType: 'topic', resourceName: 't', name: 'mirror.state', value: 'stopped' }),
+  ];
+  const { records } = alterConfigs(closing, AlterConfigsRequest.create({ changes }), context());
+  expect(closed(fenced(apply(closing, records), abort))).toEqual(['t']);
+});
+
+test('mirror records: a commit has no effect in another turn, and is refused long after its deadline', () => {
+  const copying = transit(atLevel(), { event: 'adopt', phase: 'copying' });
+  const begun = transit(copying, { event: 'begin', move: MirrorMove.create({ timeoutMs: 1_000 }) });
+  expect(transit(begun, { event: 'commit', turn: 1 }).mirrors).toBe(begun.mirrors);
+  expect(() => transit(begun, { event: 'commit' }, 86_400_000)).toThrow('passed the time');
+});
+
+test('mirror records: in any order of late fences, the source ends closed for exactly what moves or has moved', () => {
+  const random = new SimRandom(1);
+  const any = <T>(items: readonly T[]): T => items[random.uint32() % items.length] as T;
+  const empty = atLevel();
+  for (let run = 0; run < 300; run++) {
+    let [source, target] = [empty, transit(empty, { event: 'adopt', phase: 'copying' })];
+    const sent: MirrorFence[] = [];
+    for (let step = 0; step < 20; step++) {
+      const event = any(['begin', 'begin', 'close-groups', 'commit', 'abort', 'abort', 'force', 'opened'] as const);
+      const move = MirrorMove.create({ topics: any([[], ['t'], ['t'], ['u']]) });
+      const next = attempt(() => transit(target, { event, move }));
+      if (!(next instanceof RequestError)) target = next;
+      const state = target.mirrors.get('dr/p')?.target;
+      if (state?.wantedFence === undefined) continue;
+      sent.push(state.wantedFence);
+      source = fenced(source, any(sent));
+      const named = state.move?.topics.length ? state.move.topics : TOPICS;
+      const due = [...state.movedTopics, ...(state.phase === 'copying' ? [] : named)];
+      expect(closed(fenced(source, state.wantedFence))).toEqual(TOPICS.filter((topic) => due.includes(topic)));
+    }
+  }
+});
