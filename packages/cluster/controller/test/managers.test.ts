@@ -1,5 +1,12 @@
 import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
-import { type ClusterImage, configResourceKey, partitionOf, topicByName, topicConfig } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  configResourceKey,
+  isOrphanedSave,
+  partitionOf,
+  topicByName,
+  topicConfig,
+} from '@moldau/metadata';
 import { AlteredResource, ConfigChange, type MetadataRecord, type NewTopic, type Outcome } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { fenceBroker, registerBroker, unfenceBroker, unregisterBroker } from '../src/managers/brokers.ts';
@@ -719,6 +726,27 @@ test('feature levels: with level 6 of metadata.version, existing internal topics
   expect(topicConfig(image, topic.name).isCompacted).toBe(false);
   expect(topicConfig(after, topic.name).isCompacted).toBe(true);
   expect(topicConfig(after, 'prices').isCompacted).toBe(false);
+});
+
+test('feature levels: level 18 of metadata.version marks the saved topics whose original is deleted', () => {
+  const names = ['__failback.1.gone', '__failback.1.here', 'here'];
+  const features = [{ name: 'metadata.version', minLevel: 1, maxLevel: 18 }];
+  const image = apply(cluster(), [
+    ...[1, 2, 3].map(
+      (id): MetadataRecord => ({
+        record: { kind: 'registerBroker', value: registration(id, { incarnationId: `newer-${id}`, features }) },
+      }),
+    ),
+    ...names.map(
+      (name, at): MetadataRecord => ({
+        record: { kind: 'topic', value: { topicId: `${at}AAAAAAAAAAAAAAAAAAAAQ`, name } },
+      }),
+    ),
+    { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 17 } } },
+  ]);
+  const request = { name: 'metadata.version', level: 18, validateOnly: false };
+  const after = apply(image, updateFeatures(image, request, [{ nodeId: 11, features }]).records);
+  expect(names.map((name) => isOrphanedSave(after, name))).toEqual([true, false, false]);
 });
 
 test('producer ids: blocks never overlap', () => {

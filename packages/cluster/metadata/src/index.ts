@@ -92,7 +92,7 @@ export {
 export { topicSizeProblem } from './placement/topic-size.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';
 export * from './position-bytes.ts';
-export { parseSavedTopicName, savedTopicName } from './saved-topic-name.ts';
+export { isOrphanedSave, parseSavedTopicName, savedTopicName } from './saved-topic-name.ts';
 export { ShardedMap } from './sharded-map.ts';
 export * from './share-state-within.ts';
 export * from './stalls/demotion.ts';

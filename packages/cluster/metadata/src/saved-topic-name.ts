@@ -1,6 +1,9 @@
+import { ORIGINAL_DELETED_CONFIG } from '@moldau/settings';
+import { type ClusterImage, configResourceKey } from './image/cluster-image.ts';
+
 /** The parts of the name of a topic in which a failback has saved records. */
 export interface SavedTopicName {
-  /** The topic that had the records. Its ACLs apply to the saved topic. */
+  /** The topic that had the records. Its ACLs apply to the saved topic until it is deleted. */
   readonly original: string;
   /** Counts the saved topics of one original. */
   readonly number: number;
@@ -8,6 +11,11 @@ export interface SavedTopicName {
 
 export function savedTopicName({ original, number }: SavedTopicName): string {
   return `__failback.${number}.${original}`;
+}
+
+/** Whether the original of a saved topic has been deleted. Another topic may have its name now. */
+export function isOrphanedSave({ configs }: Pick<ClusterImage, 'configs'>, name: string): boolean {
+  return configs.get(configResourceKey({ type: 'topic', name }))?.values.get(ORIGINAL_DELETED_CONFIG.name) === 'true';
 }
 
 /** Returns undefined for the name of any other topic. */

@@ -19,7 +19,14 @@ export { configDefinition, configProblem, integerValue, keptValue } from './conf
 export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10, NORMAL_WAIT_MS } from './configs/group-configs.ts';
 export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
 export { DRAINED_ZONES, PREFERRED_ZONES } from './configs/leader-zone-configs.ts';
-export { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
+export {
+  CLOSED_GROUP_CONFIGS,
+  KEPT_OFFSETS_CONFIG,
+  MIRROR_CONFIGS,
+  type MirrorState,
+  mirrorStateOf,
+  ORIGINAL_DELETED_CONFIG,
+} from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export { QUEUE_GROUP_CONFIGS, QUEUE_TOPIC_CONFIGS } from './configs/queue-configs.ts';
 export {

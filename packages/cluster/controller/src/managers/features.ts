@@ -1,5 +1,6 @@
 import { type ClusterId, RequestError } from '@moldau/base';
 import {
+  allowsMirrorRepairs,
   allowsTransactions,
   type ClusterImage,
   isInternalTopic,
@@ -17,6 +18,7 @@ import type {
 import { AUTO_REPAIR, configProblem } from '@moldau/settings';
 import type { VoterFeatures } from '../quorum-node.ts';
 import type { Decision } from './decision.ts';
+import { markOrphanedSaves } from './saved-topics.ts';
 
 /** Returns the first batch of a cluster. The repair is on by this batch, so that an upgrade does not turn it on. */
 export function foundCluster(clusterId: ClusterId, initialConfigs: ReadonlyMap<string, string>): MetadataRecord[] {
@@ -98,6 +100,8 @@ export function updateFeatures(
   const records: MetadataRecord[] = [{ record: { kind: 'featureLevel', value: { name, level } } }];
   const isCompactionDue = !allowsTransactions(image.features) && allowsTransactions(new Map([[name, level]]));
   if (isCompactionDue) records.push(...compactedInternalTopics(image));
+  if (!allowsMirrorRepairs(image.features) && allowsMirrorRepairs(new Map([[name, level]])))
+    records.push(...markOrphanedSaves(image, (topic) => !image.topicIds.has(topic)));
   return { records: validateOnly ? [] : records, respond };
 }
 

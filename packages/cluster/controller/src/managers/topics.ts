@@ -11,6 +11,7 @@ import {
 } from '@moldau/base';
 import {
   allowsManyPartitions,
+  allowsMirrorRepairs,
   assignmentProblem,
   type BrokerState,
   type ClusterImage,
@@ -72,6 +73,7 @@ import { attempt, type Decision, type DecisionContext, OK, rejection } from './d
 import { safeInternalConfigs } from './internal-configs.ts';
 import { fenceProblem } from './mirror-fences.ts';
 import { checkQueueGrowth, queueProblem } from './queues.ts';
+import { markOrphanedSaves } from './saved-topics.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
 
@@ -497,7 +499,12 @@ export function deleteTopics(
   ];
   const topics = decided.map(({ name, topicId }): DeletedTopic => ({ name, topicId }));
   const outcomes = decided.map(({ outcome }) => outcome);
-  return { records: [...records.values()], respond: (metadataOffset) => ({ metadataOffset, outcomes, topics }) };
+  const isGone = (name: string): boolean => records.has(image.topicIds.get(name) ?? '');
+  const marks = allowsMirrorRepairs(image.features) ? markOrphanedSaves(image, isGone) : [];
+  return {
+    records: [...marks, ...records.values()],
+    respond: (metadataOffset) => ({ metadataOffset, outcomes, topics }),
+  };
 }
 
 export function createPartitions(

@@ -8,9 +8,11 @@ import {
   CLOSED_GROUP_CONFIGS,
   FAILOVER_POINT_CONFIG,
   FORMAT_VALIDATION,
+  KEPT_OFFSETS_CONFIG,
   MIRROR_CONFIGS,
   type MirrorState,
   mirrorStateOf,
+  ORIGINAL_DELETED_CONFIG,
   QUEUE_GROUP_CONFIGS,
   QUEUE_TOPIC_CONFIGS,
   SCHEMA_CONFIGS,
@@ -64,6 +66,8 @@ export function validationConfigProblem(
   if (name === CLAIM_CONFIG.name) return noticesCopiedDisks(features) ? undefined : needs(17);
   if ([...CLOSED_GROUP_CONFIGS, TAKEOVERS_CONFIG, FAILOVER_POINT_CONFIG].some((each) => each.name === name))
     return allowsFullMirrors(features) ? undefined : needs(17);
+  if (name === KEPT_OFFSETS_CONFIG.name || name === ORIGINAL_DELETED_CONFIG.name)
+    return allowsMirrorRepairs(features) ? undefined : needs(18);
   if ([...QUEUE_TOPIC_CONFIGS, ...QUEUE_GROUP_CONFIGS].some((each) => each.name === name))
     return allowsJobs(features) ? undefined : needs(17);
   const ofBackups = [...BACKUP_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG].some(

@@ -3,6 +3,7 @@ import { ControllerService, NewTopicsEntry } from '@moldau/proto';
 import {
   CLOSED_GROUP_CONFIGS,
   FAILOVER_POINT_CONFIG,
+  KEPT_OFFSETS_CONFIG,
   MIRROR_CONFIGS,
   SOURCE_EPOCH_CONFIG,
   TIERING,
@@ -23,6 +24,7 @@ const UNPORTABLE: ReadonlySet<string> = new Set([
   'leader.replication.throttled.replicas',
   'follower.replication.throttled.replicas',
   FAILOVER_POINT_CONFIG.name,
+  KEPT_OFFSETS_CONFIG.name,
 ]);
 
 export interface TopicOfManifests {

@@ -52,6 +52,8 @@ export interface ConfigDefinition {
    * tools which copy or replace all configs of a topic leave it alone.
    */
   readonly isManaged?: true;
+  /** Characters in a value. Default: 1,024, or more for a list of replicas or records. */
+  readonly lengthMax?: number;
   /**
    * Set when the config is described only where it has a value. Tools that copy all configs of a topic would otherwise
    * set it on clusters that reject it: Apache Kafka, and Moldau below the level that it needs.

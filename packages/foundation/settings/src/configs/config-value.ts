@@ -79,7 +79,7 @@ function knownNames(type: ConfigResourceType): string[] {
 }
 
 function valueProblem(definition: ConfigDefinition, name: string, value: string): string | undefined {
-  const lengthMax = 'of' in definition.type ? LONG_LIST_LENGTH_MAX : VALUE_LENGTH_MAX;
+  const lengthMax = definition.lengthMax ?? ('of' in definition.type ? LONG_LIST_LENGTH_MAX : VALUE_LENGTH_MAX);
   if (value.length > lengthMax)
     return `The value of ${name} has ${value.length} characters. Give at most ${lengthMax}.`;
   const shown = JSON.stringify(value.slice(0, VALUE_LENGTH_MAX));

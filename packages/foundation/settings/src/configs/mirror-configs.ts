@@ -5,9 +5,21 @@ const STATES = ['none', 'mirroring', 'stopped'] as const;
 /** See the config `mirror.state`. */
 export type MirrorState = (typeof STATES)[number];
 
+/** A value may have an offset for each partition. The older versions of Kafka's DescribeConfigs allow no more. */
+const LENGTH_MAX = 32_767;
+
 /** Defines a topic config that only `moldau mirror` sets. */
 export function managedConfig(name: string, type: ConfigType, defaultValue: string, doc: string): ConfigDefinition {
-  return { name, defaultName: name, type, defaultValue, scopes: ['topic'], isManaged: true, doc };
+  return {
+    name,
+    defaultName: name,
+    type,
+    defaultValue,
+    scopes: ['topic'],
+    isManaged: true,
+    lengthMax: LENGTH_MAX,
+    doc,
+  };
 }
 
 const TEXT: ConfigType = { kind: 'text' };
@@ -45,6 +57,22 @@ export const CLOSED_GROUP_CONFIGS: readonly ConfigDefinition[] = [
     'The queues that get no jobs of the topic while it is stopped. Set by moldau mirror.',
   ),
 ];
+
+/** Needs level 18 of `metadata.version`. */
+export const KEPT_OFFSETS_CONFIG: ConfigDefinition = managedConfig(
+  'mirror.kept.offsets',
+  TEXT,
+  '',
+  'By partition, the offset below which a copy keeps records that its source deletes. Set by moldau mirror failback.',
+);
+
+/** Needs level 18 of `metadata.version`. */
+export const ORIGINAL_DELETED_CONFIG: ConfigDefinition = managedConfig(
+  'mirror.original.deleted',
+  { kind: 'boolean' },
+  'false',
+  'The topic has saved records of a topic that is deleted, so the ACLs of that name no longer open it. Set by the controller.',
+);
 
 export function mirrorStateOf(value: string | undefined): MirrorState {
   return STATES.find((state) => state === value) ?? 'none';

@@ -1,7 +1,12 @@
 import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 import { PREFERRED_ZONES_CONFIG } from './leader-zone-configs.ts';
-import { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS } from './mirror-configs.ts';
+import {
+  CLOSED_GROUP_CONFIGS,
+  KEPT_OFFSETS_CONFIG,
+  MIRROR_CONFIGS,
+  ORIGINAL_DELETED_CONFIG,
+} from './mirror-configs.ts';
 import { QUEUE_TOPIC_CONFIGS } from './queue-configs.ts';
 import { KEEP_ZONES_CONFIG } from './repair-configs.ts';
 import { FAILOVER_POINT_CONFIG, SOURCE_EPOCH_CONFIG, TAKEOVERS_CONFIG } from './takeover-configs.ts';
@@ -313,6 +318,8 @@ export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
   ...QUEUE_TOPIC_CONFIGS,
   ...CLOSED_GROUP_CONFIGS,
   ...MIRROR_CONFIGS,
+  KEPT_OFFSETS_CONFIG,
+  ORIGINAL_DELETED_CONFIG,
   FAILOVER_POINT_CONFIG,
   SOURCE_EPOCH_CONFIG,
   TAKEOVERS_CONFIG,

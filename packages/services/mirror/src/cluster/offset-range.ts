@@ -1,8 +1,7 @@
 import type { Offset } from '@moldau/base';
-import type { Client } from '@moldau/client';
+import type { Client, PartitionName } from '@moldau/client';
 import { EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
 import type { Call } from './call.ts';
-import type { CopyPartition } from './mirror-calls.ts';
 
 export interface Range {
   readonly start: Offset;
@@ -10,7 +9,7 @@ export interface Range {
 }
 
 /** Returns the log start offset and the high watermark. @throws MoldauError */
-export async function rangeOf(client: Client, { topic, partition }: CopyPartition, call: Call): Promise<Range> {
+export async function rangeOf(client: Client, { topic, partition }: PartitionName, call: Call): Promise<Range> {
   const queries = [EARLIEST, LATEST].map((timestamp) => ({ topic, partition, timestamp }));
   const [start, end] = await listOffsets(partsOf(client), queries, { ...call, isolation: 'read-uncommitted' });
   return { start: start?.offset ?? 0, end: end?.offset ?? 0 };

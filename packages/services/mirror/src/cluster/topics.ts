@@ -91,7 +91,11 @@ export function declaredQueues(topics: readonly ConfiguredTopic[]): string[] {
 
 /** Whether the cleaner removes records from the topic: replaced values, or finished jobs. */
 export function isCleaned(topic: ConfiguredTopic): boolean {
-  return configOf(topic, 'queue.groups') !== '' || listValue(configOf(topic, 'cleanup.policy')).includes('compact');
+  return configOf(topic, 'queue.groups') !== '' || isCompacted(topic);
+}
+
+export function isCompacted(topic: ConfiguredTopic): boolean {
+  return listValue(configOf(topic, 'cleanup.policy')).includes('compact');
 }
 
 /** Whether the topic is in a Moldau cluster. Apache Kafka does not describe this config. */

@@ -2,8 +2,12 @@
 import type { Client } from '@moldau/client';
 import { partitionKey, partsOf } from '@moldau/client/parts';
 import type { FailoverPoint } from '@moldau/proto';
-import type { Call } from '../cluster/call.ts';
+import { isControl, isProducerReset } from '@moldau/records';
+import { type Call, mapConcurrently } from '../cluster/call.ts';
+import type { CopyPartition } from '../cluster/mirror-calls.ts';
+import type { Range } from '../cluster/offset-range.ts';
 import { lagRecords } from '../copy/partition-lag.ts';
+import { readRange } from '../failback/read-range.ts';
 import { gapSet, type StoredLink } from '../history/history-entries.ts';
 import { findLosses } from '../history/losses.ts';
 import { type ComparedPartition, HIDDEN, lacksCopy, SILENT } from './judgement.ts';
@@ -41,6 +45,7 @@ interface Failover {
   /** Selects the topics of a step. Default: all. */
   readonly moves?: (topic: string) => boolean;
   readonly reported: readonly PartitionStatus[];
+  /** The open transactions that this process has seen. Those of other partitions are counted by their markers. */
   readonly aborted: ReadonlyMap<string, number>;
   readonly stored: StoredLink;
   /** The source has just confirmed the copies, and need not be asked for losses again. */
@@ -66,6 +71,14 @@ export async function recoveryPoints(
   );
   const reported = new Map(of.reported.map((each) => [partitionKey(each), each]));
   const pointed = new Map(points.map((point) => [point.topic, point]));
+  const ids = new Set(sides.target.topics.map(({ topicId }) => topicId));
+  const marked = new Map<string, number>();
+  await mapConcurrently(sides.partitions, async ({ topic, partition, target }) => {
+    const { topicId = '', endOffsets = [] } = pointed.get(topic) ?? {};
+    const [at, start] = [{ topic, topicId, partition }, endOffsets[partition] ?? -1];
+    if (of.aborted.has(partitionKey(at)) || !ids.has(topicId) || target === undefined || start < target.start) return;
+    marked.set(partitionKey(at), await countAborts(clusters.target, at, { start, end: target.end }, call));
+  });
   const rowsOf = (compared: ComparedPartition): RecoveryPoint[] => {
     const { topic, partition, source, missingOffsets, relation } = compared;
     const [key, point] = [partitionKey(compared), pointed.get(topic)];
@@ -87,7 +100,7 @@ export async function recoveryPoints(
         endOffset: end,
         earlierOffsets: relation === 'only in target' ? 0 : (compared.earlierOffsets?.source ?? null),
         ...(lostOffset === undefined ? { completeMs } : { divergesAt: lostOffset }),
-        abortedTransactions: of.aborted.get(key) ?? 0,
+        abortedTransactions: of.aborted.get(key) ?? marked.get(key) ?? 0,
       },
     ];
   };
@@ -99,6 +112,18 @@ export async function recoveryPoints(
   for (const last of of.reported)
     if (!last.hasCopy && moves(last.topic)) rows.push(withoutCopy(last, last.lagRecords, SILENT));
   return rows.length > 0 ? rows : unlisted(link.topics.filter(moves), SILENT);
+}
+
+/** A failover puts its abort markers between the point and a producer reset. */
+async function countAborts(target: Client, at: CopyPartition, range: Range, call: Call): Promise<number> {
+  let count = 0;
+  for await (const batches of readRange(target, at, range, call)) {
+    for (const { header } of batches) {
+      if (isProducerReset(header)) return count;
+      if (isControl(header)) count++;
+    }
+  }
+  return count;
 }
 
 function withoutCopy(

@@ -103,7 +103,8 @@ async function* batchesOf(
   end: Offset | undefined,
   call: Call,
 ): AsyncGenerator<Batch> {
+  const range = { start, end: end ?? (await rangeOf(client, { topic, partition }, call)).end };
+  // The request for offsets has loaded the topic.
   const at = { topic, partition, topicId: partsOf(client).metadata.topic(topic)?.topicId ?? '' };
-  const range = { start, end: end ?? (await rangeOf(client, at, call)).end };
   for await (const batches of readRange(client, at, range, call)) yield* batches;
 }

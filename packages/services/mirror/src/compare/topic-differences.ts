@@ -6,7 +6,8 @@ import { RAISE_LEVEL } from '../cluster/level.ts';
 import { selectsTopic, unmoved } from '../cluster/link-scope.ts';
 import { reservedTopicIn } from '../cluster/name-patterns.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { type ConfiguredTopic, listTopics, targetTopics } from '../cluster/topics.ts';
+import { type ConfiguredTopic, configOf, isCopy, listTopics, targetTopics } from '../cluster/topics.ts';
+import { KEPT_OFFSETS, releaseText } from '../history/kept-records.ts';
 import type { SyncRound } from '../sync/state-sync.ts';
 import { isCopiedConfig } from '../sync/topic-plan.ts';
 import { compareTopics } from '../sync/topic-sync.ts';
@@ -47,6 +48,15 @@ export async function topicDifferences(
           ? RAISE_LEVEL
           : 'set a value that Moldau accepts in the source, and see whether your programs work with it',
     })),
+    ...unmoved(link, existing)
+      .filter((topic) => isCopy(topic, link) && configOf(topic, KEPT_OFFSETS) !== '')
+      .map(({ name }) => ({
+        kind: 'records',
+        topic: name,
+        message:
+          'keeps early records since a failback, so it follows no deletion and no shorter retention of the source',
+        remedy: releaseText('TOPIC'),
+      })),
     ...unmoved(link, originals).flatMap((original) => uncopiedConfigs(original, copies.get(original.name))),
   ];
   const merged = [...groupBy(found, ({ message }) => message).values()].flatMap((alike) =>

@@ -7,6 +7,7 @@ import { type BatchReader, type Subscription, unreadableText } from '../cluster/
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { appendMirrored, type CopyPartition } from '../cluster/mirror-calls.ts';
 import { checkPassed, describeSides, resume } from '../history/comparison.ts';
+import { followedStart, keepsRecords } from '../history/kept-records.ts';
 import { epochBefore } from '../history/source-epochs.ts';
 import { type CopiedTopic, CopyHistory, type HistoryContext } from './copy-history.ts';
 import type { Throttle } from './throttle.ts';
@@ -104,7 +105,7 @@ export class PartitionCopier {
     if (found.state !== 'mirroring')
       throw new MoldauError('POLICY_VIOLATION', `the topic has mirror.state=${found.state}`);
     const { start, end } = sourceRange;
-    const epochs = this.#history.resume(found, start);
+    const epochs = this.#history.resume(found, followedStart({ ...subject, copy: found }, start));
     const lastEpoch = epochBefore(epochs, found.endOffset);
     const sides = { ...subject, copy: found, sourceRange, epochs, confirmedEpoch: this.#history.confirmedEpoch(found) };
     const { loss, isDoubtful } = await checkPassed(this.#context, sides, this.#call);
@@ -124,20 +125,24 @@ export class PartitionCopier {
       const { leaderEpoch } = resumed.of;
       if (start < end && leaderEpoch > Math.max(lastEpoch, 0))
         await this.#history.confirmedBy(leaderEpoch, copy, this.#call);
-      return await this.#follow(resumed, copy);
+      return await this.#follow(resumed, copy, { isSaved: isDoubtful });
     } finally {
       resumed.close();
     }
   }
 
-  async #follow(subscription: Subscription, from: MirroredResult): Promise<never> {
+  async #follow(subscription: Subscription, from: MirroredResult, { isSaved }: { isSaved: boolean }): Promise<never> {
     for (let copy = from; ; ) {
       this.#endOffset = copy.endOffset;
       const { records, logStartOffset } = await subscription.take(this.#call.signal);
       const { headers, fresh } = newBatches(records, copy.endOffset);
       const last = headers.at(-1);
       const purgeOffset = last ? await this.#history.admit(copy, headers, subscription, this.#call) : 0;
-      const start = Math.min(logStartOffset, last === undefined ? copy.endOffset : batchEndOffset(last));
+      const keepsStart = !isSaved && keepsRecords({ topic: this.#of.topic, at: this.#at, copy });
+      const start = Math.min(
+        keepsStart ? 0 : logStartOffset,
+        last === undefined ? copy.endOffset : batchEndOffset(last),
+      );
       if (fresh.length > 0 || start > copy.logStartOffset) {
         copy = await this.#append(copy, { records: fresh, logStartOffset: start, purgeOffset });
         this.#failing = undefined;

@@ -7,6 +7,8 @@ import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import { type Range, rangeOf } from '../cluster/offset-range.ts';
 
 const CREDIT_BYTES = 1024 * 1024;
+/** A short range asks for less, because the leader does not know where it ends. */
+const CREDIT_BYTES_PER_OFFSET = 16 * 1024;
 const RETRY_MS = 200;
 /** A leader that sends nothing for this long may have been replaced. */
 const SILENCE_MS = 5_000;
@@ -36,7 +38,8 @@ export async function* readRange(
   while (offset < end) {
     const reader = new BatchReader(parts);
     try {
-      const subscription = reader.subscribe({ ...at, offset, creditBytes: CREDIT_BYTES });
+      const creditBytes = Math.min(CREDIT_BYTES, (end - offset) * CREDIT_BYTES_PER_OFFSET);
+      const subscription = reader.subscribe({ ...at, offset, creditBytes });
       while (offset < end) {
         const wait = { ...call, timeoutMs: SILENCE_MS };
         const { records } = await withDeadline(client, wait, (signal) => subscription.take(signal));

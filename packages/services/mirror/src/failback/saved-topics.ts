@@ -21,6 +21,7 @@ import {
   type Topic,
   withConfigs,
 } from '../cluster/topics.ts';
+import { matchBatches } from './agreement.ts';
 import { readRange } from './read-range.ts';
 import { isOfTail, type Original, type Tail } from './tails.ts';
 
@@ -51,8 +52,8 @@ export interface SavedRecords {
 
 /** The saved topics of one original. */
 export interface SavedTopics {
-  /** The one of a failback that has not ended. */
-  readonly unfinished: Topic | undefined;
+  /** Those of a failback that has not ended, oldest first. */
+  readonly unfinished: readonly Topic[];
   /** Those of repairs, oldest first. */
   readonly ofRepairs: readonly ConfiguredTopic[];
   readonly nextName: string;
@@ -81,8 +82,9 @@ export async function listSavedTopics(
     const own = byOriginal.get(labelOf(point)) ?? [];
     const described = await withConfigs(target, own, call);
     const ofRepairs = described.filter((topic) => inSource(topic).topicId !== '');
-    const last = described.findLast((topic) => !ofRepairs.includes(topic));
-    const unfinished = last && configOf(last, 'mirror.state') === 'mirroring' ? last : undefined;
+    const unfinished = described.filter(
+      (it) => !ofRepairs.includes(it) && configOf(it, 'mirror.state') === 'mirroring',
+    );
     return [point.topic, { unfinished, ofRepairs, nextName: savedName(point, (own.at(-1)?.number ?? 0) + 1) }] as const;
   });
   return new Map(entries);
@@ -99,7 +101,7 @@ export async function saveTails(
   job: {
     readonly original: Original;
     readonly tails: readonly Tail[];
-    readonly saved: Omit<SavedTopics, 'ofRepairs'>;
+    readonly saved: { readonly unfinished: Topic | undefined; readonly nextName: string };
     readonly keepsTopics: boolean;
   },
   call: Call,
@@ -123,6 +125,24 @@ export async function saveTails(
     const message = `topic ${original.name} keeps its records, because only super users may read ${name}, which is to save them: run the command as a super user`;
     throw new MoldauError('TOPIC_AUTHORIZATION_FAILED', message);
   }
+}
+
+/** Whether an earlier attempt has begun to save these very tails. It may have found them shorter. @throws MoldauError */
+export async function continuesSave(
+  client: Client,
+  saved: Topic,
+  tails: readonly Tail[],
+  call: Call,
+): Promise<boolean> {
+  const begun = tails.filter(({ at }) => at.partition < saved.partitionCount);
+  const found = await mapConcurrently(begun, async (tail) => {
+    const at = { ...tail.at, topic: saved.name, topicId: saved.topicId };
+    const { endOffset } = await describeMirrored(client, at, call);
+    const logs = { own: { client, at: tail.at }, other: { client, at }, isCleaned: false };
+    const range = { start: tail.startOffset, end: Math.min(endOffset, tail.endOffset) };
+    return await matchBatches({ ...logs, selects: (header) => isOfTail(tail, header) }, range, call);
+  });
+  return found.every(({ isWhole }) => isWhole);
 }
 
 /** Counts the committed records of a saved topic. @throws MoldauError */

@@ -66,7 +66,8 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
     const ends = await finalEnds(target, copy, call);
     const { name: topic, topicId } = copy;
     for (const [partition, end] of ends.entries())
-      aborted.set(partitionKey({ topic, partition }), end.openTransactions);
+      if (!pointed.has(topicId) || end.openTransactions > 0)
+        aborted.set(partitionKey({ topic, partition }), end.openTransactions);
     found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets: ends.map((it) => it.endOffset) });
   });
   points = mergedPoints(points, found);

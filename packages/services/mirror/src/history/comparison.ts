@@ -1,6 +1,6 @@
 /** Finds out whether the source still continues the history of a copy. Equal offsets do not show that. */
 import { type AbortSignalLike, type LeaderEpoch, MalformedBytesError, type Offset } from '@moldau/base';
-import { MoldauError } from '@moldau/client';
+import { type Client, MoldauError } from '@moldau/client';
 import { delay, partsOf } from '@moldau/client/parts';
 import type { MirroredResult, SourceEpoch } from '@moldau/proto';
 import { continuesHistory, parseBatchHeader } from '@moldau/records';
@@ -10,6 +10,7 @@ import { type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts
 import { type Range, rangeOf } from '../cluster/offset-range.ts';
 import { type ConfiguredTopic, inSource, isCleaned, partitionsOf } from '../cluster/topics.ts';
 import { cleanOffsetOf, cleanSet, confirmedEpochOf, epochSet, type StoredLink, savedSet } from './history-entries.ts';
+import { followedStart, keepsRecords } from './kept-records.ts';
 import { judgePassed } from './passed-start.ts';
 import { continuesCopy } from './same-batch.ts';
 import { agreedOffset, epochBefore } from './source-epochs.ts';
@@ -45,7 +46,7 @@ export interface Comparison extends Subject {
   readonly loss: Loss | undefined;
   /** Whether the source has dropped tombstones or markers that the copy lacks, or may have deleted such a marker. */
   readonly isStale: boolean;
-  /** Whether the source's start has passed the copy, and a loss can neither be shown nor excluded. */
+  /** Whether the source's start has passed the copy, which keeps records, or whose loss can neither be shown nor excluded. */
   readonly isDoubtful: boolean;
 }
 
@@ -70,21 +71,27 @@ export async function compareCopies(
     ({ at }) => at.partition < (parts.metadata.topic(at.topic)?.partitionCount ?? Infinity),
   );
   const reader = new BatchReader(parts);
-  const insist = async (subject: Subject, signal: AbortSignalLike): Promise<Comparison> => {
-    for (; ; await delay(parts.ports.timers, RETRY_MS, signal)) {
+  return await mapConcurrently(shared, (each) =>
+    throughLeaderChanges(of.target, call, (limits) => compareCopy({ ...of, reader }, each, limits)),
+  ).finally(() => reader.close());
+}
+
+/** Repeats a question to a leader until the time of the call is over. @throws MoldauError */
+export function throughLeaderChanges<T>(
+  client: Client,
+  call: Call,
+  ask: (call: Call & { readonly signal: AbortSignalLike }) => Promise<T>,
+): Promise<T> {
+  return withDeadline(client, call, async (signal) => {
+    for (; ; await delay(partsOf(client).ports.timers, RETRY_MS, signal)) {
       try {
-        return await compareCopy({ ...of, reader }, subject, { ...call, signal });
+        return await ask({ ...call, signal });
       } catch (error) {
         const isPassing = (error instanceof MoldauError && error.retriable) || hasCode(error, 'OFFSET_OUT_OF_RANGE');
         if (!isPassing) throw error;
       }
     }
-  };
-  try {
-    return await mapConcurrently(shared, (each) => withDeadline(of.target, call, (signal) => insist(each, signal)));
-  } finally {
-    reader.close();
-  }
+  });
 }
 
 async function compareCopy(
@@ -98,7 +105,7 @@ async function compareCopy(
   const passed = await checkPassed(of, { ...sides, confirmedEpoch }, call);
   const lastEpoch = epochBefore(epochs, copy.endOffset);
   const same = { ...sides, lastEpoch, isStale: false, ...passed };
-  if (same.loss !== undefined || isReplaced(copy, sourceRange.start)) return same;
+  if (same.loss !== undefined || isReplaced(copy, followedStart(sides, sourceRange.start))) return same;
   // The copy ends at the source's start, within a transaction. After a loss, its marker may be below that start.
   if (same.isDoubtful) return { ...same, isStale: true };
   const found = await resume(of.reader, { ...sides, creditBytes: COMPARISON_CREDIT_BYTES }, call.signal);
@@ -132,7 +139,11 @@ export async function checkPassed(
   const passed = { ...sides, endOffset, lastEpoch: epochBefore(epochs, endOffset) };
   const verdict = await judgePassed(of, passed, call);
   const noted = verdict === 'confirmed' ? undefined : notedLoss(of, passed);
-  if (verdict !== 'lost' && noted === undefined) return { loss: undefined, isDoubtful: verdict === 'doubtful' };
+  // Kept records stay in place if the source continues them, and are saved otherwise.
+  const isDoubtful = keepsRecords(sides)
+    ? endOffset < sourceRange.start || (verdict === 'doubtful' && copy.openTransactions > 0)
+    : verdict === 'doubtful';
+  if (verdict !== 'lost' && noted === undefined) return { loss: undefined, isDoubtful };
   return { loss: { offset: noted ?? 0, reason: lossText(otherRecordsText(endOffset)) }, isDoubtful: false };
 }
 
@@ -161,6 +172,10 @@ export async function describeSides(
   const { metadata, ports } = partsOf(source);
   const askSource = async (): Promise<Range> => {
     await metadata.ask([at.topic]);
+    if (at.partition >= (metadata.topic(at.topic)?.partitionCount ?? Infinity)) {
+      const message = `only this cluster has it, so keys have other partitions after a failover. Run in the source: moldau topic add-partitions ${at.topic} --to ${topic.partitionCount}`;
+      throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', message);
+    }
     const range = await rangeOf(source, at, call);
     if (metadata.topic(at.topic)?.topicId === inSource(topic).topicId) return range;
     throw new MoldauError('UNKNOWN_TOPIC_ID', 'the source has another topic of this name');

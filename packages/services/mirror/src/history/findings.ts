@@ -8,6 +8,7 @@ import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
 import type { Comparison } from './comparison.ts';
 import { gapSet, oldCopies, type StoredLink, savedSet } from './history-entries.ts';
+import { keepsRecords } from './kept-records.ts';
 
 const GAP_TEXT = 'was behind for longer than delete.retention.ms, so it may have deleted keys and aborted records';
 
@@ -46,12 +47,13 @@ function errorFinding({ name, store }: StoredLink, topic: ConfiguredTopic, error
   };
 }
 
-export function comparisonFindings(of: StoredLink, { topic, at, loss, isStale, isDoubtful }: Comparison): Finding[] {
+export function comparisonFindings(of: StoredLink, found: Comparison): Finding[] {
+  const { topic, at, loss, isStale, isDoubtful } = found;
   if (loss !== undefined) return [errorFinding(of, topic, `partition ${at.partition}: ${loss.reason}`)];
   const message = `partition ${at.partition}: the source has dropped tombstones or transaction markers that the copy lacks`;
   if (isStale && !isDoubtful) return [{ message, remedy: 'let a copier run, which saves the copy and makes it anew' }];
   const doubt = {
-    message: `partition ${at.partition}: ${PASSED_TEXT}`,
+    message: `partition ${at.partition}: ${keepsRecords(found) ? 'the source has none of the offsets of the copy' : PASSED_TEXT}`,
     remedy: 'let a copier run, which at level 18 of metadata.version saves the copy before it follows',
   };
   return isDoubtful ? [doubt] : [];

@@ -17,6 +17,7 @@ import { createSavedTopic, listSavedTopics, saveTails } from '../failback/saved-
 import { type Tail, tailFrom } from '../failback/tails.ts';
 import type { Comparison } from './comparison.ts';
 import { gapSet, isPartial, oldCopies, type StoredLink, savedSet } from './history-entries.ts';
+import { keepsRecords } from './kept-records.ts';
 import { abortUndecided } from './undecided-transactions.ts';
 
 export interface RepairContext extends StoredLink {
@@ -150,7 +151,7 @@ function entryOf(found: Compared, to: Topic, savedMs: number): SavedPartition {
     endOffset: copy.endOffset,
     lastEpoch,
     lostOffset: loss?.offset ?? -1,
-    isTemporary: isStale && lastEpoch >= 0,
+    isTemporary: isStale && lastEpoch >= 0 && !keepsRecords(found),
     wholeOffset: 0,
     isRestoring: false,
     isObsolete: false,

@@ -185,10 +185,17 @@ export class LinkStore {
     await this.#put(`link/${name}`, null, call);
   }
 
-  /** Removes all records of a link but the link itself, without which its copiers would end. @throws MoldauError */
-  async clear(name: string, call: Call): Promise<void> {
+  /**
+   * Removes all records of a link but the link itself, without which its copiers would end.
+   *
+   * @param keeps further kinds of records that stay
+   * @throws MoldauError
+   */
+  async clear(name: string, call: Call, keeps: readonly string[] = []): Promise<void> {
     await this.refresh(call);
-    const keys = [...this.#content.values.keys()].filter((key) => key.endsWith(`/${name}`) && key !== `link/${name}`);
+    const keys = [...this.#content.values.keys()].filter(
+      (key) => key.endsWith(`/${name}`) && !['link', ...keeps].some((kind) => key.startsWith(`${kind}/`)),
+    );
     await this.removeKeys(keys, call);
   }
 

@@ -1,16 +1,21 @@
-import { listValue, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { delay, partitionKey, partsOf } from '@moldau/client/parts';
 import { type FailoverPoint, type MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
-import { hasFullMirrors } from '../cluster/level.ts';
-import { truncateMirrored } from '../cluster/mirror-calls.ts';
-import { configOf, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
+import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
+import { describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
+import { configOf, isCompacted, partitionsOf, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
+import { saveOldCopies } from '../failback/emptied-partitions.ts';
 import { finishRecreations, recreateTopic } from '../failback/recreation.ts';
-import { countSaved, listSavedTopics, needsDenial, type SavedRecords, saveTails } from '../failback/saved-topics.ts';
-import { findTails, type Original, type Tail } from '../failback/tails.ts';
+import { continuesSave, countSaved, listSavedTopics, type SavedRecords, saveTails } from '../failback/saved-topics.ts';
+import { survey } from '../failback/survey.ts';
+import type { Original, Tail } from '../failback/tails.ts';
+import { checkKept, type Means, topicWarnings } from '../failback/warnings.ts';
 import { finalEnds, stopTopics } from '../failover/promotion.ts';
 import { withFailback } from '../failover/reversal.ts';
+import { oldCopies, type StoredLink, savedSet } from '../history/history-entries.ts';
+import { KEPT_OFFSETS, keptValue } from '../history/kept-records.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { copyConfigs } from '../sync/topic-plan.ts';
@@ -32,7 +37,7 @@ export interface Surplus {
   readonly endOffset: number;
 }
 
-export interface FailbackPlan {
+export interface FailbackPlan extends Means {
   readonly link: MirrorLink;
   /** The store of the cluster that took over. */
   readonly oldStore: LinkStore;
@@ -41,8 +46,8 @@ export interface FailbackPlan {
   /** The topics of the old source that become copies. */
   readonly topics: readonly Original[];
   readonly surplus: readonly Surplus[];
-  /** False below level 17 of `metadata.version`: a topic with a surplus is then deleted and created again. */
-  readonly keepsTopics: boolean;
+  /** Topics of the source that cannot be copied, because another topic has their name here. */
+  readonly taken: readonly string[];
   /** What the operator should know before. */
   readonly warnings: readonly string[];
 }
@@ -51,7 +56,7 @@ export interface FailbackPlan {
 export async function planFailback(
   clusters: Clusters,
   wanted: Pick<MirrorLink, 'name' | 'sourceAddresses' | 'sourceProfile'>,
-  call: Call,
+  { acceptsLoss = false, ...call }: Call & { readonly acceptsLoss?: boolean | undefined },
 ): Promise<FailbackPlan> {
   const { source, target } = clusters;
   const { name } = wanted;
@@ -74,6 +79,9 @@ export async function planFailback(
         topics: [],
         surplus: [],
         keepsTopics: true,
+        keepsRecords: true,
+        acceptsLoss,
+        taken: [],
         warnings: [],
       };
     throw new MoldauError(
@@ -93,23 +101,18 @@ export async function planFailback(
     { ...old, ...wanted, ...unmoved, ...swapped, state: 'active', sourceClusterId },
     call,
   );
-  const promoted = new Map((await sourceTopics(source, link, call)).map((topic) => [topic.topicId, topic]));
+  const promoted = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
   const points = agreedPoints(old).filter(({ topicId }) => promoted.has(topicId));
   const topics = (await listOriginals(target, { link, points }, call)).filter((topic) => stageOf(topic) !== 'copy');
   const keepsTopics = await hasFullMirrors(target, call);
-  const tails = await mapConcurrently(topics, (topic) => findTails(clusters, topic, call));
-  const surplus = tails
-    .flat()
+  const means = { keepsTopics, keepsRecords: await hasMirrorRepairs(target, call), acceptsLoss };
+  const found = await survey(clusters, { link, oldStore }, topics, call);
+  checkKept(found.topics, means);
+  const surplus = found.topics
+    .flatMap(({ tails }) => tails)
     .map(({ at: { topic, partition }, startOffset, endOffset }) => ({ topic, partition, startOffset, endOffset }));
-  const warnings = topics.flatMap((topic, index) => [
-    ...(tails[index]?.length ? tailWarnings(topic, { keepsTopics }) : []),
-    ...(topic.partitionCount > (promoted.get(topic.point.topicId)?.partitionCount ?? 0)
-      ? [
-          `topic ${topic.name} has more partitions here than in the source. They stay empty, and the mirror reports them until the source has ${topic.partitionCount} too`,
-        ]
-      : []),
-  ]);
-  return { link, oldStore, points, topics, surplus, keepsTopics, warnings };
+  const warnings = [...found.topics.flatMap((topic) => [...topicWarnings(topic, means)]), ...found.warnings];
+  return { link, oldStore, points, topics, surplus, ...means, warnings, taken: found.taken };
 }
 
 /**
@@ -125,15 +128,16 @@ export async function failBack(clusters: Clusters, plan: FailbackPlan, call: Cal
   const own = store.find(link.name);
   if (own === undefined || own.state === 'failed-over')
     await withFailback(clusters, { link, store }, call, async (call) => {
-      await closeOriginals(target, plan, call);
-      await removeTails(clusters, plan, call);
+      const of = { ...clusters, name: link.name, store };
+      await store.create(call);
+      await closeOriginals(of, plan, call);
+      await removeTails(of, plan, call);
       await finishRecreations(target, points, call);
       const topics = await listOriginals(target, plan, call);
       await setConfigs(target, topics, ({ point }) => copyConfigs(link.name, point.topicId), call);
-      await store.create(call);
-      await store.clear(link.name, call);
+      await store.clear(link.name, call, ['saved']);
       await store.putProgress(link.name, reversedProgress(oldStore.progress(link.name), topics), call);
-      const reversal = { link, store, oldStore, points: topics.map(({ point }) => point) };
+      const reversal = { link, store, oldStore, points: await cutPoints(of, { ...plan, topics }, call) };
       for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);
       await store.putLink(link, call);
       // Soon, or a producer could create a new topic of the source as an ordinary one. The copier repeats and reports what fails.
@@ -173,7 +177,11 @@ function reversedProgress(old: MirrorProgress | undefined, originals: readonly O
 }
 
 /** Turns the originals into stopped copies, whose ends are final. */
-async function closeOriginals(target: Client, plan: FailbackPlan, call: Call): Promise<void> {
+async function closeOriginals(
+  { target, name, store }: Clusters & StoredLink,
+  plan: FailbackPlan,
+  call: Call,
+): Promise<void> {
   const { clock, timers } = partsOf(target).ports;
   const topics = (await listOriginals(target, plan, call)).filter((topic) => stageOf(topic) === 'original');
   await setConfigs(target, topics, () => ({ 'mirror.state': 'stopped', 'mirror.source.topic.id': undefined }), call);
@@ -188,6 +196,9 @@ async function closeOriginals(target: Client, plan: FailbackPlan, call: Call): P
       await delay(timers, TRANSACTIONS_RECHECK_MS, call.signal);
     }
   });
+  // These entries are from the time when the topics were last copies.
+  for (const set of topics.map((topic) => savedSet(name, topic)))
+    await store.changeMembers(set, { removed: store.members(set) }, call);
   // A failback that was given up may have saved other records at the same offsets.
   await stopTopics(
     target,
@@ -206,29 +217,58 @@ async function closeOriginals(target: Client, plan: FailbackPlan, call: Call): P
   );
 }
 
-async function removeTails(clusters: Clusters, plan: FailbackPlan, call: Call): Promise<void> {
-  const { target } = clusters;
-  const { keepsTopics } = plan;
-  const topics = (await listOriginals(target, plan, call)).filter((topic) => stageOf(topic) !== 'copy');
+async function removeTails(of: Clusters & StoredLink, plan: FailbackPlan, call: Call): Promise<void> {
+  const { target } = of;
+  const { keepsTopics, keepsRecords } = plan;
+  const stopped = (await listOriginals(target, plan, call)).filter((topic) => stageOf(topic) !== 'copy');
+  // Either cluster may have changed since the plan.
+  const { topics } = await survey(of, plan, stopped, call);
+  checkKept(topics, plan);
+  const keeping = topics
+    .map(({ original, keptEnds }) => ({ ...original, value: keptValue(keptEnds) }))
+    .filter((topic) => keepsRecords && (topic.value ?? '') !== configOf(topic, KEPT_OFFSETS));
+  await setConfigs(target, keeping, ({ value }) => ({ [KEPT_OFFSETS]: value }), call);
   const savedTopics = await listSavedTopics(target, plan.points, call);
-  const found = await mapConcurrently(topics, async (original) => ({
-    original,
-    tails: (await findTails(clusters, original, call)).filter(({ offset, endOffset }) => offset < endOffset),
-  }));
   // One topic at a time, which bounds the batches in memory.
-  for (const { original, tails } of found.filter((each) => each.tails.length > 0)) {
+  for (const surveyed of topics) {
+    const { original } = surveyed;
     const { name } = original;
+    const tails = surveyed.tails.filter(({ offset, endOffset }) => offset < endOffset);
+    if (tails.length === 0) continue;
     if (!keepsTopics && !plan.surplus.some(({ topic }) => topic === name)) {
       const message = `topic ${name} got records meanwhile, so it must be deleted and copied again. The topics are read-only now: run failback again`;
       throw new MoldauError('POLICY_VIOLATION', message);
     }
-    const saved = present(savedTopics.get(name), 'the saved topics of an original');
+    const { unfinished, nextName } = present(savedTopics.get(name), 'the saved topics of an original');
+    const last = unfinished.at(-1);
+    const saved = { unfinished: last && (await continuesSave(target, last, tails, call)) ? last : undefined, nextName };
     await saveTails(target, { original, tails, saved, keepsTopics }, call);
     // Any replica may have compacted earlier values away in favour of the tail, and only the source still has them.
+    const isEmptied = isCompacted(original);
+    if (isEmptied && keepsRecords) await saveOldCopies(of, { ...surveyed, tails }, call);
     const remove = ({ at, offset, endOffset }: Tail): Promise<void> =>
-      truncateMirrored(target, at, { offset: isCompacted(original) ? 0 : offset, expectedEnd: endOffset }, call);
+      truncateMirrored(target, at, { offset: isEmptied ? 0 : offset, expectedEnd: endOffset }, call);
     await (keepsTopics ? mapConcurrently(tails, remove) : recreateTopic(target, original, call));
   }
+}
+
+/** Returns the points, lowered to where tails were removed. A group beyond that would skip the records that come instead. */
+function cutPoints(
+  of: Clusters & StoredLink,
+  { topics, keepsTopics, keepsRecords }: FailbackPlan,
+  call: Call,
+): Promise<FailoverPoint[]> {
+  return mapConcurrently(topics, async (topic) => {
+    const olds = oldCopies(of, topic);
+    // Without an old copy, an emptied partition does not show where it was cut.
+    const ofEmpty = keepsRecords || (keepsTopics && !isCompacted(topic)) ? 0 : Infinity;
+    const endOffsets = await mapConcurrently(partitionsOf(topic), async (at) => {
+      const { endOffset } = await describeMirrored(of.target, at, call);
+      const cut = endOffset > 0 ? endOffset : (olds.get(at.partition)?.endOffset ?? ofEmpty);
+      return Math.min(topic.point.endOffsets[at.partition] ?? 0, cut);
+    });
+    return { ...topic.point, endOffsets };
+  });
 }
 
 /** Returns the topics of the old source that have a failover point, at any stage. */
@@ -248,9 +288,7 @@ async function listOriginals(
 
 async function unfinishedSaves(target: Client, points: readonly FailoverPoint[], call: Call) {
   const all = await listSavedTopics(target, points, call);
-  return [...all].flatMap(([original, { unfinished }]) =>
-    unfinished === undefined ? [] : { ...unfinished, original },
-  );
+  return [...all].flatMap(([original, { unfinished }]) => unfinished.map((topic) => ({ ...topic, original })));
 }
 
 function stageOf(topic: Original): 'original' | 'stopped copy' | 'copy' {
@@ -258,18 +296,4 @@ function stageOf(topic: Original): 'original' | 'stopped copy' | 'copy' {
   const state = configOf(topic, 'mirror.state');
   if (state === 'mirroring') return 'copy';
   return state === 'stopped' ? 'stopped copy' : 'original';
-}
-
-function isCompacted(topic: Original): boolean {
-  return listValue(configOf(topic, 'cleanup.policy')).includes('compact');
-}
-
-function* tailWarnings(topic: Original, level: Pick<FailbackPlan, 'keepsTopics'>): Generator<string> {
-  const { name, point } = topic;
-  if (!level.keepsTopics)
-    yield `topic ${name} is deleted and copied again. It keeps its replicas and configs, but not its id or the offsets of groups that only this cluster has. To keep the topic, first raise metadata.version to 17`;
-  else if (isCompacted(topic))
-    yield `topic ${name} is compacted, so each partition that loses records is emptied and copied again`;
-  if (needsDenial(point, level))
-    yield `if this cluster checks ACLs, only super users can save and read the records that are removed from topic ${name}`;
 }

@@ -1,8 +1,20 @@
 import type { Client } from '@moldau/client';
+import { EARLIEST, partitionKey } from '@moldau/client/parts';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { endOffsets } from '../cluster/end-offsets.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
-import { type ConfiguredTopic, setConfigs, sourceTopics, withConfigs } from '../cluster/topics.ts';
+import { unmoved } from '../cluster/link-scope.ts';
+import {
+  type ConfiguredTopic,
+  configOf,
+  isCopy,
+  partitionsOf,
+  setConfigs,
+  sourceTopics,
+  withConfigs,
+} from '../cluster/topics.ts';
+import { KEPT_OFFSETS, keptEnd } from '../history/kept-records.ts';
 import { planTopics, queueConfigsOf, type TopicPlan } from './topic-plan.ts';
 
 /** Compares the topics of the source with those of the target. @throws MoldauError */
@@ -15,7 +27,25 @@ export async function compareTopics(
   const originals = await withConfigs(source, await sourceTopics(source, link, call), call);
   const hasQueues = originals.some((topic) => queueConfigsOf(topic).length > 0);
   const lacksQueues = hasQueues && !(await hasFullMirrors(target, call));
-  return { ...planTopics(link, { source: originals, target: existing }, lacksQueues), originals };
+  const plan = planTopics(link, { source: originals, target: existing }, lacksQueues);
+  const copies = unmoved(link, existing).filter((topic) => isCopy(topic, link));
+  return { ...plan, configured: [...plan.configured, ...(await endKeeping(target, copies, call))], originals };
+}
+
+/** Lets the copies whose kept records are all deleted follow the retention of their source again. */
+async function endKeeping(
+  target: Client,
+  copies: readonly ConfiguredTopic[],
+  call: Call,
+): Promise<TopicPlan['configured']> {
+  const keeping = copies.filter((copy) => configOf(copy, KEPT_OFFSETS) !== '');
+  if (keeping.length === 0) return [];
+  const { ends: starts } = await endOffsets(target, keeping, call, () => EARLIEST);
+  return keeping
+    .filter((copy) =>
+      partitionsOf(copy).every((at) => (starts.get(partitionKey(at)) ?? 0) >= keptEnd(copy, at.partition)),
+    )
+    .map((copy) => ({ ...copy, values: { [KEPT_OFFSETS]: undefined } }));
 }
 
 export function changesTopics({ created, grown, configured }: TopicPlan): boolean {

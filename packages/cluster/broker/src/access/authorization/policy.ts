@@ -9,6 +9,7 @@ import {
   type ClusterImage,
   decidingAcl,
   hasWriteAcl,
+  isOrphanedSave,
   parseSavedTopicName,
   teamOf,
 } from '@moldau/metadata';
@@ -32,7 +33,7 @@ export interface AuthorizerSettings {
 }
 
 /** The part of the metadata on which decisions depend. */
-type Rules = Pick<ClusterImage, 'acls' | 'teams' | 'features'>;
+type Rules = Pick<ClusterImage, 'acls' | 'teams' | 'features' | 'configs'>;
 
 /** A user at an address, with the teams of its token. A policy adds the stored teams. */
 export interface Subject extends AclClient {
@@ -43,7 +44,7 @@ export interface Subject extends AclClient {
 /** A decision and its reason. */
 export type Verdict = Omit<CheckAccessResponse, 'host'>;
 
-/** The decisions that follow from the settings and one state of the ACLs and teams. A change of those makes a new policy. */
+/** The decisions that follow from the settings and one state of the ACLs, teams and configs. A change of those makes a new policy. */
 export class Policy {
   readonly acls: AclSet;
   /** The teams in `super.users`, which has no wildcards. */
@@ -55,17 +56,22 @@ export class Policy {
   #count = 0;
 
   /** @param settings undefined: everything is allowed */
-  constructor(settings: AuthorizerSettings | undefined, { acls, teams, features }: Rules) {
+  constructor(settings: AuthorizerSettings | undefined, { acls, teams, features, configs }: Rules) {
     this.#settings = settings;
     this.acls = acls;
-    this.#rules = { acls, teams, features };
+    this.#rules = { acls, teams, features, configs };
     const named = [...(settings?.superUsers ?? [])].flatMap((principal) => teamOf(principal) ?? []);
     this.superTeams = named.filter((team) => team !== ACL_WILDCARD);
   }
 
   /** Whether this is the policy of these rules. */
-  follows({ acls, teams, features }: Rules): boolean {
-    return acls === this.acls && teams === this.#rules.teams && features === this.#rules.features;
+  follows({ acls, teams, features, configs }: Rules): boolean {
+    return (
+      acls === this.acls &&
+      teams === this.#rules.teams &&
+      features === this.#rules.features &&
+      configs === this.#rules.configs
+    );
   }
 
   /** Returns the given and the stored teams of a user. There are none until all brokers apply the ACLs of teams. */
@@ -93,12 +99,28 @@ export class Policy {
     if (settings.superUsers.has(question.principal) || this.hasSuperTeam(teams))
       return { allowed: true, reason: 'super-user', acl: undefined };
     const found = decidingAcl(this.acls, { ...question, teams });
-    // The records that a failback has saved keep the ACLs of their topic. Of those for the new name only denials count.
     const saved = question.resourceType === 'topic' ? parseSavedTopicName(question.resourceName) : undefined;
     if (saved !== undefined && (typeof found === 'string' || found.permission === 'allow'))
-      return this.verdict({ ...question, resourceName: saved.original });
+      return this.#verdictOnSaved(question, saved.original, typeof found === 'string' ? undefined : found);
     if (typeof found !== 'string') return { allowed: found.permission === 'allow', reason: 'acl', acl: found };
     return { allowed: found === 'no-acl-found' && settings.allowsIfNoAclFound, reason: found, acl: undefined };
+  }
+
+  /**
+   * The records that a mirror has saved keep the ACLs of their topic. When that is deleted, they need an ACL with their
+   * own exact name. Mirrors must still see such a topic, or they would choose its name again.
+   *
+   * @param grant an ACL that matches the saved topic's name; one with the exact name comes first
+   */
+  #verdictOnSaved(question: AccessQuestion, original: string, grant: Acl | undefined): Verdict {
+    const { resourceName, operation } = question;
+    if (isOrphanedSave(this.#rules, resourceName)) {
+      if (grant?.patternType === 'literal' && grant.resourceName === resourceName)
+        return { allowed: true, reason: 'acl', acl: grant };
+      if (operation !== 'describe' && operation !== 'describe-configs')
+        return { allowed: false, reason: 'no-matching-acl', acl: undefined };
+    }
+    return this.verdict({ ...question, resourceName: original });
   }
 
   grants(subject: Subject, permission: Permission, name: string): boolean {

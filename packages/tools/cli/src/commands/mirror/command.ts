@@ -103,10 +103,11 @@ export function addMirror(program: CliCommand): void {
     .runs(PREVIEWS, async (context, name: string, options) =>
       (await recovery()).failOverMirror(context, name, options),
     );
-  withSource('failback', 'on the old source: mirror the cluster that took over; saves the records that it lacks').runs(
-    PREVIEWS,
-    async (context, name: string, options) => (await import('./failback.ts')).failBackMirror(context, name, options),
-  );
+  withSource('failback', 'on the old source: mirror the cluster that took over; saves the records that it lacks')
+    .option('--accept-loss', 'below level 18 of metadata.version, give up early records that only this cluster keeps')
+    .runs(PREVIEWS, async (context, name: string, options) =>
+      (await import('./failback.ts')).failBackMirror(context, name, options),
+    );
   mirror
     .command('open <name>')
     .description('on the old source: make the topics that a failover has closed writable, if the other cluster is gone')

@@ -1,7 +1,10 @@
 import { counted } from '@moldau/base';
-import { failBack, planFailback, type SavedRecords, type Surplus } from '@moldau/mirror';
+import { compareClusters, failBack, planFailback, type SavedRecords, type Surplus } from '@moldau/mirror';
+import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { type Column, Table } from '../../output/table.ts';
+import { noteDifferences } from './check.ts';
+import { openRegistries } from './registries.ts';
 import { openSource, openTarget, type SourceOptions } from './source.ts';
 
 const SURPLUS: readonly Column<Surplus>[] = [
@@ -9,14 +12,18 @@ const SURPLUS: readonly Column<Surplus>[] = [
   { header: 'PARTITION', value: (each) => each.partition, right: true },
   { header: 'FROM', value: (each) => each.startOffset, right: true },
   { header: 'END', value: (each) => each.endOffset, right: true },
-  { header: 'RECORDS', value: (each) => each.endOffset - each.startOffset, right: true },
+  { header: 'OFFSETS', value: (each) => each.endOffset - each.startOffset, right: true },
 ];
 
-export async function failBackMirror(context: Context, name: string, options: SourceOptions): Promise<number> {
+export async function failBackMirror(
+  context: Context,
+  name: string,
+  options: SourceOptions & { readonly acceptLoss?: boolean },
+): Promise<number> {
   const { client, named } = await openSource(context, options);
   await using source = client;
   const clusters = { source, target: await openTarget(context) };
-  const plan = await planFailback(clusters, { name, ...named }, context.call);
+  const plan = await planFailback(clusters, { name, ...named }, { ...context.call, acceptsLoss: options.acceptLoss });
   const { surplus, topics, warnings } = plan;
   for (const warning of warnings) context.warn(warning);
   const count = surplus.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
@@ -27,7 +34,12 @@ export async function failBackMirror(context: Context, name: string, options: So
   else {
     if (count > 0 && context.options.yes !== true)
       context.io.stderr.write(new Table(SURPLUS, { headers: true }).rows(surplus));
-    const undo = count > 0 ? 'This cannot be undone: other records get their offsets' : 'A failover undoes it';
+    const undo =
+      count > 0
+        ? 'This cannot be undone: other records get their offsets'
+        : plan.acceptsLoss
+          ? 'Deleted records do not return'
+          : 'A failover undoes it';
     await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
     saved = await failBack(clusters, plan, context.call);
     for (const { topic, savedTopic, records } of saved)
@@ -35,8 +47,16 @@ export async function failBackMirror(context: Context, name: string, options: So
     context.note(
       `to copy, keep this running: moldau mirror run ${name}; to move the producers back: moldau mirror failover ${name}`,
     );
+    const registries = openRegistries(context, clusters.target, options);
+    noteDifferences(context, await compareClusters({ ...clusters, registries }, plan.link, context.call));
   }
   const savedTopics = new Map(saved.map(({ topic, savedTopic }) => [topic, savedTopic]));
   const items = surplus.map((each) => ({ ...each, savedTopic: savedTopics.get(each.topic) ?? null }));
-  return await context.show({ kind: 'DroppedRecordsList', items, columns: SURPLUS });
+  const errors = plan.taken.map((topic) => ({
+    code: 'FAILED',
+    message: `topic ${topic} cannot be copied: each cluster has its own topic of this name`,
+    hint: 'export the one here with moldau consume, and only then delete it',
+  }));
+  await context.show({ kind: 'DroppedRecordsList', items, columns: SURPLUS, errors });
+  return errors.length === 0 ? EXIT.done : EXIT.no;
 }

@@ -1,0 +1,114 @@
+import { expect, test } from 'vitest';
+import { compareClusters, drill, findSplits, isLagKnown, totalLag } from '../../src/index.ts';
+import { check, mirrored, put } from './ledger.ts';
+import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
+
+test('comparison: check, drill and failover count a topic and a partition without a copy', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east } = world;
+    (await mirrored(world, ['a=1'], {})).kill();
+    await east.admin.createPartitions([{ name: 't', partitions: 2 }]);
+    await east.admin.createTopics([{ name: 'u', partitions: 1 }]);
+    await east.send('t', ['b'], 1);
+    await east.send('u', values('c', 3));
+    await east.admin.deleteRecords([{ topic: 'u', partition: 0, before: 1n }]);
+    expect(await check(world)).toBe(
+      't: there is no copy of 1 partition with 1 offset,u: there is no copy of 1 partition with 2 offsets',
+    );
+    const points = [
+      { topic: 't', partition: 0, hasCopy: true, missingRecords: 0, isExact: true },
+      { topic: 't', partition: 1, hasCopy: false, missingRecords: 1, isExact: true },
+      { topic: 'u', partition: 0, hasCopy: false, missingRecords: 2, isExact: true },
+    ];
+    expect((await drill(world.clusters(), LINK, CALL)).points).toMatchObject(points);
+    expect(await world.failOver(true)).toMatchObject(points);
+  }));
+
+test('comparison: status and metrics count a topic that was made anew, and know no lag without the source', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east } = world;
+    await east.admin.createTopics([{ name: 'u', partitions: 1 }]);
+    const copier = await mirrored(world, ['a=1'], {});
+    const metric = (name: string) =>
+      [...(copier.node?.samples() ?? [])].filter((each) => each.name === `moldau_mirror_${name}`);
+    await world.until('the lag is known', async () => isLagKnown(await world.status()));
+    await east.admin.deleteTopics(['u']);
+    await east.admin.createTopics([{ name: 'u', partitions: 1 }]);
+    await east.send('u', values('b', 2));
+    await world.until('u is counted', async () => totalLag((await world.status()).partitions).lagRecords === 2);
+    expect(metric('lag_records')).toMatchObject([{ value: 0 }, { value: 2 }]);
+    expect(metric('uncopied_partitions')).toMatchObject([{ value: 1 }]);
+    for (const machine of east.machines) machine.kill();
+    await world.sleep(6_000);
+    expect((await world.status()).partitions).toMatchObject([{ isLagKnown: false }, { isLagKnown: false }]);
+    expect([metric('lag_records'), metric('unknown_lags')]).toMatchObject([[{ value: 2 }], [{ value: 2 }]]);
+    expect(await world.failOver(true)).toMatchObject([
+      { topic: 't', isExact: false, earlierOffsets: null },
+      { topic: 'u', isExact: false, hasCopy: false, missingRecords: 2 },
+    ]);
+  }));
+
+test.each([
+  ['a topic without a copy', 'secret', 'literal', '--accept-loss', { topic: 'secret', partition: -1 }],
+  ['a prefix', 's', 'prefixed', '--accept-loss', { topic: 's*', partition: -1 }],
+  ['a topic with a copy', 't', 'literal', 'its copy may lack records', { topic: 't', partition: 0 }],
+] as const)('comparison: %s that the login may not see is unknown', (_, resourceName, patternType, refusal, row) => {
+  const authorizer = { superUsers: new Set<string>(), allowsIfNoAclFound: true };
+  return MirrorWorld.run({ brokerConfig: ({ host }) => (host === 'east-1' ? { authorizer } : {}) }, async (world) => {
+    await world.east.admin.createTopics([{ name: 't', partitions: 1 }]);
+    await put(world.east, 'a=1');
+    await world.link({ copiesAcls: false });
+    world.copier();
+    await world.expectEqual('t');
+    await world.east.admin.createAcls([
+      { principal: 'User:ann', operation: 'read', resourceType: 'topic', resourceName, patternType },
+    ]);
+    await world.until('the status has it', async () => String((await world.status()).unlistedTopics) === row.topic);
+    expect(isLagKnown(await world.status())).toBe(false);
+    const differences = await compareClusters(world.clusters(), (await world.status()).link, CALL);
+    expect(differences.map(({ message }) => message).join()).toContain(`what the source has under ${row.topic},`);
+    await expect(world.failOver(false)).rejects.toThrow(refusal);
+    expect((await world.failOver(true)).filter(({ isExact }) => !isExact)).toMatchObject([row]);
+  });
+});
+
+test.each([
+  ['answers', [['c/0', 0]], 1],
+  ['is gone', [], 2],
+])('comparison: a forced failover names the transactions that it splits, if the source %s', (how, missing, count) =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    await east.admin.createTopics(['a', 'b', 'c'].map((name) => ({ name, partitions: 1 })));
+    await world.link();
+    world.copier();
+    const commitInA = async (transactionalId: string): Promise<void> => {
+      await using own = east.producer({ transactionalId });
+      await own.transaction((each) => each.send('a', { value: transactionalId }));
+    };
+    await commitInA('long before');
+    await world.sleep(10_000);
+    await using producer = east.producer({ transactionalId: 'split' });
+    await producer.transaction(async (each) => {
+      for (const topic of ['a', 'b']) await each.send(topic, { value: 'x' });
+      await world.expectEqual('b');
+      await west.admin.alterConfigs(
+        ['b', 'c'].map((name) => ({ type: 'topic', name, setting: 'mirror.error', value: 'held up' })),
+      );
+      await world.sleep(6_000);
+      await each.send('c', { value: 'x' });
+    });
+    await world.until('the marker is copied', async () => (await west.range('a'))[1] === 4);
+    await commitInA('whole');
+    await world.until('the marker is copied', async () => (await west.range('a'))[1] === 6);
+    if (how === 'is gone') for (const machine of east.machines) machine.kill();
+    const { producers, unknown } = await findSplits(world.clusters(), await world.failOver(true), CALL);
+    // A command that is repeated has not seen the transaction open.
+    expect((await world.failOver(true)).map((it) => it.abortedTransactions)).toEqual([0, 1, 0]);
+    expect([producers.length, unknown]).toEqual([count, undefined]);
+    expect(producers.map((it) => [[...it.committed], [...it.aborted], [...it.missing]])[0]).toEqual([
+      [['a/0', 3]],
+      [['b/0', 0]],
+      missing,
+    ]);
+  }),
+);
