@@ -36,10 +36,10 @@ const copy: Step = ({ writes }, atMs) =>
 const save: Step = ({ writes }, atMs) =>
   writes.map(({ side, stays }) => stays.push({ side, topic: SAVED, ...from(atMs) }));
 const remove =
-  (side: Side): Step =>
+  (side: Side, isExpired = false): Step =>
   ({ writes }, endMs) => {
     for (const stay of writes.flatMap(({ stays }) => stays))
-      if (stay.side === side && stay.topic === TOPIC) stay.endMs = endMs;
+      if (stay.side === side && stay.topic === TOPIC) Object.assign(stay, { endMs, isExpired });
   };
 
 const type =
@@ -218,6 +218,10 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
     'a copied record is not missing': [
       [east, copy, shows('0')],
       [east, copy, shows('1')],
+    ],
+    'an emptied copy lacks its records, an expired one does not': [
+      [east, copy, remove('west', true), shows('0')],
+      [east, copy, remove('west'), shows('0')],
     ],
     'a tail has its size': [
       [east, east, tail(2)],

@@ -13,6 +13,8 @@ export interface Span {
 export interface Stay extends Span {
   readonly side: Side;
   readonly topic: string;
+  /** Whether it has ended because the start of the log has passed it. */
+  isExpired?: boolean;
 }
 
 /** A record that a leader has accepted from a producer. */
@@ -94,9 +96,11 @@ export function holds(side: Side, write: Write, atMs: number): boolean {
   return write.stays.some((stay) => stay.side === side && stay.topic === write.topic && includes(stay, atMs));
 }
 
-/** Whether a side has got the record by this time, even if it has deleted it since. */
+/** Whether a side has the record in its own topic, or had it until the start of its log passed it. */
 export function hasGot(side: Side, write: Write, atMs: number): boolean {
-  return write.stays.some((stay) => stay.side === side && stay.startMs <= atMs);
+  return (
+    holds(side, write, atMs) || write.stays.some((stay) => stay.side === side && stay.isExpired && stay.startMs <= atMs)
+  );
 }
 
 /** Returns the commands `mirror VERB`, without dry runs. */

@@ -1,4 +1,5 @@
 import { deferred } from '@moldau/client/parts';
+import { failbackLine, followSimpleAdvice } from './advice.ts';
 import type { Copiers } from './copiers.ts';
 import { type Command, otherSide, SIDES, type Side } from './history.ts';
 import type { Programs } from './programs.ts';
@@ -12,10 +13,6 @@ const PATIENCE_MS = 5_000;
 const READS = /Metadata|Describe|List|Fetch|Check|Find|Kafka API (1|2|3|9|10|16|18|23|29|32|48|60)$/;
 
 type Order = readonly [side: Side, line: string];
-
-export function failbackLine({ world }: Stage, side: Side): string {
-  return `mirror failback dr --source ${world[otherSide(side)].kafka.join()}`;
-}
 
 /** People who move a mirror back and forth without talking to each other, on machines and links that fail. */
 export class Operators {
@@ -142,10 +139,8 @@ export class Operators {
   }
 
   /** Most people do the simple things that a message asks for. */
-  async #react({ side, err }: Command): Promise<void> {
-    if (this.#stage.random.chance(0.15)) return;
-    if (err.includes('moldau mirror run')) this.#copiers.ensure(side);
-    if (err.includes('is paused')) await startCommand(this.#stage, side, 'mirror resume dr').ended;
+  async #react(command: Command): Promise<void> {
+    if (this.#stage.random.chance(0.85)) await followSimpleAdvice(this.#stage, this.#copiers, command);
   }
 
   #fault(): void {

@@ -6,7 +6,7 @@ import { Copiers } from './copiers.ts';
 import { type History, hasGot, SIDES } from './history.ts';
 import { Operators } from './operators.ts';
 import { Programs } from './programs.ts';
-import { recover } from './recovery.ts';
+import { Recovery } from './recovery.ts';
 import { loadCommands, startCommand } from './shell.ts';
 import { Stage } from './stage.ts';
 import { Witness } from './witness.ts';
@@ -24,6 +24,7 @@ export interface Run {
 await loadCommands([
   ...['run', 'status', 'check', 'pause', 'drill', 'failover', 'delete'].map((verb) => `mirror ${verb} dr`),
   'mirror failback dr --source west-1:9092',
+  'topic add-partitions app.orders --to 3',
   'mirror repair dr --topics app.orders',
 ]);
 
@@ -66,7 +67,7 @@ async function play(stage: Stage): Promise<void> {
   const careless = new Operators(stage, copiers, programs).run().then(() => stage.pause(500, 2_000));
   await Promise.all([programs.run(), careless.then(() => programs.stop())]);
 
-  const standby = await recover(stage, copiers);
+  const standby = await new Recovery(stage, copiers).run();
   const probedMs = stage.nowMs;
   const probed = SIDES.map(async (side) => (await programs.sendToAll(side)).map((place) => ({ side, ...place })));
   history.ending = { standby, probedMs, partitions: (await Promise.all(probed)).flat() };

@@ -105,6 +105,7 @@ function endStays(stays: Map<number, Stay>, frame: Frame, atMs: number): void {
   for (const [offset, stay] of stays) {
     if (!removes(frame, offset)) continue;
     stay.endMs = atMs;
+    stay.isExpired = frame.kind === 'start';
     stays.delete(offset);
   }
 }

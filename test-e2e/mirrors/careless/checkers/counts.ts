@@ -6,6 +6,7 @@ import {
   type History,
   hasGot,
   holds,
+  includes,
   isAlwaysMirrored,
   otherSide,
   overlap,
@@ -110,16 +111,15 @@ function* lagCounts({ writes }: History, command: Command): Generator<Count> {
 }
 
 /** Counts the records of the other side that this one lacked all the time, and those that it lacked at some time. */
-function missingIn(side: Side, writes: readonly Write[], { startMs, endMs }: Span): Pick<Count, 'min' | 'max'> {
-  const source = otherSide(side);
-  const always = (each: Write): boolean =>
-    each.isAcknowledged && holds(source, each, startMs) && holds(source, each, endMs) && !hasGot(side, each, endMs);
-  const ever = (each: Write): boolean =>
-    each.side === source &&
-    each.atMs <= endMs &&
-    holds(source, each, Math.max(startMs, each.atMs)) &&
-    !hasGot(side, each, startMs);
-  return { min: writes.filter(always).length, max: writes.filter(ever).length };
+function missingIn(side: Side, writes: readonly Write[], span: Span): Pick<Count, 'min' | 'max'> {
+  const lacked = (write: Write): boolean[] =>
+    [span.startMs, ...write.stays.flatMap(({ startMs, endMs }) => [startMs, endMs])]
+      .filter((atMs) => includes(span, atMs))
+      .map((atMs) => holds(otherSide(side), write, atMs) && !hasGot(side, write, atMs));
+  return {
+    min: writes.filter((write) => write.isAcknowledged && lacked(write).every(Boolean)).length,
+    max: writes.filter((write) => lacked(write).some(Boolean)).length,
+  };
 }
 
 function writesOf(writes: readonly Write[], row: ReturnType<typeof rowsOf>[number]): Write[] {

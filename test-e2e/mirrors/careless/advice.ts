@@ -1,0 +1,42 @@
+import type { Copiers } from './copiers.ts';
+import { type Command, otherSide, type Side } from './history.ts';
+import { startCommand } from './shell.ts';
+import type { Stage } from './stage.ts';
+
+const COMMAND =
+  /moldau (mirror (?:failover|failback|resume|repair) dr(?: --topics [\w.,]*\w)?|topic add-partitions \S+ --to \d+)/g;
+const ACL = /"(allow|deny) (User:\w+) to read on topic (prefix )?"([^"]+)"/g;
+
+export function failbackLine({ world }: Stage, side: Side): string {
+  return `mirror failback dr --source ${world[otherSide(side)].kafka.join()}`;
+}
+
+/** Does what a command's output asks for, except further failovers and failbacks. */
+export async function followSimpleAdvice(stage: Stage, copiers: Copiers, { side, out, err }: Command): Promise<void> {
+  for (const line of (out + err).split('\n')) {
+    if (line.includes('moldau mirror run')) copiers.ensure(side);
+    if (line.includes('is paused')) await startCommand(stage, side, 'mirror resume dr').ended;
+    if (line.includes('this cluster allows more')) await deleteAcls(stage, side, line);
+    if (line.includes('Remove them in the source too')) await deleteAcls(stage, otherSide(side), line);
+  }
+}
+
+/** Also runs the commands that the output names. */
+export async function followAdvice(stage: Stage, copiers: Copiers, command: Command): Promise<void> {
+  await followSimpleAdvice(stage, copiers, command);
+  const { side, out, err } = command;
+  for (const words of new Set([...(out + err).matchAll(COMMAND)].map((match) => String(match[1])))) {
+    stage.note(`advice is followed: ${words.split(' ', 2).join(' ')}`);
+    const line = words.includes('failback') ? failbackLine(stage, side) : words;
+    const advised = startCommand(stage, words.startsWith('topic') ? otherSide(side) : side, line);
+    await followSimpleAdvice(stage, copiers, await advised.ended);
+  }
+}
+
+async function deleteAcls(stage: Stage, side: Side, line: string): Promise<void> {
+  for (const [text, permission, principal = '', , resourceName = ''] of line.matchAll(ACL)) {
+    stage.note('advice is followed: an ACL is deleted', `${text} in ${side}`);
+    const filter = { principal, resourceName, permission: permission === 'deny' ? 'deny' : 'allow' } as const;
+    await stage.world[side].admin.deleteAcls([filter], { timeoutMs: 120_000 });
+  }
+}
