@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import { type Client, string } from '@moldau/client';
+import { Admin, type Client, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { RegistryClient } from '@moldau/registry-client';
 import { type Cluster, startCluster } from '@moldau/testing';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type RegistryOptions, startRegistry } from '../src/index.ts';
 import { record, rejected } from './examples.ts';
 
@@ -378,4 +378,19 @@ describe('registry takeover', () => {
     await fill('stuck', [schema('s', 1, { id: 1, ...proto('import "validate/validate.proto";') })]);
     expect(await (await start('stuck')).api.register('s', proto('import "google/protobuf/timestamp.proto";'))).toBe(2);
   });
+});
+
+test('restored cluster: the ids of all contexts jump once for each restore', async () => {
+  await fill('restored', [schema('a', 1, { id: 7, ...record('A') })]);
+  const described = await client.admin().describeCluster();
+  using spy = vi.spyOn(Admin.prototype, 'describeCluster');
+  const idAfter = async (restoreId: string, subject: string, name: string): Promise<number> => {
+    spy.mockResolvedValue({ ...described, restoreId });
+    return await (await start('restored')).api.register(subject, record(name));
+  };
+  expect(await idAfter('first', 'b', 'B')).toBe(1_000_008);
+  expect(await idAfter('first', ':.shop:c', 'C')).toBe(1_000_008);
+  expect(await idAfter('second', 'd', 'D')).toBe(2_000_009);
+  const stored = await compacted('restored');
+  expect(stored.get('{"keytype":"NOOP","subject":"__restore","magic":0}')).toBe('{"restoreId":"second"}');
 });

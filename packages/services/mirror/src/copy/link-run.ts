@@ -208,7 +208,8 @@ export class LinkRun {
   }
 
   #startActiveTasks(): void {
-    for (const sync of STATE_SYNCS) this.#every(sync.name, sync.everyMs, () => this.#syncState(sync));
+    for (const sync of STATE_SYNCS)
+      if (sync.everyMs !== undefined) this.#every(sync.name, sync.everyMs, () => this.#syncState(sync));
     this.#every('repairs', REPAIRS_EVERY_MS, () => this.#repair());
     const sweeper = new EntrySweeper(this.#context);
     this.#every('deleted copies', SWEEP_EVERY_MS, () => sweeper.sweep(this.#call).then(() => []));

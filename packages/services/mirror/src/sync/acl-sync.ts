@@ -1,11 +1,12 @@
 import { type Acl, type Client, PartialFailureError } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
-import { aclKey, aclProblem, aclText } from '@moldau/metadata';
+import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import type { Entry, LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
 import { limitedGrants, matchesNoClient, movedAcls, placeholderFor, wantedAcls } from './acl-plan.ts';
+import { withoutAdministrators } from './administrators.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
 import { teamsOfBoth } from './team-sync.ts';
@@ -53,8 +54,8 @@ interface Uncopied {
 }
 
 /**
- * Creates the ACLs of the source, and deletes those that it no longer has: any grant, and the denials that the link has
- * created. An ACL that the target rejects does not hold up the others, except that a denial holds up the grants which
+ * Creates the ACLs of the source, and deletes those that it no longer has: the grants of single users, and all that the link
+ * has created. An ACL that the target rejects does not hold up the others, except that a denial holds up the grants which
  * it limits.
  *
  * @throws MoldauError
@@ -99,7 +100,11 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
   );
   const free = grants.filter((acl) => !limited.has(aclKey(acl)));
   // A narrowed twin of a wider grant of the target would outlive it, so it is only recorded.
-  await update.record([...free.filter((acl) => held.has(aclKey(acl))), ...withheld.values()]);
+  const common = free.filter((acl) => held.has(aclKey(acl)));
+  // The source must not lock out the copier or an operator, who may also rely on a grant for a team or for all.
+  const personal = common.filter((acl) => !owned.has(aclKey(acl)) && acl.principal !== ALL_USERS && !namesTeam(acl));
+  const adopted = await withoutAdministrators(target, personal, call);
+  await update.record([...common.filter((acl) => owned.has(aclKey(acl))), ...adopted, ...withheld.values()]);
   const uncopied = [
     ...denials,
     ...(await update.ensure(free.filter((acl) => !held.has(aclKey(acl))))),

@@ -10,12 +10,9 @@ import type { StateSync } from './state-sync.ts';
 
 export const HIDDEN_POSITIONS: StateSync = {
   name: 'hidden groups',
-  everyMs: 60_000,
 
   async copy(clusters, { link, handover }, call) {
-    // A copier reports them among its differences.
-    if (handover === undefined) return [];
-    const severity = handover.isStep ? 'harmless' : 'loss';
+    const severity = handover?.isStep ? 'harmless' : 'loss';
     try {
       const found = await findHidden(clusters, link, call);
       return found.map(({ message, remedy }) => ({ topic: '', message: `${message}; ${remedy}`, severity }));

@@ -1,12 +1,12 @@
 import type { Client } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
-import { ACL_WILDCARD, CLUSTER_RESOURCE } from '@moldau/metadata';
 import type { MirrorDifference } from '@moldau/proto';
-import { type Call, type Clusters, failureOf, inParts, mapConcurrently } from '../cluster/call.ts';
+import { type Call, type Clusters, failureOf, inParts } from '../cluster/call.ts';
 import { copiesGroup, unmoved } from '../cluster/link-scope.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import { wantedAcls } from './acl-plan.ts';
 import { ACL_SYNC, aclsOf } from './acl-sync.ts';
+import { withoutAdministrators } from './administrators.ts';
 import { type Excess, excessRights, type Resource } from './excess-rights.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 import { NO_TEAMS, namesTeam } from './team-plan.ts';
@@ -17,7 +17,7 @@ type Compared = Pick<SyncRound, 'link' | 'store' | 'handover'>;
 
 /** Each right is named, and a line must stay readable. */
 const RIGHTS_PER_LINE = 5;
-/** Rights that are looked at. Their differences are part of each report of a copier. */
+/** Rights that are named. Their differences are part of each report of a copier. */
 const RIGHTS_MAX = 500;
 
 const TEXTS: readonly (readonly [Excess['kind'], what: string, remedy: string])[] = [
@@ -28,13 +28,11 @@ const TEXTS: readonly (readonly [Excess['kind'], what: string, remedy: string])[
   ['password', 'because these users have their own passwords', 'run moldau user delete here, so that they are copied'],
 ];
 
-/** Compares what both clusters allow on the mirrored names. Only a planned failover has rounds of it. */
+/** Compares what both clusters allow on the mirrored names. */
 export const RIGHTS_SYNC: StateSync = {
   name: 'rights',
-  everyMs: 60_000,
 
   async copy(clusters, round, call) {
-    if (round.handover === undefined) return [];
     const { copiesAcls, copiesUsers } = round.link;
     // The user has chosen to manage in each cluster what the link does not copy.
     const isCopied = (kind: Excess['kind']): boolean =>
@@ -79,13 +77,7 @@ async function findExcess(clusters: Clusters, of: Compared, call: Call): Promise
     memberships: { source: teams.source?.memberships ?? memberships, target: memberships },
     users: await ownUsers(clusters, of, call),
   });
-  const found: Excess[] = [];
-  for (const part of inParts(excess, RIGHTS_MAX)) {
-    const exempt = await mapConcurrently(part, (each) => isAdministrator(clusters.target, each, call));
-    found.push(...part.filter((_, index) => !exempt[index]));
-    if (found.length >= RIGHTS_MAX) break;
-  }
-  return found;
+  return (await withoutAdministrators(clusters.target, excess, call)).slice(0, RIGHTS_MAX);
 }
 
 /** Returns the topics and groups that the link copies; in a planned failover, those that move. */
@@ -100,14 +92,6 @@ async function resourcesOf(source: Client, { link, handover }: Compared, call: C
     ...topics.map(({ name }): Resource => ({ resourceType: 'topic', resourceName: name })),
     ...groups.map(({ groupId }): Resource => ({ resourceType: 'group', resourceName: groupId })),
   ];
-}
-
-/** Whoever may change the ACLs of the target can have any right there. The copier is such a user. */
-async function isAdministrator(target: Client, { principal, host }: Excess, call: Call): Promise<boolean> {
-  const right = { operation: 'alter', resourceType: 'cluster', resourceName: CLUSTER_RESOURCE } as const;
-  const from = host === ACL_WILDCARD ? undefined : host.split('/')[0];
-  const { allowed, reason } = await target.admin().checkAccess({ ...right, principal, host: from }, call);
-  return allowed && reason !== 'no-acl-found';
 }
 
 function differencesOf(excess: readonly Excess[]): MirrorDifference[] {

@@ -8,7 +8,7 @@ import type { Client, Message } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { ReservedSchemaIds } from '@moldau/proto';
 import { assignBatch, BatchBuilder } from '@moldau/records';
-import { type Call, withDeadline } from '../cluster/call.ts';
+import { type Call, failureOf, withDeadline } from '../cluster/call.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
 import { appendMirrored, describeMirrored } from '../cluster/mirror-calls.ts';
 import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
@@ -39,18 +39,27 @@ interface LinkInTarget {
  * Appends a jump to a stopped copy if it is the topic of a registry. So no registry finds the topic writable without it, and
  * none has to run.
  */
-export async function reserveSchemaIds(link: LinkInTarget, copy: ConfiguredTopic, call: Call): Promise<void> {
+export async function reserveSchemaIds(
+  link: LinkInTarget & { readonly note: (text: string) => void },
+  copy: ConfiguredTopic,
+  call: Call,
+): Promise<void> {
   if (copy.partitionCount !== 1 || configOf(copy, 'cleanup.policy') !== 'compact') return;
   const { target } = link;
   const isDeclared = copy.name === SCHEMAS_TOPIC || configOf(copy, 'backup.order') === 'schemas';
-  // The failover of other topics must not depend on the bucket.
-  if (!isDeclared && configOf(copy, 'remote.storage.enable') === 'true') return;
   const at = { topic: copy.name, topicId: copy.topicId, partition: 0 };
-  const { endOffset, logStartOffset } = await describeMirrored(target, at, call);
-  const known = await highestIdIn(target, { topic: copy.name, isDeclared }, call);
+  const known = await highestIdIn(target, { topic: copy.name, isDeclared }, call).catch((error: unknown) => {
+    // A forced failover must not depend on old records, which may be in a bucket that is gone.
+    const { message } = failureOf(error, call.signal);
+    link.note(
+      `topic ${copy.name} cannot be read (${message}). If a schema registry uses it, call PUT /reserved-ids there, or new schemas may get ids of the source`,
+    );
+    return undefined;
+  });
   if (known === undefined) return;
   const highestId = await jumpOf(link, { registry: copy.name, known }, call);
   if (highestId <= known) return;
+  const { endOffset, logStartOffset } = await describeMirrored(target, at, call);
   const { clock, checksum } = partsOf(target).ports;
   const builder = new BatchBuilder({});
   const value = utf8Encode(JSON.stringify({ highestId }));

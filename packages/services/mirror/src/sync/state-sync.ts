@@ -7,8 +7,8 @@ import type { LinkStore } from '../link/link-store.ts';
 export interface StateSync {
   /** What it copies, for messages: `ACLs`. */
   readonly name: string;
-  /** Pause between the rounds of a copier. */
-  readonly everyMs: number;
+  /** Pause between the rounds of a copier. Without it, only a planned failover has rounds. */
+  readonly everyMs?: number;
   /** Makes the target follow the source. An item that fails does not hold up the others. */
   copy(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]>;
   /** Lists what the link leaves different, on either side. It changes nothing, and the link may not be stored yet. */

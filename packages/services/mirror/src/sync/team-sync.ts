@@ -1,8 +1,10 @@
+import { userPrincipal } from '@moldau/base';
 import type { Client, TeamMembership, TeamsDescription } from '@moldau/client';
 import { membershipsWithout, membershipText } from '@moldau/metadata';
 import { MirroredTeams } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import type { Entry } from '../link/link-store.ts';
+import { withoutAdministrators } from './administrators.ts';
 import type { Reversal, SyncProblem, SyncRound } from './state-sync.ts';
 import { type BothTeams, NO_TEAMS } from './team-plan.ts';
 import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
@@ -37,7 +39,12 @@ export async function syncTeams(clusters: Clusters, round: SyncRound, call: Call
   const lacking = membershipsWithout(wanted, target.memberships);
   const withheld = await withheldAmong(round, { kind: 'members', lacking, keyOf }, call);
   const missing = membershipsWithout(lacking, withheld);
-  const common = membershipsWithout(wanted, [...lacking, ...owned]);
+  const unrecorded = membershipsWithout(wanted, [...lacking, ...owned]).map((each) => ({
+    ...each,
+    principal: userPrincipal(each.user),
+    host: '*',
+  }));
+  const common = await withoutAdministrators(clusters.target, unrecorded, call);
   if (common.length > 0 && (await mayChange())) {
     owned = [...owned, ...common];
     await store.put(OWNED_TEAMS, link.name, { memberships: owned }, call);

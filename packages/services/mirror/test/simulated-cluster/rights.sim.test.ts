@@ -56,6 +56,24 @@ test('mirror rights: a grant and a member that both clusters had before the mirr
     expect([await mayRead(west, 'ann'), await mayRead(west, 'bob')]).toEqual([false, false]);
   }));
 
+test('mirror rights: the source cannot revoke what an administrator of the target had there before', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    for (const { admin } of [east, west]) {
+      await admin.createAcls([acl('ops'), acl('*'), acl('', OF_TEAM)]);
+      await admin.addTeamMembers([staff('ops')]);
+    }
+    await west.admin.createAcls([
+      acl('ops', { operation: 'alter', resourceType: 'cluster', resourceName: 'kafka-cluster' }),
+    ]);
+    await start(world, { copiesUsers: true });
+    await east.admin.deleteAcls([{}]);
+    await east.admin.removeTeamMembers([staff('ops')]);
+    await expect(world.failOver(false)).rejects.toThrow(/allows more.*Group:staff.*User:\*/);
+    expect(await west.admin.describeAcls()).toHaveLength(4);
+    expect((await west.admin.describeTeams()).memberships).toEqual([staff('ops')]);
+  }));
+
 test('mirror rights: a wide grant whose copy was revoked refuses the way back, and gets no twin otherwise', () =>
   MirrorWorld.run(WORLD, async (world) => {
     const { east, west } = world;

@@ -100,6 +100,20 @@ test('mirror schemas: ids jump in a forced step, and not in a planned failover',
     expect(await reservations(world.west, '_schemas')).toEqual([]);
   }));
 
+test('mirror schemas: a topic that cannot be read is named, and does not hold up a forced failover', () =>
+  MirrorWorld.run({}, async (world) => {
+    await copyRegistries(world);
+    const { client } = world.west;
+    const consumer = client.consumer.bind(client);
+    using _ = vi.spyOn(client, 'consumer').mockImplementation((options) => {
+      if (options.assignments?.[0]?.topic === 'types') throw new MoldauError('TIMED_OUT', 'no bucket');
+      return consumer(options);
+    });
+    await world.failOver(true);
+    expect(world.notes.join()).toContain('topic types cannot be read (no bucket)');
+    await world.west.send('types', ['writable']);
+  }));
+
 test('mirror schemas: the record of a jump stays readable', () => {
   expect(ReservedSchemaIds.decode(Buffer.from('08c0843d1001', 'hex'))).toEqual({ highestId: 1e6, isOwn: true });
 });

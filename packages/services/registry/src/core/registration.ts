@@ -15,6 +15,8 @@ import { checkSubject, GLOBAL_SCOPE } from './subject-name.ts';
 
 /** This context has no schemas. Its highest id counts for all others. */
 const ALL = contextOf(GLOBAL_SCOPE);
+/** Far more than a registry gives out between two backups. */
+const RESTORE_JUMP_IDS = 1_000_000;
 
 /** A schema that a caller sends for a subject. */
 export interface Submission {
@@ -148,14 +150,19 @@ export function planVersion(
   const context = contextOf(subject);
   const version = versionNumber(state, proposal);
   const { content, twin } = storedContent(state, proposal, forms, version);
-  const id = proposal.id ?? twin?.id ?? nextNumber(Math.max(state.highestId(context), state.highestId(ALL)), 'id');
+  const reserved = planRestoreJump(state);
+  const id = proposal.id ?? twin?.id ?? nextNumber(Math.max(state.highestId(context), reserved.result.highestId), 'id');
   const owner = state.withId(context, id).find((each) => !isSame(each, content));
   if (owner !== undefined && proposal.id !== undefined)
     throw notPermitted(
       `The id ${id} belongs to another schema, in ${quoted(owner.subject)}. Import into another context.`,
     );
   const value: Version = { subject, version, id, guid: guidOf(content), ...content, ts: nowMs, deleted: false };
-  const changes: Change[] = [{ kind: 'version', subject, version, value }, ...replacements(state, value)];
+  const changes: Change[] = [
+    ...reserved.changes,
+    { kind: 'version', subject, version, value },
+    ...replacements(state, value),
+  ];
   if (context !== DEFAULT_CONTEXT && !state.hasContextRecord(context))
     changes.unshift({ kind: 'context', context, value: true });
   return { changes, result: value };
@@ -166,6 +173,13 @@ export function planReservation(state: RegistryState, wanted: number): Plan<{ re
   const reserved = state.highestId(ALL);
   const changes: Change[] = wanted > reserved ? [{ kind: 'highest-id', context: ALL, value: wanted }] : [];
   return { changes, result: { highestId: Math.max(wanted, reserved) } };
+}
+
+/** A restore loses the last schemas, and producers and other systems still have their ids. */
+function planRestoreJump(state: RegistryState): ReturnType<typeof planReservation> {
+  if (state.newRestore === undefined) return planReservation(state, 0);
+  const { changes, result } = planReservation(state, Math.min(state.highestIdOfAll + RESTORE_JUMP_IDS, NUMBER_MAX));
+  return { changes: [...changes, { kind: 'restore', value: state.newRestore }], result };
 }
 
 /** Returns what to store, and a version of the context that has it already. */

@@ -43,6 +43,8 @@ export type Change =
   | ({ readonly kind: 'plugin-version'; readonly value: number } & SubjectVersion)
   /** Says that the topic began with another registry, also after the versions of that one are gone. */
   | { readonly kind: 'takeover'; readonly value: true | undefined }
+  /** Says that the ids have jumped for this restore of the cluster. */
+  | { readonly kind: 'restore'; readonly value: string | undefined }
   /** Keeps an id used after compaction has removed its schema. */
   | { readonly kind: 'highest-id'; readonly context: string; readonly value: number | undefined };
 
@@ -82,6 +84,8 @@ export class RegistryState {
   readonly #rules: ConfigRules;
   /** Whose records the topic has had. */
   #seen = { foreign: false, own: false, takeover: false };
+  /** The restore of the cluster, and the one for which the ids have jumped; empty for none. */
+  readonly #restores = { current: '', jumped: '' };
   #revision = 0;
   #versionCount = 0;
 
@@ -123,6 +127,9 @@ export class RegistryState {
       case 'takeover':
         this.#seen.takeover = change.value === true;
         return;
+      case 'restore':
+        this.#restores.jumped = change.value ?? '';
+        return;
       case 'highest-id':
         // A mirror reserves ids also in the topic of another registry.
         this.#seen.own ||= change.context !== contextOf(GLOBAL_SCOPE);
@@ -146,8 +153,24 @@ export class RegistryState {
     ])
       each.clear();
     this.#index = new Index();
+    this.#restores.jumped = '';
     this.#seen = { foreign: false, own: false, takeover: false };
     this.#versionCount = 0;
+  }
+
+  noteRestore(restoreId: string): void {
+    this.#revision++;
+    this.#restores.current = restoreId;
+  }
+
+  /** The restore of the cluster, until the ids have jumped beyond those that it may have lost. */
+  get newRestore(): string | undefined {
+    const { current, jumped } = this.#restores;
+    return current === '' || current === jumped ? undefined : current;
+  }
+
+  get highestIdOfAll(): number {
+    return [...this.#highestIds.values()].reduce((max, id) => Math.max(max, id), 0);
   }
 
   /** Rises with each change. */

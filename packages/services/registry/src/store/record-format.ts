@@ -9,9 +9,10 @@
  *   {"keytype":"CONTEXT","tenant":"default","context":C,"magic":0}
  *   {"keytype":"ASSOC","resourceName":T,...}                    {"subject","resourceName","associationType",...}
  *   {"keytype":"NOOP","subject":"__takeover","magic":0}         {}
+ *   {"keytype":"NOOP","subject":"__restore","magic":0}          {"restoreId"}
  *   {"keytype":"NOOP","subject":":C:__highest_id","magic":0}    {"highestId"}
  *
- * The last two are Moldau's own. They are NOOPs, which other registries skip. The forced failover of a mirror writes the
+ * The last three are Moldau's own. They are NOOPs, which other registries skip. The forced failover of a mirror writes the
  * last one for the context `.__GLOBAL`.
  */
 import { unreachable } from '@moldau/base';
@@ -34,6 +35,7 @@ import type { Change, Version } from '../core/registry-state.ts';
 import type { MetadataCipher } from './metadata-cipher.ts';
 
 const HIGHEST_ID = '__highest_id';
+const RESTORE = '__restore';
 const TAKEOVER = '__takeover';
 /** This property says that the sensitive ones are encrypted with `metadata.encoder.secret`. */
 const ENCRYPTED = '__enc__';
@@ -73,6 +75,8 @@ export function keyOf(change: Change): string {
       return change.key;
     case 'takeover':
       return key('NOOP', TAKEOVER);
+    case 'restore':
+      return key('NOOP', RESTORE);
     case 'highest-id':
       return key('NOOP', qualified(HIGHEST_ID, change.context));
     default:
@@ -111,6 +115,7 @@ export function decodeChange(record: StoredRecord, timestamp: number, cipher: Ci
       return { kind: 'association', key: record.key, value: fields };
     case 'NOOP':
       if (subject === TAKEOVER) return { kind: 'takeover', value: fields && true };
+      if (subject === RESTORE) return { kind: 'restore', value: fields && textOf(fields['restoreId'], 'restoreId') };
       if (split(subject).name !== HIGHEST_ID) return undefined;
       return { kind: 'highest-id', context: contextOf(subject), value: fields && integerOf(fields['highestId'], 'id') };
     default:
@@ -179,6 +184,8 @@ function storedValue(change: Change, cipher: Cipher): object | undefined {
       return { id: change.value };
     case 'takeover':
       return {};
+    case 'restore':
+      return { restoreId: change.value };
     case 'highest-id':
       return { highestId: change.value };
     default:

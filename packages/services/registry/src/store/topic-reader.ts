@@ -105,6 +105,9 @@ export class TopicReader {
     if (this.#store === undefined) {
       this.writeLimits = await checkTopic(this.#client.admin(), this.#topic, { timeoutMs: CALL_MS_MAX }, this.#logger);
       if (this.writeLimits === undefined) return;
+      // Only a cluster without topics is restored, so this does not change any more.
+      const { restoreId } = await this.#client.admin().describeCluster({ timeoutMs: CALL_MS_MAX });
+      if (restoreId !== undefined) this.state.noteRestore(restoreId);
       this.#store = this.#follow();
     }
     await this.readUpTo(await this.endOffset('read-committed'));
