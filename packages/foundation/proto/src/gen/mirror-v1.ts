@@ -49,9 +49,11 @@ export interface MirrorLink {
   readonly targetRegistry: string;
   /** From level 18. Set by a forced failover. */
   readonly divergences: readonly MirrorDivergence[];
+  /** From level 18. The moved topics of which their failover has found nothing missing. */
+  readonly wholeTopics: readonly string[];
 }
 export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
-  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], generation: 0, movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false, copiesQueues: false, marksOffsets: false, copiesUsers: false, sourceRegistry: '', targetRegistry: '', divergences: [] }),
+  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], generation: 0, movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false, copiesQueues: false, marksOffsets: false, copiesUsers: false, sourceRegistry: '', targetRegistry: '', divergences: [], wholeTopics: [] }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.state !== mirrorLinkStateCodec.empty) w.uint32(16).int32(mirrorLinkStateCodec.number(m.state));
@@ -76,6 +78,7 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     if (m.sourceRegistry !== '') w.uint32(210).string(m.sourceRegistry);
     if (m.targetRegistry !== '') w.uint32(218).string(m.targetRegistry);
     for (const item of m.divergences) writeNested(w, 290, MirrorDivergence, item);
+    for (const item of m.wholeTopics) w.uint32(362).string(item);
   },
   read(r, end) {
     let name: string = '';
@@ -101,6 +104,7 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     let sourceRegistry: string = '';
     let targetRegistry: string = '';
     const divergences: MirrorDivergence[] = [];
+    const wholeTopics: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -173,11 +177,14 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
         case 290:
           divergences.push(readNested(r, MirrorDivergence));
           break;
+        case 362:
+          wholeTopics.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, generation, movingTopics, movedGroups, fencedTopics, copiesQuotas, copiesQueues, marksOffsets, copiesUsers, sourceRegistry, targetRegistry, divergences };
+    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, generation, movingTopics, movedGroups, fencedTopics, copiesQuotas, copiesQueues, marksOffsets, copiesUsers, sourceRegistry, targetRegistry, divergences, wholeTopics };
   },
 });
 

@@ -114,6 +114,13 @@ export async function recoveryPoints(
   return rows.length > 0 ? rows : unlisted(link.topics.filter(moves), SILENT);
 }
 
+/** Returns the topics of which nothing is missing. */
+export function wholeTopics(points: readonly RecoveryPoint[]): string[] {
+  const names = new Set(points.map(({ topic }) => topic));
+  for (const { topic, isExact, missingRecords } of points) if (!isExact || missingRecords > 0) names.delete(topic);
+  return [...names];
+}
+
 /** A failover puts its abort markers between the point and a producer reset. */
 async function countAborts(target: Client, at: CopyPartition, range: Range, call: Call): Promise<number> {
   let count = 0;

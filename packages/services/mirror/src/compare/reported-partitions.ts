@@ -1,6 +1,6 @@
 /** The partitions of both sides as a copier has last reported them. */
 import { partitionKey } from '@moldau/client/parts';
-import type { MirrorProgress } from '@moldau/proto';
+import type { MirrorLink, MirrorProgress } from '@moldau/proto';
 import { lagRecords, lagSeconds } from '../copy/partition-lag.ts';
 
 /**
@@ -67,4 +67,20 @@ export function reportedPartitions({ topics, uncopied }: MirrorProgress, atMs: n
     });
   }
   return [...found.values()];
+}
+
+/** Corrects the partitions of moved topics: the last report is older than their failover. */
+export function withFailoverPoints(
+  reported: readonly PartitionStatus[],
+  { failoverPoints }: MirrorLink,
+  whole: ReadonlySet<string>,
+): PartitionStatus[] {
+  const points = new Map(failoverPoints.map(({ topic, endOffsets }) => [topic, endOffsets]));
+  return reported.map((each) => {
+    const endOffset = points.get(each.topic)?.[each.partition];
+    if (endOffset === undefined || !each.hasCopy) return each;
+    const isLagKnown = whole.has(each.topic);
+    const sourceEndOffset = isLagKnown ? endOffset : each.sourceEndOffset;
+    return { ...each, endOffset, sourceEndOffset, isLagKnown, lagRecords: Math.max(sourceEndOffset - endOffset, 0) };
+  });
 }

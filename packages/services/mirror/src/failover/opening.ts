@@ -8,7 +8,7 @@ import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/
 import { hasFullMirrors } from '../cluster/level.ts';
 import { selectsTopic } from '../cluster/link-scope.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
-import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
+import { type RecoveryPoint, recoveryPoints, wholeTopics } from '../compare/recovery-points.ts';
 import { type PartitionStatus, reportedPartitions } from '../compare/reported-partitions.ts';
 import { restoreOldCopies } from '../history/old-copies.ts';
 import { decidedLink } from '../link/adoption.ts';
@@ -35,6 +35,7 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   // A forced step also ends an earlier one that has failed.
   const moves = isWhole ? () => true : (topic: string) => state.movedTopics.includes(topic);
   let [points, divergences] = [store.link(name).failoverPoints, store.link(name).divergences];
+  let whole: readonly string[] = [];
   // Each write has all that is decided, because another command may have overwritten the one before.
   const write = async (hasEnded: boolean): Promise<MirrorLink> => {
     const change = (old: MirrorLink): Partial<MirrorLink> => {
@@ -48,6 +49,7 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
         movedGroups: [...new Set([...old.movedGroups, ...state.movedGroups])],
         failoverPoints: mergedPoints(old.failoverPoints, points),
         divergences,
+        wholeTopics: [...new Set([...old.wholeTopics, ...whole])],
       };
     };
     return await store.updateLink(name, change, call);
@@ -81,6 +83,7 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
     }),
   ]);
   divergences = withDivergences(divergences, recovery);
+  if (control.isStored) whole = wholeTopics(recovery);
   const link = await write(failures.length === 0);
   if (failures.length > 0) {
     const message = `the failover of ${name} has not ended for ${failures.length} of its topics (${failures[0]}); the others are writable. Run it again`;

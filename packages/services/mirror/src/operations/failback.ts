@@ -94,7 +94,7 @@ export async function planFailback(
       'this cluster has taken over last, so a failback would remove its newest records: run it on the other cluster';
     throw new MoldauError('POLICY_VIOLATION', message);
   }
-  const unmoved = { failoverPoints: [], divergences: [], movedGroups: [], fencedTopics: [] };
+  const unmoved = { failoverPoints: [], divergences: [], wholeTopics: [], movedGroups: [], fencedTopics: [] };
   const swapped = { sourceRegistry: old.targetRegistry, targetRegistry: old.sourceRegistry };
   const link = await admitLink(
     clusters,

@@ -5,7 +5,12 @@ import { failoverProblems } from '@moldau/metadata';
 import type { MirrorDifference, MirrorLink, MirrorProblem } from '@moldau/proto';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { isWorking, movedTopics } from '../cluster/link-scope.ts';
-import { type PartitionStatus, REPORT_AGE_MS_MAX, reportedPartitions } from '../compare/reported-partitions.ts';
+import {
+  type PartitionStatus,
+  REPORT_AGE_MS_MAX,
+  reportedPartitions,
+  withFailoverPoints,
+} from '../compare/reported-partitions.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { describeMirror } from '../link/mirror-control.ts';
 
@@ -15,6 +20,8 @@ export interface LinkStatus {
   readonly isCopierRunning: boolean;
   /** As of the last report. After a failover, the last report before it. */
   readonly partitions: readonly PartitionStatus[];
+  /** The moved topics of which nothing is left behind. */
+  readonly wholeTopics: ReadonlySet<string>;
   /** Names and patterns under which the source may have further topics, as of the last report. */
   readonly unlistedTopics: readonly string[];
   readonly problems: readonly MirrorProblem[];
@@ -44,13 +51,16 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
   const isCopierRunning = isWorking(link) && progress !== undefined && nowMs - progress.reportedMs <= REPORT_AGE_MS_MAX;
   // While a copier runs, only its own clock counts. Without one, the copies fall behind unseen.
   const atMs = isWorking(link) && !isCopierRunning ? nowMs : (progress?.reportedMs ?? nowMs);
+  const wholeTopics = new Set(link.wholeTopics);
+  for (const { topic } of progress?.lateWrites ?? []) wholeTopics.delete(topic);
   const partitions = (progress === undefined ? [] : reportedPartitions(progress, atMs)).map((each) =>
     isWorking(link) && !isCopierRunning ? { ...each, isLagKnown: false } : each,
   );
   return {
     link,
     isCopierRunning,
-    partitions,
+    partitions: withFailoverPoints(partitions, link, wholeTopics),
+    wholeTopics,
     unlistedTopics: progress?.unlistedTopics ?? [],
     problems: [
       ...(isCopierRunning ? (progress?.problems ?? []) : idleProblems(link)),
@@ -72,10 +82,10 @@ export interface MirrorLag {
 }
 
 /** Whether the lag in records is current. Otherwise the source may have more records than the last report knows. */
-export function isLagKnown({ link, isCopierRunning, partitions, unlistedTopics }: LinkStatus): boolean {
-  return (
-    (isCopierRunning || link.state === 'failed-over') && unlistedTopics.length === 0 && totalLag(partitions).isLagKnown
-  );
+export function isLagKnown({ link, isCopierRunning, partitions, unlistedTopics, wholeTopics }: LinkStatus): boolean {
+  const hasMovedWhole =
+    link.state === 'failed-over' && link.failoverPoints.every(({ topic }) => wholeTopics.has(topic));
+  return (isCopierRunning || hasMovedWhole) && unlistedTopics.length === 0 && totalLag(partitions).isLagKnown;
 }
 
 export function totalLag(partitions: readonly PartitionStatus[]): MirrorLag {

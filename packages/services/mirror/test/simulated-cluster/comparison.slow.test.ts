@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { HandoverCheck } from '../../src/compare/handover-check.ts';
 import { compareClusters, drill, findSplits, isLagKnown, totalLag } from '../../src/index.ts';
-import { check, mirrored, put } from './ledger.ts';
+import { LinkStore } from '../../src/link/link-store.ts';
+import { caughtUp, check, losing, mirrored, put, recordsOf, SAVED } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
 
 test('comparison: check, drill and failover count a topic and a partition without a copy', () =>
@@ -22,6 +24,41 @@ test('comparison: check, drill and failover count a topic and a partition withou
     ];
     expect((await drill(world.clusters(), LINK, CALL)).points).toMatchObject(points);
     expect(await world.failOver(true)).toMatchObject(points);
+  }));
+
+test.each([
+  [true, []],
+  [false, ['late=1']],
+])('comparison: that status knows the lag after a failover is %s if it has left %j behind', (isKnown, tail) =>
+  MirrorWorld.run({}, async (world) => {
+    const copier = await mirrored(world, ['a=1'], {});
+    await world.until('the lag is known', async () => isLagKnown(await world.status()));
+    copier.kill();
+    await put(world.east, ...tail);
+    await world.failOver(true);
+    expect((await world.status()).partitions).toMatchObject([{ endOffset: 1, lagRecords: 0, isLagKnown: isKnown }]);
+  }),
+);
+
+test('comparison: a planned failover waits for a doubtful copy, though its end is that of the source', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    const copier = await mirrored(world, ['a=1'], {});
+    await losing(world, async () => {
+      await put(east, 'lost=1');
+      await caughtUp(world);
+      copier.kill();
+    });
+    await put(east, 'other=1');
+    await east.admin.deleteRecords([{ topic: 't', partition: 0, before: 2n }]);
+    const of = { ...world.clusters(), name: LINK, store: await LinkStore.open(west.client, CALL) };
+    const handover = new HandoverCheck(of, () => true);
+    const problems = () => handover.problems({ isFinal: true }, CALL);
+    const doubt = { severity: 'pending', isOfRecords: true, message: expect.stringContaining('may have lost') };
+    expect([await problems(), await problems()]).toMatchObject([[doubt], [doubt]]);
+    copier.start();
+    await world.until('nothing is pending', async () => (await problems()).length === 0);
+    expect(await recordsOf(west, SAVED)).toEqual(['a=1', 'lost=1']);
   }));
 
 test('comparison: status and metrics count a topic that was made anew, and know no lag without the source', () =>

@@ -1,5 +1,6 @@
 import { counted } from '@moldau/base';
 import { compareClusters, failBack, planFailback, type SavedRecords, type Surplus } from '@moldau/mirror';
+import type { MirrorDifference } from '@moldau/proto';
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { type Column, Table } from '../../output/table.ts';
@@ -29,6 +30,7 @@ export async function failBackMirror(
   const count = surplus.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
   const moves = `, and moves up to ${counted(count, 'record')} that only this cluster has into topics named __failback.*`;
   const what = `this turns ${counted(topics.length, 'topic')} of this cluster into read-only copies${count > 0 ? moves : ''}`;
+  let differences: readonly MirrorDifference[] = [];
   let saved: readonly SavedRecords[] = [];
   if (context.options.dryRun === true) context.note(`${what}: --dry-run, nothing was changed`);
   else {
@@ -48,7 +50,11 @@ export async function failBackMirror(
       `to copy, keep this running: moldau mirror run ${name}; to move the producers back: moldau mirror failover ${name}`,
     );
     const registries = openRegistries(context, clusters.target, options);
-    noteDifferences(context, await compareClusters({ ...clusters, registries }, plan.link, context.call));
+    differences = await compareClusters({ ...clusters, registries }, plan.link, context.call);
+    noteDifferences(
+      context,
+      differences.filter(({ kind }) => kind !== 'rights'),
+    );
   }
   const savedTopics = new Map(saved.map(({ topic, savedTopic }) => [topic, savedTopic]));
   const items = surplus.map((each) => ({ ...each, savedTopic: savedTopics.get(each.topic) ?? null }));
@@ -57,6 +63,8 @@ export async function failBackMirror(
     message: `topic ${topic} cannot be copied: each cluster has its own topic of this name`,
     hint: 'export the one here with moldau consume, and only then delete it',
   }));
+  for (const { kind, message, remedy } of differences)
+    if (kind === 'rights') errors.push({ code: 'FAILED', message, hint: remedy });
   await context.show({ kind: 'DroppedRecordsList', items, columns: SURPLUS, errors });
   return errors.length === 0 ? EXIT.done : EXIT.no;
 }

@@ -4,6 +4,7 @@ import {
   type LinkStatus,
   type MirrorLag,
   type PartitionStatus,
+  someNames,
   topicLags,
   totalLag,
 } from '@moldau/mirror';
@@ -69,6 +70,12 @@ export async function mirrorStatus(
       ...(topic !== '' && { name: topic }),
     })),
   );
+  const unlisted = found.flatMap(({ isCopierRunning, unlistedTopics }) => (isCopierRunning ? unlistedTopics : []));
+  if (unlisted.length > 0)
+    errors.push({
+      code: 'FAILED',
+      message: `the source's login may not list ${someNames(unlisted)}: see moldau mirror check`,
+    });
   if (options.partitions === true) {
     const items = found.flatMap(({ partitions }) => partitions.map(shown));
     await context.show({ kind: 'MirrorPartitionList', items, columns: PARTITIONS, errors });
@@ -97,7 +104,7 @@ function mirrorRow(status: LinkStatus) {
   return { name, state, ...settings, ...scope, isCopierRunning, ...lag, problems: problems.length };
 }
 
-function topicRows({ link, partitions, problems }: LinkStatus) {
+function topicRows({ link, partitions, problems, wholeTopics }: LinkStatus) {
   const troubled = new Set(problems.map(({ topic }) => topic));
   const lags = new Map(topicLags(partitions).map((lag) => [lag.topic, { state: link.state, ...lag }]));
   for (const { topic, endOffsets } of link.failoverPoints)
@@ -105,6 +112,7 @@ function topicRows({ link, partitions, problems }: LinkStatus) {
       topic,
       partitions: endOffsets.length,
       ...totalLag([]),
+      isLagKnown: wholeTopics.has(topic),
       ...lags.get(topic),
       state: 'failed-over',
     });
