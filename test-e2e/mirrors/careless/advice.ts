@@ -5,7 +5,7 @@ import type { Stage } from './stage.ts';
 
 const COMMAND =
   /moldau (mirror (?:failover|failback|resume|repair) dr(?: --topics [\w.,]*\w)?|topic add-partitions \S+ --to \d+)/g;
-const ACL = /"(allow|deny) (User:\w+) to read on topic (prefix )?"([^"]+)"/g;
+const ACL = /"allow (User:\w+) to read on topic (?:prefix )?"([^"]+)"/g;
 
 export function failbackLine({ world }: Stage, side: Side): string {
   return `mirror failback dr --source ${world[otherSide(side)].kafka.join()}`;
@@ -16,7 +16,7 @@ export async function followSimpleAdvice(stage: Stage, copiers: Copiers, { side,
   for (const line of (out + err).split('\n')) {
     if (line.includes('moldau mirror run')) copiers.ensure(side);
     if (line.includes('is paused')) await startCommand(stage, side, 'mirror resume dr').ended;
-    if (line.includes('this cluster allows more')) await deleteAcls(stage, side, line);
+    if (line.includes('than the source, by these ACLs')) await deleteAcls(stage, side, line);
     if (line.includes('Remove them in the source too')) await deleteAcls(stage, otherSide(side), line);
   }
 }
@@ -34,9 +34,9 @@ export async function followAdvice(stage: Stage, copiers: Copiers, command: Comm
 }
 
 async function deleteAcls(stage: Stage, side: Side, line: string): Promise<void> {
-  for (const [text, permission, principal = '', , resourceName = ''] of line.matchAll(ACL)) {
+  for (const [text, principal = '', resourceName = ''] of line.matchAll(ACL)) {
     stage.note('advice is followed: an ACL is deleted', `${text} in ${side}`);
-    const filter = { principal, resourceName, permission: permission === 'deny' ? 'deny' : 'allow' } as const;
+    const filter = { principal, resourceName, permission: 'allow' } as const;
     await stage.world[side].admin.deleteAcls([filter], { timeoutMs: 120_000 });
   }
 }

@@ -4,7 +4,7 @@ import { type Command, commandsOf, holds, otherSide, rowsOf, SIDES, type Side } 
 import { startCommand } from './shell.ts';
 import type { Stage } from './stage.ts';
 
-const ROUNDS_MAX = 10;
+const RECOVERY_MS_MAX = 45_000;
 /** A copier looks for new topics and rights within two such pauses. */
 const ROUND_MS = 3_000;
 
@@ -20,7 +20,8 @@ export class Recovery {
 
   /** Returns the side that has a healthy mirror of the other in the end. */
   async run(): Promise<Side | undefined> {
-    for (let round = 0; round < ROUNDS_MAX; round++) {
+    const deadlineMs = this.#stage.nowMs + RECOVERY_MS_MAX;
+    for (let round = 0; this.#stage.nowMs < deadlineMs; round++) {
       const lists = await Promise.all(SIDES.map((side) => this.#type(side, 'mirror list')));
       const states = new Map(lists.map((list) => [list.side, rowsOf(list)[0]?.['STATE']]));
       const working = SIDES.filter((side) => ![undefined, 'failed-over'].includes(states.get(side)));

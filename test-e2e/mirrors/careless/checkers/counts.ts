@@ -93,7 +93,7 @@ function* savedCounts({ writes, markers }: History, command: Command): Generator
   }
   for (const [, printed = '', topic] of command.err.matchAll(/saved (\d+) records? of .*?consume (\S+)/g)) {
     const saved = writes.filter(({ stays }) =>
-      stays.some((stay) => stay.side === side && stay.topic === topic && stay.startMs <= endMs),
+      stays.some((stay) => stay.side === side && stay.topic === topic && overlap(stay, command)),
     );
     const min = saved.filter(({ isAcknowledged }) => isAcknowledged).length;
     yield { command, what: `the records in ${topic}`, printed, min, max: saved.length };
