@@ -130,3 +130,21 @@ test('mirror records: in any order of late fences, the source ends closed for ex
     }
   }
 });
+
+test('mirror records: a fence of one topic from the future does not outrank that of the whole mirror', () => {
+  const narrow = MirrorScope.create({ topics: ['u'] });
+  const taken = fenced(atLevel(), { generation: 1e9, term: 9, scope: narrow, state: 'open' });
+  expect(closed(fenced(taken, { generation: 1, state: 'final' }))).toEqual(TOPICS);
+});
+
+test('mirror records: a step closes 10,000 topics in one batch', () => {
+  const topics = Array.from({ length: 10_000 }, (_, index) => `topic-${index}`);
+  const image = apply(
+    atLevel(),
+    topics.map((name) => ({ record: { kind: 'topic', value: { topicId: name, name } } })),
+  );
+  const step = { scope: MirrorScope.create({ topics }) };
+  const closing = fenced(image, { ...step, generation: 1, state: 'closing' });
+  const moved = fenced(closing, { ...step, generation: 2, state: 'open', movedTopics: topics });
+  expect([topics.filter((topic) => topicMirrorState(moved, topic) !== 'stopped'), closed(moved)]).toEqual([[], []]);
+});

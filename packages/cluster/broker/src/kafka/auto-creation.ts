@@ -1,5 +1,5 @@
 import { errorNumber, NO_ERROR, RequestError, topicNameProblem } from '@moldau/base';
-import { clusterConfig } from '@moldau/metadata';
+import { clusterConfig, copyingMirror } from '@moldau/metadata';
 import { CreateTopicsRequest, NewTopic } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { forwardCreateTopics } from '../requests/forwarding/topic-changes.ts';
@@ -24,7 +24,10 @@ export async function createMissing(
 ): Promise<ReadonlySet<string>> {
   if (!clusterConfig(context.requests.image()).autoCreateTopics) return new Set();
   const denied = new Set(names.filter((name) => access.rejection('createTopic', name) !== undefined));
-  const wanted = names.filter((name) => !denied.has(name) && topicNameProblem(name) === undefined);
+  const wanted = names
+    .filter((name) => !denied.has(name) && topicNameProblem(name) === undefined)
+    // A stray client in a standby would take the name from the copy.
+    .filter((name) => copyingMirror(context.requests.image(), name) === undefined);
   if (wanted.length > 0) await create(context, call, access, wanted.slice(0, TOPICS_MAX));
   return denied;
 }

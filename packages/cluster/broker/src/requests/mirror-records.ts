@@ -7,6 +7,7 @@ import {
   closesTopic,
   isInScope,
   isUndecided,
+  MIRRORS_MAX,
   MIRRORS_TOPIC,
   mirrorKey,
 } from '@moldau/metadata';
@@ -31,6 +32,9 @@ import type { Services } from './services.ts';
 
 /** Partitions of a question, and names of a fence. A mirror has at most half as many partitions. */
 const ITEMS_MAX = 20_000;
+/** Limits for a user who may close only some topics, so that records and generations are left for the others. */
+const TENANT_MIRRORS_MAX = MIRRORS_MAX / 2;
+const TENANT_AHEAD_MS_MAX = 86_400_000;
 
 /** Returns the record as this broker knows it, to those who may read the links. @throws RequestError */
 export function describeMirror(
@@ -51,7 +55,7 @@ export async function alterMirror(
   request: AlterMirrorRequest,
 ): Promise<AlterMirrorResponse> {
   const { name, peerClusterId, change } = request;
-  enforce(rejectionOf(imageWithRecords(services.requests), access, request));
+  enforce(rejectionOf(services.requests, access, request));
   const what = request.validateOnly ? undefined : auditText(change);
   const resource = `mirror ${name}${peerClusterId && ` with cluster ${peerClusterId}`}: ${what}`;
   const response = await withAudit(
@@ -130,13 +134,19 @@ function imageWithRecords(context: RequestContext): ClusterImage {
   throw new RequestError('UNSUPPORTED_VERSION', `Failovers that brokers enforce need ${requiredLevel(18)}`);
 }
 
-function rejectionOf(image: ClusterImage, access: Access, request: AlterMirrorRequest): Denial | undefined {
-  const { change } = request;
+function rejectionOf(context: RequestContext, access: Access, request: AlterMirrorRequest): Denial | undefined {
+  const [{ change }, image, wallMs] = [request, imageWithRecords(context), context.clock.wallMs()];
   if (change === undefined) return undefined;
   if (change.kind !== 'fence') return access.clusterRejection('alterMirror');
   const stored = image.mirrors.get(mirrorKey(request))?.fence;
-  // Replacing a fence may open its topics.
-  const replaced = stored?.state === 'open' ? { ...stored, scope: undefined } : stored;
+  const isTenant = !access.allows('alterMirror', CLUSTER_RESOURCE) && !access.allows('alterTopicConfigs', '*');
+  const isExcessive =
+    change.value.generation > wallMs + TENANT_AHEAD_MS_MAX ||
+    (stored === undefined && image.mirrors.size >= TENANT_MIRRORS_MAX);
+  if (isTenant && isExcessive) return access.clusterRejection('alterMirror');
+  // Replacing a fence may open its topics, or outdate the next one of its term.
+  const replaced =
+    stored?.state === 'open' && stored.term !== change.value.term ? { ...stored, scope: undefined } : stored;
   return fenceRejection(image, access, change.value) ?? (replaced && fenceRejection(image, access, replaced));
 }
 

@@ -8,6 +8,7 @@ import {
   type ClusterImage,
   closesTopic,
   closingMirrors,
+  copyingMirror,
   isMirrorCopy,
   isUndecided,
   matchesPattern,
@@ -29,7 +30,7 @@ export interface MirrorChange {
 export function followFence(image: ClusterImage, old: MirrorRecord, asked: MirrorFence): MirrorChange {
   if (asked.state === 'unspecified' || !asked.scope?.topics.length)
     throw new RequestError('INVALID_REQUEST', 'A fence needs a state and topics.');
-  if (asked.generation <= (old.fence?.generation ?? 0)) return { record: old };
+  if (old.fence !== undefined && isOutdated(asked, old.fence)) return { record: old };
   const { writable, stopped } = closedTopics(image, asked);
   if (!isUndecided(asked) && hasTakenBack(image, old, { generation: asked.generation, topics: writable }))
     return { record: { ...old, fence: { ...asked, state: 'open', movedTopics: [], keptTopics: [] } } };
@@ -108,8 +109,15 @@ export function fenceConfigs({ record, closed = [], opened = [] }: MirrorChange)
   ];
 }
 
-/** Returns why a topic of this name cannot be created as a writable one, or be made writable. */
-export function fenceProblem(image: ClusterImage, topic: string): RequestError | undefined {
+/** Returns why a writable topic of this name cannot be created. Programs may have stayed behind in an old source. */
+export function newTopicProblem(image: ClusterImage, topic: string): RequestError | undefined {
+  const mirror = copyingMirror(image, topic);
+  if (!mirror?.target?.takeoverGeneration) return fenceProblem(image, topic);
+  const message = `Cluster ${mirror.peerClusterId} has taken over the names of mirror ${mirror.name}: create ${topic} there. For a topic of this cluster alone, first run moldau mirror edit ${mirror.name} --exclude-topics.`;
+  return new RequestError('POLICY_VIOLATION', message);
+}
+
+function fenceProblem(image: ClusterImage, topic: string): RequestError | undefined {
   const [mirror] = closingMirrors(image, topic);
   if (mirror === undefined) return undefined;
   const message = `Topic ${topic} is closed here by a failover of mirror ${mirror.name}. Use cluster ${mirror.peerClusterId}. If that is gone for good, run moldau mirror open ${mirror.name} here.`;
@@ -137,6 +145,15 @@ export function keptByConfigs({ mirrors }: ClusterImage, changes: readonly Confi
     const keptTopics = [...new Set([...fence.keptTopics, ...added])];
     return [{ record: { kind: 'mirror', value: { ...rest, fence: { ...fence, keptTopics } } } }];
   });
+}
+
+/**
+ * Anyone who may close one topic can store a fence under any name. So the generation of another term counts only if its
+ * fence names all these topics, which took the rights to them.
+ */
+function isOutdated({ generation, term, scope }: MirrorFence, stored: MirrorFence): boolean {
+  const isNamed = (pattern: string): boolean => matchesPattern(stored.scope?.topics ?? [], pattern);
+  return generation <= stored.generation && (term === stored.term || (scope?.topics ?? []).every(isNamed));
 }
 
 function otherMirrors(image: ClusterImage, own: MirrorRecord, topic: string): MirrorRecord[] {

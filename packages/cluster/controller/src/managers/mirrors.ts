@@ -6,6 +6,7 @@ import {
   announcedTakeovers,
   type ClusterImage,
   isInScope,
+  MIRRORS_MAX,
   mirrorKey,
   NO_MIRROR_TARGET,
 } from '@moldau/metadata';
@@ -20,8 +21,6 @@ import {
 import type { Decision } from './decision.ts';
 import { closedTopics, fenceConfigs, followFence, hasFence, liftFence, type MirrorChange } from './mirror-fences.ts';
 
-/** Records in a cluster. The creation of a topic looks at each. */
-const MIRRORS_MAX = 1_000;
 /** Size of a record, which is written whole at each change. */
 const RECORD_BYTES_MAX = 2 * 1024 * 1024;
 /** Generations follow the clocks of two clusters. This bound leaves room above any that is accepted. */

@@ -71,7 +71,7 @@ import { configProblem, integerValue, keptValue, PREFERRED_ZONES, TIERING } from
 import { isTieredForBackups } from './backup-switch.ts';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { safeInternalConfigs } from './internal-configs.ts';
-import { fenceProblem } from './mirror-fences.ts';
+import { newTopicProblem } from './mirror-fences.ts';
 import { checkQueueGrowth, queueProblem } from './queues.ts';
 import { markOrphanedSaves } from './saved-topics.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
@@ -234,7 +234,7 @@ function planTopic(
   }
   const inForce = (config: string): string =>
     values.find(({ name }) => name === config)?.value ?? topicConfigValue(image, topic.name, config);
-  const ofFence = inForce('mirror.state') === 'none' ? fenceProblem(image, topic.name) : undefined;
+  const ofFence = inForce('mirror.state') === 'none' ? newTopicProblem(image, topic.name) : undefined;
   if (ofFence !== undefined) throw ofFence;
   const ofTiering = tieringProblem(image, topic.name, inForce, { hasHistory: Boolean(topic.tierId) });
   if (isChecked && ofTiering !== undefined) throw ofTiering;

@@ -5,7 +5,10 @@ import { TAKEOVERS_CONFIG, takeoverValue } from '@moldau/settings';
 import { topicConfigValue } from '../configs/resolve.ts';
 import { type ClusterImage, mirrorKey } from '../image/cluster-image.ts';
 import { isInternalTopic, MIRRORS_TOPIC } from '../topic-name.ts';
-import { isInScope } from './mirror-scope.ts';
+import { isInScope, matchesTopicPattern } from './mirror-scope.ts';
+
+/** Records in a cluster. The creation of a topic looks at each. */
+export const MIRRORS_MAX = 1_000;
 
 /** Whether the peer has yet to decide about the failover. */
 export function isUndecided(fence: MirrorFence | undefined): boolean {
@@ -14,7 +17,7 @@ export function isUndecided(fence: MirrorFence | undefined): boolean {
 
 export function closesTopic(fence: MirrorFence | undefined, topic: string): boolean {
   if (fence === undefined || isInternalTopic(topic)) return false;
-  return fence.movedTopics.includes(topic) || (fence.state !== 'open' && isInScope(fence.scope, topic));
+  return matchesTopicPattern(fence.movedTopics, topic) || (fence.state !== 'open' && isInScope(fence.scope, topic));
 }
 
 /** Returns the mirrors whose fence names the topic, unless this cluster has since taken it over by another mirror. */
@@ -25,6 +28,28 @@ export function closingMirrors({ mirrors }: ClusterImage, topic: string): Mirror
       ({ target }) => target?.phase === 'taken-over' && target.term > generation && isInScope(target.scope, topic),
     );
   return all.filter(({ fence }) => fence && closesTopic(fence, topic) && (isUndecided(fence) || !isBack(fence)));
+}
+
+/** Returns the mirror that would copy a topic of this name into this cluster. */
+export function copyingMirror(image: ClusterImage, topic: string): MirrorRecord | undefined {
+  return [...image.mirrors.values()].find(
+    ({ name, target }) =>
+      (target?.phase === 'copying' || target?.phase === 'handing-over') &&
+      isInScope(target.scope, topic) &&
+      !matchesTopicPattern(target.movedTopics, topic) &&
+      // A command of an older version may have ended the mirror without its record.
+      linksWithCopies(image).has(name),
+  );
+}
+
+/** The result for each state of the configs, since one request may name many topics. */
+const copyingLinks = new WeakMap<ClusterImage['configs'], ReadonlySet<string | undefined>>();
+
+function linksWithCopies({ configs }: ClusterImage): ReadonlySet<string | undefined> {
+  const copies = () => [...configs.values()].filter(({ values }) => values.get('mirror.state') === 'mirroring');
+  const links = copyingLinks.get(configs) ?? new Set(copies().map(({ values }) => values.get('mirror.link')));
+  copyingLinks.set(configs, links);
+  return links;
 }
 
 /** Whether the topic is a copy. No fence applies to one: only its own mirror can make it writable. */

@@ -17,6 +17,7 @@ import {
   MirrorTarget,
   type MirrorTransition,
 } from '@moldau/proto';
+import { matchesPattern } from './mirror-scope.ts';
 
 /** Time after its deadline in which a handover may still commit. Later an operator may have opened the source. */
 const COMMIT_GRACE_MS = 60_000;
@@ -144,7 +145,7 @@ function adopted(old: MirrorTarget, asked: MirrorTransition, context: Context): 
   const continues =
     takeoverGeneration === old.takeoverGeneration &&
     old.phase === (isCopying ? 'copying' : 'taken-over') &&
-    old.movedTopics.every((topic) => movedTopics.includes(topic));
+    old.movedTopics.every((topic) => matchesPattern(movedTopics, topic));
   const begun = continues ? {} : { ...newTerm(context), ...(!isCopying && { endedTakeover: old.endedTakeover }) };
   return { ...begun, phase, scope, move, movedTopics, movedGroups, takeoverGeneration };
 }
@@ -188,7 +189,7 @@ export function closedScope({ move, scope, movedTopics, movedGroups }: MirrorTar
       excludedTopics: union(scope.excludedTopics, movedTopics),
       excludedGroups: union(scope.excludedGroups, movedGroups),
     };
-  const topics = move.topics.filter((topic) => !movedTopics.includes(topic));
+  const topics = move.topics.filter((topic) => !matchesPattern(movedTopics, topic));
   return topics.length === 0 ? undefined : MirrorScope.create({ topics });
 }
 

@@ -2,7 +2,7 @@
 import { present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { partitionKey } from '@moldau/client/parts';
-import { movesAll } from '@moldau/metadata';
+import { matchesPattern, movesAll } from '@moldau/metadata';
 import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
@@ -33,7 +33,7 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   await store.refresh(call);
   const reported = lastReport(runner);
   // A forced step also ends an earlier one that has failed.
-  const moves = isWhole ? () => true : (topic: string) => state.movedTopics.includes(topic);
+  const moves = isWhole ? () => true : (topic: string) => matchesPattern(state.movedTopics, topic);
   let [points, divergences] = [store.link(name).failoverPoints, store.link(name).divergences];
   let whole: readonly string[] = [];
   // Each write has all that is decided, because another command may have overwritten the one before.

@@ -47,7 +47,7 @@ export class SourceRecord {
 
   /** @throws MoldauError */
   async follow(value: MirrorFence, call: Call): Promise<void> {
-    if (this.generation < value.generation) await this.alter({ change: { kind: 'fence', value } }, call);
+    if (this.generation !== value.generation) await this.alter({ change: { kind: 'fence', value } }, call);
   }
 
   /** Resolves when every leader has the fence. Returns the ends, or why they may still grow. @throws MoldauError */
@@ -118,9 +118,9 @@ export async function informSource(runner: Runner, call: Call): Promise<SourceRe
     await control.tryTo('leave-source', {}, call);
     return undefined;
   }
+  if (isFenceDue || record.generation < wantedFence.generation) await record.follow(wantedFence, call);
   if (isFenceDue && record.generation > control.state.generation)
     throw new MoldauError('POLICY_VIOLATION', `the source has a later fence of mirror ${name} than this cluster knows`);
-  await record.follow(wantedFence, call);
   if (isFenceDue) await control.tryTo('followed', { generation: wantedFence.generation }, call);
   return record;
 }

@@ -1,6 +1,6 @@
 import { type Client, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
-import { closesTopic, isUnderWay, movesAll } from '@moldau/metadata';
+import { closesTopic, isUnderWay, matchesPattern, movesAll } from '@moldau/metadata';
 import { MirrorMove, type MirrorTarget } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { isWorking } from '../cluster/link-scope.ts';
@@ -199,7 +199,7 @@ function isDecided({ phase, move: last, movedTopics, movedGroups }: MirrorTarget
   if (phase === 'taken-over' || (phase === 'opening' && movesAll(last))) return true;
   return (
     !movesAll(move) &&
-    move.topics.every((topic) => movedTopics.includes(topic)) &&
+    move.topics.every((topic) => matchesPattern(movedTopics, topic)) &&
     move.groups.every((group) => movedGroups.includes(group))
   );
 }

@@ -177,6 +177,7 @@ test('failover record: late commands, late steps and a late write of the link ch
 
     const plan = await reversal(world);
     await failBack(world.clusters(west, east), plan, CALL);
+    await expect(east.admin.createTopics([{ name: 'stray' }])).rejects.toThrow('create stray there');
     await expect(world.failOver(true)).rejects.toThrow('now copies from this one');
     await world.failOver(true, { from: west, to: east });
     await expect(failBack(world.clusters(west, east), plan, CALL)).rejects.toThrow('newest records');
