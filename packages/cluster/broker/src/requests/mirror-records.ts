@@ -45,7 +45,7 @@ export function describeMirror(
   const { mirrors, offset: metadataOffset } = imageWithRecords(context);
   const nowMs = Math.floor(context.clock.wallMs());
   const record = access.allows('consume', MIRRORS_TOPIC) ? mirrors.get(mirrorKey(of)) : undefined;
-  return AlterMirrorResponse.create({ metadataOffset, record, nowMs });
+  return AlterMirrorResponse.create({ metadataOffset, ...(record && { record, nowMs }) });
 }
 
 /** @throws RequestError */
