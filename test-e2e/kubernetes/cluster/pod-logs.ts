@@ -11,8 +11,8 @@ export function keepPodLogs(hub: Hub): void {
     try {
       linkSync(file, link);
     } catch (error) {
-      // The kubelet was faster.
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+      // The kubelet was faster, or another run on the kept cluster.
+      if (!['ENOENT', 'EEXIST'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
     }
   }
 }
