@@ -30,6 +30,7 @@ const scripted = new ScriptedCluster();
 scripted.directoryProblem = 'its disk is full';
 scripted.racks.set(1, 'a').set(2, 'b');
 scripted.configs = [{ name: 'leader.drained.zones', value: 'a' }];
+scripted.onChange = () => ({ metadataOffset: 1, outcomes: [] });
 scripted.observers = [
   { nodeId: 12, directoryId: 'new', address: '127.0.0.1:19091', logEndOffset: 500, lastContactMs: 5, behindMs: 0 },
 ];

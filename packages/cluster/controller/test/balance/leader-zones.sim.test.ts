@@ -22,4 +22,6 @@ test('leader zones: they apply at once, without the automatic balancing, and aft
   await untilLeads(6, 10_000);
   for (const id of [1, 3]) cluster.brokers.get(id)?.start();
   await untilLeads(0, 8_000);
+  const { notes } = await cluster.scheduler.settle(cluster.admin.diagnose());
+  expect(notes).toContainEqual(expect.objectContaining({ kind: 'zone-drained', nodeIds: [2] }));
 });

@@ -5,11 +5,14 @@ export const PREFERRED_ZONES = 'leader.preferred.zones';
 /** Name of the config with the zones that are emptied of leaders. */
 export const DRAINED_ZONES = 'leader.drained.zones';
 
-export const PREFERRED_ZONES_CONFIG: ConfigDefinition = ofZones(
-  PREFERRED_ZONES,
-  ['topic', 'cluster'],
-  'Zones (broker.rack) for the leaders, the best first. Other zones lead only if these have no healthy in-sync replica.',
-);
+export const PREFERRED_ZONES_CONFIG: ConfigDefinition = {
+  ...ofZones(
+    PREFERRED_ZONES,
+    ['topic', 'cluster'],
+    'Zones (broker.rack) for the leaders, the best first. Other zones lead only if these have no healthy in-sync replica.',
+  ),
+  isListedOnlyIfSet: true,
+};
 
 export const DRAINED_ZONES_CONFIG: ConfigDefinition = ofZones(
   DRAINED_ZONES,
@@ -19,5 +22,5 @@ export const DRAINED_ZONES_CONFIG: ConfigDefinition = ofZones(
 
 function ofZones(name: string, scopes: ConfigDefinition['scopes'], text: string): ConfigDefinition {
   const doc = `${text} Needs level 18 of metadata.version.`;
-  return { name, defaultName: name, type: { kind: 'list' }, defaultValue: '', scopes, isListedOnlyIfSet: true, doc };
+  return { name, defaultName: name, type: { kind: 'list' }, defaultValue: '', scopes, doc };
 }

@@ -24,8 +24,8 @@ test.each([1, 2, 3])(
   },
 );
 
-test('mixed seeds: the leaders of a topic and of its coordinators follow preferred and drained zones', async () => {
-  const { failure, mixed } = await run(1, ['transactions', 'leader-zones', 'add-partitions']);
+test('mixed seeds: the leaders of a topic and of its coordinators follow preferred and drained zones, beside a mirror without zones', async () => {
+  const { failure, mixed } = await run(1, ['transactions', 'mirror', 'leader-zones', 'add-partitions']);
   expect(failure?.message).toBeUndefined();
   expect(mixed).toContain('leader-zones');
 });
