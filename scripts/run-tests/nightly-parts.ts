@@ -21,6 +21,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'kubernetes-operations', pattern: /operations\.kubernetes/ },
   { name: 'kubernetes-operator', pattern: /operator\.kubernetes/ },
   { name: 'kubernetes-platform', pattern: /platform\.kubernetes/ },
+  { name: 'kubernetes-sites', pattern: /sites\.kubernetes/ },
   { name: 'kubernetes', pattern: /\.kubernetes\.test/ },
   { name: 'unit', hasChecks: true, pattern: /(?<!\.(sim|slow|process))\.test\.ts$/ },
   { name: 'simulated-clusters', pattern: /\.sim\.test/ },

@@ -4,7 +4,7 @@ import type { Release } from './release.ts';
  * Returns which of the first three controllers were out of the quorum after each clean stop since a time. A controller is out from its
  * SIGTERM until its next process follows or leads. The logs tell that exactly, while a poll could miss an overlap.
  */
-export function absentControllers(release: Release, since: Date): number[][] {
+export function absentControllers(release: Pick<Release, 'logs'>, since: Date): number[][] {
   const changes = release.logs('moldau-controller-[012]').flatMap((log) => {
     const lines = log.match(/\{"level".*"event":"(quorum role|stopping)"\}$/gm) ?? [];
     const events: { time: string; node: number; event: string; role?: string }[] = lines.map((one) => JSON.parse(one));

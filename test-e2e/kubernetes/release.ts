@@ -62,15 +62,25 @@ export class Release {
 
   /** Creates the namespace, with the secrets that `tls.source: secrets` and {@link LOCKED} need. */
   async prepare(): Promise<void> {
+    await initAuthority({ directory: this.authority, nodes: [this.innerHosts.join()], users: ['metrics'] });
+    await this.createNamespace();
+  }
+
+  /** The same with an authority that exists. */
+  async createNamespace(): Promise<void> {
     const { namespace, host } = this;
     await this.cluster.createNamespace(namespace);
-    const pods = ['broker', 'controller'].map((role) => `*.moldau-${role}.${namespace}.svc.cluster.local`);
-    const hosts = [host, 'moldau', `moldau.${namespace}`, `moldau.${namespace}.svc`, ...pods];
-    await initAuthority({ directory: this.authority, nodes: [hosts.join()], users: ['metrics'] });
     await this.setSecret('moldau-nodes-tls', this.certificate(`nodes/${host}`));
     for (const user of ['admin', 'metrics'])
       await this.setSecret(`moldau-${user}-tls`, this.certificate(`users/${user}`));
     await this.setSecret('moldau-passwords', PASSWORDS);
+  }
+
+  /** The names of the nodes within Kubernetes. */
+  get innerHosts(): string[] {
+    const { namespace, host } = this;
+    const pods = ['broker', 'controller'].map((role) => `*.moldau-${role}.${namespace}.svc.cluster.local`);
+    return [host, 'moldau', `moldau.${namespace}`, `moldau.${namespace}.svc`, ...pods];
   }
 
   /** Returns the files of a TLS secret, for a folder of the authority such as `users/admin`. */

@@ -17,6 +17,8 @@ import { type Librdkafka, librdkafkaProducer } from './librdkafka-producer.ts';
 export interface SteadyOptions extends ClientSecurity {
   /** Produces in place of our client, which still creates the topics and reads them back. */
   readonly librdkafka?: Librdkafka;
+  /** Default: 3. */
+  readonly replicationFactor?: number;
 }
 
 export interface Round {
@@ -37,7 +39,11 @@ interface Running {
 const PARTITIONS = 3;
 
 const [bootstrap = '', file] = process.argv.slice(2);
-const { librdkafka, ...security }: SteadyOptions = file === undefined ? {} : JSON.parse(readFileSync(file, 'utf8'));
+const {
+  librdkafka,
+  replicationFactor = 3,
+  ...security
+}: SteadyOptions = file === undefined ? {} : JSON.parse(readFileSync(file, 'utf8'));
 await using client = createClient({
   ...security,
   bootstrap: bootstrap.split(','),
@@ -56,7 +62,7 @@ for await (const line of createInterface({ input: process.stdin })) {
 await running?.finish();
 
 async function begin(topic: string): Promise<Running> {
-  await client.admin().createTopics([{ name: topic, partitions: PARTITIONS, replicationFactor: 3 }]);
+  await client.admin().createTopics([{ name: topic, partitions: PARTITIONS, replicationFactor }]);
   const sent: Settled[] = [];
   topics.set(topic, sent);
   const gaps = new AckGaps(PARTITIONS, performance.now());

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { eventually } from './eventually.ts';
 import { flags, type Hub } from './hub.ts';
-import { API_SERVICE_ADDRESS, HUB_ADDRESS, type Machine, SERVICE_RANGE } from './network.ts';
+import { API_SERVICE_ADDRESS, HUB_ADDRESS, type Machine, outsideName, SERVICE_RANGE } from './network.ts';
 
 export const CONTEXT = 'test';
 const ETCD = 'http://127.0.0.1:2379';
@@ -47,10 +47,13 @@ export async function startControlPlane(hub: Hub, machines: readonly Machine[]):
     'service-account-private-key-file': pki('api.key'),
     'flex-volume-plugin-dir': hub.path('volume-plugins'),
   });
-  // As kubeadm has it, but it forwards nothing.
+  // As kubeadm has it, but it forwards nothing, and knows the machines.
   const corefile = `.:53 {
   bind ${HUB_ADDRESS}
   errors
+  hosts /dev/null outside.test {
+    ${machines.map((machine) => `${machine.address} ${outsideName(machine)}`).join('\n    ')}
+  }
   kubernetes cluster.local in-addr.arpa ip6.arpa {
     kubeconfig ${pki('admin.conf')}
     pods insecure

@@ -24,6 +24,11 @@ export function planMachines(count: number): Machine[] {
   }));
 }
 
+/** Returns the name of a machine in the cluster's DNS, for its node ports. */
+export function outsideName({ name }: Machine): string {
+  return `${name}.outside.test`;
+}
+
 /** Makes the bridge. */
 export async function createNetwork(hub: Hub, machines: readonly Machine[]): Promise<void> {
   await ip(hub, [
