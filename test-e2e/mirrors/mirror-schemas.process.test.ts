@@ -60,7 +60,7 @@ test(
     await standby.has('a=1');
     expect(await standby.add('a')).toBe(1);
     await expect(standby.add('b')).rejects.toMatchObject(CLOSED);
-    expect(await west.run(['mirror', 'failover', 'dr', '-y', '--force'])).toMatchObject(DONE);
+    expect(await west.run(['mirror', 'failover', 'dr', '-y', '--force', '--no-fence'])).toMatchObject(DONE);
     expect([await standby.add('b'), await old.add('stray')]).toEqual([1_000_001, 2]);
 
     expect(await east.run(['mirror', 'failback', 'dr', '-y', ...from(west)])).toMatchObject(DONE);
