@@ -52,6 +52,8 @@ export const SERVER_OPTIONS: ChannelOptions = {
 export const CLIENT_OPTIONS: ChannelOptions = {
   ...COMMON_OPTIONS,
   'grpc.enable_channelz': 0,
+  // Or an idle connection would outlive its peer's machine, and hold up the first calls after the peer's return.
+  'grpc.keepalive_permit_without_calls': 1,
   // Use a separate connection for each channel, even to the same address.
   'grpc.use_local_subchannel_pool': 1,
   'grpc-node.flow_control_window': FLOW_CONTROL_WINDOW_BYTES,
