@@ -89,6 +89,16 @@ export function successorOf({ metadata, spec, status }: StatefulSet, wanted: Wan
   return { metadata: { name, labels, annotations, ownerReferences }, spec: { ...spec, volumeClaimTemplates } };
 }
 
+/** Refuses to create a StatefulSet again while it keeps an earlier template for held pods. It would forget that. */
+export function judgeHeld(set: StatefulSet, wanted: Wanted): Verdict | undefined {
+  const { currentRevision, updateRevision, currentReplicas } = set.status;
+  const holdsEarlier = wanted.updatePartition > 0 && currentRevision !== updateRevision && Boolean(currentReplicas);
+  if (!holdsEarlier || successorOf(set, wanted) === undefined) return undefined;
+  return refused(
+    `the volumes of ${set.metadata.name} cannot change while pods are held at an earlier template: first lower updatePartition to 0, or go back to that template`,
+  );
+}
+
 /** Reads a quantity, which Kubernetes may have rewritten: 1024Mi as 1Gi. */
 function bytesOf(quantity: string): number {
   const [, number, unit = '', binary] = /^(.*?)(?:([mkKMGTPE])(i)?)?$/.exec(quantity) ?? [];

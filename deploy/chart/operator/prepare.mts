@@ -6,7 +6,16 @@
 import process from 'node:process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ApiError, Kubernetes } from './kubernetes.mts';
-import { asksLess, consentFor, growingClaims, growthOf, judgePlace, successorOf, type Wanted } from './preparation.mts';
+import {
+  asksLess,
+  consentFor,
+  growingClaims,
+  growthOf,
+  judgeHeld,
+  judgePlace,
+  successorOf,
+  type Wanted,
+} from './preparation.mts';
 import { declaredIn, type StatefulSet } from './resources.mts';
 import { type Answer, ROLES, type Role, refused, type Verdict, type Wish, waiting } from './view.mts';
 
@@ -29,7 +38,9 @@ let replaces: string | undefined;
 
 process.on('SIGTERM', () => process.exit(1));
 // What cannot be undone comes last.
-await until(async () => (await running()).map(({ role, set }) => judgePlace(set, roles[role])).find(Boolean));
+await until(async () =>
+  (await running()).map(({ role, set }) => judgePlace(set, roles[role]) ?? judgeHeld(set, roles[role])).find(Boolean),
+);
 await until(() => growClaims({ isDryRun: true }));
 await until(askOperator);
 await until(() => growClaims({ isDryRun: false }));

@@ -3,6 +3,7 @@ import {
   consentFor,
   growingClaims,
   growthOf,
+  judgeHeld,
   judgePlace,
   successorOf,
   type Wanted,
@@ -164,4 +165,14 @@ test.each<[string, object, object, string?]>([
   const annotations = { 'operator.moldau/declared': JSON.stringify({ ...DECLARED, ...before }) };
   const verdict = judgePlace({ ...SET, metadata: { ...SET.metadata, annotations } }, { ...DECLARED, ...after });
   expect(verdict).toEqual(refusal && { phase: 'Refused', message: expect.stringContaining(refusal) });
+});
+
+test('the hook: volumes do not change while pods are held at an earlier template', () => {
+  const halfway = { ...SET, status: { ...SET.status, currentReplicas: 2 } };
+  const held = { ...WANTED, isOnDelete: false, updatePartition: 2 };
+  const larger = { ...held, sizes: { data: '2Ti' } };
+  expect(judgeHeld(halfway, larger)?.phase).toBe('Refused');
+  expect(judgeHeld(halfway, held)).toBeUndefined();
+  expect(judgeHeld(halfway, { ...larger, updatePartition: 0 })).toBeUndefined();
+  expect(judgeHeld(SET, larger)).toBeUndefined();
 });
