@@ -1,15 +1,18 @@
 /** Which topics and groups a link copies, and which of them have moved to the target. */
+
+import { matchesPattern, matchesTopicPattern } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
-import { matches, matchesTopic } from './name-patterns.ts';
 
 /** Whether the topic belongs to the link. It may have moved. */
 export function selectsTopic({ topics, excludedTopics }: MirrorLink, name: string): boolean {
-  return matchesTopic(topics, name) && !matches(excludedTopics, name);
+  return matchesTopicPattern(topics, name) && !matchesPattern(excludedTopics, name);
 }
 
 /** Whether the link copies the offsets of the group. */
 export function copiesGroup({ groups, excludedGroups, movedGroups }: MirrorLink, groupId: string): boolean {
-  return matches(groups, groupId) && !matches(excludedGroups, groupId) && !matches(movedGroups, groupId);
+  return (
+    matchesPattern(groups, groupId) && !matchesPattern(excludedGroups, groupId) && !matchesPattern(movedGroups, groupId)
+  );
 }
 
 /** Whether the link copies the state and the configs of the queue. */

@@ -3,8 +3,6 @@ import { INTERNAL_TOPICS, MIRRORS_TOPIC } from '@moldau/metadata';
 // A pattern is a name, or a prefix followed by "*". ACLs have the same two kinds, so the names that a link and an ACL
 // have in common are a pattern again.
 
-export { matchesPattern as matches, matchesTopicPattern as matchesTopic } from '@moldau/metadata';
-
 /** Topics in which Moldau, Kafka and mirrors keep the state of one cluster. */
 const RESERVED_TOPICS = [
   ...INTERNAL_TOPICS,

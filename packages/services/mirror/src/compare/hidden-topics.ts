@@ -5,10 +5,10 @@
 import { errorNumber } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
+import { matchesPattern } from '@moldau/metadata';
 import { ApiService, type MirrorLink } from '@moldau/proto';
 import { type Call, failureOf, inParts } from '../cluster/call.ts';
 import { selectsTopic } from '../cluster/link-scope.ts';
-import { matches } from '../cluster/name-patterns.ts';
 import type { Topic } from '../cluster/topics.ts';
 
 const NAMES_PER_CALL = 1_000;
@@ -26,7 +26,7 @@ interface Listing {
 export async function hiddenTopics(source: Client, of: Listing, call: Call): Promise<string[]> {
   const hidden = await refused(source, of, of.link.topics, call);
   const others = [...of.expected.map(({ name }) => name), ...(await patternsOfAcls(source, call))];
-  const open = others.filter((pattern) => !matches(hidden, pattern));
+  const open = others.filter((pattern) => !matchesPattern(hidden, pattern));
   return [...hidden, ...(await refused(source, of, open, call))];
 }
 

@@ -1,8 +1,8 @@
 /** Judges two listed clusters, partition by partition. A figure that could not be found out is undefined, never 0. */
 import type { Offset } from '@moldau/base';
 import { partitionKey } from '@moldau/client/parts';
+import { matchesPattern } from '@moldau/metadata';
 import type { FailoverPoint, MirrorLink } from '@moldau/proto';
-import { matches } from '../cluster/name-patterns.ts';
 import { type ConfiguredTopic, inSource, isCopy, type Topic } from '../cluster/topics.ts';
 
 export interface Offsets {
@@ -60,7 +60,7 @@ export function judgeSides(link: MirrorLink, sides: Sides, points: readonly Fail
     const ownCount = Math.max(own?.partitionCount ?? 0, point?.endOffsets.length ?? 0);
     const relationOf = (partition: number): Relation => {
       if (original === undefined)
-        return sides.source === undefined || matches(sides.source.hidden, topic) ? 'unseen' : 'only in target';
+        return sides.source === undefined || matchesPattern(sides.source.hidden, topic) ? 'unseen' : 'only in target';
       if (ownCount > 0 && original.topicId !== originalId) return 'unrelated';
       if (partition >= original.partitionCount) return 'only in target';
       return partition < ownCount ? 'pair' : 'only in source';

@@ -1,7 +1,7 @@
 import { scheduleTopicOf } from '@moldau/client/parts';
+import { matchesPattern } from '@moldau/metadata';
 import type { MirrorDifference, MirrorLink } from '@moldau/proto';
 import { copiesQueue } from '../cluster/link-scope.ts';
-import { matches } from '../cluster/name-patterns.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, declaredQueues, type Topic } from '../cluster/topics.ts';
 import { UNCOPIED_REMEDY } from '../sync/queue-sync.ts';
@@ -11,7 +11,7 @@ export function queueDifferences(
   link: MirrorLink,
   source: { readonly selected: readonly ConfiguredTopic[]; readonly others: readonly Topic[] },
 ): MirrorDifference[] {
-  const queues = declaredQueues(source.selected).filter((groupId) => !matches(link.movedGroups, groupId));
+  const queues = declaredQueues(source.selected).filter((groupId) => !matchesPattern(link.movedGroups, groupId));
   const others = new Set(source.others.map(({ name }) => name));
   const withoutGroup = queues.filter((groupId) => !copiesQueue(link, groupId));
   const withoutSchedules = queues.filter((groupId) => others.has(scheduleTopicOf(groupId)));

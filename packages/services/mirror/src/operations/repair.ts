@@ -1,8 +1,8 @@
 import { MoldauError } from '@moldau/client';
+import { matchesPattern } from '@moldau/metadata';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { hasMirrorRepairs, REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { unmoved } from '../cluster/link-scope.ts';
-import { matches } from '../cluster/name-patterns.ts';
 import { type ConfiguredTopic, configOf, inSource, listCopies, setConfigs, sourceTopics } from '../cluster/topics.ts';
 import { finalEnds } from '../failover/promotion.ts';
 import { type Comparison, compareCopies, subjectsOf } from '../history/comparison.ts';
@@ -65,8 +65,8 @@ async function chosenCopies({ source, target, store, name, topics }: Context, ca
   const copies = unmoved(link, await listCopies(target, link, call)).filter((copy) =>
     originals.has(inSource(copy).topicId),
   );
-  const unknown = topics.find((pattern) => !copies.some((copy) => matches([pattern], copy.name)));
-  if (unknown === undefined) return copies.filter((copy) => matches(topics, copy.name));
+  const unknown = topics.find((pattern) => !copies.some((copy) => matchesPattern([pattern], copy.name)));
+  if (unknown === undefined) return copies.filter((copy) => matchesPattern(topics, copy.name));
   const message = `mirror ${name} has no copy of ${unknown} whose original is in the source. See moldau mirror status`;
   throw new MoldauError('INVALID_ARGUMENT', message);
 }

@@ -1,10 +1,18 @@
 /** Which ACLs the target gets for those of the source. They must never allow more than the source does. */
 import { groupBy } from '@moldau/base';
 import type { Acl } from '@moldau/client';
-import { ACL_WILDCARD, ALL_USERS, aclKey, aclProblem, coversOperation, hostIncludes } from '@moldau/metadata';
+import {
+  ACL_WILDCARD,
+  ALL_USERS,
+  aclKey,
+  aclProblem,
+  coversOperation,
+  hostIncludes,
+  matchesPattern,
+} from '@moldau/metadata';
 import type { MirrorLink, Acl as StoredAcl } from '@moldau/proto';
 import { movedTopics } from '../cluster/link-scope.ts';
-import { commonNames, includes, matches, type Names, namesOf } from '../cluster/name-patterns.ts';
+import { commonNames, includes, type Names, namesOf } from '../cluster/name-patterns.ts';
 import { namesTeam } from './team-plan.ts';
 
 /** No connection comes from this address. */
@@ -16,7 +24,7 @@ export function wantedAcls(ofSource: readonly Acl[], link: MirrorLink): Acl[] {
   // Another link may have fenced and moved a topic that this one excludes.
   const isFence = (acl: Acl): boolean =>
     aclKey(acl) === aclKey(fenceAcl(acl.resourceName)) &&
-    (fenced.has(acl.resourceName) || matches(link.excludedTopics, acl.resourceName));
+    (fenced.has(acl.resourceName) || matchesPattern(link.excludedTopics, acl.resourceName));
   const isMoved = movedAcls(link);
   return ofSource
     .filter((acl) => !isFence(acl))

@@ -5,11 +5,11 @@
 import type { Offset } from '@moldau/base';
 import type { GroupListing } from '@moldau/client';
 import { partitionKey } from '@moldau/client/parts';
+import { matchesPattern } from '@moldau/metadata';
 import { MarkedOffsets, type MirrorDifference, MirroredGroups } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { copiesGroup } from '../cluster/link-scope.ts';
-import { matches } from '../cluster/name-patterns.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { partitionsOf, sourceTopics } from '../cluster/topics.ts';
@@ -43,7 +43,7 @@ export const GROUP_SYNC: StateSync = {
 
   async differences({ source }, { link }, call) {
     const groups = (await source.admin().listGroups(call)).filter(
-      ({ groupId, protocolType }) => protocolType !== 'share' && !matches(link.movedGroups, groupId),
+      ({ groupId, protocolType }) => protocolType !== 'share' && !matchesPattern(link.movedGroups, groupId),
     );
     const of = (isOne: (group: GroupListing) => boolean, what: string, remedy: string): MirrorDifference[] => {
       const names = groups.filter(isOne).map(({ groupId }) => groupId);

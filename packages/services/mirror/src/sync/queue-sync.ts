@@ -1,12 +1,11 @@
 /** Copies the states of queues. As for offsets, a round reads the target first, and writes only where that has not changed. */
 import { bytesEqual, type Offset } from '@moldau/base';
 import { partitionKey, partsOf, throwGroupError } from '@moldau/client/parts';
-import { shareStateWithin } from '@moldau/metadata';
+import { matchesPattern, shareStateWithin } from '@moldau/metadata';
 import { KeptShareState, MirrorGroupsApiService } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
 import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
-import { matches } from '../cluster/name-patterns.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, sourceTopics, type Topic } from '../cluster/topics.ts';
@@ -42,7 +41,7 @@ export const QUEUE_SYNC: StateSync = {
   async differences(clusters, { link }, call) {
     const topics = await sourceTopics(clusters.source, link, call);
     const found = await sourceQueues(clusters, topics, call);
-    const names = groupIdsOf(found.queues).filter((groupId) => !matches(link.movedGroups, groupId));
+    const names = groupIdsOf(found.queues).filter((groupId) => !matchesPattern(link.movedGroups, groupId));
     const uncopied = names.filter((groupId) => !copiesQueue(link, groupId));
     const coarse = found.offers === 'states' ? [] : names.filter((groupId) => copiesQueue(link, groupId));
     const isCopying = link.copiesQueues && (await hasFullMirrors(clusters.target, call));
@@ -194,7 +193,7 @@ async function checkFinal(
 function leftBehind({ link, handover }: SyncRound, queues: readonly Queue[]): SyncProblem[] {
   const names = groupIdsOf(
     queues.filter(({ topic, groupId }) => handover?.topics.has(topic) || handover?.movesGroup(groupId)),
-  ).filter((id) => !copiesQueue(link, id) && !matches([...link.excludedGroups, ...link.movedGroups], id));
+  ).filter((id) => !copiesQueue(link, id) && !matchesPattern([...link.excludedGroups, ...link.movedGroups], id));
   const message = `${UNCOPIED}: ${someNames(names)}; ${UNCOPIED_REMEDY}`;
   return names.length === 0 ? [] : [{ topic: '', message, severity: 'loss' }];
 }
