@@ -54,7 +54,7 @@ export async function topicDifferences(
         kind: 'records',
         topic: name,
         message:
-          'keeps early records since a failback, so it follows no deletion and no shorter retention of the source',
+          'keeps early records since a failback, so it follows no deletion, new compaction or shorter retention of the source. A failover leaves its configs so',
         remedy: releaseText('TOPIC'),
       })),
     ...unmoved(link, originals).flatMap((original) => uncopiedConfigs(original, copies.get(original.name))),

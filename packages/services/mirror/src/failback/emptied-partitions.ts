@@ -14,7 +14,7 @@ import type { Tail } from './tails.ts';
  * @throws MoldauError
  */
 export async function saveOldCopies(of: Clusters & StoredLink, surveyed: SurveyedTopic, call: Call): Promise<void> {
-  const { original: topic, partitions, keptEnds } = surveyed;
+  const { original: topic, partitions, keptEnds, restored } = surveyed;
   const tails = surveyed.tails.filter(({ at, offset }) => offset > (partitions[at.partition]?.target?.start ?? 0));
   const found = await mapConcurrently(tails, async (tail) => ({
     topic,
@@ -22,7 +22,7 @@ export async function saveOldCopies(of: Clusters & StoredLink, surveyed: Surveye
     copy: { ...(await describeMirrored(of.target, tail.at, call)), endOffset: tail.offset },
     lastEpoch: await epochInSource(of, surveyed, tail, call),
     loss: undefined,
-    isStale: keptEnds[tail.at.partition] === 0,
+    isStale: keptEnds[tail.at.partition] === 0 && !restored.has(tail.at.partition),
   }));
   const added = [...(await savePartitions(of, topic, found, call)).values()].map((saved) => ({
     ...saved,

@@ -9,7 +9,7 @@ import type { ComparedPartition } from '../compare/judgement.ts';
 import { hiddenFindings, offsetsText } from '../compare/side-findings.ts';
 import { compareSides, lacksLeader } from '../compare/sides.ts';
 import { findingText } from '../history/findings.ts';
-import { epochSet } from '../history/history-entries.ts';
+import { epochSet, oldCopies } from '../history/history-entries.ts';
 import { retainsLess } from '../history/kept-records.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { agreedEnd } from './agreement.ts';
@@ -23,6 +23,8 @@ export interface SurveyedTopic {
   readonly tails: readonly Tail[];
   /** By partition, the end of the early records that following the source would delete; 0 if there are none. */
   readonly keptEnds: readonly Offset[];
+  /** The partitions that got their old copy back in the failover. It may lack values that a removed tail had replaced. */
+  readonly restored: ReadonlySet<number>;
 }
 
 export interface Survey {
@@ -110,5 +112,7 @@ async function surveyTopic(
     const end = Math.min(endOffsets[partition] ?? 0, target.end, isShortened ? Infinity : source.start);
     return end > target.start ? end : 0;
   });
-  return { ...pair, original, tails: await findTails(of, original, call), keptEnds };
+  const olds = [...oldCopies({ name: of.link.name, store: of.oldStore }, promoted).values()];
+  const restored = new Set(olds.filter(({ isRestoring }) => isRestoring).map(({ partition }) => partition));
+  return { ...pair, original, tails: await findTails(of, original, call), keptEnds, restored };
 }

@@ -1,6 +1,6 @@
 /**
  * After a failback, a copy may have early records that its source lacks, or would delete sooner. While it has any of them,
- * it follows neither the source's log start nor a shorter retention. Its own retention still applies.
+ * it follows neither the source's log start nor a shorter retention. It removes only what the configs of both remove.
  */
 import { listValue, type Offset } from '@moldau/base';
 import type { MirroredResult } from '@moldau/proto';
@@ -9,7 +9,6 @@ import { type ConfiguredTopic, configOf, isCompacted } from '../cluster/topics.t
 
 export const KEPT_OFFSETS: string = KEPT_OFFSETS_CONFIG.name;
 const LIMITS = ['retention.ms', 'retention.bytes'];
-export const RETENTION_CONFIGS: readonly string[] = ['cleanup.policy', ...LIMITS];
 /** Keeps the value within the length of a config. */
 const LISTED_MAX = 1_000;
 
@@ -42,14 +41,28 @@ export function followedStart(of: Copy, sourceStart: Offset): Offset {
 
 /** Whether the configs of the original remove records that those of the copy keep. */
 export function retainsLess({ original, copy }: Record<'original' | 'copy', ConfiguredTopic>): boolean {
-  const limitOf = (topic: ConfiguredTopic, name: string): number => {
-    const limit = listValue(configOf(topic, 'cleanup.policy')).includes('delete') ? Number(configOf(topic, name)) : -1;
-    return limit < 0 ? Infinity : limit;
-  };
   return (
     (isCompacted(original) && !isCompacted(copy)) ||
     LIMITS.some((name) => limitOf(original, name) < limitOf(copy, name))
   );
+}
+
+/** Returns the configs that keep whatever either topic keeps. */
+export function widestRetention({
+  original,
+  copy,
+}: Record<'original' | 'copy', ConfiguredTopic>): Record<string, string> {
+  const limits = LIMITS.map((name) => {
+    const limit = Math.max(limitOf(original, name), limitOf(copy, name));
+    return [name, limit === Infinity ? '-1' : configOf(limit === limitOf(copy, name) ? copy : original, name)];
+  });
+  const policy = isCompacted(original) ? configOf(copy, 'cleanup.policy') : 'delete';
+  return { 'cleanup.policy': policy, ...Object.fromEntries(limits) };
+}
+
+function limitOf(topic: ConfiguredTopic, name: string): number {
+  const limit = listValue(configOf(topic, 'cleanup.policy')).includes('delete') ? Number(configOf(topic, name)) : -1;
+  return limit < 0 ? Infinity : limit;
 }
 
 export function releaseText(topic: string): string {

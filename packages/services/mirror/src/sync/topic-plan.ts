@@ -3,7 +3,7 @@ import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { configDefinition, configProblem, keptValue, QUEUE_TOPIC_CONFIGS } from '@moldau/settings';
 import { unmoved } from '../cluster/link-scope.ts';
 import { type ConfiguredTopic, configOf, inSource, isCopy, type Topic } from '../cluster/topics.ts';
-import { KEPT_OFFSETS, RETENTION_CONFIGS, retainsLess } from '../history/kept-records.ts';
+import { KEPT_OFFSETS, retainsLess, widestRetention } from '../history/kept-records.ts';
 
 /**
  * Maximum number of partitions of a link. A report of the progress has all partitions, and one request asks a broker
@@ -76,9 +76,8 @@ export function planTopics(
       continue;
     }
     if (added > 0) grown.push({ name, partitions });
-    const changes = configChanges(copy, values);
-    if (configOf(copy, KEPT_OFFSETS) !== '' && retainsLess({ original, copy }))
-      for (const config of RETENTION_CONFIGS) delete changes[config];
+    const keepsMore = configOf(copy, KEPT_OFFSETS) !== '' && retainsLess({ original, copy });
+    const changes = configChanges(copy, { ...values, ...(keepsMore && widestRetention({ original, copy })) });
     if (Object.keys(changes).length > 0) configured.push({ ...copy, values: changes });
   }
   const names = new Set(topics.source.map(({ name }) => name));

@@ -3,6 +3,8 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { truncateMirrored } from '../../src/cluster/mirror-calls.ts';
 import { failBack, planFailback } from '../../src/index.ts';
 import {
+  age,
+  COMPACTED,
   caughtUp,
   check,
   createLedger,
@@ -22,9 +24,9 @@ const EARLY = ['a=1', 'b=1', 'c=1'];
 const UNFENCED = { fences: false };
 const KEPT = 'mirror.kept.offsets';
 
-async function back(world: MirrorWorld, acceptsLoss = false) {
-  const clusters = world.clusters(world.west, world.east);
-  const wanted = { name: LINK, sourceAddresses: world.west.kafka, sourceProfile: '' };
+async function back(world: MirrorWorld, acceptsLoss = false, { from, to } = { from: world.west, to: world.east }) {
+  const clusters = world.clusters(from, to);
+  const wanted = { name: LINK, sourceAddresses: from.kafka, sourceProfile: '' };
   const plan = await planFailback(clusters, wanted, { ...CALL, acceptsLoss });
   return { ...plan, saved: await failBack(clusters, plan, CALL) };
 }
@@ -100,6 +102,30 @@ describe('failback: early records that only the old source has', () => {
       await trim(east, 3n);
       await world.until('the config follows', async () => (await east.config('t', name)) === theirs);
     }),
+  );
+
+  test('do not make the copy compact what the source keeps', () =>
+    MirrorWorld.run({}, async (world) => {
+      await split(world, COMPACTED);
+      await configure(world.west, 'cleanup.policy', 'delete');
+      await put(world.west, 'new=2');
+      await back(world);
+      await copyBack(world);
+      await age(world, world.west, 3);
+      expect(await recordsOf(world.east)).toEqual([...EARLY, 'new=1', 'new=2']);
+    }));
+
+  test.each([COMPACT, { ...FOR_EVER, 'retention.bytes': '1000000000' }])(
+    'do not make the copy expire what the source keeps with %j',
+    (configs) =>
+      MirrorWorld.run({}, async (world) => {
+        const { east, west } = world;
+        await split(world, { 'retention.ms': '3600000' });
+        for (const [name, value] of Object.entries(configs)) await configure(west, name, value);
+        await back(world);
+        const found = ['cleanup.policy', 'retention.ms', 'retention.bytes'].map((name) => east.config('t', name));
+        expect(await Promise.all(found)).toEqual(['delete', '-1', '-1']);
+      }),
   );
 
   test('do not count when they are beyond their own retention', () =>
@@ -182,6 +208,21 @@ describe('failback: a compacted partition with a tail', () => {
       for (const machine of west.machines) machine.kill();
       await world.failOver(true, { from: west, to: east });
       expect([await recordsOf(east), await recordsOf(east, SAVED)]).toEqual([EARLY, ['late=1']]);
+    }));
+
+  test('keeps the values that the restored copy of the other cluster lacks', () =>
+    MirrorWorld.run({}, async (world) => {
+      const { east, west } = world;
+      await split(world, COMPACTED, ['a=late']);
+      await age(world, east, 3);
+      await back(world);
+      await world.failOver(true, { from: west, to: east });
+      expect(await recordsOf(east)).toEqual(['b=1', 'c=1']);
+      await back(world, false, { from: east, to: west });
+      world.copier('copier-again');
+      await caughtUp(world);
+      await world.sleep(12_000);
+      expect(await Promise.all((await savedTopics(west)).map((it) => recordsOf(west, it)))).toEqual([['new=1'], EARLY]);
     }));
 
   test.each([
