@@ -1,5 +1,6 @@
 /** What a failback tells the operator before it changes a topic, and what it refuses. */
 import { MoldauError } from '@moldau/client';
+import { someNames } from '../cluster/some-names.ts';
 import { isCompacted } from '../cluster/topics.ts';
 import { offsetsText } from '../compare/side-findings.ts';
 import { releaseText, retainsLess } from '../history/kept-records.ts';
@@ -20,6 +21,15 @@ export function checkKept(topics: readonly SurveyedTopic[], { keepsRecords, acce
   const [early] = topics.flatMap((topic) => earlyText(topic) ?? []);
   if (early === undefined || keepsRecords || acceptsLoss) return;
   const message = `${early}, and its copier would delete them. To keep them, first raise metadata.version of this cluster to 18; or use --accept-loss`;
+  throw new MoldauError('POLICY_VIOLATION', message);
+}
+
+/** Below level 18 nothing can store that a right is not to be copied back. @throws MoldauError unless that is accepted */
+export function revivalWarnings(revoked: readonly string[], { acceptsLoss }: Means): string[] {
+  if (revoked.length === 0) return [];
+  const text = `these rights were revoked here after the last copy, and the failback copies them back: ${someNames(revoked)}`;
+  if (acceptsLoss) return [text];
+  const message = `${text}. First remove them in the source too, or raise metadata.version of this cluster to 18; or use --accept-loss`;
   throw new MoldauError('POLICY_VIOLATION', message);
 }
 

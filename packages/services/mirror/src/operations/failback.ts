@@ -11,7 +11,7 @@ import { finishRecreations, recreateTopic } from '../failback/recreation.ts';
 import { continuesSave, countSaved, listSavedTopics, type SavedRecords, saveTails } from '../failback/saved-topics.ts';
 import { survey } from '../failback/survey.ts';
 import type { Original, Tail } from '../failback/tails.ts';
-import { checkKept, type Means, topicWarnings } from '../failback/warnings.ts';
+import { checkKept, type Means, revivalWarnings, topicWarnings } from '../failback/warnings.ts';
 import { finalEnds, stopTopics } from '../failover/promotion.ts';
 import { withFailback } from '../failover/reversal.ts';
 import { oldCopies, type StoredLink, savedSet } from '../history/history-entries.ts';
@@ -112,6 +112,13 @@ export async function planFailback(
     .flatMap(({ tails }) => tails)
     .map(({ at: { topic, partition }, startOffset, endOffset }) => ({ topic, partition, startOffset, endOffset }));
   const warnings = [...found.topics.flatMap((topic) => [...topicWarnings(topic, means)]), ...found.warnings];
+  if (!means.keepsRecords) {
+    const revoked = await mapConcurrently(
+      STATE_SYNCS,
+      async (sync) => (await sync.revoked?.(clusters, { link, oldStore }, call)) ?? [],
+    );
+    warnings.push(...revivalWarnings(revoked.flat(), means));
+  }
   return { link, oldStore, points, topics, surplus, ...means, warnings, taken: found.taken };
 }
 

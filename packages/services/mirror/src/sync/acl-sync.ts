@@ -1,7 +1,7 @@
 import { type Acl, type Client, PartialFailureError } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
-import { MirroredAcls, type Acl as StoredAcl } from '@moldau/proto';
+import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import type { Entry, LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
@@ -31,15 +31,27 @@ export const ACL_SYNC: StateSync = {
     ];
   },
 
+  async revoked({ source, target }, { link, oldStore }, call) {
+    const existing = link.copiesAcls ? await aclsOf(target, call) : undefined;
+    if (existing === undefined) return [];
+    const wanted = byKey(wantedAcls((await aclsOf(source, call)) ?? [], link));
+    return lackingGrants(ownedAcls(oldStore, link.name), { existing, link })
+      .filter((acl) => wanted.has(aclKey(acl)))
+      .map((acl) => `"${aclText(acl)}"`);
+  },
+
   /** The ACLs that followed the old source now follow the new one. */
   async reverse(clusters, reversal, call) {
     const { link, store, oldStore } = reversal;
-    const acls = ownedAcls(oldStore, link.name);
-    await store.put(OWNED, link.name, { acls }, call);
+    const followed = ownedAcls(oldStore, link.name);
     const existing = link.copiesAcls ? await aclsOf(clusters.target, call) : undefined;
+    // The new source must not lock out the operator of this very failback, or its copier.
+    const spared = byKey(existing?.filter(isGrant) ?? []);
+    const grants = followed.filter((acl) => spared.has(aclKey(acl)));
+    for (const acl of await withoutAdministrators(clusters.target, grants, call)) spared.delete(aclKey(acl));
+    await store.put(OWNED, link.name, { acls: followed.filter((acl) => !spared.has(aclKey(acl))) }, call);
     if (existing === undefined) return;
-    const held = byKey([...existing, ...wantedAcls(existing, link)]);
-    const keys = acls.filter((acl) => isGrant(acl) && !held.has(aclKey(acl))).map(aclKey);
+    const keys = lackingGrants(followed, { existing, link }).map(aclKey);
     await withhold(clusters.target, reversal, { kind: 'ACLs', keys }, call);
     await store.refresh(call);
     // The copier reports the problems of its own rounds.
@@ -209,6 +221,14 @@ class AclUpdate {
       });
     }
   }
+}
+
+function lackingGrants(
+  acls: readonly StoredAcl[],
+  { existing, link }: { readonly existing: readonly Acl[]; readonly link: MirrorLink },
+): StoredAcl[] {
+  const held = byKey([...existing, ...wantedAcls(existing, link)]);
+  return acls.filter((acl) => isGrant(acl) && !held.has(aclKey(acl)));
 }
 
 function isGrant({ permission }: StoredAcl): boolean {

@@ -19,6 +19,8 @@ export interface StateSync {
   check?(clusters: Clusters, of: { link: MirrorLink; asked: Partial<MirrorLink> }, call: Call): Promise<void>;
   /** Ends the failover of a whole link, planned or forced. The topics are writable, and the source may be gone. */
   finish?(clusters: Omit<Clusters, 'source'>, of: Finished, call: Call): Promise<void>;
+  /** Before a failback, names the rights that the old source has revoked after the last copy, and the new one still has. */
+  revoked?(clusters: Clusters, of: Pick<Reversal, 'link' | 'oldStore'>, call: Call): Promise<string[]>;
   /** In a failback, makes the state of the old source follow the new one. The topics are read-only, and have no tail. */
   reverse?(clusters: Clusters, reversal: Reversal, call: Call): Promise<void>;
 }

@@ -17,7 +17,7 @@ import { sourceTopics } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import type { RightsOfBoth } from './excess-rights.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
-import { reverseTeams, syncTeams } from './team-sync.ts';
+import { reverseTeams, revokedMembers, syncTeams } from './team-sync.ts';
 import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
 
 const OWNED: Entry<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
@@ -84,6 +84,14 @@ export const USER_SYNC: StateSync = {
         `--users cannot work: ${message}. Without it, moldau mirror check lists the users to create`,
       );
     }
+  },
+
+  async revoked(clusters, of, call) {
+    if (!of.link.copiesUsers) return [];
+    const copied = new Set(of.oldStore.get(OWNED, of.link.name)?.users.map(({ user }) => user));
+    for (const user of await namesIn(clusters.target, call)) copied.delete(user);
+    const users = copied.size === 0 ? [] : (await namesIn(clusters.source, call)).filter((user) => copied.has(user));
+    return [...users.map((user) => `user ${user}`), ...(await revokedMembers(clusters, of, call))];
   },
 
   async reverse(clusters, reversal, call) {

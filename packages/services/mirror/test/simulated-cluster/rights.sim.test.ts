@@ -2,6 +2,7 @@ import type { Acl } from '@moldau/client';
 import { WithheldRights } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { compareClusters, failBack, type NewLink, planFailback } from '../../src/index.ts';
+import { pretendLevel17 } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 
 const EVERYBODY = new Set(['User:ANONYMOUS']);
@@ -139,6 +140,42 @@ test('mirror rights: a grant that was revoked after its topic had moved alone go
     await reverse(world);
     expect(await mayRead(world.east, 'ann')).toBe(false);
   }));
+
+test('mirror rights: below level 18 a failback refuses to copy back what the old source has revoked', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    pretendLevel17();
+    await east.admin.createAcls([acl('ann')]);
+    await east.admin.addTeamMembers([staff('bob')]);
+    await setPassword(east, 'cyd');
+    await start(world, { copiesUsers: true });
+    await world.failOver(true);
+    const revoke = async ({ admin }: Site): Promise<void> => {
+      await admin.deleteAcls([acl('ann')]);
+      await admin.removeTeamMembers([staff('bob')]);
+      await admin.deleteUsers(['cyd']);
+    };
+    await revoke(east);
+    await expect(reverse(world)).rejects.toThrow(/User:ann.*cyd.*"bob".*--accept-loss/);
+    await revoke(west);
+    await reverse(world);
+    expect(await mayRead(east, 'ann')).toBe(false);
+  }));
+
+test('mirror rights: a failback does not revoke the grant of its own operator', () => {
+  const authorizer = { superUsers: new Set<string>(), allowsIfNoAclFound: true };
+  return MirrorWorld.run({ brokerConfig: () => ({ authorizer }) }, async (world) => {
+    const { east, west } = world;
+    const own = acl('ANONYMOUS', { operation: 'all' });
+    await east.admin.createAcls([own, acl('ann')]);
+    await start(world);
+    await world.failOver(false);
+    await west.admin.deleteAcls([own, acl('ann')]);
+    await east.admin.createAcls([acl('local'), { ...own, resourceType: 'cluster', resourceName: 'kafka-cluster' }]);
+    await reverse(world);
+    expect([await mayRead(east, 'ANONYMOUS'), await mayRead(east, 'ann')]).toEqual([true, false]);
+  });
+});
 
 test('mirror rights: own grants, members, users and passwords count only if they add a right on mirrored names', () =>
   MirrorWorld.run(WORLD, async (world) => {

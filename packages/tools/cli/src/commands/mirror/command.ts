@@ -104,7 +104,7 @@ export function addMirror(program: CliCommand): void {
       (await recovery()).failOverMirror(context, name, options),
     );
   withSource('failback', 'on the old source: mirror the cluster that took over; saves the records that it lacks')
-    .option('--accept-loss', 'below level 18 of metadata.version, give up early records that only this cluster keeps')
+    .option('--accept-loss', 'below level 18 of metadata.version, give up early records, and copy revoked rights back')
     .runs(PREVIEWS, async (context, name: string, options) =>
       (await import('./failback.ts')).failBackMirror(context, name, options),
     );
