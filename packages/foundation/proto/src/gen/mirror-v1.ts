@@ -49,7 +49,7 @@ export interface MirrorLink {
   readonly targetRegistry: string;
   /** From level 18. Set by a forced failover. */
   readonly divergences: readonly MirrorDivergence[];
-  /** From level 18. The moved topics of which their failover has found nothing missing. */
+  /** From level 18. The moved topics of which their failover has found nothing missing; "*" for the whole source. */
   readonly wholeTopics: readonly string[];
 }
 export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({

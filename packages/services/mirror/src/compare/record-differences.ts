@@ -8,6 +8,7 @@ import { compareCopies, subjectsOf } from '../history/comparison.ts';
 import { comparisonFindings, copyFindings, type Finding, reportedGaps, savedFindings } from '../history/findings.ts';
 import { savedSet } from '../history/history-entries.ts';
 import type { SyncRound } from '../sync/state-sync.ts';
+import { findLeftBehind } from './left-behind.ts';
 import { byTopic, earlierFindings, hiddenFindings, type TopicFinding, uncopiedFindings } from './side-findings.ts';
 import { compareSides, lacksLeader } from './sides.ts';
 
@@ -41,7 +42,11 @@ export async function recordDifferences(
   { link, store, withHistory }: Of & { readonly withHistory?: boolean },
   call: Call,
 ): Promise<MirrorDifference[]> {
-  if (!isWorking(link)) return [];
+  const remedy = 'keep the source until you have these records, or until a failback has counted them';
+  const left = (withHistory ? await findLeftBehind(clusters, link, call) : []).flatMap(({ topic, message }) =>
+    differencesOf(topic, [{ message, remedy }]),
+  );
+  if (!isWorking(link)) return left;
   const sides = await compareSides(clusters, { link, patienceMs: PATIENCE_MS }, call);
   const hidden = hiddenFindings(sides).map((finding) => ({ kind: 'topics', ...finding }));
   const ofTopics = (findings: readonly TopicFinding[]): MirrorDifference[] =>
@@ -64,6 +69,7 @@ export async function recordDifferences(
   }));
   return [
     ...lasting,
+    ...left,
     ...ofTopics(unknown),
     // The topics that a new or edited link adds cannot have copies yet.
     ...ofTopics(uncopiedFindings(sides).filter(({ topic }) => stored !== undefined && selectsTopic(stored, topic))),

@@ -114,11 +114,15 @@ export async function recoveryPoints(
   return rows.length > 0 ? rows : unlisted(link.topics.filter(moves), SILENT);
 }
 
+/** Stands among the whole topics if the whole mirror has moved, and nothing at all is missing. */
+export const ALL_TOPICS = '*';
+
 /** Returns the topics of which nothing is missing. */
-export function wholeTopics(points: readonly RecoveryPoint[]): string[] {
+export function wholeTopics(points: readonly RecoveryPoint[], { isWhole }: { readonly isWhole: boolean }): string[] {
   const names = new Set(points.map(({ topic }) => topic));
-  for (const { topic, isExact, missingRecords } of points) if (!isExact || missingRecords > 0) names.delete(topic);
-  return [...names];
+  const lacking = points.filter(({ isExact, missingRecords }) => !isExact || missingRecords > 0);
+  for (const { topic } of lacking) names.delete(topic);
+  return [...names, ...(isWhole && lacking.length === 0 ? [ALL_TOPICS] : [])];
 }
 
 /** A failover puts its abort markers between the point and a producer reset. */

@@ -6,6 +6,7 @@ import { type Clusters, failureOf } from '../cluster/call.ts';
 import { isWorking } from '../cluster/link-scope.ts';
 import { FailoverKeeper } from '../failover/failover-keeper.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { reportedProblems } from '../operations/status.ts';
 import { type CopierState, LinkRun } from './link-run.ts';
 import { lagSamples, mirrorReport } from './mirror-report.ts';
 import { SourceWatch } from './source-watch.ts';
@@ -96,7 +97,7 @@ export class Copier implements MetricsSource {
     });
     yield* this.#keeper.samples();
     const problemCount =
-      (progress?.problems.length ?? 0) +
+      (progress === undefined ? 0 : reportedProblems(progress).length) +
       watch.findings.lateWrites.length +
       this.#keeper.problemCount +
       Number(this.#unreadable !== undefined);

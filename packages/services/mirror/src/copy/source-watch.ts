@@ -7,9 +7,9 @@ import { isWorking } from '../cluster/link-scope.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { lacksCopy } from '../compare/judgement.ts';
+import { findLeftBehind } from '../compare/left-behind.ts';
 import { compareSides } from '../compare/sides.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { findLateWrites } from './late-writes.ts';
 
 const ROUND_MS = 5_000;
 const DIFFERENCES_EVERY_MS = 60_000;
@@ -62,7 +62,7 @@ export class SourceWatch {
   async #look(call: Call): Promise<void> {
     const link = this.#store.find(this.#name);
     if (link === undefined || !(await hasFullMirrors(this.#clusters.target, call))) return;
-    const lateWrites = (await findLateWrites(this.#clusters, link, call)).slice(0, FINDINGS_MAX);
+    const lateWrites = (await findLeftBehind(this.#clusters, link, call)).slice(0, FINDINGS_MAX);
     const known = new Set(this.findings.lateWrites.map(({ topic }) => topic));
     for (const { topic, message } of lateWrites.filter((each) => !known.has(each.topic)))
       partsOf(this.#clusters.target).ports.logger.warn('the mirror has a problem', { topic, problem: message });

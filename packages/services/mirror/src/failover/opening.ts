@@ -78,12 +78,12 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   const [recovery] = await Promise.all([
     fenceAndCount(runner, { moves: topicFilter(move), reported, aborted, isCompared }, call),
     eachTopic(stopped, { failures, call }, async (copy) => {
-      if (move.isForced) await reserveSchemaIds(runner, copy, call);
+      await reserveSchemaIds({ ...runner, isForced: move.isForced }, copy, call);
       await promoteTopic(target, copy, call);
     }),
   ]);
   divergences = withDivergences(divergences, recovery);
-  if (control.isStored) whole = wholeTopics(recovery);
+  if (control.isStored) whole = wholeTopics(recovery, { isWhole: isWhole && failures.length === 0 });
   const link = await write(failures.length === 0);
   if (failures.length > 0) {
     const message = `the failover of ${name} has not ended for ${failures.length} of its topics (${failures[0]}); the others are writable. Run it again`;

@@ -2,9 +2,11 @@ import { getOrCreate } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { failoverProblems } from '@moldau/metadata';
-import type { MirrorDifference, MirrorLink, MirrorProblem } from '@moldau/proto';
+import type { MirrorDifference, MirrorLink, MirrorProblem, MirrorProgress } from '@moldau/proto';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { isWorking, movedTopics } from '../cluster/link-scope.ts';
+import { someNames } from '../cluster/some-names.ts';
+import { ALL_TOPICS } from '../compare/recovery-points.ts';
 import {
   type PartitionStatus,
   REPORT_AGE_MS_MAX,
@@ -52,7 +54,7 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
   // While a copier runs, only its own clock counts. Without one, the copies fall behind unseen.
   const atMs = isWorking(link) && !isCopierRunning ? nowMs : (progress?.reportedMs ?? nowMs);
   const wholeTopics = new Set(link.wholeTopics);
-  for (const { topic } of progress?.lateWrites ?? []) wholeTopics.delete(topic);
+  for (const { topic } of progress?.lateWrites ?? []) for (const each of [topic, ALL_TOPICS]) wholeTopics.delete(each);
   const partitions = (progress === undefined ? [] : reportedPartitions(progress, atMs)).map((each) =>
     isWorking(link) && !isCopierRunning ? { ...each, isLagKnown: false } : each,
   );
@@ -63,12 +65,19 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
     wholeTopics,
     unlistedTopics: progress?.unlistedTopics ?? [],
     problems: [
-      ...(isCopierRunning ? (progress?.problems ?? []) : idleProblems(link)),
+      ...(isCopierRunning ? reportedProblems(progress) : idleProblems(link)),
       ...unfinishedSteps(link),
       ...(progress?.lateWrites ?? []),
     ],
     differences: progress?.differences ?? [],
   };
+}
+
+/** Returns the problems of a running copier. */
+export function reportedProblems({ problems, unlistedTopics }: MirrorProgress): readonly MirrorProblem[] {
+  if (unlistedTopics.length === 0) return problems;
+  const message = `the source's login may not list ${someNames(unlistedTopics)}: see moldau mirror check`;
+  return [...problems, { topic: '', message }];
 }
 
 export interface MirrorLag {
@@ -82,10 +91,10 @@ export interface MirrorLag {
 }
 
 /** Whether the lag in records is current. Otherwise the source may have more records than the last report knows. */
-export function isLagKnown({ link, isCopierRunning, partitions, unlistedTopics, wholeTopics }: LinkStatus): boolean {
-  const hasMovedWhole =
-    link.state === 'failed-over' && link.failoverPoints.every(({ topic }) => wholeTopics.has(topic));
-  return (isCopierRunning || hasMovedWhole) && unlistedTopics.length === 0 && totalLag(partitions).isLagKnown;
+export function isLagKnown({ isCopierRunning, partitions, unlistedTopics, wholeTopics }: LinkStatus): boolean {
+  return (
+    (isCopierRunning || wholeTopics.has(ALL_TOPICS)) && unlistedTopics.length === 0 && totalLag(partitions).isLagKnown
+  );
 }
 
 export function totalLag(partitions: readonly PartitionStatus[]): MirrorLag {

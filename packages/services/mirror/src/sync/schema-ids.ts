@@ -11,7 +11,7 @@ import { assignBatch, BatchBuilder } from '@moldau/records';
 import { type Call, failureOf, withDeadline } from '../cluster/call.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
 import { appendMirrored, describeMirrored } from '../cluster/mirror-calls.ts';
-import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
+import { type ConfiguredTopic, configOf, withConfigs } from '../cluster/topics.ts';
 import type { Entry, LinkStore } from '../link/link-store.ts';
 
 /** The default of Moldau's registry and of Confluent's. */
@@ -23,6 +23,8 @@ export const IMPORTED = '';
 const JUMP_IDS = 1_000_000;
 /** A registry that has reserved this id refuses new schemas. */
 const ID_MAX = 2 ** 31 - 1;
+/** Producers wait while the source is asked. */
+const SOURCE_MS = 2_000;
 /** See record-format.ts of the registry. */
 const RESERVATION_KEY = '{"keytype":"NOOP","subject":":.__GLOBAL:__highest_id","magic":0}';
 const REGISTRY_KEY = /"keytype"\s*:\s*"(SCHEMA|CONFIG|MODE|NOOP|CONTEXT|ASSOC|(DELETE|CLEAR)_SUBJECT)"/;
@@ -35,16 +37,19 @@ interface LinkInTarget {
   readonly name: string;
 }
 
+interface Failover extends LinkInTarget {
+  readonly source: Client | undefined;
+  readonly isForced: boolean;
+  readonly note: (text: string) => void;
+}
+
 /**
  * Appends a jump to a stopped copy if it is the topic of a registry. So no registry finds the topic writable without it, and
- * none has to run.
+ * none has to run. A planned failover that has closed the original needs no jump.
  */
-export async function reserveSchemaIds(
-  link: LinkInTarget & { readonly note: (text: string) => void },
-  copy: ConfiguredTopic,
-  call: Call,
-): Promise<void> {
+export async function reserveSchemaIds(link: Failover, copy: ConfiguredTopic, call: Call): Promise<void> {
   if (copy.partitionCount !== 1 || configOf(copy, 'cleanup.policy') !== 'compact') return;
+  if (!link.isForced && (await isClosed(link, copy, call))) return;
   const { target } = link;
   const isDeclared = copy.name === SCHEMAS_TOPIC || configOf(copy, 'backup.order') === 'schemas';
   const at = { topic: copy.name, topicId: copy.topicId, partition: 0 };
@@ -95,6 +100,16 @@ export async function inheritJumps(
     if (last !== undefined && (await hasMirrorRepairs(target, call)))
       await store.put(entry, name, { ...last, isOwn: false }, call);
   }
+}
+
+/** Whether the original is known to accept no more records. */
+async function isClosed({ source, store, name }: Failover, copy: ConfiguredTopic, call: Call): Promise<boolean> {
+  if (store.link(name).fencedTopics.includes(copy.name)) return true;
+  if (source === undefined) return false;
+  const found = await withConfigs(source, [copy], { ...call, timeoutMs: SOURCE_MS }).catch((error: unknown) =>
+    failureOf(error, call.signal),
+  );
+  return !(found instanceof Error) && found.every((original) => configOf(original, 'mirror.state') === 'stopped');
 }
 
 function entryOf(registry: string): Entry<ReservedSchemaIds> {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { HandoverCheck } from '../../src/compare/handover-check.ts';
 import { compareClusters, drill, findSplits, isLagKnown, totalLag } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { caughtUp, check, losing, mirrored, put, recordsOf, SAVED } from './ledger.ts';
+import { caughtUp, check, losing, mirrored, put, recordsOf, reported, SAVED } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
 
 test('comparison: check, drill and failover count a topic and a partition without a copy', () =>
@@ -39,6 +39,34 @@ test.each([
     expect((await world.status()).partitions).toMatchObject([{ endOffset: 1, lagRecords: 0, isLagKnown: isKnown }]);
   }),
 );
+
+test.each([
+  ['t', 'the source has 2 offsets beyond the failover point'],
+  ['u', 'the source has 2 offsets in this topic, which has no copy'],
+])('comparison: check and status show what a failover has left behind in %s', (topic, text) =>
+  MirrorWorld.run({}, async (world) => {
+    const copier = await mirrored(world, ['a=1'], {});
+    await world.until('the lag is known', async () => isLagKnown(await world.status()));
+    copier.kill();
+    if (topic === 'u') await world.east.admin.createTopics([{ name: topic, partitions: 1 }]);
+    await world.east.send(topic, values('late', 2));
+    await world.failOver(true);
+    expect([isLagKnown(await world.status()), await check(world)]).toEqual([false, expect.stringContaining(text)]);
+    copier.start();
+    await reported(world, new RegExp(text));
+  }),
+);
+
+test('comparison: status shows a topic that an open source gets after a whole failover', () =>
+  MirrorWorld.run({}, async (world) => {
+    await mirrored(world, ['a=1'], {});
+    await world.failOver(false, { fences: false });
+    expect([isLagKnown(await world.status()), await check(world)]).toEqual([true, '']);
+    await world.east.admin.createTopics([{ name: 'u', partitions: 1 }]);
+    await world.east.send('u', ['late']);
+    await reported(world, /^u: .*no copy/);
+    expect(isLagKnown(await world.status())).toBe(false);
+  }));
 
 test('comparison: a planned failover waits for a doubtful copy, though its end is that of the source', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
@@ -102,6 +130,7 @@ test.each([
     ]);
     await world.until('the status has it', async () => String((await world.status()).unlistedTopics) === row.topic);
     expect(isLagKnown(await world.status())).toBe(false);
+    expect(await world.problems()).toContain(`may not list ${row.topic}`);
     const differences = await compareClusters(world.clusters(), (await world.status()).link, CALL);
     expect(differences.map(({ message }) => message).join()).toContain(`what the source has under ${row.topic},`);
     await expect(world.failOver(false)).rejects.toThrow(refusal);

@@ -100,6 +100,13 @@ test('mirror schemas: ids jump in a forced step, and not in a planned failover',
     expect(await reservations(world.west, '_schemas')).toEqual([]);
   }));
 
+test('mirror schemas: ids jump in a planned failover that leaves the source open', () =>
+  MirrorWorld.run({}, async (world) => {
+    await copyRegistries(world);
+    await world.failOver(false, { fences: false });
+    expect(await reservations(world.west, '_schemas')).toEqual(['1000000']);
+  }));
+
 test('mirror schemas: a topic that cannot be read is named, and does not hold up a forced failover', () =>
   MirrorWorld.run({}, async (world) => {
     await copyRegistries(world);

@@ -4,7 +4,6 @@ import {
   type LinkStatus,
   type MirrorLag,
   type PartitionStatus,
-  someNames,
   topicLags,
   totalLag,
 } from '@moldau/mirror';
@@ -70,12 +69,6 @@ export async function mirrorStatus(
       ...(topic !== '' && { name: topic }),
     })),
   );
-  const unlisted = found.flatMap(({ isCopierRunning, unlistedTopics }) => (isCopierRunning ? unlistedTopics : []));
-  if (unlisted.length > 0)
-    errors.push({
-      code: 'FAILED',
-      message: `the source's login may not list ${someNames(unlisted)}: see moldau mirror check`,
-    });
   if (options.partitions === true) {
     const items = found.flatMap(({ partitions }) => partitions.map(shown));
     await context.show({ kind: 'MirrorPartitionList', items, columns: PARTITIONS, errors });
