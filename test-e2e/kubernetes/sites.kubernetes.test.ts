@@ -39,18 +39,20 @@ async function install() {
   const all = Object.values(named);
   await prepareSites(cluster, all);
   toRemove.push(...all);
-  const deploy = (site: Site, values: object = {}, brokers = site === north ? 0 : 2): Promise<string> => {
+  const deploy = (site: Site, values: object = {}, counts: Readonly<Record<string, object>> = {}): Promise<string> => {
     const sites = Object.entries(named).map(([name, each], index) => ({
       name,
       firstId: 100 * index,
       controllers: 1,
-      brokers: each === site ? brokers : each === north ? 0 : 2,
+      brokers: each === north ? 0 : 2,
       host: each.host,
       grpcPort: each.grpcPort,
       nodePorts: true,
+      ...counts[name],
     }));
     const provisioning = { config: { 'default.replication.factor': 4, 'min.insync.zones': 1 }, users: [USER] };
-    const own = { sites, site: sites[all.indexOf(site)]?.name, brokers: { replicas: brokers } };
+    const { name, brokers, controllers } = sites[all.indexOf(site)] ?? {};
+    const own = { sites, site: name, brokers: { replicas: brokers }, controllers: { replicas: controllers } };
     const example = path.join(version.chart, 'examples/sites.yaml');
     return site.deploy(example, own, site === west ? { provisioning } : {}, values);
   };
@@ -205,17 +207,62 @@ ssl.truststore.location=${truststore}
   await release.kubectl('wait', 'pdb/moldau-mirror-far', '--for=jsonpath={.status.disruptionsAllowed}=1', TIMEOUT);
   await target.moldau('mirror', 'failover', 'far', '--yes', '--timeout=2m', source);
   expect(await client.ask('after')).toBe('standby');
-  const moved = { external: { grpc: { port: target.grpcPort + 10 } } };
-  await expect(target.deploy(values, moved)).rejects.toThrow('external.grpc.advertise=false');
   await release.remove();
 });
 
 test('scale-in: a site empties and unregisters its own broker, and no other', async () => {
   const { west, east, deploy } = await installed();
-  await deploy(east, RESTARTING, 3);
+  await deploy(east, RESTARTING, { east: { brokers: 3 } });
   await east.release.rolledOut();
   await west.moldau('topic', 'create', 'wide', '--partitions=5');
   await underLoad('from 3 to 2 brokers in one site', () => deploy(east, RESTARTING));
   expect(east.release.logs('moldau-operator-*').join()).toContain('emptying broker 102');
   expect(await west.list('broker', 'list')).toMatchObject([0, 1, 100, 101].map((brokerId) => ({ brokerId })));
+});
+
+test('destroyed site: installed again with empty volumes, it gets its vote and its replicas back', async () => {
+  const { east, deploy } = await installed();
+  await underLoad('deletion of a site with its volumes, and a new install', async (progress) => {
+    await east.release.remove();
+    await east.release.kubectl('delete', 'pvc', '--all', TIMEOUT);
+    await progress();
+    await deploy(east);
+  });
+});
+
+test('moved vote: one site gains a controller, another gives up its last, and the third reports its old list', async () => {
+  const { west, east, north, deploy } = await installed();
+  const counts = { east: { controllers: 2 }, north: { controllers: 0 } };
+  await deploy(east, {}, { east: counts.east });
+  await east.release.rolledOut();
+  await west.release.untilStatus('message', /controller 1101 .* is not in this release's list/);
+  await deploy(north, {}, counts);
+  await north.release.rolledOut();
+  const quorum = await west.list<{ nodeId: number; role: string }>('cluster', 'quorum');
+  expect(quorum.flatMap(({ nodeId, role }) => (role === 'observer' ? [] : nodeId)).sort()).toEqual([1000, 1100, 1101]);
+});
+
+test('gRPC outside: a wrong host stops the rollout of a single release at one broker, and can be corrected', async () => {
+  const cluster = await open();
+  const single = new Site(cluster, await cluster.load(), 'single', 4);
+  const { release, host, grpcPort: port } = single;
+  await prepareSites(cluster, [single]);
+  toRemove.push(single);
+  const deploy = (external: object) =>
+    single.deploy({ controllers: { replicas: 1 }, brokers: { replicas: 2 }, external });
+  await deploy({ host });
+  await release.rolledOut();
+  const [untouched] = await release.processes();
+  const wrong = `no-${host}`;
+  await deploy({ host: wrong, grpc: { port } });
+  await release.untilStatus('message', /moldau-broker-1 cannot be reached at no-/);
+  expect(await release.processes()).toContain(untouched);
+  await expect(deploy({ host, grpc: { port } })).rejects.toThrow('external.grpc.advertise=false');
+  await deploy({ host: wrong, grpc: { port, advertise: false } });
+  await release.rolledOut();
+  await deploy({ host, grpc: { port } });
+  await release.rolledOut();
+  expect(await single.list('broker', 'list')).toMatchObject(
+    [1, 2].map((n) => ({ grpcAddress: `${host}:${port + n}` })),
+  );
 });
