@@ -3,10 +3,12 @@ import {
   type ClusterImage,
   closedGroups,
   closesGroup,
+  closingMirrors,
   decodeBatch,
   decodeSnapshot,
   diffImages,
   encodeSnapshot,
+  failoverProblems,
   topicMirrorState,
 } from '@moldau/metadata';
 import {
@@ -137,7 +139,7 @@ test('mirror records: a fence of one topic from the future does not outrank that
   expect(closed(fenced(taken, { generation: 1, state: 'final' }))).toEqual(TOPICS);
 });
 
-test('mirror records: a step closes 10,000 topics in one batch', () => {
+test('mirror records: a step closes 10,000 topics in one batch, and they can be opened by name', () => {
   const topics = Array.from({ length: 10_000 }, (_, index) => `topic-${index}`);
   const image = apply(
     atLevel(),
@@ -147,4 +149,50 @@ test('mirror records: a step closes 10,000 topics in one batch', () => {
   const closing = fenced(image, { ...step, generation: 1, state: 'closing' });
   const moved = fenced(closing, { ...step, generation: 2, state: 'open', movedTopics: topics });
   expect([topics.filter((topic) => topicMirrorState(moved, topic) !== 'stopped'), closed(moved)]).toEqual([[], []]);
+  expect(topicMirrorState(opened(moved, topics), 'topic-9999')).toBe('none');
+});
+
+const only = (topic: string): MirrorScope => MirrorScope.create({ topics: [topic] });
+const opened = (image: ClusterImage, topics: string[]) => alter(image, { kind: 'opening', value: { topics } });
+
+test.each([[[]], [['t']]])('mirror records: later steps leave alone what an operator has opened: %j', (topics) => {
+  const moved = fenced(atLevel(), { generation: 1, state: 'open', scope: only('t'), movedTopics: ['t'] });
+  const next = fenced(opened(moved, topics), { generation: 2, state: 'closing', scope: only('u'), movedTopics: ['t'] });
+  const last = fenced(next, { generation: 3, state: 'open', scope: only('u'), movedTopics: ['t', 'u'] });
+  expect([closed(next), closed(last)]).toEqual([['u'], ['u']]);
+  expect(closed(fenced(last, { generation: 4, term: 4, state: 'final' }))).toEqual(TOPICS);
+});
+
+test('mirror records: a topic that was opened on its own is open again after the abort of another mirror', () => {
+  const open = opened(fenced(atLevel(), { generation: 1, state: 'final' }), ['t']);
+  const closing = fenced(open, { generation: 2, state: 'closing', scope: only('t') }, 'other');
+  expect(closed(fenced(closing, { generation: 3, state: 'open', scope: only('t') }, 'other'))).toEqual(['u']);
+});
+
+test.each([[[]], [['v']]])('mirror records: an old fence stays void for what has come back: %j', (topics) => {
+  const move = MirrorMove.create({ topics });
+  let image = fenced(atLevel(), { generation: 1, state: 'final' }, 'other');
+  for (const event of ['adopt', 'force', 'opened', 'delete'] as const)
+    image = transit(image, { event, phase: 'copying', move });
+  expect([closingMirrors(image, 'v').length, closingMirrors(image, 'w').length]).toEqual([0, topics.length]);
+});
+
+test('mirror records: a fence closes a former copy that was opened by its config', () => {
+  const value = { resourceType: 'topic', resourceName: 't', name: 'mirror.source.topic.id', value: 'x' } as const;
+  const closing = fenced(apply(atLevel(), [{ record: { kind: 'config', value } }]), {
+    generation: 1,
+    state: 'closing',
+  });
+  expect([closed(closing), closed(fenced(closing, { generation: 2, state: 'open' }))]).toEqual([TOPICS, []]);
+});
+
+test.each([-3_600_000, 3_600_000])('mirror records: a source times a fence by its own clock: %i ms', (skewMs) => {
+  const value = MirrorFence.create({ scope, generation: 1e9 + skewMs, state: 'closing' });
+  const records = [...alter(atLevel(), { kind: 'fence', value }, 'p', 1e9).mirrors.values()];
+  const counts = [1_000, 31_000].map((ms) => records.flatMap((each) => failoverProblems(each, 1e9 + ms)).length);
+  expect(counts).toEqual([0, 1]);
+});
+
+test('mirror records: opening a standby advises a failover', () => {
+  expect(() => opened(transit(atLevel(), { event: 'adopt', phase: 'copying' }), [])).toThrow('failover dr --force');
 });

@@ -37,10 +37,12 @@ export function describeTakeovers(
   };
 }
 
-/** Whether a mirror from that cluster has begun since. Its copies are read-only, so clients belong in its source. */
+/** Whether the mirrors of the takeover are gone, and another has begun since. Its clients belong in its source. */
 function hasEnded({ mirrors }: ClusterImage, { fromClusterId, generation }: Takeover): boolean {
-  return [...mirrors.values()].some(
-    ({ peerClusterId, target }) => peerClusterId === fromClusterId && generation <= (target?.endedTakeover ?? 0),
+  const targets = [...mirrors.values()].flatMap((each) => (each.peerClusterId === fromClusterId && each.target) || []);
+  return (
+    targets.some(({ endedTakeover }) => generation <= endedTakeover) &&
+    !targets.some(({ phase, takeoverGeneration }) => phase === 'taken-over' && takeoverGeneration <= generation)
   );
 }
 

@@ -9,12 +9,14 @@ import {
   closesTopic,
   closingMirrors,
   copyingMirror,
+  isInScope,
   isMirrorCopy,
   isUndecided,
   matchesPattern,
   mirrorKey,
   topicConfigValue,
   topicMirrorState,
+  unmatchedPattern,
 } from '@moldau/metadata';
 import type { ConfigChange, MetadataRecord, MirrorFence, MirrorRecord } from '@moldau/proto';
 import { FAILOVER_POINT_CONFIG, takeoverValue } from '@moldau/settings';
@@ -27,15 +29,16 @@ export interface MirrorChange {
 }
 
 /** Follows a decision of the target, unless a later one is known. @throws RequestError */
-export function followFence(image: ClusterImage, old: MirrorRecord, asked: MirrorFence): MirrorChange {
-  if (asked.state === 'unspecified' || !asked.scope?.topics.length)
+export function followFence(image: ClusterImage, old: MirrorRecord, wanted: MirrorFence): MirrorChange {
+  if (wanted.state === 'unspecified' || !wanted.scope?.topics.length)
     throw new RequestError('INVALID_REQUEST', 'A fence needs a state and topics.');
-  if (old.fence !== undefined && isOutdated(asked, old.fence)) return { record: old };
+  if (old.fence !== undefined && isOutdated(wanted, old.fence)) return { record: old };
+  // A mirror that was deleted and made again knows nothing of the earlier one's topics, so they stay closed.
+  const before = old.fence?.term === wanted.term ? old.fence : undefined;
+  const asked = withoutMoved({ ...wanted, openedTopics: [] }, before?.openedTopics ?? []);
   const { writable, stopped } = closedTopics(image, asked);
   if (!isUndecided(asked) && hasTakenBack(image, old, { generation: asked.generation, topics: writable }))
     return { record: { ...old, fence: { ...asked, state: 'open', movedTopics: [], keptTopics: [] } } };
-  // A mirror that was deleted and made again knows nothing of the earlier one's topics, so they stay closed.
-  const before = old.fence?.term === asked.term ? old.fence : undefined;
   const wasMoved = new Set(before?.movedTopics);
   const kept = new Set(before?.keptTopics);
   const held = before && isUndecided(before) ? closedTopics(image, before).stopped : [];
@@ -49,7 +52,7 @@ export function followFence(image: ClusterImage, old: MirrorRecord, asked: Mirro
   }
   return {
     record: { ...old, fence: { ...asked, keptTopics } },
-    // An operator may have opened a topic of an earlier step.
+    // A topic of an earlier step may have come back by another mirror.
     closed: writable.filter((topic) => !wasMoved.has(topic)),
     opened: [...own].filter((topic) => !closesTopic(asked, topic) && otherMirrors(image, old, topic).length === 0),
   };
@@ -65,15 +68,35 @@ export function liftFence(image: ClusterImage, old: MirrorRecord, patterns: read
     const ended = isFailingBack
       ? ({ ...target, phase: 'unspecified', turn: target.turn + 1, isRunning: false } as const)
       : target;
-    const lifted = { ...fence, state: 'open', movedTopics: [], keptTopics: [] } as const;
+    const lifted = { ...withoutMoved(fence, fence.movedTopics), state: 'open', keptTopics: [] } as const;
     return { record: { ...old, target: ended, fence: lifted }, opened: free };
   }
   if (isUndecided(fence) || isFailingBack)
     throw new RequestError('POLICY_VIOLATION', `mirror ${name} is failing over or back: wait, or open all its topics`);
-  const unknown = patterns.find((pattern) => !free.some((topic) => matchesPattern([pattern], topic)));
+  const unknown = unmatchedPattern(patterns, free);
   if (unknown !== undefined)
     throw new RequestError('INVALID_REQUEST', `no topic ${unknown} is closed by mirror ${name} alone`);
-  return { record: old, opened: free.filter((topic) => matchesPattern(patterns, topic)) };
+  const opened = free.filter((topic) => matchesPattern(patterns, topic));
+  const scope = fence.scope && { ...fence.scope, excludedTopics: [...fence.scope.excludedTopics, ...opened] };
+  return { record: { ...old, fence: { ...withoutMoved(fence, opened), scope } }, opened };
+}
+
+function withoutMoved(fence: MirrorFence, opened: readonly string[]): MirrorFence {
+  const isOpened = (topic: string): boolean => matchesPattern(opened, topic);
+  return {
+    ...fence,
+    movedTopics: fence.movedTopics.filter((topic) => !isOpened(topic)),
+    openedTopics: [...fence.openedTopics, ...fence.movedTopics.filter(isOpened)],
+  };
+}
+
+/** Whether a failback was given up by a command that has not made all its topics writable. */
+export function hasAbandonedCopies(image: ClusterImage, { name, target }: MirrorRecord): boolean {
+  const isOwn = (topic: string): boolean =>
+    isInScope(target?.scope, topic) &&
+    isMirrorCopy(image, topic) &&
+    topicConfigValue(image, topic, 'mirror.link') === name;
+  return target?.phase === 'unspecified' && [...image.topics.values()].some((topic) => isOwn(topic.name));
 }
 
 export function hasFence({ fence }: MirrorRecord): boolean {
@@ -86,10 +109,8 @@ export function closedTopics(
   fence: MirrorFence,
   link?: string,
 ): Readonly<Record<'writable' | 'stopped' | 'unfenced', readonly string[]>> {
-  const names = [...image.topics.values()]
-    .map(({ name }) => name)
-    .filter((name) => closesTopic(fence, name) && !isMirrorCopy(image, name));
-  const stopped = names.filter((name) => topicMirrorState(image, name) === 'stopped');
+  const names = [...image.topics.values()].map(({ name }) => name).filter((name) => closesTopic(fence, name));
+  const stopped = names.filter((name) => topicMirrorState(image, name) === 'stopped' && !isMirrorCopy(image, name));
   return {
     writable: names.filter((name) => topicMirrorState(image, name) === 'none'),
     stopped,
@@ -99,11 +120,16 @@ export function closedTopics(
   };
 }
 
-export function fenceConfigs({ record, closed = [], opened = [] }: MirrorChange): MetadataRecord[] {
+export function fenceConfigs(
+  image: ClusterImage,
+  { record, closed = [], opened = [] }: MirrorChange,
+): MetadataRecord[] {
   const config = (resourceName: string, name: string, value?: string): MetadataRecord => ({
     record: { kind: 'config', value: { resourceType: 'topic', resourceName, name, value } },
   });
   return [
+    // A copy that was opened by hand still names its source.
+    ...closed.filter((topic) => isMirrorCopy(image, topic)).map((topic) => config(topic, 'mirror.source.topic.id')),
     ...closed.flatMap((topic) => [config(topic, 'mirror.state', 'stopped'), config(topic, 'mirror.link', record.name)]),
     ...opened.flatMap((topic) => [config(topic, 'mirror.state'), config(topic, 'mirror.link')]),
   ];

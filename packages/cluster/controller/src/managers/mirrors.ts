@@ -19,7 +19,15 @@ import {
   type MirrorTransition,
 } from '@moldau/proto';
 import type { Decision } from './decision.ts';
-import { closedTopics, fenceConfigs, followFence, hasFence, liftFence, type MirrorChange } from './mirror-fences.ts';
+import {
+  closedTopics,
+  fenceConfigs,
+  followFence,
+  hasAbandonedCopies,
+  hasFence,
+  liftFence,
+  type MirrorChange,
+} from './mirror-fences.ts';
 
 /** Size of a record, which is written whole at each change. */
 const RECORD_BYTES_MAX = 2 * 1024 * 1024;
@@ -45,22 +53,26 @@ export function alterMirror(
   const stored = record === old ? [] : [...evicted(image, record), record];
   const records = stored.map((value): MetadataRecord => ({ record: { kind: 'mirror', value } }));
   return {
-    records: request.validateOnly ? [] : [...records, ...fenceConfigs(change)],
+    records: request.validateOnly ? [] : [...records, ...fenceConfigs(image, change)],
     respond: (metadataOffset) => ({ metadataOffset, record, nowMs, openedTopics: opened }),
   };
 }
 
-function storedRecord({ mirrors }: ClusterImage, { name, peerClusterId, change }: AlterMirrorRequest): MirrorRecord {
+function storedRecord(image: ClusterImage, { name, peerClusterId, change }: AlterMirrorRequest): MirrorRecord {
+  const { mirrors } = image;
   if (!NAME.test(name) || peerClusterId.length > CLUSTER_ID_LENGTH_MAX)
     throw new RequestError('INVALID_REQUEST', 'The name of the mirror or the id of its peer is not valid.');
   if (change?.kind !== 'opening') return mirrors.get(mirrorKey({ name, peerClusterId })) ?? { name, peerClusterId };
-  const found = [...mirrors.values()].filter(
-    (each) => each.name === name && hasFence(each) && ['', each.peerClusterId].includes(peerClusterId),
+  const named = [...mirrors.values()].filter(
+    (each) => each.name === name && ['', each.peerClusterId].includes(peerClusterId),
   );
+  const found = named.filter((each) => hasFence(each) || hasAbandonedCopies(image, each));
   const [record] = found;
   if (record === undefined) {
-    const message = `mirror ${name} has no fence in this cluster. To open a topic that is read-only all the same: moldau topic config unset TOPIC mirror.state mirror.link`;
-    throw new RequestError('RESOURCE_NOT_FOUND', message);
+    const advice = named.some(({ target }) => target?.phase === 'copying')
+      ? `It copies into this one. If its source is gone: moldau mirror failover ${name} --force`
+      : 'To open a topic that is read-only all the same: moldau topic config unset TOPIC mirror.state mirror.link';
+    throw new RequestError('RESOURCE_NOT_FOUND', `mirror ${name} has no fence in this cluster. ${advice}`);
   }
   if (found.length === 1) return record;
   const peers = found.map((each) => each.peerClusterId).join(', ');
@@ -83,7 +95,7 @@ function changeOf(
     case 'transition':
       return transit(image, old, change.value, wallMs);
     case 'fence':
-      return followFence(image, old, change.value);
+      return followFence(image, old, { ...change.value, storedMs: wallMs });
     case 'opening':
       return liftFence(image, old, change.value.topics);
     default:

@@ -1,6 +1,6 @@
 /** What the records of mirrors mean for a cluster (docs/design/mirror.md#state). */
 import { listValue, RequestError } from '@moldau/base';
-import type { MirrorFence, MirrorGuard, MirrorRecord } from '@moldau/proto';
+import type { MirrorFence, MirrorGuard, MirrorRecord, MirrorTarget } from '@moldau/proto';
 import { TAKEOVERS_CONFIG, takeoverValue } from '@moldau/settings';
 import { topicConfigValue } from '../configs/resolve.ts';
 import { type ClusterImage, mirrorKey } from '../image/cluster-image.ts';
@@ -24,10 +24,14 @@ export function closesTopic(fence: MirrorFence | undefined, topic: string): bool
 export function closingMirrors({ mirrors }: ClusterImage, topic: string): MirrorRecord[] {
   const all = [...mirrors.values()];
   const isBack = ({ generation }: MirrorFence): boolean =>
-    all.some(
-      ({ target }) => target?.phase === 'taken-over' && target.term > generation && isInScope(target.scope, topic),
-    );
+    all.some(({ target }) => target && target.term > generation && hasTakenOver(target, topic));
   return all.filter(({ fence }) => fence && closesTopic(fence, topic) && (isUndecided(fence) || !isBack(fence)));
+}
+
+/** Also true after the mirror is deleted, which keeps its generations. */
+function hasTakenOver({ phase, term, takeoverGeneration, scope, movedTopics }: MirrorTarget, topic: string): boolean {
+  const isWhole = phase === 'taken-over' || takeoverGeneration > term;
+  return matchesTopicPattern(movedTopics, topic) || (isWhole && isInScope(scope, topic));
 }
 
 /** Returns the mirror that would copy a topic of this name into this cluster. */
@@ -83,7 +87,7 @@ export function failoverProblems(
   wallMs: number,
 ): { readonly summary: string; readonly nextStep: string }[] {
   const problems: { summary: string; nextStep: string }[] = [];
-  if (fence !== undefined && isUndecided(fence) && wallMs - fence.generation > STALLED_MS)
+  if (fence !== undefined && isUndecided(fence) && wallMs - fence.storedMs > STALLED_MS)
     problems.push({
       summary: `a failover of mirror ${name} has closed topics here, and cluster ${peerClusterId} has not ended it`,
       nextStep: `see moldau mirror status ${name} there. If that cluster is gone for good, run moldau mirror open ${name} here`,
@@ -98,6 +102,11 @@ export function failoverProblems(
     problems.push({
       summary: `the ${command} of mirror ${name} has not ended${failure && ` (${failure})`}`,
       nextStep: `run moldau mirror ${command} ${name}${flags.join('')} again`,
+    });
+  } else if (isFenceDue && wantedFence === undefined) {
+    problems.push({
+      summary: `the old source of mirror ${name} accepts records, and cannot be fenced: it is Apache Kafka, or below level 18 of metadata.version`,
+      nextStep: 'stop its producers, and then repeat the failover with --force --no-fence',
     });
   } else if (isFenceDue) {
     const copier = `keep moldau mirror run ${name} running, with AlterConfigs on the source's topics`;

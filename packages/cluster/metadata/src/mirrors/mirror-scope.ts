@@ -22,6 +22,14 @@ export function matchesTopicPattern(patterns: readonly string[], name: string): 
   return names.has(name) || prefixes.some((prefix) => prefix.length >= lengthMin && name.startsWith(prefix));
 }
 
+/** Returns the first pattern that matches none of the names. */
+export function unmatchedPattern(patterns: readonly string[], names: readonly string[]): string | undefined {
+  const known = new Set(names);
+  return patterns.find((pattern) =>
+    pattern.endsWith('*') ? !names.some((name) => name.startsWith(pattern.slice(0, -1))) : !known.has(pattern),
+  );
+}
+
 function indexOf(patterns: readonly string[]): PatternIndex {
   const known = indexes.get(patterns);
   if (known !== undefined) return known;

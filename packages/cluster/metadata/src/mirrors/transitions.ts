@@ -103,9 +103,15 @@ const RULES: Readonly<Record<Exclude<MirrorEvent, 'unspecified'>, Rule>> = {
   followed: {
     from: [...AT_REST, ...UNDER_WAY],
     keepsTurn: true,
-    change: (old, { generation }) => (generation === old.wantedFence?.generation ? { isFenceDue: false } : {}),
+    change: (old, { generation }) =>
+      generation === (old.wantedFence?.generation ?? old.takeoverGeneration) ? { isFenceDue: false } : {},
   },
-  'leave-source': { from: ['copying', 'opening', 'taken-over'], keepsTurn: true, change: () => NO_FENCE },
+  // With a failure, no operator has seen that the source stays open, so it remains a problem.
+  'leave-source': {
+    from: ['copying', 'opening', 'taken-over'],
+    keepsTurn: true,
+    change: (_, { failure }) => ({ ...NO_FENCE, isFenceDue: failure !== '' }),
+  },
 };
 
 /** The target's part of a mirror that has none yet. */

@@ -1928,7 +1928,7 @@ export interface MirrorTarget {
   readonly takeoverGeneration: number;
   /** The generation in which this cluster began to copy. */
   readonly term: number;
-  /** Clients no longer follow the takeovers from the peer up to this generation. */
+  /** Takeovers from the peer up to this generation end, once their mirrors are deleted or reversed. */
   readonly endedTakeover: number;
   readonly scope?: MirrorScope | undefined;
   /** What has moved on its own: names of topics, and patterns of groups. */
@@ -1938,7 +1938,7 @@ export interface MirrorTarget {
   readonly move?: MirrorMove | undefined;
   /** Unix ms, by the controller's clock: when a handover gives up. */
   readonly deadlineMs: number;
-  /** What the source must close, and whether that has still to reach it. */
+  /** What the source must close, and whether that has still to reach it. Due without a fence: the source can have none. */
   readonly wantedFence?: MirrorFence | undefined;
   readonly isFenceDue: boolean;
   /** The random id of the process that made the last transition, and whether it still works on the phase. */
@@ -2168,9 +2168,13 @@ export interface MirrorFence {
   readonly movedTopics: readonly string[];
   /** Set by the source: topics that something else has closed too, so that an abort must not open them. */
   readonly keptTopics: readonly string[];
+  /** Set by the source: moved topics that an operator has opened. Later fences of the term leave them out. */
+  readonly openedTopics: readonly string[];
+  /** Set by the source: when the fence arrived, by its own clock. */
+  readonly storedMs: number;
 }
 export const MirrorFence: MessageCodec<MirrorFence> = messageCodec<MirrorFence>({
-  empty: () => ({ generation: 0, term: 0, scope: undefined, state: mirrorFenceStateCodec.empty, movedTopics: [], keptTopics: [] }),
+  empty: () => ({ generation: 0, term: 0, scope: undefined, state: mirrorFenceStateCodec.empty, movedTopics: [], keptTopics: [], openedTopics: [], storedMs: 0 }),
   write(w, m) {
     if (m.generation !== 0) int64Write(w.uint32(8), m.generation);
     if (m.term !== 0) int64Write(w.uint32(16), m.term);
@@ -2178,6 +2182,8 @@ export const MirrorFence: MessageCodec<MirrorFence> = messageCodec<MirrorFence>(
     if (m.state !== mirrorFenceStateCodec.empty) w.uint32(32).int32(mirrorFenceStateCodec.number(m.state));
     for (const item of m.movedTopics) w.uint32(42).string(item);
     for (const item of m.keptTopics) w.uint32(50).string(item);
+    for (const item of m.openedTopics) w.uint32(58).string(item);
+    if (m.storedMs !== 0) int64Write(w.uint32(64), m.storedMs);
   },
   read(r, end) {
     let generation: number = 0;
@@ -2186,6 +2192,8 @@ export const MirrorFence: MessageCodec<MirrorFence> = messageCodec<MirrorFence>(
     let state: MirrorFenceState = mirrorFenceStateCodec.empty;
     const movedTopics: string[] = [];
     const keptTopics: string[] = [];
+    const openedTopics: string[] = [];
+    let storedMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2207,10 +2215,16 @@ export const MirrorFence: MessageCodec<MirrorFence> = messageCodec<MirrorFence>(
         case 50:
           keptTopics.push(r.string());
           break;
+        case 58:
+          openedTopics.push(r.string());
+          break;
+        case 64:
+          storedMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { generation, term, scope, state, movedTopics, keptTopics };
+    return { generation, term, scope, state, movedTopics, keptTopics, openedTopics, storedMs };
   },
 });

@@ -108,6 +108,14 @@ export function isCopy(topic: ConfiguredTopic, { name }: MirrorLink): boolean {
   return configOf(topic, 'mirror.link') === name && configOf(topic, 'mirror.source.topic.id') !== '';
 }
 
+/** Whether the topic is a read-only copy of any mirror. One that was opened by hand still names its source. */
+export function isAnyCopy(topic: ConfiguredTopic): boolean {
+  return (
+    configOf(topic, 'mirror.source.topic.id') !== '' &&
+    ['mirroring', 'stopped'].includes(configOf(topic, 'mirror.state'))
+  );
+}
+
 /** Returns the copy under the id of its source. */
 export function inSource(copy: ConfiguredTopic): Topic {
   return { name: copy.name, topicId: configOf(copy, 'mirror.source.topic.id'), partitionCount: copy.partitionCount };

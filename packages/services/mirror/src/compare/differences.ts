@@ -10,6 +10,7 @@ const CHECKS: readonly Pick<StateSync, 'name' | 'differences'>[] = [
   { name: 'topics', differences: topicDifferences },
   { name: 'settings', differences: settingDifferences },
   { name: 'saved records', differences: savedDifferences },
+  { name: 'mirrors', differences: (_, of) => Promise.resolve(movedMirrors(of)) },
   ...STATE_SYNCS,
   { name: 'records', differences: recordDifferences },
 ];
@@ -30,6 +31,19 @@ export async function findDifferences(
     }
   });
   return (await Promise.all(found)).flat();
+}
+
+/** Only the operator knows which of the mirrors has the topics of the clients. */
+function movedMirrors({ link, store }: Pick<SyncRound, 'link' | 'store'>): MirrorDifference[] {
+  if (link.generation > 0) return [];
+  return store
+    .linksFrom(link.sourceClusterId)
+    .filter(({ state, generation }) => state === 'failed-over' && generation > 0)
+    .map(({ name }) => ({
+      kind: 'mirrors',
+      message: `mirror ${name} of this source has failed over. If it did so before this mirror was created, clients with a standby use this cluster for all topics`,
+      remedy: `fail this mirror over too. If those clients belong in the source, and no failback is needed, delete mirror ${name}`,
+    }));
 }
 
 function remedyFor(code: string): string {

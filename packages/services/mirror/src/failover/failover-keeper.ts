@@ -63,10 +63,11 @@ export class FailoverKeeper {
     this.#seen = link && (await describeMirror(target, link, call));
     if (link === undefined || this.#seen === undefined) return;
     const seen = this.#seen.record?.target ?? NO_MIRROR_TARGET;
-    const isVerified = seen.wantedFence === undefined || clock.nowMs() - this.#verifiedMs < VERIFY_EVERY_MS;
+    const isVerified =
+      seen.wantedFence === undefined || (!seen.isFenceDue && clock.nowMs() - this.#verifiedMs < VERIFY_EVERY_MS);
     // A command of an older version holds no lease, so nothing tells whether it still runs.
     if (seen.phase !== 'taken-over' && !isUnderWay(seen) && adoptionOf(link).phase === 'opening') return;
-    if (!isUnderWay(seen) && agrees(link, seen) && !seen.isFenceDue && isVerified) return;
+    if (!isUnderWay(seen) && agrees(link, seen) && isVerified) return;
     const control = await controlOf(this.#of, call);
     const { phase, isRunning } = control.state;
     if (!control.isStored || phase === 'failing-back' || (isRunning && !control.hasLapsed)) return;
@@ -74,7 +75,7 @@ export class FailoverKeeper {
     const runner = { ...this.#of, control, note };
     if (!isUnderWay(control.state)) {
       this.#verifiedMs = clock.nowMs();
-      await informSource(runner, { ...call, timeoutMs: SOURCE_MS });
+      await informSource(runner, { ...call, timeoutMs: SOURCE_MS }, control.state.move?.isForced);
       this.#failure = '';
     } else if (control.hasLapsed && (await control.tryTo('claim', { failure: control.state.failure }, call))) {
       logger.info('the copier goes on with an interrupted failover', { mirror: name, phase });

@@ -7,7 +7,7 @@ import { MirrorFence, type MirrorMove, type MirrorProblem } from '@moldau/proto'
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { unmoved } from '../cluster/link-scope.ts';
-import { type ConfiguredTopic, configOf, listCopies, targetTopics } from '../cluster/topics.ts';
+import { type ConfiguredTopic, configOf, isAnyCopy, listCopies, targetTopics } from '../cluster/topics.ts';
 import { HandoverCheck, type HandoverProblem } from '../compare/handover-check.ts';
 import { PlainFence } from '../fallback/plain-fence.ts';
 import { copyFindings, findingText } from '../history/findings.ts';
@@ -156,7 +156,13 @@ export class Handover {
     if (!(await this.#mayChange(call))) throw this.#runner.control.overtaken();
     throwFirst(ofMoving(await applyTopicPlan(target, plan, call)));
     for (const problem of ofMoving(plan.problems)) note(problemText(problem));
-    this.#topics = new Set(unmoved(link, plan.originals).flatMap((it) => (this.#moves(it.name) ? it.name : [])));
+    const moving = unmoved(link, plan.originals).filter((it) => this.#moves(it.name));
+    const chained = this.#move.fences === false ? undefined : moving.find(isAnyCopy);
+    if (chained !== undefined)
+      throw unfencedError({
+        message: `its topic ${chained.name} is itself a copy, whose producers use a third cluster. First fail over mirror ${configOf(chained, 'mirror.link')} in the source`,
+      });
+    this.#topics = new Set(moving.map((it) => it.name));
     this.#copies = unmoved(link, await listCopies(target, link, call));
     for (const copy of this.#copies.filter((it) => this.#moves(it.name) && configOf(it, 'mirror.error') !== ''))
       throwFirst(copyFindings(this.#runner, copy).map((it) => ({ topic: copy.name, message: findingText(it) })));
@@ -204,6 +210,6 @@ export function handoverError(why: string, flag = '--force'): MoldauError {
   return new MoldauError('POLICY_VIOLATION', `${NOTHING}; ${why}; or use ${flag}`);
 }
 
-function unfencedError({ message }: MoldauError): MoldauError {
+function unfencedError({ message }: Pick<MoldauError, 'message'>): MoldauError {
   return handoverError(`the source cannot be closed: ${message}`, '--no-fence, after you have stopped its producers');
 }

@@ -119,9 +119,11 @@ export async function fenceAndCount(
     });
   } catch (error) {
     const { message } = failureOf(error, call.signal);
-    if (control.state.isFenceDue && move?.isForced)
+    if (isFenceDue && move?.isForced)
       note(
-        `the source is not fenced yet (${message}). To fence it when it answers, keep this running: moldau mirror run ${name}`,
+        control.state.isFenceDue
+          ? `the source is not fenced yet (${message}). To fence it when it answers, keep this running: moldau mirror run ${name}`
+          : `the source has the fence, but not all its leaders have confirmed it (${message}). A copier reports later records: see moldau mirror status ${name}`,
       );
   }
   const link = store.link(name);

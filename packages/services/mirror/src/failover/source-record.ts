@@ -106,8 +106,13 @@ export function recordFence(runner: Runner, record: SourceRecord): SourceFence {
   };
 }
 
-/** Brings the target's last decision to the source. Returns its record; undefined if it can have none. @throws MoldauError */
-export async function informSource(runner: Runner, call: Call): Promise<SourceRecord | undefined> {
+/**
+ * Brings the target's last decision to the source. Returns its record; undefined if it can have none.
+ *
+ * @param isPromised whether an operator was told that a copier would fence the source
+ * @throws MoldauError
+ */
+export async function informSource(runner: Runner, call: Call, isPromised = false): Promise<SourceRecord | undefined> {
   const { source, target, control, store, name } = runner;
   const { wantedFence, isFenceDue } = control.state;
   if (wantedFence === undefined || !control.isStored) return undefined;
@@ -115,7 +120,7 @@ export async function informSource(runner: Runner, call: Call): Promise<SourceRe
   const record = await SourceRecord.open({ source, target }, store.link(name), call);
   if (record === undefined) {
     // After an upgrade of the source, this old decision must not close it.
-    await control.tryTo('leave-source', {}, call);
+    await control.tryTo('leave-source', { failure: isPromised ? 'the source can have no fence' : '' }, call);
     return undefined;
   }
   if (isFenceDue || record.generation < wantedFence.generation) await record.follow(wantedFence, call);

@@ -6,6 +6,7 @@ import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { AlterConfigsRequest, ApiService, ConfigChange, type MirrorLink } from '@moldau/proto';
 import { FAILOVER_POINT_CONFIG, TAKEOVERS_CONFIG, takeoverText, takeoverValue } from '@moldau/settings';
 import type { Call } from '../cluster/call.ts';
+import { isWorking } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listTopics, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
@@ -24,10 +25,7 @@ interface Announcement {
 export async function announceTakeover(of: Announcement, store: LinkStore, call: Call): Promise<void> {
   const { target, name, note } = of;
   const { sourceClusterId: clusterId } = store.link(name);
-  const links = store
-    .names()
-    .map((each) => store.link(each))
-    .filter((link) => link.sourceClusterId === clusterId);
+  const links = store.linksFrom(clusterId);
   const waiting = links.filter(({ state }) => state !== 'failed-over').map((link) => link.name);
   if (waiting.length > 0)
     return note(
@@ -45,8 +43,16 @@ export async function announceTakeover(of: Announcement, store: LinkStore, call:
   if (older.length > 0) await changeTakeovers(target, { listChange: 'subtract', value: older.join() }, call);
 }
 
-/** Ends the takeovers from a cluster that is mirrored again. From level 18 the mirror's record does that. @throws MoldauError */
-export async function withdrawTakeovers(target: Client, clusterId: string, call: Call): Promise<void> {
+/** Ends the takeovers from a cluster that has only new mirrors. From level 18 their records do that. @throws MoldauError */
+export async function withdrawTakeovers(
+  target: Client,
+  store: LinkStore,
+  clusterId: string,
+  call: Call,
+): Promise<void> {
+  await store.refresh(call);
+  const links = store.linksFrom(clusterId);
+  if (links.length === 0 || !links.every(isWorking)) return;
   const items = await takeoversBefore(target, { clusterId, generation: Infinity }, call);
   if (items.length > 0) await changeTakeovers(target, { listChange: 'subtract', value: items.join() }, call);
 }

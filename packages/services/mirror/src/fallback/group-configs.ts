@@ -1,7 +1,7 @@
 import { closedGroupsValue, type GroupKind } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
-import { configOf, isOfMoldau, setConfigs, sourceTopics, withConfigs } from '../cluster/topics.ts';
+import { configOf, isAnyCopy, isOfMoldau, setConfigs, sourceTopics, withConfigs } from '../cluster/topics.ts';
 
 interface GroupFence {
   readonly link: MirrorLink;
@@ -21,7 +21,7 @@ export async function fenceGroups({ source }: Clusters, { link, closed, note }: 
   });
   try {
     const changed = (await withConfigs(source, await sourceTopics(source, link, call), call))
-      .filter((topic) => isOfMoldau(topic) && configOf(topic, 'mirror.source.topic.id') === '')
+      .filter((topic) => isOfMoldau(topic) && !isAnyCopy(topic))
       .filter((topic) => ['', link.name].includes(configOf(topic, 'mirror.link')))
       .filter((topic) => wanted.some(([name, text = '']) => configOf(topic, name) !== text));
     await setConfigs(source, changed, () => Object.fromEntries(wanted), call);

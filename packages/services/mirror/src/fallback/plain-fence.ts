@@ -7,6 +7,7 @@ import { isWorking, unmoved } from '../cluster/link-scope.ts';
 import {
   type ConfiguredTopic,
   configOf,
+  isAnyCopy,
   isOfMoldau,
   partitionsOf,
   sourceTopics,
@@ -105,7 +106,7 @@ export class PlainFence implements SourceFence {
   #own(topics: readonly ConfiguredTopic[]): ConfiguredTopic[] {
     return topics.filter(
       (topic) =>
-        configOf(topic, 'mirror.source.topic.id') === '' &&
+        !isAnyCopy(topic) &&
         (configOf(topic, 'mirror.state') !== 'stopped' || configOf(topic, 'mirror.link') === this.#runner.name),
     );
   }

@@ -30,7 +30,8 @@ export async function closeSource(clusters: Clusters, fence: Fence, call: Call):
       'the source is not closed to producers (it has no read-only topics): stop them yourself, or use --fence',
     );
   }
-  await setConfigs(clusters.source, topics, () => ({ 'mirror.state': 'stopped', 'mirror.link': name }), call);
+  const closed = { 'mirror.state': 'stopped', 'mirror.link': name, 'mirror.source.topic.id': undefined };
+  await setConfigs(clusters.source, topics, () => closed, call);
 }
 
 /** Undoes {@link closeSource}, or tells the user how to. */

@@ -20,6 +20,10 @@ export async function controlOf(
   call: Call,
 ): Promise<MirrorControl> {
   const control = await MirrorControl.open(target, store.link(name), call);
+  // A new record ends the takeovers that have none, and no copier may run for a mirror that failed over before level 18.
+  if (control.isStored && control.state.phase === 'unspecified' && isWorking(store.link(name)))
+    for (const other of store.linksFrom(store.link(name).sourceClusterId))
+      if (other.state === 'failed-over') await controlOf({ target, store, name: other.name }, call);
   for (let attempts = 0; attempts < ATTEMPTS_MAX; attempts++) {
     // After the record, since a runner writes the link before it ends a transition.
     await store.refresh(call);

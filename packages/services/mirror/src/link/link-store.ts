@@ -89,6 +89,13 @@ export class LinkStore {
     return refreshed;
   }
 
+  /** Returns the links from one source. */
+  linksFrom(clusterId: string): MirrorLink[] {
+    return this.names()
+      .map((name) => this.link(name))
+      .filter(({ sourceClusterId }) => sourceClusterId === clusterId);
+  }
+
   names(): string[] {
     return [...this.#content.values.keys()]
       .flatMap((key) => (key.startsWith('link/') ? key.slice('link/'.length) : []))

@@ -9,7 +9,7 @@ import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
 import { configOf, listCopies, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { withdrawTakeovers } from '../failover/takeover.ts';
-import { controlOf } from '../link/adoption.ts';
+import { controlOf, scopeOf } from '../link/adoption.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
@@ -77,8 +77,8 @@ export async function createLink(
   await store.create(call);
   // This ends what an earlier mirror of the name has left, and refuses the later of two commands.
   if (!(await control.tryTo('delete', {}, call))) throw control.overtaken();
-  if (!control.isStored) await withdrawTakeovers(target, link.sourceClusterId, call);
   await store.putLink(link, control.guarded(call));
+  if (!control.isStored) await withdrawTakeovers(target, store, link.sourceClusterId, call);
   await store.refresh(call);
   await controlOf({ target, store, name: link.name }, call);
   const [failure] = await applyTopicPlan(target, plan, call);
@@ -188,6 +188,9 @@ export async function changeLink(
 async function updateWorkingLink(of: Stored, change: Partial<MirrorLink>, call: Call): Promise<MirrorLink> {
   const { store, name } = of;
   const control = await changeableControl(of, call);
+  // The end of a step stores the patterns with which it began.
+  if (control.state.phase !== 'copying' && Object.keys(scopeOf(store.link(name))).some((field) => field in change))
+    throw underWayError('failover', name);
   await store.updateLink(name, () => ({ ...workingLink(store, name), ...change }), control.guarded(call));
   await controlOf(of, call);
   return workingLink(store, name);
@@ -199,8 +202,11 @@ export async function changeableControl(of: Stored, call: Call): Promise<MirrorC
   const { name } = workingLink(of.store, of.name);
   const { phase, move, isRunning, failure } = control.state;
   if (phase === 'copying' || (phase === 'opening' && !movesAll(move) && (!isRunning || failure !== ''))) return control;
-  const command = phase === 'failing-back' ? 'failback' : 'failover';
-  throw new MoldauError(
+  throw underWayError(phase === 'failing-back' ? 'failback' : 'failover', name);
+}
+
+function underWayError(command: 'failover' | 'failback', name: string): MoldauError {
+  return new MoldauError(
     'POLICY_VIOLATION',
     `a ${command} of mirror ${name} is under way: see moldau mirror status ${name}`,
   );
@@ -224,6 +230,7 @@ export async function deleteLink(
   if (validateOnly !== true) {
     if (!(await control.tryTo('delete', {}, call))) throw control.overtaken();
     await store.remove(name, call);
+    if (!control.isStored) await withdrawTakeovers(target, store, link.sourceClusterId, call);
   }
   return { isFenceDue };
 }

@@ -1,5 +1,5 @@
 import { MoldauError } from '@moldau/client';
-import { matchesPattern } from '@moldau/metadata';
+import { matchesPattern, unmatchedPattern } from '@moldau/metadata';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { hasMirrorRepairs, REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { unmoved } from '../cluster/link-scope.ts';
@@ -65,7 +65,10 @@ async function chosenCopies({ source, target, store, name, topics }: Context, ca
   const copies = unmoved(link, await listCopies(target, link, call)).filter((copy) =>
     originals.has(inSource(copy).topicId),
   );
-  const unknown = topics.find((pattern) => !copies.some((copy) => matchesPattern([pattern], copy.name)));
+  const unknown = unmatchedPattern(
+    topics,
+    copies.map((copy) => copy.name),
+  );
   if (unknown === undefined) return copies.filter((copy) => matchesPattern(topics, copy.name));
   const message = `mirror ${name} has no copy of ${unknown} whose original is in the source. See moldau mirror status`;
   throw new MoldauError('INVALID_ARGUMENT', message);

@@ -1,5 +1,5 @@
 import { type Client, MoldauError } from '@moldau/client';
-import { matchesPattern } from '@moldau/metadata';
+import { matchesPattern, unmatchedPattern } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import { requireFullMirrors } from '../cluster/level.ts';
@@ -24,14 +24,14 @@ export async function resolveStep(target: Client, link: MirrorLink, step: Step, 
   if (step.topics.length + step.groups.length === 0) throw invalid('no topic and no group is named');
   const copies = (await listCopies(target, link, call)).map(({ name }) => name);
   const topics = [...new Set([...copies, ...movedTopics(link)])];
-  const noTopic = step.topics.find((pattern) => !topics.some((name) => matchesPattern([pattern], name)));
+  const noTopic = unmatchedPattern(step.topics, topics);
   if (noTopic !== undefined) throw invalid(`mirror ${link.name} has no copy of ${noTopic}. See moldau mirror status`);
   const listed =
     step.groups.length === 0
       ? []
       : [...(await target.admin().listGroups(call)), ...(await target.admin().describeQueues('all', call))];
   const groups = listed.map(({ groupId }) => groupId).filter((id) => copiesGroup({ ...link, movedGroups: [] }, id));
-  const noGroup = step.groups.find((pattern) => !groups.some((id) => matchesPattern([pattern], id)));
+  const noGroup = unmatchedPattern(step.groups, groups);
   if (noGroup !== undefined) throw invalid(`mirror ${link.name} has copied no group ${noGroup}. See moldau group list`);
   return { topics: topics.filter((name) => matchesPattern(step.topics, name)), groups: step.groups };
 }

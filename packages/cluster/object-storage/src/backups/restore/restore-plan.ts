@@ -139,7 +139,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
       // The peer knows only the old cluster, and the restored topics are writable.
       case 'mirror':
         return (
-          record.value.fence?.state === 'final' &&
+          (record.value.fence?.state === 'final' || Boolean(record.value.fence?.movedTopics.length)) &&
           drop(
             'Another cluster had taken over the topics of these mirrors, and may have newer records',
             record.value.name,

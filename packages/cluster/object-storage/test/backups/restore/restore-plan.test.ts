@@ -4,6 +4,7 @@ import {
   type ConfigResourceType,
   DelegationTokenRecord,
   type MetadataRecord,
+  MirrorFence,
   PartitionRecord,
   RegisterBrokerRecord,
   Replica,
@@ -164,6 +165,19 @@ describe('plan of a restore', () => {
     expect(plan(configs('cluster', '', { [SKIPPED_RECORDS]: skipped })).cluster).toEqual({
       [SKIPPED_RECORDS]: '__consumer_offsets:0:9',
     });
+  });
+
+  test('mirrors that have moved all topics or some are named', () => {
+    const fences = {
+      all: { state: 'final' },
+      some: { state: 'open', movedTopics: ['t'] },
+      none: { state: 'open' },
+    } as const;
+    const mirrors: Records = Object.entries(fences).map(([name, fence]) => ({
+      kind: 'mirror',
+      value: { name, peerClusterId: 'p', fence: MirrorFence.create(fence) },
+    }));
+    expect(plan(mirrors).named).toEqual(['all, some']);
   });
 
   test('a point of a higher level is refused', () => {

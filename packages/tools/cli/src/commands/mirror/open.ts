@@ -20,12 +20,13 @@ export async function openMirror(
     context.warn(
       `this gives up a failback. It may have moved records of ${counted(copies.length, 'topic')} into topics named __failback.*`,
     );
-  const what = `this makes ${counted(opened.topics.length + copies.length, 'topic')} writable here. If cluster ${peerClusterId} still runs, both clusters may accept records`;
+  const what = `this makes ${counted(opened.topics.length + copies.length, 'topic')} writable here. If cluster ${peerClusterId} still runs, both clusters may accept records, and clients with a standby go on following its takeover`;
   if (context.options.dryRun === true) context.note(`${what}: --dry-run, nothing was changed`);
   else {
     await context.confirm(`${what}. Only a failback undoes it`, { text: name, what: 'the name of the mirror' });
     opened = await openSource(client, { name, topics, peerClusterId }, context.call);
   }
+  for (const warning of opened.warnings) context.warn(warning);
   const items = [...opened.topics, ...opened.copies].sort().map((topic) => ({ topic }));
   return await context.show({ kind: 'OpenedTopicList', items, columns: COLUMNS });
 }
