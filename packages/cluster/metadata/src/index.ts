@@ -6,7 +6,6 @@ export * from './acls/deciding-acl.ts';
 export * from './acls/teams.ts';
 export * from './configs/backup-config.ts';
 export * from './configs/balance-config.ts';
-export * from './configs/closed-groups.ts';
 export { internalTopicRisks } from './configs/internal-topic-risks.ts';
 export * from './configs/kept-topics.ts';
 export * from './configs/leader-zone-config.ts';
@@ -62,6 +61,7 @@ export {
   SnapshotLoader,
   storeRecord,
 } from './image/snapshot.ts';
+export * from './mirrors/closed-groups.ts';
 export * from './mirrors/mirror-records.ts';
 export * from './mirrors/mirror-scope.ts';
 export * from './mirrors/transitions.ts';

@@ -2,10 +2,11 @@
  * The configs with which a planned failover stops groups in its source. A value is a list of names, or prefixes followed by
  * `*`. Each begins with `+` for groups that are stopped, or `-` for exceptions.
  */
+
+import { topicConfigValue } from '../configs/resolve.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
-import { closingMirrors, isMirrorCopy } from '../mirrors/mirror-records.ts';
-import { matchesPattern } from '../mirrors/mirror-scope.ts';
-import { topicConfigValue } from './resolve.ts';
+import { closingMirrors, isMirrorCopy } from './mirror-records.ts';
+import { matchesPattern } from './mirror-scope.ts';
 
 export type GroupKind = 'groups' | 'queues';
 
