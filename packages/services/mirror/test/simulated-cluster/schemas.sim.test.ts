@@ -113,7 +113,8 @@ test('mirror schemas: a topic that cannot be read is named, and does not hold up
     const { client } = world.west;
     const consumer = client.consumer.bind(client);
     using _ = vi.spyOn(client, 'consumer').mockImplementation((options) => {
-      if (options.assignments?.[0]?.topic === 'types') throw new MoldauError('TIMED_OUT', 'no bucket');
+      if ('assignments' in options && options.assignments?.[0]?.topic === 'types')
+        throw new MoldauError('TIMED_OUT', 'no bucket');
       return consumer(options);
     });
     await world.failOver(true);
