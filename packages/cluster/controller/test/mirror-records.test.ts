@@ -196,3 +196,20 @@ test.each([-3_600_000, 3_600_000])('mirror records: a source times a fence by it
 test('mirror records: opening a standby advises a failover', () => {
   expect(() => opened(transit(atLevel(), { event: 'adopt', phase: 'copying' }), [])).toThrow('failover dr --force');
 });
+
+test('mirror records: a failover that has failed stays a problem while a copier tries again', () => {
+  let image = atLevel();
+  for (const event of ['adopt', 'begin', 'release', 'claim'] as const)
+    image = transit(image, { event, phase: 'copying', failure: 'the source does not answer' });
+  const problems = [...image.mirrors.values()].flatMap((each) => failoverProblems(each, 0));
+  expect(problems).toMatchObject([{ nextStep: expect.stringContaining('--force') }]);
+});
+
+test('mirror records: opening a source includes a step from before level 18', () => {
+  const changes = Object.entries({ 'mirror.state': 'stopped', 'mirror.link': 'dr' }).map(([name, value]) =>
+    ConfigChange.create({ resourceType: 'topic', resourceName: 't', name, value }),
+  );
+  const old = apply(atLevel(), alterConfigs(atLevel(), AlterConfigsRequest.create({ changes }), context()).records);
+  const moved = fenced(old, { generation: 1, state: 'final', scope: { ...scope, excludedTopics: ['t'] } });
+  expect([closed(moved), closed(opened(moved, [])), closed(opened(moved, ['t']))]).toEqual([TOPICS, [], ['u']]);
+});

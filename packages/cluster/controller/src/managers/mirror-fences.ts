@@ -62,7 +62,10 @@ export function followFence(image: ClusterImage, old: MirrorRecord, wanted: Mirr
 export function liftFence(image: ClusterImage, old: MirrorRecord, patterns: readonly string[]): MirrorChange {
   const { fence, target, name } = old;
   if (fence === undefined) return { record: old };
-  const free = closedTopics(image, fence).stopped.filter((topic) => otherMirrors(image, old, topic).length === 0);
+  // The fence excludes the topics that a step has closed by their config, below level 18.
+  const wide = { ...fence, scope: fence.scope && { ...fence.scope, excludedTopics: [] } };
+  const stopped = new Set([...closedTopics(image, fence).stopped, ...closedTopics(image, wide, name).unfenced]);
+  const free = [...stopped].filter((topic) => otherMirrors(image, old, topic).length === 0);
   const isFailingBack = target?.phase === 'failing-back';
   if (patterns.length === 0) {
     const ended = isFailingBack

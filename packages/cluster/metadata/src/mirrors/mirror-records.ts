@@ -92,7 +92,8 @@ export function failoverProblems(
       summary: `a failover of mirror ${name} has closed topics here, and cluster ${peerClusterId} has not ended it`,
       nextStep: `see moldau mirror status ${name} there. If that cluster is gone for good, run moldau mirror open ${name} here`,
     });
-  if (target === undefined || (target.isRunning && wallMs - target.renewedMs <= STALLED_MS)) return problems;
+  if (target === undefined || (target.isRunning && target.failure === '' && wallMs - target.renewedMs <= STALLED_MS))
+    return problems;
   const { phase, failure, wantedFence, isFenceDue } = target;
   if (phase === 'handing-over' || phase === 'opening' || phase === 'failing-back') {
     const command = phase === 'failing-back' ? 'failback' : 'failover';
@@ -101,7 +102,7 @@ export function failoverProblems(
     );
     problems.push({
       summary: `the ${command} of mirror ${name} has not ended${failure && ` (${failure})`}`,
-      nextStep: `run moldau mirror ${command} ${name}${flags.join('')} again`,
+      nextStep: `run moldau mirror ${command} ${name}${flags.join('')} again${phase === 'handing-over' ? '. If the source is gone, add --force' : ''}`,
     });
   } else if (isFenceDue && wantedFence === undefined) {
     problems.push({
