@@ -49,7 +49,13 @@ export async function survey(
   call: Call,
 ): Promise<Survey> {
   const { link, oldStore } = reversal;
-  const points = originals.map(({ topicId, point }) => ({ ...point, topicId, sourceTopicId: point.topicId }));
+  const points = originals.map(({ topicId, point, partitionCount }) => ({
+    ...point,
+    topicId,
+    sourceTopicId: point.topicId,
+    // The copy that took over may have had more partitions.
+    endOffsets: point.endOffsets.slice(0, partitionCount),
+  }));
   const sides = await compareSides(clusters, { link, points, patienceMs: call.timeoutMs }, call);
   const names = new Set(originals.map(({ name }) => name));
   const moved = new Set(oldStore.link(link.name).failoverPoints.map(({ topic }) => topic));

@@ -276,3 +276,14 @@ test('failback: the saved records do not go to the next owner of the name', () =
     await admin.createAcls([{ ...bob, operation: 'read', resourceName: SAVED }]);
     expect(await rights()).toEqual([true, false, false, true]);
   }));
+
+test('failback: follows a copy that has failed over with more partitions than its source', () =>
+  MirrorWorld.run({}, async (world) => {
+    (await mirrored(world, EARLY, FOR_EVER)).kill();
+    await world.west.admin.createPartitions([{ name: 't', partitions: 2 }]);
+    await world.failOver(true);
+    await world.west.send('t', ['new'], 1);
+    await back(world);
+    world.copier('copier-back', world.west, world.east);
+    await world.expectEqual('t', 1);
+  }));
