@@ -60,6 +60,17 @@ export function movedAcls(link: MirrorLink): (acl: StoredAcl) => boolean {
       : acl.resourceType === 'group' && isWithin(resourcesOf(acl), link.movedGroups);
 }
 
+/** Whether the ACL is for more than one name, so that a failover in steps can move only some of them. */
+export function isWide(acl: Acl): boolean {
+  return resourcesOf(acl).isPrefix;
+}
+
+/** Whether the ACL applies to a topic or a group that has moved. */
+export function coversMoved(acl: Acl, link: MirrorLink): boolean {
+  const moved = acl.resourceType === 'topic' ? movedTopics(link) : acl.resourceType === 'group' ? link.movedGroups : [];
+  return [...moved].some((pattern) => commonNames(resourcesOf(acl), namesOf(pattern)) !== undefined);
+}
+
 /** Returns the ACL with which a failover closes a topic of Apache Kafka to producers. */
 export function fenceAcl(topic: string): Acl {
   const resource = { resourceType: 'topic', resourceName: topic, patternType: 'literal' } as const;

@@ -5,12 +5,20 @@ import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/pr
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import type { Entry, LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
-import { limitedGrants, matchesNoClient, movedAcls, placeholderFor, wantedAcls } from './acl-plan.ts';
+import {
+  coversMoved,
+  isWide,
+  limitedGrants,
+  matchesNoClient,
+  movedAcls,
+  placeholderFor,
+  wantedAcls,
+} from './acl-plan.ts';
 import { withoutAdministrators } from './administrators.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
 import { teamsOfBoth } from './team-sync.ts';
-import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
+import { deliveredGrants, noteDelivered, withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
 
 /** Number of ACLs in one call: far below what a controller accepts. */
 const ACLS_PER_CALL = 500;
@@ -87,6 +95,8 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
   const wantedDenials = wanted.filter(({ permission }) => permission === 'deny');
   const teams = wantedDenials.some(namesTeam) ? await teamsOfBoth(clusters, call) : {};
   const { standIns, ineffective } = planTeamDenials(wantedDenials, teams);
+  // Before the ACLs: another copier notes a grant as delivered after it has created it.
+  const delivered = deliveredGrants(round);
   const existing = await target.admin().describeAcls({}, call);
   // After the ACLs: another copier records an ACL before it creates it.
   if (!(await mayChange())) return [];
@@ -102,7 +112,10 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
     ),
   ]);
   const lacking = [...byKey(wanted).values()].filter((acl) => !held.has(aclKey(acl)));
-  const withheld = byKey(await withheldAmong(round, { kind: 'ACLs', lacking, keyOf: aclKey }, call));
+  const withheld = byKey([
+    ...(await withheldAmong(round, { kind: 'ACLs', lacking, keyOf: aclKey }, call)),
+    ...lacking.filter((acl) => delivered.has(aclKey(acl)) && coversMoved(acl, link)),
+  ]);
   const grants = wanted.filter((acl) => isGrant(acl) && !withheld.has(aclKey(acl)));
   const limited = byKey(
     limitedGrants(
@@ -125,6 +138,9 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
   const placeholders = await update.ensure(uncopied.map(({ acl }) => placeholderFor(acl)));
   // A failback needs these records, also of those that the target has revoked since.
   await update.record([...owned.values()].filter(movedAcls(link)));
+  const absent = byKey(uncopied.map(({ acl }) => acl));
+  const wide = byKey(wanted.filter((acl) => isGrant(acl) && isWide(acl) && !absent.has(aclKey(acl))));
+  await noteDelivered(target, round, [...wide.keys()], call);
   await update.deleteOthers();
   const problems = [...uncopied, ...placeholders].map(
     ({ acl, why }): SyncProblem => ({

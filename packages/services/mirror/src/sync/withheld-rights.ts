@@ -14,6 +14,8 @@ import type { SyncProblem, SyncRound } from './state-sync.ts';
 type Kind = 'ACLs' | 'users' | 'members';
 type Stored = Pick<SyncRound, 'link' | 'store'>;
 
+const DELIVERED: Entry<WithheldRights> = { kind: 'delivered-acls', codec: WithheldRights };
+
 /** Stores the keys of the rights that a reversed link must not copy back. */
 export async function withhold(
   target: Client,
@@ -38,8 +40,22 @@ export async function withheldAmong<Right>(
   return withheld;
 }
 
+/**
+ * Returns the keys of the wide grants that the target has had. Once one of a grant's names has moved, the target may revoke
+ * it too. The record of what follows the source cannot show that, because it is written before a grant is created.
+ */
+export function deliveredGrants({ link, store }: Stored): ReadonlySet<string> {
+  return new Set(store.get(DELIVERED, link.name)?.keys);
+}
+
+export async function noteDelivered(target: Client, of: Stored, keys: readonly string[], call: Call): Promise<void> {
+  const stored = deliveredGrants(of);
+  const isSame = keys.length === stored.size && keys.every((key) => stored.has(key));
+  if (!isSame && (await hasMirrorRepairs(target, call))) await of.store.put(DELIVERED, of.link.name, { keys }, call);
+}
+
 export function withheldProblems(kind: Kind, names: readonly string[]): SyncProblem[] {
-  const message = `these ${kind} were removed in this cluster before the failback, and are not copied back. Remove them in the source too, or create them here again: ${someNames(names)}`;
+  const message = `these ${kind} were removed in this cluster while it was in use, and are not copied back. Remove them in the source too, or create them here again: ${someNames(names)}`;
   return names.length === 0 ? [] : [{ topic: '', message, severity: 'loss' }];
 }
 

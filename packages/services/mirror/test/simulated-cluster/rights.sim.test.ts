@@ -220,3 +220,20 @@ test('mirror rights: without the copying of ACLs a missing denial is named, and 
 test('mirror rights: the record of withheld rights stays readable', () => {
   expect(WithheldRights.decode(Buffer.from('0a0161', 'hex'))).toEqual({ keys: ['a'] });
 });
+
+test('mirror rights: a wide grant that the target revokes after one of its topics has moved is not copied again', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    await east.admin.createAcls([acl('ann', WIDE)]);
+    await start(world);
+    await west.admin.deleteAcls([{ principal: 'User:ann' }]);
+    await world.until('a mere standby has it again', () => mayRead(west, 'ann'));
+    await world.failOver(false, { step: { topics: ['pay.a'], groups: [] } });
+    await west.admin.deleteAcls([{ principal: 'User:ann' }]);
+    await east.admin.createAcls([acl('bob', WIDE)]);
+    await world.until('a new grant is copied', () => mayRead(west, 'bob'));
+    await expect(world.failOver(false)).rejects.toThrow(/not copied back.*User:ann/);
+    expect(await mayRead(west, 'ann')).toBe(false);
+    await east.admin.deleteAcls([{ principal: 'User:ann' }]);
+    await world.failOver(false);
+  }));
