@@ -27,6 +27,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'simulated-clusters', pattern: /\.sim\.test/ },
 
   ...slices(5, { name: 'failover-seeds', pattern: /\/failover-seeds\./ }),
+  ...slices(2, { name: 'careless-operators', pattern: /\/careless-seeds\./ }),
   { name: 'catching-tests', pattern: /\/sim\/test\/planted\// },
   { name: 'memory', pattern: /\/sim\/test\/world\/memory\./ },
   { name: 'verification', pattern: /^packages\/verification\// },

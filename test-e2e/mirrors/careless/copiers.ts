@@ -3,9 +3,13 @@ import { type Job, startCommand } from './shell.ts';
 import type { Stage } from './stage.ts';
 
 const COPIERS_PER_SIDE_MAX = 2;
+/** Requests of a copier that come just before a change of the target's metadata, or make one. */
+const CHANGES = /Acls|CreateTopics|CreatePartitions|AlterConfigs|AlterMirror|Truncate|Promote/;
 
 /** The processes `mirror run` of both sides. */
 export class Copiers {
+  /** Probability that a copier freezes at one of {@link CHANGES}. */
+  stallChance = 0;
   readonly #stage: Stage;
   /** Each has the function that ends its present span in the history. */
   readonly #running = new Map<Job, () => void>();
@@ -23,7 +27,10 @@ export class Copiers {
     const { length } = this.#of(side);
     if (length >= COPIERS_PER_SIDE_MAX) return;
     if (length > 0) this.#stage.note('a second copier starts', side);
-    const job = startCommand(this.#stage, side, 'mirror run dr');
+    const job = startCommand(this.#stage, side, 'mirror run dr', (own, request) => {
+      if (CHANGES.test(request) && this.#stage.random.chance(this.stallChance))
+        this.#stage.world.scheduler.after(0, () => this.#freeze(own));
+    });
     this.#enter(job);
     void job.ended.then(() => this.#leave(job));
   }
@@ -37,11 +44,15 @@ export class Copiers {
 
   freeze(side: Side): void {
     const [job] = this.#of(side);
-    if (job === undefined) return;
+    if (job !== undefined) this.#freeze(job);
+  }
+
+  #freeze(job: Job): void {
+    if (!this.#running.has(job)) return;
     job.freeze();
     this.#leave(job);
     this.#frozen.add(job);
-    this.#stage.note('a copier is frozen', side);
+    this.#stage.note('a copier is frozen', job.command.side);
   }
 
   thaw(): void {

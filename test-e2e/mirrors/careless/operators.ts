@@ -36,6 +36,7 @@ export class Operators {
   async run(): Promise<void> {
     const stage = this.#stage;
     const { random } = stage;
+    this.#copiers.stallChance = random.fork('stalls').chance(0.25) ? 0.05 : 0;
     for (let turn = 0; turn < TURNS; turn++) {
       if (random.chance(0.6)) stage.heal();
       if (random.chance(0.2)) this.#thaw();
@@ -54,6 +55,7 @@ export class Operators {
       if (order[1].includes('--force') && random.chance(0.25)) await this.#goHome();
     }
     stage.heal();
+    this.#copiers.stallChance = 0;
     const ended = Promise.all(this.#pending).then(() => true);
     do this.#thaw();
     while (!(await Promise.race([ended, stage.world.sleep(500).then(() => stage.heal())])));
