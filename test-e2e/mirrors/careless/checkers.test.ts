@@ -286,7 +286,7 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
     'the standby is not': [HEALTHY, [...HEALTHY, west, copy]],
     'the mirror copies': [HEALTHY, [...HEALTHY, east]],
     'the copy has no other records': [
-      [west, save, remove('west'), ...HEALTHY],
+      [west, ...HEALTHY],
       [west, end('west'), east, ({ writes }, atMs) => copy({ ...emptyHistory(), writes: writes.slice(1) }, atMs)],
     ],
     'a topic that only the standby has is not judged': [

@@ -32,7 +32,7 @@ export class Copiers {
         this.#stage.world.scheduler.after(0, () => this.#freeze(own));
     });
     this.#enter(job);
-    void job.ended.then(() => this.#leave(job));
+    job.ended.then(() => this.#leave(job)).catch(this.#stage.world.ports.stopProcess);
   }
 
   kill(side: Side): void {

@@ -48,7 +48,7 @@ export interface Right {
 }
 
 /** The state after an operator has followed all advice. */
-export interface Ending {
+interface Ending {
   /** The side whose mirror `status` and `check` find healthy. */
   readonly standby: Side | undefined;
   /** From this time on, each partition of each side was sent one record. */

@@ -20,7 +20,7 @@ import {
 export const REPORT_MS = 20_000;
 
 /** A printed number of records, with the numbers that were true while its command ran. */
-export interface Count {
+interface Count {
   readonly command: Command;
   readonly what: string;
   readonly printed: string;
