@@ -108,6 +108,11 @@ export function commandsOf({ commands }: History, verb: string): Command[] {
   return commands.filter(({ line }) => line.startsWith(`mirror ${verb} `) && !line.includes('--dry-run'));
 }
 
+/** Whether a failback has reversed the mirror. With exit code 3 it also names differences. */
+export function hasReversed({ code }: Command): boolean {
+  return code === 0 || code === 3;
+}
+
 export function isForced({ line }: Command): boolean {
   return line.includes('--force');
 }

@@ -1,7 +1,7 @@
 import { deferred } from '@moldau/client/parts';
 import { failbackLine, followSimpleAdvice } from './advice.ts';
 import type { Copiers } from './copiers.ts';
-import { type Command, otherSide, SIDES, type Side } from './history.ts';
+import { type Command, hasReversed, otherSide, SIDES, type Side } from './history.ts';
 import type { Programs } from './programs.ts';
 import { type Job, type OnRequest, startCommand } from './shell.ts';
 import type { Stage } from './stage.ts';
@@ -77,7 +77,7 @@ export class Operators {
     const leftMs = writes.findLast(({ side, topic }) => side === idle && topic === 'app.orders')?.atMs;
     const since = commands.filter(({ endMs, code }) => endMs > (leftMs ?? 0) && code !== undefined);
     const failback = since.findLast(({ side, line }) => side === idle && /failback(?!.*dry-run)/.test(line));
-    if (leftMs === undefined || failback?.code === 0) return [idle, this.#failover()];
+    if (leftMs === undefined || (failback && hasReversed(failback))) return [idle, this.#failover()];
     if (failback !== undefined && this.#stage.random.chance(0.6)) return [this.#stage.any(SIDES), this.#failover()];
     return [idle, failbackLine(this.#stage, idle)];
   }

@@ -1,6 +1,6 @@
 import { failbackLine, followAdvice, followSimpleAdvice } from './advice.ts';
 import type { Copiers } from './copiers.ts';
-import { type Command, commandsOf, holds, otherSide, rowsOf, SIDES, type Side } from './history.ts';
+import { type Command, commandsOf, hasReversed, holds, otherSide, rowsOf, SIDES, type Side } from './history.ts';
 import { startCommand } from './shell.ts';
 import type { Stage } from './stage.ts';
 
@@ -59,7 +59,7 @@ export class Recovery {
         this.#copiers,
         failback,
       );
-      if (failback.code === 0) return true;
+      if (hasReversed(failback)) return true;
     }
     return false;
   }

@@ -3,6 +3,7 @@ import {
   commandsOf,
   concerns,
   type History,
+  hasReversed,
   isForced,
   otherSide,
   overlap,
@@ -37,7 +38,7 @@ function fenceDueMs(history: History, forced: Command): number {
         .filter((calm) => calm.endMs <= copier.endMs && !cuts.some((cut) => overlap(cut, calm))),
     );
   const byFailbacks = commandsOf(history, 'failback').filter(
-    ({ side, code, startMs }) => side === otherSide(forced.side) && code === 0 && startMs > forced.endMs,
+    (each) => each.side === otherSide(forced.side) && hasReversed(each) && each.startMs > forced.endMs,
   );
   return Math.min(...[...byCopiers, ...byFailbacks].map(({ endMs }) => endMs));
 }

@@ -5,6 +5,7 @@ import {
   concerns,
   type History,
   hasGot,
+  hasReversed,
   holds,
   includes,
   isAlwaysMirrored,
@@ -73,6 +74,7 @@ function isOfStandby(history: History, failover: Command, { side, topic, atMs }:
   if (history.writes.some((each) => each.topic === topic && hasGot(failover.side, each, atMs))) return false;
   const failbacks = commandsOf(history, 'failback').filter((each) => each.startMs < atMs && !wasRefused(each));
   const sinceMs =
-    failbacks.findLast((each) => each.side !== side && each.code === 0 && each.endMs < failover.startMs)?.startMs ?? 0;
+    failbacks.findLast((each) => each.side !== side && hasReversed(each) && each.endMs < failover.startMs)?.startMs ??
+    0;
   return failbacks.some((each) => each.side === side && each.endMs > sinceMs);
 }
