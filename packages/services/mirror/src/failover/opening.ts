@@ -108,7 +108,7 @@ export async function fenceAndCount(
   of: Required<Omit<Parameters<typeof recoveryPoints>[1], 'points' | 'stored'>>,
   call: Call,
 ): Promise<RecoveryPoint[]> {
-  const { control, target, store, name, note } = runner;
+  const { control, target, name, note } = runner;
   const { wantedFence, move, isFenceDue } = control.state;
   try {
     await withDeadline(target, { ...call, timeoutMs: FENCE_MS }, async (signal) => {
@@ -126,7 +126,16 @@ export async function fenceAndCount(
           : `the source has the fence, but not all its leaders have confirmed it (${message}). A copier reports later records: see moldau mirror status ${name}`,
       );
   }
-  const link = store.link(name);
+  return await countMissing(runner, of, call);
+}
+
+/** @throws MoldauError */
+export async function countMissing(
+  runner: Runner,
+  of: Parameters<typeof fenceAndCount>[1],
+  call: Call,
+): Promise<RecoveryPoint[]> {
+  const link = runner.store.link(runner.name);
   const points = link.failoverPoints.filter(({ topic }) => of.moves(topic) && selectsTopic(link, topic));
   return await recoveryPoints(runner, { ...of, points, stored: runner }, call);
 }

@@ -16,7 +16,7 @@ import {
 import type { RecoveryPoint } from '../compare/recovery-points.ts';
 import { advance } from '../failover/advance.ts';
 import { Handover, handoverError, problemText } from '../failover/handover.ts';
-import { fenceAndCount, finishTakeover, lastReport } from '../failover/opening.ts';
+import { countMissing, fenceAndCount, finishTakeover, lastReport } from '../failover/opening.ts';
 import { adoptionOf, controlOf } from '../link/adoption.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { type Runner, topicFilter } from '../link/move.ts';
@@ -157,17 +157,23 @@ async function report(runner: Runner, move: MirrorMove, call: Call): Promise<Rec
   }
   if (state.phase === 'taken-over') await finishTakeover(runner, control.guarded(call));
   if (move.fences === false && state.isFenceDue) await control.tryTo('leave-source', {}, call);
-  const points = await fenceAndCount(
-    runner,
-    { moves, reported: lastReport(runner), aborted: new Map(), isCompared: false },
-    call,
-  );
-  await checkOldSource(runner, move, call);
-  return points;
+  const of = { moves, reported: lastReport(runner), aborted: new Map(), isCompared: false };
+  const points = await fenceAndCount(runner, of, call);
+  if (await checkOldSource(runner, move, call)) return points;
+  // After a failback, what the old source has beyond the failover points is copied from here, and not missing.
+  return await countMissing({ ...runner, source: undefined }, of, call);
 }
 
-/** Refuses to call a repeated failover a success if the other cluster has moved on, or may accept records. */
-async function checkOldSource({ source, control, store, name }: Runner, move: MirrorMove, call: Call): Promise<void> {
+/**
+ * Refuses to call a repeated failover a success if the other cluster has moved on, or may accept records.
+ *
+ * @returns false if it does not answer
+ */
+async function checkOldSource(
+  { source, control, store, name }: Runner,
+  move: MirrorMove,
+  call: Call,
+): Promise<boolean> {
   const [link, moves] = [store.link(name), topicFilter(move)];
   const refusal = (why: string): MoldauError =>
     new MoldauError('POLICY_VIOLATION', `mirror ${name} has already failed over, ${why}`);
@@ -184,7 +190,7 @@ async function checkOldSource({ source, control, store, name }: Runner, move: Mi
       throw refusal(
         `but its source does not say whether it accepts records (${message}). To see the result all the same, add --force`,
       );
-    return;
+    return false;
   }
   if (originals.some((topic) => inSource(topic).topicId === moved.get(topic.name)))
     throw refusal('and the other cluster now copies from this one. To move the producers back, run the failover there');
@@ -193,6 +199,7 @@ async function checkOldSource({ source, control, store, name }: Runner, move: Mi
     throw refusal(
       'but its source is not fenced. A failback there closes it. To see the result all the same, add --force',
     );
+  return true;
 }
 
 function isDecided({ phase, move: last, movedTopics, movedGroups }: MirrorTarget, move: MirrorMove): boolean {

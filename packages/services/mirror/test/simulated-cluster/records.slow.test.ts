@@ -1,4 +1,4 @@
-import { Admin, Client, string } from '@moldau/client';
+import { Admin, Client, MoldauError, string } from '@moldau/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { truncateMirrored } from '../../src/cluster/mirror-calls.ts';
 import { listCopies, partitionsOf } from '../../src/cluster/topics.ts';
@@ -238,3 +238,21 @@ test.each(['active', 'step', 'failing-over', 'failed-over'] as const)('failover 
     expect([await writable(world), await writable(world, 'u')]).toEqual([['east'], ['east']]);
   }),
 );
+
+test('failover record: a repeated forced failover does not count what a failback has copied as missing', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    await start(world);
+    await world.failOver(false);
+    await failBack(world.clusters(west, east), await reversal(world), CALL);
+    world.copier('copier-back', west, east);
+    await west.send('t', ['b', 'c']);
+    await world.expectEqual('t');
+    // The link breaks after east has told its ends, and before it tells that its topics are copies.
+    const clusters = world.clusters();
+    const admin = clusters.source.admin();
+    vi.spyOn(clusters.source, 'admin').mockReturnValue(admin);
+    vi.spyOn(admin, 'describeConfigs').mockRejectedValue(new MoldauError('TIMED_OUT', 'no response'));
+    const [point] = await failOver({ ...clusters, name: LINK, isForced: true, note: vi.fn() }, CALL);
+    expect(point).toMatchObject({ topic: 't', missingRecords: 0, isExact: false });
+  }));
