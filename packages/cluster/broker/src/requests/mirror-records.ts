@@ -22,6 +22,7 @@ import {
   MirrorFence,
   type MirrorSourceRequest,
   type MirrorSourceResponse,
+  MirrorTarget,
 } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
@@ -64,9 +65,14 @@ export async function alterMirror(
     () => (what === undefined ? [] : [{ action: 'alterMirror', resource }]),
   );
   if (access.allows('alterMirror', CLUSTER_RESOURCE)) return response;
-  // Any copier may learn how far its source has followed, but no names.
+  // Any copier may learn how far its source has followed and when it has taken over, but no names.
   const { generation = 0, state = 'open' } = response.record?.fence ?? {};
-  return { ...response, record: { name, peerClusterId, fence: MirrorFence.create({ generation, state }) } };
+  const own = response.record?.target;
+  const target = own && MirrorTarget.create({ takeoverGeneration: own.takeoverGeneration });
+  return {
+    ...response,
+    record: { name, peerClusterId, ...(target && { target }), fence: MirrorFence.create({ generation, state }) },
+  };
 }
 
 /** Answers a target, which reaches its source only by Kafka's protocol. @throws RequestError */

@@ -11,6 +11,8 @@ import type { Runner, SourceFence } from '../link/move.ts';
 export class SourceRecord {
   /** That of the source's fence when it last answered. */
   generation = 0;
+  /** That of the last takeover in the source, if a failback has lifted its fence; otherwise 0. */
+  takeoverGeneration = 0;
   readonly #source: Client;
   readonly #clusterId: string;
   readonly #key: Pick<AlterMirrorRequest, 'name' | 'peerClusterId'>;
@@ -42,7 +44,10 @@ export class SourceRecord {
   async alter(fields: Partial<AlterMirrorRequest>, call: Call): Promise<void> {
     const value = AlterMirrorRequest.create({ ...this.#key, ...fields });
     const { altered } = await this.#askAny({ kind: 'alter', value }, call);
-    if (!value.validateOnly) this.generation = altered?.record?.fence?.generation ?? 0;
+    if (value.validateOnly) return;
+    const { fence, target } = altered?.record ?? {};
+    this.generation = fence?.generation ?? 0;
+    this.takeoverGeneration = fence?.state === 'open' ? (target?.takeoverGeneration ?? 0) : 0;
   }
 
   /** @throws MoldauError */

@@ -17,6 +17,7 @@ import type { RecoveryPoint } from '../compare/recovery-points.ts';
 import { advance } from '../failover/advance.ts';
 import { Handover, handoverError, problemText } from '../failover/handover.ts';
 import { countMissing, fenceAndCount, finishTakeover, lastReport } from '../failover/opening.ts';
+import { SourceRecord } from '../failover/source-record.ts';
 import { adoptionOf, controlOf } from '../link/adoption.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { type Runner, topicFilter } from '../link/move.ts';
@@ -133,14 +134,8 @@ async function report(runner: Runner, move: MirrorMove, call: Call): Promise<Rec
   const { control, target, store, name } = runner;
   const [{ state, ownFence }, link, moves] = [control, store.link(name), topicFilter(move)];
   const isLater = ownFence !== undefined && ownFence.generation > state.takeoverGeneration;
-  if (
-    state.phase === 'taken-over' &&
-    isLater &&
-    link.failoverPoints.some(({ topic }) => closesTopic(ownFence, topic))
-  ) {
-    const message = `mirror ${name} has failed over to the other cluster since. To copy from there: moldau mirror failback ${name}`;
-    throw new MoldauError('POLICY_VIOLATION', message);
-  }
+  if (state.phase === 'taken-over' && isLater && link.failoverPoints.some(({ topic }) => closesTopic(ownFence, topic)))
+    throw takenBackError(name);
   // A slow copier may have created a copy, or a recovered quorum may have forgotten that one was opened.
   if (!isUnderWay(state) && (await listCopies(target, link, call)).some((copy) => moves(copy.name))) {
     await control.tryTo(
@@ -170,7 +165,7 @@ async function report(runner: Runner, move: MirrorMove, call: Call): Promise<Rec
  * @returns false if it does not answer
  */
 async function checkOldSource(
-  { source, control, store, name }: Runner,
+  { source, target, control, store, name }: Runner,
   move: MirrorMove,
   call: Call,
 ): Promise<boolean> {
@@ -180,10 +175,12 @@ async function checkOldSource(
   const needsFence = !move.isForced && move.fences !== false;
   const moved = new Map(link.failoverPoints.flatMap((it) => (moves(it.topic) ? [[it.topic, it.topicId]] : [])));
   let originals: ConfiguredTopic[];
+  let record: SourceRecord | undefined;
   try {
     const quick = { ...call, timeoutMs: SOURCE_MS };
     const listed = source ? (await sourceTopics(source, link, quick)).filter((topic) => moved.has(topic.name)) : [];
     originals = source ? await withConfigs(source, listed, quick) : [];
+    record = source && !isWorking(link) ? await SourceRecord.open({ source, target }, link, quick) : undefined;
   } catch (error) {
     const { message } = failureOf(error, call.signal);
     if (needsFence)
@@ -192,6 +189,8 @@ async function checkOldSource(
       );
     return false;
   }
+  // The fence of that takeover may not have arrived here.
+  if (record !== undefined && record.takeoverGeneration > link.generation) throw takenBackError(name);
   if (originals.some((topic) => inSource(topic).topicId === moved.get(topic.name)))
     throw refusal('and the other cluster now copies from this one. To move the producers back, run the failover there');
   const isOpen = originals.some((topic) => isOfMoldau(topic) && ['', 'none'].includes(configOf(topic, 'mirror.state')));
@@ -200,6 +199,11 @@ async function checkOldSource(
       'but its source is not fenced. A failback there closes it. To see the result all the same, add --force',
     );
   return true;
+}
+
+function takenBackError(name: string): MoldauError {
+  const message = `mirror ${name} has failed over to the other cluster since. To copy from there: moldau mirror failback ${name}`;
+  return new MoldauError('POLICY_VIOLATION', message);
 }
 
 function isDecided({ phase, move: last, movedTopics, movedGroups }: MirrorTarget, move: MirrorMove): boolean {

@@ -116,3 +116,15 @@ test.each([false, true])('mirror open: puts back what a failback has emptied; re
     expect(await recordsOf(east)).toEqual(['a=1', 'b=1', 'new=1']);
   }),
 );
+
+test('failover: it cannot be repeated once the other cluster has taken over again, also without a fence', () =>
+  run(async (world) => {
+    const { east, west } = world;
+    await mirrored(world, ['a=1'], {});
+    await world.failOver(true);
+    const clusters = world.clusters(west, east);
+    const plan = await planFailback(clusters, { name: LINK, sourceAddresses: west.kafka, sourceProfile: '' }, CALL);
+    await failBack(clusters, plan, CALL);
+    await world.failOver(true, { from: west, to: east, fences: false });
+    await expect(world.failOver(true)).rejects.toThrow('moldau mirror failback dr');
+  }));
