@@ -109,7 +109,7 @@ onePerMachine: true
 stopWaitSeconds: 300
 
 zones:
-  # Where a broker finds its zone, which becomes broker.rack.
+  # Where a node finds its zone, which becomes broker.rack.
   #   pod:  in the label that Kubernetes 1.35 and later copy from the machine to the pod
   #   node: in the label of the machine, through the API; the chart then creates a ClusterRole that may get nodes
   from: pod

@@ -6,6 +6,8 @@ sites:
   - { name: north, firstId: 200, controllers: 1, brokers: 0, host: "moldau-{id}.north.example.com", grpcPort: 19100 }
 controllers:
   replicas: 1
+  # The services of any site may create their topics before the first site has provisioned the cluster.
+  settings: { default.replication.factor: 4 }
 external:
   type: LoadBalancer
   annotations:

@@ -2,6 +2,7 @@
  * The init container of a node: `configure-node.mts COMMON OWN` copies the settings of the file COMMON to the file OWN,
  * and adds those that differ between the pods.
  */
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import path from 'node:path';
@@ -9,6 +10,7 @@ import process from 'node:process';
 import { text } from 'node:stream/consumers';
 
 const API_TIMEOUT_MS = 10_000;
+const HELP_TIMEOUT_MS = 60_000;
 
 const [common = '', own = ''] = process.argv.slice(2);
 const { POD_NAME = '', NODE_NAME = '', HOST_IP = '', FIRST_NODE_ID, ADVERTISED_LISTENERS = '' } = process.env;
@@ -22,7 +24,8 @@ const advertised = ADVERTISED_LISTENERS.replaceAll('{pod}', POD_NAME)
   .replaceAll(/\{(\d+)\+ordinal\}/g, (_, first) => String(Number(first) + ordinal))
   .replaceAll('{nodePort}', String(Number(FIRST_NODE_PORT) + ordinal));
 const lines = [`node.id=${id}`, `advertised.listeners=${advertised}`];
-if (IS_BROKER === 'true') lines.push(`broker.host=${NODE_NAME}`, ...(await rackLines()));
+if (IS_BROKER === 'true') lines.push(`broker.host=${NODE_NAME}`, ...(await rackLines().catch(fail)));
+else lines.push(...(await controllerRackLines().catch(withoutRack)));
 const added = `${lines.join('\n')}\n`;
 writeFileSync(own, `${readFileSync(common, 'utf8')}\n${added}`);
 process.stdout.write(added);
@@ -31,8 +34,20 @@ async function rackLines(): Promise<string[]> {
   const zone = API_CREDENTIALS === undefined ? POD_ZONE : (await machineLabels(API_CREDENTIALS))[ZONE_LABEL];
   if (zone) return [`broker.rack=${zone}`];
   const problem = `found no label ${ZONE_LABEL} of the machine ${NODE_NAME}`;
-  if (IS_ZONE_REQUIRED === 'true') fail(`${problem}: label the machine, and check zones.from`);
-  process.stderr.write(`${problem}: the broker has no rack\n`);
+  if (IS_ZONE_REQUIRED === 'true') throw new Error(`${problem}: label the machine, and check zones.from`);
+  return withoutRack(new Error(problem));
+}
+
+/** A controller needs its zone only for `leader drain`. An image without that command rejects the setting. */
+async function controllerRackLines(): Promise<string[]> {
+  const found = await rackLines();
+  if (found.length === 0) return [];
+  const help = execFileSync('moldau', ['leader', '--help'], { encoding: 'utf8', timeout: HELP_TIMEOUT_MS });
+  return /\bdrain\b/.test(help) ? found : [];
+}
+
+function withoutRack({ message }: Error): string[] {
+  process.stderr.write(`${message}: the node has no rack\n`);
   return [];
 }
 
@@ -47,17 +62,20 @@ function machineLabels(credentials: string): Promise<Readonly<Record<string, str
     headers: { authorization: `Bearer ${readFileSync(path.join(credentials, 'token'), 'utf8')}` },
     signal: AbortSignal.timeout(API_TIMEOUT_MS),
   };
-  const rejected = (why: string): never => fail(`the API did not describe the machine ${NODE_NAME}: ${why}`);
-  return new Promise((resolve) => {
+  return new Promise((resolve, reject) => {
+    const rejected = (why: string): void =>
+      reject(new Error(`the API did not describe the machine ${NODE_NAME}: ${why}`));
     get(options, (response) => {
-      if (response.statusCode !== 200) rejected(`status ${response.statusCode}; check the ClusterRole of the release`);
-      resolve(text(response).then((body) => JSON.parse(body).metadata.labels ?? {}));
+      if (response.statusCode === 200)
+        return resolve(text(response).then((body) => JSON.parse(body).metadata.labels ?? {}));
+      response.resume();
+      rejected(`status ${response.statusCode}; check the ClusterRole of the release`);
     }).on('error', ({ message }) => rejected(`${message}; check the network policies`));
   });
 }
 
 /** Kubernetes starts a failed init container again. */
-function fail(message: string): never {
+function fail({ message }: Error): never {
   process.stderr.write(`${message}\n`);
   process.exit(1);
 }

@@ -10,7 +10,7 @@
 {{- $labels := include "moldau.podLabels" (list $ $role) | fromYaml | toJson }}
 {{- $properties := include "moldau.properties" (list $ $role) }}
 {{- $isBroker := eq $role "broker" }}
-{{- $asksApi := and $isBroker (eq $zones.from "node") }}
+{{- $asksApi := eq $zones.from "node" }}
 {{- $bucket := and $isBroker $.Values.objectStorage | default dict }}
 {{- $extraCa := and $isBroker (or $bucket.caSecret (include "moldau.oidc" $ | fromJson).caSecret) }}
 {{- $externalSecret := and $isBroker $.Values.external.tlsSecret }}
@@ -94,8 +94,7 @@ spec:
             - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: FIRST_NODE_ID, value: {{ include "moldau.firstId" (list $site $role) | quote }} }
             - { name: ADVERTISED_LISTENERS, value: {{ include "moldau.advertisedListeners" (list $ $role) | quote }} }
-            {{- if $isBroker }}
-            - { name: IS_BROKER, value: "true" }
+            - { name: IS_BROKER, value: {{ quote $isBroker }} }
             - { name: NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
             - { name: ZONE_LABEL, value: {{ quote $zones.label }} }
             - { name: IS_ZONE_REQUIRED, value: {{ not (empty $zones.minimum) | quote }} }
@@ -108,10 +107,9 @@ spec:
             {{- else }}
             - { name: POD_ZONE, valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } } }
             {{- end }}
-            {{- if eq $.Values.external.type "NodePort" }}
+            {{- if and $isBroker (eq $.Values.external.type "NodePort") }}
             - { name: HOST_IP, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }
             - { name: FIRST_NODE_PORT, value: {{ add1 (int $.Values.external.port) | quote }} }
-            {{- end }}
             {{- end }}
           volumeMounts:
             - { name: chart, mountPath: /etc/moldau/chart, readOnly: true }

@@ -96,4 +96,7 @@ WARNING: An acknowledged record may be in one site only. Choose min.insync.zones
 WARNING: Two sites have brokers, so each needs two replicas to go on alone. Set {{ $setting }}=4 in settings.
 {{- end }}
 {{- end }}
+{{- if and (eq $withBrokers 2) (int .Values.controllers.replicas) (lt (pluck "default.replication.factor" .Values.controllers.settings .Values.settings | first | int) 4) }}
+WARNING: Services may create their topics before the provisioning, with too few replicas to lose a site. Set default.replication.factor=4 in controllers.settings before the first start.
+{{- end }}
 {{- end }}

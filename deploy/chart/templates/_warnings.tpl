@@ -54,7 +54,7 @@ WARNING: {{ . }}.updatePartition keeps the pods below it as they were.
 {{- end }}
 {{- end }}
 {{- range keys .Values.settings .Values.controllers.settings .Values.brokers.settings | uniq | sortAlpha }}
-{{- if has . ($.Files.Lines "cluster-settings.txt") }}
+{{- if and (has . ($.Files.Lines "cluster-settings.txt")) (not (and $.Values.sites (eq . "default.replication.factor"))) }}
 WARNING: {{ . }} belongs to the whole cluster, which takes it from the controllers' settings only at its first start. Move it to provisioning.config.
 {{- end }}
 {{- end }}

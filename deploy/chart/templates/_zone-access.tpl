@@ -1,4 +1,4 @@
-{{- /* Lets the init container of a broker read the labels of its machine. */ -}}
+{{- /* Lets the init container of a node read the labels of its machine. */ -}}
 {{- define "moldau.zoneAccess" }}
 {{- if eq .Values.zones.from "node" }}
 {{- $name := printf "%s:%s:zones" .Release.Namespace (include "moldau.name" .) }}
@@ -16,6 +16,8 @@ metadata:
   name: {{ quote $name }}
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ quote $name }} }
 subjects:
-  - { kind: ServiceAccount, name: "{{ include "moldau.name" . }}-broker", namespace: {{ quote .Release.Namespace }} }
+  {{- range list "broker" "controller" }}
+  - { kind: ServiceAccount, name: "{{ include "moldau.name" $ }}-{{ . }}", namespace: {{ quote $.Release.Namespace }} }
+  {{- end }}
 {{- end }}
 {{- end }}

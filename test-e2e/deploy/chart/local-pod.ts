@@ -8,15 +8,20 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
+import { fileURLToPath } from 'node:url';
+import { commandIn } from '../../support/old-version.ts';
 import { outputOf } from '../containers/sandbox.ts';
 import type { Container, Labels, PodSpec, Resources, Variable } from './resources.ts';
 
+const CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url));
 const PATHS = /\/(?:etc|var\/lib)\/moldau\b/g;
 
 /** What Kubernetes has besides the release. */
 export interface Surroundings {
   /** The zone label of the pods. */
   readonly zone?: string;
+  /** The version of the image. Default: this one. */
+  readonly checkout?: string | undefined;
   readonly secrets?: Readonly<Record<string, Labels>>;
   /** The API server on 127.0.0.1, and the files of a projected volume. */
   readonly api?: { readonly port: number; readonly files: Labels };
@@ -42,12 +47,14 @@ export class LocalPod {
 
   /** Runs the init containers. @throws an error with the output of one that fails */
   async initialize(): Promise<void> {
+    const main = commandIn(this.#surroundings.checkout ?? CHECKOUT);
+    writeFileSync(path.join(this.#root, 'moldau'), `#!/bin/sh\nexec node '${main}' "$@"\n`, { mode: 0o755 });
     for (const container of this.spec.initContainers ?? []) {
       for (const { name, mountPath } of container.volumeMounts) this.#mount(name, path.join(this.#root, mountPath));
       const [program = '', ...argv] = (container.command ?? []).map((word) => this.localized(word));
       const env = {
         ...this.variables(container),
-        PATH: path.dirname(process.execPath),
+        PATH: [this.#root, path.dirname(process.execPath)].join(path.delimiter),
         KUBERNETES_SERVICE_HOST: '127.0.0.1',
         KUBERNETES_SERVICE_PORT: String(this.#surroundings.api?.port),
       };

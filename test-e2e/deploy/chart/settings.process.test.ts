@@ -9,6 +9,7 @@ import { HOST } from '@moldau/local-cluster';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { Recipe } from '../../console/sso/recipes/recipe.ts';
+import { installOld, LEVEL_17_COMMIT } from '../../support/old-version.ts';
 import type { Surroundings } from './local-pod.ts';
 import { advertised, configOf, shardsOf } from './node-config.ts';
 import { CHART, HELM, OIDC, render } from './render.ts';
@@ -16,14 +17,16 @@ import { tlsSecret } from './secrets.ts';
 
 beforeEach((context) => context.skip(HELM.missing !== undefined, HELM.missing));
 
-/** Starts an API server that knows the machine of broker 5, and rejects all other requests. */
+/** Starts an API server that knows the machines of broker 5 and controller 2, and rejects all other requests. */
 async function startApi(): Promise<NonNullable<Surroundings['api']>> {
   const directory = mkdtempSync(path.join(tmpdir(), 'moldau-api-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   await initAuthority({ directory });
   const files = tlsSecret({ folder: path.join(directory, 'nodes/localhost') });
-  const server = createServer({ cert: files['tls.crt'], key: files['tls.key'] }, ({ url, headers }, response) => {
-    const isAllowed = url === '/api/v1/nodes/machine-of-moldau-broker-5' && headers.authorization === 'Bearer abc';
+  const server = createServer({ cert: files['tls.crt'], key: files['tls.key'] }, ({ url = '', headers }, response) => {
+    const isAllowed =
+      /^\/api\/v1\/nodes\/machine-of-moldau-(broker-5|controller-2)$/.test(url) &&
+      headers.authorization === 'Bearer abc';
     response.writeHead(isAllowed ? 200 : 403);
     response.end(JSON.stringify({ metadata: { labels: { 'topology.kubernetes.io/zone': 'west-c' } } }));
   });
@@ -35,11 +38,16 @@ async function startApi(): Promise<NonNullable<Surroundings['api']>> {
 
 test('chart settings: in three zones a broker has the zone of its machine, and names of its certificate', async () => {
   const [resources, api] = await Promise.all([render({ example: 'three-zones' }), startApi()]);
-  const [broker, controller] = await Promise.all([
+  const [broker, controller, refused] = await Promise.all([
     configOf(resources, 'moldau-broker-5', { api }),
-    configOf(resources, 'moldau-controller-2'),
+    configOf(resources, 'moldau-controller-2', { api }),
+    configOf(resources, 'moldau-controller-1', { api }),
     expect(configOf(resources, 'moldau-broker-4', { api })).rejects.toThrow('status 403; check the ClusterRole'),
   ]);
+  expect([controller.rack, refused.rack]).toEqual(['west-c', undefined]);
+  expect(resources.list.find(({ kind }) => kind === 'ClusterRoleBinding')).toMatchObject({
+    subjects: [{ name: 'moldau-broker' }, { name: 'moldau-controller' }],
+  });
   expect(broker).toMatchObject({ nodeId: 5, rack: 'west-c', host: 'machine-of-moldau-broker-5' });
   expect(advertised(broker)).toEqual([
     'moldau-broker-5.moldau-broker.streams.svc.cluster.local:9092',
@@ -54,6 +62,16 @@ test('chart settings: in three zones a broker has the zone of its machine, and n
   for (const name of ['node.principals', 'ssl.principal.mapping.rules', 'super.users', 'authorizer.class.name'])
     expect(broker.settings.text(name)).toBe(lockedNodeSettings('').get(name));
 });
+
+test('chart settings: a controller has the zone of its pod, unless its image would reject that', async (context) => {
+  const old = await installOld(LEVEL_17_COMMIT);
+  if (old.missing !== undefined) return context.skip(old.missing);
+  const resources = await render({ values: { zones: { minimum: 3 } } });
+  const rackOf = async (surroundings: Surroundings) =>
+    (await configOf(resources, 'moldau-controller-0', surroundings)).rack;
+  const racks = await Promise.all([{ zone: 'a' }, { zone: 'a', checkout: old.folder }, {}].map(rackOf));
+  expect(racks).toEqual(['a', undefined, undefined]);
+}, 600_000);
 
 test('chart settings: a broker has the zone of its pod, and does not start without a required one', async () => {
   const external = { type: 'LoadBalancer', host: 'k{id}', port: 443, tlsSecret: 'public' };

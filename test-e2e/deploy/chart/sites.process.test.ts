@@ -38,6 +38,9 @@ test.each([
   expect([broker.voters, controller.voters]).toEqual([other.voters, other.voters]);
   const address = controller.listeners.roles.get('controller')?.advertised;
   expect([controller.nodeId, other.nodeId]).toEqual([1101, 1200]);
+  expect([controller.rack, other.rack]).toEqual(['east', 'north']);
+  // The services of any site may create their topics before the first site has provisioned.
+  expect(other.initialConfigs.get('default.replication.factor')).toBe('4');
   expect(other.voters).toContainEqual({ nodeId: 1101, address });
   const all = [
     address,
@@ -106,10 +109,13 @@ test('sites: a layout that would not survive the loss of one gets warnings', asy
   const values = {
     ...withEast({ controllers: 2 }),
     stopWaitSeconds: 300,
+    controllers: { settings: { 'default.replication.factor': 3 } },
     settings: { 'offsets.topic.replication.factor': 3 },
   };
   const { data } = (await render(siteRelease('west', values))).one('ConfigMap', 'moldau-warnings');
-  expect(data?.['warnings']).toMatch(/Without the site east.*stopWaitSeconds=3600.*min.insync.zones.*offsets.topic/s);
+  expect(data?.['warnings']).toMatch(
+    /Without the site east.*stopWaitSeconds=3600.*min.insync.zones.*offsets.topic.*default.replication.factor=4/s,
+  );
 });
 
 test.concurrent.each<[object, string]>([
