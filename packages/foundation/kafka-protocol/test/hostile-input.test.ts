@@ -205,6 +205,7 @@ describe('malformed input: body', () => {
       allowAutoTopicCreation: true,
       includeClusterAuthorizedOperations: false,
       includeTopicAuthorizedOperations: false,
+      wantsLeaderZones: false,
     });
   });
 });

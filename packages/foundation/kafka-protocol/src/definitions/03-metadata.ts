@@ -28,6 +28,8 @@ export const metadata = defineApi({
     includeClusterAuthorizedOperations: { type: 'bool', versions: '8-10', default: false },
     /** Whether to include the operations that the client is authorized to perform on each topic. */
     includeTopicAuthorizedOperations: { type: 'bool', versions: '8+', default: false },
+    /** Whether to include the zones for leaders. Only Moldau has them, so their tags are far from Kafka's. */
+    wantsLeaderZones: { type: 'bool', versions: '9+', tag: 19_779, ignorable: true, default: false },
   },
   response: {
     /** How long a quota delayed the request, in ms. */
@@ -84,6 +86,10 @@ export const metadata = defineApi({
         },
         /** Bit field of the authorized operations; the lowest number if they were not requested. */
         topicAuthorizedOperations: { type: 'int32', versions: '8+', default: -2_147_483_648 },
+        /** The `leader.preferred.zones` in force, if requested. */
+        preferredZones: { type: 'array', of: 'string', versions: '9+', tag: 19_779 },
+        /** The `leader.drained.zones` in force, if requested. */
+        drainedZones: { type: 'array', of: 'string', versions: '9+', tag: 19_780 },
       },
     },
     /** Bit field of the authorized operations; the lowest number if they were not requested. */

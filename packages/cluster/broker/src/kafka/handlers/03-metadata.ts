@@ -1,6 +1,13 @@
 import { type ErrorCode, errorNumber, type TopicId, topicNameProblem } from '@moldau/base';
 import { metadata, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
-import { isInternalTopic, type TopicImage, topicById, topicByName } from '@moldau/metadata';
+import {
+  drainedZones,
+  isInternalTopic,
+  preferredZones,
+  type TopicImage,
+  topicById,
+  topicByName,
+} from '@moldau/metadata';
 import type { Access } from '../../access/authorization/access.ts';
 import { checkCurrent, checkHasMetadata, unknownTopic } from '../../requests/leadership.ts';
 import type { RequestContext } from '../../requests/request-context.ts';
@@ -95,7 +102,7 @@ function describe(context: KafkaContext, request: MetadataRequest, asking: Askin
   const image = context.requests.image();
   const brokers = liveKafkaNodes(image, asking.listener);
   const { nodeId } = context.requests;
-  const topics = describeTopics(context.requests, asking, request.includeTopicAuthorizedOperations);
+  const topics = describeTopics(context.requests, asking, request);
   return {
     brokers: [...brokers, ...departedNodes(context, topics, asking.listener)],
     clusterId: image.clusterId,
@@ -111,7 +118,7 @@ function describe(context: KafkaContext, request: MetadataRequest, asking: Askin
 function describeTopics(
   requests: RequestContext,
   { wanted, access, denied }: Asking,
-  withOperations: boolean,
+  { includeTopicAuthorizedOperations: withOperations, wantsLeaderZones }: MetadataRequest,
 ): Topic[] {
   const image = requests.image();
   const found = (topic: TopicImage): Topic => ({
@@ -121,6 +128,7 @@ function describeTopics(
     isInternal: isInternalTopic(topic.name),
     partitions: topic.partitions.map((state) => partitionFacts(image, state)),
     topicAuthorizedOperations: withOperations ? topicOperations(access, topic.name) : OPERATIONS_NOT_REQUESTED,
+    ...(wantsLeaderZones && { preferredZones: preferredZones(image, topic.name), drainedZones: drainedZones(image) }),
   });
   if (wanted.kind === 'all') {
     checkCurrent(requests.isCurrent);

@@ -121,7 +121,7 @@ export interface TopicDescription {
   readonly partitions: readonly PartitionDescription[];
   /** The config `min.insync.zones`. Missing if it is 1, and with the Kafka protocol. */
   readonly minInsyncZones?: number;
-  /** The configs `leader.preferred.zones` and `leader.drained.zones`. Missing if both are empty, and with the Kafka protocol. */
+  /** The configs `leader.preferred.zones` and `leader.drained.zones`. Missing if both are empty. */
   readonly leaderZones?: { readonly preferred: readonly string[]; readonly drained: readonly string[] };
   /** Set if a Kafka cluster does not list reassignments to this client. Empty `addingReplicas` and `removingReplicas` then say nothing. */
   readonly reassignmentsUnknown?: true;

@@ -1,7 +1,7 @@
 /** The admin's calls for configs. */
 
 import { withoutUnit } from '@moldau/base';
-import { type AlterConfigsRequest, ApiService } from '@moldau/proto';
+import { type AlterConfigsRequest, ApiService, type ConfigChange } from '@moldau/proto';
 import { checkList } from '../../core/base/checks.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { TopicConfigsReader } from '../../core/producer/delay-retention.ts';
@@ -36,7 +36,7 @@ export async function alterConfigs(
   source: ClientParts,
   changes: readonly ConfigAlteration[],
   options: ChangeOptions & ForceOptions & Pick<AlterConfigsRequest, 'guard'>,
-  listChange: 'unspecified' | 'append' = 'unspecified',
+  listChange: ConfigChange['listChange'] = 'unspecified',
 ): Promise<void> {
   checkList('changes', changes);
   const request = {

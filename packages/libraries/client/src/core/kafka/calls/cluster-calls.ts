@@ -66,7 +66,7 @@ const TYPES: Readonly<Record<number, string>> = {
 const DOCUMENTATION_VERSION_MIN = 3;
 const UUID = /^[\w-]{22}$/;
 const ADDRESS = /^(\[[^\]]+\]|[^:]+):\d{1,5}$/;
-const SET = 0;
+const OPERATIONS: Readonly<Record<ConfigChange['listChange'], number>> = { unspecified: 0, append: 2, subtract: 3 };
 const DELETE = 1;
 /** Kafka's name for the log of the quorum, and the usual name of the listener between controllers. */
 const QUORUM_TOPIC = '__cluster_metadata';
@@ -289,9 +289,9 @@ async function alterConfigs(
       {
         resourceType: RESOURCE_TYPES[resourceType],
         resourceName,
-        configs: changes.map(({ name, value }) => ({
+        configs: changes.map(({ name, value, listChange }) => ({
           name,
-          configOperation: value === undefined ? DELETE : SET,
+          configOperation: value === undefined ? DELETE : OPERATIONS[listChange],
           value: value ?? null,
         })),
       },

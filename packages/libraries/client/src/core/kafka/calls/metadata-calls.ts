@@ -30,7 +30,7 @@ export const METADATA_CALLS: readonly KafkaCall[] = [
     ...(!hasRequest(context, endTxn) && { lacksTransactions: true as const }),
   })),
   kafkaCall(describedMetadata, async (request, context) =>
-    withMoves(infoOf(await ask(request, context)), context, 'if allowed'),
+    withMoves(infoOf(await ask({ ...request, wantsLeaderZones: true }, context)), context, 'if allowed'),
   ),
   kafkaCall(movingMetadata, async (request, context) =>
     withMoves(infoOf(await ask(request, context)), context, 'always'),
@@ -38,15 +38,19 @@ export const METADATA_CALLS: readonly KafkaCall[] = [
 ];
 
 /** Requests metadata until it includes the changes of this client. The request does not create missing topics. */
-async function ask(request: MetadataRequest, context: KafkaCallContext): Promise<KafkaMetadata> {
+async function ask(
+  request: MetadataRequest & { readonly wantsLeaderZones?: boolean },
+  context: KafkaCallContext,
+): Promise<KafkaMetadata> {
   const { facts, clock, timers } = context;
-  const { topics, brokersOnly } = request;
+  const { topics, brokersOnly, wantsLeaderZones = false } = request;
   const isAll = topics.length === 0 && !brokersOnly;
   const asked = new Set(topics);
   for (;;) {
     const response = await context.ask(metadata, () => ({
       topics: isAll ? null : topics.map((name) => ({ name })),
       allowAutoTopicCreation: false,
+      wantsLeaderZones,
     }));
     facts.learn(response);
     if (!facts.isOld(response, (name) => isAll || asked.has(name), clock.nowMs())) return response;
@@ -85,7 +89,7 @@ function infoOf({ clusterId, controllerId, brokers, topics }: KafkaMetadata): Me
   };
 }
 
-function topicOf({ errorCode, name, topicId, partitions }: KafkaTopic): TopicInfo {
+function topicOf({ errorCode, name, topicId, partitions, preferredZones, drainedZones }: KafkaTopic): TopicInfo {
   const topic = name ?? '';
   const isKnown = errorCode === NO_ERROR;
   return {
@@ -93,9 +97,12 @@ function topicOf({ errorCode, name, topicId, partitions }: KafkaTopic): TopicInf
     message: '',
     name: topic,
     topicId: isKnown ? idOf(topic, topicId) : '',
-    // Kafka's metadata contains no configs.
+    // Kafka's metadata lacks the minimum.
     minInsyncZones: 0,
-    leaderZones: undefined,
+    leaderZones:
+      preferredZones.length + drainedZones.length > 0
+        ? { preferred: preferredZones, drained: drainedZones }
+        : undefined,
     partitions: partitions.map(
       ({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes, offlineReplicas }): PartitionInfo => ({
         partition: partitionIndex,
