@@ -96,6 +96,7 @@ test('topic plan: limits or leaves out what the target would reject', () => {
     'compression.type': 'brotli',
     'remote.storage.enable': 'true',
     'local.retention.ms': '1000',
+    'leader.preferred.zones': 'of-the-source',
     'confluent.placement.constraints': '{}',
     'mirror.error': 'of another link',
   };
