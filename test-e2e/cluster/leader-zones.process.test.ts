@@ -32,6 +32,7 @@ test('leader zones: the preferred zone is drained, killed and brought back under
   const infos = await Promise.all(processes.map((each, at) => nodes.untilReady(`z${at + 1}`, each)));
   const bootstrap = infos.map(({ grpc }) => grpc);
   const run = (line: string, ...rest: string[]) => moldau(['-b', bootstrap.join(), ...line.split(' '), ...rest]);
+  const overKafka = (line: string) => moldau(['-b', `kafka://${infos[0]?.kafka}`, ...line.split(' ')]);
   await using client = createClient({ bootstrap });
   const admin = client.admin();
   const leaders = async (...topics: string[]): Promise<number[]> => [
@@ -77,7 +78,7 @@ test('leader zones: the preferred zone is drained, killed and brought back under
     expect(await run(`leader drain z${first}`)).toMatchObject({ code: 0 });
     expect((await admin.describeQuorum()).leaderId).not.toBe(first);
     await untilLeads(second);
-    expect(await moldau(['-b', `kafka://${infos[0]?.kafka}`, 'leader', 'elect', '--all'])).toMatchObject({ code: 0 });
+    expect(await overKafka('leader elect --all')).toMatchObject({ code: 0 });
     expect(await leaders('prices', 'single', '__consumer_offsets')).not.toContain(first);
     expect((await run('why')).out).toContain(`zone z${first} is drained, and leads no partition`);
     expect(await (await fetch(`http://${infos[0]?.admin}/metrics`)).text()).toMatch(
@@ -91,7 +92,9 @@ test('leader zones: the preferred zone is drained, killed and brought back under
     expect(await run(`leader undrain z${first}`)).toMatchObject({ code: 0 });
     await untilLeads(first);
     expect((await run('why')).out).toContain('they have no replica there');
-    expect(await run('reassign apply single -y --wait')).toMatchObject({ code: 0 });
+    await using kafka = createClient({ bootstrap: [`kafka://${infos[0]?.kafka}`] });
+    expect((await kafka.admin().describeTopics(['single']))[0]?.leaderZones?.preferred).toEqual([`z${first}`]);
+    expect(await overKafka('reassign apply single -y --wait')).toMatchObject({ code: 0 });
     await until('the single replica is back', async () => `${await leaders('single')}` === `${first}`);
   };
   await Promise.all([
@@ -100,5 +103,13 @@ test('leader zones: the preferred zone is drained, killed and brought back under
       isLoaded = false;
     }),
   ]);
+  const others = IDS.filter((id) => id !== first).map((id) => `z${id}`);
+  const drained = async () => (await admin.describeTopics(['single']))[0]?.leaderZones?.drained.toSorted();
+  const drains = await Promise.all(others.map((zone) => run(`leader drain ${zone}`)));
+  expect(drains).toMatchObject([{ code: 0 }, { code: 0 }]);
+  await until('both zones are drained', async () => `${await drained()}` === `${others}`);
+  const ends = await Promise.all(others.map((zone) => overKafka(`leader undrain ${zone}`)));
+  expect(ends).toMatchObject([{ code: 0 }, { code: 0 }]);
+  await until('no zone is drained', async () => (await drained())?.length === 0);
   expect((await run('consume prices --until-end')).out.trimEnd().split('\n').sort()).toEqual(sent.sort());
 }, 240_000);

@@ -9,6 +9,7 @@ import {
   type ListOffsetsRequest,
   type MetadataRequest,
   type QuorumReplica,
+  type TopicInfo,
 } from '@moldau/proto';
 import { type RunOptions, runCommand, type Said } from './run-command.ts';
 
@@ -41,6 +42,8 @@ export class ScriptedCluster {
   readonly consumerRacks = new Set<string>();
   /** By topic, where it is above 1. */
   readonly minInsyncZones = new Map<string, number>();
+  /** Of all topics. */
+  leaderZones: TopicInfo['leaderZones'];
   /** Whether broker 3 is fenced. */
   fencedBroker = false;
   /** The evidence for which broker 2 is demoted. */
@@ -197,7 +200,8 @@ export class ScriptedCluster {
         ...state,
       }));
       const minInsyncZones = this.minInsyncZones.get(name) ?? 0;
-      return { errorCode: 0, message: '', name, topicId: `id-${name}`, partitions: infos, minInsyncZones };
+      const zones = { minInsyncZones, leaderZones: this.leaderZones };
+      return { errorCode: 0, message: '', name, topicId: `id-${name}`, partitions: infos, ...zones };
     });
     return { metadataOffset: 1, clusterId: 'cluster-id', controllerId: 11, restoreId: '', brokers, topics };
   }

@@ -10,6 +10,7 @@ import { describeDeclared, untilBrokersRun } from './apply/cluster-state.ts';
 import { checkSteps, clusterSteps } from './apply/cluster-steps.ts';
 import { factorChanges, splitAtMoves } from './apply/factor-changes.ts';
 import { factorSteps, untilMoved } from './apply/factor-steps.ts';
+import { checkMinimums } from './apply/raised-minimums.ts';
 import { openServices, planService, type ServiceOptions } from './apply/services.ts';
 import type { Step } from './apply/step.ts';
 
@@ -44,6 +45,7 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
     factors.length > 0 || before.some(({ kind }) => kind === 'create-topic' || kind === 'add-partitions');
   if (placesReplicas && !isDryRun) await untilBrokersRun(context, admin, options.brokers ?? 1);
   await checkSteps(context, steps);
+  await checkMinimums(context, admin, declared, [...before, ...after]);
   steps.push(...(await factorSteps(context, admin, factors, options)));
   const servicePlans: (() => Promise<readonly Step[]>)[] = [];
   for (const service of services) servicePlans.push(await planService(context, service));

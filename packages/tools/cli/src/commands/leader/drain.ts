@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { listValue, shortened } from '@moldau/base';
+import { alterConfigs, partsOf } from '@moldau/client/parts';
 import { DRAINED_ZONES } from '@moldau/settings';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
@@ -13,19 +14,18 @@ export async function drainZone(context: Context, zone: string): Promise<number>
   // A cluster that could not confirm the drain fails here, before any change.
   await admin.diagnose({}, context.call);
   const brokerIds = await brokersIn(context, zone);
-  const zones = [...new Set([...(await drainedZones(context)), zone])];
-  if (await setDrained(context, zones)) await awaitDrained(context, zone, brokerIds);
-  return await show(context, zones);
+  if (await changeDrained(context, 'append', zone)) await awaitDrained(context, zone, brokerIds);
+  return await show(context, [...new Set([...(await drainedZones(context)), zone])]);
 }
 
 export async function undrainZone(context: Context, zone: string): Promise<number> {
-  const before = await drainedZones(context);
-  const zones = before.filter((each) => each !== zone);
-  if (zones.length === before.length) {
-    await brokersIn(context, zone);
-    context.note(`zone ${zone} is not drained`);
-  } else if (await setDrained(context, zones)) context.note(`zone ${zone} may lead again`);
-  return await show(context, zones);
+  const wasDrained = (await drainedZones(context)).includes(zone);
+  if (!wasDrained) await brokersIn(context, zone);
+  // The broker that has answered may not know of the drain yet.
+  if (await changeDrained(context, 'subtract', zone))
+    context.note(`zone ${zone} ${wasDrained ? 'may lead again' : 'is not drained'}`);
+  const others = (await drainedZones(context)).filter((each) => each !== zone);
+  return await show(context, others);
 }
 
 /** Only the word of the active controller counts: the user may not see all topics, and a broker may be behind. */
@@ -68,11 +68,11 @@ async function drainedZones(context: Context): Promise<string[]> {
   return listValue(described?.entries.find(({ name }) => name === DRAINED_ZONES)?.value ?? '');
 }
 
-/** Returns false with `--dry-run`. An empty list is stored too, because the founding settings may have another. */
-async function setDrained(context: Context, zones: readonly string[]): Promise<boolean> {
+/** Returns false with `--dry-run`. The controller changes the list, so two commands do not undo each other. */
+async function changeDrained(context: Context, how: 'append' | 'subtract', zone: string): Promise<boolean> {
   const validateOnly = context.options.dryRun === true;
-  const change = { ...CLUSTER, setting: DRAINED_ZONES, value: zones.join() };
-  await (await context.admin()).alterConfigs([change], { ...context.call, validateOnly });
+  const change = { ...CLUSTER, setting: DRAINED_ZONES, value: zone };
+  await alterConfigs(partsOf(await context.client()), [change], { ...context.call, validateOnly }, how);
   if (validateOnly) context.note('nothing was changed: --dry-run');
   return !validateOnly;
 }
