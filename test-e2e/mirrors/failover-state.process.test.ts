@@ -67,6 +67,27 @@ test('failover state: the copier ends a failover whose command is killed, and on
   expect(await accepts(east)).toBe(true);
 });
 
+test('failover state: the commands name a transaction that may be split, and a topic that cannot come back', async () => {
+  const { east, west } = await clusters();
+  await run(west, `create dr ${from(east)} --topics *`);
+  const copier = await copy(west);
+  await using producer = east.client.producer({ transactionalId: 'split', value: string() });
+  await producer.transaction((each) => each.send('orders', { value: 'copied' }));
+  await until('the commit is copied', async () => (await west.read('orders')).includes('copied'));
+  await copier.kill();
+  await east.client.admin().createTopics([{ name: 'late', partitions: 1 }]);
+  await producer.transaction((each) => each.send('late', { value: 'left' }));
+  const mirror = (cluster: TestCluster, words: string) => cluster.run(['mirror', ...words.split(' ')]);
+  expect((await mirror(west, `${FAILOVER} --force`)).err).toContain('may be split: committed in orders/0');
+  expect(await mirror(west, 'check dr')).toMatchObject({ code: 3, out: expect.stringContaining('records: late:') });
+  await west.client.admin().createTopics([{ name: 'late', partitions: 1 }]);
+  expect(await mirror(east, `failback dr --yes ${from(west)}`)).toMatchObject({
+    code: 3,
+    err: expect.stringContaining('topic late cannot be copied'),
+  });
+  expect(await east.read('late')).toEqual(['left']);
+});
+
 test.for([
   { what: 'commands and copiers', nodes: {}, older: OLD },
   { what: 'nodes of one cluster', nodes: OLD_NODES, older: {} },

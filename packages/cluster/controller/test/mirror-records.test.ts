@@ -17,6 +17,7 @@ import {
   ConfigChange,
   MirrorFence,
   MirrorMove,
+  MirrorRecord,
   MirrorScope,
   MirrorTransition,
   NewTopic,
@@ -74,6 +75,24 @@ test('mirror records: the sample of level 18 is applied, and a snapshot keeps it
   });
   const loaded = decodeSnapshot(encodeSnapshot(image));
   expect([diffImages(atLevel(), loaded).mirrors, diffImages(image, loaded).mirrors]).toEqual([['dr/p'], []]);
+});
+
+test('mirror records: each field of level 18 is read as it was stored', () => {
+  const sample =
+    '0a0264721201701a460802100218032004280530063a0e0a01611201621a016322016428014201654a0166520e0a016712016818' +
+    '012000280730015808620208096801720169780180010a8a01016a2216080b100c1a030a016b20032a016c32016d3a016e400d';
+  const { target, fence } = MirrorRecord.decode(Buffer.from(sample, 'hex'));
+  expect(target).toMatchObject({
+    ...{ phase: 'handing-over', turn: 2, generation: 3, takeoverGeneration: 4, term: 5, endedTakeover: 6 },
+    scope: { topics: ['a'], excludedTopics: ['b'], groups: ['c'], excludedGroups: ['d'], copiesQueues: true },
+    move: { topics: ['g'], groups: ['h'], acceptsLoss: true, fences: false, timeoutMs: 7, isForced: true },
+    ...{ movedTopics: ['e'], movedGroups: ['f'], deadlineMs: 8, wantedFence: { generation: 9 }, isFenceDue: true },
+    ...{ runner: 'i', isRunning: true, renewedMs: 10, failure: 'j' },
+  });
+  expect(fence).toMatchObject({
+    ...{ generation: 11, term: 12, scope: { topics: ['k'] }, state: 'closed' },
+    ...{ movedTopics: ['l'], keptTopics: ['m'], openedTopics: ['n'], storedMs: 13 },
+  });
 });
 
 test('mirror records: queues stop before groups, and an excluded group goes on', () => {

@@ -775,7 +775,7 @@ export const MirroredTeams: MessageCodec<MirroredTeams> = messageCodec<MirroredT
 
 /**
  * Keys withheld-acls/NAME, withheld-users/NAME and withheld-members/NAME, from level 18: what this cluster had revoked
- * before a failback, and the new source still has.
+ * before a failback, and the new source still has. Key delivered-acls/NAME: the wide grants that it has had.
  */
 export interface WithheldRights {
   readonly keys: readonly string[];

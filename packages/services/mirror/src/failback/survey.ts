@@ -12,7 +12,8 @@ import { findingText } from '../history/findings.ts';
 import { epochSet, oldCopies } from '../history/history-entries.ts';
 import { retainsLess } from '../history/kept-records.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { agreedEnd } from './agreement.ts';
+import { agreedEnd, type Log } from './agreement.ts';
+import { readRange } from './read-range.ts';
 import { findTails, type Original, type Tail } from './tails.ts';
 
 export interface SurveyedTopic {
@@ -113,12 +114,21 @@ async function surveyTopic(
   });
   const original = { ...pair.original, point: { ...point, endOffsets } };
   const isShortened = retainsLess({ original: promoted, copy: original });
-  const keptEnds = partitions.map(({ partition, source, target, earlierOffsets }) => {
-    if (source === undefined || target === undefined || !(isShortened || earlierOffsets?.target)) return 0;
+  const keptEnds = await mapConcurrently(partitions, async ({ topic, partition, source, target, earlierOffsets }) => {
+    if (source === undefined || target === undefined) return 0;
     const end = Math.min(endOffsets[partition] ?? 0, target.end, isShortened ? Infinity : source.start);
-    return end > target.start ? end : 0;
+    if (end <= target.start) return 0;
+    const log = { client: of.target, at: { topic, topicId, partition } };
+    return isShortened || earlierOffsets?.target || (await lacksTimestamp(log, target.start, call)) ? end : 0;
   });
   const olds = [...oldCopies({ name: of.link.name, store: of.oldStore }, promoted).values()];
   const restored = new Set(olds.filter(({ isRestoring }) => isRestoring).map(({ partition }) => partition));
   return { ...pair, original, tails: await findTails(of, original, call), keptEnds, restored };
+}
+
+/** A search by time skips a batch without a timestamp, so the comparison takes it for expired. */
+async function lacksTimestamp({ client, at }: Log, start: Offset, call: Call): Promise<boolean> {
+  for await (const [first] of readRange(client, at, { start, end: start + 1 }, call))
+    if (first !== undefined) return first.header.maxTimestamp < 0;
+  return false;
 }

@@ -13,7 +13,7 @@ import { type PartitionStatus, reportedPartitions } from '../compare/reported-pa
 import { restoreOldCopies } from '../history/old-copies.ts';
 import { decidedLink } from '../link/adoption.ts';
 import { type Runner, topicFilter } from '../link/move.ts';
-import { reserveSchemaIds } from '../sync/schema-ids.ts';
+import { noteUncopiedSchemas, reserveSchemaIds } from '../sync/schema-ids.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { informSource } from './source-record.ts';
@@ -82,6 +82,7 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
       await promoteTopic(target, copy, call);
     }),
   ]);
+  if (isWhole) noteUncopiedSchemas(runner, recovery);
   divergences = withDivergences(divergences, recovery);
   if (control.isStored) whole = wholeTopics(recovery, { isWhole: isWhole && failures.length === 0 });
   const link = await write(failures.length === 0);

@@ -9,10 +9,10 @@ import { matchesPattern } from '@moldau/metadata';
 import { MarkedOffsets, type MirrorDifference, MirroredGroups } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
-import { copiesGroup } from '../cluster/link-scope.ts';
+import { copiesGroup, unmoved } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { partitionsOf, sourceTopics } from '../cluster/topics.ts';
+import { listCopies, partitionsOf, sourceTopics } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import {
   type CommitOutcome,
@@ -41,15 +41,21 @@ export const GROUP_SYNC: StateSync = {
   everyMs: 2_000,
   copy: syncGroups,
 
-  async differences({ source }, { link }, call) {
-    const groups = (await source.admin().listGroups(call)).filter(
+  async differences(clusters, { link }, call) {
+    const groups = (await clusters.source.admin().listGroups(call)).filter(
       ({ groupId, protocolType }) => protocolType !== 'share' && !matchesPattern(link.movedGroups, groupId),
     );
     const of = (isOne: (group: GroupListing) => boolean, what: string, remedy: string): MirrorDifference[] => {
       const names = groups.filter(isOne).map(({ groupId }) => groupId);
       return names.length === 0 ? [] : [{ kind: 'groups', message: `${what}: ${someNames(names)}`, remedy }];
     };
+    const ahead = await groupsAhead(clusters, { link, groups }, call);
     return [
+      ...of(
+        ({ groupId }) => ahead.has(groupId),
+        'these groups have higher offsets here than in the source, so they would skip records after a failover',
+        FOREIGN_REMEDY,
+      ),
       ...of(
         ({ groupId }) => !copiesGroup(link, groupId),
         'the offsets of these groups are not copied',
@@ -78,6 +84,26 @@ export const GROUP_SYNC: StateSync = {
     await removeGroupFence(clusters, link, call);
   },
 };
+
+/** Returns the copied groups that are further in a copy than in its original. A lower offset may be lag. */
+async function groupsAhead(
+  { source, target }: Clusters,
+  { link, groups }: Pick<SyncRound, 'link'> & { readonly groups: readonly GroupListing[] },
+  call: Call,
+): Promise<Set<string>> {
+  const ahead = new Set<string>();
+  const copied = new Set(groups.map(({ groupId }) => groupId).filter((groupId) => copiesGroup(link, groupId)));
+  if (copied.size === 0) return ahead;
+  const copies = new Set(unmoved(link, await listCopies(target, link, call)).map(({ name }) => name));
+  const shared = (await target.admin().listGroups(call)).filter(({ groupId }) => copied.has(groupId));
+  await mapConcurrently(shared, async ({ groupId }) => {
+    // The target first: a copied offset is then never ahead of a group that only advances.
+    const ours = (await offsetsOf(target, groupId, call)).filter(({ topic }) => copies.has(topic));
+    const theirs = new Map((await offsetsOf(source, groupId, call)).map((it) => [partitionKey(it), it.offset]));
+    if (ours.some((it) => it.offset > (theirs.get(partitionKey(it)) ?? it.offset))) ahead.add(groupId);
+  });
+  return ahead;
+}
 
 /** One round for all groups. */
 interface Work {

@@ -75,6 +75,18 @@ export async function reserveSchemaIds(link: Failover, copy: ConfiguredTopic, ca
   await appendMirrored(target, at, append, call);
 }
 
+/** Warns after a whole failover if there was no copy that could take the jump. */
+export function noteUncopiedSchemas(
+  { store, name, note }: Omit<Failover, 'isForced'>,
+  points: readonly { readonly topic: string; readonly hasCopy: boolean }[],
+): void {
+  const point = points.find(({ topic }) => topic === SCHEMAS_TOPIC);
+  if (point === undefined ? store.link(name).topics.includes(SCHEMAS_TOPIC) : !point.hasCopy)
+    note(
+      `topic ${SCHEMAS_TOPIC} has no copy. Call PUT /reserved-ids at the schema registry here, or new schemas may get ids of the source`,
+    );
+}
+
 /** Returns the id after which a registry continues, given the highest that it knows. A repeated failover gets the same. */
 export async function jumpOf(
   { target, store, name }: LinkInTarget,

@@ -128,19 +128,23 @@ describe('failback: early records that only the old source has', () => {
       }),
   );
 
-  test('do not count when they are beyond their own retention', () =>
+  test.each([
+    ['do not count when they are beyond their own retention', 1, []],
+    ['count when they have no timestamp', -1, [expect.stringContaining('1 offset that the source has deleted')]],
+  ])('%s', (_, timestamp, warnings) =>
     MirrorWorld.run({}, async (world) => {
       await createLedger(world, { 'retention.ms': '3600000' });
       await using producer = world.east.producer();
-      await producer.send('t', { value: 'old', timestamp: 1 });
+      await producer.send('t', { value: 'old', timestamp });
       await put(world.east, ...EARLY);
       await world.link();
       world.copier();
       await caughtUp(world);
       await trim(world.west, 1n);
       expect(await world.failOver(true)).toMatchObject([{ earlierOffsets: 0 }]);
-      expect([await world.east.range('t'), (await back(world)).warnings]).toEqual([[0, 4], []]);
-    }));
+      expect([await world.east.range('t'), (await back(world)).warnings]).toEqual([[0, 4], warnings]);
+    }),
+  );
 
   test('need a flag below level 18', () =>
     MirrorWorld.run({}, async (world) => {

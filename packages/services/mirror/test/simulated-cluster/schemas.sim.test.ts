@@ -107,6 +107,14 @@ test('mirror schemas: ids jump in a planned failover that leaves the source open
     expect(await reservations(world.west, '_schemas')).toEqual(['1000000']);
   }));
 
+test('mirror schemas: a failover warns that ids cannot jump without a copy', () =>
+  MirrorWorld.run({}, async (world) => {
+    await world.link();
+    await world.east.admin.createTopics([{ name: '_schemas', partitions: 1 }]);
+    await world.failOver(true);
+    expect(world.notes.join()).toContain('_schemas has no copy');
+  }));
+
 test('mirror schemas: a topic that cannot be read is named, and does not hold up a forced failover', () =>
   MirrorWorld.run({}, async (world) => {
     await copyRegistries(world);
