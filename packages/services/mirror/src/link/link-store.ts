@@ -58,6 +58,7 @@ export class LinkStore {
   readonly #reads = { begun: 0, ended: 0 };
   #read = { topicId: '', endOffset: 0, leaderEpoch: -1 };
   #refreshed: Promise<unknown> = Promise.resolve();
+  #watched: { readonly key: string; readonly values: Uint8Array[] } | undefined;
   #producer: ReturnType<typeof producerOf> | undefined;
 
   constructor(client: Client) {
@@ -169,6 +170,20 @@ export class LinkStore {
     await this.#put(`link/${link.name}`, MirrorLink.encode(link), call);
   }
 
+  /** Stores a link, and returns the versions that others had stored since the last refresh. @throws MoldauError */
+  async overwriteLink(link: MirrorLink, call: Call): Promise<MirrorLink[]> {
+    const values: Uint8Array[] = [];
+    this.#watched = { key: `link/${link.name}`, values };
+    try {
+      await this.putLink(link, call);
+      await this.refresh(call);
+    } finally {
+      this.#watched = undefined;
+    }
+    const own = values.findLastIndex((value) => bytesEqual(value, MirrorLink.encode(link)));
+    return values.slice(0, Math.max(own, 0)).map((value) => MirrorLink.decode(value));
+  }
+
   putProgress(name: string, progress: MirrorProgress, call: Call): Promise<void> {
     return this.#put(`progress/${name}`, MirrorProgress.encode(progress), call);
   }
@@ -266,6 +281,8 @@ export class LinkStore {
 
   #startOver(topicId: string): void {
     this.#next = new Content();
+    // Versions that are read a second time are no news.
+    this.#watched = undefined;
     this.#history = new CopyHistory(this.#client, AT);
     this.#read = { topicId, endOffset: 0, leaderEpoch: -1 };
   }
@@ -275,6 +292,7 @@ export class LinkStore {
     const text = utf8Decode(key);
     if (value === null) this.#next.values.delete(text);
     else this.#next.values.set(text, Uint8Array.from(value));
+    if (value !== null && text === this.#watched?.key) this.#watched.values.push(Uint8Array.from(value));
     const [kind, scope, , name] = text.split('/');
     if (name === undefined) return;
     const set = `${kind}/${scope}/${name}`;

@@ -10,6 +10,7 @@ import { configOf, listCopies, setConfigs, sourceTopics, targetTopics } from '..
 import { findDifferences } from '../compare/differences.ts';
 import { withdrawTakeovers } from '../failover/takeover.ts';
 import { controlOf, scopeOf } from '../link/adoption.ts';
+import { storeChange } from '../link/link-changes.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
@@ -191,7 +192,7 @@ async function updateWorkingLink(of: Stored, change: Partial<MirrorLink>, call: 
   // The end of a step stores the patterns with which it began.
   if (control.state.phase !== 'copying' && Object.keys(scopeOf(store.link(name))).some((field) => field in change))
     throw underWayError('failover', name);
-  await store.updateLink(name, () => ({ ...workingLink(store, name), ...change }), control.guarded(call));
+  await storeChange(store, workingLink(store, name), change, control.guarded(call));
   await controlOf(of, call);
   return workingLink(store, name);
 }
