@@ -86,7 +86,8 @@ const RULES: Readonly<Record<Exclude<MirrorEvent, 'unspecified'>, Rule>> = {
     },
   },
   'failed-back': { from: ['failing-back'], change: () => ({ phase: 'copying' }) },
-  delete: { from: [...AT_REST, 'opening'], change: () => ({ ...NO_FENCE, phase: 'unspecified' }) },
+  // A failback cannot end once the other cluster has deleted its mirror, or is gone.
+  delete: { from: [...AT_REST, 'opening', 'failing-back'], change: () => ({ ...NO_FENCE, phase: 'unspecified' }) },
   // A command brings its own patience. A copier has no move, and goes on with the stored one.
   claim: {
     from: UNDER_WAY,

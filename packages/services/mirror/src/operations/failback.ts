@@ -64,7 +64,7 @@ export async function planFailback(
   const oldStore = await LinkStore.open(source, call);
   const old = oldStore.find(name);
   if (old?.state !== 'failed-over' || old.sourceClusterId !== (await target.admin().describeCluster(call)).clusterId) {
-    const message = `the source has no mirror ${name} of this cluster that has failed over: run failback on the old source, and name the cluster that took over as the source`;
+    const message = `the source has no mirror ${name} of this cluster that has failed over: run failback on the old source, and name the cluster that took over as the source. If only some topics have moved, fail the others over first. If the mirror was deleted there, create a new one`;
     throw new MoldauError('RESOURCE_NOT_FOUND', message);
   }
   const own = (await LinkStore.open(target, call)).find(name);

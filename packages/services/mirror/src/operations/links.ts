@@ -67,6 +67,7 @@ export async function createLink(
   const { target } = clusters;
   const link = await newLink(clusters, wanted, call);
   const control = await MirrorControl.open(target, link, call);
+  checkNoFailbackRuns(control, link.name);
   await using store = await LinkStore.open(target, call);
   if (store.find(wanted.name) !== undefined)
     throw new MoldauError('DUPLICATE_RESOURCE', `mirror ${wanted.name} exists: delete it, or choose another name`);
@@ -221,6 +222,7 @@ export async function deleteLink(
 ): Promise<{ readonly isFenceDue: boolean }> {
   await using store = await LinkStore.open(target, call);
   const control = await MirrorControl.open(target, store.link(name), call);
+  checkNoFailbackRuns(control, name);
   const link = store.link(name);
   const { isFenceDue } = control.state;
   const [copy] = await listCopies(target, link, call);
@@ -242,6 +244,12 @@ export function workingLink(store: LinkStore, name: string): MirrorLink {
   if (isWorking(link)) return link;
   const message = `mirror ${name} is ${link.state}: it no longer copies. See moldau mirror failback`;
   throw new MoldauError('POLICY_VIOLATION', message);
+}
+
+/** One that its command has left may be given up. @throws MoldauError */
+function checkNoFailbackRuns({ state, hasLapsed }: MirrorControl, name: string): void {
+  if (state.phase === 'failing-back' && state.isRunning && !hasLapsed)
+    throw new MoldauError('POLICY_VIOLATION', `mirror ${name} is in the middle of a failback: wait for its end`);
 }
 
 /** A default may be left out, but not what the user has asked for. @throws MoldauError */

@@ -10,6 +10,7 @@ import {
   isWide,
   limitedGrants,
   matchesNoClient,
+  mirroredAcls,
   movedAcls,
   placeholderFor,
   wantedAcls,
@@ -153,7 +154,10 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
     ...problems,
     ...withheldProblems(
       'ACLs',
-      Array.from(withheld.values(), (acl) => `"${aclText(acl)}"`),
+      // As the source has them: a narrowed ACL cannot be removed there.
+      acls
+        .filter((acl) => withheld.size > 0 && mirroredAcls(acl, link).some((each) => withheld.has(aclKey(each))))
+        .map((acl) => `"${aclText(acl)}"`),
     ),
   ];
 }

@@ -256,3 +256,24 @@ test('failover record: a repeated forced failover does not count what a failback
     const [point] = await failOver({ ...clusters, name: LINK, isForced: true, note: vi.fn() }, CALL);
     expect(point).toMatchObject({ topic: 't', missingRecords: 0, isExact: false });
   }));
+
+test('failover record: a new mirror replaces a failback that cannot end, but not one that runs', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    await start(world);
+    await world.failOver(false);
+    const [back, { link }] = [world.clusters(west, east), await reversal(world)];
+    const wanted = { ...link, generation: 0 };
+    const create = () => createLink(back, wanted, CALL);
+    await using store = await LinkStore.open(east.client, CALL);
+    const failed = withFailback(back, { link, store }, CALL, async () => {
+      await create();
+    });
+    await expect(failed).rejects.toThrow('in the middle of a failback');
+    await deleteLink(west.client, LINK, CALL);
+    await expect(reversal(world)).rejects.toThrow('create a new one');
+    await east.admin.deleteTopics(['t', 'u']);
+    await create();
+    world.copier('copier-back', west, east);
+    await world.expectEqual('t');
+  }));

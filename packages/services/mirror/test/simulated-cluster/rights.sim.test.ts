@@ -232,7 +232,7 @@ test('mirror rights: a wide grant that the target revokes after one of its topic
     await west.admin.deleteAcls([{ principal: 'User:ann' }]);
     await east.admin.createAcls([acl('bob', WIDE)]);
     await world.until('a new grant is copied', () => mayRead(west, 'bob'));
-    await expect(world.failOver(false)).rejects.toThrow(/not copied back.*User:ann/);
+    await expect(world.failOver(false)).rejects.toThrow(/not copied back.*User:ann to read on topic "\*"/);
     expect(await mayRead(west, 'ann')).toBe(false);
     await east.admin.deleteAcls([{ principal: 'User:ann' }]);
     await world.failOver(false);
