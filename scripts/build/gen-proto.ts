@@ -22,6 +22,9 @@ const LISTS_OF_PARTITIONS = [
   'RecoveryNotes',
 ];
 
+/** The `oneof` of a Raft message. Voters trust each other, so the simulator does not generate it. */
+const RAFT_BODY = 'body';
+
 type Scalar = {
   readonly type: string;
   readonly empty: string;
@@ -368,7 +371,7 @@ function shapesCode(declared: readonly protobuf.ReflectionObject[]): string {
     '// Generated from proto/ by `npm run gen`. Not edited by hand.',
     "import type { Shape } from '../shape.ts';",
     '',
-    '/** The request of each gRPC method, by its path. A `oneof` is left out, and so is a message within itself. */',
+    '/** The request of each gRPC method, by its path. The body of a Raft message is left out, and so is a message within itself. */',
     'export const GRPC_SHAPES: Readonly<Record<string, Shape>> = {',
     ...methods.map(({ parent, name, resolvedRequestType }) => {
       const shape = JSON.stringify(messageShape(resolvedRequestType as protobuf.Type));
@@ -384,7 +387,12 @@ function messageShape(type: protobuf.Type, outer: readonly unknown[] = []): obje
   const fields = type.fieldsArray.filter(
     ({ partOf, resolvedType }) => (!partOf || partOf.name.startsWith('_')) && !path.includes(resolvedType),
   );
-  return { kind: 'struct', fields: Object.fromEntries(fields.map((field) => [field.name, fieldShape(field, path)])) };
+  const shapesOf = (some: readonly protobuf.Field[]): object =>
+    Object.fromEntries(some.map((field) => [field.name, fieldShape(field, path)]));
+  const unions = type.oneofsArray
+    .filter(({ name }) => !name.startsWith('_') && name !== RAFT_BODY)
+    .map(({ name, fieldsArray }) => [name, { kind: 'union', cases: shapesOf(fieldsArray) }]);
+  return { kind: 'struct', fields: { ...shapesOf(fields), ...Object.fromEntries(unions) } };
 }
 
 function fieldShape(field: protobuf.Field, path: readonly unknown[]): object {

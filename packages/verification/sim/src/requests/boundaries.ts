@@ -53,6 +53,8 @@ function* placesIn(shape: Shape, value: unknown): Generator<Place> {
       if (field.kind !== 'struct' || field.isOptional) yield { shape: field, value: value[name], set };
       yield* placesIn(field, value[name]);
     }
+  } else if (shape.kind === 'union' && isMessage(value)) {
+    yield* placesIn(present(shape.cases[String(value['kind'])], 'the case of a union'), value['value']);
   } else if (shape.kind === 'list' && Array.isArray(value)) {
     // The first and the last element stand for all.
     for (const index of new Set(value.length === 0 ? [] : [0, value.length - 1])) {
@@ -84,6 +86,8 @@ function boundaryOf(random: SimRandom, shape: Shape, value: unknown): unknown {
       return boundaryBytes(random, value instanceof Uint8Array ? value : new Uint8Array(0));
     case 'choice':
       return oneOf(random, shape.values);
+    case 'union':
+      return null;
     case 'map':
       return new Map([[boundaryText(random, ''), boundaryText(random, '')]]);
     case 'list': {

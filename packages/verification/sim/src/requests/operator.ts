@@ -1,6 +1,6 @@
 /** Sets up the users of a cluster, and takes back what an administrator may rightly have done to other clients. */
 import { type Ports, present, type UnaryMethod, utf8Encode } from '@moldau/base';
-import { type ClusterImage, isInternalTopic } from '@moldau/metadata';
+import { type ClusterImage, closingMirrors, isInternalTopic } from '@moldau/metadata';
 import { type Acl, AclFilter, ConfigChange, ControllerService, type MessageCodec } from '@moldau/proto';
 import { BROKER_IDS, CONTROLLER_IDS, controllerAddress } from '../world/names.ts';
 import { NAME_PREFIX } from './boundaries.ts';
@@ -62,9 +62,15 @@ export class Operator {
     this.#configs = present(this.active, 'the active controller').image.configs;
   }
 
-  /** Removes quotas, ACLs, and the configs of brokers and of the cluster. Internal topics get their own configs back. */
+  /** Removes quotas, ACLs, fences of all topics, and the configs of brokers and of the cluster. Internal topics get their own configs back. */
   async restore(): Promise<void> {
     const { image } = present(this.active, 'the active controller');
+    for (const { name, peerClusterId } of closingMirrors(image, WITNESS_PREFIX))
+      await this.#call(ControllerService.alterMirror, {
+        name,
+        peerClusterId,
+        change: { kind: 'opening', value: { topics: [] } },
+      });
     const alterations = [...image.quotas.values()].map(({ entity, values }) => {
       return { entity, changes: [...values.keys()].map((key) => ({ key, value: undefined })) };
     });

@@ -16,6 +16,7 @@ export type IntegerKind = keyof typeof INTEGER_RANGES;
 export type Shape = { readonly isOptional?: boolean; readonly default?: unknown } & (
   | { readonly kind: IntegerKind | 'bool' | 'double' | 'uuid' | 'string' | 'bytes' | 'map' }
   | { readonly kind: 'choice'; readonly values: readonly string[] }
+  | { readonly kind: 'union'; readonly cases: Readonly<Record<string, Shape>> }
   | { readonly kind: 'list'; readonly of: Shape }
   | { readonly kind: 'struct'; readonly fields: Readonly<Record<string, Shape>> }
 );

@@ -68,6 +68,8 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
 
   // The records of mirrors. Their fences close no topic that a story uses.
   'AlterMirror.name DescribeMirror.name AlterMirror.topics': () => 'fenced',
+  'AlterMirror.peerClusterId DescribeMirror.peerClusterId': () => 'peer',
+  'AlterMirror.turn': (_, { random }) => oneOf(random, [0, 1, 2]),
   'AlterMirror.generation': (_, { wallMs }) => Math.floor(wallMs),
 
   // Forks and undeletes.
@@ -213,6 +215,10 @@ export function usualRequest(facts: Facts, occasion: RequestContext): Message {
       }
       return filled;
     }
+    if (shape.kind === 'union') {
+      const [kind, chosen] = oneOf(occasion.random, Object.entries(shape.cases));
+      return { kind, value: fill(chosen, kind, undefined) };
+    }
     if (shape.kind === 'list' && shape.of.kind === 'struct')
       return (Array.isArray(given) ? given : given === null ? [] : [{}]).map((each) => fill(shape.of, name, each));
     if (given === undefined && shape.isOptional) return null;
@@ -224,7 +230,11 @@ export function usualRequest(facts: Facts, occasion: RequestContext): Message {
 }
 
 /** Returns the value if it is of this type, and otherwise the type's empty value. */
-function scalarOf(shape: Exclude<Shape, { kind: 'list' | 'struct' }>, value: unknown, random: SimRandom): unknown {
+function scalarOf(
+  shape: Exclude<Shape, { kind: 'list' | 'struct' | 'union' }>,
+  value: unknown,
+  random: SimRandom,
+): unknown {
   switch (shape.kind) {
     case 'int8':
     case 'int16':
