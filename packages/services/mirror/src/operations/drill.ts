@@ -51,6 +51,12 @@ export async function drill(
       async (at) => [partitionKey(at), await describeMirrored(target, at, call)] as const,
     ),
   );
+  // A failover appends markers, which would count as copied offsets.
+  const [stopped] = [...ends].find(([, { state }]) => state !== 'mirroring') ?? [];
+  if (stopped !== undefined) {
+    const message = `${stopped} is in the middle of a failover, a failback or a repair: see moldau mirror status ${name}`;
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
   const endOf = (at: CopyPartition): MirroredResult => present(ends.get(partitionKey(at)), 'the end of a copy');
   const points = await recoveryPoints(
     clusters,

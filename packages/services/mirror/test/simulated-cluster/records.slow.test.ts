@@ -4,7 +4,16 @@ import { truncateMirrored } from '../../src/cluster/mirror-calls.ts';
 import { listCopies, partitionsOf } from '../../src/cluster/topics.ts';
 import { promoteTopic, stopTopics } from '../../src/failover/promotion.ts';
 import { withFailback } from '../../src/failover/reversal.ts';
-import { changeLink, createLink, deleteLink, failBack, failOver, openSource, planFailback } from '../../src/index.ts';
+import {
+  changeLink,
+  createLink,
+  deleteLink,
+  drill,
+  failBack,
+  failOver,
+  openSource,
+  planFailback,
+} from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { MirrorControl } from '../../src/link/mirror-control.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
@@ -276,4 +285,12 @@ test('failover record: a new mirror replaces a failback that cannot end, but not
     await create();
     world.copier('copier-back', west, east);
     await world.expectEqual('t');
+  }));
+
+test('failover record: a drill is refused while a failover opens the copies', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { client } = world.west;
+    await start(world);
+    await stopTopics(client, await listCopies(client, (await world.status()).link, CALL), CALL);
+    await expect(drill(world.clusters(), LINK, CALL)).rejects.toThrow('in the middle of a failover');
   }));
