@@ -36,7 +36,6 @@ import type {
   MetadataRecord,
 } from '@moldau/proto';
 import { Balancer } from './balance/balancer.ts';
-import { ZoneDrain } from './balance/zone-drain.ts';
 import { zoneFindings } from './balance/zone-findings.ts';
 import { BrokerWatch, rejection, type WatchedCluster } from './brokers/broker-watch.ts';
 import { StartingBrokers } from './brokers/starting-brokers.ts';
@@ -56,6 +55,7 @@ import { RepairLoop } from './repair/repair-loop.ts';
 import { ReplicaRepair } from './repair/replica-repair.ts';
 import { SpaceReports } from './repair/space-reports.ts';
 import { VoterRepair } from './repair/voter-repair.ts';
+import { ZoneDrain } from './repair/zone-drain.ts';
 import { Handover } from './sick-parts/handover.ts';
 import { Visitors } from './sick-parts/visitors.ts';
 import { StopReservations } from './stops/stop-reservations.ts';

@@ -5,7 +5,7 @@ export type { RecoveryPoint } from './compare/recovery-points.ts';
 export type { PartitionStatus } from './compare/reported-partitions.ts';
 export { findSplits, type SplitTransactions } from './compare/split-transactions.ts';
 export { Copier } from './copy/copier.ts';
-export type { SavedRecords } from './failback/saved-topics.ts';
+export type { SavedRecords } from './history/saved-topics.ts';
 export { type Drill, drill } from './operations/drill.ts';
 export { type FailbackPlan, failBack, planFailback, type Surplus } from './operations/failback.ts';
 export { failOver } from './operations/failover.ts';

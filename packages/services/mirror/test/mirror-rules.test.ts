@@ -3,7 +3,7 @@ import { MirroredGroupConfigs, MirroredQuotas, MirrorLink, MirrorProgress } from
 import { type BatchHeader, DELETE_HORIZON_BIT } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { ConfiguredTopic } from '../src/cluster/topics.ts';
-import { PartitionLag } from '../src/copy/partition-lag.ts';
+import { PartitionLag } from '../src/compare/partition-lag.ts';
 import { continuesCopy } from '../src/history/same-batch.ts';
 import { fenceAcl, limitedGrants, mirroredAcls, wantedAcls } from '../src/sync/acl-plan.ts';
 import { PARTITIONS_MAX, planTopics } from '../src/sync/topic-plan.ts';

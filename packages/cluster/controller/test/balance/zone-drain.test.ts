@@ -3,8 +3,8 @@ import { repairConfig } from '@moldau/metadata';
 import { DRAINED_ZONES } from '@moldau/settings';
 import { LogRing, Scheduler, SimLogger, SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { ZoneDrain } from '../../src/balance/zone-drain.ts';
 import type { VoterState } from '../../src/quorum-node.ts';
+import { ZoneDrain } from '../../src/repair/zone-drain.ts';
 import { RepairModel } from '../repair/repair-model.ts';
 
 const voter = (nodeId: number, rack?: string, isCaughtUp = true): VoterState => ({

@@ -6,7 +6,6 @@
 
 import { getOrCreate, type NodeId, topicPartitionKey } from '@moldau/base';
 import type { PartitionChangeRecord, ReplicaFault } from '@moldau/proto';
-import { leaderRanks } from '../configs/leader-zone-config.ts';
 import { topicDurability } from '../configs/topic-config.ts';
 import { allowsDiskMoves } from '../features.ts';
 import { type ClusterImage, isDemotedIn, type TopicImage } from '../image/cluster-image.ts';
@@ -27,6 +26,7 @@ import {
   withoutReturned,
 } from './directory-verdict.ts';
 import { inSyncMinimum } from './in-sync-minimum.ts';
+import { leaderRanks } from './leader-zone-config.ts';
 import { preferredLeader, type RankOf } from './leader-zones.ts';
 import { isReassigning } from './reassignment.ts';
 

@@ -6,7 +6,7 @@ import type { Call, Clusters } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { movedTopics } from '../cluster/link-scope.ts';
 import { configOf, isCopy, partitionsOf, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
-import { findLateWrites } from '../copy/late-writes.ts';
+import { findLateWrites } from './late-writes.ts';
 
 /** Finds the records of the source under names that have moved, which no copier will bring. @throws MoldauError */
 export async function findLeftBehind(clusters: Clusters, link: MirrorLink, call: Call): Promise<MirrorProblem[]> {

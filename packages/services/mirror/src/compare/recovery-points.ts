@@ -6,11 +6,11 @@ import { isControl, isProducerReset } from '@moldau/records';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import type { Range } from '../cluster/offset-range.ts';
-import { lagRecords } from '../copy/partition-lag.ts';
-import { readRange } from '../failback/read-range.ts';
+import { readRange } from '../cluster/read-range.ts';
 import { gapSet, type StoredLink } from '../history/history-entries.ts';
 import { findLosses } from '../history/losses.ts';
 import { type ComparedPartition, HIDDEN, lacksCopy, SILENT } from './judgement.ts';
+import { lagRecords } from './partition-lag.ts';
 import type { PartitionStatus } from './reported-partitions.ts';
 import { compareSides } from './sides.ts';
 

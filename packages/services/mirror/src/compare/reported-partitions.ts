@@ -1,7 +1,7 @@
 /** The partitions of both sides as a copier has last reported them. */
 import { partitionKey } from '@moldau/client/parts';
 import type { MirrorLink, MirrorProgress } from '@moldau/proto';
-import { lagRecords, lagSeconds } from '../copy/partition-lag.ts';
+import { lagRecords, lagSeconds } from './partition-lag.ts';
 
 /**
  * Age at which a report counts as missing. A copier reports every second, and every few seconds while a cluster does

@@ -9,7 +9,7 @@ import { listOffsets, partitionKey, partsOf } from '@moldau/client/parts';
 import { isControl, isProducerReset, isTransactional, markerIn } from '@moldau/records';
 import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
 import { rangeOf } from '../cluster/offset-range.ts';
-import { type Batch, readRange } from '../failback/read-range.ts';
+import { type Batch, readRange } from '../cluster/read-range.ts';
 import type { RecoveryPoint } from './recovery-points.ts';
 
 /** Allows for the clocks of copier and brokers, and for the time between the markers of one transaction. */

@@ -17,13 +17,13 @@ import {
   setConfigs,
   targetTopics,
 } from '../cluster/topics.ts';
+import { PartitionLag } from '../compare/partition-lag.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import type { StateSync } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, changesTopics, compareTopics } from '../sync/topic-sync.ts';
 import { EntrySweeper } from './entry-sweeper.ts';
 import { type CopyContext, PartitionCopier } from './partition-copier.ts';
-import { PartitionLag } from './partition-lag.ts';
 import type { SourceWatch } from './source-watch.ts';
 import { Throttle } from './throttle.ts';
 import { TopicCopy } from './topic-copy.ts';

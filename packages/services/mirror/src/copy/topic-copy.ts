@@ -4,6 +4,7 @@ import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
 import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
+import type { PartitionLag } from '../compare/partition-lag.ts';
 import { compareCopies, subjectsOf } from '../history/comparison.ts';
 import { copyFindings, findingText, gapFindings, unsavedFindings } from '../history/findings.ts';
 import { epochSet, gapSet, type StoredLink } from '../history/history-entries.ts';
@@ -12,7 +13,6 @@ import { repairPartitions, savePartitions } from '../history/repair.ts';
 import { epochBefore } from '../history/source-epochs.ts';
 import type { CopiedTopic, DoubtfulCopy } from './copy-history.ts';
 import type { PartitionCopier } from './partition-copier.ts';
-import type { PartitionLag } from './partition-lag.ts';
 
 /** A copied topic of a link, with the copiers of its partitions. */
 export class TopicCopy implements CopiedTopic {

@@ -1,11 +1,11 @@
 import { present } from '@moldau/base';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { describeMirrored } from '../cluster/mirror-calls.ts';
+import { readRange } from '../cluster/read-range.ts';
 import { type StoredLink, savedSet } from '../history/history-entries.ts';
 import { savePartitions } from '../history/repair.ts';
-import { readRange } from './read-range.ts';
+import type { Tail } from '../history/tails.ts';
 import type { SurveyedTopic } from './survey.ts';
-import type { Tail } from './tails.ts';
 
 /**
  * Saves what partitions have below their tails as their old copies, as a repair does. A forced failover puts those back

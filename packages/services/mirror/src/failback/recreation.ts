@@ -8,8 +8,8 @@ import { unlessError } from '@moldau/client/parts';
 import type { FailoverPoint } from '@moldau/proto';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { configOf, listTopics, type Topic, withConfigs } from '../cluster/topics.ts';
-import { savedName } from './saved-topics.ts';
-import type { Original } from './tails.ts';
+import { savedName } from '../history/saved-topics.ts';
+import type { Original } from '../history/tails.ts';
 
 /** Replaces a stopped copy with an empty one. {@link finishRecreations} deletes the template. @throws MoldauError */
 export async function recreateTopic(target: Client, original: Original, call: Call): Promise<void> {

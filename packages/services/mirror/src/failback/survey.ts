@@ -4,17 +4,17 @@ import { MoldauError } from '@moldau/client';
 import { partitionKey } from '@moldau/client/parts';
 import type { MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
+import { readRange } from '../cluster/read-range.ts';
 import { type ConfiguredTopic, isCleaned, withConfigs } from '../cluster/topics.ts';
 import type { ComparedPartition } from '../compare/judgement.ts';
 import { hiddenFindings, offsetsText } from '../compare/side-findings.ts';
 import { compareSides, lacksLeader } from '../compare/sides.ts';
+import { agreedEnd, type Log } from '../history/agreement.ts';
 import { findingText } from '../history/findings.ts';
 import { epochSet, oldCopies } from '../history/history-entries.ts';
 import { retainsLess } from '../history/kept-records.ts';
+import { findTails, type Original, type Tail } from '../history/tails.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { agreedEnd, type Log } from './agreement.ts';
-import { readRange } from './read-range.ts';
-import { findTails, type Original, type Tail } from './tails.ts';
 
 export interface SurveyedTopic {
   /** Its point is lowered to where the clusters agree. */

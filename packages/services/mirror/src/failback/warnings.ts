@@ -4,7 +4,7 @@ import { someNames } from '../cluster/some-names.ts';
 import { isCompacted } from '../cluster/topics.ts';
 import { offsetsText } from '../compare/side-findings.ts';
 import { releaseText, retainsLess } from '../history/kept-records.ts';
-import { needsDenial } from './saved-topics.ts';
+import { needsDenial } from '../history/saved-topics.ts';
 import type { SurveyedTopic } from './survey.ts';
 
 /** What the level of the old source and the operator allow. */

@@ -9,12 +9,12 @@ import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, describeInState, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { rangeOf } from '../cluster/offset-range.ts';
 import { type ConfiguredTopic, inSource, listTopics } from '../cluster/topics.ts';
-import { copyTail } from '../failback/saved-topics.ts';
 import { describeSides } from './comparison.ts';
 import { isPartial, oldCopies, savedSet } from './history-entries.ts';
 import { divergenceAt } from './losses.ts';
 import { judgePassed } from './passed-start.ts';
 import { lowerPositions, type RepairContext, savePartitions } from './repair.ts';
+import { copyTail } from './saved-topics.ts';
 
 /** Notes which new copies are whole, and deletes each saved topic that has only old copies of such partitions. */
 export async function releaseOldCopies(

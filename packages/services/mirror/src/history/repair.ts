@@ -11,13 +11,13 @@ import { isTransactional } from '@moldau/records';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
+import { readRange } from '../cluster/read-range.ts';
 import { type ConfiguredTopic, inSource, isCleaned, partitionsOf, type Topic } from '../cluster/topics.ts';
-import { readRange } from '../failback/read-range.ts';
-import { createSavedTopic, listSavedTopics, saveTails } from '../failback/saved-topics.ts';
-import { type Tail, tailFrom } from '../failback/tails.ts';
 import type { Comparison } from './comparison.ts';
 import { gapSet, isPartial, oldCopies, type StoredLink, savedSet } from './history-entries.ts';
 import { keepsRecords } from './kept-records.ts';
+import { createSavedTopic, listSavedTopics, saveTails } from './saved-topics.ts';
+import { type Tail, tailFrom } from './tails.ts';
 import { abortUndecided } from './undecided-transactions.ts';
 
 export interface RepairContext extends StoredLink {

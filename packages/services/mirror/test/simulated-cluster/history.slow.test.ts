@@ -2,7 +2,7 @@ import { present } from '@moldau/base';
 import { listOffsets, partsOf } from '@moldau/client/parts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Subscription } from '../../src/cluster/batch-reader.ts';
-import { readRange } from '../../src/failback/read-range.ts';
+import { readRange } from '../../src/cluster/read-range.ts';
 import { changeLink, failBack, planFailback } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import {

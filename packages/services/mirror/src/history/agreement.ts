@@ -8,11 +8,11 @@ import { BatchReader } from '../cluster/batch-reader.ts';
 import type { Call } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import type { Range } from '../cluster/offset-range.ts';
-import { throughLeaderChanges } from '../history/comparison.ts';
-import { divergenceAt } from '../history/losses.ts';
-import { continuesCopy } from '../history/same-batch.ts';
-import { agreedOffset, epochBefore } from '../history/source-epochs.ts';
-import { readRange } from './read-range.ts';
+import { readRange } from '../cluster/read-range.ts';
+import { throughLeaderChanges } from './comparison.ts';
+import { divergenceAt } from './losses.ts';
+import { continuesCopy } from './same-batch.ts';
+import { agreedOffset, epochBefore } from './source-epochs.ts';
 
 /** The last offsets that are compared in a cleaned log, where either side may lack the very last batch. */
 const CLEANED_SAMPLE_OFFSETS = 1_000;

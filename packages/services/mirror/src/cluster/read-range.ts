@@ -1,10 +1,10 @@
 import type { Client } from '@moldau/client';
 import { delay, partsOf } from '@moldau/client/parts';
 import { type BatchHeader, batchEndOffset, splitBatches } from '@moldau/records';
-import { BatchReader } from '../cluster/batch-reader.ts';
-import { type Call, failureOf, withDeadline } from '../cluster/call.ts';
-import type { CopyPartition } from '../cluster/mirror-calls.ts';
-import { type Range, rangeOf } from '../cluster/offset-range.ts';
+import { BatchReader } from './batch-reader.ts';
+import { type Call, failureOf, withDeadline } from './call.ts';
+import type { CopyPartition } from './mirror-calls.ts';
+import { type Range, rangeOf } from './offset-range.ts';
 
 const CREDIT_BYTES = 1024 * 1024;
 /** A short range asks for less, because the leader does not know where it ends. */

@@ -1,11 +1,11 @@
 import { exponentialBackoffMs, type NodeId, type Ports, RequestError } from '@moldau/base';
 import { drainedZones, partitionsToBetterZones, zonesIn } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
+import type { BalancedCluster } from '../balance/balancer.ts';
 import { electable, partitionChanges } from '../managers/decision.ts';
 import { BALANCED_PER_BATCH_MAX } from '../managers/replication.ts';
 import type { QuorumNode } from '../quorum-node.ts';
-import type { RepairPart, RepairTurn } from '../repair/repair-loop.ts';
-import type { BalancedCluster } from './balancer.ts';
+import type { RepairPart, RepairTurn } from './repair-loop.ts';
 
 /** Time between two handovers. It doubles: the role comes back if the brokers reach this node better, and then stays. */
 const REST = { msMin: 10_000, msMax: 3_600_000 } as const;

@@ -1,10 +1,10 @@
 import { listValue, requiredLevel } from '@moldau/base';
 import { DRAINED_ZONES, PREFERRED_ZONES } from '@moldau/settings';
+import { clusterConfigValue, topicConfigValue } from '../configs/resolve.ts';
 import { allowsLeaderZones } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
-import { zonesIn, zonesOf } from '../partition/in-sync-minimum.ts';
-import { type LeaderZones, type RankOf, ranksBy } from '../partition/leader-zones.ts';
-import { clusterConfigValue, topicConfigValue } from './resolve.ts';
+import { zonesIn, zonesOf } from './in-sync-minimum.ts';
+import { type LeaderZones, type RankOf, ranksBy } from './leader-zones.ts';
 
 export function drainedZones(image: ClusterImage): string[] {
   return listValue(clusterConfigValue(image, DRAINED_ZONES));

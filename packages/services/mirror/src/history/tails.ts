@@ -14,8 +14,8 @@ import {
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
 import { rangeOf } from '../cluster/offset-range.ts';
+import { readRange } from '../cluster/read-range.ts';
 import { type ConfiguredTopic, partitionsOf } from '../cluster/topics.ts';
-import { readRange } from './read-range.ts';
 
 /** A topic of the old source, and where its copy ended. */
 export interface Original extends ConfiguredTopic {

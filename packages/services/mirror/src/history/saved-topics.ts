@@ -12,6 +12,7 @@ import { batchEndOffset, isControl, isTransactional, markerIn } from '@moldau/re
 import { type Call, hasCode, mapConcurrently } from '../cluster/call.ts';
 import { type AppendOptions, appendMirrored, type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
 import { rangeOf } from '../cluster/offset-range.ts';
+import { readRange } from '../cluster/read-range.ts';
 import {
   type ConfiguredTopic,
   configOf,
@@ -22,7 +23,6 @@ import {
   withConfigs,
 } from '../cluster/topics.ts';
 import { matchBatches } from './agreement.ts';
-import { readRange } from './read-range.ts';
 import { isOfTail, type Original, type Tail } from './tails.ts';
 
 /** The longest name of a topic that leaves room for the prefix of a saved topic. */
