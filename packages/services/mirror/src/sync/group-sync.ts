@@ -45,14 +45,23 @@ export const GROUP_SYNC: StateSync = {
     const groups = (await clusters.source.admin().listGroups(call)).filter(
       ({ groupId, protocolType }) => protocolType !== 'share' && !matchesPattern(link.movedGroups, groupId),
     );
-    const of = (isOne: (group: GroupListing) => boolean, what: string, remedy: string): MirrorDifference[] => {
-      const names = groups.filter(isOne).map(({ groupId }) => groupId);
-      return names.length === 0 ? [] : [{ kind: 'groups', message: `${what}: ${someNames(names)}`, remedy }];
-    };
-    const ahead = await groupsAhead(clusters, { link, groups }, call);
+    const named = (names: readonly string[], what: string, remedy: string): MirrorDifference[] =>
+      names.length === 0 ? [] : [{ kind: 'groups', message: `${what}: ${someNames(names)}`, remedy }];
+    const of = (isOne: (group: GroupListing) => boolean, what: string, remedy: string): MirrorDifference[] =>
+      named(
+        groups.filter(isOne).map(({ groupId }) => groupId),
+        what,
+        remedy,
+      );
+    const { ahead, alone } = await groupsOfCopies(clusters, { link, groups }, call);
     return [
-      ...of(
-        ({ groupId }) => ahead.has(groupId),
+      ...named(
+        alone.sort(),
+        'these groups have offsets in the copies, and the source does not show them',
+        'if they belong to this cluster, leave them out with moldau mirror edit --exclude-groups. If not, run moldau group delete here',
+      ),
+      ...named(
+        ahead.sort(),
         'these groups have higher offsets here than in the source, so they would skip records after a failover',
         FOREIGN_REMEDY,
       ),
@@ -85,24 +94,28 @@ export const GROUP_SYNC: StateSync = {
   },
 };
 
-/** Returns the copied groups that are further in a copy than in its original. A lower offset may be lag. */
-async function groupsAhead(
+/** Finds the selected groups that are further in a copy than in its original, or only in the copy. A lower offset may be lag. */
+async function groupsOfCopies(
   { source, target }: Clusters,
   { link, groups }: Pick<SyncRound, 'link'> & { readonly groups: readonly GroupListing[] },
   call: Call,
-): Promise<Set<string>> {
-  const ahead = new Set<string>();
-  const copied = new Set(groups.map(({ groupId }) => groupId).filter((groupId) => copiesGroup(link, groupId)));
-  if (copied.size === 0) return ahead;
+): Promise<Record<'ahead' | 'alone', string[]>> {
+  const found: Record<'ahead' | 'alone', string[]> = { ahead: [], alone: [] };
+  if (link.groups.length === 0) return found;
+  const ofSource = new Set(groups.map(({ groupId }) => groupId));
   const copies = new Set(unmoved(link, await listCopies(target, link, call)).map(({ name }) => name));
-  const shared = (await target.admin().listGroups(call)).filter(({ groupId }) => copied.has(groupId));
-  await mapConcurrently(shared, async ({ groupId }) => {
+  const selected = (await target.admin().listGroups(call)).filter(
+    ({ groupId, protocolType }) => protocolType !== 'share' && copiesGroup(link, groupId),
+  );
+  await mapConcurrently(selected, async ({ groupId }) => {
     // The target first: a copied offset is then never ahead of a group that only advances.
     const ours = (await offsetsOf(target, groupId, call)).filter(({ topic }) => copies.has(topic));
+    if (ours.length === 0) return;
+    if (!ofSource.has(groupId)) return void found.alone.push(groupId);
     const theirs = new Map((await offsetsOf(source, groupId, call)).map((it) => [partitionKey(it), it.offset]));
-    if (ours.some((it) => it.offset > (theirs.get(partitionKey(it)) ?? it.offset))) ahead.add(groupId);
+    if (ours.some((it) => it.offset > (theirs.get(partitionKey(it)) ?? it.offset))) found.ahead.push(groupId);
   });
-  return ahead;
+  return found;
 }
 
 /** One round for all groups. */

@@ -68,15 +68,16 @@ test('comparison: status shows a topic that an open source gets after a whole fa
     expect(isLagKnown(await world.status())).toBe(false);
   }));
 
-test('comparison: check names a group that is further in the copy than in the source', () =>
+test('comparison: check names a group that is further in the copy than in the source, or only there', () =>
   MirrorWorld.run({}, async (world) => {
     await mirrored(world, ['a=1', 'b=1'], {});
     const at = { topic: 't', partition: 0 };
     for (const group of ['ahead', 'equal']) await world.east.admin.alterGroupOffsets(group, [{ ...at, offset: 1n }]);
-    await world.west.admin.alterGroupOffsets('ahead', [{ ...at, offset: 2n }]);
+    for (const group of ['ahead', 'alone']) await world.west.admin.alterGroupOffsets(group, [{ ...at, offset: 2n }]);
     await world.sleep(3_000);
     const found = await compareClusters(world.clusters(), (await world.status()).link, CALL);
     expect(found.filter(({ kind }) => kind === 'groups')).toMatchObject([
+      { message: expect.stringMatching(/: alone$/) },
       { message: expect.stringMatching(/: ahead$/) },
     ]);
   }));

@@ -30,6 +30,9 @@ export async function failBackMirror(
   const count = surplus.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
   const moves = `, and moves up to ${counted(count, 'record')} that only this cluster has into topics named __failback.*`;
   const what = `this turns ${counted(topics.length, 'topic')} of this cluster into read-only copies${count > 0 ? moves : ''}`;
+  // As in a failover, rights that the mirror does not copy are only a warning.
+  const isUndone = ({ kind }: MirrorDifference): boolean =>
+    kind === 'rights' && (plan.link.copiesAcls || plan.link.copiesUsers);
   let differences: readonly MirrorDifference[] = [];
   let saved: readonly SavedRecords[] = [];
   if (context.options.dryRun === true) context.note(`${what}: --dry-run, nothing was changed`);
@@ -53,7 +56,7 @@ export async function failBackMirror(
     differences = await compareClusters({ ...clusters, registries }, plan.link, context.call);
     noteDifferences(
       context,
-      differences.filter(({ kind }) => kind !== 'rights'),
+      differences.filter((each) => !isUndone(each)),
     );
   }
   const savedTopics = new Map(saved.map(({ topic, savedTopic }) => [topic, savedTopic]));
@@ -63,8 +66,8 @@ export async function failBackMirror(
     message: `topic ${topic} cannot be copied: each cluster has its own topic of this name`,
     hint: 'export the one here with moldau consume, and only then delete it',
   }));
-  for (const { kind, message, remedy } of differences)
-    if (kind === 'rights') errors.push({ code: 'FAILED', message, hint: remedy });
+  for (const { message, remedy } of differences.filter(isUndone))
+    errors.push({ code: 'FAILED', message, hint: remedy });
   await context.show({ kind: 'DroppedRecordsList', items, columns: SURPLUS, errors });
   return errors.length === 0 ? EXIT.done : EXIT.no;
 }
