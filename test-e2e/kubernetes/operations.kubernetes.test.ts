@@ -123,6 +123,17 @@ test('renewed certificates: each node serves the new one without a restart', asy
 
 chaosTests(shared);
 
+test('drained zone: the active controller leaves it too', async () => {
+  const { release, underLoad } = await shared();
+  const { nodeId } = await activeController(release);
+  const zone = release.zoneOf(await release.pod(`moldau-controller-${nodeId - 1000}`));
+  await underLoad('drain of the zone with the active controller', async () => {
+    expect(await release.list('leader', 'drain', `${zone}`)).toEqual([{ drainedZones: [zone] }]);
+    expect((await activeController(release)).nodeId).not.toBe(nodeId);
+    await release.list('leader', 'undrain', `${zone}`);
+  });
+});
+
 test('lost zone: writes go on without the machines around the active controller, and their nodes return', async () => {
   const { release, load, underLoad } = await shared();
   const { cluster } = release;
