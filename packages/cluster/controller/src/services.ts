@@ -7,7 +7,8 @@ import {
   type UnaryMethod,
   unaryHandler,
 } from '@moldau/base';
-import { type ClusterImage, historyOf } from '@moldau/metadata';
+import { type ClusterImage, checkMirrorGuard, historyOf } from '@moldau/metadata';
+import type { MirrorGuard } from '@moldau/proto';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica, RecoveryService } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
 import { createWhenStarted } from './brokers/create-when-started.ts';
@@ -91,9 +92,12 @@ export function controllerHandlers(
     decided(service.alterPartitionReassignments, alterPartitionReassignments, () => requested('other replicas')),
     decided(service.alterClientQuotas, alterClientQuotas),
     decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
-    decided(service.importUsers, (image, request) => importUsers(image, request, ports.crypto)),
+    decided(
+      service.importUsers,
+      guarded((image, request) => importUsers(image, request, ports.crypto)),
+    ),
     decided(service.alterMirror, (image, request) => alterMirror(image, request, ports.clock.wallMs())),
-    decided(service.alterTeams, alterTeams),
+    decided(service.alterTeams, guarded(alterTeams)),
     decided(service.prepareRepair, prepareRepair, ({ brokerId }) =>
       requested(`a repair of the replica on broker ${brokerId}`),
     ),
@@ -122,8 +126,8 @@ export function controllerHandlers(
     decided(service.createFromHeads, createFromHeads),
     decided(service.beginRestore, beginRestore, () => requested('a restore')),
     decided(service.continueRestore, continueRestore),
-    decided(service.createAcls, createAcls),
-    decided(service.deleteAcls, deleteAcls),
+    decided(service.createAcls, guarded(createAcls)),
+    decided(service.deleteAcls, guarded(deleteAcls)),
     decided(service.createDelegationToken, (image, request, { random }) =>
       createDelegationToken(image, request, { random, wallMs: ports.clock.wallMs() }),
     ),
@@ -194,5 +198,15 @@ function describeQuorum(controller: QuorumController, quorum: QuorumNode): Descr
     observers: followers.filter(({ voter }) => !voter).map(({ replica }) => describe(replica)),
     nodeId: controller.controllerId,
     history: leaderId === controller.controllerId ? historyOf(controller.projected) : undefined,
+  };
+}
+
+/** Refuses a change of rights by a mirror that has had a transition since. */
+function guarded<Request extends { readonly guard?: MirrorGuard | undefined }, Result>(
+  decide: (image: ClusterImage, request: Request) => Result,
+): (image: ClusterImage, request: Request) => Result {
+  return (image, request) => {
+    checkMirrorGuard(image, request.guard);
+    return decide(image, request);
   };
 }

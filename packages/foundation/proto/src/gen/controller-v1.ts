@@ -3012,25 +3012,31 @@ export const MayStopResponse: MessageCodec<MayStopResponse> = messageCodec<MaySt
 
 export interface CreateAclsRequest {
   readonly acls: readonly Acl[];
+  readonly guard?: MirrorGuard | undefined;
 }
 export const CreateAclsRequest: MessageCodec<CreateAclsRequest> = messageCodec<CreateAclsRequest>({
-  empty: () => ({ acls: [] }),
+  empty: () => ({ acls: [], guard: undefined }),
   write(w, m) {
     for (const item of m.acls) writeNested(w, 10, Acl, item);
+    if (m.guard !== undefined) writeNested(w, 18, MirrorGuard, m.guard);
   },
   read(r, end) {
     const acls: Acl[] = [];
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
           acls.push(readNested(r, Acl));
           break;
+        case 18:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { acls };
+    return { acls, guard };
   },
 });
 
@@ -3129,25 +3135,31 @@ export const AclFilter: MessageCodec<AclFilter> = messageCodec<AclFilter>({
 
 export interface DeleteAclsRequest {
   readonly filters: readonly AclFilter[];
+  readonly guard?: MirrorGuard | undefined;
 }
 export const DeleteAclsRequest: MessageCodec<DeleteAclsRequest> = messageCodec<DeleteAclsRequest>({
-  empty: () => ({ filters: [] }),
+  empty: () => ({ filters: [], guard: undefined }),
   write(w, m) {
     for (const item of m.filters) writeNested(w, 10, AclFilter, item);
+    if (m.guard !== undefined) writeNested(w, 18, MirrorGuard, m.guard);
   },
   read(r, end) {
     const filters: AclFilter[] = [];
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
           filters.push(readNested(r, AclFilter));
           break;
+        case 18:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { filters };
+    return { filters, guard };
   },
 });
 
@@ -3927,16 +3939,19 @@ export interface ImportUsersRequest {
   /** At most 100, each once. */
   readonly users: readonly UserImport[];
   readonly validateOnly: boolean;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const ImportUsersRequest: MessageCodec<ImportUsersRequest> = messageCodec<ImportUsersRequest>({
-  empty: () => ({ users: [], validateOnly: false }),
+  empty: () => ({ users: [], validateOnly: false, guard: undefined }),
   write(w, m) {
     for (const item of m.users) writeNested(w, 10, UserImport, item);
     if (m.validateOnly !== false) w.uint32(16).bool(m.validateOnly);
+    if (m.guard !== undefined) writeNested(w, 26, MirrorGuard, m.guard);
   },
   read(r, end) {
     const users: UserImport[] = [];
     let validateOnly: boolean = false;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3946,11 +3961,14 @@ export const ImportUsersRequest: MessageCodec<ImportUsersRequest> = messageCodec
         case 16:
           validateOnly = r.bool();
           break;
+        case 26:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { users, validateOnly };
+    return { users, validateOnly, guard };
   },
 });
 
@@ -4075,18 +4093,21 @@ export interface AlterTeamsRequest {
   readonly additions: readonly Membership[];
   readonly removals: readonly Membership[];
   readonly validateOnly: boolean;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const AlterTeamsRequest: MessageCodec<AlterTeamsRequest> = messageCodec<AlterTeamsRequest>({
-  empty: () => ({ additions: [], removals: [], validateOnly: false }),
+  empty: () => ({ additions: [], removals: [], validateOnly: false, guard: undefined }),
   write(w, m) {
     for (const item of m.additions) writeNested(w, 10, Membership, item);
     for (const item of m.removals) writeNested(w, 18, Membership, item);
     if (m.validateOnly !== false) w.uint32(24).bool(m.validateOnly);
+    if (m.guard !== undefined) writeNested(w, 34, MirrorGuard, m.guard);
   },
   read(r, end) {
     const additions: Membership[] = [];
     const removals: Membership[] = [];
     let validateOnly: boolean = false;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4099,11 +4120,14 @@ export const AlterTeamsRequest: MessageCodec<AlterTeamsRequest> = messageCodec<A
         case 24:
           validateOnly = r.bool();
           break;
+        case 34:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { additions, removals, validateOnly };
+    return { additions, removals, validateOnly, guard };
   },
 });
 

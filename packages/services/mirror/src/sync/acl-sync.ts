@@ -1,5 +1,5 @@
 import { type Acl, type Client, PartialFailureError } from '@moldau/client';
-import { unlessError } from '@moldau/client/parts';
+import { createAcls, deleteAcls, partsOf, unlessError } from '@moldau/client/parts';
 import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
@@ -16,6 +16,7 @@ import {
   wantedAcls,
 } from './acl-plan.ts';
 import { withoutAdministrators } from './administrators.ts';
+import { guardedCall } from './guarded-call.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
 import { teamsOfBoth } from './team-sync.ts';
@@ -101,7 +102,10 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
   const existing = await target.admin().describeAcls({}, call);
   // After the ACLs: another copier records an ACL before it creates it.
   if (!(await mayChange())) return [];
-  const update = new AclUpdate({ target, store, name: link.name, call }, existing);
+  const update = new AclUpdate(
+    { target, store, name: link.name, call, guarded: () => guardedCall(target, round, call) },
+    existing,
+  );
   // Denials are created first and deleted last, so that no step allows what neither state does.
   const denials = [...(await update.ensure([...wantedDenials, ...standIns])), ...ineffective];
   const owned = byKey(ownedAcls(store, link.name));
@@ -168,6 +172,7 @@ interface UpdateContext {
   /** Of the link. */
   readonly name: string;
   readonly call: Call;
+  readonly guarded: () => Promise<Call>;
 }
 
 /** One round of changes to the target's ACLs. It records in the store which of them follow the source. */
@@ -224,14 +229,14 @@ class AclUpdate {
         revoked.filter((acl) => acl.permission === permission),
         ACLS_PER_CALL,
       ))
-        await target.admin().deleteAcls(part, call);
+        await deleteAcls(partsOf(target), part, await this.#context.guarded());
     for (const key of others) this.#owned.delete(key);
     await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
   }
 
   async #create(acls: readonly Acl[]): Promise<Uncopied[]> {
     try {
-      await this.#context.target.admin().createAcls(acls, this.#context.call);
+      await createAcls(partsOf(this.#context.target), acls, await this.#context.guarded());
       return [];
     } catch (error) {
       if (!(error instanceof PartialFailureError)) throw error;

@@ -1,10 +1,12 @@
 import { userPrincipal } from '@moldau/base';
 import type { Client, TeamMembership, TeamsDescription } from '@moldau/client';
+import { alterTeams, partsOf } from '@moldau/client/parts';
 import { membershipsWithout, membershipText } from '@moldau/metadata';
 import { MirroredTeams } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import type { Entry } from '../link/link-store.ts';
 import { withoutAdministrators } from './administrators.ts';
+import { guardedCall } from './guarded-call.ts';
 import type { Reversal, SyncProblem, SyncRound } from './state-sync.ts';
 import { type BothTeams, NO_TEAMS } from './team-plan.ts';
 import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
@@ -23,15 +25,17 @@ export async function syncTeams(clusters: Clusters, round: SyncRound, call: Call
   const admin = clusters.target.admin();
   let owned = store.get(OWNED_TEAMS, link.name)?.memberships ?? [];
   const isCopied = ({ team }: TeamMembership): boolean => !target.superTeams.includes(team);
+  const alter = async (kind: 'additions' | 'removals', part: readonly TeamMembership[]): Promise<void> =>
+    alterTeams(partsOf(clusters.target), kind, part, await guardedCall(clusters.target, round, call));
   const add = async (part: readonly TeamMembership[]): Promise<void> => {
     // A rejected membership must not be recorded, or a failback would remove its original.
     await admin.addTeamMembers(part, { ...call, validateOnly: true });
     owned = [...membershipsWithout(owned, part), ...part];
     await store.put(OWNED_TEAMS, link.name, { memberships: owned }, call);
-    await admin.addTeamMembers(part, call);
+    await alter('additions', part);
   };
   const remove = async (part: readonly TeamMembership[]): Promise<void> => {
-    await admin.removeTeamMembers(part, call);
+    await alter('removals', part);
     owned = membershipsWithout(owned, part);
     await store.put(OWNED_TEAMS, link.name, { memberships: owned }, call);
   };

@@ -16,6 +16,7 @@ import { someNames } from '../cluster/some-names.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import type { RightsOfBoth } from './excess-rights.ts';
+import { guardedCall } from './guarded-call.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { reverseTeams, revokedMembers, syncTeams } from './team-sync.ts';
 import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
@@ -150,7 +151,8 @@ async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Prom
     USERS_PER_CALL,
   )) {
     if (!(await mayChange())) return [];
-    results.push(...(await importUsers(clusters.target, { users: part, validateOnly: false }, call)));
+    const { guard } = await guardedCall(clusters.target, round, call);
+    results.push(...(await importUsers(clusters.target, { users: part, validateOnly: false, guard }, call)));
   }
   const expected = [NO_ERROR, ...LEFT_ALONE.map(({ code }) => errorNumber(code))];
   const ofUsers = results.flatMap(({ user, outcome }) =>

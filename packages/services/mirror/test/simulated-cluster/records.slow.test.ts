@@ -1,4 +1,5 @@
 import { Admin, Client, MoldauError, string } from '@moldau/client';
+import { alterTeams, createAcls, deleteAcls, partsOf } from '@moldau/client/parts';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { truncateMirrored } from '../../src/cluster/mirror-calls.ts';
 import { listCopies, partitionsOf } from '../../src/cluster/topics.ts';
@@ -16,6 +17,7 @@ import {
 } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { MirrorControl } from '../../src/link/mirror-control.ts';
+import { guardedCall } from '../../src/sync/guarded-call.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 
 const UNSET = [{ type: 'topic', name: 't', setting: 'mirror.state', value: undefined }] as const;
@@ -294,3 +296,24 @@ test('failover record: a drill is refused while a failover opens the copies', ()
     await stopTopics(client, await listCopies(client, (await world.status()).link, CALL), CALL);
     await expect(drill(world.clusters(), LINK, CALL)).rejects.toThrow('in the middle of a failover');
   }));
+
+test('failover record: a copier that continues after a failover changes no right', () => {
+  const authorizer = { superUsers: new Set<string>(), allowsIfNoAclFound: true };
+  return MirrorWorld.run({ brokerConfig: () => ({ authorizer }) }, async (world) => {
+    await start(world);
+    const { client } = world.west;
+    await using store = await LinkStore.open(client, CALL);
+    const round = { link: store.link(LINK), store, copies: [], mayChange: async () => true };
+    const [parts, late] = [partsOf(client), await guardedCall(client, round, CALL)];
+    const acl = { ...ANYONE, resourceName: 'other' };
+    await createAcls(parts, [acl], late);
+    await world.failOver(true);
+    for (const change of [
+      () => createAcls(parts, [acl], late),
+      () => deleteAcls(parts, [acl], late),
+      () => alterTeams(parts, 'additions', [{ team: 'a', user: 'b' }], late),
+      () => guardedCall(client, { ...round, mayChange: async () => false }, CALL),
+    ])
+      await expect(change()).rejects.toThrow('another command has changed');
+  });
+});

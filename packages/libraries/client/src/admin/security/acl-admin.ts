@@ -1,5 +1,12 @@
 import { findUnknownOption, type KnownOptions } from '@moldau/base';
-import { ApiService, type CheckAccessResponse, type Acl as WireAcl, type AclFilter as WireFilter } from '@moldau/proto';
+import {
+  ApiService,
+  type CheckAccessResponse,
+  type CreateAclsRequest,
+  type DeleteAclsRequest,
+  type Acl as WireAcl,
+  type AclFilter as WireFilter,
+} from '@moldau/proto';
 import { checkList, checkObject, checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
@@ -46,10 +53,14 @@ const FIELDS: ReadonlyMap<string, readonly string[] | undefined> = new Map([
   ['permission', ['allow', 'deny']],
 ]);
 
-export async function createAcls(source: ClientParts, acls: readonly NewAcl[], options: AdminOptions): Promise<void> {
+export async function createAcls(
+  source: ClientParts,
+  acls: readonly NewAcl[],
+  options: AdminOptions & Pick<CreateAclsRequest, 'guard'>,
+): Promise<void> {
   checkList('acls', acls);
   for (const acl of acls) warnOfUnknown(source, 'createAcls', acl, ACL_OPTIONS);
-  const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)) };
+  const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)), guard: options.guard };
   const { outcomes } = await changeCluster(source, ApiService.createAcls, request, options);
   throwRejected(
     acls.map((_, index) => ({ name: `acls[${index}]`, topic: undefined })),
@@ -69,7 +80,7 @@ export async function describeAcls(
 export async function deleteAcls(
   source: ClientParts,
   filters: readonly AclFilter[],
-  options: AdminOptions,
+  options: AdminOptions & Pick<DeleteAclsRequest, 'guard'>,
 ): Promise<readonly Acl[]> {
   checkList('filters', filters);
   for (const [index, filter] of filters.entries()) {
@@ -79,7 +90,10 @@ export async function deleteAcls(
     if (unknown === undefined) continue;
     throw new MoldauError('INVALID_ARGUMENT', `filters[${index}] has no field ${unknown.option}: ${unknown.advice}`);
   }
-  const request = { filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)) };
+  const request = {
+    filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)),
+    guard: options.guard,
+  };
   const { results } = await changeCluster(source, ApiService.deleteAcls, request, options);
   throwRejected(
     filters.map((_, index) => ({ name: `filters[${index}]`, topic: undefined })),

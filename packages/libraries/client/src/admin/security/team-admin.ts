@@ -1,4 +1,4 @@
-import { ApiService } from '@moldau/proto';
+import { type AlterTeamsRequest, ApiService } from '@moldau/proto';
 import { checkList, checkObject, checkText } from '../../core/base/checks.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { askAnyBroker, changeCluster } from '../calls/admin-calls.ts';
@@ -28,7 +28,7 @@ export async function alterTeams(
   source: ClientParts,
   kind: 'additions' | 'removals',
   memberships: readonly TeamMembership[],
-  options: ChangeOptions,
+  options: ChangeOptions & Pick<AlterTeamsRequest, 'guard'>,
 ): Promise<void> {
   checkList('memberships', memberships);
   for (const [index, each] of memberships.entries()) {
@@ -37,5 +37,5 @@ export async function alterTeams(
     checkText(`memberships[${index}].user`, each.user);
   }
   const request = { additions: [], removals: [], [kind]: memberships, validateOnly: options.validateOnly ?? false };
-  await changeCluster(source, ApiService.alterTeams, request, options);
+  await changeCluster(source, ApiService.alterTeams, { ...request, guard: options.guard }, options);
 }
