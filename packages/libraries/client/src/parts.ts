@@ -7,6 +7,7 @@ export {
 } from '@moldau/records';
 export { silentLeaders } from './admin/calls/leader-survey.ts';
 export { listEverywhere } from './admin/calls/list-everywhere.ts';
+export { type GuardedOptions, MIRROR_GUARD } from './admin/calls/mirror-guard.ts';
 export { alterConfigs } from './admin/cluster/config-admin.ts';
 export { groupCommitter } from './admin/groups/group-admin.ts';
 export { diagnosisOf } from './admin/monitoring/problem-admin.ts';

@@ -1,15 +1,13 @@
 import { type AbortSignalLike, splitBySize } from '@moldau/base';
 import { type Client, type ClientErrorCode, MoldauError } from '@moldau/client';
+import type { GuardedOptions } from '@moldau/client/parts';
 import { abortable, LinkedAbortController, partsOf } from '@moldau/client/parts';
-import type { MirrorGuard } from '@moldau/proto';
 import type { Registries } from './registries.ts';
 
 /** Time limit of each call to a cluster, and the signal that ends it. */
-export interface Call {
+export interface Call extends GuardedOptions {
   readonly timeoutMs: number;
   readonly signal?: AbortSignalLike | undefined;
-  /** Goes with each change of a config or a log in the target, which refuses it after a later transition. */
-  readonly guard?: MirrorGuard | undefined;
 }
 
 /** Both ends of a link. */

@@ -1,6 +1,6 @@
 import { present, type UnaryMethod } from '@moldau/base';
 import type { Client, PartitionName } from '@moldau/client';
-import { askLeaders, delay, partsOf } from '@moldau/client/parts';
+import { askLeaders, delay, MIRROR_GUARD, partsOf } from '@moldau/client/parts';
 import {
   ApiService,
   type AppendMirroredRequest,
@@ -102,7 +102,7 @@ async function askLeader<Request extends MirroredPartition, Result extends { rea
       {
         message: '',
         currentLeader: undefined,
-        ...(await channel.call(method, { ...request, guard: call.guard }, { timeoutMs: ATTEMPT_MS })),
+        ...(await channel.call(method, { ...request, guard: call[MIRROR_GUARD] }, { timeoutMs: ATTEMPT_MS })),
       },
     ],
   });

@@ -1,7 +1,8 @@
 /** The last step of a whole failover: the target says that it has taken over, and clients with a standby move to it. */
+
 import { listValue, NO_ERROR } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { errorFromWire, partsOf } from '@moldau/client/parts';
+import { errorFromWire, MIRROR_GUARD, partsOf } from '@moldau/client/parts';
 import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { AlterConfigsRequest, ApiService, ConfigChange, type MirrorLink } from '@moldau/proto';
 import { FAILOVER_POINT_CONFIG, TAKEOVERS_CONFIG, takeoverText, takeoverValue } from '@moldau/settings';
@@ -101,7 +102,7 @@ async function changeTakeovers(
       ...change,
     }),
   ];
-  const request = AlterConfigsRequest.create({ changes, guard: call.guard });
+  const request = AlterConfigsRequest.create({ changes, guard: call[MIRROR_GUARD] });
   const response = await calls.any((channel, limits) => channel.call(ApiService.alterConfigs, request, limits), call);
   metadata.saw(response.metadataOffset);
   const failure = response.outcomes.find(({ errorCode }) => errorCode !== NO_ERROR);

@@ -1,6 +1,6 @@
 import { randomUuid } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { delay, errorFromCall, LinkedAbortController, partsOf } from '@moldau/client/parts';
+import { delay, errorFromCall, LinkedAbortController, MIRROR_GUARD, partsOf } from '@moldau/client/parts';
 import { afterTransition, isUnderWay, NO_MIRROR_TARGET } from '@moldau/metadata';
 import {
   AlterMirrorRequest,
@@ -73,7 +73,7 @@ export class MirrorControl {
 
   /** Returns a call whose changes the target refuses after the next transition. */
   guarded(call: Call): Call {
-    return this.isStored ? { ...call, guard: { ...this.#key, turn: this.state.turn } } : call;
+    return this.isStored ? { ...call, [MIRROR_GUARD]: { ...this.#key, turn: this.state.turn } } : call;
   }
 
   /** Returns false if another process was faster. @throws MoldauError POLICY_VIOLATION if the event does not fit the phase */
@@ -163,7 +163,7 @@ export class MirrorControl {
 }
 
 /** Comes before a change that cannot carry the call's guard. @throws MoldauError if the mirror has had a transition since */
-export async function checkGuard(target: Client, { guard, ...call }: Call): Promise<void> {
+export async function checkGuard(target: Client, { [MIRROR_GUARD]: guard, ...call }: Call): Promise<void> {
   if (guard === undefined) return;
   const { record } = await alterMirror(target, guard, call);
   if (record?.target?.turn !== guard.turn) throw overtakenError(guard.name);

@@ -1,4 +1,5 @@
 import type { Client } from '@moldau/client';
+import { MIRROR_GUARD } from '@moldau/client/parts';
 import { MirrorLink } from '@moldau/proto';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { isWorking } from '../cluster/link-scope.ts';
@@ -48,7 +49,10 @@ export async function openSource(
     warnings.push(`the mirror is already reversed. To open its copies too: moldau mirror failover ${name} --force`);
   if (!validateOnly) {
     // Another failback may begin meanwhile.
-    const guarded = { ...call, guard: { name, peerClusterId: record.peerClusterId, turn: record.target.turn } };
+    const guarded = {
+      ...call,
+      [MIRROR_GUARD]: { name, peerClusterId: record.peerClusterId, turn: record.target.turn },
+    };
     const context = { target: client, name, store, acceptsLoss: true, note: (text: string) => warnings.push(text) };
     await stopTopics(client, copies, guarded);
     await mapConcurrently(copies, async (copy) => {

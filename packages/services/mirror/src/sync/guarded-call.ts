@@ -1,4 +1,5 @@
 import type { Client } from '@moldau/client';
+import { MIRROR_GUARD } from '@moldau/client/parts';
 import type { Call } from '../cluster/call.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
 import type { SyncRound } from './state-sync.ts';
@@ -10,7 +11,7 @@ import type { SyncRound } from './state-sync.ts';
  * @throws MoldauError
  */
 export async function guardedCall(target: Client, { link, mayChange }: SyncRound, call: Call): Promise<Call> {
-  if (call.guard !== undefined) return call;
+  if (call[MIRROR_GUARD] !== undefined) return call;
   // The turn first: a failover changes the link before its last transition.
   const control = await MirrorControl.open(target, link, call);
   if (!(await mayChange())) throw control.overtaken();

@@ -1,6 +1,6 @@
 import { type ErrorCode, errorNumber, groupBy, NO_ERROR } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { partsOf, unlessError } from '@moldau/client/parts';
+import { MIRROR_GUARD, partsOf, unlessError } from '@moldau/client/parts';
 import {
   ApiService,
   type ExportUsersResponse,
@@ -151,7 +151,7 @@ async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Prom
     USERS_PER_CALL,
   )) {
     if (!(await mayChange())) return [];
-    const { guard } = await guardedCall(clusters.target, round, call);
+    const { [MIRROR_GUARD]: guard } = await guardedCall(clusters.target, round, call);
     results.push(...(await importUsers(clusters.target, { users: part, validateOnly: false, guard }, call)));
   }
   const expected = [NO_ERROR, ...LEFT_ALONE.map(({ code }) => errorNumber(code))];

@@ -1,7 +1,7 @@
 /** The admin's calls for configs. */
 
 import { withoutUnit } from '@moldau/base';
-import { type AlterConfigsRequest, ApiService, type ConfigChange } from '@moldau/proto';
+import { ApiService, type ConfigChange } from '@moldau/proto';
 import { checkList } from '../../core/base/checks.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { TopicConfigsReader } from '../../core/producer/delay-retention.ts';
@@ -9,6 +9,7 @@ import { askAnyBroker, changeCluster, QUICK_ATTEMPT_MS } from '../calls/admin-ca
 import type { AdminOptions, ChangeOptions, ForceOptions } from '../calls/admin-options.ts';
 import type { ConfigAlteration, ConfigDescription, ConfigTarget } from '../calls/admin-types.ts';
 import { throwRejected } from '../calls/item-outcomes.ts';
+import { type GuardedOptions, MIRROR_GUARD } from '../calls/mirror-guard.ts';
 import { askBroker } from './cluster-admin.ts';
 
 export async function describeConfigs(
@@ -35,7 +36,7 @@ export function topicConfigsReader(source: ClientParts): TopicConfigsReader {
 export async function alterConfigs(
   source: ClientParts,
   changes: readonly ConfigAlteration[],
-  options: ChangeOptions & ForceOptions & Pick<AlterConfigsRequest, 'guard'>,
+  options: ChangeOptions & ForceOptions & GuardedOptions,
   listChange: ConfigChange['listChange'] = 'unspecified',
 ): Promise<void> {
   checkList('changes', changes);
@@ -50,7 +51,7 @@ export async function alterConfigs(
     resources: [],
     validateOnly: options.validateOnly ?? false,
     force: options.force === true,
-    guard: options.guard,
+    guard: options[MIRROR_GUARD],
   };
   const { outcomes } = await changeCluster(source, ApiService.alterConfigs, request, options);
   throwRejected(

@@ -1,18 +1,12 @@
 import { findUnknownOption, type KnownOptions } from '@moldau/base';
-import {
-  ApiService,
-  type CheckAccessResponse,
-  type CreateAclsRequest,
-  type DeleteAclsRequest,
-  type Acl as WireAcl,
-  type AclFilter as WireFilter,
-} from '@moldau/proto';
+import { ApiService, type CheckAccessResponse, type Acl as WireAcl, type AclFilter as WireFilter } from '@moldau/proto';
 import { checkList, checkObject, checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { askAnyBroker, changeCluster } from '../calls/admin-calls.ts';
 import { type AdminOptions, warnOfUnknown } from '../calls/admin-options.ts';
 import { throwRejected } from '../calls/item-outcomes.ts';
+import { type GuardedOptions, MIRROR_GUARD } from '../calls/mirror-guard.ts';
 import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
 
 const ACCESS_OPTIONS: KnownOptions<keyof AccessCheck> = {
@@ -56,11 +50,11 @@ const FIELDS: ReadonlyMap<string, readonly string[] | undefined> = new Map([
 export async function createAcls(
   source: ClientParts,
   acls: readonly NewAcl[],
-  options: AdminOptions & Pick<CreateAclsRequest, 'guard'>,
+  options: AdminOptions & GuardedOptions,
 ): Promise<void> {
   checkList('acls', acls);
   for (const acl of acls) warnOfUnknown(source, 'createAcls', acl, ACL_OPTIONS);
-  const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)), guard: options.guard };
+  const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)), guard: options[MIRROR_GUARD] };
   const { outcomes } = await changeCluster(source, ApiService.createAcls, request, options);
   throwRejected(
     acls.map((_, index) => ({ name: `acls[${index}]`, topic: undefined })),
@@ -80,7 +74,7 @@ export async function describeAcls(
 export async function deleteAcls(
   source: ClientParts,
   filters: readonly AclFilter[],
-  options: AdminOptions & Pick<DeleteAclsRequest, 'guard'>,
+  options: AdminOptions & GuardedOptions,
 ): Promise<readonly Acl[]> {
   checkList('filters', filters);
   for (const [index, filter] of filters.entries()) {
@@ -92,7 +86,7 @@ export async function deleteAcls(
   }
   const request = {
     filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)),
-    guard: options.guard,
+    guard: options[MIRROR_GUARD],
   };
   const { results } = await changeCluster(source, ApiService.deleteAcls, request, options);
   throwRejected(

@@ -1,8 +1,9 @@
-import { type AlterTeamsRequest, ApiService } from '@moldau/proto';
+import { ApiService } from '@moldau/proto';
 import { checkList, checkObject, checkText } from '../../core/base/checks.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { askAnyBroker, changeCluster } from '../calls/admin-calls.ts';
 import type { AdminOptions, ChangeOptions } from '../calls/admin-options.ts';
+import { type GuardedOptions, MIRROR_GUARD } from '../calls/mirror-guard.ts';
 
 /** Makes the ACLs of `Group:TEAM` apply to `User:USER`. Both names are written without their type. */
 export interface TeamMembership {
@@ -28,7 +29,7 @@ export async function alterTeams(
   source: ClientParts,
   kind: 'additions' | 'removals',
   memberships: readonly TeamMembership[],
-  options: ChangeOptions & Pick<AlterTeamsRequest, 'guard'>,
+  options: ChangeOptions & GuardedOptions,
 ): Promise<void> {
   checkList('memberships', memberships);
   for (const [index, each] of memberships.entries()) {
@@ -37,5 +38,5 @@ export async function alterTeams(
     checkText(`memberships[${index}].user`, each.user);
   }
   const request = { additions: [], removals: [], [kind]: memberships, validateOnly: options.validateOnly ?? false };
-  await changeCluster(source, ApiService.alterTeams, { ...request, guard: options.guard }, options);
+  await changeCluster(source, ApiService.alterTeams, { ...request, guard: options[MIRROR_GUARD] }, options);
 }
