@@ -172,13 +172,9 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
       [killedReturn, planned, east],
       [killedReturn, east, planned, east],
     ],
-    'a standby may have its own topics': [
-      [east, copy, planned, failback, inNewTopic],
-      [east, copy, planned, failback, east],
-    ],
-    'it may not after it was the source again': [
-      [failback, planned, inNewTopic],
-      [failback, type('west', 'failback dr'), planned, inNewTopic],
+    'a failback opens no names': [
+      [planned, failback],
+      [planned, failback, inNewTopic],
     ],
   },
   countsAreTrue: {

@@ -83,7 +83,7 @@ export function controllerHandlers(
     ),
     decided(service.deleteTopics, deleteTopics),
     decided(service.deleteKeptTopics, deleteTopics),
-    decided(service.createPartitions, createPartitions),
+    decided(service.createPartitions, guarded(createPartitions)),
     decided(
       service.alterConfigs,
       (image, request, context) => withFailovers(image, alterConfigs(image, request, context), ports.clock.wallMs()),
@@ -201,12 +201,12 @@ function describeQuorum(controller: QuorumController, quorum: QuorumNode): Descr
   };
 }
 
-/** Refuses a change of rights by a mirror that has had a transition since. */
-function guarded<Request extends { readonly guard?: MirrorGuard | undefined }, Result>(
-  decide: (image: ClusterImage, request: Request) => Result,
-): (image: ClusterImage, request: Request) => Result {
-  return (image, request) => {
+/** Refuses a change by a mirror that has had a transition since. */
+function guarded<Request extends { readonly guard?: MirrorGuard | undefined }, Context, Result>(
+  decide: (image: ClusterImage, request: Request, context: Context) => Result,
+): (image: ClusterImage, request: Request, context: Context) => Result {
+  return (image, request, context) => {
     checkMirrorGuard(image, request.guard);
-    return decide(image, request);
+    return decide(image, request, context);
   };
 }

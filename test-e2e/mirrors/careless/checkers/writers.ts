@@ -5,7 +5,6 @@ import {
   concerns,
   type History,
   hasGot,
-  hasReversed,
   holds,
   includes,
   isAlwaysMirrored,
@@ -54,7 +53,7 @@ export function* sourceStaysClosed(history: History): Generator<string> {
     const late = history.writes
       .filter(({ side, atMs, isAcknowledged }) => isAcknowledged && side !== failover.side && atMs > failover.endMs)
       .filter(({ topic }) => isAlwaysMirrored(topic) && concerns(failover, topic))
-      .find((write) => !mayHaveMovedBack(history, failover, write) && !isOfStandby(history, failover, write));
+      .find((write) => !mayHaveMovedBack(history, failover, write));
     if (late !== undefined) yield `${writeText(late)} was accepted after ${commandText(failover)}`;
   }
 }
@@ -67,14 +66,4 @@ function mayHaveMovedBack(history: History, failover: Command, { side, topic, at
   return commandsOf(history, 'failover')
     .filter((back) => back.side === side && back.startMs < atMs && concerns(back, topic) && !wasRefused(back))
     .some((back) => back.endMs > failover.startMs || (back.code !== 0 && back.startMs > lastMs));
-}
-
-/** A failback makes the source a standby, which may have topics of its own. */
-function isOfStandby(history: History, failover: Command, { side, topic, atMs }: Write): boolean {
-  if (history.writes.some((each) => each.topic === topic && hasGot(failover.side, each, atMs))) return false;
-  const failbacks = commandsOf(history, 'failback').filter((each) => each.startMs < atMs && !wasRefused(each));
-  const sinceMs =
-    failbacks.findLast((each) => each.side !== side && hasReversed(each) && each.endMs < failover.startMs)?.startMs ??
-    0;
-  return failbacks.some((each) => each.side === side && each.endMs > sinceMs);
 }

@@ -1,5 +1,5 @@
 import { errorNumber, type Ports, sleep } from '@moldau/base';
-import { type ClusterImage, isInternalTopic } from '@moldau/metadata';
+import { type ClusterImage, checkMirrorGuard, isInternalTopic } from '@moldau/metadata';
 import type { CreateTopicsRequest, CreateTopicsResponse, NewTopic } from '@moldau/proto';
 import { createTopics, REPLICATION_FACTOR_MAX } from '../managers/topics.ts';
 import type { QuorumController } from '../quorum-controller.ts';
@@ -25,6 +25,7 @@ export async function createWhenStarted(
   const endMs = clock.nowMs() + Math.min((deadlineMs - clock.nowMs()) * WAIT_SHARE, WAIT_MS_MAX) - RETRY_MS;
   for (;;) {
     const response = await controller.submit<CreateTopicsResponse | undefined>((image, context) => {
+      checkMirrorGuard(image, request.guard);
       const nowMs = clock.nowMs();
       const decision = createTopics(image, request, context);
       const { topics } = decision.respond(image.offset);

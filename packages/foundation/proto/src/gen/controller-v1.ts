@@ -1283,16 +1283,19 @@ export const ReplicaAssignment: MessageCodec<ReplicaAssignment> = messageCodec<R
 export interface CreateTopicsRequest {
   readonly topics: readonly NewTopic[];
   readonly validateOnly: boolean;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const CreateTopicsRequest: MessageCodec<CreateTopicsRequest> = messageCodec<CreateTopicsRequest>({
-  empty: () => ({ topics: [], validateOnly: false }),
+  empty: () => ({ topics: [], validateOnly: false, guard: undefined }),
   write(w, m) {
     for (const item of m.topics) writeNested(w, 10, NewTopic, item);
     if (m.validateOnly !== false) w.uint32(16).bool(m.validateOnly);
+    if (m.guard !== undefined) writeNested(w, 26, MirrorGuard, m.guard);
   },
   read(r, end) {
     const topics: NewTopic[] = [];
     let validateOnly: boolean = false;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1302,11 +1305,14 @@ export const CreateTopicsRequest: MessageCodec<CreateTopicsRequest> = messageCod
         case 16:
           validateOnly = r.bool();
           break;
+        case 26:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topics, validateOnly };
+    return { topics, validateOnly, guard };
   },
 });
 
@@ -1558,16 +1564,19 @@ export const DeletedTopic: MessageCodec<DeletedTopic> = messageCodec<DeletedTopi
 export interface CreatePartitionsRequest {
   readonly topics: readonly GrowTopic[];
   readonly validateOnly: boolean;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const CreatePartitionsRequest: MessageCodec<CreatePartitionsRequest> = messageCodec<CreatePartitionsRequest>({
-  empty: () => ({ topics: [], validateOnly: false }),
+  empty: () => ({ topics: [], validateOnly: false, guard: undefined }),
   write(w, m) {
     for (const item of m.topics) writeNested(w, 10, GrowTopic, item);
     if (m.validateOnly !== false) w.uint32(16).bool(m.validateOnly);
+    if (m.guard !== undefined) writeNested(w, 26, MirrorGuard, m.guard);
   },
   read(r, end) {
     const topics: GrowTopic[] = [];
     let validateOnly: boolean = false;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1577,11 +1586,14 @@ export const CreatePartitionsRequest: MessageCodec<CreatePartitionsRequest> = me
         case 16:
           validateOnly = r.bool();
           break;
+        case 26:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topics, validateOnly };
+    return { topics, validateOnly, guard };
   },
 });
 

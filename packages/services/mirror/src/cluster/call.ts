@@ -10,6 +10,9 @@ export interface Call extends GuardedOptions {
   readonly signal?: AbortSignalLike | undefined;
 }
 
+/** Timeout of a failover's calls to a source that may be gone. */
+export const SOURCE_MS = 2_000;
+
 /** Both ends of a link. */
 export interface Clusters {
   /** Reached by the Kafka protocol. */

@@ -1,42 +1,45 @@
 import { counted } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
-import { EARLIEST, partitionKey } from '@moldau/client/parts';
+import { partitionKey } from '@moldau/client/parts';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
-import { endOffsets } from '../cluster/end-offsets.ts';
 import { movedTopics } from '../cluster/link-scope.ts';
-import { configOf, isCopy, partitionsOf, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
-import { findLateWrites } from './late-writes.ts';
+import { configOf, inSource, isCopy, withConfigs } from '../cluster/topics.ts';
+import { compareSides } from './sides.ts';
 
 /** Finds the records of the source under names that have moved, which no copier will bring. @throws MoldauError */
 export async function findLeftBehind(clusters: Clusters, link: MirrorLink, call: Call): Promise<MirrorProblem[]> {
-  return [...(await findLateWrites(clusters, link, call)), ...(await findUncopied(clusters, link, call))];
+  const [isWhole, moved, points] = [link.state === 'failed-over', movedTopics(link), link.failoverPoints];
+  if (!isWhole && points.length === 0) return [];
+  const moves = (topic: string): boolean => isWhole || moved.has(topic);
+  const { source, target, partitions } = await compareSides(clusters, { link, points, moves, skipsHidden: true }, call);
+  const counts = new Map<string, number>();
+  for (const each of partitions) {
+    if (each.missingOffsets === undefined)
+      throw new MoldauError('LEADER_NOT_AVAILABLE', `${partitionKey(each)}: ${each.unknown}`);
+    if (each.missingOffsets > 0) counts.set(each.topic, (counts.get(each.topic) ?? 0) + each.missingOffsets);
+  }
+  if (counts.size === 0) return [];
+  // After a failback the originals grow as copies. The next failover moves the producers back, and closes the topics here.
+  const originals = await withConfigs(clusters.source, source?.topics ?? [], call);
+  const closers = new Map(target.topics.map((topic) => [topic.name, configOf(topic, 'mirror.link')]));
+  const isReversed =
+    isWhole && (originals.some((topic) => isCopy(topic, link)) || [...closers.values()].includes(link.name));
+  const copyIds = new Map(points.map(({ sourceTopicId, topicId }) => [sourceTopicId, topicId]));
+  return originals.flatMap((original) => {
+    const [topic, count, copyId] = [original.name, counts.get(original.name), copyIds.get(original.topicId)];
+    if (count === undefined) return [];
+    if (copyId === undefined) return isReversed ? [] : { topic, message: uncopiedText(count) };
+    return closers.get(topic) === '' && inSource(original).topicId !== copyId
+      ? { topic, message: lateText(count) }
+      : [];
+  });
 }
 
-async function findUncopied({ source, target }: Clusters, link: MirrorLink, call: Call): Promise<MirrorProblem[]> {
-  const [isWhole, moved] = [link.state === 'failed-over', movedTopics(link)];
-  if (!isWhole && moved.size === 0) return [];
-  const copied = new Set(link.failoverPoints.map(({ sourceTopicId }) => sourceTopicId));
-  const all = await sourceTopics(source, link, call);
-  const topics = all.filter(({ name, topicId }) => !copied.has(topicId) && (isWhole || moved.has(name)));
-  if (topics.length === 0) return [];
-  // A failback makes copies in the source. The next failover closes the topics here.
-  const isReversed =
-    isWhole &&
-    ((await withConfigs(source, all, call)).some((topic) => isCopy(topic, link)) ||
-      (await targetTopics(target, link, call)).some((topic) => configOf(topic, 'mirror.link') === link.name));
-  if (isReversed) return [];
-  const { ends: starts } = await endOffsets(source, topics, call, () => EARLIEST);
-  const { ends } = await endOffsets(source, topics, call);
-  return topics.flatMap((topic) => {
-    let count = 0;
-    for (const key of partitionsOf(topic).map(partitionKey)) {
-      const [start, end] = [starts.get(key), ends.get(key)];
-      if (start === undefined || end === undefined)
-        throw new MoldauError('LEADER_NOT_AVAILABLE', `${key} has no leader that answers in the source`);
-      count += end - start;
-    }
-    const message = `the source has ${counted(count, 'offset')} in this topic, which has no copy and gets none after its failover. Export them there with moldau consume, and move its producers here`;
-    return count > 0 ? { topic: topic.name, message } : [];
-  });
+function uncopiedText(count: number): string {
+  return `the source has ${counted(count, 'offset')} in this topic, which has no copy and gets none after its failover. Export them there with moldau consume, and move its producers here`;
+}
+
+function lateText(count: number): string {
+  return `the topic has moved here, but the source has ${counted(count, 'offset')} beyond the failover point. The mirror does not copy them. If that number grows, a producer still writes to the source: move it here`;
 }

@@ -3,7 +3,7 @@ import type { Client } from '@moldau/client';
 import { partitionKey, partsOf } from '@moldau/client/parts';
 import type { FailoverPoint } from '@moldau/proto';
 import { isControl, isProducerReset } from '@moldau/records';
-import { type Call, mapConcurrently } from '../cluster/call.ts';
+import { type Call, mapConcurrently, SOURCE_MS } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import type { Range } from '../cluster/offset-range.ts';
 import { readRange } from '../cluster/read-range.ts';
@@ -13,9 +13,6 @@ import { type ComparedPartition, HIDDEN, lacksCopy, SILENT } from './judgement.t
 import { lagRecords } from './partition-lag.ts';
 import type { PartitionStatus } from './reported-partitions.ts';
 import { compareSides } from './sides.ts';
-
-/** Timeout of calls to the source. It may be gone, and a failover must not wait for it. */
-const SOURCE_MS = 2_000;
 
 /** Where the copy of a partition ends, and what it lacks. */
 export interface RecoveryPoint {
@@ -83,7 +80,7 @@ export async function recoveryPoints(
     const { topic, partition, source, missingOffsets, relation } = compared;
     const [key, point] = [partitionKey(compared), pointed.get(topic)];
     const [end, last, lostOffset] = [point?.endOffsets[partition], reported.get(key), losses.offsets.get(key)];
-    if (lacksCopy(compared) || (relation === 'pair' && point !== undefined && end === undefined))
+    if (lacksCopy(compared) || (relation === 'pair' && end === undefined))
       return [withoutCopy(compared, missingOffsets ?? 0, compared.unknown)];
     if (point === undefined || end === undefined || (relation === 'unseen' && last?.hasCopy === false)) return [];
     const isUnconfirmed =

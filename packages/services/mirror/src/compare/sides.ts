@@ -27,6 +27,8 @@ interface Scope {
   readonly points?: readonly FailoverPoint[];
   /** With this limit in ms, a source that fails is unknown. Without it, the comparison fails too. */
   readonly sourceMs?: number;
+  /** Leaves `hidden` empty. Each question for a hidden name is a line in the source's audit log. */
+  readonly skipsHidden?: boolean;
   /** Time in ms for which the comparison is repeated while a leader does not answer. Default: 0. */
   readonly patienceMs?: number;
 }
@@ -64,7 +66,9 @@ async function compareOnce(clients: Clients, scope: Scope, call: Call): Promise<
   let source: NonNullable<Sides['source']>;
   try {
     const seen = (await sourceTopics(clients.source, link, limits)).filter(({ name }) => selects(name));
-    const hidden = await hiddenTopics(clients.source, { link, selects, seen, expected: owns }, limits);
+    const hidden = scope.skipsHidden
+      ? []
+      : await hiddenTopics(clients.source, { link, selects, seen, expected: owns }, limits);
     source = { ...(await withOffsets(clients.source, seen, limits)), hidden };
   } catch (error) {
     const failure = failureOf(error, call.signal);

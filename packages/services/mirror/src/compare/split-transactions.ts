@@ -10,6 +10,7 @@ import { isControl, isProducerReset, isTransactional, markerIn } from '@moldau/r
 import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
 import { rangeOf } from '../cluster/offset-range.ts';
 import { type Batch, readRange } from '../cluster/read-range.ts';
+import { offsetsOf } from '../sync/group-commits.ts';
 import type { RecoveryPoint } from './recovery-points.ts';
 
 /** Allows for the clocks of copier and brokers, and for the time between the markers of one transaction. */
@@ -30,6 +31,8 @@ export interface SplitTransactions {
 
 export interface Splits {
   readonly producers: readonly SplitTransactions[];
+  /** The groups with offsets in the copies, if records of transactions may be lost. Those offsets may have been copied. */
+  readonly groupIds: readonly string[];
   /** Why there may be further ones. */
   readonly unknown: string | undefined;
 }
@@ -44,7 +47,7 @@ export async function findSplits(
   call: Call,
 ): Promise<Splits> {
   const incomplete = points.filter((it) => !it.isExact || it.missingRecords + it.abortedTransactions > 0);
-  if (incomplete.length === 0 || points.length < 2) return { producers: [], unknown: undefined };
+  if (incomplete.length === 0 || points.length < 2) return { producers: [], groupIds: [], unknown: undefined };
   const found = new Map<ProducerId, SplitTransactions>();
   const note: Note = (part, at, producerId, offset) => {
     const empty = () => ({ producerId, committed: new Map(), aborted: new Map(), missing: new Map() });
@@ -57,7 +60,11 @@ export async function findSplits(
     );
   const completeMs = incomplete.reduce((oldest, it) => Math.min(oldest, it.completeMs ?? 0), Infinity);
   const sinceMs = Math.max(Math.floor(completeMs) - SLACK_MS, 0);
-  const unknown = await search((limits) => searchCopies(target, { points, sinceMs, note }, limits));
+  const readers: string[] = [];
+  const failures = await Promise.all([
+    search((limits) => searchCopies(target, { points, sinceMs, note }, limits)),
+    search(async (limits) => readers.push(...(await readersOf(target, points, limits)))),
+  ]);
   const unread = new Set(incomplete.map(partitionKey));
   const searchSource = async (client: Client, at: RecoveryPoint, limits: Call): Promise<void> => {
     for await (const { header } of batchesOf(client, at, at.divergesAt ?? at.endOffset, undefined, limits))
@@ -65,14 +72,30 @@ export async function findSplits(
     unread.delete(partitionKey(at));
   };
   // A partition that cannot be read stays in `unread`, and may have records of any producer.
-  const readable = found.size === 0 ? [] : incomplete.filter(({ isExact }) => isExact);
+  const readable = found.size + readers.length === 0 ? [] : incomplete.filter(({ isExact }) => isExact);
   if (source !== undefined)
     await search((limits) => mapConcurrently(readable, (at) => searchSource(source, at, limits)));
   const producers = [...found.values()].filter(({ committed, aborted, missing }) => {
     const lacking = [...aborted.keys(), ...missing.keys(), ...unread];
     return [...committed.keys()].some((key) => lacking.some((other) => other !== key));
   });
-  return { producers: producers.sort((left, right) => left.producerId - right.producerId), unknown };
+  const losesRecords = [...found.values()].some(
+    ({ aborted, missing }) => aborted.size + missing.size + unread.size > 0,
+  );
+  return {
+    producers: producers.sort((left, right) => left.producerId - right.producerId),
+    groupIds: losesRecords ? readers.sort() : [],
+    unknown: failures[0] ?? (losesRecords ? failures[1] : undefined),
+  };
+}
+
+async function readersOf(target: Client, points: readonly RecoveryPoint[], call: Call): Promise<string[]> {
+  const topics = new Set(points.map(({ topic }) => topic));
+  const groups = (await target.admin().listGroups(call)).filter(({ protocolType }) => protocolType !== 'share');
+  const found = await mapConcurrently(groups, async ({ groupId }) =>
+    (await offsetsOf(target, groupId, call)).some(({ topic }) => topics.has(topic)) ? [groupId] : [],
+  );
+  return found.flat();
 }
 
 async function searchCopies(

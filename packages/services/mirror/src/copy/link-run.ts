@@ -19,6 +19,7 @@ import {
 } from '../cluster/topics.ts';
 import { PartitionLag } from '../compare/partition-lag.ts';
 import type { LinkStore } from '../link/link-store.ts';
+import { guardedCall } from '../sync/guarded-call.ts';
 import type { StateSync } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, changesTopics, compareTopics } from '../sync/topic-sync.ts';
@@ -161,7 +162,8 @@ export class LinkRun {
     const plan = await compareTopics(clusters, link, existing, call);
     this.#blocked = new Set(plan.blocked.filter(({ why }) => why !== 'too-many').map(({ topic }) => topic));
     const isDue = changesTopics(plan) && (await this.#mayChange());
-    const failures = isDue ? await applyTopicPlan(clusters.target, plan, call) : [];
+    const guarded = isDue && (await guardedCall(clusters.target, { link, mayChange: this.#mayChange }, call));
+    const failures = guarded ? await applyTopicPlan(clusters.target, plan, guarded) : [];
     if (isDue) await this.#list();
     else this.#startAndStop();
     return [...plan.blocked, ...plan.problems, ...failures];

@@ -93,6 +93,9 @@ export class SourceWatch {
     if (!(await hasMirrorRepairs(this.#clusters.target, call))) return;
     const nowMs = partsOf(this.#clusters.target).ports.clock.wallMs();
     const { partitions, source, target } = await compareSides(this.#clusters, { link }, call);
+    // A topic that has moved meanwhile would seem to have no copy.
+    await this.#store.refresh(call);
+    if (!this.#store.isCurrent(link)) return;
     const since = new Map(this.findings.uncopied.map((each) => [partitionKey(each), each.sinceMs]));
     const ids = new Map(target.topics.map(({ name, topicId }) => [name, topicId]));
     const uncopied = partitions

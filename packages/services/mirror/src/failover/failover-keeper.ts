@@ -14,7 +14,7 @@ const ROUND_MS = 1_000;
 const DENIED_PAUSE_MS = 10_000;
 const CALL_MS = 10_000;
 /** Timeout of one attempt to reach the source. It is short, so that no back-off delays the fence of one that returns. */
-const SOURCE_MS = 3_000;
+const FENCE_ATTEMPT_MS = 3_000;
 /** Time after which the source is asked again. It may have lost its fence with its quorum. */
 const VERIFY_EVERY_MS = 30_000;
 
@@ -75,7 +75,7 @@ export class FailoverKeeper {
     const runner = { ...this.#of, control, note };
     if (!isUnderWay(control.state)) {
       this.#verifiedMs = clock.nowMs();
-      await informSource(runner, { ...call, timeoutMs: SOURCE_MS }, control.state.move?.isForced);
+      await informSource(runner, { ...call, timeoutMs: FENCE_ATTEMPT_MS }, control.state.move?.isForced);
       this.#failure = '';
     } else if (control.hasLapsed && (await control.tryTo('claim', { failure: control.state.failure }, call))) {
       logger.info('the copier goes on with an interrupted failover', { mirror: name, phase });

@@ -141,9 +141,15 @@ export async function countMissing(
   return await recoveryPoints(runner, { ...of, points, stored: runner }, call);
 }
 
+/** The counts of topics that have moved before are unknown: a failback may have changed the source since that report. */
 export function lastReport({ store, name }: Runner): PartitionStatus[] {
-  const progress = store.progress(name);
-  return progress === undefined ? [] : reportedPartitions(progress, progress.reportedMs);
+  const [progress, link] = [store.progress(name), store.link(name)];
+  const moved = new Map(link.failoverPoints.map(({ topic, endOffsets }) => [topic, endOffsets.length]));
+  return (progress === undefined ? [] : reportedPartitions(progress, progress.reportedMs)).map((each) =>
+    link.state === 'failed-over' || moved.has(each.topic)
+      ? { ...each, hasCopy: each.partition < (moved.get(each.topic) ?? 0), sourceEndOffset: -1, lagRecords: 0 }
+      : each,
+  );
 }
 
 /** A stored point stays: the attempt that stored it may have appended markers since. */

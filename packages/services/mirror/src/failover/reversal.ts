@@ -6,7 +6,7 @@ import type { LinkStore } from '../link/link-store.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
 import { SourceRecord } from './source-record.ts';
 
-const SOURCE_MS = 3_000;
+const PEER_MS = 3_000;
 
 /**
  * Runs the steps of a failback as a transition of the old source's record, unless another process has done them.
@@ -39,7 +39,7 @@ export async function withFailback(
     if (control.isStored) await store.put(decidedLink(control.state), name, link, leased);
     await control.proceed('failed-back', leased);
   });
-  await confirmFence(clusters, link, { ...call, timeoutMs: SOURCE_MS });
+  await confirmFence(clusters, link, { ...call, timeoutMs: PEER_MS });
 }
 
 /** Tells the cluster that took over that this one is closed. Without the right to do so, its own copier finds that out. */

@@ -169,7 +169,7 @@ export async function checkGuard(target: Client, { [MIRROR_GUARD]: guard, ...cal
   if (record?.target?.turn !== guard.turn) throw overtakenError(guard.name);
 }
 
-function overtakenError(name: string): MoldauError {
+export function overtakenError(name: string): MoldauError {
   const message = `another command has changed mirror ${name} meanwhile: see moldau mirror status ${name}`;
   return new MoldauError('POLICY_VIOLATION', message);
 }

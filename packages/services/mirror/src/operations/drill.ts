@@ -9,6 +9,7 @@ import { inSource, listCopies, listTopics, partitionsOf, type Topic } from '../c
 import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
 import { finalEnds, promoteTopic, stopTopics } from '../failover/promotion.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { overtakenError } from '../link/mirror-control.ts';
 import { copyConfigs } from '../sync/topic-plan.ts';
 import { statusOf } from './status.ts';
 
@@ -73,6 +74,8 @@ export async function drill(
     },
     call,
   );
+  await store.refresh(call);
+  if (!store.isCurrent(link)) throw overtakenError(name);
   const prefix = `__drill.${name}.`;
   // A drill that was killed has left its topics.
   await deleteStandIns(target, prefix, call);

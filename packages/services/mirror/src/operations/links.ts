@@ -230,6 +230,10 @@ export async function deleteLink(
     const message = `mirror ${name} still has read-only copies, such as ${copy.name}: fail it over, or pause it and delete them`;
     throw new MoldauError('POLICY_VIOLATION', message);
   }
+  if (control.state.phase === 'opening' && movesAll(control.state.move)) {
+    const message = `the failover of mirror ${name} has not ended: run moldau mirror failover ${name} --force first`;
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
   if (validateOnly !== true) {
     if (!(await control.tryTo('delete', {}, call))) throw control.overtaken();
     await store.remove(name, call);

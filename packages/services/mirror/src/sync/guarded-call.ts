@@ -5,12 +5,16 @@ import { MirrorControl } from '../link/mirror-control.ts';
 import type { SyncRound } from './state-sync.ts';
 
 /**
- * Returns the call for a change of rights, which the controller refuses after the mirror's next transition. A process that
- * was suspended would otherwise grant what has been revoked since, and after a failover no round would undo that.
+ * Returns the call for a change of topics or rights, which the controller refuses after the mirror's next transition. A process that
+ * was suspended would otherwise create a copy that no failover opens, or grant what has been revoked since.
  *
  * @throws MoldauError
  */
-export async function guardedCall(target: Client, { link, mayChange }: SyncRound, call: Call): Promise<Call> {
+export async function guardedCall(
+  target: Client,
+  { link, mayChange }: Pick<SyncRound, 'link' | 'mayChange'>,
+  call: Call,
+): Promise<Call> {
   if (call[MIRROR_GUARD] !== undefined) return call;
   // The turn first: a failover changes the link before its last transition.
   const control = await MirrorControl.open(target, link, call);

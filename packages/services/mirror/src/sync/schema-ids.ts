@@ -8,7 +8,7 @@ import type { Client, Message } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { ReservedSchemaIds } from '@moldau/proto';
 import { assignBatch, BatchBuilder } from '@moldau/records';
-import { type Call, failureOf, withDeadline } from '../cluster/call.ts';
+import { type Call, failureOf, SOURCE_MS, withDeadline } from '../cluster/call.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
 import { appendMirrored, describeMirrored } from '../cluster/mirror-calls.ts';
 import { type ConfiguredTopic, configOf, withConfigs } from '../cluster/topics.ts';
@@ -23,8 +23,6 @@ export const IMPORTED = '';
 const JUMP_IDS = 1_000_000;
 /** A registry that has reserved this id refuses new schemas. */
 const ID_MAX = 2 ** 31 - 1;
-/** Producers wait while the source is asked. */
-const SOURCE_MS = 2_000;
 /** See record-format.ts of the registry. */
 const RESERVATION_KEY = '{"keytype":"NOOP","subject":":.__GLOBAL:__highest_id","magic":0}';
 const REGISTRY_KEY = /"keytype"\s*:\s*"(SCHEMA|CONFIG|MODE|NOOP|CONTEXT|ASSOC|(DELETE|CLEAR)_SUBJECT)"/;

@@ -1,3 +1,4 @@
+import { MirrorProgress } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { HandoverCheck } from '../../src/compare/handover-check.ts';
 import { compareClusters, drill, findSplits, isLagKnown, totalLag } from '../../src/index.ts';
@@ -181,7 +182,9 @@ test.each([
     await commitInA('whole');
     await world.until('the marker is copied', async () => (await west.range('a'))[1] === 6);
     if (how === 'is gone') for (const machine of east.machines) machine.kill();
-    const { producers, unknown } = await findSplits(world.clusters(), await world.failOver(true), CALL);
+    await west.admin.alterGroupOffsets('reader', [{ topic: 'a', partition: 0, offset: 1n }]);
+    const { producers, groupIds, unknown } = await findSplits(world.clusters(), await world.failOver(true), CALL);
+    expect(groupIds).toEqual(['reader']);
     // A command that is repeated has not seen the transaction open.
     expect((await world.failOver(true)).map((it) => it.abortedTransactions)).toEqual([0, 1, 0]);
     expect([producers.length, unknown]).toEqual([count, undefined]);
@@ -192,3 +195,14 @@ test.each([
     ]);
   }),
 );
+
+test('comparison: a repeated failover takes no count from a report that is older than the first', () =>
+  MirrorWorld.run({}, async (world) => {
+    (await mirrored(world, ['a=1'], {})).kill();
+    await world.failOver(true);
+    await using store = await LinkStore.open(world.west.client, CALL);
+    const uncopied = [{ topic: 't', partition: 0, sourceStart: 0, sourceEnd: 1, sinceMs: 0, otherTopicId: '' }];
+    await store.putProgress(LINK, MirrorProgress.create({ uncopied }), CALL);
+    for (const machine of world.east.machines) machine.kill();
+    expect(await world.failOver(true)).toMatchObject([{ hasCopy: true, missingRecords: 0, isExact: false }]);
+  }));

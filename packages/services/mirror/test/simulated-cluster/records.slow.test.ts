@@ -297,7 +297,7 @@ test('failover record: a drill is refused while a failover opens the copies', ()
     await expect(drill(world.clusters(), LINK, CALL)).rejects.toThrow('in the middle of a failover');
   }));
 
-test('failover record: a copier that continues after a failover changes no right', () => {
+test('failover record: a copier that continues after a failover changes no right and no topic', () => {
   const authorizer = { superUsers: new Set<string>(), allowsIfNoAclFound: true };
   return MirrorWorld.run({ brokerConfig: () => ({ authorizer }) }, async (world) => {
     await start(world);
@@ -311,9 +311,31 @@ test('failover record: a copier that continues after a failover changes no right
     for (const change of [
       () => createAcls(parts, [acl], late),
       () => deleteAcls(parts, [acl], late),
+      () => client.admin().createTopics([{ name: 'late' }], late),
+      () => client.admin().createPartitions([{ name: 't', partitions: 9 }], late),
       () => alterTeams(parts, 'additions', [{ team: 'a', user: 'b' }], late),
       () => guardedCall(client, { ...round, mayChange: async () => false }, CALL),
     ])
       await expect(change()).rejects.toThrow('another command has changed');
   });
 });
+
+test('failover record: a mirror is not deleted before its failover has ended', () =>
+  MirrorWorld.run({}, async (world) => {
+    await world.east.admin.createTopics([{ name: 't', partitions: 1 }]);
+    await world.link();
+    vi.spyOn(MirrorControl.prototype, 'proceed').mockRejectedValueOnce(new MoldauError('CLOSED', 'killed'));
+    onTestFinished(() => void vi.restoreAllMocks());
+    await expect(world.failOver(true)).rejects.toThrow('killed');
+    await expect(deleteLink(world.west.client, LINK, CALL)).rejects.toThrow('has not ended');
+    await world.failOver(true);
+    await deleteLink(world.west.client, LINK, CALL);
+  }));
+
+test('failover record: a drill that a failover overtakes prints no counts', () =>
+  MirrorWorld.run({}, async (world) => {
+    await start(world);
+    vi.spyOn(Admin.prototype, 'describeAcls').mockImplementationOnce(() => world.failOver(true).then(() => []));
+    onTestFinished(() => void vi.restoreAllMocks());
+    await expect(drill(world.clusters(), LINK, CALL)).rejects.toThrow('another command has changed');
+  }));

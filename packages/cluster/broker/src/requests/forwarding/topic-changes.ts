@@ -16,10 +16,10 @@ import { type Change, deniedOutcome, type Forwarding, withAudit } from './forwar
 
 export async function forwardCreateTopics(
   { services, access, timeoutMs, charge }: Forwarding,
-  { topics, validateOnly }: CreateTopicsRequest,
+  { topics, validateOnly, guard }: CreateTopicsRequest,
 ): Promise<CreateTopicsResponse> {
   const screening = new Screening(topics, ({ name }) => access.rejection('createTopic', name));
-  const allowed = { topics: screening.allowed, validateOnly };
+  const allowed = { topics: screening.allowed, validateOnly, guard };
   charge?.(costOfCreation(services.observer.image, allowed));
   const changesOf = (answer?: CreateTopicsResponse): Change[] =>
     (validateOnly ? [] : allowed.topics).map(({ name, configs }, index) => {
@@ -76,10 +76,10 @@ export async function forwardDeleteTopics(
 
 export async function forwardCreatePartitions(
   { services, access, timeoutMs, charge }: Forwarding,
-  { topics, validateOnly }: CreatePartitionsRequest,
+  { topics, validateOnly, guard }: CreatePartitionsRequest,
 ): Promise<CreatePartitionsResponse> {
   const screening = new Screening(topics, ({ name }) => access.rejection('createPartitions', name));
-  const allowed = { topics: screening.allowed, validateOnly };
+  const allowed = { topics: screening.allowed, validateOnly, guard };
   charge?.(costOfGrowth(services.observer.image, allowed));
   const changesOf = (answer?: CreatePartitionsResponse): Change[] =>
     (validateOnly ? [] : allowed.topics).map(({ name }, index) => {

@@ -11,6 +11,7 @@ import { askMetadata, changeCluster } from '../calls/admin-calls.ts';
 import { type AdminOptions, type ChangeOptions, warnOfUnknown } from '../calls/admin-options.ts';
 import type { CreatedTopicInfo, NewTopicSpec, PartitionGrowth, TopicDescription } from '../calls/admin-types.ts';
 import { isUnknownTopic, throwRejected } from '../calls/item-outcomes.ts';
+import { type GuardedOptions, MIRROR_GUARD } from '../calls/mirror-guard.ts';
 import { withinMutationQuota } from './mutation-quota.ts';
 
 const NEW_TOPIC_OPTIONS: KnownOptions<keyof NewTopicSpec> = {
@@ -26,7 +27,7 @@ const GROWTH_OPTIONS: KnownOptions<keyof PartitionGrowth> = {
 export async function createTopics(
   source: ClientParts,
   topics: readonly NewTopicSpec[],
-  options: ChangeOptions,
+  options: ChangeOptions & GuardedOptions,
 ): Promise<readonly CreatedTopicInfo[]> {
   checkList('topics', topics);
   for (const topic of topics) warnOfUnknown(source, 'createTopics', topic, NEW_TOPIC_OPTIONS);
@@ -48,6 +49,7 @@ export async function createTopics(
       ),
     })),
     validateOnly: options.validateOnly ?? false,
+    guard: options[MIRROR_GUARD],
   };
   const created = await withinMutationQuota(source, request.topics, options, {
     change: async (rest, call) =>
@@ -88,7 +90,7 @@ export async function deleteTopics(
 export async function createPartitions(
   source: ClientParts,
   topics: readonly PartitionGrowth[],
-  options: ChangeOptions,
+  options: ChangeOptions & GuardedOptions,
 ): Promise<void> {
   checkList('topics', topics);
   for (const topic of topics) warnOfUnknown(source, 'createPartitions', topic, GROWTH_OPTIONS);
@@ -97,6 +99,7 @@ export async function createPartitions(
   const request = {
     topics: topics.map((topic) => ({ ...topic, assignments: topic.assignments ?? [] })),
     validateOnly: options.validateOnly ?? false,
+    guard: options[MIRROR_GUARD],
   };
   const outcomes = await withinMutationQuota(source, request.topics, options, {
     change: async (rest, call) =>

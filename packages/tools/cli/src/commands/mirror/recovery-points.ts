@@ -38,10 +38,14 @@ export async function showFailover(
   how: { readonly done: string; readonly isForced: boolean; readonly acceptsLoss?: boolean | undefined },
 ): Promise<number> {
   context.note(`${how.done}; ${missingText(points)}`);
-  const { producers, unknown } = await findSplits(clusters, how.isForced ? points : [], context.call);
+  const { producers, groupIds, unknown } = await findSplits(clusters, how.isForced ? points : [], context.call);
   for (const each of producers.slice(0, SPLITS_MAX)) context.warn(splitText(each));
   if (producers.length > SPLITS_MAX)
     context.warn(`transactions of ${counted(producers.length - SPLITS_MAX, 'further producer')} may be split`);
+  if (groupIds.length > 0)
+    context.warn(
+      `if these groups commit offsets in transactions, they may skip records whose results are lost: ${groupIds.join(', ')}. Compare their offsets with their output before you start them`,
+    );
   if (unknown !== undefined) context.warn(`it is unknown which further transactions are split: ${unknown}`);
   const items = points.map((point) => ({
     ...pointRow(point),
