@@ -276,3 +276,8 @@ export function supportsFeature(ranges: readonly FeatureRange[], name: string, l
 export function allowsJobs(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
 }
+
+/** Whether the metadata may have the declarations of queues: every node then enforces them. */
+export function allowsQueueRecords(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}

@@ -57,6 +57,7 @@ export {
   encodeSnapshot,
   imageToBatches,
   producerIdsRecord,
+  queueRecord,
   SnapshotLoader,
   storeRecord,
 } from './image/snapshot.ts';
@@ -92,6 +93,7 @@ export {
 export { topicSizeProblem } from './placement/topic-size.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';
 export * from './position-bytes.ts';
+export * from './queues/declared-queue.ts';
 export { isOrphanedSave, parseSavedTopicName, savedTopicName } from './saved-topic-name.ts';
 export { ShardedMap } from './sharded-map.ts';
 export * from './share-state-within.ts';

@@ -37,6 +37,7 @@ test("configs: a topic's value takes precedence over the cluster's, and that ove
     isCompacted: false,
     isTiered: false,
     queueGroups: [],
+    queues: [],
     queueBytesMax: 1_073_741_824,
     jobIdWindowMs: 3_600_000,
     isCopyDisabled: false,

@@ -14,6 +14,7 @@ import {
   throttledReplicas,
 } from '@moldau/settings';
 import { type ClusterImage, type ConfigsImage, configResourceKey } from '../image/cluster-image.ts';
+import { type DeclaredQueue, resolveQueues } from '../queues/declared-queue.ts';
 import { isInternalTopic } from '../topic-name.ts';
 import { brokerConfigValue, clusterConfigValue, isBrokerConfigSet, topicConfigValue } from './resolve.ts';
 
@@ -73,6 +74,8 @@ export interface TopicConfig {
   readonly schemaRules: SchemaRules | undefined;
   /** The share groups that are declared queues of the topic. */
   readonly queueGroups: readonly string[];
+  /** The same queues with their rules. */
+  readonly queues: readonly DeclaredQueue[];
   /** Limit of the unfinished jobs of a declared queue in one partition. */
   readonly queueBytesMax: number;
   /** Time for which a job's id makes later jobs with this id duplicates. */
@@ -137,10 +140,16 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     followerThrottled: throttledReplicas(topicConfigValue(image, topic, 'follower.replication.throttled.replicas')),
     mirrorState: topicMirrorState(image, topic),
     queueGroups: listValue(topicConfigValue(image, topic, 'queue.groups')),
+    queues: resolveQueues(image, topic),
     queueBytesMax: number('queue.max.bytes'),
     jobIdWindowMs: number('queue.id.window.ms'),
     schemaRules: schemaRulesOf((name) => topicConfigValue(image, topic, name)),
   };
+}
+
+/** Returns undefined if the group is no declared queue of the topic. */
+export function declaredQueue(image: ClusterImage, topic: string, name: string): DeclaredQueue | undefined {
+  return topicConfig(image, topic).queues.find((queue) => queue.name === name);
 }
 
 export function topicMirrorState(image: ClusterImage, topic: string): MirrorState {

@@ -12,6 +12,7 @@ import type {
   ConfigResourceType,
   Demotion,
   MirrorRecord,
+  QueueRecord,
   RegisterBrokerRecord,
   StopReservationRecord,
   VoterSeatRecord,
@@ -79,6 +80,8 @@ export interface ClusterImage {
   readonly configs: ReadonlyMap<string, ConfigsImage>;
   /** By {@link mirrorKey}. */
   readonly mirrors: ReadonlyMap<string, MirrorRecord>;
+  /** The stored declarations of each topic's queues, also of deleted ones. The one that changed last is last. */
+  readonly queues: ReadonlyMap<TopicId, readonly QueueRecord[]>;
   readonly acls: AclSet;
   readonly teams: TeamsByUser;
   /** By {@link quotaEntityKey}. */
@@ -117,6 +120,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   topicIds: ShardedMap.empty<TopicId>(),
   configs: new Map(),
   mirrors: new Map(),
+  queues: new Map(),
   acls: AclSet.EMPTY,
   teams: new Map(),
   quotas: new Map(),

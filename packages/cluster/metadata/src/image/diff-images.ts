@@ -1,7 +1,13 @@
 import { bytesEqual, type NodeId } from '@moldau/base';
 import { type Acl, MirrorRecord } from '@moldau/proto';
 import type { BrokerDelta, ClusterDelta, PartitionDelta } from './cluster-delta.ts';
-import { type ClusterImage, type ConfigResource, type TopicImage, topicByName } from './cluster-image.ts';
+import {
+  type ClusterImage,
+  type ConfigResource,
+  configResourceKey,
+  type TopicImage,
+  topicByName,
+} from './cluster-image.ts';
 import { lastRecoveryEpoch } from './last-recovery.ts';
 
 /**
@@ -104,7 +110,12 @@ function diffConfigs(before: ClusterImage, after: ClusterImage): ConfigResource[
       changed.push(configs);
   }
   for (const [key, configs] of before.configs) if (!after.configs.has(key)) changed.push(configs);
-  return changed.map(({ type, name }) => ({ type, name }));
+  for (const topicId of changedKeys(before.queues, after.queues)) {
+    const name = after.topics.get(topicId)?.name;
+    const isSame = JSON.stringify(before.queues.get(topicId)) === JSON.stringify(after.queues.get(topicId));
+    if (name !== undefined && !isSame) changed.push({ type: 'topic', name });
+  }
+  return [...new Map(changed.map(({ type, name }) => [configResourceKey({ type, name }), { type, name }])).values()];
 }
 
 function diffMirrors({ mirrors: before }: ClusterImage, { mirrors: after }: ClusterImage): string[] {

@@ -25,6 +25,7 @@ import type {
   MirrorRecord,
   PartitionChangeRecord,
   PartitionRecord,
+  QueueRecord,
   RegisterBrokerRecord,
   RemoveScramCredentialRecord,
   ReplicaDirectory,
@@ -95,6 +96,7 @@ export class ImageBuilder {
 
   #mirrors: Map<string, MirrorRecord> | undefined;
   readonly #mirrorsChanged = new Set<string>();
+  #queues: Map<TopicId, readonly QueueRecord[]> | undefined;
   #acls: AclSetEdit | undefined;
   readonly #aclsChanged: Acl[] = [];
   #teams: Map<string, readonly string[]> | undefined;
@@ -168,6 +170,9 @@ export class ImageBuilder {
       case 'mirror':
         this.#mirror(record.value);
         return;
+      case 'queue':
+        this.#queue(record.value);
+        return;
       case 'acl':
         this.#editAcls(record.value).add(record.value);
         return;
@@ -238,6 +243,7 @@ export class ImageBuilder {
       topicIds: this.#topicIds.finish(),
       configs: this.#finishConfigs(),
       mirrors: this.#mirrors ?? this.#base.mirrors,
+      queues: this.#queues ?? this.#base.queues,
       acls: this.#acls?.finish() ?? this.#base.acls,
       teams: this.#teams ?? this.#base.teams,
       quotas: this.#quotas ?? this.#base.quotas,
@@ -357,6 +363,7 @@ export class ImageBuilder {
     this.#topicEdits.delete(topicId);
     this.#topicIds.delete(name);
     this.#topics.delete(topicId);
+    if ((this.#queues ?? this.#base.queues).has(topicId)) this.#editQueues().delete(topicId);
     if (before !== undefined) this.#topicsDeleted.push(before);
     const resource: ConfigResource = { type: 'topic', name };
     if (this.#configValues(resource).size > 0) this.#editConfigs(resource).clear();
@@ -461,6 +468,22 @@ export class ImageBuilder {
     if (record.target === undefined && record.fence === undefined) this.#mirrors.delete(key);
     else this.#mirrors.set(key, record);
     this.#mirrorsChanged.add(key);
+  }
+
+  #queue(record: QueueRecord): void {
+    const { name, topicId, isDeleted, starts } = record;
+    const queues = this.#editQueues();
+    const records = (queues.get(topicId) ?? []).filter((each) => each.name !== name);
+    if (!isDeleted || starts.length > 0) records.push(record);
+    if (records.length === 0) queues.delete(topicId);
+    else queues.set(topicId, records);
+    // Replicas get the declarations with the configs of their topic.
+    this.#editConfigs({ type: 'topic', name: this.#editTopic(topicId).name });
+  }
+
+  #editQueues(): Map<TopicId, readonly QueueRecord[]> {
+    this.#queues ??= new Map(this.#base.queues);
+    return this.#queues;
   }
 
   #membership({ team, user }: Membership, { isMember }: { readonly isMember: boolean }): void {

@@ -18,7 +18,7 @@
  *     store                    store
  *     teams/USER               the user's membership records
  *     token/ID                 delegationToken
- *     topic/ID                 topic, tier
+ *     topic/ID                 topic, tier, queue
  *     topic/ID/NUMBER          partition; sorted after its topic
  *     voter/ID                 voterSeat
  */
@@ -38,6 +38,7 @@ import {
   configRecords,
   featureRecord,
   producerIdsRecord,
+  queueRecord,
   quotaRecords,
   scramRecord,
   storeRecord,
@@ -113,7 +114,7 @@ export class MetadataStore {
     for (const id of image.tokens.keys()) putToken(image, id, changes);
     for (const key of image.credentials.keys()) putCredential(image, key, changes);
     for (const topic of image.topics.values()) {
-      putTopic(topic, changes);
+      putTopic(image, topic, changes);
       for (const partition of topic.partitions) putPartition(partition, changes);
     }
     await this.#write(changes, image, { sync: true });
@@ -189,11 +190,11 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
   for (const key of delta.quotas) putQuotas(image, key, changes);
   for (const id of delta.tokens) putToken(image, id, changes);
   for (const key of delta.credentials) putCredential(image, key, changes);
-  for (const topic of delta.topicsCreated) putTopic(topic, changes);
-  for (const { type, name } of image.storeId === '' ? [] : delta.configs) {
-    // Its tier id may have changed.
+  for (const topic of delta.topicsCreated) putTopic(image, topic, changes);
+  for (const { type, name } of delta.configs) {
+    // Its tier id or its queues may have changed.
     const topic = type === 'topic' ? topicByName(image, name) : undefined;
-    if (topic !== undefined) putTopic(topic, changes);
+    if (topic !== undefined) putTopic(image, topic, changes);
   }
   for (const { after } of delta.partitions) putPartition(after, changes);
   for (const topic of delta.topicsDeleted) {
@@ -263,8 +264,9 @@ function putCredential(image: ClusterImage, key: string, changes: Changes): void
   changes.set(`scram/${key}`, credential === undefined ? undefined : [scramRecord(credential)]);
 }
 
-function putTopic(topic: TopicImage, changes: Changes): void {
-  changes.set(topicKey(topic.topicId), topicRecords(topic));
+function putTopic(image: ClusterImage, topic: TopicImage, changes: Changes): void {
+  const queues = image.queues.get(topic.topicId) ?? [];
+  changes.set(topicKey(topic.topicId), [...topicRecords(topic), ...queues.map(queueRecord)]);
 }
 
 function putPartition(partition: PartitionState, changes: Changes): void {

@@ -6,7 +6,7 @@
  * The bytes have no checksum of their own, because the quorum's snapshot file has one.
  */
 import { ByteReader, ByteWriter, MalformedBytesError, splitBySize } from '@moldau/base';
-import { type MetadataBatch, MetadataRecord, type StoreRecord } from '@moldau/proto';
+import { type MetadataBatch, MetadataRecord, type QueueRecord, type StoreRecord } from '@moldau/proto';
 import { allMemberships, membershipRecord } from '../acls/teams.ts';
 import { decodeBatch, encodeBatch, METADATA_BATCH_VERSION } from './apply-batch.ts';
 import type { ClientQuotas } from './client-quotas.ts';
@@ -114,6 +114,7 @@ export function* imageToRecords(image: ClusterImage): IterableIterator<MetadataR
     for (const partition of topic.partitions) yield { record: { kind: 'partition', value: partition } };
   }
   for (const configs of image.configs.values()) yield* configRecords(configs);
+  for (const queues of image.queues.values()) yield* queues.map(queueRecord);
   for (const value of image.mirrors.values()) yield { record: { kind: 'mirror', value } };
   // A restore keeps this order, so the denials of a team never lack their members.
   yield* allMemberships(image.teams).map(membershipRecord);
@@ -149,6 +150,10 @@ export function configRecords(configs: ConfigsImage): MetadataRecord[] {
   return [...configs.values].map(([name, value]) => ({
     record: { kind: 'config', value: { resourceType: configs.type, resourceName: configs.name, name, value } },
   }));
+}
+
+export function queueRecord(value: QueueRecord): MetadataRecord {
+  return { record: { kind: 'queue', value } };
 }
 
 export function quotaRecords({ entity, values }: ClientQuotas): MetadataRecord[] {

@@ -104,6 +104,7 @@ export interface MetadataRecord {
     | { readonly kind: 'removeMembership'; readonly value: Membership }
     | { readonly kind: 'voterSeat'; readonly value: VoterSeatRecord }
     | { readonly kind: 'mirror'; readonly value: MirrorRecord }
+    | { readonly kind: 'queue'; readonly value: QueueRecord }
     | undefined;
 }
 export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<MetadataRecord>({
@@ -187,6 +188,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
         break;
       case 'mirror':
         writeNested(w, 210, MirrorRecord, m.record.value);
+        break;
+      case 'queue':
+        writeNested(w, 218, QueueRecord, m.record.value);
         break;
     }
   },
@@ -272,6 +276,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
           break;
         case 210:
           record = { kind: 'mirror', value: readNested(r, MirrorRecord) };
+          break;
+        case 218:
+          record = { kind: 'queue', value: readNested(r, QueueRecord) };
           break;
         default:
           r.skipType(tag & 7);
@@ -2226,5 +2233,196 @@ export const MirrorFence: MessageCodec<MirrorFence> = messageCodec<MirrorFence>(
       }
     }
     return { generation, term, scope, state, movedTopics, keptTopics, openedTopics, storedMs };
+  },
+});
+
+/** The declaration of a queue. It replaces the earlier record of its topic and name, and is removed with its topic. */
+export interface QueueRecord {
+  /** Also the id of its share group. */
+  readonly name: string;
+  readonly topicId: string;
+  readonly rules: QueueRules | undefined;
+  /** The rules that it had before, the latest first. They identify the old versions of a program. */
+  readonly formerRules: readonly QueueRules[];
+  /** By partition. A partition without an entry starts at its first record, and has no history. */
+  readonly starts: readonly QueueStart[];
+  /** Whether failed jobs stay until they are resent or discarded. */
+  readonly keepsFailed: boolean;
+  /** A deleted queue keeps only its starts, at which the next queue of its name begins. Without starts it is forgotten. */
+  readonly isDeleted: boolean;
+}
+export const QueueRecord: MessageCodec<QueueRecord> = messageCodec<QueueRecord>({
+  empty: () => ({ name: '', topicId: '', rules: undefined, formerRules: [], starts: [], keepsFailed: false, isDeleted: false }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.rules !== undefined) writeNested(w, 26, QueueRules, m.rules);
+    for (const item of m.formerRules) writeNested(w, 34, QueueRules, item);
+    for (const item of m.starts) writeNested(w, 42, QueueStart, item);
+    if (m.keepsFailed !== false) w.uint32(48).bool(m.keepsFailed);
+    if (m.isDeleted !== false) w.uint32(56).bool(m.isDeleted);
+  },
+  read(r, end) {
+    let name: string = '';
+    let topicId: string = '';
+    let rules: QueueRules | undefined = undefined;
+    const formerRules: QueueRules[] = [];
+    const starts: QueueStart[] = [];
+    let keepsFailed: boolean = false;
+    let isDeleted: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 26:
+          rules = readNested(r, QueueRules);
+          break;
+        case 34:
+          formerRules.push(readNested(r, QueueRules));
+          break;
+        case 42:
+          starts.push(readNested(r, QueueStart));
+          break;
+        case 48:
+          keepsFailed = r.bool();
+          break;
+        case 56:
+          isDeleted = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, topicId, rules, formerRules, starts, keepsFailed, isDeleted };
+  },
+});
+
+/** What a declaration states. For an absent rule, the config of the group or the topic applies, or else the default. */
+export interface QueueRules {
+  readonly isOrderedByKey: boolean | undefined;
+  /** The attempts that the group must allow. */
+  readonly deliveries: number | undefined;
+  /** The longest attempt. */
+  readonly timeoutMs: number | undefined;
+  /** The attempts that may start within rate_window_ms. */
+  readonly rateLimit: number | undefined;
+  readonly rateWindowMs: number | undefined;
+  readonly idWindowMs: number | undefined;
+  /** The limit of the unfinished jobs in one partition. */
+  readonly maxBytes: number | undefined;
+  /** The number of failed jobs at which new jobs are refused. */
+  readonly maxFailed: number | undefined;
+  /** For how long the fate of a finished job is known. */
+  readonly fateWindowMs: number | undefined;
+  readonly deadLetterTopic: string | undefined;
+}
+export const QueueRules: MessageCodec<QueueRules> = messageCodec<QueueRules>({
+  empty: () => ({ isOrderedByKey: undefined, deliveries: undefined, timeoutMs: undefined, rateLimit: undefined, rateWindowMs: undefined, idWindowMs: undefined, maxBytes: undefined, maxFailed: undefined, fateWindowMs: undefined, deadLetterTopic: undefined }),
+  write(w, m) {
+    if (m.isOrderedByKey !== undefined) w.uint32(8).bool(m.isOrderedByKey);
+    if (m.deliveries !== undefined) w.uint32(16).int32(m.deliveries);
+    if (m.timeoutMs !== undefined) int64Write(w.uint32(24), m.timeoutMs);
+    if (m.rateLimit !== undefined) w.uint32(32).int32(m.rateLimit);
+    if (m.rateWindowMs !== undefined) w.uint32(40).int32(m.rateWindowMs);
+    if (m.idWindowMs !== undefined) int64Write(w.uint32(48), m.idWindowMs);
+    if (m.maxBytes !== undefined) int64Write(w.uint32(56), m.maxBytes);
+    if (m.maxFailed !== undefined) w.uint32(64).int32(m.maxFailed);
+    if (m.fateWindowMs !== undefined) int64Write(w.uint32(72), m.fateWindowMs);
+    if (m.deadLetterTopic !== undefined) w.uint32(82).string(m.deadLetterTopic);
+  },
+  read(r, end) {
+    let isOrderedByKey: boolean | undefined = undefined;
+    let deliveries: number | undefined = undefined;
+    let timeoutMs: number | undefined = undefined;
+    let rateLimit: number | undefined = undefined;
+    let rateWindowMs: number | undefined = undefined;
+    let idWindowMs: number | undefined = undefined;
+    let maxBytes: number | undefined = undefined;
+    let maxFailed: number | undefined = undefined;
+    let fateWindowMs: number | undefined = undefined;
+    let deadLetterTopic: string | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          isOrderedByKey = r.bool();
+          break;
+        case 16:
+          deliveries = r.int32();
+          break;
+        case 24:
+          timeoutMs = int64Read(r);
+          break;
+        case 32:
+          rateLimit = r.int32();
+          break;
+        case 40:
+          rateWindowMs = r.int32();
+          break;
+        case 48:
+          idWindowMs = int64Read(r);
+          break;
+        case 56:
+          maxBytes = int64Read(r);
+          break;
+        case 64:
+          maxFailed = r.int32();
+          break;
+        case 72:
+          fateWindowMs = int64Read(r);
+          break;
+        case 82:
+          deadLetterTopic = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { isOrderedByKey, deliveries, timeoutMs, rateLimit, rateWindowMs, idWindowMs, maxBytes, maxFailed, fateWindowMs, deadLetterTopic };
+  },
+});
+
+/** Where a queue begins in a partition. */
+export interface QueueStart {
+  /** Earlier records are not its jobs. */
+  readonly offset: number;
+  /** The end of the partition when the queue was declared. Earlier records do not count towards its limits. */
+  readonly historyEnd: number;
+  /** The leader epoch of the record before history_end. A log that has lost records ends this epoch earlier. */
+  readonly leaderEpoch: number;
+}
+export const QueueStart: MessageCodec<QueueStart> = messageCodec<QueueStart>({
+  empty: () => ({ offset: 0, historyEnd: 0, leaderEpoch: 0 }),
+  write(w, m) {
+    if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
+    if (m.historyEnd !== 0) int64Write(w.uint32(16), m.historyEnd);
+    if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
+  },
+  read(r, end) {
+    let offset: number = 0;
+    let historyEnd: number = 0;
+    let leaderEpoch: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          offset = int64Read(r);
+          break;
+        case 16:
+          historyEnd = int64Read(r);
+          break;
+        case 24:
+          leaderEpoch = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { offset, historyEnd, leaderEpoch };
   },
 });

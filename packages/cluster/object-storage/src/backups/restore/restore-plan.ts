@@ -154,6 +154,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
       case 'topic':
       case 'partition':
       case 'tier':
+      case 'queue':
       case 'producerIds':
         return false;
       // The new cluster has its own identity, brokers and cluster folder.

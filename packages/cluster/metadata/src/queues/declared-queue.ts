@@ -1,0 +1,51 @@
+import { listValue, type TopicId } from '@moldau/base';
+import type { QueueRecord, QueueStart } from '@moldau/proto';
+import { integerValue } from '@moldau/settings';
+import { topicConfigValue } from '../configs/resolve.ts';
+import type { ClusterImage } from '../image/cluster-image.ts';
+
+const FAILED_MAX_DEFAULT = 100_000;
+const FATE_MS_DEFAULT = 86_400_000;
+
+/** A declared queue, with the rules in force that are not configs of its group. */
+export interface DeclaredQueue {
+  readonly name: string;
+  readonly topicId: TopicId;
+  /** False for a queue that consists only of configs: it was set up by a client of 0.2, or below level 18. */
+  readonly isStored: boolean;
+  /** See `QueueRecord.starts`. */
+  readonly starts: readonly QueueStart[];
+  /** Limit of its unfinished jobs in one partition. */
+  readonly maxBytes: number;
+  /** The longest attempt; 0: not declared. */
+  readonly timeoutMs: number;
+  /** Whether failed jobs stay until they are resent or discarded. */
+  readonly keepsFailed: boolean;
+  /** The number of failed jobs at which a queue that keeps them refuses new jobs. */
+  readonly failedMax: number;
+  /** For how long the fate of a finished job is known. */
+  readonly fateMs: number;
+}
+
+/** Returns the stored declarations of a topic's queues, also those of deleted ones. */
+export function queueRecordsOf(image: ClusterImage, topic: string): readonly QueueRecord[] {
+  return image.queues.get(image.topicIds.get(topic) ?? '') ?? [];
+}
+
+/** Returns the queues that a topic lists. `TopicConfig.queues` caches the result. */
+export function resolveQueues(image: ClusterImage, topic: string): DeclaredQueue[] {
+  return [...new Set(listValue(topicConfigValue(image, topic, 'queue.groups')))].map((name) => {
+    const record = queueRecordsOf(image, topic).find((each) => each.name === name);
+    return {
+      name,
+      topicId: image.topicIds.get(topic) ?? '',
+      isStored: record?.isDeleted === false,
+      starts: record?.starts ?? [],
+      maxBytes: record?.rules?.maxBytes ?? integerValue(topicConfigValue(image, topic, 'queue.max.bytes')),
+      timeoutMs: record?.rules?.timeoutMs ?? 0,
+      keepsFailed: record?.keepsFailed ?? false,
+      failedMax: record?.rules?.maxFailed ?? FAILED_MAX_DEFAULT,
+      fateMs: record?.rules?.fateWindowMs ?? FATE_MS_DEFAULT,
+    };
+  });
+}
