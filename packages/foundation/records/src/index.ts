@@ -78,6 +78,7 @@ export {
   JOB_ID,
   JOB_RESENT,
   JOB_SCHEDULE,
+  JOB_STAMP,
   JOB_TICK,
   jobIdProblem,
   LETTER_ORIGIN,

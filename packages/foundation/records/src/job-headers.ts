@@ -6,6 +6,8 @@ export const JOB_ID = '__job.id';
 export const JOB_GROUP = '__job.group';
 /** Marks a job that is sent again on purpose, with any value. It keeps its id, and is never dropped as a duplicate. */
 export const JOB_RESENT = '__job.resent';
+/** Random digits that `queue.send` gives a job without an id. They become part of its default id. */
+export const JOB_STAMP = '__job.stamp';
 /** A header that each dead letter has. */
 export const LETTER_ORIGIN = '__dlq.errors.topic';
 /** The headers that exempt a record from the check of its id: it is a resent job or a dead letter. */
