@@ -71,7 +71,13 @@ export {
   type StoredRecords,
   type StoredState,
 } from './share/state-batch.ts';
-export { decodeWaitingList, encodeWaitingList, WAITING_MAX } from './share/waiting-list.ts';
+export {
+  decodeRetryList,
+  decodeWaitingList,
+  encodeRetryList,
+  encodeWaitingList,
+  WAITING_MAX,
+} from './share/waiting-list.ts';
 export { MarkerSender, type TransactionEnd } from './transactions/marker-sender.ts';
 export { PartitionJoiner } from './transactions/partition-joiner.ts';
 export {

@@ -253,6 +253,11 @@ export function allowsShareEpochs(features: ReadonlyMap<string, number>): boolea
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
+/** Whether the state of a share partition may list many retries in one batch. An older leader would forget their attempts. */
+export function allowsFoldedRetries(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}
+
 /** Whether the levels in force allow demotions. An older controller would elect a demoted broker. */
 export function allowsDemotions(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;

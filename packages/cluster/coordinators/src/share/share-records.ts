@@ -31,11 +31,13 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 // `waitingList`, which stands before the tags: its length as an unsigned varint, and its bytes.
 //
 // From level 18 on, tag 4 of a snapshot has the epochs of its leader's log, each as i32 epoch and i64 start offset.
+// Tag 8 of a batch has the bytes of its `retryList`.
 
 const KEYS = ['snapshot', 'update'] as const;
 const VALUE_VERSION = 0;
 const TAG_COUNT = 4;
 const EPOCHS_TAG = 4;
+const RETRIES_TAG = 8;
 const EPOCH_BYTES = 12;
 const INT64_BYTES = 8;
 const UUID_BYTES = 16;
@@ -86,19 +88,29 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
   if (kind === 'snapshot') writer.int32(value.stateEpoch);
   writer.int32(value.leaderEpoch).int64(value.startOffset);
   unsigned(writer, value.batches.length + 1);
-  for (const { first, end, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList } of value.batches) {
+  for (const {
+    first,
+    end,
+    state,
+    deliveryCount,
+    dueMs,
+    passedMs,
+    waitingCount,
+    waitingList,
+    retryList,
+  } of value.batches) {
     writer
       .int64(first)
       .int64(end - 1)
       .int8(waitingList === undefined ? (STATES.get(state) ?? 0) : DELAYED_WITH_LIST)
       .int16(deliveryCount);
     if (waitingList !== undefined) unsigned(writer, waitingList.length).bytes(waitingList);
-    writeTaggedFields(writer, [dueMs || undefined, passedMs, waitingCount]);
+    writeTaggedFields(writer, [dueMs || undefined, passedMs, waitingCount], [[RETRIES_TAG, retryList]]);
   }
   writeTaggedFields(
     writer,
     [value.sequence || undefined, value.totals?.givenUp, value.totals?.deleted, value.isMirrored && 1],
-    value.epochs,
+    [[EPOCHS_TAG, value.epochs && encodeEpochs(value.epochs)]],
   );
   return writer.finish();
 }
@@ -131,10 +143,22 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     if (state === undefined) throw new MalformedBytesError(`unknown delivery state ${number}`);
     const deliveryCount = reader.int16();
     const waitingList = number === DELAYED_WITH_LIST ? new Uint8Array(reader.bytes(readUnsigned(reader))) : undefined;
-    const [dueMs = 0, passedMs, waitingCount] = readTagged(reader).values;
-    batches.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList });
+    const { values, blobs } = readTagged(reader);
+    const [dueMs = 0, passedMs, waitingCount] = values;
+    batches.push({
+      first,
+      end,
+      state,
+      deliveryCount,
+      dueMs,
+      passedMs,
+      waitingCount,
+      waitingList,
+      retryList: blobs?.get(RETRIES_TAG),
+    });
   }
-  const { values, epochs } = readTagged(reader);
+  const { values, blobs } = readTagged(reader);
+  const epochs = blobs?.get(EPOCHS_TAG);
   const [sequence = 0, givenUp, deleted = 0, mirrored] = values;
   const totals = givenUp === undefined ? undefined : { givenUp, deleted };
   return {
@@ -145,7 +169,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     batches,
     sequence,
     totals,
-    ...(epochs && { epochs }),
+    ...(epochs && { epochs: decodeEpochs(epochs) }),
     ...(mirrored === 1 && { isMirrored: true }),
   };
 }
@@ -154,31 +178,35 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
 function writeTaggedFields(
   writer: ByteWriter,
   values: readonly (number | undefined)[],
-  epochs?: readonly ShareEpochStart[],
+  blobs: readonly (readonly [tag: number, bytes: Uint8Array | undefined])[],
 ): void {
-  writer.uint8([...values, epochs].filter((value) => value !== undefined).length);
+  writer.uint8([...values, ...blobs.map(([, bytes]) => bytes)].filter((value) => value !== undefined).length);
   for (const [tag, value] of values.entries()) {
     if (value !== undefined) writer.uint8(tag).uint8(INT64_BYTES).int64(value);
   }
-  if (epochs === undefined) return;
-  unsigned(writer.uint8(EPOCHS_TAG), epochs.length * EPOCH_BYTES);
-  for (const { epoch, startOffset } of epochs) writer.int32(epoch).int64(startOffset);
+  for (const [tag, bytes] of blobs) if (bytes !== undefined) unsigned(writer.uint8(tag), bytes.length).bytes(bytes);
 }
 
-/** Returns the known fields by their tags. */
+/** Returns the numbers by their tags, and copies of the other fields. */
 function readTagged(reader: ByteReader): {
   values: readonly (number | undefined)[];
-  epochs: ShareEpochStart[] | undefined;
+  blobs: ReadonlyMap<number, Uint8Array> | undefined;
 } {
-  let epochs: ShareEpochStart[] | undefined;
+  let blobs: Map<number, Uint8Array> | undefined;
   const values: (number | undefined)[] = [];
   for (let count = readUnsigned(reader); count > 0; count--) {
     const tag = readUnsigned(reader);
     const bytes = reader.bytes(readUnsigned(reader));
-    if (tag < TAG_COUNT && bytes.length === INT64_BYTES) values[tag] = new ByteReader(bytes).int64();
-    if (tag === EPOCHS_TAG) epochs = decodeEpochs(bytes);
+    if (tag >= TAG_COUNT) blobs = (blobs ?? new Map()).set(tag, new Uint8Array(bytes));
+    else if (bytes.length === INT64_BYTES) values[tag] = new ByteReader(bytes).int64();
   }
-  return { values, epochs };
+  return { values, blobs };
+}
+
+function encodeEpochs(epochs: readonly ShareEpochStart[]): Uint8Array {
+  const writer = new ByteWriter(64);
+  for (const { epoch, startOffset } of epochs) writer.int32(epoch).int64(startOffset);
+  return writer.finish();
 }
 
 function decodeEpochs(bytes: Uint8Array): ShareEpochStart[] {

@@ -39,7 +39,7 @@ import type { ShareSettings } from './share-settings.ts';
 import { completedCount, type Writer } from './share-state.ts';
 import { type ShareStateContext, ShareStateShard } from './share-state-shard.ts';
 import { DELIVERY_COUNT_MAX, type StateBatch, type StoredRecords } from './state-batch.ts';
-import { isWaitingList } from './waiting-list.ts';
+import { areListsValid } from './waiting-list.ts';
 
 /** Interval between checks for states of deleted topics, in ms. */
 const ORPHAN_CHECK_MS = 10 * 60_000;
@@ -182,8 +182,16 @@ export function encodeRecords({ startOffset, batches, totals }: StoredRecords): 
   return { startOffset, batches: batches.map(encodeBatch), totals };
 }
 
-function encodeBatch({ first, end, passedMs, waitingCount, waitingList, ...rest }: StateBatch): ShareStateBatch {
-  return { firstOffset: first, endOffset: end, passedMs, waitingCount, waitingList, ...rest };
+function encodeBatch({
+  first,
+  end,
+  passedMs,
+  waitingCount,
+  waitingList,
+  retryList,
+  ...rest
+}: StateBatch): ShareStateBatch {
+  return { firstOffset: first, endOffset: end, passedMs, waitingCount, waitingList, retryList, ...rest };
 }
 
 /** Returns undefined when the batches are not in order, overlap, or have a state or a count that cannot be stored. */
@@ -195,10 +203,11 @@ export function decodeRecords({ startOffset, batches, totals }: SentRecords): St
     const { firstOffset: first, endOffset: end, state, deliveryCount, dueMs, passedMs, waitingCount } = batch;
     // The copy keeps the state from holding on to the whole message.
     const waitingList = batch.waitingList && new Uint8Array(batch.waitingList);
-    if (waitingList !== undefined && (state !== 'delayed' || !isWaitingList(waitingList))) return undefined;
+    const retryList = batch.retryList && new Uint8Array(batch.retryList);
+    if (!areListsValid(state, batch)) return undefined;
     if (state === 'unspecified' || first < from || end <= first) return undefined;
     if (deliveryCount < 0 || deliveryCount > DELIVERY_COUNT_MAX || (waitingCount ?? 0) < 0) return undefined;
-    decoded.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList });
+    decoded.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList, retryList });
     from = end;
   }
   return { startOffset, batches: decoded, totals };

@@ -8,10 +8,12 @@ import type { StateBatch, StoredRecords } from './state-batch.ts';
 // topic can be compacted, and a small change of a large state needs only a small record.
 
 /**
- * An update is written as long as it has fewer batches than this, or than the square root of the snapshot's batches.
- * Both together then have the fewest bytes.
+ * An update is written as long as it is smaller than this many batches, or than the geometric mean of the snapshot and the
+ * change. Both kinds of record together then have the fewest bytes.
  */
 const UPDATE_BATCHES_MIN = 16;
+/** About the size of a stored batch without lists. */
+const BATCH_BYTES = 40;
 const SNAPSHOT_EPOCH_END = 2 ** 16;
 
 /** The position of the last writer. A write must be newer. */
@@ -42,12 +44,14 @@ export interface ShareStateChange {
 
 export class ShareState {
   #snapshot: ShareStateValue;
+  #snapshotSize: number;
   /** All changes since the snapshot. */
   #update: ShareStateValue;
   #hasUpdate = false;
 
   constructor(snapshot: ShareStateValue) {
     this.#snapshot = snapshot;
+    this.#snapshotSize = sizeInBatches(snapshot.batches);
     this.#update = { ...snapshot, batches: [] };
   }
 
@@ -78,10 +82,12 @@ export class ShareState {
     const { stateEpoch, leaderEpoch, sequence } = writer;
     const value = { stateEpoch, leaderEpoch, sequence, startOffset, totals };
     const update = mergedBatches(this.#update.batches, batches, startOffset);
-    const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt(this.#snapshot.batches.length));
+    // A small write, such as the renewal of a lease, must not cause a snapshot between two usual ones.
+    const changeSize = Math.max(sizeInBatches(batches), (2 * this.#snapshotSize) / (this.#snapshot.batches.length + 1));
+    const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt(this.#snapshotSize * changeSize));
     const known = this.#epochsOf(leaderEpoch);
     const epochs = known ?? opened;
-    if (epochs === known && stateEpoch === this.#snapshot.stateEpoch && update.length <= updateBatchesMax) {
+    if (epochs === known && stateEpoch === this.#snapshot.stateEpoch && sizeInBatches(update) <= updateBatchesMax) {
       return { kind: 'update', value: { ...value, snapshotEpoch, batches: update } };
     }
     const all = this.#overSnapshot(update, startOffset);
@@ -115,6 +121,7 @@ export class ShareState {
   apply({ kind, value }: ShareStateChange): void {
     if (kind === 'snapshot') {
       this.#snapshot = value;
+      this.#snapshotSize = sizeInBatches(value.batches);
       this.#hasUpdate = false;
       this.#update = { ...value, batches: [] };
     } else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) {
@@ -176,6 +183,12 @@ function mergedBatches(
   }
   addBefore(Number.MAX_SAFE_INTEGER);
   return merged;
+}
+
+function sizeInBatches(batches: readonly StateBatch[]): number {
+  let listBytes = 0;
+  for (const { waitingList, retryList } of batches) listBytes += (waitingList?.length ?? 0) + (retryList?.length ?? 0);
+  return batches.length + listBytes / BATCH_BYTES;
 }
 
 function isSameState(left: StateBatch, right: StateBatch): boolean {

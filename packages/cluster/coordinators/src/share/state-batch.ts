@@ -27,6 +27,8 @@ export interface StateBatch {
   readonly waitingCount?: number | undefined;
   /** These records, as in `waiting-list.ts`. With it, all others of the batch are done, whatever their headers say. */
   readonly waitingList?: Uint8Array | undefined;
+  /** The delivery count and due time of each listed record, if some of them wait for a retry. */
+  readonly retryList?: Uint8Array | undefined;
 }
 
 /** What a leader needs to continue. The batches are in order and do not overlap. */

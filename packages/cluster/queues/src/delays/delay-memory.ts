@@ -4,6 +4,8 @@ import type { RecordState } from '../runs/record-state.ts';
 const RUN_BYTES = 500;
 /** Memory of one delayed record: its offset and its due time. */
 const RECORD_BYTES = 16;
+/** Memory of a delivery count, or of a listed offset that was not read yet. */
+const NUMBER_BYTES = 8;
 /**
  * Expected number of records in a delayed run. Neighbours that fit into one run are joined, so runs are at least half
  * full on average.
@@ -16,8 +18,9 @@ const RECORDS_PER_RUN = 512;
 const SMALL_BYTES_MAX = 16 * 1024;
 
 /** Estimates the memory of a run whose records wait for their time or a retry. Other runs count 0. */
-export function delayBytes({ kind, dueMs, waiting }: RecordState): number {
-  if (kind === 'delayed') return RUN_BYTES + RECORD_BYTES * (waiting?.offsets.length ?? 0);
+export function delayBytes({ kind, dueMs, waiting, listed }: RecordState): number {
+  const numbers = (waiting?.deliveryCounts ?? listed)?.length ?? 0;
+  if (kind === 'delayed') return RUN_BYTES + NUMBER_BYTES * numbers + RECORD_BYTES * (waiting?.offsets.length ?? 0);
   return kind === 'available' && dueMs > 0 ? RUN_BYTES : 0;
 }
 

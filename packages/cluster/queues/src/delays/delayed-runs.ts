@@ -1,10 +1,10 @@
 import { type Offset, present } from '@moldau/base';
 import { WAITING_MAX } from '@moldau/coordinators';
 import type { Run } from '../runs/record-runs.ts';
-import { isDone, type RecordState, UNREAD } from '../runs/record-state.ts';
+import { type RecordState, UNREAD, waitingState } from '../runs/record-state.ts';
 import {
-  concatenated,
   countBelow,
+  HELD,
   hasOffset,
   sliceOf,
   type WaitingRecords,
@@ -20,18 +20,8 @@ import {
 // as soon as the rule allows it. A delayed run is always replaced as a whole, because its state lists its offsets.
 //
 // Records that wait behind their key, and cancelled ones, can break the rule for a long time. A partition with many runs
-// therefore joins runs against the rule, and stores such a run with the list of its waiting records.
-
-/**
- * Maximum number of offsets that a run spans for each record that waits in it. The next leader reads the whole span
- * again, so the few delayed records of a busy partition are not joined.
- */
-const SPAN_PER_RECORD = 100;
-/**
- * Number of runs in a partition after which that span doubles, each time. Otherwise sparse records could use up the
- * runs.
- */
-const RUNS_PER_DOUBLING = 1000;
+// therefore joins runs against the rule, and stores such a run with the list of its waiting records. It also
+// takes retries into delayed runs. `run-joins.ts` decides both.
 
 /** Consecutive records of a batch with the same due time. They begin where the previous entry ends. */
 export interface ReadRecords {
@@ -88,12 +78,16 @@ export function folded(
   const left = (begin: Offset, end: Offset): Run<RecordState>[] => {
     if (begin >= end) return [];
     if (run.state.kind === 'unread') return [{ first: begin, end, state: run.state }];
-    const waitingCount =
-      listed === undefined
-        ? Math.max(0, run.state.waitingCount - found)
-        : countBelow(listed, end) - countBelow(listed, begin);
+    const own = listed?.slice(countBelow(listed, begin), countBelow(listed, end));
+    const waitingCount = own?.length ?? Math.max(0, run.state.waitingCount - found);
     // The unread rest must not join its neighbours, or what was just read about them would be lost.
-    return [{ first: begin, end, state: { ...run.state, waitingCount, passedMs: Number.POSITIVE_INFINITY, change } }];
+    return [
+      {
+        first: begin,
+        end,
+        state: { ...run.state, listed: own, waitingCount, passedMs: Number.POSITIVE_INFINITY, change },
+      },
+    ];
   };
   return [...left(run.first, first), ...runs, ...left(from, run.end)];
 }
@@ -135,20 +129,10 @@ export function withHeldRecords(
     };
   }
   if (state.kind !== 'available' || state.isHeld === isHeld) return { runs: [], count: 1 };
-  // A delayed run keeps only the times of the headers, so a record with attempts or another due time cannot join one.
-  const isAsRead = state.deliveryCount === 0 && state.dueMs === state.passedMs;
-  if (!isHeld || !isAsRead) return { runs: [{ first, end: first + 1, state: { ...state, isHeld } }], count: 1 };
+  if (!isHeld || !isAsRead(state)) return { runs: [{ first, end: first + 1, state: { ...state, isHeld } }], count: 1 };
   const held = offsets.slice(at, countBelow(offsets, Math.min(run.end, first + WAITING_MAX)));
   const end = present(held.at(-1), 'a held record') + 1;
-  const all = Array.from({ length: end - first }, (_, index) => first + index);
-  const waiting = withHeld(
-    waitingRecords(
-      all,
-      all.map(() => state.dueMs),
-    ),
-    held,
-    true,
-  );
+  const waiting = withHeld(eachOf({ first, end, state }), held, true);
   return { runs: [runOf(first, end, waiting, { passedMs: UNREAD.passedMs, change })], count: held.length };
 }
 
@@ -167,7 +151,7 @@ export function withRecord(
     runOf(first, offset, sliceOf(waiting, 0, index), rest),
     {
       ...own,
-      state: { ...UNREAD, ...fields, passedMs: present(waiting.times[index], 'the time of a waiting record') },
+      state: { ...UNREAD, ...pastOf(state, index), ...fields },
     },
     runOf(offset + 1, end, sliceOf(waiting, index + 1), rest),
   ].filter((run) => run.first < run.end);
@@ -190,11 +174,14 @@ export function woken(
   };
   for (let index = 0; index < offsets.length && count < of.recordsMax; index++) {
     const offset = offsets[index] ?? of.end;
-    const passedMs = readyTimes[index] ?? 0;
     if (offset >= of.end) break;
-    if (offset < of.first || passedMs > of.wallMs) continue;
+    if (offset < of.first || (readyTimes[index] ?? 0) > of.wallMs) continue;
     endPart(offset, index);
-    runs.push({ first: offset, end: offset + 1, state: { ...UNREAD, kind: 'available', passedMs, change } });
+    runs.push({
+      first: offset,
+      end: offset + 1,
+      state: { ...UNREAD, kind: 'available', ...pastOf(run.state, index), change },
+    });
     [first, firstIndex] = [offset + 1, index + 1];
     count++;
   }
@@ -223,34 +210,35 @@ export function fromOffset(
 }
 
 /**
- * Returns the state of two neighbours as one run, of which at least one is delayed.
- *
- * @param size `length` of the joined run, and the number of `runs` in the partition
- * @param mayList whether the joined run may need a stored list of its waiting offsets
+ * Returns the block of a long available run around the offset as a delayed run, in which a cancelled record costs no runs.
+ * Any other run is returned as it is.
  */
-export function joinedDelayed(
-  left: RecordState,
-  right: RecordState,
-  size: { readonly length: number; readonly runs: number },
-  mayList: () => boolean,
-): RecordState | undefined {
-  const [delayed, other] = left.kind === 'delayed' ? [left, right] : [right, left];
-  const isOfSameKind = other.kind === 'delayed' && (left.waiting === undefined) === (right.waiting === undefined);
-  if (!isOfSameKind && !isDone(other)) return undefined;
-  if (left.listed !== undefined || right.listed !== undefined) return undefined;
-  // A restored run is read from its start, which must not move back.
-  if (isDone(left) && right.waiting === undefined) return undefined;
-  const waitingCount = left.waitingCount + right.waitingCount;
-  const dueMs = isOfSameKind ? Math.min(left.dueMs, right.dueMs) : delayed.dueMs;
-  const passedMs = Math.max(left.passedMs, right.passedMs);
-  const lengthMax = waitingCount * SPAN_PER_RECORD * 2 ** (size.runs / RUNS_PER_DOUBLING);
-  if (waitingCount > WAITING_MAX || size.length > lengthMax) return undefined;
-  if (passedMs >= dueMs && (delayed.waiting === undefined || !mayList())) return undefined;
-  const waiting =
-    left.waiting === undefined || right.waiting === undefined
-      ? delayed.waiting
-      : concatenated(left.waiting, right.waiting);
-  return { ...delayed, dueMs, passedMs, waitingCount, waiting, change: Math.max(left.change, right.change) };
+export function delayedBlock(run: Run<RecordState>, offset: Offset): Run<RecordState> {
+  const { state } = run;
+  if (state.kind !== 'available' || state.isHeld || !isAsRead(state)) return run;
+  const blockStart = offset - (offset % WAITING_MAX);
+  const [first, end] = [Math.max(run.first, blockStart), Math.min(run.end, blockStart + WAITING_MAX)];
+  return runOf(first, end, eachOf({ first, end, state }), { passedMs: UNREAD.passedMs, change: state.change });
+}
+
+/** Returns the records of a short available run one by one. */
+export function eachOf({ first, end, state }: Run<RecordState>): WaitingRecords {
+  const offsets = Array.from({ length: end - first }, (_, index) => first + index);
+  const all = (value: number): number[] => offsets.map(() => value);
+  return waitingRecords(offsets, all(state.dueMs), state.isHeld ? all(HELD) : undefined, all(state.deliveryCount));
+}
+
+/** Whether the log tells all about these available records: they have no attempts, and the time of their headers. */
+function isAsRead({ deliveryCount, dueMs, passedMs }: RecordState): boolean {
+  return deliveryCount === 0 && dueMs === passedMs;
+}
+
+/** Returns what the record with this index takes along when it leaves its delayed run. */
+function pastOf({ waiting, passedMs }: RecordState, index: number): Pick<RecordState, 'deliveryCount' | 'passedMs'> {
+  const deliveryCount = waiting?.deliveryCounts?.[index] ?? 0;
+  // Of the time in a retry's header, the run keeps only an upper bound.
+  if (deliveryCount > 0) return { deliveryCount, passedMs };
+  return { deliveryCount, passedMs: present(waiting?.times[index], 'the time of a waiting record') };
 }
 
 /** Returns a run in which these records wait, and all others are done. */
@@ -260,7 +248,5 @@ function runOf(
   waiting: WaitingRecords,
   of: Pick<RecordState, 'passedMs' | 'change'>,
 ): Run<RecordState> {
-  const { offsets, dueMs } = waiting;
-  if (offsets.length === 0) return { first, end, state: { ...UNREAD, ...of, kind: 'archived' } };
-  return { first, end, state: { ...UNREAD, ...of, kind: 'delayed', dueMs, waitingCount: offsets.length, waiting } };
+  return { first, end, state: waitingState(waiting, of) };
 }

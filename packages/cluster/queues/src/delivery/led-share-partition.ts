@@ -210,7 +210,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   async #readAndAlter(offset: Offset, action: JobAction): Promise<JobOutcome> {
     const state = this.#currentState();
     for (let range = state.toRead(offset); range !== undefined; range = this.#currentState().toRead(offset)) {
-      if (!state.mayAlter && state.isNew(offset)) break;
+      if (!state.mayAlter(offset, action) && state.isNew(offset)) break;
       await this.#reader.readIntoState(state, range);
     }
     const predecessorMs = offset < this.#leader.epochStart ? this.#lease.predecessorEndWallMs : -1;

@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
-import { allowsFoldedDelays, allowsJobs, type ShareGroupConfig } from '@moldau/metadata';
+import { allowsFoldedDelays, allowsFoldedRetries, allowsJobs, type ShareGroupConfig } from '@moldau/metadata';
 import type { Partition, TurnTask } from '../broker-view.ts';
 import type { DeadLetterContext } from '../dead-letters/dead-letter-producer.ts';
 import type { DelayMemory } from '../delays/delay-memory.ts';
@@ -34,7 +34,13 @@ export interface ShareOwner extends TurnTask {
 export function shareRules({ broker }: ShareContext, config: ShareGroupConfig): ShareRules {
   const { features } = broker.image();
   const hasDeadLetters = config.deadLetterTopic !== '';
-  return { ...config, hasDeadLetters, foldsDelays: allowsFoldedDelays(features), listsWaiting: allowsJobs(features) };
+  return {
+    ...config,
+    hasDeadLetters,
+    foldsDelays: allowsFoldedDelays(features),
+    listsWaiting: allowsJobs(features),
+    foldsRetries: allowsFoldedRetries(features),
+  };
 }
 
 /**

@@ -13,8 +13,8 @@ export interface Run<S> {
  */
 export type Measure<S> = (state: S) => number;
 
-/** Returns the state of two neighbours as one run of this length; undefined when they must stay apart. */
-type Join<S> = (left: S, right: S, length: number) => S | undefined;
+/** Returns the state of two neighbours as one run; undefined when they must stay apart. */
+type Join<S> = (left: Run<S>, right: Run<S>) => S | undefined;
 
 /**
  * Maximum number of runs in a block: about the square root of the limit of runs. A change copies one block, and a
@@ -159,7 +159,7 @@ export class RecordRuns<S> {
     const joined: Run<S>[] = [];
     for (const run of runs) {
       const before = joined.at(-1);
-      const state = before && this.#join(before.state, run.state, run.end - before.first);
+      const state = before && this.#join(before, run);
       if (before === undefined || state === undefined) joined.push(run);
       else joined[joined.length - 1] = { first: before.first, end: run.end, state };
     }

@@ -1,6 +1,13 @@
 import { assert, type Offset } from '@moldau/base';
-import { decodeWaitingList, encodeWaitingList, type StateBatch, type StoredState } from '@moldau/coordinators';
-import type { WaitingRecords } from './waiting-records.ts';
+import {
+  decodeRetryList,
+  decodeWaitingList,
+  encodeRetryList,
+  encodeWaitingList,
+  type StateBatch,
+  type StoredState,
+} from '@moldau/coordinators';
+import { type WaitingRecords, waitingRecords } from './waiting-records.ts';
 
 /** The state of a run of records. */
 export interface RecordState {
@@ -15,8 +22,8 @@ export interface RecordState {
   /** Number of the last change that must be stored; 0: none. */
   readonly change: number;
   /**
-   * The latest due time in the records' headers, without the records that wait in a `delayed` run. Infinite if it is
-   * unknown.
+   * The latest due time in the records' headers, without the records that wait in a `delayed` run for their first
+   * delivery. Infinite if it is unknown.
    */
   readonly passedMs: number;
   /** Number of records that wait in a `delayed` run. */
@@ -65,7 +72,9 @@ export function isFinished(state: RecordState): boolean {
  * done ones.
  */
 export function listOf({ waiting, listed, passedMs, dueMs }: RecordState): readonly Offset[] | undefined {
-  return waiting !== undefined && passedMs >= dueMs ? waiting.offsets : listed;
+  return waiting !== undefined && (passedMs >= dueMs || waiting.deliveryCounts !== undefined)
+    ? waiting.offsets
+    : listed;
 }
 
 /**
@@ -99,8 +108,23 @@ export function joinedEqual(left: RecordState, right: RecordState): RecordState 
   return later.passedMs === passedMs ? later : { ...later, passedMs };
 }
 
+/** Returns the state of a run in which these records wait, and all others are done. */
+export function waitingState(
+  waiting: WaitingRecords,
+  { passedMs, change }: Pick<RecordState, 'passedMs' | 'change'>,
+): RecordState {
+  const { offsets, dueMs } = waiting;
+  if (offsets.length === 0) return { ...UNREAD, passedMs, change, kind: 'archived' };
+  return { ...UNREAD, passedMs, change, kind: 'delayed', dueMs, waitingCount: offsets.length, waiting };
+}
+
 export function restoredState(batch: StateBatch): RecordState {
   const { state: kind, deliveryCount, dueMs, passedMs = Number.POSITIVE_INFINITY } = batch;
+  const retries = decodeRetryList(batch);
+  if (retries !== undefined) {
+    const { offsets, times, deliveryCounts } = retries;
+    return waitingState(waitingRecords(offsets, times, times, deliveryCounts), { passedMs, change: 0 });
+  }
   // The coordinator may have cut the batch.
   const waitingCount = kind === 'delayed' ? Math.min(batch.waitingCount ?? 0, batch.end - batch.first) : 0;
   const listed = batch.waitingList && decodeWaitingList(batch.waitingList, batch);
@@ -119,5 +143,15 @@ export function storedState(state: RecordState, foldsDelays: boolean): Omit<Stat
   assert(kind !== 'unread', 'unread records have no changes');
   if (kind !== 'delayed') return { state: kind, deliveryCount, dueMs, passedMs };
   const list = listOf(state);
-  return { state: kind, deliveryCount, dueMs, passedMs, waitingCount, waitingList: list && encodeWaitingList(list) };
+  const { times = [], deliveryCounts } = state.waiting ?? {};
+  const retryList = deliveryCounts && encodeRetryList({ times, deliveryCounts });
+  return {
+    state: kind,
+    deliveryCount,
+    dueMs,
+    passedMs,
+    waitingCount,
+    waitingList: list && encodeWaitingList(list),
+    retryList,
+  };
 }

@@ -39,7 +39,7 @@ export function* unfinishedIn({ first, end, state }: Run<RecordState>, from: Off
       end: offset + 1,
       kind: waiting === undefined ? 'unread' : 'waiting',
       dueMs: waiting?.times[index] ?? dueMs,
-      deliveryCount,
+      deliveryCount: waiting?.deliveryCounts?.[index] ?? deliveryCount,
       isHeld: waiting?.readyTimes[index] === HELD,
     };
   }

@@ -8,11 +8,10 @@ import { countBelow } from './waiting-records.ts';
 // often, a block of offsets becomes one run that lists those which are not done. It has the form of a restored `delayed`
 // run with the time 0, and is read in its turn like other unread records.
 
-/**
- * Number of runs from which a block gets a list. The room for lists is limited, and is kept for the blocks that save
- * most.
- */
+/** Number of runs from which a block gets a list, which takes more memory than a few runs. */
 const BLOCK_RUNS_MIN = 8;
+/** Number of runs in the partition from which each block with a cancelled record gets a list. */
+const SCARCE_RUNS_MIN = 5000;
 
 interface Cancellation {
   readonly offset: Offset;
@@ -37,7 +36,7 @@ export function listUnread(runs: RecordRuns<RecordState>, of: Cancellation): voi
   }
   if (offset < first) return;
   const joined = inBlock.filter((run) => run.end > first && run.first < end);
-  const mayBegin = of.mayBeginList && inBlock.length >= BLOCK_RUNS_MIN;
+  const mayBegin = of.mayBeginList && (inBlock.length >= BLOCK_RUNS_MIN || runs.count >= SCARCE_RUNS_MIN);
   if (!joined.some(({ state }) => isUnread(state) && (mayBegin || state.listed !== undefined))) return;
   const parts = joined.map((run) => openOffsets(run.state, Math.max(run.first, first), Math.min(run.end, end)));
   const listed = parts.reduce((all, part) => all.concat(part), []);
@@ -52,6 +51,7 @@ export function listUnread(runs: RecordRuns<RecordState>, of: Cancellation): voi
  * as a whole.
  */
 function fitsList({ first, end, state }: Run<RecordState>, within: Omit<Run<RecordState>, 'state'>): boolean {
+  if (state.waiting?.deliveryCounts !== undefined) return false;
   if (state.kind === 'delayed')
     return (state.waiting ?? state.listed) !== undefined && first >= within.first && end <= within.end;
   if (state.kind === 'available') return state.deliveryCount === 0 && state.dueMs !== DUE_BY_REQUEST;

@@ -21,9 +21,8 @@ interface Alteration {
 
 /** Applies an action to a job that was read, if the job waits. @throws RequestError */
 export function alterJob(state: SharePartition, { offset, action, deliveredUntilMs }: Alteration): JobOutcome {
-  if (!state.mayAlter) {
-    const message =
-      'too many jobs of the partition were cancelled or wait for a retry; let workers finish some, and try again';
+  if (!state.mayAlter(offset, action)) {
+    const message = 'the partition cannot store more changes of single jobs; let workers finish some, and try again';
     throw new RequestError('POLICY_VIOLATION', message);
   }
   const [job] = state.unfinished(offset);

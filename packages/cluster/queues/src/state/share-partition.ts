@@ -3,15 +3,16 @@ import { DELIVERY_COUNT_MAX, type StateChanges, type StoredRecords } from '@mold
 import type { ShareTotals } from '@moldau/proto';
 import { delayBytes } from '../delays/delay-memory.ts';
 import {
+  delayedBlock,
   firstDue,
   folded,
   fromOffset,
-  joinedDelayed,
   type ReadRecords,
   readState,
   withRecord,
   woken,
 } from '../delays/delayed-runs.ts';
+import { hasRoomInLists, type JoinedPartition, joinedRuns, mayList } from '../delays/run-joins.ts';
 import { type KeyedRecord, KeyOrder } from '../order/key-order.ts';
 import { hasOneAttemptLeft, type ReadyTimes, readyTimes } from '../runs/ready-times.ts';
 import { RecordRuns, type Run } from '../runs/record-runs.ts';
@@ -20,8 +21,6 @@ import {
   isDone,
   isFinished,
   isUnread,
-  joinedEqual,
-  listOf,
   needsReading,
   type RecordState,
   restoredState,
@@ -48,7 +47,7 @@ import type { QueueTally } from './queue-tally.ts';
 
 /**
  * Maximum number of runs. Above it no record behind the end offset is read. It bounds the records that wait: a run has
- * one that waits for its retry, or up to 1,024 that are delayed.
+ * up to 128 that wait for a retry, or up to 1,024 that are delayed.
  */
 export const RUNS_MAX = 20_000;
 /**
@@ -57,16 +56,10 @@ export const RUNS_MAX = 20_000;
  */
 const RUNS_WITH_WOKEN_MAX = 30_000;
 /**
- * Number of runs from which runs are joined even if the result must be stored with a list of its waiting offsets. A few
- * runs cost less than lists.
+ * Number of runs from which an action splits no more of them. A job that is made due keeps a run, and such jobs must not
+ * stop the partition. A cancelled one joins its neighbours, so that limit only bounds the stored state.
  */
-const RUNS_WITH_LISTS_MIN = 100;
-/** Maximum number of records in those lists. Each takes up to about 4 bytes of the stored state. */
-const LISTED_MAX = 500_000;
-/** Number of listed records from which unread records get no new list. The remaining room is needed when they are read. */
-const LISTED_UNREAD_MAX = 400_000;
-/** Share of the runs above which no job is cancelled, so that cancelling alone cannot stop a partition. */
-const ALTERED_RUNS_SHARE = 0.9;
+const ALTERED_RUNS_MAX: Record<JobAction, number> = { run: 18_000, cancel: 50_000 };
 
 /**
  * Minimum number of attempts before a record's deliveries get smaller. Otherwise that begins at half of the delivery
@@ -129,6 +122,8 @@ export interface ShareRules {
   readonly foldsDelays: boolean;
   /** Whether the stored state may list the waiting records of a run. */
   readonly listsWaiting?: boolean;
+  /** Whether those lists may have retries. Otherwise each retry is a run. */
+  readonly foldsRetries?: boolean;
   /** Whether a record waits until all earlier ones with its key are finished. */
   readonly isOrderedByKey?: boolean;
 }
@@ -183,11 +178,7 @@ export class SharePartition {
     this.#storedStart = stored.startOffset;
     this.#givenUp = stored.totals?.givenUp ?? 0;
     this.#deleted = stored.totals?.deleted ?? 0;
-    const mayList = (): boolean => this.#mayList(LISTED_MAX);
-    this.#runs = new RecordRuns(stored.startOffset, (left, right, length) => {
-      if (left.kind !== 'delayed' && right.kind !== 'delayed') return joinedEqual(left, right);
-      return joinedDelayed(left, right, { length, runs: this.runs }, mayList);
-    });
+    this.#runs = new RecordRuns(stored.startOffset, (left, right) => joinedRuns(left, right, this.#joined));
     for (const batch of stored.batches) {
       if (batch.end <= this.#runs.endOffset) continue;
       this.#runs.append(batch.first, UNREAD);
@@ -203,9 +194,11 @@ export class SharePartition {
 
   set rules(rules: ShareRules) {
     const beginsToFold = rules.foldsDelays && !this.#rules.foldsDelays;
+    const beginsToFoldRetries = rules.foldsRetries && !this.#rules.foldsRetries;
     if (rules.deliveriesMax !== this.#rules.deliveriesMax) this.#times = readyTimes(rules.deliveriesMax);
     this.#rules = rules;
     this.#applyOrder();
+    if (beginsToFoldRetries) this.#runs.set([...this.#runs.within()]);
     if (!beginsToFold) return;
     // The records that wait are read again, and then take fewer runs.
     this.#runs.update(this.startOffset, this.endOffset, (state) => {
@@ -340,9 +333,11 @@ export class SharePartition {
     return run !== undefined && needsReading(run.state) ? run : undefined;
   }
 
-  /** Whether {@link alter} may split a run. Part of the runs is kept for deliveries. */
-  get mayAlter(): boolean {
-    return this.runs < RUNS_MAX * ALTERED_RUNS_SHARE;
+  /** Whether there is room for the runs that {@link alter} may add. */
+  mayAlter(offset: Offset, action: JobAction): boolean {
+    const run = this.#runs.at(offset);
+    const splitsNothing = run !== undefined && (run.end - run.first === 1 || isFinished(run.state));
+    return splitsNothing || offset < this.startOffset || this.runs < ALTERED_RUNS_MAX[action];
   }
 
   /**
@@ -357,17 +352,17 @@ export class SharePartition {
       action === 'cancel'
         ? ({ kind: 'archived', dueMs: 0 } as const)
         : ({ kind: 'available', dueMs: DUE_BY_REQUEST } as const);
-    this.#runs.set(withRecord(run, offset, { ...fields, change }));
+    const mayBeginList = mayList(this.#joined);
+    const part = action === 'cancel' && mayBeginList ? delayedBlock(run, offset) : run;
+    this.#runs.set(withRecord(part, offset, { ...fields, change }));
     this.#advance();
     const keptEnd = Math.max(this.#order?.end ?? this.startOffset, this.#logStart);
-    listUnread(this.#runs, { offset, change, keptEnd, mayBeginList: this.#mayList(LISTED_UNREAD_MAX) });
+    if (hasRoomInLists(this.#runs)) listUnread(this.#runs, { offset, change, keptEnd, mayBeginList });
     this.#advance();
   }
 
-  #mayList(listedMax: number): boolean {
-    return (
-      this.rules.listsWaiting === true && this.runs >= RUNS_WITH_LISTS_MIN && this.#runs.sum(listedCount) < listedMax
-    );
+  get #joined(): JoinedPartition {
+    return { runs: this.#runs, rules: this.#rules, unstoredChange: this.#storedChange + 1 };
   }
 
   /** Adds the records that wait or are delayed to the tally. Returns those that cannot be told apart without reading. */
@@ -709,10 +704,6 @@ export class SharePartition {
 
 function restoredMs(state: RecordState): number {
   return needsReading(state) && !isUnread(state) ? state.dueMs : Number.POSITIVE_INFINITY;
-}
-
-function listedCount(state: RecordState): number {
-  return listOf(state)?.length ?? 0;
 }
 
 function unlockedMs({ kind, lockEndMs }: RecordState): number {

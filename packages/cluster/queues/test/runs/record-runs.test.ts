@@ -6,7 +6,7 @@ import { RecordRuns, type Run } from '../../src/runs/record-runs.ts';
 const itself = (state: number): number => state;
 
 function filled(states: readonly number[]): RecordRuns<number> {
-  const runs = new RecordRuns<number>(0, (left, right) => (left === right ? left : undefined));
+  const runs = new RecordRuns<number>(0, (left, right) => (left.state === right.state ? left.state : undefined));
   for (const [offset, state] of states.entries()) runs.append(offset + 1, state);
   return runs;
 }

@@ -1228,9 +1228,11 @@ export interface ShareStateBatch {
   readonly waitingCount: number | undefined;
   /** The records that wait in a DELAYED batch, if their times do not tell them from the others. From level 17 on. */
   readonly waitingList: Uint8Array | undefined;
+  /** The delivery count and the due time of each record of that list, if some wait for a retry. From level 18 on. */
+  readonly retryList: Uint8Array | undefined;
 }
 export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<ShareStateBatch>({
-  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined, waitingList: undefined }),
+  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined, waitingList: undefined, retryList: undefined }),
   write(w, m) {
     if (m.firstOffset !== 0) int64Write(w.uint32(8), m.firstOffset);
     if (m.endOffset !== 0) int64Write(w.uint32(16), m.endOffset);
@@ -1240,6 +1242,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     if (m.passedMs !== undefined) int64Write(w.uint32(48), m.passedMs);
     if (m.waitingCount !== undefined) int64Write(w.uint32(56), m.waitingCount);
     if (m.waitingList !== undefined) w.uint32(66).bytes(m.waitingList);
+    if (m.retryList !== undefined) w.uint32(82).bytes(m.retryList);
   },
   read(r, end) {
     let firstOffset: number = 0;
@@ -1250,6 +1253,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     let passedMs: number | undefined = undefined;
     let waitingCount: number | undefined = undefined;
     let waitingList: Uint8Array | undefined = undefined;
+    let retryList: Uint8Array | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1277,11 +1281,14 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
         case 66:
           waitingList = r.ownBytes();
           break;
+        case 82:
+          retryList = r.ownBytes();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList };
+    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList, retryList };
   },
 });
 
