@@ -174,7 +174,7 @@ function wireTimeline(
 ): Parts<'workReports' | 'timeline'> {
   const { nodeId, keepsTimeline = false } = config;
   const image = () => observer.image;
-  const isInTouch = () => !lease.fenced && !lease.over(ports.clock.nowMs());
+  const isInTouch = () => lease.isInTouch(ports.clock.nowMs());
   const workReports = new BrokerReports(ports, { nodeId, image, isInTouch, catchesUp: keepsTimeline });
   const timeline: BrokerTimeline = new BrokerTimeline(ports, logger, {
     nodeId,

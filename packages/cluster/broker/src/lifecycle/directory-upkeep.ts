@@ -9,6 +9,9 @@ import {
 } from '@moldau/metadata';
 import type { BrokerParts } from './broker-parts.ts';
 
+/** Share of free space below which retention does not wait for the controller. A full disk would stop all producers. */
+const FREE_SHARE_MIN = 0.25;
+
 /** Keeps the data directories in step with the cluster: their features, their age clocks, and the return of offline ones. */
 export class DirectoryUpkeep {
   readonly #parts: BrokerParts;
@@ -55,11 +58,13 @@ export class DirectoryUpkeep {
   }
 
   applyRetention(): void {
-    const { directories, ports, share, strays } = this.#parts;
+    const { directories, lease, ports, share, strays } = this.#parts;
     const dated = directories.online.filter((directory) => this.#setAgeClock(directory));
-    for (const directory of dated) directory.applyRetention();
+    // A broker that is cut off does not know of a new queue or a longer retention, and would delete their records.
+    const deleting = lease.isInTouch(ports.clock.nowMs()) ? dated : dated.filter(isShortOfSpace);
+    for (const directory of deleting) directory.applyRetention();
     strays.review(dated).catch(ports.stopProcess);
-    if (dated.length < directories.online.length) return;
+    if (dated.length < directories.online.length || deleting.length === 0) return;
     share.storage.applyRetention();
   }
 
@@ -111,4 +116,9 @@ export class DirectoryUpkeep {
     this.#dated.add(directory);
     return true;
   }
+}
+
+function isShortOfSpace(directory: LogDirectory): boolean {
+  const space = directory.space();
+  return space !== undefined && space.roomBytes < space.totalBytes * FREE_SHARE_MIN;
 }

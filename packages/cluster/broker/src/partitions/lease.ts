@@ -46,6 +46,11 @@ export class Lease {
     return this.#fenced;
   }
 
+  /** Whether the broker is unfenced and its lease runs. Otherwise its metadata may be outdated. */
+  isInTouch(nowMs: number): boolean {
+    return !this.#fenced && !this.over(nowMs);
+  }
+
   over(nowMs: number): boolean {
     return nowMs >= this.#endMs;
   }

@@ -3,18 +3,21 @@ import { Client, string } from '@moldau/client';
 import type { PartitionLog } from '@moldau/log';
 import { topicByName } from '@moldau/metadata';
 import type { ProduceResult } from '@moldau/proto';
-import { BatchBuilder, isControl, readBatchRecords, splitBatches } from '@moldau/records';
+import { BatchBuilder, isControl, JOB_GROUP, readBatchRecords, splitBatches } from '@moldau/records';
 import type { BrokerConfig } from '../../src/config.ts';
 import { ShareWorld } from './share-world.ts';
 
 /** Records expire after a second, and a segment holds one or two batches of {@link fillers}. */
 export const EXPIRING = { 'retention.ms': '1000', 'segment.bytes': '4096', 'delete.retention.ms': '0' };
 
-/** The value of a record, and its header `deliver-after`. */
-export type Job = readonly [text: string, delay?: string];
+/** The value of a record, its header `deliver-after`, and the only queue that gets it. */
+export type Job = readonly [text: string, delay?: string | undefined, group?: string];
 
-export function fillers(count: number): Job[] {
-  return Array.from({ length: count }, (): Job => ['x'.repeat(400)]);
+export function fillers(count: number, group?: string): Job[] {
+  return Array.from(
+    { length: count },
+    (): Job => (group === undefined ? ['x'.repeat(400)] : ['x'.repeat(400), undefined, group]),
+  );
 }
 
 /** Brokers with the topic `q`, whose declared queue is `g`. */
@@ -70,8 +73,9 @@ export class QueueWorld extends ShareWorld {
   /** Sends one batch. */
   async send(jobs: readonly Job[]): Promise<ProduceResult> {
     const builder = new BatchBuilder();
-    for (const [text, delay] of jobs) {
+    for (const [text, delay, group] of jobs) {
       const headers = delay === undefined ? [] : [{ name: 'deliver-after', value: utf8Encode(delay) }];
+      if (group !== undefined) headers.push({ name: JOB_GROUP, value: utf8Encode(group) });
       builder.append({ key: null, value: utf8Encode(text), headers }, Math.floor(this.client.clock.wallMs()));
     }
     const producer = this.producer(this.leader);

@@ -69,6 +69,9 @@ export interface PartitionLog extends LogStatus {
   /** The declared queues have finished all records below this offset. 0 while that is unknown; Infinity without queues. */
   readonly finishedEnd: Offset;
 
+  /** What {@link setUnfinished} has last set, unless the log has forgotten it. */
+  readonly unfinished: UnfinishedRecords | undefined;
+
   /**
    * Tells what the declared queues have not finished; undefined if that is unknown. The cleaner removes the other records
    * from expired segments, unless the log is tiered. The log forgets it when its queues change, or it is truncated.

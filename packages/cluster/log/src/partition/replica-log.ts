@@ -273,6 +273,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return this.#hold === undefined ? Infinity : (this.#hold.unfinished?.first ?? 0);
   }
 
+  get unfinished(): UnfinishedRecords | undefined {
+    return this.#hold?.unfinished;
+  }
+
   setUnfinished(unfinished: UnfinishedRecords | undefined): void {
     if (this.#hold !== undefined) this.#hold.unfinished = unfinished;
   }

@@ -7,6 +7,7 @@ import { type PartitionManifest, startingAt } from '../formats/partition-manifes
 import { evictedTimes } from '../reads/evicted-times.ts';
 import { RemoteLog } from '../reads/remote-log.ts';
 import type { LedManifest } from './led-manifest.ts';
+import type { ManifestChange } from './manifest-commits.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { evictedRetainedFrom } from './tree/retention.ts';
 
@@ -54,4 +55,23 @@ export async function retained({ cache, ports }: TieringContext, led: LedManifes
   const times = isKnown ? base.evictedTimes : await evictedTimes(remote, log.startOffset);
   led.measured = { start: manifest.start, firstMs: isHeld ? undefined : firstMs, isHeld };
   return isSame && times === base.evictedTimes ? base : { ...manifest, bytes, evictedTimes: times };
+}
+
+/**
+ * Notes what the logs know of their declared queues, which may be minutes old. The result leaves out the changes that
+ * delete records of a queue whose offsets were reset since.
+ */
+export function queueCheck(
+  leds: readonly LedManifest[],
+): (changes: readonly ManifestChange[]) => Promise<ManifestChange[]> {
+  const known = new Map(leds.map((led) => [led, led.partition.log.unfinished]));
+  return async (changes) => {
+    const answers = await Promise.all(
+      changes.map(async ({ led, base, next }) => {
+        const unfinished = known.get(led) ?? led.partition.log.unfinished;
+        return unfinished === undefined || next.start === base.start || (await unfinished.confirm());
+      }),
+    );
+    return changes.filter((_, at) => answers[at]);
+  };
 }

@@ -7,7 +7,7 @@ import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
 import { expected } from './failures.ts';
 import type { LedManifest } from './led-manifest.ts';
 import type { ManifestChange } from './manifest-commits.ts';
-import { retained, retainedOnDisk } from './retention.ts';
+import { queueCheck, retained, retainedOnDisk } from './retention.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 import type { LocalLog } from './tree/local-batches.ts';
 import { performTruncation, withoutTail, withTruncation } from './tree/truncation.ts';
@@ -29,19 +29,24 @@ const TRUNCATION_DAMAGE_WAIT_MS = 60_000;
 export async function retentionRound(context: TieringContext, leds: readonly LedManifest[]): Promise<void> {
   const { commits, freeze } = context;
   for (const led of leds) led.failure = undefined;
+  const confirmed = queueCheck(leds);
+  const commit = async (changes: readonly ManifestChange[]): Promise<void> => {
+    const allowed = await confirmed(changes);
+    if (!freeze.isOn) await commits.commit(allowed);
+  };
   // Handle the partitions whose oldest records are on the disk first, since they need no request to the bucket.
   const onDisk = leds
     .filter((led) => led.isReady)
     .map((led) => ({ led, base: led.manifest, next: retainedOnDisk(led, led.manifest) }))
     .filter(({ base, next }) => next.start > base.start);
-  if (!freeze.isOn && onDisk.length > 0) await commits.commit(onDisk);
+  if (onDisk.length > 0) await commit(onDisk);
   const { changes, outage } = await gather(
     context,
     leds.toReversed(),
     () => true,
     (led) => retained(context, led),
   );
-  if (!freeze.isOn) await commits.commit(changes);
+  await commit(changes);
   if (outage !== undefined) throw outage;
 }
 

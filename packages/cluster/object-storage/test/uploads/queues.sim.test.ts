@@ -1,5 +1,5 @@
 import { Client, string } from '@moldau/client';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { ForkWorld } from '../backups/forks/fork-world.ts';
 import { RECORDS, RestoreWorld } from '../backups/restore/restore-world.ts';
 import { numbered, type TieredWorld } from '../support/tiered-world.ts';
@@ -63,4 +63,58 @@ test('tiered queue: retention by size keeps its jobs through a restore, until th
   await fresh.run(2000);
   expect(await work(fresh, RECORDS.length)).toHaveLength(RECORDS.length);
   await fresh.until(() => fresh.led.history.startOffset === RECORDS.length);
+});
+
+/** Returns a queue whose first job waits for a minute. That job and 30 finished ones are only in the bucket. */
+async function withDistantJob(seed: string): Promise<{ world: ForkWorld; client: Client }> {
+  const world = await ForkWorld.newest(seed);
+  await world.configure({ ...QUEUE, 'retention.ms': '1000' });
+  const client = new Client(world.client, { bootstrap: ['broker-1:19100'] });
+  await world.settle(client.producer({ value: string() }).send('t', { value: 'distant' }, { delay: '1m' }));
+  await world.write(numbered(30));
+  await work(world, 30);
+  await world.evicted();
+  return { world, client };
+}
+
+test.for([{ kind: 'unavailable' }, { kind: 'slow', delayMs: 20_000 }] as const)(
+  'tiered queue: a due job in a bucket that is $kind does not hold up newer jobs',
+  async (fault) => {
+    const { world, client } = await withDistantJob(fault.kind);
+    await world.settle(client.admin().runJob({ group: 'q', topic: 't', id: '@0:0' }));
+    world.bucket.inject({ ...fault, keyPart: 'objects/' });
+    await world.restart(world.leaderId);
+    const ran: number[] = [];
+    await world.settle(client.worker('t', { group: 'q' }, ({ offset }) => void ran.push(Number(offset))).ready);
+    await world.write(['k=new']);
+    await world.run(3000);
+    expect(ran).toEqual([31]);
+    world.bucket.heal();
+    await world.until(() => ran.includes(0));
+  },
+);
+
+test('tiered queue: a job that keeps many finished ones in the bucket is a problem, but does not fill the queue', async () => {
+  const { world } = await withDistantJob('held');
+  await world.configure({ 'queue.max.bytes': '200' });
+  await world.run(2000);
+  expect(world.broker(world.leaderId).share.problems()).toMatchObject([
+    { kind: 'queue-holding', cause: expect.stringContaining('not finished offset 0') },
+  ]);
+  await world.write(['k=v']);
+});
+
+test('tiered queue: a reset of its offsets saves jobs that expire before the next check of retention', async () => {
+  const world = await ForkWorld.newest('reset');
+  await world.configure(QUEUE);
+  await world.write(numbered(10));
+  await work(world, 10);
+  await world.until(() => world.led.log.finishedEnd === 10);
+  const { share } = world.broker(world.leaderId);
+  // Checks are minutes apart by default, and rounds of uploads only seconds.
+  vi.spyOn(share.storage, 'applyRetention').mockReturnValue();
+  await world.settle(share.states.reset('q', [{ topicId: world.topicId, partition: 0, startOffset: 0 }]));
+  await world.configure({ 'retention.ms': '1000' });
+  await world.run(4000);
+  expect(world.led.history.startOffset).toBe(0);
 });

@@ -34,6 +34,11 @@ export function expectedDelayBytes({ runs, records }: { readonly runs: number; r
   return Math.ceil(RUN_BYTES * (runs + expectedRuns(records)) + RECORD_BYTES * records);
 }
 
+/** Whether a queue may take this memory in a partition even when the broker is at its limit. */
+export function isSmall(bytes: number): boolean {
+  return bytes <= SMALL_BYTES_MAX;
+}
+
 /** The memory that delayed records take on a broker, over all groups and partitions. */
 export class DelayMemory {
   readonly bytesMax: number;
@@ -57,6 +62,6 @@ export class DelayMemory {
 
   /** Whether the limit forbids the partition to read newer records, supposing that it took `moreBytes` more. */
   stopsReading(partition: object, moreBytes = 0): boolean {
-    return this.#bytes + moreBytes >= this.bytesMax && (this.#parts.get(partition) ?? 0) + moreBytes > SMALL_BYTES_MAX;
+    return this.#bytes + moreBytes >= this.bytesMax && !isSmall((this.#parts.get(partition) ?? 0) + moreBytes);
   }
 }

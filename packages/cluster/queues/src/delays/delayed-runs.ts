@@ -105,9 +105,12 @@ function* splitAt(offsets: readonly Offset[], first: Offset, records: readonly R
   }
 }
 
-/** Returns the first record of a run that is due and not held. There must be one. */
-export function firstDue({ offsets, readyTimes }: WaitingRecords, wallMs: number): Offset {
-  return present(offsets[readyTimes.findIndex((readyMs) => readyMs <= wallMs)], 'a record that is due');
+/** Returns the first record of a run, from an offset on, that is due and not held. */
+export function firstDue(
+  { offsets, readyTimes }: WaitingRecords,
+  { wallMs, from }: Record<'wallMs' | 'from', number>,
+): Offset | undefined {
+  return offsets.find((offset, index) => offset >= from && (readyTimes[index] ?? HELD) <= wallMs);
 }
 
 /**

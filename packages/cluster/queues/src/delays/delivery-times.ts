@@ -30,6 +30,8 @@ export interface ReadOptions {
   readonly onUnreadable?: (delay: UnreadableDelay) => void;
   /** Called for each record that has a key. */
   readonly onKey?: ((offset: Offset, key: Uint8Array) => void) | undefined;
+  /** Called for each record. `share` is its part of the batch's bytes, from 0 to 1. */
+  readonly onRecord?: (offset: Offset, due: ReadRecords['due'], share: number) => void;
 }
 
 /**
@@ -55,6 +57,7 @@ export function* deliveryTimes(
   };
   let nextDelta = 0;
   for (let index = 0; index < header.recordCount; index++) {
+    const start = reader.position;
     const end = reader.varint() + reader.position;
     reader.skip(1);
     const timestampDelta = reader.varlong();
@@ -70,8 +73,11 @@ export function* deliveryTimes(
     else if (keyBytes > 0) reader.skip(keyBytes);
     skipNullable(reader);
     const timestampMs = isAppendTime(header) ? header.maxTimestamp : header.baseTimestamp + timestampDelta;
-    add(offsetDelta, dueOf(reader, { offset: header.baseOffset + offsetDelta, timestampMs }, options));
+    const offset = header.baseOffset + offsetDelta;
+    const due = dueOf(reader, { offset, timestampMs }, options);
+    add(offsetDelta, due);
     if (reader.position !== end) throw new MalformedBytesError('the fields of a record do not end with it');
+    options.onRecord?.(offset, due, (end - start) / records.length);
     nextDelta = offsetDelta + 1;
     if (index % RECORDS_PER_STEP === RECORDS_PER_STEP - 1) yield;
   }

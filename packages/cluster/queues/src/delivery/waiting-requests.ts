@@ -37,7 +37,10 @@ export class WaitingRequests {
   readonly #queue = new Map<RecordsRequest, number>();
   /** The permits of this partition; undefined until a rate limit needs some. */
   #permits: Permits | undefined;
-  #isReading = false;
+  /** The read for which deliveries wait. */
+  #reading: { readonly sinceMs: number; readonly isOfBucket: boolean } | undefined;
+  /** Whether a read of the bucket takes so long that the records on the disk are delivered meanwhile. */
+  #isBucketSlow = false;
   /** Whether the last read found no record to deliver. The next read of new records is then a large one. */
   #isSkipping = false;
   /** Whether the last read was for a delayed run that was restored from the stored state. */
@@ -60,7 +63,7 @@ export class WaitingRequests {
   }
 
   get isReading(): boolean {
-    return this.#isReading;
+    return this.#reading !== undefined || this.#isBucketSlow;
   }
 
   /** Whether the broker's memory for delayed records keeps this share partition from reading newer ones. */
@@ -81,7 +84,7 @@ export class WaitingRequests {
 
   /** Whether a delivery waits for the disk, for decompression, for the lease or for free permits. */
   get #isPreparing(): boolean {
-    return this.#isReading || this.#lease.isRenewing || this.#permits?.isExpected === true;
+    return this.#reading !== undefined || this.#lease.isRenewing || this.#permits?.isExpected === true;
   }
 
   /** Number of records that the rate limit allows now. */
@@ -131,6 +134,11 @@ export class WaitingRequests {
 
   /** Lets the requests that have waited long enough ask their other partitions. Must be called periodically. */
   endHeadStarts(nowMs: number): void {
+    if (this.#reading?.isOfBucket && nowMs - this.#reading.sinceMs >= HEAD_START_MS_MAX) {
+      this.#reading = undefined;
+      this.#isBucketSlow = true;
+      this.#context.broker.turn.send(this.#owner);
+    }
     for (const [request, sinceMs] of this.#queue) {
       if (!this.#isPreparing || nowMs - sinceMs >= HEAD_START_MS_MAX) request.passedOver();
       if (!this.#isPreparing) this.#queue.set(request, nowMs);
@@ -173,7 +181,7 @@ export class WaitingRequests {
   /** Delivers records to the first request that can get some, or begins to prepare that. */
   serve(): void {
     const state = this.#owner.state;
-    if (state === undefined || this.#isReading || this.#owner.hasEnded) return;
+    if (state === undefined || this.#reading !== undefined || this.#owner.hasEnded) return;
     state.logStartsAt(this.#owner.partition.history.startOffset ?? 0);
     // A worker changes the delivery limit of its group just before it reads.
     state.rules = shareRules(this.#context, this.#owner.config);
@@ -200,7 +208,7 @@ export class WaitingRequests {
       const now = shareNow(this.#context);
       const [next, restored] = [
         (isLast ? lastAttempt : this.#ifReadable(this.#next(state, now))) ?? end,
-        this.#ifReadable(state.nextRestored(now)) ?? end,
+        this.#ifReadable(state.nextRestored(now, this.#readableStart)) ?? end,
       ];
       // Reads of restored runs alternate with other reads, so that deliveries go on meanwhile.
       const readsRestored = restored < end && (next >= end || !this.#hasReadRestored);
@@ -224,8 +232,7 @@ export class WaitingRequests {
         : READ_AHEAD * (isLast ? 1 : wanted.recordsMax) * this.#reader.recordBytes;
       const read = this.#reader.read(state, from, Math.min(wanted.bytesMax, bytes));
       if (read instanceof Promise) {
-        this.#isReading = true;
-        read.then((ready) => this.#readEnded(ready)).catch((error: unknown) => this.#readFailed(error));
+        this.#await(read, from);
         return;
       }
       this.#deliverBatches(read);
@@ -236,16 +243,22 @@ export class WaitingRequests {
   }
 
   #next(state: SharePartition, now: ShareNow): Offset | undefined {
-    const next = state.next(now);
+    const next = state.next(now, this.#readableStart);
     if (next !== state.endOffset || !this.isOutOfMemory) return next;
     this.#wasOutOfMemory = true;
     return undefined;
   }
 
+  /** The start of the log on the disk while the bucket cannot be read; otherwise 0. */
+  get #readableStart(): Offset {
+    const { history, log } = this.#owner.partition;
+    return history.isTiered && (history.isUnavailable || this.#isBucketSlow) ? log.startOffset : 0;
+  }
+
   /** Returns the offset, unless its record must wait for the bucket. */
   #ifReadable(offset: Offset | undefined): Offset | undefined {
     const { history } = this.#owner.partition;
-    if (offset === undefined || !history.isEvicted(offset) || !history.isUnavailable) return offset;
+    if (offset === undefined || !history.isEvicted(offset) || this.#readableStart === 0) return offset;
     this.#owner.partition.holdConsumers();
     return undefined;
   }
@@ -269,8 +282,22 @@ export class WaitingRequests {
     if (!this.#isPreparing) for (const request of this.#queue.keys()) request.passedOver();
   }
 
+  #await(read: Promise<ReadBatches>, from: Offset): void {
+    const reading = {
+      sinceMs: this.#context.broker.clock.nowMs(),
+      isOfBucket: this.#owner.partition.history.isEvicted(from),
+    };
+    this.#reading = reading;
+    read
+      .finally(() => {
+        if (this.#reading === reading) this.#reading = undefined;
+        else this.#isBucketSlow = false;
+      })
+      .then((ready) => this.#readEnded(ready))
+      .catch((error: unknown) => this.#readFailed(error));
+  }
+
   #readEnded(ready: ReadBatches): void {
-    this.#isReading = false;
     if (this.#owner.hasEnded) ready.read.release();
     else this.#deliverBatches(ready);
     this.#passOver();
@@ -278,7 +305,6 @@ export class WaitingRequests {
   }
 
   #readFailed(error: unknown): void {
-    this.#isReading = false;
     if (this.#context.broker.reads.isBucketUnavailable(error)) {
       this.#owner.partition.holdConsumers();
       this.#passOver();

@@ -10,12 +10,17 @@ export interface Refusal extends Pick<ClusterProblem, 'summary' | 'cause' | 'nex
   readonly groupId: string;
 }
 
-export function sizeRefusal({ topic, partition, config }: Partition, { groupId, bytes }: MeasuredQueue): Refusal {
+export function sizeRefusal(load: QueueLoad, { groupId, bytes }: MeasuredQueue): Refusal {
+  const { topic, partition, config } = load.partition;
+  const isStored = config.queues.some((queue) => queue.name === groupId && queue.isStored);
+  const raise = isStored
+    ? 'declare the queue with a higher maxBytes'
+    : `moldau topic config set ${topic} queue.max.bytes=BYTES`;
   return {
     groupId,
     summary: `queue ${shortened(groupId)} takes no new jobs`,
-    cause: `its unfinished jobs in partition ${partition} of ${topic} have about ${bytes} bytes, and queue.max.bytes is ${config.queueBytesMax}`,
-    nextStep: `run more workers, or raise the limit: moldau topic config set ${topic} queue.max.bytes=BYTES`,
+    cause: `its unfinished jobs in partition ${partition} of ${topic} have about ${bytes} bytes, and ${isStored ? 'its maxBytes' : 'queue.max.bytes'} is ${load.bytesMax(groupId)}`,
+    nextStep: `run more workers, cancel jobs that wait, or raise the limit: ${raise}`,
   };
 }
 
@@ -41,7 +46,7 @@ export function refusalProblem({ topic, partition }: Partition, { groupId, ...te
 /** Returns a problem for each queue that has never read the partition, if it keeps records that have expired. */
 export function holdingProblems({ partition: replica, queues }: QueueLoad): ClusterProblem[] {
   const { topic, partition, log, history, config } = replica;
-  const unused = queues.filter(({ stateEpoch, count }) => stateEpoch === undefined && count > 0);
+  const unused = queues.filter(({ stateEpoch, jobs }) => stateEpoch === undefined && jobs.first < log.endOffset);
   if (unused.length === 0) return [];
   if (log.retainedFrom(config) === log.startOffset && history.manifest?.holdsExpired() !== true) return [];
   return unused.map(({ groupId }) =>
@@ -56,4 +61,26 @@ export function holdingProblems({ partition: replica, queues }: QueueLoad): Clus
           : `start a worker, or give its jobs up: remove it from queue.groups of ${topic}`,
     }),
   );
+}
+
+/** Returns a problem for the queue whose oldest job keeps more finished records in the bucket than its limit allows for jobs. */
+export function bucketProblems(load: QueueLoad): ClusterProblem[] {
+  const { topic, partition, history, log } = load.partition;
+  const { manifest } = history;
+  const [oldest] = load.queues.toSorted((a, b) => a.jobs.first - b.jobs.first);
+  if (manifest?.holdsExpired() !== true || oldest?.stateEpoch === undefined) return [];
+  const { groupId, jobs } = oldest;
+  // The disk has the records that have not expired, unless its own retention is shorter.
+  const bytes = manifest.bytes - log.sizeBytes - Math.max(...load.queues.map((queue) => queue.bytes));
+  if (bytes < load.bytesMax(groupId)) return [];
+  return [
+    problemOf('queue-holding', {
+      subject: { kind: 'queue', name: groupId },
+      topics: [{ topic, partitions: [partition] }],
+      summary: `queue ${shortened(groupId)} keeps expired records of ${topic} in the bucket`,
+      cause: `it has not finished offset ${jobs.first}, and the bucket keeps all later records: about ${bytes} bytes besides its jobs`,
+      nextStep:
+        'run its workers, and send jobs with long delays to a queue of their own; moldau queue jobs shows the oldest',
+    }),
+  ];
 }

@@ -1,5 +1,5 @@
 import type { BrokerView, Partition } from '../broker-view.ts';
-import { readQueues } from './stored-queues.ts';
+import { readQueues, type StoredQueue } from './stored-queues.ts';
 import { unfinishedOfAny } from './unfinished-jobs.ts';
 
 /**
@@ -18,15 +18,19 @@ export async function retainUnfinished(broker: BrokerView, partition: Partition)
     log.setUnfinished(undefined);
     return;
   }
-  const unfinished = unfinishedOfAny(
-    broker,
-    queues.map(({ jobs }) => jobs),
-  );
+  const unfinished = unfinishedOfAny(broker, queues);
   const confirm = async (): Promise<boolean> => {
     const now = await readQueues(broker, partition);
-    return now !== undefined && queues.every(({ stateEpoch }, at) => stateEpoch === now[at]?.stateEpoch);
+    const isSame = now !== undefined && versionOf(now) === versionOf(queues);
+    if (!isSame && log.unfinished?.confirm === confirm) log.setUnfinished(undefined);
+    return isSame;
   };
   log.setUnfinished({ ...unfinished, confirm });
   if (partition.servesAsLeader() && !history.isTiered)
     log.advanceStartOffset(log.retainedFrom(log.config, log.finishedEnd));
+}
+
+/** Changes with each event after which a finished record may be needed again: a new queue, or a reset. */
+function versionOf(queues: readonly StoredQueue[]): string {
+  return queues.map(({ groupId, stateEpoch }) => `${groupId}:${stateEpoch}`).join();
 }

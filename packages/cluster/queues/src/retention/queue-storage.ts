@@ -3,12 +3,19 @@ import type { UnfinishedRecords } from '@moldau/log';
 import type { ClusterProblem } from '@moldau/proto';
 import { QUEUE_FULL, type RecordBatches } from '@moldau/records';
 import type { BrokerView, Partition, ProduceRejection } from '../broker-view.ts';
-import { DelayMemory } from '../delays/delay-memory.ts';
-import { readBatch } from '../delays/read-batch.ts';
+import { DelayMemory, isSmall } from '../delays/delay-memory.ts';
 import { declaredPartitions } from '../state/declared-queues.ts';
 import { RUNS_MAX } from '../state/share-partition.ts';
+import { BatchJobs } from './batch-jobs.ts';
 import { QueueLoad } from './queue-load.ts';
-import { delayRefusal, holdingProblems, type Refusal, refusalProblem, sizeRefusal } from './queue-refusals.ts';
+import {
+  bucketProblems,
+  delayRefusal,
+  holdingProblems,
+  type Refusal,
+  refusalProblem,
+  sizeRefusal,
+} from './queue-refusals.ts';
 import { retainUnfinished } from './queue-retention.ts';
 import { readQueues } from './stored-queues.ts';
 import { unfinishedOfAny } from './unfinished-jobs.ts';
@@ -19,7 +26,7 @@ const DELAYED_SHARE_MAX = 0.75;
 const MEASURE_MS = 2000;
 /** Maximum number of partitions whose states a periodic task reads at the same time. */
 const READS_MAX = 8;
-/** Maximum number of delayed records that the refusal of a batch names. */
+/** Maximum number of records that the refusal of a batch names. */
 const NAMED_RECORDS_MAX = 100;
 /** Maximum number of problems of one broker. The metrics count all partitions. */
 const PROBLEMS_MAX = 100;
@@ -42,37 +49,62 @@ export class QueueStorage {
   /** Whether the leader must ask for a {@link rejection} before it appends these records. The answer errs towards yes. */
   mayReject(partition: Partition, records: RecordBatches): boolean {
     if (partition.config.queueGroups.length === 0) return false;
-    const load = this.#loadOf(partition);
-    return load.mayBeFull || this.#delayLimit(load, countOf(records)) !== undefined;
+    const [load, count] = [this.#loadOf(partition), countOf(records)];
+    const isNearLimit = (group: string): boolean =>
+      load.mayBeFull(group) || this.#delayLimit(load, group, count) !== undefined;
+    return partition.config.queueGroups.some(isNearLimit) || this.#closed(load).length > 0;
   }
 
-  /** Measures the partition's queues. Returns the rejection if one of them has no room for these records. */
+  /** Returns the rejection if one of these records would be a job of a queue that has no room for it. */
   async rejection(partition: Partition, records: RecordBatches): Promise<ProduceRejection | undefined> {
     const [load, count] = [this.#loadOf(partition), countOf(records)];
-    const isMeasured = load.mayBeFull;
-    if (isMeasured) await load.measure();
-    let [refusal] = load.full.map((queue) => sizeRefusal(partition, queue));
-    const mayRefuseDelays = refusal === undefined && this.#delayLimit(load, count) !== undefined;
-    const delayed = mayRefuseDelays ? await this.#delayedIndexes(records) : [];
-    if (delayed.length > 0) {
-      if (!isMeasured) await load.measure();
-      refusal = this.#delayRefusal(load, delayed.length);
-    }
+    const jobs = new BatchJobs(this.#broker, records);
+    if (await this.#needsMeasurement(load, jobs, count)) await load.measure();
+    const refused = await this.#refused(load, jobs, count);
     // Only a batch that the log would append is refused. A retry of an appended batch must get its offset.
     const isNew = records.batches.every(({ header }) => partition.log.isNextOfProducer(header, partition.foreignIdEnd));
-    if (refusal === undefined || !isNew || !load.isCurrent) return undefined;
+    if (refused === undefined || !isNew || !load.isCurrent) return undefined;
     this.#refusedBatches += records.batches.length;
-    const message = `${QUEUE_FULL}${refusal.summary}, because ${refusal.cause}; ${refusal.nextStep}`;
+    const { summary, cause, nextStep, indexes } = refused;
+    const message = `${QUEUE_FULL}${summary}, because ${cause}; ${nextStep}`;
     const rejection: ProduceRejection = { kind: 'rejected', code: 'POLICY_VIOLATION', message, isQueueFull: true };
-    if (delayed.length === 0 || delayed.length === count) return rejection;
+    if (indexes.length === count) return rejection;
     // The producer may send the other records again.
-    return { ...rejection, recordErrors: delayed.slice(0, NAMED_RECORDS_MAX).map((index) => ({ index, message })) };
+    return { ...rejection, recordErrors: indexes.slice(0, NAMED_RECORDS_MAX).map((index) => ({ index, message })) };
+  }
+
+  /** Whether the batch has jobs for a queue that may have no room. Other senders wait for no measurement. */
+  async #needsMeasurement(load: QueueLoad, jobs: BatchJobs, count: number): Promise<boolean> {
+    for (const group of load.partition.config.queueGroups) {
+      if (load.mayBeFull(group) && (await jobs.of(group)).all.length > 0) return true;
+      if (this.#delayLimit(load, group, count) !== undefined && (await jobs.of(group)).delayed.length > 0) return true;
+    }
+    return false;
+  }
+
+  /** Returns the first refusal that concerns the batch, with the positions of its records. */
+  async #refused(
+    load: QueueLoad,
+    jobs: BatchJobs,
+    count: number,
+  ): Promise<(Refusal & { readonly indexes: readonly number[] }) | undefined> {
+    for (const refusal of this.#closed(load)) {
+      const { all } = await jobs.of(refusal.groupId);
+      if (all.length > 0) return { ...refusal, indexes: all };
+    }
+    for (const { groupId } of load.queues) {
+      if (this.#delayLimit(load, groupId, count) === undefined) continue;
+      const { delayed } = await jobs.of(groupId);
+      const refusal = delayed.length > 0 ? this.#delayRefusal(load, groupId, delayed.length) : undefined;
+      if (refusal !== undefined) return { ...refusal, indexes: delayed };
+    }
+    return undefined;
   }
 
   /** Returns the records of a replica that its declared queues still need; undefined if a state is not available. */
   async unfinishedIn(replica: Partition): Promise<Omit<UnfinishedRecords, 'confirm'> | undefined> {
-    const jobs = (await readQueues(this.#broker, replica))?.map((queue) => queue.jobs);
-    return jobs && unfinishedOfAny(this.#broker, jobs);
+    const queues = await readQueues(this.#broker, replica);
+    return queues && unfinishedOfAny(this.#broker, queues);
   }
 
   /** Begins a check of retention for this broker's replicas that have declared queues. */
@@ -98,22 +130,24 @@ export class QueueStorage {
     if (this.#loads.size === 0 || nowMs < this.#sweepMs + MEASURE_MS) return;
     this.#sweepMs = nowMs;
     this.#expected.set(this, otherDelayBytes());
-    const busy = this.#current().filter((load) => this.#refusals(load).length > 0 || load.appended > 0);
+    const busy = this.#current().filter(
+      (load) =>
+        this.#refusals(load).length > 0 || load.appended > 0 || load.queues.some(({ isComplete }) => !isComplete),
+    );
     this.#forEach('measurement', busy, (load) => load.measure());
   }
 
   problems(): ClusterProblem[] {
     const loads = this.#current();
     const refusing = loads.flatMap((load) => this.#refusals(load).map((each) => refusalProblem(load.partition, each)));
-    return [...refusing, ...loads.flatMap(holdingProblems)].slice(0, PROBLEMS_MAX);
+    return [...refusing, ...loads.flatMap(holdingProblems), ...loads.flatMap(bucketProblems)].slice(0, PROBLEMS_MAX);
   }
 
   *samples(): Iterable<MetricSample> {
     let [bytes, ratio, refusing] = [0, 0, 0];
     for (const load of this.#current()) {
-      const largest = Math.max(0, ...load.queues.map((queue) => queue.bytes));
-      bytes += largest;
-      ratio = Math.max(ratio, largest / load.partition.config.queueBytesMax);
+      bytes += Math.max(0, ...load.queues.map((queue) => queue.bytes));
+      ratio = Math.max(ratio, ...load.queues.map((queue) => queue.bytes / load.bytesMax(queue.groupId)));
       if (this.#refusals(load).length > 0) refusing++;
     }
     const metrics = 'moldau_broker_queue';
@@ -122,7 +156,11 @@ export class QueueStorage {
       'Estimated size of unfinished jobs, of the largest declared queue of each led partition',
       bytes,
     );
-    yield gauge(`${metrics}_fullest_ratio`, 'Share of queue.max.bytes that the fullest led partition uses', ratio);
+    yield gauge(
+      `${metrics}_fullest_ratio`,
+      'Share of its limit of bytes that the fullest queue uses in a led partition',
+      ratio,
+    );
     yield gauge(`${metrics}_refusing_partitions`, 'Partitions that refuse all jobs or delayed jobs', refusing);
     yield counter(
       `${metrics}_refused_batches_total`,
@@ -153,42 +191,30 @@ export class QueueStorage {
   #refusals(load: QueueLoad): Refusal[] {
     // The limits do not apply to a mirror's writes, and its topic is read-only for producers.
     if (load.partition.config.mirrorState !== 'none') return [];
-    const ofDelays = this.#delayRefusal(load, 1);
-    const ofSize = load.full.map((queue) => sizeRefusal(load.partition, queue));
-    return ofSize.length > 0 || ofDelays === undefined ? ofSize : [ofDelays];
+    const closed = this.#closed(load);
+    const others = load.queues.filter((queue) => !closed.some(({ groupId }) => groupId === queue.groupId));
+    return [...closed, ...others.flatMap(({ groupId }) => this.#delayRefusal(load, groupId, 1) ?? [])];
   }
 
-  #delayRefusal(load: QueueLoad, more: number): Refusal | undefined {
-    const limit = this.#delayLimit(load, more);
-    if (limit === undefined) return undefined;
-    const [largest] = load.queues.toSorted(
-      (a, b) => (limit === 'runs' && b.jobs.runs - a.jobs.runs) || b.count - a.count,
-    );
-    return largest && delayRefusal(load.partition, largest.groupId, limit);
+  /** Returns the refusals of the queues that take no jobs at all. */
+  #closed(load: QueueLoad): Refusal[] {
+    return load.full.map((queue) => sizeRefusal(load, queue));
+  }
+
+  #delayRefusal(load: QueueLoad, groupId: string, more: number): Refusal | undefined {
+    const limit = this.#delayLimit(load, groupId, more);
+    return limit && delayRefusal(load.partition, groupId, limit);
   }
 
   /** Notes what the partition is expected to take, and returns the limit that `more` delayed jobs may exceed. */
-  #delayLimit(load: QueueLoad, more: number): 'runs' | 'memory' | undefined {
+  #delayLimit(load: QueueLoad, groupId: string, more: number): 'runs' | 'memory' | undefined {
     if (this.#loads.get(load.partition) !== load) return undefined;
     const bytes = load.delayBytes(0);
     this.#expected.set(load, bytes);
-    if (load.runs(more) >= RUNS_MAX * DELAYED_SHARE_MAX) return 'runs';
-    return this.#expected.stopsReading(load, load.delayBytes(more) - bytes) ? 'memory' : undefined;
-  }
-
-  /** Returns the positions of the records that are not due yet. */
-  async #delayedIndexes({ bytes, batches }: RecordBatches): Promise<number[]> {
-    const wallMs = this.#broker.clock.wallMs();
-    const delayed: number[] = [];
-    let index = 0;
-    for (const { header, position } of batches) {
-      const times = await readBatch(this.#broker, bytes, { position, header: { ...header, baseOffset: index } });
-      for (const { end, due } of times) {
-        if (due !== 'absent' && due > wallMs) for (; index < end; index++) delayed.push(index);
-        index = end;
-      }
-    }
-    return delayed;
+    if (load.runs(groupId, more) >= RUNS_MAX * DELAYED_SHARE_MAX) return 'runs';
+    if (!this.#expected.stopsReading(load, load.delayBytes(more) - bytes)) return undefined;
+    // A queue with few jobs goes on beside a large one.
+    return isSmall(load.delayBytesOf(groupId, load.appended + more)) ? undefined : 'memory';
   }
 
   /** Begins a task, unless its last run is still under way. */

@@ -1,5 +1,6 @@
 import { RequestError } from '@moldau/base';
 import type { BrokerView, Partition } from '../broker-view.ts';
+import { queueStart } from '../state/declared-queues.ts';
 import { UnfinishedJobs } from './unfinished-jobs.ts';
 
 /** A declared queue in one partition, as its coordinator has stored it. */
@@ -24,7 +25,8 @@ export async function readQueues(
   const epochs = [...log.epochs.entries];
   const read = async (groupId: string): Promise<StoredQueue> => {
     const state = await states.read({ groupId, topicId, partition }, leaderEpoch, epochs);
-    const jobs = new UnfinishedJobs(state, { first: history.startOffset ?? 0, end: highWatermark });
+    const startOffset = state.startOffset < 0 ? queueStart(replica, groupId).offset : state.startOffset;
+    const jobs = new UnfinishedJobs({ ...state, startOffset }, { first: history.startOffset ?? 0, end: highWatermark });
     return { groupId, stateEpoch: state.startOffset < 0 ? undefined : state.stateEpoch, jobs };
   };
   try {

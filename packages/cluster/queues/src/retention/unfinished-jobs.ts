@@ -1,11 +1,12 @@
-import { type Offset, partitionPoint } from '@moldau/base';
+import { type Offset, partitionPoint, present } from '@moldau/base';
 import { decodeWaitingList, type StateBatch, type StoredRecords } from '@moldau/coordinators';
 import type { RangeCount, UnfinishedRecords } from '@moldau/log';
 import { type BatchHeader, batchEndOffset, type CompressionPorts } from '@moldau/records';
 import type { ReadRecords } from '../delays/delayed-runs.ts';
 import { readBatch } from '../delays/read-batch.ts';
+import { hasOffset } from '../runs/waiting-records.ts';
 
-type Range = Parameters<RangeCount>[0];
+export type Range = Parameters<RangeCount>[0];
 
 /** A range with unfinished records. All of them are unfinished, unless `delayed` is set and tells which. */
 interface Span extends Range {
@@ -57,8 +58,23 @@ export class UnfinishedJobs {
     return count;
   };
 
+  /** Returns a test for whether a record with this due time is unfinished. It is fast if it is asked in order. */
+  tester(): (offset: Offset, dueMs: number) => boolean {
+    let [span, listed]: [Span?, (readonly Offset[] | undefined)?] = [];
+    let from = 0;
+    return (offset, dueMs) => {
+      if (span === undefined || offset < from || offset >= span.end) {
+        span = present(this.spansIn({ first: offset, end: Infinity }).next().value, 'the endless span');
+        listed = span.delayed?.waitingList && decodeWaitingList(span.delayed.waitingList, span);
+        from = offset;
+      }
+      if (offset < span.first) return false;
+      return listed === undefined ? isWaiting(span, dueMs) : hasOffset(listed, offset);
+    };
+  }
+
   /** Yields the parts of the range that may have unfinished records. */
-  *spansIn({ first, end }: Range): Generator<Span> {
+  *spansIn({ first, end }: Range): Generator<Span, undefined> {
     if (first >= end) return;
     let at = partitionPoint(this.#spans.length, (index) => (this.#spans[index]?.end ?? 0) <= first);
     for (let span = this.#spans[at]; span !== undefined && span.first < end; span = this.#spans[++at])
@@ -66,17 +82,31 @@ export class UnfinishedJobs {
   }
 }
 
+/** Whether a record with this due time is unfinished, in a span without a list. */
+function isWaiting({ delayed }: Span, due: number): boolean {
+  return delayed === undefined || due >= delayed.dueMs;
+}
+
+interface QueueJobs {
+  readonly groupId: string;
+  readonly jobs: UnfinishedJobs;
+}
+
 /** Returns the records that at least one of the queues has not finished. */
 export function unfinishedOfAny(
   ports: CompressionPorts,
-  queues: readonly UnfinishedJobs[],
+  queues: readonly QueueJobs[],
 ): Omit<UnfinishedRecords, 'confirm'> {
   return {
-    first: Math.min(...queues.map(({ first }) => first)),
-    // Queues mostly wait for the same records. A sum would count those several times.
-    count: (range) => Math.max(...queues.map(({ count }) => count(range))),
+    first: Math.min(...queues.map(({ jobs }) => jobs.first)),
+    // With the maximum, a queue without a worker would keep the jobs of its neighbours from being thinned.
+    count: (range) => queues.reduce((sum, { jobs }) => sum + jobs.count(range), 0) / queues.length,
     within: async (batch, header) => {
-      const ranges = await unfinishedRanges(ports, queues, { batch, header });
+      let ranges: Range[] = [];
+      for (const { groupId, jobs } of queues) {
+        const group = queues.length > 1 ? groupId : undefined;
+        ranges = ranges.concat(await unfinishedRanges(ports, { jobs, group }, { batch, header }));
+      }
       if (ranges.length === 0) return undefined;
       ranges.sort((left, right) => right.first - left.first);
       return (offset) => {
@@ -87,26 +117,26 @@ export function unfinishedOfAny(
   };
 }
 
-/** Returns the unfinished offsets of a batch, as ranges that may overlap. */
+/** Returns the unfinished offsets of a batch. With a `group`, the jobs of other queues are left out. */
 async function unfinishedRanges(
   ports: CompressionPorts,
-  queues: readonly UnfinishedJobs[],
+  { jobs, group }: { readonly jobs: UnfinishedJobs; readonly group: string | undefined },
   { batch, header }: { readonly batch: Uint8Array; readonly header: BatchHeader },
 ): Promise<Range[]> {
   const whole = { first: header.baseOffset, end: batchEndOffset(header) };
   const ranges: Range[] = [];
   let times: readonly ReadRecords[] | undefined;
-  for (const span of queues.flatMap((queue) => [...queue.spansIn(whole)])) {
+  for (const span of jobs.spansIn(whole)) {
     const { delayed } = span;
-    if (delayed === undefined) ranges.push(span);
-    else if (delayed.waitingList !== undefined) {
+    if (delayed === undefined && group === undefined) ranges.push(span);
+    else if (delayed?.waitingList !== undefined) {
       for (const first of decodeWaitingList(delayed.waitingList, span)) ranges.push({ first, end: first + 1 });
     } else {
-      times ??= await readBatch(ports, batch, { header, position: 0 });
+      times ??= await readBatch(ports, batch, { header, position: 0 }, { group });
       let first = span.first;
       for (const { end: until, due } of times) {
         const end = Math.min(until, span.end);
-        if (first < end && due !== 'absent' && due >= delayed.dueMs) ranges.push({ first, end });
+        if (first < end && due !== 'absent' && isWaiting(span, due)) ranges.push({ first, end });
         first = Math.max(first, end);
       }
     }

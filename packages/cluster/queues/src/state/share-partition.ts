@@ -252,17 +252,23 @@ export class SharePartition {
    * Returns the first record that may be acquired now, or must be read to find out. Undefined when all known records are
    * acquired, done or wait, and no more may be read. It leaves out those of {@link nextRestored} and
    * {@link nextLastAttempt}.
+   *
+   * @param from known records below it are passed over, because they cannot be read now
    */
-  next({ wallMs }: ShareNow): Offset | undefined {
+  next({ wallMs }: ShareNow, from: Offset = 0): Offset | undefined {
     if (this.#locks >= this.rules.locksMax) return undefined;
-    const ready = this.#firstReady(wallMs);
+    const ready = this.#firstReady({ wallMs, from });
     return this.#order === undefined ? ready : this.#order.next(ready);
   }
 
-  #firstReady(wallMs: number): Offset | undefined {
-    const [ready] = this.#runs.atMost(this.#mayWake ? this.#times.withDelayed : this.#times.withoutDelayed, wallMs);
-    if (ready === undefined) return this.isFull ? undefined : this.#runs.endOffset;
-    return ready.state.waiting === undefined ? ready.first : firstDue(ready.state.waiting, wallMs);
+  #firstReady(of: { readonly wallMs: number; readonly from: Offset }): Offset | undefined {
+    const readyMs = this.#mayWake ? this.#times.withDelayed : this.#times.withoutDelayed;
+    for (const { first, end, state } of this.#runs.atMost(readyMs, of.wallMs)) {
+      if (end <= of.from) continue;
+      const ready = state.waiting === undefined ? Math.max(first, of.from) : firstDue(state.waiting, of);
+      if (ready !== undefined) return ready;
+    }
+    return this.isFull ? undefined : this.#runs.endOffset;
   }
 
   /** Returns the first record that may be acquired now for its last attempt. */
@@ -273,11 +279,11 @@ export class SharePartition {
   }
 
   /** Returns the start of the first restored run that must be read again, because one of its delayed records is due. */
-  nextRestored({ wallMs }: ShareNow): Offset | undefined {
+  nextRestored({ wallMs }: ShareNow, from: Offset = 0): Offset | undefined {
     // With an order, `next` reads all of them for their keys.
     if (this.#order !== undefined) return undefined;
-    const [due] = this.#runs.atMost(restoredMs, wallMs);
-    return due?.first;
+    for (const { first } of this.#runs.atMost(restoredMs, wallMs)) if (first >= from) return first;
+    return undefined;
   }
 
   /** Whether all records of `[first, end)` were read before. */

@@ -1,7 +1,7 @@
 import { errorNumber } from '@moldau/base';
 import { batchOf, fillers, type Job, QueueWorld } from '@moldau/broker/test-support';
 import { Client, string } from '@moldau/client';
-import { ShareCoordinationService, ShareStateBatch } from '@moldau/proto';
+import { QueueRecord, QueueRules, ShareCoordinationService, ShareStateBatch } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 
 const REFUSED = errorNumber('POLICY_VIOLATION');
@@ -51,6 +51,56 @@ describe('limits of declared queues', () => {
     expect(world.metric('queue_unfinished_bytes')).toBeCloseTo(400_400, -3);
     await world.work(1);
     expect(await fill(world, [['x'.repeat(100_000)]])).toBe(5);
+  });
+
+  test('small reminders between large finished jobs count with their own size, also on the next leader', async () => {
+    const world = await QueueWorld.create('reminders', { 'queue.max.bytes': '100000' });
+    for (let sale = 0; sale < 20; sale++) {
+      expect(await world.send([['x'.repeat(20_000)], ['remind', '30d']])).toMatchObject({ errorCode: 0 });
+      await world.work(1);
+    }
+    await world.crash(world.leader);
+    await world.send([['one more']]);
+    expect(world.metric('queue_unfinished_bytes')).toBeLessThan(1000);
+    expect(await fill(world, [['x'.repeat(20_000)]])).toBe(5);
+    await world.settle(world.user.admin().cancelJob({ group: 'g', topic: 'q', id: '@0:43' }));
+    expect(await fill(world, [['x'.repeat(20_000)]])).toBe(1);
+  });
+
+  test('the jobs of a neighbour do not fill a queue, and a full queue refuses only its own', async () => {
+    const world = await QueueWorld.create('neighbours', { 'queue.groups': 'g,idle', 'queue.max.bytes': '10000' });
+    for (let round = 0; round < 3; round++) {
+      expect(await world.send(fillers(20, 'g'))).toMatchObject({ errorCode: 0 });
+      await world.work(20);
+    }
+    expect(await fill(world, fillers(5, 'idle'))).toBe(25);
+    expect(world.problems).toEqual(['queue-refusing idle']);
+    const mixed = await world.send([...fillers(1, 'g'), ...fillers(1, 'idle'), ['for both']]);
+    expect(mixed).toMatchObject({ errorCode: REFUSED, recordErrors: [{ index: 1 }, { index: 2 }] });
+    expect(await fill(world, fillers(5, 'g'))).toBe(25);
+  });
+
+  test('the history of a topic does not count for a new queue, which has its own limit', async () => {
+    const world = await QueueWorld.create('history', { 'queue.groups': '' });
+    await world.send(fillers(100));
+    world.controller.setMetadataVersion(18);
+    const [rules, starts] = [QueueRules.create({ maxBytes: 10_000 }), [{ offset: 0, historyEnd: 100, leaderEpoch: 0 }]];
+    world.controller.commit([
+      { record: { kind: 'queue', value: QueueRecord.create({ name: 'g', topicId: world.topicId, rules, starts }) } },
+    ]);
+    world.controller.setConfig('q', 'queue.groups', 'g');
+    await world.run(500);
+    expect(await fill(world, fillers(5))).toBe(25);
+    expect((await world.send([['more']])).message).toMatch(/its maxBytes is 10000.*a higher maxBytes/);
+  });
+
+  test('a backlog that takes several measurements is refused at its limit', async () => {
+    const groups = ['g', ...Array(31).keys()].join();
+    const world = await QueueWorld.create('long', { 'queue.groups': groups }, { replicas: [1] });
+    for (let batch = 0; batch < 5; batch++) await world.send(fillers(650, 'g'));
+    world.controller.setConfig('q', 'queue.max.bytes', '1300000');
+    await world.until(() => world.problems.length > 0);
+    expect([world.problems, await fill(world, fillers(1, 'g'))]).toEqual([['queue-refusing g'], 0]);
   });
 
   test('delayed jobs are refused while many retries take the runs of the partition', async () => {

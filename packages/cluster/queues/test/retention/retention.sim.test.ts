@@ -86,6 +86,39 @@ describe('retention of declared queues', () => {
     expect(world.ring.lines().filter((line) => line.includes('damaged'))).toEqual([]);
   });
 
+  test('a queue without a worker keeps its own jobs, and not those that its neighbour has finished', async () => {
+    const world = await QueueWorld.create('idle neighbour', { ...EXPIRING, 'queue.groups': 'g,idle' });
+    await world.send([['own', undefined, 'idle'], ['shared']]);
+    for (let batch = 0; batch < 10; batch++) await world.send(fillers(8, 'g'));
+    await world.work(81);
+    await world.until(() => ALL.every((id) => world.log(id).sizeBytes < 8000), 10_000);
+    await world.work(2, 'idle');
+    expect(world.ran.slice(81)).toEqual(['own', 'shared']);
+  });
+
+  test('a broker that is cut off from the controller keeps the jobs of a queue that it does not know', async () => {
+    const configs = { ...EXPIRING, 'queue.groups': '', 'retention.ms': '15000' };
+    const world = await QueueWorld.create('cut off', configs, { replicas: [1] });
+    await world.send(fillers(5));
+    world.network.partition('broker-1', 'controller');
+    world.controller.setConfig('q', 'queue.groups', 'g');
+    await world.run(20_000);
+    expect([world.log(1).config.queues, world.log(1).startOffset]).toEqual([undefined, 0]);
+    world.network.heal('broker-1', 'controller');
+    await world.work(5);
+    await world.until(() => world.log(1).startOffset === 5);
+  });
+
+  test('a broker that is cut off applies retention when its disk gets full', async () => {
+    const configs = { ...EXPIRING, 'queue.groups': '', 'retention.ms': '15000' };
+    const world = await QueueWorld.create('cut off and full', configs, { replicas: [1] });
+    await world.send(fillers(5));
+    world.network.partition('broker-1', 'controller');
+    world.node(1).disk.capacityBytes = 300_000_000;
+    await world.run(20_000);
+    expect(world.log(1).startOffset).toBe(5);
+  });
+
   test('finished jobs stay for the window of ids, and again after a reset or for a new queue', async () => {
     const configs = { ...EXPIRING, 'retention.bytes': '0', 'queue.id.window.ms': '60000' };
     const world = await QueueWorld.create('window', configs);

@@ -849,8 +849,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'key-is-freed-before-its-end-is-stored': [
     {
       file: 'cluster/queues/src/state/share-partition.ts',
-      find: 'next({ wallMs }: ShareNow): Offset | undefined {',
-      replace: 'next({ wallMs }: ShareNow): Offset | undefined { this.#order?.stored(Infinity);',
+      find: 'next({ wallMs }: ShareNow, from: Offset = 0): Offset | undefined {',
+      replace: 'next({ wallMs }: ShareNow, from: Offset = 0): Offset | undefined { this.#order?.stored(Infinity);',
     },
   ],
   'retry-frees-its-key': [
