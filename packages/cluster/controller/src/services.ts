@@ -23,6 +23,7 @@ import { withFailovers } from './managers/failovers.ts';
 import { describeFeatures, updateFeatures } from './managers/features.ts';
 import { alterMirror } from './managers/mirrors.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
+import { deleteQueue, storeQueue } from './managers/queue-declarations.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
 import { renewLeaders } from './managers/renewals.ts';
 import { prepareRepair } from './managers/repairs.ts';
@@ -90,6 +91,8 @@ export function controllerHandlers(
       () => requested('a change of configs'),
     ),
     decided(service.alterPartitionReassignments, alterPartitionReassignments, () => requested('other replicas')),
+    decided(service.storeQueue, storeQueue),
+    decided(service.deleteQueue, deleteQueue),
     decided(service.alterClientQuotas, alterClientQuotas),
     decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
     decided(

@@ -9,4 +9,6 @@ export { trimmedBatch } from './delivery/trimmed-batch.ts';
 export { isAtJobId } from './ids/job-records.ts';
 export { coordinatedQueues, READ_MS_MAX } from './inspection/coordinated-queues.ts';
 export { Queues } from './queues.ts';
+export { topicEnds } from './state/declared-queues.ts';
+export { JobAddress } from './state/job-address.ts';
 export type { Acknowledgement, AcknowledgeType } from './state/share-partition.ts';

@@ -49,7 +49,7 @@ import { shareSamples } from './inspection/share-metrics.ts';
 import { RateLimits } from './rate/rate-limits.ts';
 import { QueueStorage } from './retention/queue-storage.ts';
 import { releaseQueue } from './retention/release-queue.ts';
-import { NO_STATE } from './state/declared-queues.ts';
+import { NO_STATE, queueStart } from './state/declared-queues.ts';
 import type { JobOutcome } from './state/job-actions.ts';
 import { type JobAction, SharePartition } from './state/share-partition.ts';
 
@@ -235,7 +235,9 @@ export class Queues {
     const config = this.configOf(key.groupId);
     const logStart = partition.history.startOffset ?? 0;
     // No leader has delivered from a state without a start offset.
-    const firstOffset = partition.config.queueGroups.includes(key.groupId) ? logStart : partition.highWatermark;
+    const firstOffset = partition.config.queueGroups.includes(key.groupId)
+      ? Math.max(logStart, queueStart(partition, key.groupId).offset)
+      : partition.highWatermark;
     const startOffset = stored.startOffset < 0 ? firstOffset : stored.startOffset;
     const state =
       this.#led.get(coordinatorKey(key))?.state ??

@@ -366,7 +366,7 @@ export class Client {
       onClosed: () => this.#shutdown.workers.delete(worker),
       isKafka: false,
       election: new SchedulerElection(this, { queue: queue.name, topic: queue.topic.name }),
-      setUpQueue: (signal) => new QueueSetup(parts, queue, signal).attempt(),
+      setUpQueue: (signal) => new QueueSetup(parts, queue, 'update', signal).attempt(),
     });
     this.#shutdown.workers.add(worker);
     return worker;
@@ -424,15 +424,20 @@ export class Client {
   /**
    * Sets a declared queue up as its first sender or worker would, and registers its schemas if the client has a registry.
    * Senders and workers then need no right to create or alter anything. `timeoutMs` is 60,000 by default.
+   * With `force` it also goes back to an earlier declaration, and removes the rules that this one leaves out.
    *
    * @throws MoldauError UNSUPPORTED_VERSION, TIMED_OUT, and like {@link ensureTopic} and `admin.alterConfigs`
    */
-  async ensureQueue(queue: DeclaredQueue, options: AdminOptions = {}): Promise<{ readonly created: boolean }> {
+  async ensureQueue(
+    queue: DeclaredQueue,
+    options: AdminOptions & { readonly force?: boolean | undefined } = {},
+  ): Promise<{ readonly created: boolean }> {
     this.#throwIfClosed();
     const parts = this.#partsFor(queue);
-    checkOptionNames('ensureQueue', options, { names: { signal: true, timeoutMs: true } });
+    checkOptionNames('ensureQueue', options, { names: { signal: true, force: true, timeoutMs: true } });
     await abortable(registeredCodecs(queue.topic, this.#registrations), options.signal);
-    return await ensureQueue(parts, queue, options);
+    const { created } = await ensureQueue(parts, queue, options.force === true ? 'replace' : 'update', options);
+    return { created };
   }
 
   /** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */

@@ -3,6 +3,7 @@ import { PointBrokerService } from '@moldau/proto';
 import { TrustedProxies } from '../access/authorization/trusted-proxies.ts';
 import { backupHandlers } from '../grpc/backup-requests.ts';
 import { CallLogins } from '../grpc/call-logins.ts';
+import { declarationHandlers } from '../grpc/declaration-requests.ts';
 import { findJobHandler } from '../grpc/find-job.ts';
 import { grpcHandlers } from '../grpc/handlers.ts';
 import { jobHandlers } from '../grpc/job-requests.ts';
@@ -114,6 +115,7 @@ export class Listeners {
       findJobHandler(services, share),
       ...shareStartHandlers(services, share),
       ...mirrorGroupHandlers({ requests: services.requests, coordinators, share }, authorizer),
+      ...declarationHandlers(services, share),
       ...jobHandlers(services, share),
       ...queueHandlers(services, share, coordinators.shareStates),
       ...this.#parts.workReports.handlers(authorizer),

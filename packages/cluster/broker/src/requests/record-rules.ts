@@ -8,7 +8,7 @@ import {
   RequestError,
 } from '@moldau/base';
 import type { TopicConfig } from '@moldau/metadata';
-import { isAtJobId } from '@moldau/queues';
+import { isAtJobId, JobAddress } from '@moldau/queues';
 import {
   type BatchAt,
   type BatchHeader,
@@ -115,7 +115,8 @@ function headerTimeFault(header: BatchHeader, config: TopicConfig, nowWallMs: nu
 /** Whether a config of the topic requires a check of each record. */
 export function looksAtRecords(config: TopicConfig): boolean {
   const { validatesBatches, isCompacted, schemaRules, messageTimestampType, timestampBeforeMsMax } = config;
-  if (validatesBatches || isCompacted || schemaRules !== undefined || config.queueGroups.length > 0) return true;
+  if (validatesBatches || isCompacted || schemaRules !== undefined) return true;
+  if (config.queueGroups.length > 0 || config.hasDeclarations) return true;
   return messageTimestampType === 'CreateTime' && timestampBeforeMsMax !== UNLIMITED;
 }
 
@@ -132,39 +133,37 @@ export function* checkRecords(
 ): Generator<void, ValidRecords | ProduceRejection> {
   const cursor = new RecordCursor(records);
   const recordErrors: RecordError[] = [];
-  let [keyless, untimely, fields] = [0, 0, 0];
+  let [rejected, untimely, fields] = [0, 0, 0];
   let maxTimestamp = -1;
   let isMisnumbered = false;
   let hasJobIds = false;
   const hasQueues = config.queueGroups.length > 0;
+  const address = config.hasDeclarations ? new JobAddress(config.queueGroups) : undefined;
   for (let index = 0; index < recordCount; index++) {
     cursor.nextRecord();
     const timestampMs = baseTimestamp + cursor.timestampDelta;
     if (timestampMs > maxTimestamp) maxTimestamp = timestampMs;
     if (cursor.offsetDelta !== index) isMisnumbered = true;
-    const isKeyless = config.isCompacted && cursor.keyBytes < 0;
-    if (isKeyless || !isTimely(timestampMs, config, nowWallMs)) {
-      if (isKeyless) keyless++;
-      else untimely++;
-      if (recordErrors.length < ERRORS_MAX) {
-        const message = isKeyless
-          ? 'a record of a compacted topic needs a key'
-          : timeFault(timestampMs, config, nowWallMs);
-        recordErrors.push({ index, message });
-      }
+    let message = config.isCompacted && cursor.keyBytes < 0 ? 'a record of a compacted topic needs a key' : undefined;
+    if (message === undefined && !isTimely(timestampMs, config, nowWallMs)) {
+      untimely++;
+      message = timeFault(timestampMs, config, nowWallMs);
     }
     while (cursor.headersLeft > 0) {
       cursor.nextHeader();
       if (hasQueues) hasJobIds ||= isAtJobId(records, cursor);
+      address?.addHeader(records, cursor);
       if (++fields % FIELDS_PER_STEP === 0) yield;
     }
+    message = address?.endRecord() ?? message;
+    if (message !== undefined && ++rejected <= ERRORS_MAX) recordErrors.push({ index, message });
     if (++fields % FIELDS_PER_STEP === 0) yield;
   }
   cursor.finish();
   const [first] = recordErrors;
   if (first === undefined)
     return { kind: 'valid', maxTimestamp, isIrregular: isMisnumbered || cursor.isIrregular, hasJobIds };
-  const message = `${keyless + untimely} of ${recordCount} records are rejected; record ${first.index}: ${first.message}`;
+  const message = `${rejected} of ${recordCount} records are rejected; record ${first.index}: ${first.message}`;
   return { ...produceError(untimely > 0 ? 'INVALID_TIMESTAMP' : 'INVALID_RECORD', message), recordErrors };
 }
 

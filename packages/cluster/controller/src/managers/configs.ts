@@ -18,6 +18,7 @@ import {
   skippedRecordsProblem,
   stallTimeProblem,
   topicByName,
+  topicConfig,
   topicConfigValue,
   topicDurability,
   topicMirrorState,
@@ -43,6 +44,7 @@ import {
 } from './decision.ts';
 import { addedRiskProblem } from './internal-configs.ts';
 import { keptByConfigs, openingProblem } from './mirror-fences.ts';
+import { keptForQueues, listingProblem, queueChanges } from './queue-configs.ts';
 import { changedQueueProblem, GROUP_ID_LENGTH_MAX } from './queues.ts';
 import { tierChanges, tieringProblem, withStore } from './tiers.ts';
 import { checkZonesAllowed, raisedZonesProblem } from './zones.ts';
@@ -56,6 +58,7 @@ export function alterConfigs(
   checkMirrorGuard(image, request.guard);
   const rejections = new Map<string, Outcome>();
   const taken: ConfigChange[] = [];
+  const isOfMirror = request.guard !== undefined;
   let changed = image;
   for (const [key, alteration] of alterations(request)) {
     const { type, name } = alteration.resource;
@@ -63,7 +66,10 @@ export function alterConfigs(
     const changes = attempt(() => {
       const asked = plainChanges(changed, alteration);
       after = withConfigs(changed, asked);
-      const following = backupChanges(after, asked);
+      const following = [
+        ...backupChanges(after, asked),
+        ...(isOfMirror ? [] : queueChanges(after, alteration.resource, asked)),
+      ];
       if (following.length > 0) after = withConfigs(after, following);
       return [...asked, ...following];
     });
@@ -73,6 +79,9 @@ export function alterConfigs(
         : (durabilityProblem(changed, after, changes) ??
           zonesProblem(changed, after, changes) ??
           changedQueueProblem({ before: changed, after }, changes) ??
+          (type === 'topic' && !isOfMirror
+            ? listingProblem(changed, name, topicConfig(after, name).queueGroups)
+            : undefined) ??
           (type === 'topic'
             ? (openingProblem({ before: changed, after }, name) ??
               tieringProblem(changed, name, (config) => topicConfigValue(after, name, config)))
@@ -156,9 +165,10 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
   // Of several changes of one config, the last one counts.
   const named = new Map(plain.map((change) => [change.name, change]));
   if (!replace) return [...named.values()];
-  const own = image.configs.get(configResourceKey(resource))?.values.keys() ?? [];
-  const others = [...own].filter(
-    (name) => !named.has(name) && configDefinition(resource.type, name)?.isManaged !== true,
+  const own = [...(image.configs.get(configResourceKey(resource))?.values.keys() ?? [])];
+  const kept = keptForQueues(image, resource, own);
+  const others = own.filter(
+    (name) => !named.has(name) && !kept.includes(name) && configDefinition(resource.type, name)?.isManaged !== true,
   );
   const of = { resourceType: resource.type, resourceName: resource.name };
   return [...named.values(), ...others.map((name) => ConfigChange.create({ ...of, name }))];
@@ -248,11 +258,16 @@ function clearedElrs(after: ClusterImage, changes: readonly ConfigChange[]): Met
 
 /** Returns the image after these changes. */
 function withConfigs(image: ClusterImage, changes: readonly ConfigChange[]): ClusterImage {
-  const batch = { version: METADATA_BATCH_VERSION, records: configRecords(changes), timestampMs: 0 };
+  return withRecords(image, configRecords(changes));
+}
+
+/** Returns the image after these records. */
+export function withRecords(image: ClusterImage, records: readonly MetadataRecord[]): ClusterImage {
+  const batch = { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
   return applyBatch(image, batch, { offset: image.offset + 1, epoch: image.epoch }).image;
 }
 
-function configRecords(changes: readonly ConfigChange[]): MetadataRecord[] {
+export function configRecords(changes: readonly ConfigChange[]): MetadataRecord[] {
   return changes.map(({ resourceType, resourceName, name, value }) => ({
     record: { kind: 'config', value: { resourceType, resourceName, name, value } },
   }));

@@ -1,6 +1,12 @@
 /** The rules for topics with declared queues. */
 import { listValue, RequestError } from '@moldau/base';
-import { type ClusterImage, isInternalTopic, topicConfig, topicConfigValue } from '@moldau/metadata';
+import {
+  allowsQueueRecords,
+  type ClusterImage,
+  isInternalTopic,
+  topicConfig,
+  topicConfigValue,
+} from '@moldau/metadata';
 import type { ConfigChange } from '@moldau/proto';
 
 /** Maximum length of a group id, the same as in the group coordinator. */
@@ -37,9 +43,10 @@ export function changedQueueProblem(
   for (const topic of new Set(topics)) {
     const { queueGroups, isTiered } = topicConfig(after, topic);
     if (queueGroups.length === 0) continue;
-    if (!isTiered && topicConfig(before, topic).isTiered)
+    const old = topicConfig(before, topic);
+    if (!isTiered && old.isTiered && (old.localRetentionMs >= 0 || old.localRetentionBytes >= 0))
       return invalid(
-        `Topic ${topic} has declared queues, whose waiting jobs may be only in the bucket. To end its tiering and give those up, first unset queue.groups.`,
+        `Topic ${topic} has declared queues, whose waiting jobs may be only in the bucket. To end its tiering, first remove all limits of its retention, and wait until the replicas have downloaded its records.`,
       );
     const problem = queueProblem(topic, (config) => topicConfigValue(after, topic, config));
     if (problem !== undefined) return problem;
@@ -51,7 +58,8 @@ export function changedQueueProblem(
 export function checkQueueGrowth(image: ClusterImage, topic: string): void {
   const { queueGroups, mirrorState } = topicConfig(image, topic);
   if (queueGroups.length === 0 || mirrorState === 'mirroring') return;
-  const message = `Topic ${topic} has declared queues. With more partitions, the keys and ids of their jobs would move. Declare a new queue; or let all jobs finish, and unset queue.groups first.`;
+  const way = allowsQueueRecords(image.features) ? 'run moldau queue delete' : 'unset queue.groups';
+  const message = `Topic ${topic} has declared queues. With more partitions, the keys and ids of their jobs would move. Declare a new queue; or let all jobs finish, and ${way} first.`;
   throw new RequestError('INVALID_PARTITIONS', message);
 }
 

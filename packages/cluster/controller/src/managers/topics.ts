@@ -1,4 +1,5 @@
 /** Creates, deletes and grows topics. The number of partitions never decreases, because keys would move. */
+
 import {
   listValue,
   NO_LEADER,
@@ -72,6 +73,7 @@ import { isTieredForBackups } from './backup-switch.ts';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { safeInternalConfigs } from './internal-configs.ts';
 import { newTopicProblem } from './mirror-fences.ts';
+import { listingProblem } from './queue-configs.ts';
 import { checkQueueGrowth, queueProblem } from './queues.ts';
 import { markOrphanedSaves } from './saved-topics.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
@@ -238,7 +240,11 @@ function planTopic(
   if (ofFence !== undefined) throw ofFence;
   const ofTiering = tieringProblem(image, topic.name, inForce, { hasHistory: Boolean(topic.tierId) });
   if (isChecked && ofTiering !== undefined) throw ofTiering;
-  const ofQueues = queueProblem(topic.name, inForce);
+  const ofQueues =
+    queueProblem(topic.name, inForce) ??
+    (inForce('mirror.state') === 'none'
+      ? listingProblem(image, topic.name, listValue(inForce('queue.groups')))
+      : undefined);
   if (isChecked && ofQueues !== undefined) throw ofQueues;
   if (isChecked) values.push(...safeInternalConfigs(topic, inForce));
   if (!topic.configs.has(TIERING) && isTieredForBackups(image, topic.name, inForce))

@@ -37,6 +37,8 @@ const LATEST = -1;
 /** Time for a leader's count, besides its reading of the log. */
 const COUNT_MS_MAX = 2000;
 
+type AskedPartition = TopicPartition & { readonly leaderEpoch?: number };
+
 /** How long a leader may read its log for a count. */
 export type CountTimes = Pick<CountShareRecordsRequest, 'readMs' | 'sampleMs'>;
 
@@ -144,17 +146,25 @@ export class ShareStateClient {
     return responses.flatMap(({ states }) => states);
   }
 
-  /** Returns the high watermarks of partitions, as their leaders report them; undefined where one is not available. */
-  async highWatermarks(partitions: readonly TopicPartition[]): Promise<ReadonlyMap<TopicPartition, Offset>> {
+  /**
+   * Returns the high watermarks of partitions, as their leaders report them; undefined where one is not available, or
+   * where the leader does not have the given epoch.
+   */
+  async highWatermarks(partitions: readonly AskedPartition[]): Promise<ReadonlyMap<TopicPartition, Offset>> {
     const { image } = this.#topic;
-    const byBroker = new Map<NodeId, TopicPartition[]>();
+    const byBroker = new Map<NodeId, AskedPartition[]>();
     for (const each of partitions) {
       const leader = partitionOf(image, each.topicId, each.partition)?.leader ?? NO_LEADER;
       if (leader !== NO_LEADER) byBroker.set(leader, [...(byBroker.get(leader) ?? []), each]);
     }
     const found = new Map<TopicPartition, Offset>();
-    const ask = async (leader: NodeId, asked: readonly TopicPartition[]): Promise<void> => {
-      const items = asked.map(({ topicId, partition }) => ({ topicId, partition, leaderEpoch: -1, timestamp: LATEST }));
+    const ask = async (leader: NodeId, asked: readonly AskedPartition[]): Promise<void> => {
+      const items = asked.map(({ topicId, partition, leaderEpoch = -1 }) => ({
+        topicId,
+        partition,
+        leaderEpoch,
+        timestamp: LATEST,
+      }));
       const { results } = await this.#call(leader, ApiService.listOffsets, { items, readCommitted: false });
       for (const [index, each] of asked.entries()) {
         const result = results[index];

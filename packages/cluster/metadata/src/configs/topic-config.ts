@@ -13,8 +13,8 @@ import {
   TIERING,
   throttledReplicas,
 } from '@moldau/settings';
-import { type ClusterImage, type ConfigsImage, configResourceKey } from '../image/cluster-image.ts';
-import { type DeclaredQueue, resolveQueues } from '../queues/declared-queue.ts';
+import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
+import { type DeclaredQueue, queueRecordsOf, resolveQueues } from '../queues/declared-queue.ts';
 import { isInternalTopic } from '../topic-name.ts';
 import { brokerConfigValue, clusterConfigValue, isBrokerConfigSet, topicConfigValue } from './resolve.ts';
 
@@ -76,6 +76,8 @@ export interface TopicConfig {
   readonly queueGroups: readonly string[];
   /** The same queues with their rules. */
   readonly queues: readonly DeclaredQueue[];
+  /** Whether the topic has or had a queue with a stored declaration. It then refuses the jobs of unknown queues. */
+  readonly hasDeclarations: boolean;
   /** Limit of the unfinished jobs of a declared queue in one partition. */
   readonly queueBytesMax: number;
   /** Time for which a job's id makes later jobs with this id duplicates. */
@@ -86,14 +88,14 @@ export interface TopicConfig {
  * The results for each state of all configs, by the values that a topic has set itself. A broker asks for each replica
  * that changes, and its replicas share the result.
  */
-const resolvedTopics = new WeakMap<ClusterImage['configs'], Map<ConfigsImage | undefined, TopicConfig>>();
+const resolvedTopics = new WeakMap<ClusterImage['configs'], Map<object | undefined, TopicConfig>>();
 
 /** Returns the configs in force of a topic. For an unknown topic these are the defaults in force. */
 export function topicConfig(image: ClusterImage, topic: string): TopicConfig {
-  const known = resolvedTopics.get(image.configs) ?? new Map<ConfigsImage | undefined, TopicConfig>();
+  const known = resolvedTopics.get(image.configs) ?? new Map<object | undefined, TopicConfig>();
   if (known.size === 0) resolvedTopics.set(image.configs, known);
   const own = image.configs.get(configResourceKey({ type: 'topic', name: topic }));
-  return getOrCreate(known, own, () => resolveTopicConfig(image, topic));
+  return getOrCreate(known, own ?? queueRecordsOf(image, topic)[0], () => resolveTopicConfig(image, topic));
 }
 
 function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
@@ -141,6 +143,7 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     mirrorState: topicMirrorState(image, topic),
     queueGroups: listValue(topicConfigValue(image, topic, 'queue.groups')),
     queues: resolveQueues(image, topic),
+    hasDeclarations: queueRecordsOf(image, topic).length > 0,
     queueBytesMax: number('queue.max.bytes'),
     jobIdWindowMs: number('queue.id.window.ms'),
     schemaRules: schemaRulesOf((name) => topicConfigValue(image, topic, name)),

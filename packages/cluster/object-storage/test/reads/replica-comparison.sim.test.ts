@@ -110,7 +110,6 @@ test('replica comparison: the steps that upload a queue again keep its old waiti
   await world.run(5000);
   expect(await compare(world)).toMatchObject({ bucket: { startOffset: 0n, onlyEndOffset: 0n } });
   await world.configure({
-    'queue.groups': '',
     'remote.storage.enable': 'false',
     'remote.log.delete.on.disable': 'true',
   });

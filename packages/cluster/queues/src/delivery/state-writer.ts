@@ -11,6 +11,7 @@ import {
 import type { StoredRecords } from '@moldau/coordinators';
 import type { ShareEpochStart } from '@moldau/proto';
 import type { PartitionLeader } from '../broker-view.ts';
+import { queueStart } from '../state/declared-queues.ts';
 import type { SharePartition } from '../state/share-partition.ts';
 import type { Lease } from './lease.ts';
 import type { ShareContext, ShareOwner } from './share-context.ts';
@@ -113,7 +114,8 @@ export class StateWriter {
           if (!this.#leader.reachedEpochStart)
             throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'the high watermark is not known yet');
           startOffset = await this.#firstOffset();
-          this.#skippedOffsets = Math.max(startOffset - (this.#owner.partition.history.startOffset ?? 0), 0);
+          if (!this.#isDeclared)
+            this.#skippedOffsets = Math.max(startOffset - (this.#owner.partition.history.startOffset ?? 0), 0);
           await states.write(this.#owner.key, this.#nextVersion(), { startOffset, batches: [] });
         }
         if (this.#owner.hasEnded) return;
@@ -180,6 +182,10 @@ export class StateWriter {
     return [...earlier.slice(-EPOCHS_SENT_MAX), { epoch, startOffset }];
   }
 
+  get #isDeclared(): boolean {
+    return this.#owner.partition.config.queueGroups.includes(this.#owner.key.groupId);
+  }
+
   #endOpening(failure: Denial | undefined): void {
     this.#opening?.resolve(failure);
     this.#opening = undefined;
@@ -189,8 +195,9 @@ export class StateWriter {
   async #firstOffset(): Promise<Offset> {
     const offsetReset = this.#start ?? this.#owner.config.offsetReset;
     const { history, highWatermark } = this.#owner.partition;
-    const isDeclared = this.#owner.partition.config.queueGroups.includes(this.#owner.key.groupId);
-    if (offsetReset === 'earliest' || isDeclared) return history.knownStart();
+    if (this.#isDeclared)
+      return Math.max(history.knownStart(), queueStart(this.#owner.partition, this.#owner.key.groupId).offset);
+    if (offsetReset === 'earliest') return history.knownStart();
     if (offsetReset === 'latest') return Math.min(this.#firstEnd, highWatermark);
     const sinceMs = Math.max(0, this.#context.broker.clock.wallMs() - offsetReset.agoMs);
     const found = await this.#context.broker.reads.recordByTime(this.#owner.partition, sinceMs);

@@ -55,12 +55,12 @@ export function* walkJobs(
   }
 }
 
-function isNamed(records: Uint8Array, { keyStart, keyBytes }: RecordCursor, name: Uint8Array): boolean {
+export function isNamed(records: Uint8Array, { keyStart, keyBytes }: RecordCursor, name: Uint8Array): boolean {
   if (keyBytes !== name.length) return false;
   for (let at = 0; at < keyBytes; at++) if (records[keyStart + at] !== name[at]) return false;
   return true;
 }
 
-function valueAt(records: Uint8Array, { valueStart, valueBytes }: RecordCursor): Uint8Array | undefined {
+export function valueAt(records: Uint8Array, { valueStart, valueBytes }: RecordCursor): Uint8Array | undefined {
   return valueBytes < 0 ? undefined : records.subarray(valueStart, valueStart + valueBytes);
 }

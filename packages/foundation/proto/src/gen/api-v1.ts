@@ -3,8 +3,8 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterMirrorRequest, AlterMirrorResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, AlterTeamsRequest, AlterTeamsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, MirrorGuard, Outcome, RemoveVoterRequest, RemoveVoterResponse, RepairReplicaRequest, RepairReplicaResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
-import { Acl, Membership, QuotaEntityPart, ScramCredentialRecord, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterMirrorRequest, AlterMirrorResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, AlterTeamsRequest, AlterTeamsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeclareQueueRequest, DeclareQueueResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, MirrorGuard, Outcome, RemoveVoterRequest, RemoveVoterResponse, RepairReplicaRequest, RepairReplicaResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
+import { Acl, Membership, QueueRecord, QuotaEntityPart, ScramCredentialRecord, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -9449,6 +9449,84 @@ export const ClaimPositionsResponse: MessageCodec<ClaimPositionsResponse> = mess
   },
 });
 
+export interface DescribeDeclarationsRequest {
+  readonly topics: readonly string[];
+}
+export const DescribeDeclarationsRequest: MessageCodec<DescribeDeclarationsRequest> = messageCodec<DescribeDeclarationsRequest>({
+  empty: () => ({ topics: [] }),
+  write(w, m) {
+    for (const item of m.topics) w.uint32(10).string(item);
+  },
+  read(r, end) {
+    const topics: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topics.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topics };
+  },
+});
+
+export interface DescribeDeclarationsResponse {
+  readonly declarations: readonly DescribedDeclaration[];
+}
+export const DescribeDeclarationsResponse: MessageCodec<DescribeDeclarationsResponse> = messageCodec<DescribeDeclarationsResponse>({
+  empty: () => ({ declarations: [] }),
+  write(w, m) {
+    for (const item of m.declarations) writeNested(w, 10, DescribedDeclaration, item);
+  },
+  read(r, end) {
+    const declarations: DescribedDeclaration[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          declarations.push(readNested(r, DescribedDeclaration));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { declarations };
+  },
+});
+
+export interface DescribedDeclaration {
+  readonly topic: string;
+  readonly record: QueueRecord | undefined;
+}
+export const DescribedDeclaration: MessageCodec<DescribedDeclaration> = messageCodec<DescribedDeclaration>({
+  empty: () => ({ topic: '', record: undefined }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.record !== undefined) writeNested(w, 18, QueueRecord, m.record);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let record: QueueRecord | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 18:
+          record = readNested(r, QueueRecord);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, record };
+  },
+});
+
 export interface SummarizeReplicaRequest {
   readonly topicId: string;
   readonly partition: number;
@@ -11217,6 +11295,17 @@ export const MirrorGroupsApiService: {
   mirrorOffsets: { kind: 'unary', path: '/moldau.api.v1.MirrorGroupsApi/MirrorOffsets', request: MirrorOffsetsRequest, response: CommitOffsetsResponse },
   mirrorQueue: { kind: 'unary', path: '/moldau.api.v1.MirrorGroupsApi/MirrorQueue', request: MirrorQueueRequest, response: MirrorQueueResponse },
   claimPositions: { kind: 'unary', path: '/moldau.api.v1.MirrorGroupsApi/ClaimPositions', request: ClaimPositionsRequest, response: ClaimPositionsResponse },
+};
+
+/** Any broker answers. */
+export const QueueApiService: {
+  /** Creates a queue on a topic that exists, or changes its rules. */
+  readonly declareQueue: UnaryMethod<DeclareQueueRequest, DeclareQueueResponse>;
+  /** Returns the declarations of these topics, also those of deleted queues. An unknown topic has none. */
+  readonly describeDeclarations: UnaryMethod<DescribeDeclarationsRequest, DescribeDeclarationsResponse>;
+} = {
+  declareQueue: { kind: 'unary', path: '/moldau.api.v1.QueueApi/DeclareQueue', request: DeclareQueueRequest, response: DeclareQueueResponse },
+  describeDeclarations: { kind: 'unary', path: '/moldau.api.v1.QueueApi/DescribeDeclarations', request: DescribeDeclarationsRequest, response: DescribeDeclarationsResponse },
 };
 
 export const ReplicaApiService: {

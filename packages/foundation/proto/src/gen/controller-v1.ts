@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorMove, MirrorRecord, MirrorScope, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorMove, MirrorRecord, MirrorScope, QueueRecord, QueueRules, QueueStart, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -16,6 +16,10 @@ export const listChangeCodec: EnumCodec<ListChange> = enumCodec([[0, 'unspecifie
 /** packages/cluster/metadata/src/mirrors/transitions.ts has their table. */
 export type MirrorEvent = 'unspecified' | 'adopt' | 'begin' | 'close-groups' | 'commit' | 'abort' | 'force' | 'opened' | 'fail-back' | 'failed-back' | 'delete' | 'claim' | 'renew' | 'release' | 'followed' | 'leave-source';
 export const mirrorEventCodec: EnumCodec<MirrorEvent> = enumCodec([[0, 'unspecified'], [1, 'adopt'], [2, 'begin'], [3, 'close-groups'], [4, 'commit'], [5, 'abort'], [6, 'force'], [7, 'opened'], [8, 'fail-back'], [9, 'failed-back'], [10, 'delete'], [11, 'claim'], [12, 'renew'], [13, 'release'], [14, 'followed'], [15, 'leave-source']]);
+
+/** What a declaration does to a queue that has a stored one. */
+export type DeclareMode = 'unspecified' | 'create' | 'update' | 'replace';
+export const declareModeCodec: EnumCodec<DeclareMode> = enumCodec([[0, 'unspecified'], [1, 'create'], [2, 'update'], [3, 'replace']]);
 
 export type QuorumEntryKind = 'unspecified' | 'data' | 'noop' | 'voters';
 export const quorumEntryKindCodec: EnumCodec<QuorumEntryKind> = enumCodec([[0, 'unspecified'], [1, 'data'], [2, 'noop'], [3, 'voters']]);
@@ -4448,6 +4452,223 @@ export const MirrorGuard: MessageCodec<MirrorGuard> = messageCodec<MirrorGuard>(
   },
 });
 
+export interface DeclareQueueRequest {
+  readonly name: string;
+  readonly topic: string;
+  readonly rules: QueueRules | undefined;
+  readonly mode: DeclareMode;
+  /** Whether a new queue skips the records that its topic has. */
+  readonly startsAtEnd: boolean;
+  /** Whether the caller has just created the topic, with the queue in its queue.groups. */
+  readonly isTopicNew: boolean;
+  readonly validateOnly: boolean;
+  /** For the copy of a mirror: the record of the source. It is stored as it is, whatever the rules and the mode are. */
+  readonly copy?: QueueRecord | undefined;
+  readonly guard?: MirrorGuard | undefined;
+}
+export const DeclareQueueRequest: MessageCodec<DeclareQueueRequest> = messageCodec<DeclareQueueRequest>({
+  empty: () => ({ name: '', topic: '', rules: undefined, mode: declareModeCodec.empty, startsAtEnd: false, isTopicNew: false, validateOnly: false, copy: undefined, guard: undefined }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.topic !== '') w.uint32(18).string(m.topic);
+    if (m.rules !== undefined) writeNested(w, 26, QueueRules, m.rules);
+    if (m.mode !== declareModeCodec.empty) w.uint32(32).int32(declareModeCodec.number(m.mode));
+    if (m.startsAtEnd !== false) w.uint32(40).bool(m.startsAtEnd);
+    if (m.isTopicNew !== false) w.uint32(48).bool(m.isTopicNew);
+    if (m.validateOnly !== false) w.uint32(56).bool(m.validateOnly);
+    if (m.copy !== undefined) writeNested(w, 66, QueueRecord, m.copy);
+    if (m.guard !== undefined) writeNested(w, 74, MirrorGuard, m.guard);
+  },
+  read(r, end) {
+    let name: string = '';
+    let topic: string = '';
+    let rules: QueueRules | undefined = undefined;
+    let mode: DeclareMode = declareModeCodec.empty;
+    let startsAtEnd: boolean = false;
+    let isTopicNew: boolean = false;
+    let validateOnly: boolean = false;
+    let copy: QueueRecord | undefined = undefined;
+    let guard: MirrorGuard | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          topic = r.string();
+          break;
+        case 26:
+          rules = readNested(r, QueueRules);
+          break;
+        case 32:
+          mode = declareModeCodec.name(r.int32());
+          break;
+        case 40:
+          startsAtEnd = r.bool();
+          break;
+        case 48:
+          isTopicNew = r.bool();
+          break;
+        case 56:
+          validateOnly = r.bool();
+          break;
+        case 66:
+          copy = readNested(r, QueueRecord);
+          break;
+        case 74:
+          guard = readNested(r, MirrorGuard);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, topic, rules, mode, startsAtEnd, isTopicNew, validateOnly, copy, guard };
+  },
+});
+
+export interface DeclareQueueResponse {
+  readonly metadataOffset: number;
+  /** The declaration in force. */
+  readonly record: QueueRecord | undefined;
+  readonly created: boolean;
+}
+export const DeclareQueueResponse: MessageCodec<DeclareQueueResponse> = messageCodec<DeclareQueueResponse>({
+  empty: () => ({ metadataOffset: 0, record: undefined, created: false }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.record !== undefined) writeNested(w, 18, QueueRecord, m.record);
+    if (m.created !== false) w.uint32(24).bool(m.created);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let record: QueueRecord | undefined = undefined;
+    let created: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          record = readNested(r, QueueRecord);
+          break;
+        case 24:
+          created = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, record, created };
+  },
+});
+
+export interface StoreQueueRequest {
+  readonly declaration: DeclareQueueRequest | undefined;
+  readonly topicId: string;
+  /** The end of each partition. Needed unless the topic lists the queue. */
+  readonly ends: readonly QueueStart[];
+  /** Those of the queue's topics whose configs the client may change. */
+  readonly alterableTopics: readonly string[];
+}
+export const StoreQueueRequest: MessageCodec<StoreQueueRequest> = messageCodec<StoreQueueRequest>({
+  empty: () => ({ declaration: undefined, topicId: '', ends: [], alterableTopics: [] }),
+  write(w, m) {
+    if (m.declaration !== undefined) writeNested(w, 10, DeclareQueueRequest, m.declaration);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    for (const item of m.ends) writeNested(w, 26, QueueStart, item);
+    for (const item of m.alterableTopics) w.uint32(34).string(item);
+  },
+  read(r, end) {
+    let declaration: DeclareQueueRequest | undefined = undefined;
+    let topicId: string = '';
+    const ends: QueueStart[] = [];
+    const alterableTopics: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          declaration = readNested(r, DeclareQueueRequest);
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 26:
+          ends.push(readNested(r, QueueStart));
+          break;
+        case 34:
+          alterableTopics.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { declaration, topicId, ends, alterableTopics };
+  },
+});
+
+export interface DeleteQueueRequest {
+  readonly name: string;
+  readonly topicId: string;
+  /** The end of each partition. */
+  readonly ends: readonly QueueStart[];
+}
+export const DeleteQueueRequest: MessageCodec<DeleteQueueRequest> = messageCodec<DeleteQueueRequest>({
+  empty: () => ({ name: '', topicId: '', ends: [] }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    for (const item of m.ends) writeNested(w, 26, QueueStart, item);
+  },
+  read(r, end) {
+    let name: string = '';
+    let topicId: string = '';
+    const ends: QueueStart[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 26:
+          ends.push(readNested(r, QueueStart));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, topicId, ends };
+  },
+});
+
+export interface DeleteQueueResponse {
+  readonly metadataOffset: number;
+}
+export const DeleteQueueResponse: MessageCodec<DeleteQueueResponse> = messageCodec<DeleteQueueResponse>({
+  empty: () => ({ metadataOffset: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset };
+  },
+});
+
 /** Confirms that the connection works and that earlier messages arrived at the node that they are for. */
 export interface QuorumDelivered {
 }
@@ -5644,6 +5865,10 @@ export const ControllerService: {
   readonly deleteKeptTopics: UnaryMethod<DeleteKeptTopicsRequest, DeleteTopicsResponse>;
   readonly createPartitions: UnaryMethod<CreatePartitionsRequest, CreatePartitionsResponse>;
   readonly alterConfigs: UnaryMethod<AlterConfigsRequest, AlterConfigsResponse>;
+  /** Stores the declaration of a queue together with the configs that follow from it. Needs level 18 of metadata.version. */
+  readonly storeQueue: UnaryMethod<StoreQueueRequest, DeclareQueueResponse>;
+  /** Ends the declaration of a queue, and stores where the next queue of its name begins. Needs level 18. */
+  readonly deleteQueue: UnaryMethod<DeleteQueueRequest, DeleteQueueResponse>;
   /** Moves replicas to other brokers, or cancels a move (KIP-455). Answered when the move has begun. */
   readonly alterPartitionReassignments: UnaryMethod<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse>;
   readonly electLeaders: UnaryMethod<ElectLeadersRequest, ElectLeadersResponse>;
@@ -5706,6 +5931,8 @@ export const ControllerService: {
   deleteKeptTopics: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeleteKeptTopics', request: DeleteKeptTopicsRequest, response: DeleteTopicsResponse },
   createPartitions: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreatePartitions', request: CreatePartitionsRequest, response: CreatePartitionsResponse },
   alterConfigs: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterConfigs', request: AlterConfigsRequest, response: AlterConfigsResponse },
+  storeQueue: { kind: 'unary', path: '/moldau.controller.v1.Controller/StoreQueue', request: StoreQueueRequest, response: DeclareQueueResponse },
+  deleteQueue: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeleteQueue', request: DeleteQueueRequest, response: DeleteQueueResponse },
   alterPartitionReassignments: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterPartitionReassignments', request: AlterPartitionReassignmentsRequest, response: AlterPartitionReassignmentsResponse },
   electLeaders: { kind: 'unary', path: '/moldau.controller.v1.Controller/ElectLeaders', request: ElectLeadersRequest, response: ElectLeadersResponse },
   prepareRepair: { kind: 'unary', path: '/moldau.controller.v1.Controller/PrepareRepair', request: RepairReplicaRequest, response: RepairReplicaResponse },

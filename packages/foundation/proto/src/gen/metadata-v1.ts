@@ -2393,7 +2393,7 @@ export interface QueueStart {
   readonly offset: number;
   /** The end of the partition when the queue was declared. Earlier records do not count towards its limits. */
   readonly historyEnd: number;
-  /** The leader epoch of the record before history_end. A log that has lost records ends this epoch earlier. */
+  /** The leader epoch at that time. A log that has lost records ends this epoch earlier. */
   readonly leaderEpoch: number;
 }
 export const QueueStart: MessageCodec<QueueStart> = messageCodec<QueueStart>({

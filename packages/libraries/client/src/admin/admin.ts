@@ -125,8 +125,9 @@ import type { ClusterTraffic, StorageDescription, TopicUsage } from './monitorin
 import { alterJob, JOB_FILTER_OPTIONS, listJobs } from './queues/job-admin.ts';
 import type { JobChange, JobFilter, JobName, JobPage } from './queues/job-types.ts';
 import { describeQueues } from './queues/queue-admin.ts';
+import { DECLARATION_OPTIONS, declarationOf, declareQueue, storedQueues } from './queues/queue-declarations.ts';
 import { setPaused } from './queues/queue-pause.ts';
-import type { QueueDescription } from './queues/queue-types.ts';
+import type { DeclareMode, QueueDeclaration, QueueDescription } from './queues/queue-types.ts';
 import { type CompareOptions, compareReplicas } from './replicas/compare-replicas.ts';
 import type { ReplicaComparison } from './replicas/comparison-types.ts';
 import { type RepairOptions, type ReplicaRepair, repairReplica } from './replicas/repair-replica.ts';
@@ -839,6 +840,35 @@ export class Admin {
     const named = groupIds === 'all' ? [] : groupIds;
     for (const [index, groupId] of named.entries()) checkText(`groupIds[${index}]`, groupId);
     return await describeQueues(this.#source, named, this.#listingOptions(options));
+  }
+
+  /**
+   * Stores the declaration of a queue on a topic that exists. The default `mode` is `update`. Programs call
+   * `client.ensureQueue`, which also creates the topics. Needs gRPC addresses.
+   *
+   * @throws MoldauError UNSUPPORTED_VERSION below level 18, POLICY_VIOLATION if another topic has the queue
+   */
+  async declareQueue(
+    declaration: QueueDeclaration,
+    options: ChangeOptions & { readonly mode?: DeclareMode | undefined } = {},
+  ): Promise<{ readonly created: boolean }> {
+    checkObject('declaration', declaration);
+    this.#warn('declareQueue', declaration, DECLARATION_OPTIONS);
+    this.#checkChange('declareQueue', options, { names: { ...CHANGE_OPTIONS.names, mode: true } });
+    const { created } = await declareQueue(this.#source, declaration, options);
+    return { created };
+  }
+
+  /**
+   * Returns the stored declarations of the queues of these topics. A queue that only clients of 0.2 have set up has none.
+   *
+   * @throws MoldauError UNSUPPORTED_VERSION below level 18, and with `kafka://` addresses
+   */
+  async queueDeclarations(topics: readonly string[], options: AdminOptions = {}): Promise<readonly QueueDeclaration[]> {
+    this.#warn('queueDeclarations', options, CALL_OPTIONS);
+    checkList('topics', topics);
+    for (const [index, topic] of topics.entries()) checkText(`topics[${index}]`, topic);
+    return (await storedQueues(this.#source, topics, options)).map(declarationOf);
   }
 
   /**

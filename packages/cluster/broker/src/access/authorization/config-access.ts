@@ -24,7 +24,11 @@ export function deadLetterRejection(
   { resourceType, name, value }: ConfigChange,
 ): Denial | undefined {
   if (resourceType !== 'group' || name !== DEAD_LETTER_TOPIC || value === undefined) return undefined;
-  const topic = keptValue(resourceType, name, value);
+  return deadLetterTopicRejection(access, image, keptValue(resourceType, name, value));
+}
+
+/** See {@link deadLetterRejection}. An empty name means none. */
+export function deadLetterTopicRejection(access: Access, image: ClusterImage, topic: string): Denial | undefined {
   if (topic === '') return undefined;
   const isCreated = createsDeadLetterTopics(image) && topicByName(image, topic) === undefined;
   return access.rejection('produce', topic) ?? (isCreated ? access.rejection('createTopic', topic) : undefined);

@@ -11,6 +11,7 @@ import {
   NewTopic,
   OffsetToMirror,
   ProduceItem,
+  QueueApiService,
   ReplicaApiService,
   ShareApiService,
   ShareSubscribe,
@@ -318,6 +319,8 @@ export const GRPC_PROBES: readonly Probe[] = [
     ({ world, topicId, groupId }) =>
       world.call(ShareApiService.findJob, { groupId, topicId, partitions: [0], id: 'a' }),
   ],
+  ['DeclareQueue', ({ world, topic, groupId }) => world.call(QueueApiService.declareQueue, { name: groupId, topic })],
+  ['DescribeDeclarations', ({ world, topic }) => world.call(QueueApiService.describeDeclarations, { topics: [topic] })],
   [
     'ListJobs',
     ({ world, topicId, groupId }) => world.call(ShareApiService.listJobs, { groupId, topicId, limit: 1 }),

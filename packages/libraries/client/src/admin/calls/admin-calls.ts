@@ -1,7 +1,7 @@
 /** How the calls of `Admin` reach the brokers, and which of them may be repeated. */
 
 import { type AbortSignalLike, RequestError, type RpcChannel, type UnaryMethod } from '@moldau/base';
-import { ApiService, BackupApiService } from '@moldau/proto';
+import { ApiService, BackupApiService, QueueApiService } from '@moldau/proto';
 import { MoldauError } from '../../core/base/errors.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { DescribedMetadata } from '../../core/cluster/described-metadata.ts';
@@ -39,6 +39,7 @@ const SLOW: ReadonlySet<string> = new Set(
 const READS_OF_METADATA: ReadonlySet<string> = new Set(
   [
     ApiService.describeConfigs,
+    QueueApiService.describeDeclarations,
     ApiService.describeAcls,
     ApiService.checkAccess,
     ApiService.describeTeams,

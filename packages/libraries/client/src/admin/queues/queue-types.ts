@@ -41,3 +41,27 @@ export interface QueueDescription {
   /** Sorted. */
   readonly partitions: readonly QueuePartition[];
 }
+
+/** The declaration of a queue as the cluster stores it. `defineQueue` has the meaning and the range of each rule. */
+export interface QueueDeclaration {
+  readonly name: string;
+  readonly topic: string;
+  /** Where a new queue starts. It is not stored. */
+  readonly from?: 'earliest' | 'latest' | undefined;
+  readonly orderBy?: 'key' | undefined;
+  /** The attempts that the group must allow: `retries + 1`. */
+  readonly deliveries?: number | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly rateLimit?: { readonly jobs: number; readonly perMs: number } | undefined;
+  readonly idWindowMs?: number | undefined;
+  readonly maxBytes?: number | undefined;
+  readonly maxFailed?: number | undefined;
+  readonly fateWindowMs?: number | undefined;
+  readonly deadLetterTopic?: string | undefined;
+}
+
+/**
+ * What a declaration does to a stored one. `create`: nothing. `update`: it changes the rules that it states, unless
+ * the queue has had them before. `replace`: it replaces all rules; only the dead-letter topic stays if it names none.
+ */
+export type DeclareMode = 'create' | 'update' | 'replace';

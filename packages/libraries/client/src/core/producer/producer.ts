@@ -73,6 +73,8 @@ export interface ProducerContext extends ClientParts {
   readonly isKafka: boolean;
   /** Only for the producer of a declared queue: returns the record as it is sent. */
   readonly asJob?: (record: EncodedRecord) => EncodedRecord;
+  /** Only for that producer: returns what chooses the partition. It is called when the queue is set up. */
+  readonly jobKeyOf?: (record: EncodedRecord) => Uint8Array | undefined;
   readonly pools: ProducerPools;
   /** Undefined for the producer of a declared queue, which the queue closes. */
   readonly busyProducers?: BusyProducers;
@@ -685,7 +687,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   #partitionOf(topic: KnownTopic, sticky: StickyPartition, record: EncodedRecord): number {
     if (record.partition !== undefined) return record.partition;
-    const key = record.partitionKey ?? record.data.key;
+    const key = this.#context.jobKeyOf?.(record) ?? record.partitionKey ?? record.data.key;
     if (key !== null) return partitionOfKey(key, topic.partitionCount);
     return sticky.choose(topic.partitionCount, () =>
       Array.from({ length: topic.partitionCount }, (_, partition) => partition).filter(

@@ -1,4 +1,6 @@
-import { type Codec, findUnknownOption, type KnownOptions, topicNameProblem } from '@moldau/base';
+import { type Codec, findUnknownOption, type KnownOptions, QUEUE_RULE_RANGES, topicNameProblem } from '@moldau/base';
+import { checkDeclaration } from '../../admin/queues/queue-declarations.ts';
+import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { checkObject } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { checkTopicName } from '../../core/base/topic-name.ts';
@@ -23,6 +25,12 @@ export interface QueueRules extends Pick<WorkerOptions, 'orderBy' | 'retries' | 
   readonly idWindow?: number | DelayText;
   /** Limit for the bytes of a partition's unfinished jobs. At the limit, `send` is refused. Default 1 GiB. */
   readonly maxBytes?: number;
+  /** Failed jobs stay until they are resent or discarded. At this number of them, `send` is refused. Default 100,000. */
+  readonly maxFailed?: number;
+  /** For how long `queue.job` knows how a job has ended, in ms or as text; default 1 day, from 1 second to 30 days. */
+  readonly fateWindow?: number | DelayText;
+  /** With `latest`, a new queue skips the records that its topic already has. Default `earliest`. */
+  readonly from?: 'earliest' | 'latest';
   /** Topic for the jobs that are given up, with their errors. Default `dlq.NAME`. */
   readonly deadLetterTopic?: string;
 }
@@ -42,15 +50,13 @@ export interface DeclaredQueue<KeyInput = unknown, Key = KeyInput, ValueInput = 
   readonly rules: Pick<QueueRules, 'orderBy' | 'retries' | 'backoff' | 'timeout'> & {
     readonly deadLetterTopic: string;
   };
+  /** What the cluster stores of it. */
+  readonly declaration: QueueDeclaration;
   /** `rateLimit`, `idWindow` and `maxBytes` as configs; undefined for those that the declaration leaves out. */
   readonly limits: Readonly<Record<'group' | 'topic', Readonly<Record<string, number | undefined>>>>;
 }
 
 type AnyDefinition = Partial<QueueDefinition<Form, Form>> & { readonly topic?: DeclaredTopic };
-
-const DAY_MS = 86_400_000;
-/** The highest value of `share.rate.limit`. */
-const RATE_JOBS_MAX = 100_000_000;
 
 const DEFINITION_OPTIONS: KnownOptions<keyof AnyDefinition> = {
   names: {
@@ -68,6 +74,9 @@ const DEFINITION_OPTIONS: KnownOptions<keyof AnyDefinition> = {
     rateLimit: true,
     idWindow: true,
     maxBytes: true,
+    maxFailed: true,
+    fateWindow: true,
+    from: true,
     deadLetterTopic: true,
   },
   renamed: { schema: 'value' },
@@ -97,28 +106,46 @@ export function defineQueue(name: string, definition: AnyDefinition): DeclaredQu
   checkTopicName(name);
   checkOptionNames('defineQueue', definition, DEFINITION_OPTIONS);
   const { value, key, jsonSchema, partitions, replicationFactor, configs, topic: shared, ...ofJobs } = definition;
-  const { rateLimit, idWindow, maxBytes, deadLetterTopic = `dlq.${name}`, ...ofWorkers } = ofJobs;
+  const {
+    from,
+    rateLimit,
+    idWindow,
+    maxBytes,
+    maxFailed,
+    fateWindow,
+    deadLetterTopic = `dlq.${name}`,
+    ...ofWorkers
+  } = ofJobs;
   checkQueueName(name, definition);
   const topic = topicOf(name, shared, { value, key, jsonSchema, partitions, replicationFactor, configs });
   if (topic.configs?.['queue.groups'] !== undefined)
     throw invalid(`queue ${name} adds itself to queue.groups: leave that out of the configs of its topic`);
   const rules = { ...ofWorkers, deadLetterTopic };
   if (rules.backoff !== undefined) checkOptionNames('backoff', rules.backoff, BACKOFF_OPTIONS);
-  jobRules(topic.name, rules);
+  const { attemptsMax, timeoutMs } = jobRules(topic.name, rules);
   if (rateLimit !== undefined) checkOptionNames('rateLimit', rateLimit, RATE_OPTIONS);
-  const limits = {
-    group: {
-      'share.rate.limit': rateLimit && wholeNumber('rateLimit.jobs', rateLimit.jobs, RATE_JOBS_MAX),
-      'share.rate.window.ms': rateLimit && durationMs('rateLimit.per', rateLimit.per, { min: 100, max: DAY_MS }),
-    },
-    topic: {
-      'queue.id.window.ms':
-        idWindow === undefined ? undefined : durationMs('idWindow', idWindow, { min: 1_000, max: 30 * DAY_MS }),
-      'queue.max.bytes':
-        maxBytes === undefined ? undefined : wholeNumber('maxBytes', maxBytes, Number.MAX_SAFE_INTEGER),
-    },
+  const ms = (option: string, given: number | DelayText, rule: keyof typeof QUEUE_RULE_RANGES): number =>
+    Math.ceil(durationMs(option, given, QUEUE_RULE_RANGES[rule]));
+  const declaration: QueueDeclaration = {
+    name,
+    topic: topic.name,
+    from,
+    orderBy: rules.orderBy,
+    deliveries: Math.min(attemptsMax, QUEUE_RULE_RANGES.deliveries.max),
+    timeoutMs: timeoutMs && Math.ceil(timeoutMs),
+    rateLimit: rateLimit && { jobs: rateLimit.jobs, perMs: ms('rateLimit.per', rateLimit.per, 'rateWindowMs') },
+    idWindowMs: idWindow === undefined ? undefined : ms('idWindow', idWindow, 'idWindowMs'),
+    maxBytes,
+    maxFailed,
+    fateWindowMs: fateWindow === undefined ? undefined : ms('fateWindow', fateWindow, 'fateWindowMs'),
+    deadLetterTopic,
   };
-  return { name, topic, rules, limits };
+  checkDeclaration(declaration);
+  const limits = {
+    group: { 'share.rate.limit': rateLimit?.jobs, 'share.rate.window.ms': declaration.rateLimit?.perMs },
+    topic: { 'queue.id.window.ms': declaration.idWindowMs, 'queue.max.bytes': maxBytes },
+  };
+  return { name, topic, rules, declaration, limits };
 }
 
 /** Whether the argument is the result of {@link defineQueue}. */
@@ -156,11 +183,6 @@ function topicOf(
   const [option] = Object.entries(own).find(([, given]) => given !== undefined) ?? [];
   if (option === undefined) return shared;
   throw invalid(`queue ${name} has both topic and ${option}: give ${option} to defineTopic`);
-}
-
-function wholeNumber(name: string, given: number, max: number): number {
-  if (Number.isInteger(given) && given >= 1 && given <= max) return given;
-  throw invalid(`${name} must be a whole number from 1 to ${max}, not ${String(given)}`);
 }
 
 function invalid(message: string): MoldauError {

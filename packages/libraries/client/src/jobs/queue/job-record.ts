@@ -34,7 +34,7 @@ export function jobRecord(
  * duplicates. With order by key, a job that has a key is placed by that.
  */
 export function jobPartitionKey(
-  { rules }: DeclaredQueue,
+  { rules }: { readonly rules: { readonly orderBy?: 'key' | undefined } },
   { data, partitionKey }: Pick<EncodedRecord, 'data' | 'partitionKey'>,
 ): Uint8Array | undefined {
   const needsKey = data.key !== null && rules.orderBy === 'key';

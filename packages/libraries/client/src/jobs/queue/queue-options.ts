@@ -39,7 +39,7 @@ export type QueueWorkerOptions = Pick<WorkerOptions, 'concurrency' | 'signal'>;
 const ADVICE = {
   ...BULLMQ_ADVICE,
   ...Object.fromEntries(
-    ['retries', 'backoff', 'timeout', 'orderBy', 'rateLimit', 'deadLetterTopic'].map((name) => [
+    ['retries', 'backoff', 'timeout', 'orderBy', 'rateLimit', 'deadLetterTopic', 'from'].map((name) => [
       name,
       'it is an option of defineQueue',
     ]),
@@ -56,6 +56,5 @@ export const QUEUE_WORKER_OPTIONS: KnownOptions<keyof QueueWorkerOptions> = {
   advice: {
     ...ADVICE,
     group: 'the group has the name of the queue; for a second group, declare a second queue on the same topic',
-    from: 'a queue gets all jobs of its topic',
   },
 };

@@ -13,8 +13,8 @@ const TRUSTED_MS = 5_000;
 const CHECK_TIMEOUT_MS = 2_000;
 
 /**
- * Tells a sender whether its queue exists. Brokers accept records for a topic whose queue was deleted, and nobody would run
- * them. A deleted queue is not set up again, because its new group would repeat all jobs that the topic still has.
+ * Sets a sender's queue up, and tells whether it still exists. Brokers refuse the jobs of a deleted queue only from level 18
+ * of `metadata.version` on. A running sender does not undo the deletion.
  *
  *     not set up -> present <-> deleted        a failover to the standby: not set up
  */
@@ -24,7 +24,7 @@ export class QueuePresence {
   readonly #clock: Clock;
   readonly #aborter = new LinkedAbortController();
   /** Defined once the queue is set up. `stay` aborts when the client moves to another cluster. */
-  #setUp: { readonly stay: AbortSignalLike | undefined } | undefined;
+  #setUp: { readonly stay: AbortSignalLike | undefined; readonly orderBy: 'key' | undefined } | undefined;
   #checkedMs = 0;
   #deleted: MoldauError | undefined;
   #checking: Promise<MoldauError | undefined> | undefined;
@@ -45,6 +45,19 @@ export class QueuePresence {
     return ageMs < TRUSTED_MS ? undefined : this.#checking;
   }
 
+  /** The order that this or another version of the program has declared. */
+  get orderBy(): 'key' | undefined {
+    return this.#queue.rules.orderBy ?? this.#setUp?.orderBy;
+  }
+
+  /** Throws the error of a send, or GROUP_ID_NOT_FOUND if the broker has refused the job because the queue was deleted. */
+  async explain(error: unknown): Promise<never> {
+    if (!(error instanceof MoldauError && error.code === 'INVALID_RECORD')) throw error;
+    this.#checkedMs = -Infinity;
+    await this.check();
+    throw this.#deleted ?? error;
+  }
+
   close(): void {
     this.#aborter.abort(new MoldauError('CLOSED', `queue ${this.#queue.name} is closed`));
   }
@@ -58,8 +71,8 @@ export class QueuePresence {
       if (this.#isSetUp) await this.#lookForQueue();
       while (!this.#isSetUp) {
         const stay = this.#parts.source.standby?.stay;
-        await ensureQueue(this.#parts, this.#queue, { signal: this.#aborter });
-        this.#setUp = { stay };
+        const { orderBy } = await ensureQueue(this.#parts, this.#queue, 'create', { signal: this.#aborter });
+        this.#setUp = { stay, orderBy };
         this.#deleted = undefined;
       }
       this.#checkedMs = this.#clock.nowMs();

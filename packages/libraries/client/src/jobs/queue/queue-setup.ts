@@ -1,21 +1,31 @@
-import { type AbortSignalLike, listValue } from '@moldau/base';
+import { type AbortSignalLike, letterBytesMax, requiredLevel } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import type { AdminOptions } from '../../admin/calls/admin-options.ts';
 import type { ConfigTarget, TopicDescription } from '../../admin/calls/admin-types.ts';
 import { alterConfigs } from '../../admin/cluster/config-admin.ts';
+import { declarationOf, declareQueue, storedQueues } from '../../admin/queues/queue-declarations.ts';
+import type { DeclareMode, QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { ensureTopic } from '../../admin/setup/ensure-topic.ts';
 import { topicDifferences } from '../../admin/setup/topic-differences.ts';
 import { MoldauError, unlessError } from '../../core/base/errors.ts';
 import { backoffMs, delay, LinkedAbortController } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { Registrations } from '../../core/typed/registrations.ts';
-import { type Configs, GroupConfigs, includes, ORDER } from '../worker/group-configs.ts';
+import { type Configs, DEAD_LETTER_TOPIC, GroupConfigs, includes, ORDER } from '../worker/group-configs.ts';
 import { jobRules } from '../worker/worker-options.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
+import {
+  configsOf,
+  GETS_ALL_JOBS,
+  listsQueue,
+  QUEUE_GROUPS,
+  queueSettings,
+  settingsInForce,
+} from './queue-settings.ts';
 
-// Sets up the topic and the group of a declared queue. The last step adds the queue to `queue.groups` of the topic. So the
-// next setup finishes an interrupted one, and a broker that knows the queue also knows the configs of its group. A config
-// that already has its value is not written.
+// A setup creates the topics of a queue and stores its declaration. Below level 18 of `metadata.version` it writes the
+// configs instead, and `queue.groups` last. Either way the next setup finishes an interrupted one, and a setup that finds
+// no difference needs neither a controller nor a right to change anything.
 
 /** What queues use of their client. */
 export interface QueueParts {
@@ -24,24 +34,48 @@ export interface QueueParts {
   readonly registrations: Registrations | undefined;
 }
 
-const QUEUE_GROUPS = 'queue.groups';
-const GETS_ALL_JOBS: Configs = { 'share.auto.offset.reset': 'earliest', 'share.isolation.level': 'read_committed' };
+/** The result of a setup. */
+export interface SetUpQueue {
+  readonly created: boolean;
+  /** The order in force, which another version of the program may have declared. */
+  readonly orderBy: 'key' | undefined;
+}
+
+/** What the cluster has of a queue. */
+interface FoundQueue {
+  readonly topic: TopicDescription | undefined;
+  readonly ofTopic: Configs;
+  readonly ofGroup: Configs;
+  /** Whether the cluster stores declarations. */
+  readonly isStorable: boolean;
+  readonly stored: QueueDeclaration | undefined;
+  readonly keepsFailed: boolean;
+  /** Whether a setup has ended before. */
+  readonly exists: boolean;
+}
+
 /** Default time for all attempts of a setup. It covers the election of a controller and of leaders. */
 const SETUP_TIMEOUT_MS = 60_000;
+const FORCE = 'call client.ensureQueue with force: true';
 
 /** Makes the cluster agree with the declaration of a queue, and logs the differences that stay. */
 export class QueueSetup {
   readonly #parts: QueueParts;
   readonly #queue: DeclaredQueue;
+  readonly #mode: DeclareMode;
   readonly #configs: GroupConfigs;
   readonly #signal: AbortSignalLike;
   readonly #group: ConfigTarget;
   readonly #topic: ConfigTarget;
   #created = false;
+  #isTopicNew = false;
+  /** Why this client may not change the queue. */
+  #denial: MoldauError | undefined;
 
-  constructor(parts: QueueParts, queue: DeclaredQueue, signal: AbortSignalLike) {
+  constructor(parts: QueueParts, queue: DeclaredQueue, mode: DeclareMode, signal: AbortSignalLike) {
     this.#parts = parts;
     this.#queue = queue;
+    this.#mode = mode;
     this.#signal = signal;
     this.#configs = new GroupConfigs(parts.source, queue.name, signal);
     this.#group = { type: 'group', name: queue.name };
@@ -49,10 +83,9 @@ export class QueueSetup {
   }
 
   /** Makes one attempt to set the queue up. @throws MoldauError; after a retriable one it can be called again */
-  async attempt(): Promise<{ readonly created: boolean }> {
+  async attempt(): Promise<SetUpQueue> {
     try {
-      await this.#apply();
-      return { created: this.#created };
+      return await this.#apply();
     } catch (cause) {
       if (!(cause instanceof MoldauError) || this.#signal.aborted) throw cause;
       const { code, retriable } = cause;
@@ -61,98 +94,161 @@ export class QueueSetup {
     }
   }
 
-  async #apply(): Promise<void> {
-    const { name, topic, rules, limits } = this.#queue;
-    const configs = this.#configs;
-    const found = await this.#findTopic();
-    const isListed = found !== undefined && listsQueue(await configs.describe(this.#topic), name);
-    const before = await configs.describe(this.#group);
-    const order = rules.orderBy ?? before[ORDER] ?? 'none';
-    // For a new queue this is the first change, so a cluster that is too old refuses before anything is created.
-    if (!isListed || rules.orderBy !== undefined) await configs.setOrder(order);
-    if (order !== (rules.orderBy ?? 'none')) this.#warnOfUndeclared(this.#group, ORDER, order);
-    await configs.set(this.#group, GETS_ALL_JOBS);
-    await configs.apply({ deadLetterTopic: rules.deadLetterTopic, attempts: jobRules(topic.name, rules).attemptsMax });
-    await this.#applyLimits(this.#group, limits.group, before);
-    if (found !== undefined || !(await this.#createTopic())) await this.#joinTopic(found);
-    await configs.awaitLeaders(
+  async #apply(): Promise<SetUpQueue> {
+    const { name, topic, rules, declaration } = this.#queue;
+    const before = await this.#find();
+    const isSender = this.#mode === 'create';
+    const isRight =
+      isSender || (this.#mode === 'update' && includes(settingsInForce(before), queueSettings(declaration)));
+    const isKept = before.exists && isRight;
+    if (!isKept) await (before.isStorable ? this.#declare(before) : this.#configure(before));
+    else if (!isSender) await this.#ensureLetters(before);
+    // An old version of the program may need more attempts than the declaration in force.
+    if (!isSender && before.isStorable)
+      await this.#configs.apply({ attempts: jobRules(topic.name, rules).attemptsMax });
+    const after = isKept ? before : await this.#find();
+    const orderBy = after.ofGroup[ORDER] === 'key' ? 'key' : undefined;
+    // Jobs are safe with other limits, but not without their order.
+    if (this.#denial !== undefined && rules.orderBy !== undefined && orderBy === undefined) throw this.#denial;
+    await this.#configs.awaitLeaders(
       topic.name,
       async (describe) =>
         listsQueue(await describe(this.#topic), name) &&
-        includes(await describe(this.#group), { ...GETS_ALL_JOBS, ...(rules.orderBy && { [ORDER]: order }) }),
+        includes(await describe(this.#group), configsOf({ ...GETS_ALL_JOBS, [ORDER]: orderBy })),
     );
-    if (before['share.paused'] !== 'true') return;
-    const reason = 'the queue accepts jobs, and none starts until it is resumed';
-    this.#parts.source.ports.logger.warn('queue.paused', { queue: name, reason });
+    this.#report({ before, after });
+    return { created: this.#created || this.#isTopicNew, orderBy };
   }
 
-  async #findTopic(): Promise<TopicDescription | undefined> {
-    const described = this.#parts.admin.describeTopics([this.#topic.name], { signal: this.#signal });
-    return (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', described))?.[0];
+  async #find(): Promise<FoundQueue> {
+    const { admin, source } = this.#parts;
+    const [{ name }, topics, call] = [this.#queue, [this.#topic.name], { signal: this.#signal }];
+    const [topic] = (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics(topics, call))) ?? [];
+    const ofTopic = topic === undefined ? {} : await this.#configs.describe(this.#topic);
+    const ofGroup = await this.#configs.describe(this.#group);
+    const all = await unlessError('UNSUPPORTED_VERSION', storedQueues(source, topics, call));
+    const own = all?.find(({ record }) => record.name === name);
+    const isDeclared = own !== undefined || Boolean(ofGroup[DEAD_LETTER_TOPIC]);
+    return {
+      topic,
+      ofTopic,
+      ofGroup,
+      isStorable: all !== undefined,
+      stored: own && declarationOf(own),
+      keepsFailed: own?.record.keepsFailed ?? false,
+      exists: isDeclared && listsQueue(ofTopic, name) && includes(ofGroup, GETS_ALL_JOBS) && !this.#isTopicNew,
+    };
   }
 
-  /** Creates the topic of the queue. Returns false if another client was faster. */
-  async #createTopic(): Promise<boolean> {
-    const { name, topic, limits } = this.#queue;
-    const configs = { ...topic.configs, ...declaredOf(limits.topic), [QUEUE_GROUPS]: name };
-    const parts = { ...this.#parts, logger: this.#parts.source.ports.logger };
-    const { created } = await ensureTopic(parts, { ...topic, configs }, { signal: this.#signal });
-    this.#created ||= created;
-    return created;
+  async #declare(before: FoundQueue): Promise<void> {
+    const { rules, declaration } = this.#queue;
+    const store = async (): Promise<void> => {
+      await this.#configs.checkDeadLetterName(rules.deadLetterTopic);
+      if (before.topic === undefined) await this.#createTopic(before);
+      await this.#ensureLetters(before);
+      const options = { mode: this.#mode, isTopicNew: this.#isTopicNew, signal: this.#signal };
+      const { created } = await declareQueue(this.#parts.source, declaration, options);
+      this.#created ||= created;
+    };
+    await (before.exists && this.#mode !== 'replace' ? this.#unlessDenied(store()) : store());
   }
 
-  async #joinTopic(found: TopicDescription | undefined): Promise<void> {
-    const { name, topic, limits } = this.#queue;
-    const before = await this.#configs.describe(this.#topic);
-    for (const each of topicDifferences(topic, found ?? (await this.#findTopic()), before))
-      this.#warnOfDifference(each);
-    // A limit that this queue leaves out may be declared by its topic, or by another queue there.
-    const own = Object.entries(limits.topic).filter(
-      ([setting, value]) => value !== undefined || (topic.name === name && topic.configs?.[setting] === undefined),
-    );
-    await this.#applyLimits(this.#topic, Object.fromEntries(own), before);
-    if (listsQueue(before, name)) return;
+  /** Creates the dead-letter topic with the configs that the declaration needs, so that nobody must alter it. */
+  async #ensureLetters({ exists, keepsFailed }: FoundQueue): Promise<void> {
+    const ofTopic = await this.#configs.describe(this.#topic);
+    const kept = configsOf({
+      'retention.ms': -1,
+      'retention.bytes': -1,
+      'cleanup.policy': 'delete',
+      'max.message.bytes': letterBytesMax(Number(ofTopic['max.message.bytes'])),
+    });
+    await this.#configs.ensureDeadLetterTopic(this.#queue.rules.deadLetterTopic, keepsFailed || !exists ? kept : {});
+  }
+
+  /** Sets the queue up in a cluster that stores no declarations. */
+  async #configure(before: FoundQueue): Promise<void> {
+    const { name, topic, rules, limits, declaration } = this.#queue;
+    const configs = this.#configs;
+    const isListed = listsQueue(before.ofTopic, name);
+    if (before.topic !== undefined && !isListed && declaration.from === 'latest')
+      throw new MoldauError('UNSUPPORTED_VERSION', `from: 'latest' needs ${requiredLevel(18)}`);
+    // For a new queue this is the first change, so a cluster that is too old refuses before anything is created.
+    if (!isListed || rules.orderBy !== undefined)
+      await configs.setOrder(rules.orderBy ?? before.ofGroup[ORDER] ?? 'none');
+    await configs.set(this.#group, GETS_ALL_JOBS);
+    await configs.apply({ deadLetterTopic: rules.deadLetterTopic, attempts: jobRules(topic.name, rules).attemptsMax });
+    await this.#unlessDenied(configs.set(this.#group, configsOf(limits.group)));
+    if (before.topic === undefined) await this.#createTopic(before);
+    await this.#unlessDenied(configs.set(this.#topic, configsOf(limits.topic)));
+    if (listsQueue(await configs.describe(this.#topic), name)) return;
     // The controller appends, so queues that start at the same time do not replace each other.
     const change = { ...this.#topic, setting: QUEUE_GROUPS, value: name };
     await alterConfigs(this.#parts.source, [change], { signal: this.#signal }, 'append');
     this.#created = true;
+    if (before.topic === undefined) return;
+    const reason = `the records that the topic already has count towards maxBytes, and can stop its producers. To leave them out needs ${requiredLevel(18)}`;
+    this.#warn('queue.history_counts', { topic: topic.name, reason });
   }
 
-  /**
-   * Writes the declared limits. A limit that this client may not change is only logged, because jobs are safe with
-   * either value.
-   */
-  async #applyLimits(target: ConfigTarget, limits: DeclaredQueue['limits']['group'], before: Configs): Promise<void> {
-    for (const [setting, actual] of Object.entries(before))
-      if (setting in limits && limits[setting] === undefined) this.#warnOfUndeclared(target, setting, actual);
-    const wanted = declaredOf(limits);
-    const changes = Object.entries(wanted)
-      .map(([setting, declared]) => ({ setting, declared, actual: before[setting] }))
-      .filter(({ declared, actual }) => declared !== actual);
-    if (changes.length === 0) return;
+  /** Creates the topic, unless another client is faster. It lists the queue at once, so that nobody must alter it. */
+  async #createTopic(before: FoundQueue): Promise<void> {
+    const { name, topic, limits } = this.#queue;
+    // With a stored declaration, each queue of a shared topic has its own limit of bytes.
+    const own =
+      before.isStorable && topic.name !== name ? { ...limits.topic, 'queue.max.bytes': undefined } : limits.topic;
+    const configs = { ...topic.configs, ...configsOf(own), [QUEUE_GROUPS]: name };
+    const parts = { ...this.#parts, logger: this.#parts.source.ports.logger };
+    const { created } = await ensureTopic(parts, { ...topic, configs }, { signal: this.#signal });
+    this.#isTopicNew ||= created;
+  }
+
+  /** Keeps a denial for the report, in which it is the reason of the differences. */
+  async #unlessDenied(change: Promise<void>): Promise<void> {
     try {
-      await this.#configs.set(target, wanted);
+      await change;
     } catch (error) {
       if (!(error instanceof MoldauError && error.code.endsWith('_AUTHORIZATION_FAILED'))) throw error;
-      for (const change of changes) this.#warnOfDifference({ ...change, reason: error.message });
-      return;
+      this.#denial = error;
     }
-    const { logger } = this.#parts.source.ports;
-    for (const { setting, declared: to, actual: from } of changes)
-      if (from !== undefined) logger.warn('queue.changed', { queue: this.#queue.name, setting, from, to });
   }
 
-  /**
-   * Warns of a config that the declaration leaves out. Its value stays, because an operator or a newer version of the
-   * program may have set it.
-   */
-  #warnOfUndeclared({ type, name }: ConfigTarget, setting: string, actual: string): void {
-    const reason = `the declaration leaves this config out, so it keeps its value: declare it, or remove the config from ${type} ${name}`;
-    this.#warnOfDifference({ setting, actual, reason });
+  #report({ before, after }: Readonly<Record<'before' | 'after', FoundQueue>>): void {
+    const { topic, declaration } = this.#queue;
+    if (!this.#isTopicNew)
+      for (const each of topicDifferences(topic, after.topic, after.ofTopic)) this.#warn('queue.differs', each);
+    const [wanted, old, now] = [queueSettings(declaration), settingsInForce(before), settingsInForce(after)];
+    for (const setting of Object.keys({ ...wanted, ...old, ...now })) {
+      const [declared, from, actual] = [wanted[setting], old[setting], now[setting]];
+      if (before.exists && from !== undefined && from !== actual)
+        this.#warn('queue.changed', { setting, from, to: actual });
+      const reason = declared === actual ? undefined : this.#reasonOf(setting, declared, after);
+      if (reason !== undefined) this.#warn('queue.differs', { setting, declared, actual, reason });
+    }
+    if (after.ofGroup['share.paused'] === 'true')
+      this.#warn('queue.paused', { reason: 'the queue accepts jobs, and none starts until it is resumed' });
   }
 
-  #warnOfDifference(fields: Readonly<Record<string, string | number | undefined>>): void {
-    this.#parts.source.ports.logger.warn('queue.differs', { queue: this.#queue.name, ...fields });
+  /** Returns why a setting differs from the declaration; undefined if that is no matter. */
+  #reasonOf(setting: string, declared: string | undefined, { stored, isStorable }: FoundQueue): string | undefined {
+    const { name, topic } = this.#queue;
+    if (declared === undefined) {
+      if (stored !== undefined && setting in queueSettings(stored))
+        return `the declaration leaves this rule out, so it keeps its value: declare it, or ${FORCE}`;
+      // The topic may declare this limit, or another queue there.
+      if (setting.startsWith('queue.') && (topic.name !== name || topic.configs?.[setting] !== undefined))
+        return undefined;
+      return 'the declaration leaves this config out, so it keeps its value: declare it, or remove the config';
+    }
+    if (this.#denial !== undefined && isStorable) return this.#denial.message;
+    // Workers apply these two by themselves.
+    if (stored === undefined && ['retries', 'timeout'].includes(setting)) return undefined;
+    if (!isStorable && ['maxFailed', 'fateWindow'].includes(setting)) return `the rule needs ${requiredLevel(18)}`;
+    if (this.#mode === 'create') return 'a sender changes no queue: start a worker, or call client.ensureQueue';
+    return this.#denial?.message ?? `a later declaration has replaced this one: to go back, ${FORCE}`;
+  }
+
+  #warn(event: string, fields: Readonly<Record<string, string | number | undefined>>): void {
+    this.#parts.source.ports.logger.warn(event, { queue: this.#queue.name, ...fields });
   }
 }
 
@@ -160,12 +256,13 @@ export class QueueSetup {
 export async function ensureQueue(
   parts: QueueParts,
   queue: DeclaredQueue,
+  mode: DeclareMode,
   options: AdminOptions,
-): Promise<{ readonly created: boolean }> {
+): Promise<SetUpQueue> {
   const { timers, random } = parts.source.ports;
   const { signal, timeoutMs = SETUP_TIMEOUT_MS } = options;
   const aborter = new LinkedAbortController(signal);
-  const setup = new QueueSetup(parts, queue, aborter);
+  const setup = new QueueSetup(parts, queue, mode, aborter);
   let reason = `queue ${queue.name} cannot be set up: the brokers have not answered`;
   const late = (): void => aborter.abort(new MoldauError('TIMED_OUT', `${reason} (tried for ${timeoutMs} ms)`));
   const timer = timers.after(timeoutMs, late);
@@ -207,19 +304,8 @@ export async function hasQueue(
   return (await Promise.all(inService.map(({ brokerId }) => isListedAt({ brokerId })))).includes(true);
 }
 
-/** Whether these configs of a topic make the group a declared queue. */
-function listsQueue(configs: Configs, name: string): boolean {
-  return listValue(configs[QUEUE_GROUPS] ?? '').includes(name);
-}
-
 /** Returns the error for a queue of a client with `kafka://` addresses. */
 export function queuesUnsupported({ name }: Pick<DeclaredQueue, 'name'>): MoldauError {
   const needed = 'use the gRPC addresses of a Moldau cluster';
   return new MoldauError('UNSUPPORTED_VERSION', `queue ${name} does not work with kafka:// addresses: ${needed}`);
-}
-
-function declaredOf(values: Readonly<Record<string, string | number | undefined>>): Configs {
-  return Object.fromEntries(
-    Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
-  );
 }

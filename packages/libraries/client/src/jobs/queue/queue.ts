@@ -48,9 +48,10 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     this.schedules = new QueueSchedules({ ...context.schedules, declared, registrations, setUp });
     this.#clock = jobTimeOf(source.ports).clock;
     const asJob = (record: EncodedRecord): EncodedRecord => this.#asJob(record);
+    const jobKeyOf = (record: EncodedRecord) => jobPartitionKey({ rules: this.#presence }, record);
     const onClosed = (): void => this.#presence.close();
     this.#producer = new Producer(
-      { ...source, registrations, startingWorkers, pools, isKafka: false, asJob, onClosed },
+      { ...source, registrations, startingWorkers, pools, isKafka: false, asJob, jobKeyOf, onClosed },
       {},
     );
   }
@@ -67,7 +68,9 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     checkOptionNames('queue.send', options, JOB_OPTIONS);
     const { id, delay, at, signal } = options;
     const record = jobRecord(this.#declared, value, options);
-    const sent = await this.#producer.send(topic, record, signal ? { delay, at, signal } : { delay, at });
+    const sent = await this.#producer
+      .send(topic, record, signal ? { delay, at, signal } : { delay, at })
+      .catch((error: unknown) => this.#presence.explain(error));
     const { partition, offset } = sent;
     return stringifiable({
       id: id ?? `@${partition}:${offset}`,
@@ -147,7 +150,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
   }
 
   /**
-   * Gives a record the timestamp and the partition key of a job. While the queue is being set up, the job is `pending`
+   * Gives a record the timestamp of a job. While the queue is being set up, the job is `pending`
    * in the producer's buffer, which bounds the memory and keeps the order.
    */
   #asJob(record: EncodedRecord): EncodedRecord {
@@ -157,7 +160,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
       data,
       timestamp: this.#clock.wallMs(),
       partition,
-      partitionKey: jobPartitionKey(this.#declared, { data, partitionKey }),
+      partitionKey,
       bytesMax,
       pending: setUp?.then((error) => error ?? pending ?? data) ?? pending,
     };

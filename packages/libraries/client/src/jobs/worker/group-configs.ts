@@ -10,6 +10,7 @@ import type { WorkerSettings } from './worker-options.ts';
 export type Configs = Readonly<Record<string, string>>;
 
 export const ORDER = 'share.order';
+export const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
 const DELIVERY_LIMIT = 'share.delivery.count.limit';
 const ISOLATION_LEVEL = 'share.isolation.level';
 const OFFSET_RESET = 'share.auto.offset.reset';
@@ -124,7 +125,13 @@ export class GroupConfigs {
   }
 
   async #setDeadLetterTopic(topic: string): Promise<void> {
-    const wanted = { 'errors.deadletterqueue.topic.name': topic, 'errors.deadletterqueue.copy.record.enable': 'true' };
+    await this.checkDeadLetterName(topic);
+    await this.ensureDeadLetterTopic(topic, {});
+    await this.set(this.#group, deadLetterConfigs(topic));
+  }
+
+  /** Refuses a name to which the cluster would write no dead letters. */
+  async checkDeadLetterName(topic: string): Promise<void> {
     const prefix = (await this.#read({ type: 'cluster', name: '' }))[DEAD_LETTER_PREFIX];
     if (prefix !== undefined && !topic.startsWith(prefix)) {
       const message = `the cluster writes dead letters only to topics whose names begin with "${prefix}": use ${prefix}${topic}`;
@@ -134,17 +141,23 @@ export class GroupConfigs {
       const reason = `its name must begin with ${DEAD_LETTER_PREFIX} (default "dlq."), which this client cannot read`;
       this.#source.ports.logger.warn('worker.dead_letter_topic_unchecked', { group: this.#group.name, topic, reason });
     }
+  }
+
+  /** @param ofNew further configs for a topic that is created */
+  async ensureDeadLetterTopic(topic: string, ofNew: Configs): Promise<void> {
     try {
       const client = { ports: this.#source.ports, admin: () => this.#admin };
-      const creation = createTopicIfMissing(client, { name: topic, configs: DEAD_LETTER_TOPIC_CONFIGS });
+      const creation = createTopicIfMissing(client, {
+        name: topic,
+        configs: { ...ofNew, ...DEAD_LETTER_TOPIC_CONFIGS },
+      });
       await abortable(creation, this.#signal);
       await this.set({ type: 'topic', name: topic }, DEAD_LETTER_TOPIC_CONFIGS);
     } catch (error) {
       // Whoever has prepared the group has also taken care of its topic.
       const isDenied = error instanceof MoldauError && error.code === 'TOPIC_AUTHORIZATION_FAILED';
-      if (!(isDenied && includes(await this.#read(this.#group), wanted))) throw error;
+      if (!(isDenied && includes(await this.#read(this.#group), deadLetterConfigs(topic)))) throw error;
     }
-    await this.set(this.#group, wanted);
   }
 
   /** Raises the group's delivery limit to `attempts`. It never lowers it, because other workers may need more. */
@@ -234,6 +247,11 @@ export class GroupConfigs {
   #isRefusal(error: unknown): error is MoldauError {
     return error instanceof MoldauError && !error.retriable && !this.#signal.aborted;
   }
+}
+
+/** Returns the configs of a group that copies its dead letters to this topic. */
+export function deadLetterConfigs(topic: string): Configs {
+  return { [DEAD_LETTER_TOPIC]: topic, 'errors.deadletterqueue.copy.record.enable': 'true' };
 }
 
 /** Whether all wanted configs have their values. */

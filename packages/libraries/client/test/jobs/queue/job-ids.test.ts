@@ -94,7 +94,7 @@ test('job ids: a job is found in every partition, also in a new one, newest firs
   expect(await find('a')).toEqual([]);
   const setGroups = (value: string) =>
     other.admin().alterConfigs([{ type: 'topic', name: 'found', setting: 'queue.groups', value }]);
-  await setGroups('');
+  await other.admin().deleteGroup('found');
   await other.admin().createPartitions([{ name: 'found', partitions: 3 }]);
   await setGroups('found');
   for (const partition of [1, 2, 0]) {

@@ -100,12 +100,15 @@ test('queue: a start applies or reports each difference, and does not resume', a
     'share.delivery.count.limit': '8',
   });
   expect(events('queue.differs').map(({ setting }) => setting)).toEqual([
-    'share.order',
     'partitions',
     'retention.ms',
     'queue.id.window.ms',
+    'share.order',
   ]);
-  expect(events('queue.changed')).toMatchObject([{ setting: 'share.rate.limit', from: '5', to: '9' }]);
+  expect(events('queue.changed')).toMatchObject([
+    { setting: 'share.rate.limit', from: '5', to: '9' },
+    { setting: 'retries', from: '4', to: '7' },
+  ]);
   expect(events('queue.paused')).toHaveLength(1);
 });
 
@@ -193,19 +196,11 @@ test('queue: an id counts once within its window, and chooses the partition unle
   expect(await loose.send('v', { id: 'same' })).toMatchObject({ duplicate: false });
 });
 
-test('queue: a job whose id no broker has checked is not reported as new', async () => {
-  const client = connect();
-  const queue = client.queue(defineQueue('unchecked', { value }));
-  expect(await queue.send('v', { id: 'a' })).toMatchObject({ duplicate: false });
-  await client.admin().deleteGroup('unchecked');
-  await until(async () => expect((await queue.send('v', { id: 'a' })).duplicate).toBeUndefined());
-});
-
 test('queue: a sender refuses jobs after its queue was deleted, until it is set up again', async () => {
   const declared = defineQueue('deleted', { value });
   const client = connect();
   await client.queue(declared).send('a');
-  await client.admin().alterConfigs([{ type: 'topic', name: 'deleted', setting: 'queue.groups', value: undefined }]);
+  await client.admin().deleteGroup('deleted');
   await cluster.clock.advance(5_000);
   await expect(client.queue(declared).send('b')).rejects.toMatchObject({ code: 'GROUP_ID_NOT_FOUND' });
   expect(events('queue.deleted')).toHaveLength(1);
@@ -221,6 +216,8 @@ test.each<[object, string]>([
   [{ backoff: { type: 'fixed' } }, 'always doubles'],
   [{ timeout: '30' }, 'timeout is "30"'],
   [{ idWindow: 60 }, 'from 1000'],
+  [{ from: 'end' }, 'from must be earliest or latest'],
+  [{ maxFailed: 0 }, 'maxFailed must be'],
   [{ orderBy: 'id' }, "orderBy must be 'key'"],
   [{ topic: prepared.topic }, 'both topic and value'],
   [{ configs: { 'queue.groups': 'a' } }, 'adds itself'],

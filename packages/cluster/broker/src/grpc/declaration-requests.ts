@@ -1,0 +1,81 @@
+import {
+  checkCount,
+  enforce,
+  RequestError,
+  type RpcHandler,
+  requiredLevel,
+  shortened,
+  unaryHandler,
+} from '@moldau/base';
+import { allowsQueueRecords, type ClusterImage, declaredQueue, queueRecordsOf, topicByName } from '@moldau/metadata';
+import { ControllerService, type DeclareQueueRequest, QueueApiService } from '@moldau/proto';
+import { type Queues, topicEnds } from '@moldau/queues';
+import type { Access } from '../access/authorization/access.ts';
+import { deadLetterTopicRejection } from '../access/authorization/config-access.ts';
+import { changeMetadata } from '../controller-link/controller-requests.ts';
+import { withAudit } from '../requests/forwarding/forward.ts';
+import { ITEMS_PER_MESSAGE_MAX } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
+
+/** Handlers that store and describe the declarations of queues. */
+export function declarationHandlers(services: Services, share: Queues): RpcHandler[] {
+  const { authorizer, observer } = services;
+  return [
+    unaryHandler(QueueApiService.describeDeclarations, ({ topics }, call) => {
+      checkCount(topics.length, ITEMS_PER_MESSAGE_MAX, 'topics');
+      const access = authorizer.admit(call);
+      for (const topic of topics) enforce(access.rejection('describeTopicConfigs', topic));
+      checkLevel(observer.image);
+      const of = (topic: string) => queueRecordsOf(observer.image, topic).map((record) => ({ topic, record }));
+      return Promise.resolve({ declarations: [...new Set(topics)].flatMap(of) });
+    }),
+    unaryHandler(QueueApiService.declareQueue, async (declaration, call) => {
+      const { name, rules, copy, validateOnly } = declaration;
+      const [access, image] = [authorizer.admit(call), observer.image];
+      const isListed = declaredQueue(image, declaration.topic, name) !== undefined;
+      authorize(access, image, { ...declaration, isListed });
+      checkLevel(image);
+      const topic = topicByName(image, declaration.topic);
+      if (topic === undefined) {
+        const message = `there is no topic ${shortened(declaration.topic)}: create it before its queue`;
+        throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', message);
+      }
+      const ends = isListed || copy !== undefined ? [] : await topicEnds(share.states, topic);
+      const alterableTopics = [topic.name, rules?.deadLetterTopic ?? share.configOf(name).deadLetterTopic].filter(
+        (each) => access.allows('alterTopicConfigs', each),
+      );
+      const request = { declaration, topicId: topic.topicId, ends, alterableTopics };
+      const resource = `queue ${shortened(name)} of topic ${topic.name}`;
+      return await withAudit(
+        access,
+        () => changeMetadata(services, ControllerService.storeQueue, request),
+        (response) => {
+          const stored = response?.record?.rules ? `: ${JSON.stringify(response.record.rules)}` : '';
+          return validateOnly ? [] : [{ action: 'declareQueue', resource: `${resource}${stored}` }];
+        },
+      );
+    }),
+  ];
+}
+
+/** The controller checks the right to the configs that the rules change. @throws RequestError */
+function authorize(
+  access: Access,
+  image: ClusterImage,
+  { name, topic, rules, copy, isListed }: DeclareQueueRequest & { readonly isListed: boolean },
+): void {
+  enforce(
+    copy === undefined
+      ? (access.rejection('declareQueue', name) ??
+          access.rejection(isListed ? 'describeTopicConfigs' : 'alterTopicConfigs', topic) ??
+          deadLetterTopicRejection(access, image, rules?.deadLetterTopic ?? ''))
+      : access.clusterRejection('writeMirrored'),
+  );
+}
+
+/** @throws RequestError */
+function checkLevel({ offset, features }: ClusterImage): void {
+  if (offset === 0) throw new RequestError('LEADER_NOT_AVAILABLE', 'this broker has no metadata yet; try again');
+  if (!allowsQueueRecords(features))
+    throw new RequestError('UNSUPPORTED_VERSION', `the stored declarations of queues need ${requiredLevel(18)}`);
+}

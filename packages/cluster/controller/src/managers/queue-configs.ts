@@ -1,0 +1,177 @@
+/** The configs that follow from the declarations of queues, and the rules that keep other requests from undoing them. */
+import { letterBytesMax, RequestError } from '@moldau/base';
+import {
+  allowsQueueRecords,
+  type ClusterImage,
+  type ConfigResource,
+  declaredQueue,
+  groupConfigValue,
+  queueRecordsOf,
+  topicById,
+  topicConfig,
+  topicConfigValue,
+  topicsOfQueue,
+} from '@moldau/metadata';
+import { ConfigChange, type QueueRecord, QueueRules } from '@moldau/proto';
+
+/** The configs of a queue's topic or group that only a request which names them changes. */
+const OF_QUEUES = /^(queue|share|errors\.deadletterqueue)\./;
+/** The configs that a client of 0.2 writes at each start. It goes on without them only if it is not authorized. */
+const LIMITS = /^(queue|share\.rate)\./;
+
+/** A queue with a stored declaration. */
+interface StoredQueue {
+  readonly topic: string;
+  readonly record: QueueRecord;
+}
+
+/** The value that a declaration needs a config to have. */
+interface Requirement extends ConfigChange {
+  /** Whether a higher number is right too. */
+  readonly isMinimum: boolean;
+}
+
+/** Returns the configs that a declaration in the image needs. */
+export function requiredConfigs(image: ClusterImage, { topic, record }: StoredQueue): Requirement[] {
+  const { name, rules = QueueRules.create({}), keepsFailed } = record;
+  const { isOrderedByKey, deadLetterTopic } = rules;
+  // A topic has one window for all its queues.
+  const idWindowMs = Math.max(...queueRecordsOf(image, topic).map((each) => each.rules?.idWindowMs ?? 0));
+  const required = [
+    ...requirements('group', name, {
+      'share.auto.offset.reset': 'earliest',
+      'share.isolation.level': 'read_committed',
+      'share.order': isOrderedByKey === undefined ? undefined : isOrderedByKey ? 'key' : 'none',
+      'share.delivery.count.limit': rules.deliveries && { min: rules.deliveries },
+      'share.rate.limit': rules.rateLimit,
+      'share.rate.window.ms': rules.rateWindowMs,
+      'errors.deadletterqueue.topic.name': deadLetterTopic,
+      'errors.deadletterqueue.copy.record.enable': deadLetterTopic && 'true',
+    }),
+    ...requirements('topic', topic, {
+      'queue.id.window.ms': rules.idWindowMs && idWindowMs,
+      // On a shared topic this config is the default of the other queues.
+      'queue.max.bytes': name === topic ? rules.maxBytes : undefined,
+    }),
+  ];
+  if (deadLetterTopic === undefined || !image.topicIds.has(deadLetterTopic)) return required;
+  const ofLetters = requirements('topic', deadLetterTopic, {
+    'errors.deadletterqueue.group.enable': 'true',
+    ...(keepsFailed && {
+      'retention.ms': -1,
+      'retention.bytes': -1,
+      'cleanup.policy': 'delete',
+      'max.message.bytes': { min: letterBytesMax(topicConfig(image, topic).maxMessageBytes) },
+    }),
+  });
+  return [...required, ...ofLetters];
+}
+
+function requirements(
+  resourceType: 'group' | 'topic',
+  resourceName: string,
+  values: Readonly<Record<string, string | number | { readonly min: number } | undefined>>,
+): Requirement[] {
+  return Object.entries(values).flatMap(([name, given]) => {
+    if (given === undefined) return [];
+    const isMinimum = typeof given === 'object';
+    const value = String(isMinimum ? given.min : given);
+    return { ...ConfigChange.create({ resourceType, resourceName, name, value }), isMinimum };
+  });
+}
+
+/** Returns the changes after which the configs agree with a declaration. */
+export function missingConfigs(image: ClusterImage, queue: StoredQueue): Requirement[] {
+  return requiredConfigs(image, queue).filter(({ resourceType, resourceName, name, value, isMinimum }) => {
+    const actual = (resourceType === 'group' ? groupConfigValue : topicConfigValue)(image, resourceName, name);
+    return isMinimum ? Number(actual) < Number(value) : actual !== value;
+  });
+}
+
+/**
+ * Returns the changes that keep the declarations true after a change of one resource, such as a default of the cluster.
+ *
+ * @throws RequestError if one of the asked changes contradicts a declaration
+ */
+export function queueChanges(
+  after: ClusterImage,
+  resource: ConfigResource,
+  asked: readonly ConfigChange[],
+): ConfigChange[] {
+  const changes = queuesUsing(after, resource).flatMap((queue) => {
+    const missing = missingConfigs(after, queue);
+    const undone = missing.find((each) => asked.some((change) => isSameConfig(each, change)));
+    if (undone === undefined) return missing;
+    const { name, value, isMinimum, resourceType } = undone;
+    const denial = resourceType === 'group' ? 'GROUP_AUTHORIZATION_FAILED' : 'TOPIC_AUTHORIZATION_FAILED';
+    const advice =
+      resourceType === 'topic' && resource.name !== queue.topic
+        ? 'It keeps its failed jobs here. Remove them with moldau dead-letter resend or discard.'
+        : 'Change its declaration, in defineQueue or the cluster file.';
+    const message = `Queue ${queue.record.name} needs ${name}=${value}${isMinimum ? ' or more' : ''}. ${advice}`;
+    throw new RequestError(LIMITS.test(name) ? denial : 'POLICY_VIOLATION', message);
+  });
+  // Queues may share a dead-letter topic. The last change of a config counts, so that must be the highest minimum.
+  const rank = ({ isMinimum, value }: Requirement): number => (isMinimum ? Number(value) : 0);
+  return changes.sort((left, right) => rank(left) - rank(right));
+}
+
+/** Returns those of these configs that stay when a request replaces all configs of the resource. */
+export function keptForQueues(image: ClusterImage, resource: ConfigResource, configs: readonly string[]): string[] {
+  const { type: resourceType, name: resourceName } = resource;
+  const isOfQueue =
+    resourceType === 'group'
+      ? topicsOfQueue(image, resourceName).length > 0
+      : resourceType === 'topic' && topicConfig(image, resourceName).queues.length > 0;
+  const required = queuesUsing(image, resource).flatMap((queue) => requiredConfigs(image, queue));
+  return configs.filter(
+    (name) =>
+      (isOfQueue && OF_QUEUES.test(name)) ||
+      required.some((each) => isSameConfig(each, { resourceType, resourceName, name })),
+  );
+}
+
+/** Returns why a config request cannot give a topic this `queue.groups`. The copy of a mirror follows its source. */
+export function listingProblem(
+  image: ClusterImage,
+  topic: string,
+  groups: readonly string[],
+): RequestError | undefined {
+  const { queues, queueGroups, mirrorState } = topicConfig(image, topic);
+  if (!allowsQueueRecords(image.features) || mirrorState === 'mirroring') return undefined;
+  // If several topics list a queue, all but one are copies.
+  const removed = queues.find(
+    ({ name, isStored }) => !groups.includes(name) && (isStored || topicsOfQueue(image, name).length === 1),
+  );
+  if (removed !== undefined) {
+    const message = `Topic ${topic} keeps the jobs of queue ${removed.name}, so queue.groups must list it. To give them up, run moldau queue delete ${removed.name}.`;
+    return new RequestError('POLICY_VIOLATION', message);
+  }
+  for (const name of groups.filter((each) => !queueGroups.includes(each))) {
+    const own = topicsOfQueue(image, name).find((each) => declaredQueue(image, each, name)?.isStored);
+    if (own !== undefined) return declaredElsewhere({ name, topic: own });
+  }
+  return undefined;
+}
+
+export function declaredElsewhere({ name, topic }: Readonly<Record<'name' | 'topic', string>>): RequestError {
+  const message = `Queue ${name} belongs to topic ${topic}. Leave queue.groups out of a copy of that topic, and give another queue another name. To move the queue, first run moldau queue delete ${name}.`;
+  return new RequestError('POLICY_VIOLATION', message);
+}
+
+type ConfigName = Pick<ConfigChange, 'resourceType' | 'resourceName' | 'name'>;
+
+export function isSameConfig(left: ConfigName, right: ConfigName): boolean {
+  return (['resourceType', 'resourceName', 'name'] as const).every((field) => left[field] === right[field]);
+}
+
+/** Returns the queues that depend on the configs of a resource, but not the copies of a mirror. */
+function queuesUsing(image: ClusterImage, { type, name }: ConfigResource): StoredQueue[] {
+  return [...image.queues.values()].flat().flatMap((record) => {
+    const topic = topicById(image, record.topicId)?.name ?? '';
+    const names = type === 'group' ? [record.name] : type === 'topic' ? [topic, record.rules?.deadLetterTopic] : [];
+    if (type !== 'cluster' && !names.includes(name)) return [];
+    const isOwn = topicConfig(image, topic).mirrorState !== 'mirroring';
+    return isOwn && declaredQueue(image, topic, record.name)?.isStored ? { topic, record } : [];
+  });
+}

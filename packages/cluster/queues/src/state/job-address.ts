@@ -1,0 +1,45 @@
+import { bytesEqual, shortened, utf8DecodeLossy, utf8Encode } from '@moldau/base';
+import { JOB_COPY_HEADERS, JOB_GROUP, JOB_STAMP, type RecordCursor } from '@moldau/records';
+import { isAtJobId, isNamed, valueAt } from '../ids/job-records.ts';
+
+const GROUP_NAME = utf8Encode(JOB_GROUP);
+const STAMP_NAME = utf8Encode(JOB_STAMP);
+const COPY_NAMES = JOB_COPY_HEADERS.map((name) => utf8Encode(name));
+
+/** Finds the produced records that are jobs of no queue of their topic. Dead letters and resent jobs are exempt. */
+export class JobAddress {
+  readonly #queues: readonly Uint8Array[];
+  #group: Uint8Array | undefined;
+  #isJob = false;
+  #isCopy = false;
+
+  constructor(queues: readonly string[]) {
+    this.#queues = queues.map((name) => utf8Encode(name));
+  }
+
+  /** Reads the header at the cursor. */
+  addHeader(records: Uint8Array, cursor: RecordCursor): void {
+    if (isNamed(records, cursor, GROUP_NAME)) this.#group = valueAt(records, cursor);
+    else if (isAtJobId(records, cursor) || isNamed(records, cursor, STAMP_NAME)) this.#isJob = true;
+    else this.#isCopy ||= COPY_NAMES.some((name) => isNamed(records, cursor, name));
+  }
+
+  /** Ends a record, and returns why it would never run; undefined if it is right. */
+  endRecord(): string | undefined {
+    const problem = this.#isCopy ? undefined : this.#problem();
+    this.#group = undefined;
+    this.#isJob = false;
+    this.#isCopy = false;
+    return problem;
+  }
+
+  #problem(): string | undefined {
+    const group = this.#group;
+    if (group === undefined || group.length === 0) {
+      if (!this.#isJob || this.#queues.length > 0) return undefined;
+      return 'the record is a job, and the queues of its topic were deleted: declare one again';
+    }
+    if (this.#queues.some((name) => bytesEqual(name, group))) return undefined;
+    return `the header ${JOB_GROUP} names ${shortened(utf8DecodeLossy(group))}, which is no queue of the topic: declare that queue, or leave the header out`;
+  }
+}

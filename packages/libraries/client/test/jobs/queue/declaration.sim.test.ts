@@ -1,0 +1,85 @@
+import type { LogFields, Logger, Ports } from '@moldau/base';
+import { bootstrapBrokers, GroupWorld, sleep } from '@moldau/sim';
+import { beforeAll, expect, test } from 'vitest';
+import { Client, type DeclaredQueue, defineQueue, defineTopic, string } from '../../../src/index.ts';
+import { codeOf } from '../../support/outcomes.ts';
+
+const world = new GroupWorld(54);
+const value = string();
+
+beforeAll(() => world.open(1));
+
+function connect(ports: Ports, warnings: LogFields[] = []): Client {
+  const warn = (event: string, fields?: LogFields): void => void warnings.push({ event, ...fields });
+  const logger: Logger = { debug: () => undefined, info: () => undefined, warn, error: warn, child: () => logger };
+  return new Client({ ...ports, logger }, { bootstrap: bootstrapBrokers() });
+}
+
+/** Runs a worker for a while, and returns the values of its jobs. */
+async function work(ports: Ports, queue: DeclaredQueue, warnings: LogFields[] = []): Promise<unknown[]> {
+  const got: unknown[] = [];
+  await using client = connect(ports, warnings);
+  await client.worker(queue, {}, (job) => got.push(job.value)).ready;
+  await sleep(ports, 1500);
+  return got.sort();
+}
+
+test('queue declaration: a deleted queue refuses jobs at once, and its successor runs none of its past', () =>
+  world.asAdmin(async (client, ports) => {
+    const declared = defineQueue('mails', { value, partitions: 2 });
+    const queue = client.queue(declared);
+    await queue.send('finished');
+    expect(await work(ports, declared)).toEqual(['finished']);
+    for (const id of 'abcd') await queue.send('flood', { id });
+    await client.admin().deleteGroup('mails');
+    await sleep(ports, 100);
+    expect(await codeOf(queue.send('late', { id: 'late' }))).toBe('GROUP_ID_NOT_FOUND');
+    await client.producer().send(declared.topic, { value: 'between' });
+    expect(await work(ports, declared)).toEqual(['between']);
+  }));
+
+test('queue declaration: from the end, it gets what follows the declaration, also before its first worker', () =>
+  world.asAdmin(async (client, ports) => {
+    const topic = defineTopic('orders', { value, partitions: 2 });
+    const send = (text: string) =>
+      Promise.all([0, 1].map((partition) => client.producer().send(topic, { value: text, partition })));
+    await client.ensureTopic(topic);
+    await send('old');
+    const late = defineQueue('receipts', { topic, from: 'latest' });
+    expect(await client.ensureQueue(late)).toEqual({ created: true });
+    await send('new');
+    expect(await client.queue(late).counts()).toMatchObject({ waiting: 2 });
+    const warnings: LogFields[] = [];
+    expect([await work(ports, late, warnings), warnings]).toEqual([['new', 'new'], []]);
+    expect(await work(ports, defineQueue('audit', { topic }))).toEqual(['new', 'new', 'old', 'old']);
+  }));
+
+test('queue declaration: a job for an unknown queue is refused, and the rest of its batch is not', () =>
+  world.asAdmin(async (client) => {
+    const declared = defineQueue('known', { value });
+    await client.ensureQueue(declared);
+    const producer = client.producer();
+    const sends = ['known', 'unknown', '', Uint8Array.of(0xff)].map((group) =>
+      codeOf(producer.send(declared.topic, { value: 'v', headers: { '__job.group': group } })),
+    );
+    expect(await Promise.all(sends)).toEqual(['no error', 'INVALID_RECORD', 'no error', 'INVALID_RECORD']);
+  }));
+
+test('queue declaration: the old version of a program obeys the new one, and says so', () =>
+  world.asAdmin(async (client, ports) => {
+    const old = defineQueue('versions', { value, partitions: 4, maxBytes: 1e6 });
+    await client.ensureQueue(old);
+    await client.ensureQueue(defineQueue('versions', { value, partitions: 4, maxBytes: 2e6, orderBy: 'key' }));
+    await sleep(ports, 100);
+    const warnings: LogFields[] = [];
+    const sender = connect(ports, warnings).queue(old);
+    const sent = await Promise.all([...'abcdef'].map((id) => sender.send(id, { id, key: 'same' })));
+    expect(new Set(sent.map(({ partition }) => partition)).size).toBe(1);
+    expect(await work(ports, old, warnings)).toHaveLength(6);
+    expect(warnings.filter(({ setting }) => setting === 'queue.max.bytes')).toMatchObject([
+      { event: 'queue.differs', actual: '2000000', reason: expect.stringContaining('a sender') },
+      { event: 'queue.differs', actual: '2000000', reason: expect.stringContaining('force: true') },
+    ]);
+    await client.ensureQueue(old, { force: true });
+    expect(await client.admin().queueDeclarations(['versions'])).toEqual([old.declaration]);
+  }));
