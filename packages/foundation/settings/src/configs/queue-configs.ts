@@ -22,7 +22,7 @@ export const QUEUE_TOPIC_CONFIGS: readonly ConfigDefinition[] = [
     name: 'queue.max.bytes',
     type: long(1),
     defaultValue: '1073741824',
-    doc: 'A partition refuses new records while the unfinished jobs of one of its declared queues have this size.',
+    doc: 'A declared queue refuses new jobs while its unfinished jobs in a partition have this size.',
   }),
   queueConfig('topic', {
     name: 'queue.id.window.ms',
