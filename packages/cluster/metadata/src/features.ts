@@ -258,6 +258,11 @@ export function allowsFoldedRetries(features: ReadonlyMap<string, number>): bool
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
+/** Whether a running job may be stored as delayed until its lock ends. An older leader would not let its worker claim it. */
+export function allowsStoredLocks(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}
+
 /** Whether the levels in force allow demotions. An older controller would elect a demoted broker. */
 export function allowsDemotions(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;

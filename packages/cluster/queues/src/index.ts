@@ -11,4 +11,5 @@ export { coordinatedQueues, READ_MS_MAX } from './inspection/coordinated-queues.
 export { Queues } from './queues.ts';
 export { topicEnds } from './state/declared-queues.ts';
 export { JobAddress } from './state/job-address.ts';
+export type { Claimant } from './runs/record-state.ts';
 export type { Acknowledgement, AcknowledgeType } from './state/share-partition.ts';

@@ -92,6 +92,7 @@ export class Queues {
       letterErrors: new RecentlyUsed({ entriesMax: LETTER_ERRORS_MAX }),
       rates: this.rates,
       handedBackEnds: new WeakMap(),
+      claimsAwaited: new WeakMap(),
     };
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
   }
@@ -261,9 +262,9 @@ export class Queues {
   }
 
   /** Makes the records of a member available for others, after it has left or lost its connection. */
-  leave(groupId: string, memberId: string): void {
+  leave(groupId: string, memberId: string, { mayClaim = false }: { readonly mayClaim?: boolean } = {}): void {
     for (const led of this.#led.values()) {
-      if (led.key.groupId === groupId && led.members.delete(memberId)) led.releaseAll(memberId);
+      if (led.key.groupId === groupId && led.members.delete(memberId)) led.releaseAll(memberId, { mayClaim });
     }
   }
 

@@ -4,6 +4,7 @@ import {
   errorNumber,
   outcomeNumber,
   type Random,
+  type RpcCloseReason,
   type RpcContext,
   type RpcHandler,
   type RpcStream,
@@ -11,7 +12,7 @@ import {
   randomUuid,
   streamHandler,
 } from '@moldau/base';
-import type { SharePartitionKey } from '@moldau/coordinators';
+import { DELIVERY_COUNT_MAX, type SharePartitionKey } from '@moldau/coordinators';
 import {
   type ShareAcknowledgement,
   ShareApiService,
@@ -23,6 +24,7 @@ import {
 } from '@moldau/proto';
 import {
   type AcknowledgeType,
+  type Claimant,
   type DeliveredRecords,
   type LedSharePartition,
   type OfferReceiver,
@@ -46,6 +48,9 @@ const PUSH_BYTES_MAX = 1024 * 1024;
 /** Longest delay of a released record: a year. */
 const DELAY_MS_MAX = 366 * 24 * 60 * 60_000;
 const NO_OFFER = 0;
+/** The jobs of a worker whose machine has failed wait this much longer than the group's lock, at most. */
+const BLOCKED_MS_MAX = 60 * 60_000;
+const CLAIMANT_ID = /^.{16,64}$/;
 
 export function shareHandler(services: Services, share: Queues, random: Random): RpcHandler {
   // The id is not shown to other members, so that nobody can acknowledge their records.
@@ -89,6 +94,7 @@ class ShareSubscription implements RecordsRequest {
   readonly memberId: string;
   readonly led: LedSharePartition;
   readonly offers: SubscriptionOffers | undefined;
+  readonly claimant: Claimant | undefined;
   credit: number;
   isOpen = true;
   readonly #stream: ShareStream;
@@ -100,6 +106,7 @@ class ShareSubscription implements RecordsRequest {
     this.credit = Math.min(request.creditRecords, CREDIT_RECORDS_MAX);
     this.key = led.key;
     this.led = led;
+    this.claimant = led.config.allowsRenewals ? request.claimant : undefined;
     this.offers = request.wantsOffers ? new SubscriptionOffers((offer) => stream.offer(this, offer)) : undefined;
   }
 
@@ -112,13 +119,14 @@ class ShareSubscription implements RecordsRequest {
     return undefined;
   }
 
-  deliver({ acquired, parts, release }: DeliveredRecords): void {
+  deliver(records: DeliveredRecords): void {
+    const { acquired, release } = records;
     const { counters } = this.led.partition;
     for (const { first, end } of acquired) {
       this.credit -= end - first;
       counters.offsetsOut += end - first;
     }
-    this.#stream.push(this, acquired, parts);
+    this.#stream.push(this, records);
     // The message contains a copy.
     release();
     this.#stream.endHeadStart(this);
@@ -192,8 +200,9 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       this.#recordsMax = limit.records;
       if (hadNone && this.recordsLeft > 0) this.onReady();
     }
-    for (const each of acknowledgements) this.#acknowledge(each);
+    // Claims come with their subscription.
     for (const each of subscribe) this.#subscribe(each);
+    for (const each of acknowledgements) this.#acknowledge(each);
     for (const { subscription: number, records } of credit) {
       const subscription = this.#subscriptions.get(number);
       if (subscription === undefined) continue;
@@ -216,13 +225,15 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     for (const subscription of this.#subscriptions.values()) this.wait(subscription);
   }
 
-  onClose(): void {
+  onClose({ code }: RpcCloseReason): void {
     this.#isClosed = true;
     this.#throttle.close();
-    for (const subscription of this.#subscriptions.values()) this.#stop(subscription);
-    for (const groupId of new Set([...this.#subscriptions.values()].map(({ key }) => key.groupId))) {
-      this.#share.leave(groupId, this.#memberId);
+    const groups = new Map<string, boolean>();
+    for (const subscription of this.#subscriptions.values()) {
+      this.#stop(subscription);
+      groups.set(subscription.key.groupId, code !== 'ended' && subscription.claimant !== undefined);
     }
+    for (const [groupId, mayClaim] of groups) this.#share.leave(groupId, this.#memberId, { mayClaim });
     this.#subscriptions.clear();
   }
 
@@ -238,7 +249,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     this.#context.turn.send(this);
   }
 
-  push(to: ShareSubscription, acquired: DeliveredRecords['acquired'], parts: readonly Uint8Array[]): void {
+  push(to: ShareSubscription, { acquired, parts, isAlone }: DeliveredRecords): void {
     const { number, led } = to;
     // It becomes the last one, so that all partitions get a turn when the limit is low.
     this.#subscriptions.delete(number);
@@ -249,10 +260,20 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       endOffset: end,
       deliveryCount,
     }));
-    const { lockMs, deliveriesMax: deliveryLimit } = led.config;
+    const { lockMs, deliveriesMax } = led.config;
+    const deliveryLimit = isAlone ? deliveriesMax : DELIVERY_COUNT_MAX + 1;
+    const claimEpoch = to.claimant && led.claims.epochAt((acquired.at(-1)?.end ?? 0) - 1);
     const records = concatBytes(parts.map((batch) => trimmedBatch(batch, acquired, this.#context.checksum)));
     led.partition.counters.bytesOut += records.length;
-    const push = { subscription: number, records, acquired: shared, lockMs, deliveryLimit, mayHandBack: true };
+    const push = {
+      subscription: number,
+      records,
+      acquired: shared,
+      lockMs,
+      deliveryLimit,
+      mayHandBack: true,
+      claimEpoch,
+    };
     this.#stream.send({ pushes: [SharePush.create(push)], results: [] });
     this.#throttle.charge('consumer_byte_rate', this.#call, records.length);
   }
@@ -292,6 +313,12 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       this.#sendEnd(number, key, { code: 'INVALID_REQUEST', message });
       return;
     }
+    const { claimant } = request;
+    if (claimant !== undefined && !(CLAIMANT_ID.test(claimant.id) && claimant.blockedMsMax <= BLOCKED_MS_MAX)) {
+      const message = `a claimant has an id of 16 to 64 characters, and is blocked for at most ${BLOCKED_MS_MAX} ms`;
+      this.#sendEnd(number, key, { code: 'INVALID_REQUEST', message });
+      return;
+    }
     const led = this.#share.lead(key, this.#memberId, this.access);
     if ('code' in led) {
       this.#sendEnd(number, key, led);
@@ -299,6 +326,10 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     }
     const subscription = new ShareSubscription(this, this.#memberId, request, led);
     this.#subscriptions.set(number, subscription);
+    if (subscription.claimant !== undefined) {
+      led.watchers.add(subscription);
+      led.claims.subscribed(this.#memberId, subscription.claimant);
+    }
     this.wait(subscription);
   }
 
@@ -316,10 +347,15 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       return;
     }
     const dueMs = delayMs > 0 ? this.#context.clock.wallMs() + delayMs : 0;
-    subscription.led
-      .acknowledge(this.#memberId, [{ first, end, type, dueMs, deliveryCount: request.deliveryCount }], request.error)
-      .then((error) => this.#answer(correlation, error))
-      .catch(this.#context.stopProcess);
+    const { deliveryCount, claimEpoch: epoch, error } = request;
+    const { led, memberId, claimant } = subscription;
+    const acknowledgement = { first, end, type, dueMs, deliveryCount };
+    const isOneDelivery = end === first + 1 && deliveryCount > 0 && deliveryCount <= DELIVERY_COUNT_MAX;
+    let answer: Promise<ErrorCode | undefined>;
+    if (epoch === undefined) answer = led.acknowledge(memberId, [acknowledgement], error);
+    else if (claimant === undefined || !isOneDelivery) answer = Promise.resolve('INVALID_REQUEST');
+    else answer = led.claim({ memberId, claimant, epoch }, acknowledgement, error);
+    answer.then((code) => this.#answer(correlation, code)).catch(this.#context.stopProcess);
   }
 
   #answer(correlation: number, error: ErrorCode | undefined): void {
@@ -330,6 +366,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   #stop(subscription: ShareSubscription): void {
     subscription.isOpen = false;
     subscription.led.requests.cancel(subscription);
+    subscription.led.watchers.delete(subscription);
     this.endHeadStart(subscription);
     this.#waiting.delete(subscription);
   }

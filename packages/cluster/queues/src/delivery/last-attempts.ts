@@ -2,8 +2,9 @@ import type { TurnTask } from '../broker-view.ts';
 import type { Holding } from './member-holdings.ts';
 import type { ShareContext } from './share-context.ts';
 
-// A record that kills its member costs an attempt of every record that the member holds. So a last attempt goes only to
-// a member that holds nothing on this broker, and that member gets nothing else until the attempt has ended.
+// A record that kills its member costs an attempt of every record that the member holds. So a last attempt that
+// follows a crash goes only to a member that holds nothing on this broker, and that member gets nothing else until the
+// attempt has ended. This file knows no other last attempts.
 //
 // A busy member always holds something. So the partition offers the record to one member, which then drains: it gets no
 // records until it has finished its own. The other members go on.

@@ -1,10 +1,18 @@
-import { type Denial, type ErrorCode, type Offset, RequestError, WorkQueues } from '@moldau/base';
+import { type Denial, type ErrorCode, type LeaderEpoch, type Offset, RequestError, WorkQueues } from '@moldau/base';
 import type { SharePartitionKey, StoredRecords } from '@moldau/coordinators';
 import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { Partition, PartitionLeader, PartitionReader, TurnTask } from '../broker-view.ts';
 import { DeadLetterWriter } from '../dead-letters/dead-letter-writer.ts';
+import type { Claimant } from '../runs/record-state.ts';
 import { alterJob, type JobOutcome } from '../state/job-actions.ts';
-import { type Acknowledgement, type JobAction, SharePartition, type ShareRules } from '../state/share-partition.ts';
+import {
+  type Acknowledgement,
+  type JobAction,
+  RUNS_MAX,
+  SharePartition,
+  type ShareRules,
+} from '../state/share-partition.ts';
+import { Claims } from './claims.ts';
 import { Lease } from './lease.ts';
 import { type ShareContext, shareNow, shareRules } from './share-context.ts';
 import { ShareReader } from './share-reader.ts';
@@ -16,9 +24,17 @@ import { WaitingRequests } from './waiting-requests.ts';
 //
 //   loading ──state opened──> serving ──leadership ends, or another leader has opened the state──> ended
 //
-// It applies acknowledgements and cancellations to the state, and connects four parts: the waiting requests get records
+// It applies acknowledgements, claims and cancellations to the state, and connects four parts: the waiting requests get records
 // while the lease lasts, the state writer stores the changes and renews the lease, and the dead-letter writer copies
 // the records that are given up.
+
+/** Maximum number of claims that wait for the state or the log. Workers repeat the others. */
+const UNDECIDED_MAX = 20_000;
+/** Number of runs from which no record is read for a claim. Only claims of records that nobody got can reach it. */
+const CLAIMED_RUNS_MAX = 2 * RUNS_MAX;
+const CLAIM_ERRORS = { ended: 'DUPLICATE_SEQUENCE_NUMBER', refused: 'INVALID_RECORD_STATE' } as const;
+
+type Answer = ErrorCode | Promise<ErrorCode | undefined>;
 
 export class LedSharePartition implements PartitionReader, TurnTask {
   queued = false;
@@ -26,6 +42,9 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   readonly partition: Partition;
   /** Members that have asked for records or acknowledged some, and have not left. */
   readonly members: Set<string> = new Set();
+  /** Subscriptions that learn of the end at once, also while they want no records: they have claims to make. */
+  readonly watchers: Set<{ failed(reason: Denial): void }> = new Set();
+  readonly claims: Claims;
   readonly #context: ShareContext;
   readonly #leader: PartitionLeader;
   readonly #ended: (ended: LedSharePartition) => void;
@@ -42,6 +61,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
   /** Number of calls of {@link alter} that have not ended. */
   #alterations = 0;
+  /** Number of claims that are not decided. */
+  #undecided = 0;
   readonly #alterationQueue = new WorkQueues<this>();
   #hasEnded = false;
 
@@ -67,6 +88,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       onRead: () => this.#requests.noteMemory(),
     });
     this.#lease = new Lease(context.broker.clock);
+    this.claims = new Claims(context, this, leader, this.#lease);
     this.#requests = new WaitingRequests(context, this, this.#lease, this.#reader);
     this.#writer = new StateWriter(context, this, {
       leader,
@@ -133,7 +155,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   /** Whether nobody needs this object: no request waits, and everything is stored. */
   get isIdle(): boolean {
-    if (this.#alterations > 0) return false;
+    if (this.#alterations > 0 || this.#undecided > 0) return false;
     if (!this.#requests.isEmpty || this.#requests.isReading || this.#writer.isBusy || this.#deadLetters.isWriting)
       return false;
     return this.#state !== undefined && this.#state.locks === 0 && this.#state.changes() === undefined;
@@ -181,6 +203,42 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return this.#writer.awaitStored(result.change, count);
   }
 
+  /** Like {@link acknowledge}, for one record that the member got from an earlier leader or over an earlier stream. */
+  async claim(
+    { epoch, ...holder }: { readonly memberId: string; readonly claimant: Claimant; readonly epoch: LeaderEpoch },
+    acknowledgement: Acknowledgement & { readonly deliveryCount: number },
+    error: string,
+  ): Promise<ErrorCode | undefined> {
+    const { first: offset, deliveryCount } = acknowledgement;
+    if (this.#undecided >= UNDECIDED_MAX) return 'REQUEST_TIMED_OUT';
+    this.#undecided++;
+    try {
+      const denial = this.#hasEnded ? undefined : await this.opened();
+      if (denial !== undefined) return denial.code;
+      this.#currentState();
+      if (!this.claims.hasRecord(offset, epoch)) return 'INVALID_RECORD_STATE';
+      if (offset >= this.#reader.end) return 'OFFSET_NOT_AVAILABLE';
+      const answers = await this.#alterationQueue.run(this, async (): Promise<Answer[]> => {
+        const state = this.#currentState();
+        for (let range = state.toRead(offset); range !== undefined; range = this.#currentState().toRead(offset)) {
+          if (state.runs >= CLAIMED_RUNS_MAX) return ['INVALID_RECORD_STATE'];
+          await this.#reader.readIntoState(state, range);
+        }
+        const outcome = this.claims.decide(state, { ...holder, offset, deliveryCount }, acknowledgement.type);
+        const answer =
+          outcome === 'granted' ? this.acknowledge(holder.memberId, [acknowledgement], error) : CLAIM_ERRORS[outcome];
+        // The decision may rest on a change that is not stored, and this leader may be deposed.
+        return [this.#writer.confirm(state), answer];
+      });
+      return Promise.all(answers).then((codes) => codes.find((code) => code !== undefined));
+    } catch (failure) {
+      if (failure instanceof RequestError) return failure.code;
+      throw failure;
+    } finally {
+      this.#undecided--;
+    }
+  }
+
   /** Cancels a job or makes it due. Resolves when that is stored. @throws RequestError */
   async alter(offset: Offset, action: JobAction): Promise<JobOutcome> {
     this.#alterations++;
@@ -215,7 +273,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     }
     const predecessorMs = offset < this.#leader.epochStart ? this.#lease.predecessorEndWallMs : -1;
     const deliveredUntilMs = Math.max(
-      predecessorMs,
+      state.recordLocks.wasLocked(offset) ? Number.POSITIVE_INFINITY : predecessorMs,
       offset < this.#handedBackEnd ? shareNow(this.#context).wallMs : -1,
     );
     return alterJob(state, { offset, action, deliveredUntilMs });
@@ -234,9 +292,10 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return !this.config.allowsRenewals && acknowledgements.some(({ type }) => type === 'renew');
   }
 
-  /** Makes the records of a member that has left available for others. */
-  releaseAll(memberId: string): void {
-    this.#state?.releaseAll(memberId);
+  /** Makes the records of a member that has left available for others, at once or after its time for claims. */
+  releaseAll(memberId: string, { mayClaim }: { readonly mayClaim: boolean }): void {
+    if (mayClaim) this.#state?.recordLocks.disconnected(memberId, shareNow(this.#context));
+    else this.#state?.releaseAll(memberId);
     this.#context.broker.turn.send(this);
   }
 
@@ -251,7 +310,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#state === undefined) return;
     this.#requests.endHeadStarts(now.ms);
     this.#state.rules = this.#rules;
-    if (stalledMs > 0 && this.#state.locks > 0) this.#state.extendLocks(stalledMs);
+    if (stalledMs > 0) this.#state.recordLocks.extend(stalledMs);
+    this.claims.tick(this.#state, { stalledMs, isDeciding: this.#undecided > 0 });
     if (this.#state.tick(now)) this.#context.broker.turn.send(this);
     this.#requests.review();
     const unread = this.partition.highWatermark - this.#state.endOffset;
@@ -285,6 +345,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#writer.end(reason);
     this.#ended(this);
     this.#requests.failAll(reason);
+    for (const watcher of this.watchers) watcher.failed(reason);
   }
 
   runTurn(): void {

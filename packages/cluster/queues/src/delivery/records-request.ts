@@ -1,5 +1,6 @@
 import type { ErrorCode } from '@moldau/base';
-import type { AcquiredRecords } from '../state/share-partition.ts';
+import type { Claimant } from '../runs/record-state.ts';
+import type { AcquiredRecords } from '../state/record-locks.ts';
 import type { Candidate } from './last-attempts.ts';
 
 /** The limits of a request for records. */
@@ -15,11 +16,14 @@ export interface DeliveredRecords {
   /** The whole batches that contain these records. */
   readonly parts: readonly Uint8Array[];
   readonly bytes: number;
+  /** Whether it is a last attempt after a crash. */
+  readonly isAlone: boolean;
   readonly release: () => void;
 }
 
 /** A member's request for records of one share partition, from either protocol. */
 export interface RecordsRequest extends Candidate {
+  readonly claimant?: Claimant | undefined;
   /** Returns the current limits of the request; undefined if it has ended. Called before records are acquired. */
   wants(): RecordsWanted | undefined;
   deliver(records: DeliveredRecords): void;

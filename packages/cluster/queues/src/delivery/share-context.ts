@@ -5,7 +5,8 @@ import type { Partition, TurnTask } from '../broker-view.ts';
 import type { DeadLetterContext } from '../dead-letters/dead-letter-producer.ts';
 import type { DelayMemory } from '../delays/delay-memory.ts';
 import type { RateLimits } from '../rate/rate-limits.ts';
-import type { ShareNow, ShareRules } from '../state/share-partition.ts';
+import type { ShareNow } from '../state/record-locks.ts';
+import type { ShareRules } from '../state/share-partition.ts';
 import type { MemberHoldings } from './member-holdings.ts';
 import type { ShareCounters } from './share-counters.ts';
 
@@ -20,6 +21,8 @@ export interface ShareContext extends DeadLetterContext {
    * counts do not show. It outlasts a share partition, which ends when its members have left.
    */
   readonly handedBackEnds: WeakMap<object, Offset>;
+  /** By the role of a partition: the groups whose members have had their time for claims. */
+  readonly claimsAwaited: WeakMap<object, Set<string>>;
 }
 
 /** A share partition on its leader, as its parts see it. In its turn it serves requests and stores changes. */

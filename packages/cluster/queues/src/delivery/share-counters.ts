@@ -6,6 +6,9 @@ export class ShareCounters {
   deliveries = 0;
   /** Records whose acknowledgement was stored. */
   acknowledgements = 0;
+  /** Claims of running records that were granted, and those that came too late. */
+  claims = 0;
+  claimsRefused = 0;
   /** Accepted records by group, for the charts. */
   readonly done: CountsByName = new CountsByName();
   /** Dead letters that were written, and those of them that lack the content that the group wants. */

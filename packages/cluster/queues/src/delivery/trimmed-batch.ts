@@ -10,7 +10,7 @@ import {
   RecordCursor,
   withRecords,
 } from '@moldau/records';
-import type { AcquiredRecords } from '../state/share-partition.ts';
+import type { AcquiredRecords } from '../state/record-locks.ts';
 
 /** Size from which a batch is trimmed. A smaller one is sent faster than it is trimmed. */
 const TRIMMED_BYTES_MIN = 4096;

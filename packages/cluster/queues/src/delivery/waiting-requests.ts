@@ -2,7 +2,9 @@ import type { Denial, Offset } from '@moldau/base';
 import { closedGroups, closesGroup } from '@moldau/metadata';
 import { batchEndOffset } from '@moldau/records';
 import { Permits } from '../rate/permits.ts';
-import type { ShareNow, SharePartition } from '../state/share-partition.ts';
+import type { ShareNow } from '../state/record-locks.ts';
+import type { SharePartition } from '../state/share-partition.ts';
+import type { Claims } from './claims.ts';
 import { LastAttempts } from './last-attempts.ts';
 import type { Lease } from './lease.ts';
 import type { RecordsRequest } from './records-request.ts';
@@ -17,7 +19,7 @@ const READ_AHEAD = 2;
  */
 const HEAD_START_MS_MAX = 500;
 
-type Owner = ShareOwner & { readonly state: SharePartition | undefined };
+type Owner = ShareOwner & { readonly state: SharePartition | undefined; readonly claims: Claims };
 
 /**
  * The requests that wait for records of one share partition, in the order of their arrival. Only the first one causes a
@@ -74,7 +76,8 @@ export class WaitingRequests {
   /** The first record that could be delivered now for its last attempt. */
   get lastAttempt(): Offset | undefined {
     const offset = this.#ifReadable(this.#owner.state?.nextLastAttempt(shareNow(this.#context)));
-    return offset !== undefined && offset < this.#reader.end && !this.#isClosed ? offset : undefined;
+    if (offset === undefined || offset >= this.#reader.end) return undefined;
+    return this.#isClosed || this.#owner.claims.keepsBack(offset) ? undefined : offset;
   }
 
   /** Whether the rate limit has lately kept records from a member. */
@@ -216,6 +219,7 @@ export class WaitingRequests {
       // A later request may be allowed to take the last attempt.
       if (from >= end && lastAttempt !== undefined) continue;
       if (from >= end) return;
+      if (this.#owner.claims.keepsBack(from) && state.hasRead(from, from + 1)) return;
       // Unread records may be delayed, and reading them needs no permit.
       if (this.#permitted === 0 && state.hasRead(from, from + 1)) {
         this.#askPermits(isLast ? 1 : wanted.recordsMax);
@@ -329,10 +333,17 @@ export class WaitingRequests {
       }
       const batchEnds = batches.map(({ header }) => batchEndOffset(header));
       const hasRateLimit = this.#owner.config.rateLimit > 0;
-      const recordsMax = Math.min(wanted.recordsMax, this.#permitted);
+      const recordsMax = this.#owner.claims.keepsBack(from) ? 0 : Math.min(wanted.recordsMax, this.#permitted);
       const isWholeBatches = wanted.isWholeBatches && !hasRateLimit;
       const isLastAttempt = allowed === 'last-attempt';
-      const of = { first: from, end: read.nextOffset, recordsMax, isLastAttempt, ...(isWholeBatches && { batchEnds }) };
+      const of = {
+        first: from,
+        end: read.nextOffset,
+        recordsMax,
+        isLastAttempt,
+        claimant: request.claimant,
+        ...(isWholeBatches && { batchEnds }),
+      };
       const acquired =
         recordsMax === 0 ? [] : (this.#owner.state?.acquire(request.memberId, of, shareNow(this.#context)) ?? []);
       this.#isSkipping = acquired.length === 0;
@@ -349,7 +360,7 @@ export class WaitingRequests {
       this.#context.counters.deliveries += count;
       if (hasRateLimit) this.#permits?.use(count);
       if (isLastAttempt) this.#lastAttempts.acquiredBy(request.memberId);
-      request.deliver({ acquired, parts, bytes, release: read.release });
+      request.deliver({ acquired, parts, bytes, isAlone: isLastAttempt, release: read.release });
       if (isLastAttempt) this.#lastAttempts.delivered();
       return;
     }

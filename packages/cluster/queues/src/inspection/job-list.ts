@@ -14,6 +14,7 @@ import {
 import type { BrokerView } from '../broker-view.ts';
 import { deliveryTimes } from '../delays/delivery-times.ts';
 import { keyHash } from '../order/key-order.ts';
+import { DUE_AFTER_CRASH } from '../runs/record-state.ts';
 import type { UnfinishedRecords } from '../runs/unfinished-records.ts';
 import { type InspectedPartition, readFrom } from './queue-counts.ts';
 
@@ -163,7 +164,8 @@ export class JobList {
     const { offset, timestampMs } = record;
     const [known] = this.#unfinished(offset);
     if (known?.first !== offset || known.kind === 'dead' || (known.kind === 'unread' && headerMs < known.dueMs)) return;
-    const timeMs = known.kind === 'unread' || known.dueMs === 0 ? headerMs : known.dueMs;
+    const timeMs =
+      known.kind === 'unread' || known.dueMs === 0 || known.dueMs === DUE_AFTER_CRASH ? headerMs : known.dueMs;
     const state = this.#stateOf(known.kind, known.kind === 'unread' ? headerMs : known.dueMs);
     const isHeld = this.#noteKey(record, known);
     if (!this.#isWanted(state)) return;

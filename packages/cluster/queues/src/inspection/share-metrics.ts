@@ -38,6 +38,16 @@ export function* shareSamples(
   );
   yield counter(`${metrics}_deliveries_total`, 'Records delivered to members of share groups', counters.deliveries);
   yield counter(
+    `${metrics}_claims_total`,
+    'Running records that workers kept over a change of leader or connection',
+    counters.claims,
+  );
+  yield counter(
+    `${metrics}_claims_refused_total`,
+    'Running records that workers claimed too late, so that they run twice',
+    counters.claimsRefused,
+  );
+  yield counter(
     `${metrics}_acknowledgements_total`,
     'Records whose acknowledgement was stored, of any type',
     counters.acknowledgements,

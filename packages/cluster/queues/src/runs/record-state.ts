@@ -9,6 +9,14 @@ import {
 } from '@moldau/coordinators';
 import { type WaitingRecords, waitingRecords } from './waiting-records.ts';
 
+/** A member that can claim its records at another leader, or over another stream. */
+export interface Claimant {
+  /** The same on all its streams. */
+  readonly id: string;
+  /** Time in ms by which its locks are longer, because a job may block its event loop. */
+  readonly blockedMsMax: number;
+}
+
 /** The state of a run of records. */
 export interface RecordState {
   readonly kind: StoredState | 'unread' | 'acquired';
@@ -17,8 +25,11 @@ export interface RecordState {
   readonly dueMs: number;
   /** The member that has acquired the records; empty for others. */
   readonly memberId: string;
+  readonly claimant: Claimant | undefined;
   /** Monotonic time at which the lock ends; 0 without a lock. */
   readonly lockEndMs: number;
+  /** Unix time until which the next leader keeps acquired records for their claimant; 0: the lock is not stored. */
+  readonly storedLockEndMs: number;
   /** Number of the last change that must be stored; 0: none. */
   readonly change: number;
   /**
@@ -41,13 +52,17 @@ export interface RecordState {
 
 /** The `dueMs` of a record that a user has asked to run now. With 0, the next leader would obey its header again. */
 export const DUE_BY_REQUEST = 1;
+/** The `dueMs` of a record whose latest attempt has ended without an answer, so that it may have killed its member. */
+export const DUE_AFTER_CRASH = 2;
 
 export const UNREAD: RecordState = {
   kind: 'unread',
   deliveryCount: 0,
   dueMs: 0,
   memberId: '',
+  claimant: undefined,
   lockEndMs: 0,
+  storedLockEndMs: 0,
   change: 0,
   // Below the time 0 of a record without a delay.
   passedMs: -1,
@@ -101,6 +116,7 @@ export function joinedEqual(left: RecordState, right: RecordState): RecordState 
     left.dueMs === right.dueMs &&
     left.isHeld === right.isHeld &&
     left.memberId === right.memberId &&
+    left.storedLockEndMs === right.storedLockEndMs &&
     left.lockEndMs === right.lockEndMs;
   if (!isSame && !(isDone(left) && isDone(right))) return undefined;
   const later = left.change >= right.change ? left : right;
@@ -132,14 +148,16 @@ export function restoredState(batch: StateBatch): RecordState {
 }
 
 /**
- * Returns the stored form of a state. An acquired record is stored as available, so a failover delivers it again.
+ * Returns the stored form of a state. An acquired record is stored as available, so a failover delivers it again unless
+ * it is claimed.
  *
  * @param foldsDelays whether the stored format has the fields of delayed runs
  */
 export function storedState(state: RecordState, foldsDelays: boolean): Omit<StateBatch, 'first' | 'end'> {
   const { kind, deliveryCount, dueMs, waitingCount } = state;
   const passedMs = foldsDelays && Number.isFinite(state.passedMs) ? state.passedMs : undefined;
-  if (kind === 'acquired') return { state: 'available', deliveryCount: deliveryCount - 1, dueMs, passedMs };
+  if (kind === 'acquired')
+    return { state: 'available', deliveryCount: deliveryCount - 1, dueMs: state.storedLockEndMs || dueMs, passedMs };
   assert(kind !== 'unread', 'unread records have no changes');
   if (kind !== 'delayed') return { state: kind, deliveryCount, dueMs, passedMs };
   const list = listOf(state);

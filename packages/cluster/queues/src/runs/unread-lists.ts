@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/base';
 import { WAITING_MAX } from '@moldau/coordinators';
 import type { RecordRuns, Run } from './record-runs.ts';
-import { DUE_BY_REQUEST, isDone, isUnread, type RecordState, UNREAD } from './record-state.ts';
+import { isDone, isUnread, type RecordState, UNREAD } from './record-state.ts';
 import { countBelow } from './waiting-records.ts';
 
 // A job that is cancelled where no worker has read yet splits the unread records, which costs two runs. Where that happens
@@ -54,7 +54,8 @@ function fitsList({ first, end, state }: Run<RecordState>, within: Omit<Run<Reco
   if (state.waiting?.deliveryCounts !== undefined) return false;
   if (state.kind === 'delayed')
     return (state.waiting ?? state.listed) !== undefined && first >= within.first && end <= within.end;
-  if (state.kind === 'available') return state.deliveryCount === 0 && state.dueMs !== DUE_BY_REQUEST;
+  if (state.kind === 'available')
+    return state.deliveryCount === 0 && (state.dueMs === 0 || state.dueMs === state.passedMs);
   return state.kind === 'unread' || isDone(state);
 }
 

@@ -14,9 +14,11 @@ import {
 } from '../delays/delayed-runs.ts';
 import { hasRoomInLists, type JoinedPartition, joinedRuns, mayList } from '../delays/run-joins.ts';
 import { type KeyedRecord, KeyOrder } from '../order/key-order.ts';
-import { hasOneAttemptLeft, type ReadyTimes, readyTimes } from '../runs/ready-times.ts';
+import { mustRunAlone, type ReadyTimes, readyTimes } from '../runs/ready-times.ts';
 import { RecordRuns, type Run } from '../runs/record-runs.ts';
 import {
+  type Claimant,
+  DUE_AFTER_CRASH,
   DUE_BY_REQUEST,
   isDone,
   isFinished,
@@ -31,6 +33,7 @@ import { type UnfinishedRecords, unfinishedIn } from '../runs/unfinished-records
 import { listUnread } from '../runs/unread-lists.ts';
 import { hasOffset } from '../runs/waiting-records.ts';
 import type { QueueTally } from './queue-tally.ts';
+import { type AcquiredRecords, RecordLocks, type ShareNow } from './record-locks.ts';
 
 // The delivery state of one share group in one partition. Pure: takes requests and times, returns results.
 //
@@ -81,14 +84,6 @@ export interface Acknowledgement {
   readonly deliveryCount?: number;
 }
 
-/** Records `[first, end)` that a member has acquired. */
-export interface AcquiredRecords {
-  readonly first: Offset;
-  readonly end: Offset;
-  /** Number of deliveries, including this one. */
-  readonly deliveryCount: number;
-}
-
 /** A record that is given up and waits for its dead letter. */
 export interface DeadRecord {
   readonly offset: Offset;
@@ -104,8 +99,9 @@ export interface Acquisition {
   readonly recordsMax: number;
   /** End offsets of the batches, in order. If they are given, the last batch is acquired to its end. */
   readonly batchEnds?: readonly Offset[];
-  /** Takes one record that has only its last attempt left. Other acquisitions leave such records out. */
+  /** Takes one record that must run alone. Other acquisitions leave such records out. */
   readonly isLastAttempt?: boolean;
+  readonly claimant?: Claimant | undefined;
 }
 
 /** Settings of the group. They may change while it runs. */
@@ -126,12 +122,6 @@ export interface ShareRules {
   readonly foldsRetries?: boolean;
   /** Whether a record waits until all earlier ones with its key are finished. */
   readonly isOrderedByKey?: boolean;
-}
-
-/** The two clocks: locks use the monotonic one, due times the wall clock. */
-export interface ShareNow {
-  readonly ms: number;
-  readonly wallMs: number;
 }
 
 /** Records `[first, end)` whose headers must be read to count them. */
@@ -155,13 +145,12 @@ export class SharePartition {
   #rules: ShareRules;
   #times: ReadyTimes;
   readonly #runs: RecordRuns<RecordState>;
-  readonly #onLocks: (memberId: string, count: number) => void;
+  readonly recordLocks: RecordLocks;
   /** The log start offset. Earlier records are not delivered, and no acknowledgement of them is rejected. */
   #logStart: Offset = 0;
   #change = 0;
   #storedChange = 0;
   #storedStart: Offset;
-  #locks = 0;
   #givenUp: number;
   #deleted: number;
   #order: KeyOrder | undefined;
@@ -174,11 +163,11 @@ export class SharePartition {
   ) {
     this.#rules = rules;
     this.#times = readyTimes(rules.deliveriesMax);
-    this.#onLocks = onLocks;
     this.#storedStart = stored.startOffset;
     this.#givenUp = stored.totals?.givenUp ?? 0;
     this.#deleted = stored.totals?.deleted ?? 0;
     this.#runs = new RecordRuns(stored.startOffset, (left, right) => joinedRuns(left, right, this.#joined));
+    this.recordLocks = new RecordLocks(this.#runs, { rules: () => this.#rules, change: () => this.touch(), onLocks });
     for (const batch of stored.batches) {
       if (batch.end <= this.#runs.endOffset) continue;
       this.#runs.append(batch.first, UNREAD);
@@ -218,7 +207,7 @@ export class SharePartition {
 
   /** Number of acquired records. */
   get locks(): number {
-    return this.#locks;
+    return this.recordLocks.count;
   }
 
   /** Number of runs, which the memory of this object is proportional to. */
@@ -256,7 +245,7 @@ export class SharePartition {
    * @param from known records below it are passed over, because they cannot be read now
    */
   next({ wallMs }: ShareNow, from: Offset = 0): Offset | undefined {
-    if (this.#locks >= this.rules.locksMax) return undefined;
+    if (this.locks >= this.rules.locksMax) return undefined;
     const ready = this.#firstReady({ wallMs, from });
     return this.#order === undefined ? ready : this.#order.next(ready);
   }
@@ -273,7 +262,7 @@ export class SharePartition {
 
   /** Returns the first record that may be acquired now for its last attempt. */
   nextLastAttempt({ wallMs }: ShareNow): Offset | undefined {
-    if (this.#locks >= this.rules.locksMax) return undefined;
+    if (this.locks >= this.rules.locksMax) return undefined;
     const [due] = this.#runs.atMost(this.#times.lastAttempt, wallMs);
     return due !== undefined && due.first < this.#deliverableEnd ? due.first : undefined;
   }
@@ -391,7 +380,7 @@ export class SharePartition {
     if (of.end <= of.first) return [];
     const { isLastAttempt = false } = of;
     const isWanted = ({ state }: Run<RecordState>): boolean =>
-      isDue(state, now.wallMs) && hasOneAttemptLeft(state, this.rules.deliveriesMax) === isLastAttempt;
+      isDue(state, now.wallMs) && mustRunAlone(state, this.rules.deliveriesMax) === isLastAttempt;
     if (!isLastAttempt) this.#wake(of, now);
     const limits = isLastAttempt ? { first: of.first, end: of.end, recordsMax: 1 } : of;
     const end = this.#throttledEnd(of.first, this.#endOfAcquisition(limits, isWanted), isWanted);
@@ -401,15 +390,7 @@ export class SharePartition {
       const [first, until] = [Math.max(run.first, of.first), Math.min(run.end, end)];
       acquired.push({ first, end: until, deliveryCount: Math.min(run.state.deliveryCount + 1, DELIVERY_COUNT_MAX) });
     }
-    const lockEndMs = now.ms + this.rules.lockMs;
-    for (const { first, end: until, deliveryCount } of acquired) {
-      this.#runs.update(first, until, (state) => {
-        const dueMs = state.dueMs === DUE_BY_REQUEST ? DUE_BY_REQUEST : 0;
-        return { ...state, kind: 'acquired', deliveryCount, dueMs, memberId, lockEndMs };
-      });
-      this.#locks += until - first;
-      this.#onLocks(memberId, until - first);
-    }
+    for (const records of acquired) this.recordLocks.lock({ memberId, claimant: of.claimant }, records, now);
     return acquired;
   }
 
@@ -423,15 +404,12 @@ export class SharePartition {
       if (first < from || end <= first) return { error: 'INVALID_REQUEST' };
       from = end;
       if (!this.#isAcquiredBy(memberId, first, end)) return { error: 'INVALID_RECORD_STATE' };
-      // The member may have got the record again since. The late outcome must not free its key while that attempt runs.
-      if (
-        this.#order !== undefined &&
-        deliveryCount > 0 &&
-        deliveryCount < (this.#runs.at(first)?.state.deliveryCount ?? 0)
-      )
+      // The member may have got the record again since. The late outcome must not end that attempt, and free its key.
+      const state = deliveryCount > 0 ? this.#runs.at(first)?.state : undefined;
+      if (state !== undefined && deliveryCount < state.deliveryCount && (this.#order ?? state.claimant) !== undefined)
         return { error: 'INVALID_RECORD_STATE' };
     }
-    // A lock is not stored, so a renewal is no change.
+    // A renewal is confirmed without a write.
     const change = acknowledgements.some(({ type }) => type !== 'renew') ? ++this.#change : 0;
     for (const { first, end, type, dueMs = 0 } of acknowledgements) {
       // Deleted records may be done, or belong to another member.
@@ -440,12 +418,8 @@ export class SharePartition {
       );
       for (const run of owned) {
         const [begin, until] = [Math.max(first, run.first), Math.min(end, run.end)];
-        if (type === 'renew') {
-          const lockEndMs = now.ms + this.rules.lockMs;
-          this.#runs.update(begin, until, (state) => ({ ...state, lockEndMs }));
-          continue;
-        }
-        this.#unlock({ first: begin, end: until, state: run.state }, type, { dueMs, change });
+        if (type === 'renew') this.recordLocks.renew(begin, until, now);
+        else this.#unlock({ first: begin, end: until, state: run.state }, type, { dueMs, change });
       }
     }
     this.#advance();
@@ -454,20 +428,12 @@ export class SharePartition {
 
   /** Releases all records that the member has acquired. */
   releaseAll(memberId: string): void {
-    const acquired = [...this.#runs.atMost(unlockedMs, Number.MAX_VALUE)];
-    this.#release(acquired.filter(({ state }) => state.memberId === memberId));
-  }
-
-  /** Prolongs all locks, because their members could not reach the leader for this time. */
-  extendLocks(ms: number): void {
-    this.#runs.update(this.startOffset, this.endOffset, (state) =>
-      state.kind === 'acquired' ? { ...state, lockEndMs: state.lockEndMs + ms } : state,
-    );
+    this.#release(this.recordLocks.of(memberId));
   }
 
   /** Must be called periodically. Ends locks that have timed out. Returns whether there is something to store or deliver. */
   tick(now: ShareNow): boolean {
-    const expired = [...this.#runs.atMost(unlockedMs, now.ms)];
+    const expired = this.recordLocks.expired(now);
     this.#release(expired);
     const [ready] = this.#runs.atMost(this.#times.withDelayed, now.wallMs);
     return expired.length > 0 || (ready ?? this.nextRestored(now) ?? this.nextLastAttempt(now)) !== undefined;
@@ -565,7 +531,7 @@ export class SharePartition {
 
   /** Returns the offset at which an acquisition ends because it has enough records. */
   #endOfAcquisition({ first, end, recordsMax, batchEnds }: Acquisition, isWanted: RunFilter): Offset {
-    let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
+    let left = Math.min(recordsMax, this.rules.locksMax - this.locks);
     if (left <= 0) return first;
     for (const run of this.#runs.within(first, end)) {
       if (!isWanted(run)) continue;
@@ -582,15 +548,15 @@ export class SharePartition {
   }
 
   /**
-   * Shortens an acquisition of `[first, end)` that has a record which has failed often: to a half, and again with each
-   * further attempt. Most neighbours of a record that kills its members are then done before their last attempt.
+   * Shortens an acquisition of `[first, end)` that has a record which has crashed after many attempts: to a half, and again
+   * with each further one. Most neighbours of a record that kills its members are then done before their last attempt.
    */
   #throttledEnd(first: Offset, end: Offset, isWanted: RunFilter): Offset {
     const fullDeliveries = Math.max(FULL_DELIVERIES_MIN, Math.ceil(this.rules.deliveriesMax / 2));
     let until = end;
     for (const run of this.#runs.within(first, end)) {
       const halvings = run.state.deliveryCount - fullDeliveries + 1;
-      if (halvings <= 0 || !isWanted(run)) continue;
+      if (halvings <= 0 || run.state.dueMs !== DUE_AFTER_CRASH || !isWanted(run)) continue;
       until = Math.min(until, Math.max(first, run.first) + Math.max(1, Math.floor((end - first) / 2 ** halvings)));
     }
     return until;
@@ -621,18 +587,23 @@ export class SharePartition {
     else if (type === 'handBack')
       state = { ...state, kind: 'available', deliveryCount: deliveryCount - 1, dueMs: dueBeforeMs };
     else if (type === 'accept') state = { ...state, kind: 'acknowledged' };
-    this.#locks -= end - first;
-    this.#onLocks(memberId, first - end);
+    this.recordLocks.unlocked(memberId, end - first);
     this.#runs.set([{ first, end, state }]);
     this.#archiveDeleted(first, end);
     if (isFinished(state)) this.#order?.finished({ first, end, change });
     else if (first < this.#logStart) this.#order?.logStartsAt(this.#logStart);
   }
 
+  /** Ends attempts that got no answer. A last one that was not alone does not count: a neighbour may have crashed it. */
   #release(released: readonly Run<RecordState>[]): void {
     if (released.length === 0) return;
     const change = ++this.#change;
-    for (const run of released) this.#unlock(run, 'release', { dueMs: 0, change });
+    for (const run of released) {
+      const { deliveryCount, dueMs } = run.state;
+      const isRepeated = deliveryCount > 1 && deliveryCount >= this.rules.deliveriesMax && dueMs !== DUE_AFTER_CRASH;
+      const crashed = { ...run, state: { ...run.state, dueMs: DUE_AFTER_CRASH } };
+      this.#unlock(crashed, isRepeated ? 'handBack' : 'release', { dueMs: DUE_AFTER_CRASH, change });
+    }
     this.#advance();
   }
 
@@ -662,7 +633,7 @@ export class SharePartition {
   /** Makes as many delayed records available as the acquisition may take. */
   #wake({ first, end, recordsMax }: Acquisition, { wallMs }: ShareNow): void {
     if (!this.#mayWake) return;
-    let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
+    let left = Math.min(recordsMax, this.rules.locksMax - this.locks);
     for (let from = first; left > 0; ) {
       const run = this.#firstOf(from, end, ({ waiting }) => waiting !== undefined && waiting.readyMs <= wallMs);
       if (run === undefined) return;
@@ -710,10 +681,6 @@ export class SharePartition {
 
 function restoredMs(state: RecordState): number {
   return needsReading(state) && !isUnread(state) ? state.dueMs : Number.POSITIVE_INFINITY;
-}
-
-function unlockedMs({ kind, lockEndMs }: RecordState): number {
-  return kind === 'acquired' ? lockEndMs : Number.POSITIVE_INFINITY;
 }
 
 function zeroIfArchiving({ kind }: RecordState): number {

@@ -1,4 +1,4 @@
-import { ACCEPT, RELEASE, ShareMember, ShareWorld } from '@moldau/broker/test-support';
+import { ACCEPT, ShareMember, ShareWorld } from '@moldau/broker/test-support';
 import { expect, test } from 'vitest';
 
 async function openWorld(limit: number): Promise<ShareWorld> {
@@ -40,7 +40,7 @@ test.each([
   },
 );
 
-test('last attempt: its member holds nothing else, in any partition, and other members go on', async () => {
+test('last attempt after a crash: its member holds nothing else, in any partition, and other members go on', async () => {
   const world = await openWorld(2);
   const otherId = world.controller.createTopic('other', [[1]]);
   await world.run(500);
@@ -58,9 +58,12 @@ test('last attempt: its member holds nothing else, in any partition, and other m
       ),
     );
   };
-  await producer.produce(world.topicId, ['0', '1']);
-  expect(await fetch()).toEqual(['jobs 0-1']);
-  await member.acknowledge(0, RELEASE);
+  const crashing = new ShareMember(world, 'c');
+  await producer.produce(world.topicId, ['0']);
+  expect(await crashing.fetch({ maxWaitMs: 3000 })).toMatchObject([{ offset: 0 }]);
+  await producer.produce(world.topicId, ['1']);
+  expect(await fetch()).toEqual(['jobs 1-1']);
+  await crashing.leave();
   expect(await fetch()).toEqual([]);
   await producer.produce(otherId, ['0']);
   await member.acknowledge(1);

@@ -3,6 +3,7 @@ import { SHARE_RECORDS, type ShareRecord, ShareState, type StateChanges } from '
 import { propertySeed } from '@moldau/sim-host/test-tier';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { DUE_AFTER_CRASH } from '../../src/runs/record-state.ts';
 import { SharePartition, type ShareRules } from '../../src/state/share-partition.ts';
 
 const RECORDS = 40;
@@ -123,7 +124,7 @@ class Model {
         this.nowMs += step.ms;
         this.partition.tick(this.now);
         for (const record of this.records)
-          if (record.owner !== undefined && record.lockEndMs <= this.nowMs) release(record);
+          if (record.owner !== undefined && record.lockEndMs <= this.nowMs) crash(record);
         return;
       case 'acquire':
         this.#acquire(step);
@@ -133,7 +134,7 @@ class Model {
         return;
       case 'member leaves':
         this.partition.releaseAll('m0');
-        for (const record of this.records) if (record.owner === 0) release(record);
+        for (const record of this.records) if (record.owner === 0) crash(record);
         return;
       case 'write':
         this.#write();
@@ -158,7 +159,7 @@ class Model {
     const isLastAttempt = count % 2 === 0 && this.partition.nextLastAttempt(this.now) !== undefined;
     const from = isLastAttempt ? this.partition.nextLastAttempt(this.now) : this.partition.next(this.now);
     const expected = this.records.findIndex(({ owner, isDone, dueMs, deliveries }) => {
-      const isWanted = (deliveries + 1 === RULES.deliveriesMax) === isLastAttempt;
+      const isWanted = (deliveries + 1 === RULES.deliveriesMax && dueMs === DUE_AFTER_CRASH) === isLastAttempt;
       return owner === undefined && !isDone && dueMs <= this.nowMs && isWanted;
     });
     const locks = this.records.filter(({ owner }) => owner !== undefined).length;
@@ -186,7 +187,7 @@ class Model {
         expect(record.dueMs).toBeLessThanOrEqual(this.nowMs);
         expect(deliveryCount).toBe(record.deliveries + 1);
         Object.assign(record, { owner: member, lockEndMs: this.nowMs + RULES.lockMs, deliveries: deliveryCount });
-        expect(deliveryCount === RULES.deliveriesMax).toBe(isLastAttempt);
+        expect(deliveryCount === RULES.deliveriesMax && record.dueMs === DUE_AFTER_CRASH).toBe(isLastAttempt);
         total++;
       }
     }
@@ -280,7 +281,13 @@ class Model {
   }
 }
 
-function release(record: ModelRecord, dueMs = 0): void {
+/** A last attempt counts only if it was alone. */
+function crash(record: ModelRecord): void {
+  if (record.deliveries === RULES.deliveriesMax && record.dueMs !== DUE_AFTER_CRASH) record.deliveries--;
+  release(record, DUE_AFTER_CRASH);
+}
+
+function release(record: ModelRecord, dueMs: number): void {
   Object.assign(record, { owner: undefined, dueMs, isDone: record.deliveries >= RULES.deliveriesMax });
 }
 

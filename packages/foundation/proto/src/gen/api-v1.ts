@@ -10118,13 +10118,15 @@ export interface ShareSubscribe {
    */
   readonly creditRecords: number;
   /**
-   * A record is delivered alone for its last attempt: to a member that holds nothing of this broker. With this field the
-   * broker offers it first, so that the member can also finish the records of other brokers.
+   * After a crash, a record's last attempt is alone: it goes to a member that holds nothing of this broker. With this field
+   * the broker offers it first, so that the member can also finish the records of other brokers.
    */
   readonly wantsOffers: boolean;
+  /** Ignored by older brokers, and if the group allows no renewals. */
+  readonly claimant: ShareClaimant | undefined;
 }
 export const ShareSubscribe: MessageCodec<ShareSubscribe> = messageCodec<ShareSubscribe>({
-  empty: () => ({ subscription: 0, groupId: '', topicId: '', partition: 0, creditRecords: 0, wantsOffers: false }),
+  empty: () => ({ subscription: 0, groupId: '', topicId: '', partition: 0, creditRecords: 0, wantsOffers: false, claimant: undefined }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.groupId !== '') w.uint32(18).string(m.groupId);
@@ -10132,6 +10134,7 @@ export const ShareSubscribe: MessageCodec<ShareSubscribe> = messageCodec<ShareSu
     if (m.partition !== 0) w.uint32(32).int32(m.partition);
     if (m.creditRecords !== 0) w.uint32(40).uint32(m.creditRecords);
     if (m.wantsOffers !== false) w.uint32(48).bool(m.wantsOffers);
+    if (m.claimant !== undefined) writeNested(w, 58, ShareClaimant, m.claimant);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -10140,6 +10143,7 @@ export const ShareSubscribe: MessageCodec<ShareSubscribe> = messageCodec<ShareSu
     let partition: number = 0;
     let creditRecords: number = 0;
     let wantsOffers: boolean = false;
+    let claimant: ShareClaimant | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -10161,11 +10165,47 @@ export const ShareSubscribe: MessageCodec<ShareSubscribe> = messageCodec<ShareSu
         case 48:
           wantsOffers = r.bool();
           break;
+        case 58:
+          claimant = readNested(r, ShareClaimant);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, groupId, topicId, partition, creditRecords, wantsOffers };
+    return { subscription, groupId, topicId, partition, creditRecords, wantsOffers, claimant };
+  },
+});
+
+/** A member that claims its records at the next leader, or over its next stream. It renews each lock within 12 s. */
+export interface ShareClaimant {
+  /** A secret of 16 to 64 characters, the same on all its streams. */
+  readonly id: string;
+  /** Time in ms for which its work may keep it from renewing; at most an hour. Its locks last this much longer than lock_ms. */
+  readonly blockedMsMax: number;
+}
+export const ShareClaimant: MessageCodec<ShareClaimant> = messageCodec<ShareClaimant>({
+  empty: () => ({ id: '', blockedMsMax: 0 }),
+  write(w, m) {
+    if (m.id !== '') w.uint32(10).string(m.id);
+    if (m.blockedMsMax !== 0) w.uint32(16).uint32(m.blockedMsMax);
+  },
+  read(r, end) {
+    let id: string = '';
+    let blockedMsMax: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          id = r.string();
+          break;
+        case 16:
+          blockedMsMax = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { id, blockedMsMax };
   },
 });
 
@@ -10222,9 +10262,14 @@ export interface ShareAcknowledgement {
   readonly deliveryCount: number;
   /** With RELEASE: the member shuts down, and the records have not failed. This delivery is not counted, and delay_ms is ignored. */
   readonly isHandedBack: boolean;
+  /**
+   * The claim_epoch of the record's push. The broker first gives the lock of that delivery to this subscription, which needs a
+   * claimant. A claim names one record and its delivery_count. DUPLICATE_SEQUENCE_NUMBER: the delivery has ended already.
+   */
+  readonly claimEpoch: number | undefined;
 }
 export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageCodec<ShareAcknowledgement>({
-  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '', deliveryCount: 0, isHandedBack: false }),
+  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '', deliveryCount: 0, isHandedBack: false, claimEpoch: undefined }),
   write(w, m) {
     if (m.correlation !== 0) w.uint32(8).uint32(m.correlation);
     if (m.subscription !== 0) w.uint32(16).uint32(m.subscription);
@@ -10235,6 +10280,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     if (m.error !== '') w.uint32(58).string(m.error);
     if (m.deliveryCount !== 0) w.uint32(64).int32(m.deliveryCount);
     if (m.isHandedBack !== false) w.uint32(72).bool(m.isHandedBack);
+    if (m.claimEpoch !== undefined) w.uint32(80).int32(m.claimEpoch);
   },
   read(r, end) {
     let correlation: number = 0;
@@ -10246,6 +10292,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     let error: string = '';
     let deliveryCount: number = 0;
     let isHandedBack: boolean = false;
+    let claimEpoch: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -10276,11 +10323,14 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
         case 72:
           isHandedBack = r.bool();
           break;
+        case 80:
+          claimEpoch = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error, deliveryCount, isHandedBack };
+    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error, deliveryCount, isHandedBack, claimEpoch };
   },
 });
 
@@ -10329,7 +10379,7 @@ export interface SharePush {
   readonly errorCode: number;
   readonly message: string;
   readonly currentLeader: CurrentLeader | undefined;
-  /** The config share.delivery.count.limit of the group, with records. 0 from older brokers. */
+  /** With records: the delivery count from which they must run alone. 0 from older brokers. */
   readonly deliveryLimit: number;
   /**
    * Only in a push without records. Above 0: the number of an offer. A last attempt waits for this member, which gets no
@@ -10339,9 +10389,11 @@ export interface SharePush {
   readonly offer: number | undefined;
   /** With records: the broker knows is_handed_back. False from older brokers. */
   readonly mayHandBack: boolean;
+  /** With records that can be claimed: the leader epoch in which the last of them was appended. */
+  readonly claimEpoch: number | undefined;
 }
 export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
-  empty: () => ({ subscription: 0, records: NO_BYTES, acquired: [], lockMs: 0, errorCode: 0, message: '', currentLeader: undefined, deliveryLimit: 0, offer: undefined, mayHandBack: false }),
+  empty: () => ({ subscription: 0, records: NO_BYTES, acquired: [], lockMs: 0, errorCode: 0, message: '', currentLeader: undefined, deliveryLimit: 0, offer: undefined, mayHandBack: false, claimEpoch: undefined }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.records.length > 0) w.uint32(18).bytes(m.records);
@@ -10353,6 +10405,7 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
     if (m.deliveryLimit !== 0) w.uint32(64).int32(m.deliveryLimit);
     if (m.offer !== undefined) int64Write(w.uint32(72), m.offer);
     if (m.mayHandBack !== false) w.uint32(80).bool(m.mayHandBack);
+    if (m.claimEpoch !== undefined) w.uint32(88).int32(m.claimEpoch);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -10365,6 +10418,7 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
     let deliveryLimit: number = 0;
     let offer: number | undefined = undefined;
     let mayHandBack: boolean = false;
+    let claimEpoch: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -10398,11 +10452,14 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
         case 80:
           mayHandBack = r.bool();
           break;
+        case 88:
+          claimEpoch = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, records, acquired, lockMs, errorCode, message, currentLeader, deliveryLimit, offer, mayHandBack };
+    return { subscription, records, acquired, lockMs, errorCode, message, currentLeader, deliveryLimit, offer, mayHandBack, claimEpoch };
   },
 });
 
@@ -11323,7 +11380,7 @@ export const ReplicaApiService: {
 export const ShareApiService: {
   /**
    * The broker pushes records as far as the credit allows. When the stream ends, it releases all records of the member
-   * that are not acknowledged.
+   * that are not acknowledged. If it breaks, a claimant gets time to claim them.
    */
   readonly share: StreamMethod<ShareRequest, ShareResponse>;
   /** Lists the partitions of a topic in which a group has a start offset. Any broker answers. */

@@ -32,11 +32,6 @@ export class Attempt {
     return this.#controller.signal;
   }
 
-  /** Whether the handler has read the signal, and so may have ended because of it. */
-  get isSignalRead(): boolean {
-    return this.#controller !== undefined;
-  }
-
   /** Whether another worker may have the job. */
   get isLost(): boolean {
     return this.#isLost;
@@ -45,6 +40,18 @@ export class Attempt {
   lose(reason: MoldauError): void {
     this.#isLost = true;
     this.#abort(reason);
+  }
+
+  /** Whether the handler may have ended early because of the loss. */
+  get isInterrupted(): boolean {
+    return this.#isLost && this.#controller !== undefined;
+  }
+
+  /** Undoes a loss of which the handler cannot know, because the worker holds the lock again. */
+  regain(): void {
+    if (this.isInterrupted) return;
+    this.#isLost = false;
+    if (this.#reason?.code !== 'TIMED_OUT') this.#reason = undefined;
   }
 
   /** Marks the job as lost, and cancels the timer, which would keep the process alive. */

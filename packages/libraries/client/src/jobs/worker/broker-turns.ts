@@ -1,7 +1,7 @@
 import type { Timer, Timers } from '@moldau/base';
 import type { ShareStream } from './share-stream.ts';
 
-// A last attempt is the last delivery of a job that its group allows. It runs alone, so that no other job can crash it.
+// A last attempt is here the last delivery of a job that was in a crash. It runs alone, so that no other job can crash it.
 //
 // A broker delivers a last attempt only to a member that holds none of its records. It does not know what the member
 // holds of other brokers, and one of those may kill the process. So the worker asks one broker at a time:

@@ -45,7 +45,7 @@ const CREDIT_RECORDS = 100_000;
 
 /**
  * A member's stream to one broker. Requests of one turn of the event loop are sent as one message. When the stream
- * ends, the broker releases the records of the member.
+ * is closed, the broker releases the records of the member.
  */
 export class ShareStream {
   readonly silence: StreamSilence;
@@ -122,11 +122,15 @@ export class ShareStream {
   }
 
   /** Returns the number of the subscription on this stream. */
-  subscribe(to: Pick<MemberSubscribe, 'groupId' | 'memberId' | 'topicId' | 'partition'>, events: ShareEvents): number {
+  subscribe(
+    to: Pick<MemberSubscribe, 'groupId' | 'memberId' | 'topicId' | 'partition' | 'claimant'>,
+    { takesRecords }: { readonly takesRecords: boolean },
+    events: ShareEvents,
+  ): number {
     assert(!this.#isClosed, 'a subscription needs an open stream');
     const subscription = this.#subscriptionNumbers.next(this.#subscriptions);
     this.#subscriptions.set(subscription, events);
-    this.#subscribe.push({ ...to, subscription, creditRecords: CREDIT_RECORDS, wantsOffers: true });
+    this.#subscribe.push({ ...to, subscription, creditRecords: takesRecords ? CREDIT_RECORDS : 0, wantsOffers: true });
     this.#flushSoon();
     return subscription;
   }

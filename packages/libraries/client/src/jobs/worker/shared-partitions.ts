@@ -1,5 +1,5 @@
 import { errorCodeFromNumber, NO_ERROR, type Timer } from '@moldau/base';
-import type { SharePush } from '@moldau/proto';
+import type { ShareClaimant, SharePush } from '@moldau/proto';
 import { errorFromWire, MoldauError } from '../../core/base/errors.ts';
 import { backoffMs, endsWithin } from '../../core/base/waiting.ts';
 import type { KnownTopic, Leader } from '../../core/cluster/cluster-metadata.ts';
@@ -13,6 +13,7 @@ import { losesRecords, ShareStream, shareGroupsUnsupported } from './share-strea
 
 /** Where a push came from. Its records are acknowledged there. */
 export interface PushSource {
+  readonly topicId: string;
   readonly partition: number;
   readonly stream: ShareStream;
   readonly subscription: number;
@@ -27,10 +28,18 @@ export interface SharedPartitionsEvents {
   readonly onPush: (push: SharePush, from: PushSource) => void;
   /** Called when {@link SharedPartitions.holdsJobsBack} may have changed. The worker must then set its load again. */
   readonly onTurn: () => void;
-  /** Called when locks may be lost: a stream has closed, or a broker no longer leads a partition. */
-  readonly onLoss: () => void;
+  /** Called when a stream has closed, a broker no longer leads a partition, or there are new subscriptions. */
+  readonly onSources: () => void;
+  /** Whether the worker has records of the partition that it would claim at another leader. */
+  readonly mayClaim: (partition: number) => boolean;
   /** Called when the worker cannot read its topic, and a retry would not help. */
   readonly onFailure: (error: MoldauError) => void;
+}
+
+interface Member {
+  readonly group: string;
+  readonly topic: string;
+  readonly claimant: ShareClaimant;
 }
 
 /** One partition: idle, or subscribed at its leader. */
@@ -59,7 +68,7 @@ const LAST_PUSHES_MS_MAX = 2_000;
 /** Keeps a member of a share group subscribed to its partitions of a topic, at their leaders. */
 export class SharedPartitions {
   readonly #source: LeaderSource;
-  readonly #of: { readonly group: string; readonly topic: string };
+  readonly #of: Member;
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
   readonly #events: SharedPartitionsEvents;
@@ -79,13 +88,19 @@ export class SharedPartitions {
   #refreshTimer: Timer | undefined;
   #retryTimer: Timer | undefined;
   #quietTimer: Timer | undefined;
+  /** Whether the worker takes no more records, and follows the leaders only for its claims. */
+  #isDraining = false;
   #isEnded = false;
-  readonly #suspects: Suspects = (nowMs) =>
-    this.#active.flatMap((stream) => (stream.isAwaited && stream.silence.suspect(nowMs, this.#source.metadata)) || []);
+  readonly #suspects: Suspects = (nowMs) => {
+    const locking = [...this.#lanes.values()].filter(({ partition }) => this.#events.mayClaim(partition));
+    return this.#active
+      .filter((stream) => stream.isAwaited || locking.some(({ subscribed }) => subscribed?.stream === stream))
+      .flatMap(({ silence }) => silence.suspect(nowMs, this.#source.metadata) ?? []);
+  };
 
   constructor(
     source: LeaderSource,
-    of: { readonly group: string; readonly topic: string },
+    of: Member,
     membership: ShareMembership | undefined,
     events: SharedPartitionsEvents,
   ) {
@@ -138,8 +153,33 @@ export class SharedPartitions {
     this.#workSoon();
   }
 
-  /** Ends the subscriptions. Records can still be acknowledged. */
+  /** Returns the subscription at the present leader of a partition, if there is one. */
+  sourceOf(partition: number): PushSource | undefined {
+    return this.#lanes.get(partition)?.subscribed;
+  }
+
+  /** Whether the cluster has said that the topic is gone, or has another id now. */
+  isDeleted(topicId: string): boolean {
+    const { metadata } = this.#source;
+    const known = metadata.topic(this.#of.topic);
+    return known === undefined ? metadata.gone(this.#of.topic, 0) !== undefined : known.topicId !== topicId;
+  }
+
+  /** Ends the deliveries. Records can still be acknowledged and claimed. */
   unsubscribe(): void {
+    this.#isDraining = true;
+    this.#turns.close();
+    for (const lane of this.#lanes.values()) this.#leave(lane);
+    this.#workSoon();
+  }
+
+  #fail(error: MoldauError): void {
+    this.#end();
+    this.#events.onFailure(error);
+  }
+
+  #end(): void {
+    if (this.#isEnded) return;
     this.#isEnded = true;
     this.#turns.close();
     this.#removeListener();
@@ -156,7 +196,7 @@ export class SharedPartitions {
   }
 
   close(): void {
-    if (!this.#isEnded) this.unsubscribe();
+    this.#end();
     for (const stream of [...this.#streams.values()]) stream.close();
     this.#streams.clear();
   }
@@ -180,7 +220,7 @@ export class SharedPartitions {
     const { metadata, ports } = this.#source;
     const denial = metadata.denied(this.#of.topic);
     if (denial !== undefined) {
-      this.#events.onFailure(denial);
+      this.#fail(denial);
       return;
     }
     const topic = metadata.topic(this.#of.topic);
@@ -191,8 +231,13 @@ export class SharedPartitions {
     for (const lane of this.#lanes.values()) {
       const leader = metadata.leader(this.#of.topic, lane.partition);
       const isOld = leader !== undefined && leader.leaderEpoch > (lane.subscribed?.leader.leaderEpoch ?? Infinity);
-      const isAssigned = this.#events.mayRead(lane);
-      if (isOld && lane.subscribed && leader.leaderId !== lane.subscribed.leader.leaderId) {
+      const isAssigned = this.#isDraining ? this.#events.mayClaim(lane.partition) : this.#events.mayRead(lane);
+      // Kafka keeps the locks of a leader that only gets a new epoch.
+      if (
+        isOld &&
+        lane.subscribed &&
+        (leader.leaderId !== lane.subscribed.leader.leaderId || this.#events.mayClaim(lane.partition))
+      ) {
         deposed.add(lane.subscribed.stream);
         this.#depose(lane.subscribed);
       }
@@ -211,6 +256,7 @@ export class SharedPartitions {
     for (const stream of deposed) if (!used.has(stream)) this.#abandon(stream, nowMs);
     this.#retryTimer?.cancel();
     this.#retryTimer = retryAtMs < Infinity ? ports.timers.after(retryAtMs - nowMs, () => this.#workSoon()) : undefined;
+    this.#events.onSources();
     this.#allow();
   }
 
@@ -258,7 +304,14 @@ export class SharedPartitions {
     const isCurrent = (): boolean =>
       lane.subscribed?.stream === stream && lane.subscribed.subscription === subscription;
     const subscription = stream.subscribe(
-      { groupId: this.#of.group, memberId: this.#membership?.memberId ?? '', topicId, partition },
+      {
+        groupId: this.#of.group,
+        memberId: this.#membership?.memberId ?? '',
+        topicId,
+        partition,
+        claimant: this.#of.claimant,
+      },
+      { takesRecords: !this.#isDraining },
       {
         onPush: (push) => {
           if (push.errorCode !== NO_ERROR && losesRecords(errorCodeFromNumber(push.errorCode))) this.#depose(from);
@@ -268,14 +321,13 @@ export class SharedPartitions {
         },
         onClose: ({ code, message }) => {
           if (!isCurrent()) return;
-          if (code === 'unimplemented') this.#events.onFailure(shareGroupsUnsupported(message));
-          else if (code === 'unauthenticated')
-            this.#events.onFailure(new MoldauError('AUTHENTICATION_FAILED', message));
+          if (code === 'unimplemented') this.#fail(shareGroupsUnsupported(message));
+          else if (code === 'unauthenticated') this.#fail(new MoldauError('AUTHENTICATION_FAILED', message));
           else this.#retry(lane);
         },
       },
     );
-    const from = { partition, stream, subscription, leader, isDeposed: false };
+    const from = { topicId, partition, stream, subscription, leader, isDeposed: false };
     lane.subscribed = from;
     this.#turns.subscribed();
   }
@@ -288,7 +340,7 @@ export class SharedPartitions {
       onOffer: this.#events.onTurn,
       onClose: () => {
         if (this.#streams.get(address) === stream) this.#streams.delete(address);
-        this.#events.onLoss();
+        this.#events.onSources();
       },
     });
     this.#streams.set(address, stream);
@@ -309,14 +361,14 @@ export class SharedPartitions {
     const { topic } = this.#of;
     const error = errorFromWire(push.errorCode, push.message, { topic, partition: lane.partition });
     lane.subscribed = undefined;
-    if (!error.retriable) this.#events.onFailure(error);
+    if (!error.retriable) this.#fail(error);
     else if (this.#source.metadata.learnLeader(topic, lane.partition, push.currentLeader)) this.#workSoon();
     else this.#retry(lane);
   }
 
   #depose(from: PushSource): void {
     from.isDeposed = true;
-    this.#events.onLoss();
+    this.#events.onSources();
   }
 
   #leave(lane: Lane): void {
@@ -344,7 +396,7 @@ export class SharedPartitions {
   }
 
   #allow(): void {
-    if (this.#isEnded) return;
+    if (this.#isEnded || this.#isDraining) return;
     this.#quietTimer?.cancel();
     this.#quietTimer = undefined;
     if (this.#turns.limit(this.#active, this.#load)) return;

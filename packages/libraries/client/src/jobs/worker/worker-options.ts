@@ -67,7 +67,8 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
   readonly backoff?: WorkerBackoff;
   /**
    * Longest time of one attempt, in ms or as text; at most 24 days. Then `job.signal` aborts, and the attempt counts as
-   * failed. The worker waits 3 more seconds for the handler, and then goes on without it. Default: no limit.
+   * failed. The worker waits 3 more seconds for the handler, and then goes on without it. A job keeps its lock while it
+   * blocks the event loop for this time, up to an hour. Default: no limit.
    */
   readonly timeout?: number | DelayText;
   /**
@@ -75,9 +76,9 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
    * the group, which only Moldau has. Default: that config, which is `none` unless it was set.
    */
   readonly orderBy?: 'key';
-  /** Codec of the keys; default bytes. A record that it rejects is given up at once. */
+  /** Codec of the keys; default bytes. If it rejects a record, the attempt has failed. */
   readonly key?: Codec<K>;
-  /** Codec of the values; default bytes. A record that it rejects is given up at once. */
+  /** Codec of the values; default bytes. If it rejects a record, the attempt has failed. */
   readonly value?: Codec<V>;
   /** Closes the worker, like `close()`. */
   readonly signal?: AbortSignalLike;

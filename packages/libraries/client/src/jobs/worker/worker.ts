@@ -1,5 +1,5 @@
-import { type ErrorCode, type LogFields, LogThrottle, type Timer } from '@moldau/base';
-import type { ShareOutcome, SharePush } from '@moldau/proto';
+import { type LogFields, LogThrottle } from '@moldau/base';
+import type { SharePush } from '@moldau/proto';
 import { cutError } from '@moldau/records';
 import {
   CloseLimit,
@@ -24,13 +24,13 @@ import { frameWarning } from '../../core/records/frames.ts';
 import type { Message } from '../../core/records/record.ts';
 import type { SchedulerHealth } from '../schedules/schedule-types.ts';
 import type { SchedulerElection } from '../schedules/scheduler-election.ts';
-import { Attempt, AttemptedJob } from './attempt.ts';
-import { DeliveryLimit, isLastAttempt } from './delivery-limit.ts';
+import { AttemptedJob } from './attempt.ts';
+import { DeliveryLimit } from './delivery-limit.ts';
 import { GroupStart, type GroupStartEvents } from './group-start.ts';
+import { ACCEPTED, HANDED_BACK, type HeldRecord, HeldRecords } from './held-records.ts';
 import { ShareMembership } from './share-membership.ts';
-import { losesRecords } from './share-stream.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
-import { hasTransactions, type SharedRecord, sharedRecords } from './shared-records.ts';
+import { hasTransactions, sharedRecords } from './shared-records.ts';
 import {
   type RunningJob,
   type WorkerOptions,
@@ -39,23 +39,6 @@ import {
   workerBackoffMs,
   workerSettings,
 } from './worker-options.ts';
-
-/** A record that this worker has acquired and not acknowledged. */
-interface HeldRecord extends SharedRecord {
-  readonly from: PushSource;
-  readonly lockMs: number;
-  /** Whether its broker can take it back without counting the delivery. */
-  readonly mayHandBack: boolean;
-  /** Whether the broker gives the record up if this attempt fails. It then runs alone. */
-  readonly isLastAttempt: boolean;
-  /** Time at which the lock began or was renewed. */
-  lockedMs: number;
-  /** Time at which the lock began, or of its last renewal that the broker has confirmed. */
-  confirmedMs: number;
-  readonly attempt: Attempt;
-  /** Time at which its handling began. */
-  startedMs?: number;
-}
 
 /** The state of a worker. */
 export interface WorkerHealth extends Health {
@@ -74,16 +57,12 @@ export interface WorkerHealth extends Health {
 const UNCONFIRMED_MAX = 10_000;
 /** Time for which `close` waits for the responses to the last acknowledgements. */
 const CONFIRM_MS_MAX = 5_000;
-/** How often the locks are checked within their duration. */
-const CHECKS_PER_LOCK = 6;
-const NO_FAILURE = { delayMs: 0, error: '', isHandedBack: false };
-const HANDED_BACK = { ...NO_FAILURE, isHandedBack: true };
 
 /**
  * Handles the records of a topic together with the other workers of its group. Created by `client.worker(...)`, and
  * begins at once. Each record is handled by one worker, which acknowledges it afterwards. When a worker fails, others
- * handle its records again. A job runs alone for the last attempt that its group allows, so that a job which kills the
- * process does not use up the attempts of other jobs.
+ * handle its records again. After a crash, a job runs alone for the last attempt that its group allows, so that a job
+ * which kills the process does not use up the attempts of other jobs.
  */
 export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
@@ -114,7 +93,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #onClosed: () => void;
   readonly #needsValues: boolean;
   readonly #finished: Deferred<void> = deferred();
-  readonly #held = new Set<HeldRecord>();
+  readonly #held: HeldRecords;
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
   readonly #waiting: HeldRecord[] = [];
   /** Last attempts that wait for the running jobs. They come first. */
@@ -127,10 +106,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
    */
   #exclusive = 0;
   #running = 0;
-  #unconfirmed = 0;
   /** Resolved when the last handler has ended, and when the last acknowledgement is answered. */
   #settled: Deferred<void> = deferred();
-  #renewTimer: Timer | undefined;
   readonly #handlers: RunningHandlers;
   readonly #closeLimit: CloseLimit;
   #isClosing = false;
@@ -198,11 +175,24 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       setUpQueue,
     });
     this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
-    this.#partitions = new SharedPartitions(source, this.#of, this.#membership, {
+    this.#held = new HeldRecords(source.ports, this.#settings, {
+      sourceOf: (partition) => this.#partitions.sourceOf(partition),
+      isDeleted: (topicId) => this.#partitions.isDeleted(topicId),
+      warn: (event, held, fields) => this.#warnThrottled(event, { ...this.#fieldsOf(held), ...fields }),
+      onEnded: (held) => {
+        // Other jobs start only now. Had one killed the process earlier, the broker would give up this finished job.
+        if (held.isLastAttempt && held.startedMs !== undefined) this.#exclusive--;
+      },
+      onAnswer: () => this.#startJobs(),
+      onFailure: (error) => this.#fail(asFailure(error)),
+    });
+    const member = { ...this.#of, claimant: this.#held.claimant };
+    this.#partitions = new SharedPartitions(source, member, this.#membership, {
       mayRead: (partition) => this.#groupStart.mayRead(partition) && this.#isAssigned(partition),
       onPush: (push, from) => this.#onPush(push, from),
       createsTopic: () => setUpQueue !== undefined && !this.#groupStart.isReady,
-      onLoss: () => this.#noticeLosses(),
+      onSources: () => this.#held.followSources(),
+      mayClaim: (partition) => this.#held.mayClaim(partition),
       onTurn: () => this.#startJobs(),
       onFailure: (error) => this.#fail(error),
     });
@@ -248,7 +238,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   health(): WorkerHealth {
     const nowMs = this.#source.ports.clock.nowMs();
     let longestMs = 0;
-    for (const { startedMs = nowMs } of this.#held) longestMs = Math.max(longestMs, Math.round(nowMs - startedMs));
+    for (const { startedMs = nowMs } of this.#held.unfinished)
+      longestMs = Math.max(longestMs, Math.round(nowMs - startedMs));
     return {
       ...this.#state(),
       running: this.#running,
@@ -298,12 +289,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#closeLimit.end();
     const late = (): MoldauError => new MoldauError('TIMED_OUT', 'the last acknowledgements were not answered');
     const untilMs = this.#source.ports.clock.nowMs() + CONFIRM_MS_MAX;
-    while (this.#unconfirmed > 0) {
+    while (this.#held.unconfirmed > 0) {
       const timeoutMs = untilMs - this.#source.ports.clock.nowMs();
       try {
         await within(timers, this.#nextSettled(), { timeoutMs, signal: undefined, late });
       } catch (err) {
-        this.#source.ports.logger.warn('worker.unconfirmed', { ...this.#of, records: this.#unconfirmed, err });
+        this.#source.ports.logger.warn('worker.unconfirmed', { ...this.#of, records: this.#held.unconfirmed, err });
         break;
       }
     }
@@ -325,15 +316,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   }
 
   #handBack(held: HeldRecord): void {
-    if (held.attempt.isLost) {
-      this.#held.delete(held);
-      return;
-    }
-    if (!held.mayHandBack) {
+    if (!held.mayHandBack && !held.attempt.isLost) {
       const reason = 'the job was interrupted by the close, and its broker or the Kafka protocol counts every delivery';
       this.#warnThrottled('worker.attempt_used_up', { ...this.#fieldsOf(held), reason });
     }
-    this.#acknowledge(held, 'release', HANDED_BACK);
+    if (held.attempt.isLost) this.#held.drop(held);
+    else this.#held.settle(held, HANDED_BACK);
   }
 
   #cutOff(timeoutMs: number): void {
@@ -348,7 +336,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       });
     }
     this.#startJobs();
-    for (const held of [...this.#held]) {
+    for (const held of this.#held.unfinished) {
       this.#handBack(held);
       held.attempt.close();
     }
@@ -357,8 +345,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #finish(): void {
     this.#isCutOff = true;
     this.#closeLimit.end();
-    this.#renewTimer?.cancel();
-    for (const { attempt } of this.#held) attempt.close();
+    this.#held.close();
     this.#partitions.close();
     this.#throttle.close();
     this.#onClosed();
@@ -402,25 +389,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       .then(([records, deliveriesMax]) => {
         this.#arriving -= count;
         this.#exclusive -= Number(mayBeLast);
-        for (const { offset, deliveryCount, record } of records) {
-          const isLast = isLastAttempt(deliveryCount, deliveriesMax);
-          const held: HeldRecord = {
-            offset,
-            deliveryCount,
-            record,
-            from,
-            lockMs: push.lockMs,
-            mayHandBack: push.mayHandBack,
-            lockedMs,
-            confirmedMs: lockedMs,
-            isLastAttempt: isLast,
-            attempt: new Attempt(this.#source.ports),
-          };
-          this.#held.add(held);
-          if (held.record === 'absent') this.#acknowledge(held, 'accept');
-          else (isLast ? this.#lastAttempts : this.#waiting).push(held);
+        for (const record of records) {
+          const isLastAttempt = this.#deliveryLimit.runsAlone(push, deliveriesMax, from.partition, record);
+          const held = this.#held.add(record, { push, from, lockedMs, isLastAttempt });
+          if (held?.record === 'absent') this.#held.settle(held, ACCEPTED);
+          else if (held !== undefined) (isLastAttempt ? this.#lastAttempts : this.#waiting).push(held);
         }
-        if (!this.#isCutOff) this.#renewLater(push.lockMs);
         this.#startJobs();
       })
       .catch((error: unknown) => this.#fail(asFailure(error)));
@@ -430,11 +404,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #startJobs(): void {
     if (this.#isClosing) this.#handBackWaiting();
     for (let held = this.#nextJob(); held !== undefined; held = this.#nextJob()) {
-      this.#noticeLoss(held, this.#source.ports.clock.nowMs());
-      if (held.attempt.isLost) {
-        this.#held.delete(held);
-        continue;
-      }
+      if (this.#held.startOf(held) === 'never') continue;
       this.#running++;
       if (held.isLastAttempt) {
         this.#exclusive++;
@@ -463,7 +433,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #reportLoad(): void {
     const { concurrency } = this.#settings;
     const jobs = this.#running + this.#waiting.length + this.#arriving;
-    const idle = Math.max(0, Math.min(concurrency - jobs, UNCONFIRMED_MAX - this.#unconfirmed));
+    const idle = Math.max(0, Math.min(concurrency - jobs, UNCONFIRMED_MAX - this.#held.unconfirmed));
     this.#partitions.setLoad({
       idle,
       isEmpty: jobs === 0,
@@ -472,8 +442,6 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   }
 
   async #handle(held: HeldRecord, call: HandlerCall): Promise<void> {
-    const { logger } = this.#source.ports;
-    const { attemptsMax, backoff } = this.#settings;
     const attempt = held.deliveryCount;
     held.startedMs = this.#source.ports.clock.nowMs();
     let message: Message<K, V>;
@@ -482,36 +450,50 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       const read = typeof held.record === 'string' ? undefined : this.#readFields?.(at, held.record);
       message = this.#decode(held, read instanceof Promise ? await read : read);
     } catch (err) {
-      if (this.#isCutOff) return this.#forget(held);
-      logger.error('worker.bad_record', { ...this.#fieldsOf(held), err });
-      this.#acknowledge(held, 'reject', { ...NO_FAILURE, error: cutError(errorText(err)) });
-      return;
+      // A worker of another version may be able to read it.
+      return this.#attemptFailed(held, err, 'worker.bad_record');
     }
-    // The job may have been lost while an asynchronous schema validated it.
-    if (held.attempt.isLost) return this.#forget(held);
+    if (this.#needsValues && message.value === null) {
+      const at = { topic: this.#of.topic, partition: held.from.partition };
+      const text = `the record at offset ${held.offset} has no value, which a job needs`;
+      return this.#giveUp(held, new MoldauError('BAD_RECORD', text, at));
+    }
+    // Time has passed if the schema is asynchronous, or if another handler has blocked the event loop.
+    for (let start = this.#held.startOf(held); start !== 'now'; start = this.#held.startOf(held)) {
+      if (start === 'never') return;
+      await start;
+    }
+    held.hasHandler = true;
     try {
       await call.run(() => this.#run(held, new AttemptedJob(message, attempt, held.attempt)));
-      if (this.#isOutcomeVoid(held)) this.#forget(held);
-      else this.#acknowledge(held, 'accept');
+      this.#held.settle(held, ACCEPTED);
     } catch (err) {
-      if (this.#isOutcomeVoid(held)) return this.#forget(held);
-      const fields = this.#fieldsOf(held);
       if (this.#isClosing && !held.attempt.isLost && err instanceof MoldauError && err.code === 'CLOSED') {
         // The program has closed a producer or another client before this worker had ended.
-        this.#warnThrottled('worker.job_interrupted', { ...fields, err });
-        return this.#handBack(held);
-      }
-      const isLast = attempt >= attemptsMax;
-      const delayMs = isLast ? 0 : workerBackoffMs(backoff, attempt);
-      // Without a dead letter, this line is the only trace of the job.
-      if (isLast) logger.error('worker.gave_up', { ...fields, err });
-      else this.#warnThrottled('worker.handler_failed', { ...fields, delayMs, err });
-      this.#acknowledge(held, isLast ? 'reject' : 'release', {
-        ...NO_FAILURE,
-        delayMs,
-        error: cutError(errorText(err)),
-      });
+        this.#warnThrottled('worker.job_interrupted', { ...this.#fieldsOf(held), err });
+        this.#handBack(held);
+      } else this.#attemptFailed(held, err, 'worker.handler_failed');
     }
+  }
+
+  #attemptFailed(held: HeldRecord, err: unknown, event: string): void {
+    const { attemptsMax, backoff } = this.#settings;
+    if (held.deliveryCount >= attemptsMax) {
+      this.#giveUp(held, err);
+      return;
+    }
+    const delayMs = workerBackoffMs(backoff, held.deliveryCount);
+    const error = cutError(errorText(err));
+    if (!this.#held.settle(held, { outcome: 'release', delayMs, error, isHandedBack: false })) return;
+    this.#warnThrottled(event, { ...this.#fieldsOf(held), delayMs, err });
+    this.#deliveryLimit.failed(held.from.partition, held);
+  }
+
+  #giveUp(held: HeldRecord, err: unknown): void {
+    const error = cutError(errorText(err));
+    if (!this.#held.settle(held, { outcome: 'reject', delayMs: 0, error, isHandedBack: false })) return;
+    // Without a dead letter, this line is the only trace of the job.
+    this.#source.ports.logger.error('worker.gave_up', { ...this.#fieldsOf(held), err });
   }
 
   #run(held: HeldRecord, job: RunningJob<K, V>): unknown {
@@ -527,106 +509,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     return { ...this.#of, partition: from.partition, offset, attempt: deliveryCount };
   }
 
-  /**
-   * Whether the broker must not learn how a lost job ended. A handler that saw the signal may have left its work undone. And
-   * if the job runs here again, the broker would take the outcome for that of the new attempt, and start the next job of its key.
-   */
-  #isOutcomeVoid({ attempt }: HeldRecord): boolean {
-    if (this.#isCutOff) return true;
-    return attempt.isLost && (attempt.isSignalRead || this.#settings.orderBy !== undefined);
-  }
-
-  /** Ends a lost job that has begun. The broker delivers it again, at the latest when its lock ends. */
-  #forget(held: HeldRecord): void {
-    this.#held.delete(held);
-    if (held.isLastAttempt) this.#exclusive--;
-  }
-
-  #noticeLosses(): void {
-    const nowMs = this.#source.ports.clock.nowMs();
-    for (const held of this.#held) this.#noticeLoss(held, nowMs);
-  }
-
-  /**
-   * Marks a job as lost if its lock may be gone. A lock counts as gone at the last check before it expires, so that the
-   * handler is told before another worker starts.
-   */
-  #noticeLoss(held: HeldRecord, nowMs: number): void {
-    const { from, confirmedMs, lockMs } = held;
-    if (from.stream.isClosed) this.#lose(held, 'the connection to its broker has ended');
-    else if (from.isDeposed) this.#lose(held, 'its broker no longer leads the partition');
-    else if (nowMs + lockMs / CHECKS_PER_LOCK > confirmedMs + lockMs)
-      this.#lose(held, 'its lock was not renewed in time');
-  }
-
-  #lose(held: HeldRecord, reason: string): void {
-    if (held.attempt.isLost || !this.#held.has(held)) return;
-    if (held.startedMs !== undefined) this.#warnThrottled('worker.job_lost', { ...this.#fieldsOf(held), reason });
-    held.attempt.lose(new MoldauError('INVALID_RECORD_STATE', `the worker has lost the job, because ${reason}`));
-  }
-
   /** @throws MoldauError BAD_RECORD, CORRUPT_MESSAGE */
   #decode({ record, offset, from }: HeldRecord, fields: DecodedFields<K, V> | undefined): Message<K, V> {
     const at = { topic: this.#of.topic, partition: from.partition };
     const message = typeof record === 'string' ? undefined : decodeMessage(this.#decoder, at, record, fields);
-    if (this.#needsValues && message?.value === null)
-      throw new MoldauError('BAD_RECORD', `the record at offset ${offset} has no value, which a job needs`, at);
     if (message !== undefined) return message;
     throw new MoldauError('CORRUPT_MESSAGE', `the record at offset ${offset} cannot be read`, at);
-  }
-
-  #acknowledge(held: HeldRecord, outcome: ShareOutcome, failure = NO_FAILURE): void {
-    this.#held.delete(held);
-    this.#unconfirmed++;
-    this.#send(held, outcome, failure, () => {
-      this.#unconfirmed--;
-      // Other jobs start only now. Had one killed the process earlier, the broker would give up this finished job.
-      if (held.isLastAttempt && held.startedMs !== undefined) this.#exclusive--;
-      this.#startJobs();
-    });
-  }
-
-  #send(
-    held: HeldRecord,
-    outcome: ShareOutcome,
-    failure: typeof NO_FAILURE,
-    answered: (code: ErrorCode | undefined) => void,
-  ): void {
-    const { stream, subscription, partition } = held.from;
-    const { offset, deliveryCount } = held;
-    stream
-      .acknowledge({ subscription, firstOffset: offset, endOffset: offset + 1, outcome, deliveryCount, ...failure })
-      .then((code: ErrorCode | undefined) => {
-        if (code !== undefined) {
-          // Another worker may handle the record again.
-          const fields = { ...this.#of, partition, offset, outcome, code };
-          this.#warnThrottled('worker.acknowledgement_failed', fields);
-        }
-        answered(code);
-      })
-      .catch((error: unknown) => this.#fail(asFailure(error)));
-  }
-
-  /** Renews the locks of records that take long, each after a third of its time. */
-  #renewLater(lockMs: number): void {
-    this.#renewTimer ??= this.#source.ports.timers.after(lockMs / CHECKS_PER_LOCK, () => {
-      this.#renewTimer = undefined;
-      const nowMs = this.#source.ports.clock.nowMs();
-      this.#noticeLosses();
-      // A lost job that still runs keeps its lock if it can. One that waits will not start, so its lock should end.
-      const locked = [...this.#held].filter(
-        ({ from, attempt, startedMs }) => !from.stream.isClosed && (!attempt.isLost || startedMs !== undefined),
-      );
-      for (const held of locked) {
-        if (nowMs < held.lockedMs + held.lockMs / 3) continue;
-        held.lockedMs = nowMs;
-        this.#send(held, 'renew', NO_FAILURE, (code) => {
-          if (code === undefined) held.confirmedMs = Math.max(held.confirmedMs, nowMs);
-          else if (losesRecords(code)) this.#lose(held, `the broker answered the renewal of its lock with ${code}`);
-        });
-      }
-      if (locked.length > 0) this.#renewLater(lockMs);
-    });
   }
 }
 

@@ -101,7 +101,6 @@ test.each(['gRPC', 'Kafka'])(
 );
 
 test.each([
-  ['reset', 'connection'],
   ['partition', 'not renewed in time'],
   ['close', 'closed without waiting'],
 ] as const)(

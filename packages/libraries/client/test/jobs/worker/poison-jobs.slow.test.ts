@@ -111,14 +111,21 @@ test('last attempts: a job that hangs does not stop its worker for long, and the
   await createQueue(topic, 2);
   const seen: string[] = [];
   let hangs = true;
-  const options = { name: 'a', protocol: 'gRPC', concurrency: 5, backoff: { firstMs: 100 } } as const;
+  const options = { name: 'a', protocol: 'gRPC', concurrency: 5 } as const;
+  const crashing = startWorker(topic, { name: 'b', protocol: 'gRPC' }, ({ value, attempt }, ports) => {
+    seen.push(`${value} ${attempt}`);
+    return sleep(ports, 60_000);
+  });
+  await send(topic, ['fails']);
+  await world.until(() => seen.length === 1, 'the first attempt');
   const machine = startWorker(topic, options, async ({ value, attempt }, ports) => {
     seen.push(`${value} ${attempt}`);
     while (value === 'hangs' && hangs) await sleep(ports, 1_000);
-    if (value === 'fails' && attempt === 1) throw new Error('once');
   });
-  await send(topic, ['hangs', 'fails']);
-  await world.run(1_000);
+  await send(topic, ['hangs']);
+  await world.until(() => seen.length === 2, 'the job that hangs');
+  crashing.kill();
+  await world.run(3_000);
   await send(topic, ['later']);
   await world.run(6_000);
   expect(seen.toSorted()).toEqual(['fails 1', 'hangs 1', 'later 1']);

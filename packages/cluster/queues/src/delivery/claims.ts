@@ -1,0 +1,108 @@
+import { type LeaderEpoch, NO_LEADER_EPOCH, type Offset } from '@moldau/base';
+import { allowsStoredLocks } from '@moldau/metadata';
+import type { PartitionLeader } from '../broker-view.ts';
+import type { Claimant } from '../runs/record-state.ts';
+import { CLAIM_MS, type Claim, type ClaimOutcome, LOCK_STORED_AFTER_MS } from '../state/record-locks.ts';
+import type { AcknowledgeType, SharePartition } from '../state/share-partition.ts';
+import type { Lease } from './lease.ts';
+import { type ShareContext, type ShareOwner, shareNow } from './share-context.ts';
+
+type Owner = ShareOwner & { readonly state: SharePartition | undefined };
+
+/**
+ * Keeps records for the members that got them from an earlier leader or over an earlier stream. The youngest locks are not
+ * stored. So a new leader first waits for claims, and meanwhile delivers no record that is older than its epoch.
+ */
+export class Claims {
+  readonly #context: ShareContext;
+  readonly #owner: Owner;
+  readonly #leader: PartitionLeader;
+  readonly #lease: Lease;
+  /** Monotonic time at which the wait for claims ends; infinite until this leader can grant them. */
+  #waitEndMs: number;
+  #hasClaimants = false;
+  #storeAtMs = 0;
+
+  constructor(context: ShareContext, owner: Owner, leader: PartitionLeader, lease: Lease) {
+    this.#context = context;
+    this.#owner = owner;
+    this.#leader = leader;
+    this.#lease = lease;
+    const hasWaited = context.claimsAwaited.get(owner.partition.role)?.has(owner.key.groupId) === true;
+    this.#waitEndMs = hasWaited ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
+  }
+
+  /** Whether the record must not be delivered yet. A plain group of Kafka's consumers, which cannot claim, does not wait. */
+  keepsBack(offset: Offset): boolean {
+    if (offset >= this.#leader.epochStart || this.#waitEndMs === Number.NEGATIVE_INFINITY) return false;
+    const { partition, key } = this.#owner;
+    return this.#hadPredecessor && (this.#hasClaimants || partition.config.queueGroups.includes(key.groupId));
+  }
+
+  /** Returns the epoch by which {@link hasRecord} recognizes this record, and those before it. */
+  epochAt(offset: Offset): LeaderEpoch {
+    return (
+      this.#owner.partition.log.epochs.entries.findLast(({ startOffset }) => startOffset <= offset)?.epoch ??
+      NO_LEADER_EPOCH
+    );
+  }
+
+  /**
+   * Whether the log has the record that was delivered. After an unclean election its offset may belong to another one. Two
+   * logs that have an epoch are equal until one of them ends it.
+   */
+  hasRecord(offset: Offset, epoch: LeaderEpoch): boolean {
+    const { epochs, endOffset } = this.#owner.partition.log;
+    if (offset < 0 || offset >= endOffset) return false;
+    const own = this.epochAt(offset);
+    return own === epoch || (own < epoch && epochs.entries.some((each) => each.epoch === epoch));
+  }
+
+  /** Decides a claim whose record was read. */
+  decide(state: SharePartition, claim: Claim, type: AcknowledgeType): ClaimOutcome {
+    const now = shareNow(this.#context);
+    const outcome = state.recordLocks.claim(claim, now);
+    // The member wanted the record to be delivered again, and it was.
+    if (outcome === 'refused' && (type === 'release' || type === 'handBack')) return 'ended';
+    if (outcome === 'refused') this.#context.counters.claimsRefused++;
+    if (outcome !== 'granted') return outcome;
+    this.#context.counters.claims++;
+    if (this.#storesLocks) state.recordLocks.storeNow(claim.offset, claim.offset + 1, now);
+    return outcome;
+  }
+
+  subscribed(memberId: string, claimant: Claimant): void {
+    this.#hasClaimants = true;
+    this.#owner.state?.recordLocks.reconnected(memberId, claimant, shareNow(this.#context));
+  }
+
+  /**
+   * Ends the wait, and stores locks. Must be called periodically.
+   *
+   * @param of `stalledMs`: time in which no claim could arrive. `isDeciding`: whether some have arrived and wait for a read
+   */
+  tick(state: SharePartition, of: { readonly stalledMs: number; readonly isDeciding: boolean }): void {
+    const now = shareNow(this.#context);
+    if (this.#leader.reachedEpochStart) this.#waitEndMs = Math.min(this.#waitEndMs + of.stalledMs, now.ms + CLAIM_MS);
+    const isOver = !this.#hadPredecessor || (this.#waitEndMs <= now.ms && !of.isDeciding);
+    if (isOver && Number.isFinite(this.#waitEndMs)) this.#endWait();
+    if (now.ms < this.#storeAtMs || !this.#hasClaimants || !this.#storesLocks) return;
+    this.#storeAtMs = now.ms + LOCK_STORED_AFTER_MS;
+    if (state.recordLocks.store(now)) this.#context.broker.turn.send(this.#owner);
+  }
+
+  get #hadPredecessor(): boolean {
+    return this.#lease.predecessorEndWallMs >= 0;
+  }
+
+  get #storesLocks(): boolean {
+    return allowsStoredLocks(this.#context.broker.image().features);
+  }
+
+  #endWait(): void {
+    const { claimsAwaited } = this.#context;
+    const { partition, key } = this.#owner;
+    this.#waitEndMs = Number.NEGATIVE_INFINITY;
+    claimsAwaited.set(partition.role, (claimsAwaited.get(partition.role) ?? new Set<string>()).add(key.groupId));
+  }
+}
