@@ -1,0 +1,223 @@
+import { type Ports, present } from '@moldau/base';
+import { BROKER_IDS, bootstrapKafka, brokerHost, clientMachine, GroupWorld, sleep } from '@moldau/sim';
+import { afterEach, beforeAll, expect, test } from 'vitest';
+import { type Codec, defineQueue, type RunningJob, string, type Worker, type WorkerOptions } from '../../../src/index.ts';
+
+// With this seed all clocks are right.
+const world = new GroupWorld(54);
+const value = string();
+const machines: ReturnType<typeof clientMachine>[] = [];
+/** `VALUE ATTEMPT` of each call of a handler, and the values whose handlers have returned. */
+const starts: string[] = [];
+const ends: string[] = [];
+
+beforeAll(() => world.open(1));
+afterEach(() => {
+  for (const machine of machines.splice(0)) machine.kill();
+  starts.length = 0;
+  ends.length = 0;
+});
+
+type Handler = (job: RunningJob<Uint8Array, string>, ports: Ports) => unknown;
+type Options = Partial<WorkerOptions<Uint8Array, string>> & { readonly isKafka?: boolean };
+
+/** Declares an ordered queue. The key of a job is the first word of its value. */
+async function openQueue(name: string) {
+  const declared = defineQueue(name, { value, orderBy: 'key', replicationFactor: 3 });
+  await world.asAdmin((client) => client.ensureQueue(declared));
+  const counts = () => world.asAdmin((client) => client.queue(declared).counts());
+  return {
+    counts,
+    send: (...jobs: string[]) =>
+      world.asAdmin((client) =>
+        Promise.all(jobs.map((job) => client.queue(declared).send(job, { key: job.split(' ')[0] ?? '' }))),
+      ),
+    async leader() {
+      const [topic] = await world.asAdmin((client) => client.admin().describeTopics([name]));
+      return present(world.world.brokers.get(topic?.partitions[0]?.leaderId ?? -1), 'the leader');
+    },
+    startWorker({ isKafka, ...options }: Options = {}, handle: Handler = () => undefined) {
+      let worker: Worker<Uint8Array, string> | undefined;
+      const machine = clientMachine(
+        world.world,
+        `${name}-${machines.length}`,
+        (client, ports) => {
+          worker = client.worker(name, { group: name, value, ...options }, async (job) => {
+            starts.push(`${job.value} ${job.attempt}`);
+            await handle(job, ports);
+            ends.push(`${job.value}`);
+          });
+        },
+        isKafka ? bootstrapKafka().map((address) => `kafka://${address}`) : undefined,
+      );
+      machines.push(machine);
+      machine.start();
+      return { machine, close: () => present(worker, 'the worker').close() };
+    },
+    async expectAllDone(jobs: number) {
+      await world.until(() => ends.length >= jobs, 'the ends of the jobs');
+      await world.run(1_000);
+      expect(await counts()).toMatchObject({ waiting: 0, delayed: 0, running: 0, failed: 0 });
+    },
+  };
+}
+
+const untilStarts = (count: number) => world.until(() => starts.length >= count, `${count} starts`);
+
+async function restart(broker: Pick<(typeof machines)[number], 'stop' | 'kill' | 'start' | 'running'>, how: 'stop' | 'kill'): Promise<void> {
+  broker[how](() => undefined);
+  await world.until(() => !broker.running, 'the end of the broker');
+  await world.run(4_000);
+  broker.start();
+  await world.run(4_000);
+}
+
+test.each([false, true])('failing jobs: their last attempts run beside other jobs (Kafka: %s)', async (isKafka) => {
+  const queue = await openQueue(`failing-${isKafka}`);
+  await queue.send('long', ...Array.from({ length: 30 }, (_, index) => `${index} fails`));
+  queue.startWorker({ isKafka, concurrency: 50, backoff: { firstMs: 0 } }, async (job, ports) => {
+    if (job.value === 'healthy') return;
+    await sleep(ports, job.value === 'long' ? 600_000 : 1_000);
+    throw new Error('no answer');
+  });
+  await untilStarts(1 + 30 * 4 + 1);
+  await queue.send('healthy');
+  await world.run(800);
+  expect(ends).toEqual(['healthy']);
+  await world.run(2_000);
+  expect(await queue.counts()).toMatchObject({ waiting: 0, running: 1, failed: 30 });
+});
+
+test('failing jobs: a crash beside a last attempt does not end that job', async () => {
+  const queue = await openQueue('beside');
+  await queue.send('job');
+  const { machine } = queue.startWorker({ backoff: { firstMs: 0 } }, ({ attempt }, ports) => {
+    if (attempt < 5) throw new Error('not yet');
+    return sleep(ports, 1_000);
+  });
+  await untilStarts(5);
+  machine.kill();
+  machine.start();
+  await queue.expectAllDone(1);
+  expect(starts.slice(4)).toEqual(['job 5', 'job 5']);
+});
+
+test('unreadable job: it holds its key, and waits for a worker that can read it', async () => {
+  const queue = await openQueue('versions');
+  const old: Codec<string> = {
+    ...value,
+    decode(...input) {
+      const text = value.decode(...input);
+      if (text.endsWith('discount')) throw new Error('unknown kind');
+      return text;
+    },
+  };
+  await queue.send('ann discount', 'ann charge', 'bob charge');
+  const { machine } = queue.startWorker({ value: old });
+  await untilStarts(1);
+  await world.run(2_000);
+  machine.kill();
+  queue.startWorker();
+  await queue.expectAllDone(3);
+  expect(starts).toEqual(['bob charge 1', 'ann discount 3', 'ann charge 1']);
+});
+
+test.each([
+  { fault: 'stop', afterMs: 0 },
+  { fault: 'kill', afterMs: 0 },
+  { fault: 'kill', afterMs: 2_000 },
+  { fault: 'reset', afterMs: 0 },
+] as const)('claims: a full worker keeps its jobs over a $fault $afterMs ms after their start', async ({ fault, afterMs }) => {
+  const queue = await openQueue(`${fault}-${afterMs}`);
+  const leader = await queue.leader();
+  await queue.send('a long', 'b short', 'a next', 'b next');
+  const { machine } = queue.startWorker({ concurrency: 2 }, async ({ value: job, signal }, ports) => {
+    // The outcome of the short job finds no leader.
+    if (!job?.endsWith('next')) await sleep(ports, job === 'a long' ? 20_000 : afterMs + 5);
+    expect(signal.aborted).toBe(false);
+  });
+  await untilStarts(2);
+  queue.startWorker();
+  await world.run(afterMs);
+  if (fault !== 'reset') await restart(leader, fault);
+  else for (const id of BROKER_IDS) world.world.network.reset(machine.host, brokerHost(id));
+  await queue.expectAllDone(4);
+  expect(starts).toEqual(['a long 1', 'b short 1', 'b next 1', 'a next 1']);
+  expect(ends.slice(2)).toEqual(['a long', 'a next']);
+});
+
+test('claims: a worker that is closing still makes them', async () => {
+  const queue = await openQueue('closing');
+  const leader = await queue.leader();
+  await queue.send('job');
+  const { close } = queue.startWorker({}, (_, ports) => sleep(ports, 10_000));
+  await untilStarts(1);
+  const closed = close();
+  queue.startWorker();
+  await restart(leader, 'stop');
+  await queue.expectAllDone(1);
+  await closed;
+  expect(starts).toEqual(['job 1']);
+});
+
+test('claims: the deletion of the topic aborts the signal', async () => {
+  const queue = await openQueue('deleted');
+  await queue.send('job');
+  queue.startWorker({ timeout: '10m' }, async ({ signal }, ports) => {
+    while (!signal.aborted) await sleep(ports, 100);
+  });
+  await untilStarts(1);
+  await world.deleteTopic('deleted');
+  await world.run(3_000);
+  expect(ends).toEqual(['job']);
+});
+
+test('without claims: a worker does not start a job that it still runs', async () => {
+  const queue = await openQueue('kafka');
+  const leader = await queue.leader();
+  await queue.send('a long', 'a next');
+  queue.startWorker({ isKafka: true, concurrency: 5, orderBy: 'key' }, (job, ports) => sleep(ports, job.value === 'a long' ? 12_000 : 0));
+  await untilStarts(1);
+  await restart(leader, 'stop');
+  await queue.expectAllDone(2);
+  expect(starts).toEqual(['a long 1', 'a next 1']);
+});
+
+test('computing job: it runs once, although its connection ends and its leader changes', async () => {
+  const queue = await openQueue('computing');
+  const leader = await queue.leader();
+  await queue.send('report');
+  const { machine } = queue.startWorker({ timeout: '10m' }, (_, ports) => sleep(ports, 100));
+  await untilStarts(1);
+  machine.process.stall(50_000);
+  queue.startWorker();
+  await world.run(36_000);
+  await restart(leader, 'kill');
+  await queue.send('fresh');
+  await world.run(500);
+  expect(ends).toEqual(['fresh']);
+  await queue.expectAllDone(2);
+  expect(starts).toEqual(['report 1', 'fresh 1']);
+});
+
+test('computing job: a success after the end of its lock counts while no other worker has the job', async () => {
+  const queue = await openQueue('late');
+  await queue.send('report');
+  const { machine } = queue.startWorker({}, (_, ports) => sleep(ports, 100));
+  await untilStarts(1);
+  machine.process.stall(33_000);
+  await queue.expectAllDone(1);
+  expect(starts).toEqual(['report 1']);
+});
+
+test('crash: the job of a killed worker does not wait for its timeout', async () => {
+  const queue = await openQueue('killed');
+  await queue.send('job');
+  const { machine } = queue.startWorker({ timeout: '10m' }, (_, ports) => sleep(ports, 60_000));
+  await untilStarts(1);
+  queue.startWorker();
+  await world.run(19_000);
+  machine.kill();
+  await world.run(2_500);
+  expect(starts).toEqual(['job 1', 'job 2']);
+});
