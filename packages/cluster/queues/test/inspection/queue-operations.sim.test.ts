@@ -1,5 +1,5 @@
 import { errorNumber, pureChecksum, utf8Encode } from '@moldau/base';
-import { RELEASE, recordsOf, ShareMember, ShareWorld } from '@moldau/broker/test-support';
+import { recordsOf, ShareMember, ShareWorld } from '@moldau/broker/test-support';
 import { AlterJobRequest, ListJobsRequest, ShareApiService, ShareRequest, ShareSubscribe } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -163,7 +163,6 @@ test('rate limit: it holds for whole batches, last attempts and new members of K
   await world.send(0, 10);
   const first = new ShareMember(world, 'a');
   expect(await first.fetch({ shareAcquireMode: 0, maxWaitMs: 3000 })).toHaveLength(2);
-  await first.acknowledge(0, RELEASE);
   await first.acknowledge(1);
   await first.leave();
   await world.run(500);

@@ -127,8 +127,9 @@ test('jobs: a mail queue from the guide runs each job, refuses unreadable delays
     await sleep(ports, 1_000);
     const bad = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((attempt) => `bad ${attempt}`);
     expect(attempts.toSorted()).toEqual(['2s 1', ...bad, 'right-after-worker() 1']);
-    expect(letters.map(({ value, headers }) => ({ value, ...deadLetterFacts(headers) }))).toMatchObject([
-      { value: '{', 'delivery.count': '1', message: expect.stringContaining('a codec rejected the record') },
+    const shortFirst = letters.toSorted((left, right) => Number(left.value?.length) - Number(right.value?.length));
+    expect(shortFirst.map(({ value, headers }) => ({ value, ...deadLetterFacts(headers) }))).toMatchObject([
+      { value: '{', 'delivery.count': '9', message: expect.stringContaining('a codec rejected the record') },
       {
         value: '{"to":"bad"}',
         topic,

@@ -1,11 +1,20 @@
 import { type Ports, present } from '@moldau/base';
 import { BROKER_IDS, bootstrapKafka, brokerHost, clientMachine, GroupWorld, sleep } from '@moldau/sim';
 import { afterEach, beforeAll, expect, test } from 'vitest';
-import { type Codec, defineQueue, type RunningJob, string, type Worker, type WorkerOptions } from '../../../src/index.ts';
+import {
+  type Codec,
+  defineQueue,
+  type RunningJob,
+  string,
+  type Worker,
+  type WorkerOptions,
+} from '../../../src/index.ts';
 
 // With this seed all clocks are right.
 const world = new GroupWorld(54);
 const value = string();
+/** Those of a real cluster. The simulated one has others. */
+const DEFAULTS = { 'share.delivery.count.limit': '5', 'share.record.lock.duration.ms': '30000' };
 const machines: ReturnType<typeof clientMachine>[] = [];
 /** `VALUE ATTEMPT` of each call of a handler, and the values whose handlers have returned. */
 const starts: string[] = [];
@@ -24,7 +33,12 @@ type Options = Partial<WorkerOptions<Uint8Array, string>> & { readonly isKafka?:
 /** Declares an ordered queue. The key of a job is the first word of its value. */
 async function openQueue(name: string) {
   const declared = defineQueue(name, { value, orderBy: 'key', replicationFactor: 3 });
-  await world.asAdmin((client) => client.ensureQueue(declared));
+  await world.asAdmin(async (client) => {
+    await client
+      .admin()
+      .alterConfigs(Object.entries(DEFAULTS).map(([setting, to]) => ({ type: 'group', name, setting, value: to })));
+    await client.ensureQueue(declared);
+  });
   const counts = () => world.asAdmin((client) => client.queue(declared).counts());
   return {
     counts,
@@ -64,7 +78,10 @@ async function openQueue(name: string) {
 
 const untilStarts = (count: number) => world.until(() => starts.length >= count, `${count} starts`);
 
-async function restart(broker: Pick<(typeof machines)[number], 'stop' | 'kill' | 'start' | 'running'>, how: 'stop' | 'kill'): Promise<void> {
+async function restart(
+  broker: Pick<(typeof machines)[number], 'stop' | 'kill' | 'start' | 'running'>,
+  how: 'stop' | 'kill',
+): Promise<void> {
   broker[how](() => undefined);
   await world.until(() => !broker.running, 'the end of the broker');
   await world.run(4_000);
@@ -127,24 +144,27 @@ test.each([
   { fault: 'kill', afterMs: 0 },
   { fault: 'kill', afterMs: 2_000 },
   { fault: 'reset', afterMs: 0 },
-] as const)('claims: a full worker keeps its jobs over a $fault $afterMs ms after their start', async ({ fault, afterMs }) => {
-  const queue = await openQueue(`${fault}-${afterMs}`);
-  const leader = await queue.leader();
-  await queue.send('a long', 'b short', 'a next', 'b next');
-  const { machine } = queue.startWorker({ concurrency: 2 }, async ({ value: job, signal }, ports) => {
-    // The outcome of the short job finds no leader.
-    if (!job?.endsWith('next')) await sleep(ports, job === 'a long' ? 20_000 : afterMs + 5);
-    expect(signal.aborted).toBe(false);
-  });
-  await untilStarts(2);
-  queue.startWorker();
-  await world.run(afterMs);
-  if (fault !== 'reset') await restart(leader, fault);
-  else for (const id of BROKER_IDS) world.world.network.reset(machine.host, brokerHost(id));
-  await queue.expectAllDone(4);
-  expect(starts).toEqual(['a long 1', 'b short 1', 'b next 1', 'a next 1']);
-  expect(ends.slice(2)).toEqual(['a long', 'a next']);
-});
+] as const)(
+  'claims: a full worker keeps its jobs over a $fault $afterMs ms after their start',
+  async ({ fault, afterMs }) => {
+    const queue = await openQueue(`${fault}-${afterMs}`);
+    const leader = await queue.leader();
+    await queue.send('a long', 'b short', 'a next', 'b next');
+    const { machine } = queue.startWorker({ concurrency: 2 }, async ({ value: job, signal }, ports) => {
+      // The outcome of the short job finds no leader.
+      if (!job?.endsWith('next')) await sleep(ports, job === 'a long' ? 20_000 : afterMs + 5);
+      expect(signal.aborted).toBe(false);
+    });
+    await untilStarts(2);
+    queue.startWorker();
+    await world.run(afterMs);
+    if (fault !== 'reset') await restart(leader, fault);
+    else for (const id of BROKER_IDS) world.world.network.reset(machine.host, brokerHost(id));
+    await queue.expectAllDone(4);
+    expect(starts).toEqual(['a long 1', 'b short 1', 'b next 1', 'a next 1']);
+    expect(ends.slice(2)).toEqual(['a long', 'a next']);
+  },
+);
 
 test('claims: a worker that is closing still makes them', async () => {
   const queue = await openQueue('closing');
@@ -176,7 +196,9 @@ test('without claims: a worker does not start a job that it still runs', async (
   const queue = await openQueue('kafka');
   const leader = await queue.leader();
   await queue.send('a long', 'a next');
-  queue.startWorker({ isKafka: true, concurrency: 5, orderBy: 'key' }, (job, ports) => sleep(ports, job.value === 'a long' ? 12_000 : 0));
+  queue.startWorker({ isKafka: true, concurrency: 5, orderBy: 'key' }, (job, ports) =>
+    sleep(ports, job.value === 'a long' ? 12_000 : 0),
+  );
   await untilStarts(1);
   await restart(leader, 'stop');
   await queue.expectAllDone(2);
