@@ -269,6 +269,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../../foundation/records
+      '@moldau/schedules':
+        specifier: workspace:*
+        version: link:../../foundation/schedules
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
@@ -457,6 +460,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../../foundation/records
+      '@moldau/schedules':
+        specifier: workspace:*
+        version: link:../../foundation/schedules
     devDependencies:
       '@moldau/broker':
         specifier: workspace:*
@@ -467,9 +473,15 @@ importers:
       '@moldau/kafka-protocol':
         specifier: workspace:*
         version: link:../../foundation/kafka-protocol
+      '@moldau/sim':
+        specifier: workspace:*
+        version: link:../../verification/sim
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../../verification/sim-host
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../../libraries/testing
 
   packages/cluster/raft:
     dependencies:
@@ -592,6 +604,18 @@ importers:
         specifier: workspace:*
         version: link:../host
 
+  packages/foundation/schedules:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../base
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../records
+      croner:
+        specifier: 'catalog:'
+        version: 11.2.0
+
   packages/foundation/schemas:
     dependencies:
       '@bufbuild/protobuf':
@@ -673,9 +697,9 @@ importers:
       '@moldau/registry-client':
         specifier: workspace:*
         version: link:../../foundation/registry-client
-      croner:
-        specifier: 'catalog:'
-        version: 11.2.0
+      '@moldau/schedules':
+        specifier: workspace:*
+        version: link:../../foundation/schedules
     devDependencies:
       '@moldau/bench':
         specifier: workspace:*

@@ -56,7 +56,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   // Without code that only a node uses: LevelDB would load with every command.
   {
     name: 'core',
-    modules: /^(client\/|proto|kafka-protocol|records|host\/src\/(?!jwks-|level-store|node-disk|real-ports))/,
+    modules: /^(client\/|proto|kafka-protocol|records|schedules|host\/src\/(?!jwks-|level-store|node-disk|real-ports))/,
   },
   { name: 'replicas', modules: /^(log|metadata|raft)\// },
   { name: 'controller', modules: /^controller\// },

@@ -151,6 +151,7 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauQueueAging: found('queue-aging'),
   MoldauQueuePaused: found('queue-paused'),
   MoldauQueueRateLimited: found('queue-rate-limited'),
+  MoldauScheduleOverdue: found('schedule-overdue'),
   MoldauQueueRefusing: found('queue-refusing'),
   MoldauTransactionHanging: found('transaction-hanging'),
   MoldauWorkStopped: found('task-failed', 'task-waiting', 'worker-silent'),

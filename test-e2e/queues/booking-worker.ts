@@ -15,5 +15,4 @@ const worker = client.worker(bookings, { concurrency: 8 }, async (job) => {
   const booking: Booking = { id, key: String(key), value, place: `${partition}:${offset}`, tickMs: schedule?.tickMs };
   appendFileSync(file, `${JSON.stringify(booking)}\n`);
 });
-setInterval(() => process.send?.(worker.health().schedules?.state === 'active'), 200).unref();
 await worker.closed;

@@ -26,18 +26,14 @@ function startWorker({ local }: TestCluster, file: string) {
     child.kill('SIGKILL');
     expect(await ended, log).toEqual([null, 'SIGKILL']);
   };
-  const worker = { isScheduler: false, kill };
   child.stderr?.on('data', (chunk: Buffer) => {
     log += chunk.toString();
   });
-  child.on('message', (isScheduler) => {
-    worker.isScheduler = isScheduler === true;
-  });
   onTestFinished(kill);
-  return worker;
+  return { kill };
 }
 
-test('queues: order, ids and ticks hold while brokers and the scheduling workers are killed', async () => {
+test('queues: order, ids and ticks hold while brokers and workers are killed', async () => {
   const cluster = await TestCluster.start({ brokers: 3 });
   onTestFinished(() => cluster.close());
   const { local, client } = cluster;
@@ -78,17 +74,18 @@ test('queues: order, ids and ticks hold while brokers and the scheduling workers
   };
   const killEach = async (): Promise<void> => {
     const brokers = local.plan.filter(({ role }) => role === 'broker');
+    const [schedules] = await client.admin().describeTopics([queue.schedules.topic]);
+    const makesTicks = ({ nodeId }: { nodeId: number }): number =>
+      Number(nodeId === schedules?.partitions[0]?.leaderId);
+    brokers.sort((left, right) => makesTicks(right) - makesTicks(left));
     for (const { name } of sampled(brokers, 1)) {
       await untilAllGoOn();
       await local.kill(name);
       await untilAllGoOn();
       local.start(name);
-      await until('a worker schedules', () => workers.some(({ isScheduler }) => isScheduler));
-      const index = workers.findIndex(({ isScheduler }) => isScheduler);
-      await workers[index]?.kill();
-      workers[index] = startWorker(cluster, file);
+      await workers.shift()?.kill();
+      workers.push(startWorker(cluster, file));
       await local.untilReady();
-      await until('another worker schedules', () => workers.some(({ isScheduler }) => isScheduler));
     }
     await untilAllGoOn();
   };

@@ -303,6 +303,14 @@ groups:
         annotations:
           summary: "Jobs of queue {{ $labels.name }} wait too long, because it is at its rate limit."
           description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells what to do."
+      - alert: MoldauScheduleOverdue
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="schedule-overdue"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A schedule of queue {{ $labels.name }} makes no jobs."
+          description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
       - alert: MoldauQueueRefusing
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="queue-refusing"}[3m]))
         for: 5m

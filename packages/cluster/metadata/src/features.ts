@@ -263,6 +263,21 @@ export function allowsStoredLocks(features: ReadonlyMap<string, number>): boolea
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
+/** Whether every broker has the service with which the others produce records as nodes. */
+export function allowsBrokerProducers(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}
+
+/** Whether brokers make the jobs of schedules. An older broker would make none, and not check who sets a schedule. */
+export function allowsBrokerTicks(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}
+
+/** Whether the coordinators of share states store the long windows of rate limits. */
+export function allowsRateWindows(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
+}
+
 /** Whether the levels in force allow demotions. An older controller would elect a demoted broker. */
 export function allowsDemotions(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;

@@ -35,6 +35,8 @@ export interface BrokerView
   notLedHere(key: PartitionKey): Denial;
   /** @throws RequestError */
   newProducerId(): Promise<ProducerId>;
+  /** @throws RequestError */
+  transactionCoordinator(transactionalId: string): Promise<{ readonly brokerId: NodeId }>;
   /** Asks the controller for a change, and waits a limited time until this broker has applied it. @throws RequestError */
   changeMetadata<Request, Response extends { readonly metadataOffset: MetadataOffset }>(
     method: UnaryMethod<Request, Response>,

@@ -49,6 +49,7 @@ import { shareSamples } from './inspection/share-metrics.ts';
 import { RateLimits } from './rate/rate-limits.ts';
 import { QueueStorage } from './retention/queue-storage.ts';
 import { releaseQueue } from './retention/release-queue.ts';
+import { Schedulers } from './schedules/schedulers.ts';
 import { NO_STATE, queueStart } from './state/declared-queues.ts';
 import type { JobOutcome } from './state/job-actions.ts';
 import { type JobAction, SharePartition } from './state/share-partition.ts';
@@ -67,6 +68,7 @@ export class Queues {
   readonly storage: QueueStorage;
   readonly deduplication: JobDeduplication;
   readonly search: JobSearch;
+  readonly #schedulers: Schedulers;
   readonly #broker: BrokerView;
   readonly #coordinator: ShareStateCoordinator;
   readonly #context: ShareContext;
@@ -80,6 +82,7 @@ export class Queues {
     this.#coordinator = coordinator;
     this.#settings = settings;
     this.states = broker.states;
+    this.#schedulers = new Schedulers(broker);
     this.rates = new RateLimits(broker);
     this.storage = new QueueStorage(broker, settings.delayedBytesMax);
     this.deduplication = new JobDeduplication(broker, settings.idBytesMax);
@@ -269,7 +272,7 @@ export class Queues {
   }
 
   /**
-   * Does the periodic work of delivery, rate limits and retention. Must be called about ten times a second.
+   * Does the periodic work of delivery, schedules, rate limits and retention. Must be called about ten times a second.
    *
    * @param stalledMs see {@link LedSharePartition.tick}
    */
@@ -280,6 +283,7 @@ export class Queues {
       if (led.members.size === 0 && led.isIdle)
         led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'no member of the group reads this partition any more' });
     }
+    this.#schedulers.sweep();
     this.rates.sweep();
     this.storage.sweep(() => this.#undeclaredDelayBytes());
     this.#context.holdings.prune(this.#broker.clock.nowMs());
@@ -303,6 +307,7 @@ export class Queues {
     const { nodeId, clock } = this.#broker;
     return [
       ...deadLetterProblems(this.#led.values(), { nodeId, wallMs: clock.wallMs() }),
+      ...this.#schedulers.problems(),
       ...fullQueueProblems(this.#led.values(), nodeId),
       ...this.storage.problems(),
     ];
@@ -311,6 +316,7 @@ export class Queues {
   *samples(): Iterable<MetricSample> {
     yield* this.storage.samples();
     yield* shareSamples(this.#led.values(), this.sessions.count, this.#context);
+    yield* this.#schedulers.samples();
     yield* this.deduplication.samples();
     yield* this.search.samples();
   }
@@ -322,6 +328,7 @@ export class Queues {
 
   close(): void {
     for (const led of [...this.#led.values()]) led.leadershipEnded();
+    this.#schedulers.close();
     this.rates.close();
   }
 }

@@ -85,6 +85,7 @@ export {
   QUEUE_FULL,
   SCHEDULE_TOPIC,
 } from './job-headers.ts';
+export { murmur2, partitionOfKey } from './key-hash.ts';
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export { type CopyProgress, cleanOffsetAfterRead, continuesHistory, type PurgeState } from './purge.ts';

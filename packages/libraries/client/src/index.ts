@@ -9,6 +9,7 @@ export {
   type SeriesSet,
 } from '@moldau/base';
 export type { RecordHeader } from '@moldau/records';
+export { partitionOfKey } from '@moldau/records';
 export { Admin } from './admin/admin.ts';
 export type * from './admin/backups/backup-types.ts';
 export type {
@@ -96,7 +97,6 @@ export type {
   TraceChannel,
   Tracing,
 } from './core/ports/tracing.ts';
-export { partitionOfKey } from './core/producer/partitioner.ts';
 export { Producer } from './core/producer/producer.ts';
 export type {
   Acks,

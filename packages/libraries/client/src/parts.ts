@@ -5,6 +5,7 @@ export {
   JOB_ID,
   letterTimestamp,
 } from '@moldau/records';
+export { scheduleTopicOf } from '@moldau/schedules';
 export { silentLeaders } from './admin/calls/leader-survey.ts';
 export { listEverywhere } from './admin/calls/list-everywhere.ts';
 export { type GuardedOptions, MIRROR_GUARD } from './admin/calls/mirror-guard.ts';
@@ -31,4 +32,4 @@ export { EARLIEST, LATEST, listOffsets } from './core/cluster/list-offsets.ts';
 export { partsOf } from './core/cluster/parts-of.ts';
 export { SHARE_OFFSETS } from './core/kafka/calls/share-calls.ts';
 export { OUTBOX_TABLE_DEFAULT, type OutboxTable, outboxTable, outboxTableProblem } from './jobs/outbox/outbox-table.ts';
-export { checkScheduleTopic, scheduleTopicOf } from './jobs/schedules/schedule-log.ts';
+export { checkScheduleTopic } from './jobs/schedules/schedule-log.ts';

@@ -1,5 +1,6 @@
 // A fork or an undelete reads one topic and writes another, so it needs what a consumer and a producer would need.
 // docs/reference/permissions.md has the rules. All functions throw RequestError.
+
 import { counted, enforce, RequestError, RpcError } from '@moldau/base';
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import { changesValidation, notKept } from '@moldau/object-storage';
@@ -15,6 +16,7 @@ import {
   type PurgeDeletedTopicResponse,
   type UndeleteTopicRequest,
 } from '@moldau/proto';
+import { isScheduleTopic } from '@moldau/schedules';
 import { PastAccess } from '../access/authorization/past-access.ts';
 import type { BackupCall } from './backup-call.ts';
 
@@ -111,6 +113,8 @@ function needsToCopy({ access }: BackupCall, { source, name, configs }: Copy): v
   enforce(access.rejection('createTopic', name));
   if (name === source) return;
   enforce(access.rejection('produce', name));
+  // Brokers would send the jobs of schedules whose author nobody has checked.
+  if (isScheduleTopic(name) && !isScheduleTopic(source)) enforce(access.clusterRejection('restoreBackup'));
   // Otherwise only a later change of configs gives a topic records that its validation has not seen.
   if (changesValidation(configs)) enforce(access.rejection('alterTopicConfigs', name));
 }

@@ -1,5 +1,6 @@
 import { checkCount, enforce, errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import {
+  allowsBrokerTicks,
   type ClusterImage,
   isCordoned,
   isReplicaOffline,
@@ -42,6 +43,7 @@ export function metadataHandlers(services: Services): RpcHandler[] {
         metadataOffset: image.offset,
         clusterId: image.clusterId,
         restoreId: image.restoreId,
+        makesTicks: allowsBrokerTicks(image.features),
         controllerId: link.active?.nodeId ?? -1,
         brokers: brokerInfos(image),
         topics: brokersOnly ? [] : topicInfos(image, authorizer.admit(call), topics),

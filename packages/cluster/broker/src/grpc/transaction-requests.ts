@@ -20,10 +20,18 @@ import type { ClientTransactions } from '../requests/client-transactions.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Handlers for producers with transactions and for operators. */
-export function transactionHandlers({ transactions, producerIds, authorizer }: Services): RpcHandler[] {
+export function transactionHandlers(services: Services): RpcHandler[] {
+  return [...producerHandlers(ApiService, services), ...operatorHandlers(services.transactions)];
+}
+
+/** @param service that of clients, or that of brokers */
+export function producerHandlers(
+  service: Pick<typeof ApiService, 'initProducerId' | 'endTransaction'>,
+  { transactions, producerIds, authorizer }: Services,
+): RpcHandler[] {
   return [
     unaryHandler(
-      ApiService.initProducerId,
+      service.initProducerId,
       async ({ transactionalId, transactionTimeoutMs: timeoutMs, current }, call) => {
         if (transactionalId === '')
           return InitProducerIdResponse.create({ producerId: await producerIds.takeFor(authorizer.admit(call)) });
@@ -32,13 +40,11 @@ export function transactionHandlers({ transactions, producerIds, authorizer }: S
         return InitProducerIdResponse.create({ errorCode: outcomeNumber(error), message: reason(error), ...producer });
       },
     ),
-    unaryHandler(ApiService.endTransaction, async ({ transactionalId, ...request }, call) => {
+    unaryHandler(service.endTransaction, async ({ transactionalId, ...request }, call) => {
       checkAllowed(transactions(call));
       const { error, ...producer } = await transactions(call).end(transactionalId, { ...request, canRaiseEpoch: true });
       return EndTransactionResponse.create({ errorCode: outcomeNumber(error), message: reason(error), ...producer });
     }),
-
-    ...operatorHandlers(transactions),
   ];
 }
 

@@ -1,7 +1,8 @@
 import { type RpcHandler, type RpcListener, unaryHandler } from '@moldau/base';
-import { PointBrokerService } from '@moldau/proto';
+import { BrokerProducerService, PointBrokerService } from '@moldau/proto';
 import { TrustedProxies } from '../access/authorization/trusted-proxies.ts';
 import { backupHandlers } from '../grpc/backup-requests.ts';
+import { brokerProduceHandler } from '../grpc/broker-produce.ts';
 import { CallLogins } from '../grpc/call-logins.ts';
 import { declarationHandlers } from '../grpc/declaration-requests.ts';
 import { findJobHandler } from '../grpc/find-job.ts';
@@ -15,7 +16,7 @@ import { replicaHandlers } from '../grpc/replica-requests.ts';
 import { shareStartHandlers } from '../grpc/share-starts.ts';
 import { shareHandler } from '../grpc/share-stream.ts';
 import { trafficHandler } from '../grpc/traffic-requests.ts';
-import { transactionJoinHandler } from '../grpc/transaction-requests.ts';
+import { producerHandlers, transactionJoinHandler } from '../grpc/transaction-requests.ts';
 import { KafkaCounters } from '../kafka/kafka-counters.ts';
 import type { KafkaInterceptor } from '../kafka/kafka-handler.ts';
 import type { KafkaListeners } from '../kafka/kafka-listeners.ts';
@@ -103,6 +104,8 @@ export class Listeners {
       ...coordinators.handlers(),
       ...this.#parts.storageCoordination.handlers(),
       ...backupHandlers(services, services.storageClient),
+      brokerProduceHandler(services),
+      ...producerHandlers(BrokerProducerService, services),
       transactionJoinHandler(coordinators.transactions),
       unaryHandler(PointBrokerService.stepPoint, (request) => this.#parts.tiering.stepPoint(request)),
       ...this.#parts.tiering.handlers(),

@@ -6,10 +6,11 @@ import { isConverted } from './batch-preparation.ts';
 import type { ProduceAsk, ProduceOutcome } from './produce.ts';
 import { leaderRejection } from './produce-leader.ts';
 import type { RequestContext } from './request-context.ts';
+import { scheduleRejection } from './schedule-rights.ts';
 
 // Admission decides which records of a valid batch a topic takes:
 //
-//   the topic's rules for records ──> its schemas ──> the limits of its queues ──> the ids of jobs ──> append
+//   the topic's rules for records ──> rights for schedules ──> its schemas ──> the limits of its queues ──> the ids of jobs ──> append
 //
 // The usual batch passes at once. If a step has to wait, the connection's next batches for the partition wait behind it.
 
@@ -43,7 +44,10 @@ export function admit(
   const { storage, deduplication } = context.queues();
   const { config } = partition;
   const mustWait =
-    config.schemaRules !== undefined || ask.earlier.isBusy(partition) || storage.mayReject(partition, records);
+    ask.scheduleAuthor !== undefined ||
+    config.schemaRules !== undefined ||
+    ask.earlier.isBusy(partition) ||
+    storage.mayReject(partition, records);
   const begun = mustWait ? undefined : preparation.prepare(records, config);
   const appendIfLeader = (kept: RecordBatches, timeMs?: number): ReturnType<Append> =>
     leaderRejection(context, ask, partition) ?? append(context, ask, partition, kept, timeMs);
@@ -56,6 +60,8 @@ export function admit(
   return ask.earlier.run(partition, async () => {
     const kept = await (begun ?? preparation.prepare(records, config));
     if ('kind' in kept) return kept;
+    const denial = ask.scheduleAuthor && (await scheduleRejection(context, ask.scheduleAuthor, kept));
+    if (denial !== undefined) return denial;
     // The log answers other batches without an append. A duplicate must get its offset, whatever the registry says by now.
     if (
       config.schemaRules !== undefined &&

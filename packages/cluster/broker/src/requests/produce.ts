@@ -12,6 +12,7 @@ import { beginsUnjoined } from '@moldau/coordinators';
 import { allowsTransactions } from '@moldau/metadata';
 import type { Acknowledged } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
+import { isScheduleTopic } from '@moldau/schedules';
 import type { Access } from '../access/authorization/access.ts';
 import type { Partition } from '../partitions/partition.ts';
 import { type AdmissionReport, admit } from './admission.ts';
@@ -52,6 +53,8 @@ export interface ProduceAsk extends TransactionAsk {
   readonly records: Uint8Array;
   /** The batches of the connection that are not appended yet. Those of other connections do not wait for them. */
   readonly earlier: WorkQueues<Partition>;
+  /** The producer's rights, if they are limited and its records may define schedules. */
+  readonly scheduleAuthor?: Access;
 }
 
 export type ProduceOutcome =
@@ -91,7 +94,8 @@ export function produce(
   if (denial !== undefined) return { kind: 'rejected', ...denial };
   const partition = context.partition(ask.topicId, ask.partition);
   if (partition === undefined) return { kind: 'rejected', ...notLedHere(context, ask) };
-  const outcome = checkAndAdmit(context, access, ask, partition);
+  const maySchedule = access.isRestricted && isScheduleTopic(partition.topic);
+  const outcome = checkAndAdmit(context, access, maySchedule ? { ...ask, scheduleAuthor: access } : ask, partition);
   if (outcome instanceof Promise) return outcome.then((later) => noteOutcome(context, ask, partition, later));
   return noteOutcome(context, ask, partition, outcome);
 }

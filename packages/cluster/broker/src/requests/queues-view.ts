@@ -15,7 +15,7 @@ import { tryAgain } from './transaction-starts.ts';
 export function queuesView(
   context: RequestContext,
   controllers: ControllerAccess,
-  rest: Pick<BrokerView, 'compression' | 'random' | 'states' | 'channels' | 'newProducerId'>,
+  rest: Pick<BrokerView, 'compression' | 'random' | 'states' | 'channels' | 'newProducerId' | 'transactionCoordinator'>,
 ): BrokerView {
   const { nodeId, checksum, clock, logger, timers, turn, image, partition, stopProcess, preparation } = context;
   return {

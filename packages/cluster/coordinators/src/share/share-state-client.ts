@@ -24,6 +24,8 @@ import {
   ShareCoordinationService,
   type ShareEpochStart,
   type ShareStateSummary,
+  type StoredRateWindow,
+  type StoreRateWindowRequest,
 } from '@moldau/proto';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import type { InternalTopic } from '../runtime/internal-topic.ts';
@@ -111,6 +113,14 @@ export class ShareStateClient {
       }),
     );
     return codes;
+  }
+
+  /** Stores the window of a rate limit, or returns the stored one that its writer has not seen. @throws RequestError */
+  async storeRateWindow(request: StoreRateWindowRequest): Promise<StoredRateWindow | undefined> {
+    const coordinator = await this.#coordinatorOf({ ...request, partition: 0 });
+    const { errorCode, conflict } = await this.#call(coordinator, ShareCoordinationService.storeRateWindow, request);
+    check(errorCode);
+    return conflict;
   }
 
   /** Passes the request of a mirror on to the coordinator. @throws RequestError */

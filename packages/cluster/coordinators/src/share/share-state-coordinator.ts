@@ -11,6 +11,7 @@ import {
 } from '@moldau/base';
 import {
   allowsFullMirrors,
+  allowsRateWindows,
   allowsShareEpochs,
   allowsShareGroups,
   isLevelTooLow,
@@ -34,6 +35,7 @@ import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import type { InternalTopic } from '../runtime/internal-topic.ts';
 import type { ShardPartition } from '../runtime/shard.ts';
 import { Shards } from '../runtime/shards.ts';
+import { isRateWindow } from './rate-windows.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
 import { completedCount, type Writer } from './share-state.ts';
@@ -106,6 +108,15 @@ export class ShareStateCoordinator {
           }),
         );
         return { errorCodes: errors.map(outcomeNumber) };
+      }),
+      unaryHandler(ShareCoordinationService.storeRateWindow, async ({ groupId, topicId, window, ...seen }) => {
+        if (!isRateWindow(window)) throw new RequestError('INVALID_REQUEST', 'the window is missing or too large');
+        const key = { groupId, topicId, partition: 0 };
+        const shard = isLevelTooLow(this.#topic.image, allowsRateWindows) ? 'UNSUPPORTED_VERSION' : this.#shardOf(key);
+        const outcome = typeof shard === 'string' ? shard : await shard.storeRate(key, { window, ...seen });
+        return typeof outcome === 'string'
+          ? { errorCode: errorNumber(outcome), conflict: undefined }
+          : { errorCode: NO_ERROR, conflict: outcome };
       }),
       unaryHandler(ShareCoordinationService.listShareStates, ({ groupId }) => Promise.resolve(this.#list(groupId))),
       unaryHandler(ShareCoordinationService.mirrorShareState, async (request) => {

@@ -1,9 +1,10 @@
 import type { ErrorCode, LeaderEpoch, Offset } from '@moldau/base';
-import type { ShareEpochStart } from '@moldau/proto';
+import type { ShareEpochStart, StoredRateWindow } from '@moldau/proto';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { EPOCHS_STORED_MAX } from './diverging-offset.ts';
-import { coordinatorKey, SHARE_RECORDS, type SharePartitionKey, type ShareRecord } from './share-records.ts';
+import { type RateRecord, RateWindows, type RateWrite, SHARE_AND_RATE_RECORDS } from './rate-windows.ts';
+import { coordinatorKey, type SharePartitionKey, type ShareRecord } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
 import { ShareState, type ShareStateChange, type ShareStateValue, type Writer } from './share-state.ts';
 import type { StoredRecords } from './state-batch.ts';
@@ -23,6 +24,7 @@ export interface ShareStateContext extends CoordinatorPorts {
   readonly isDeleted: (topicId: string, leaderEpoch: LeaderEpoch) => boolean;
 }
 
+type ShardRecord = ShareRecord | RateRecord;
 type Outcome = (error: ErrorCode | undefined) => void;
 
 interface StateEntry {
@@ -36,14 +38,15 @@ interface StateEntry {
  * The share states of one partition of `__share_group_state` during one leader epoch of this broker. The states in memory
  * contain all appended changes. Each response waits until the changes before it are replicated.
  */
-export class ShareStateShard extends Shard<ShareRecord> {
+export class ShareStateShard extends Shard<ShardRecord> {
   readonly #context: ShareStateContext;
   readonly #states = new Map<string, StateEntry>();
+  readonly #rates = new RateWindows();
   readonly #unanswered = new Set<Outcome>();
   #lastWrite: Promise<ErrorCode | undefined> | undefined;
 
   constructor(context: ShareStateContext, of: ShardPartition) {
-    super(context, SHARE_RECORDS, of);
+    super(context, SHARE_AND_RATE_RECORDS, of);
     this.#context = context;
   }
 
@@ -139,6 +142,12 @@ export class ShareStateShard extends Shard<ShareRecord> {
     });
   }
 
+  /** Resolves when the window of a rate limit is replicated, or with the stored one that its writer has not seen. */
+  async storeRate(key: SharePartitionKey, write: RateWrite): Promise<StoredRateWindow | ErrorCode | undefined> {
+    if (!this.#rates.hasRoomFor(key, this.#context.settings.statesMax)) return 'COORDINATOR_NOT_AVAILABLE';
+    return this.#rates.conflict(key, write) ?? (await this.#write(key, { kind: 'rate', key, value: write.window }));
+  }
+
   *list(groupId: string): Iterable<{ readonly key: SharePartitionKey; readonly value: ShareStateValue }> {
     for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield { key, value: state.value };
   }
@@ -155,13 +164,15 @@ export class ShareStateShard extends Shard<ShareRecord> {
 
   /**
    * Deletes states whose topic is missing at two checks in a row. At the first one this broker may not have heard of a
-   * new topic yet.
+   * new topic yet. Also deletes the windows of rate limits that have passed.
    */
   deleteExpired(): void {
     if (this.fault !== undefined) return;
+    for (const record of this.#rates.expired(this.#context.clock.wallMs()))
+      this.#append(record.key, record, () => undefined);
     for (const entry of this.#states.values()) {
       const isOrphan = this.#context.isDeleted(entry.key.topicId, entry.state.value.leaderEpoch);
-      const concerns = ({ key }: ShareRecord): boolean => coordinatorKey(key) === coordinatorKey(entry.key);
+      const concerns = ({ key }: ShardRecord): boolean => coordinatorKey(key) === coordinatorKey(entry.key);
       if (isOrphan && entry.isOrphan)
         this.log.step(concerns, () => this.#append(entry.key, 'deletion', () => undefined));
       entry.isOrphan = isOrphan;
@@ -171,6 +182,7 @@ export class ShareStateShard extends Shard<ShareRecord> {
   protected dropState(): void {
     for (const respond of [...this.#unanswered]) respond('NOT_COORDINATOR');
     this.#states.clear();
+    this.#rates.clear();
   }
 
   #created(startOffset: Offset, leaderEpoch: LeaderEpoch): ShareStateValue {
@@ -179,13 +191,13 @@ export class ShareStateShard extends Shard<ShareRecord> {
     return { snapshotEpoch: 0, stateEpoch, leaderEpoch, sequence: 1, startOffset, batches: [] };
   }
 
-  #write(key: SharePartitionKey, change: ShareStateChange | 'deletion'): Promise<ErrorCode | undefined> {
+  #write(key: SharePartitionKey, change: ShareStateChange | RateRecord | 'deletion'): Promise<ErrorCode | undefined> {
     this.#lastWrite = new Promise((resolve) => this.#append(key, change, resolve));
     return this.#lastWrite;
   }
 
-  #append(key: SharePartitionKey, change: ShareStateChange | 'deletion', done: Outcome): void {
-    const records: ShareRecord[] =
+  #append(key: SharePartitionKey, change: ShareStateChange | RateRecord | 'deletion', done: Outcome): void {
+    const records: ShardRecord[] =
       change === 'deletion'
         ? [
             { kind: 'snapshot', key, value: null },
@@ -209,11 +221,16 @@ export class ShareStateShard extends Shard<ShareRecord> {
     for (const record of records) this.#apply(record);
   }
 
-  protected replayed(record: ShareRecord): void {
+  protected replayed(record: ShardRecord): void {
     this.#apply(record);
   }
 
-  #apply({ kind, key, value }: ShareRecord): void {
+  #apply(record: ShardRecord): void {
+    if (record.kind === 'rate') this.#rates.apply(record);
+    else this.#applyState(record);
+  }
+
+  #applyState({ kind, key, value }: ShareRecord): void {
     const name = coordinatorKey(key);
     const entry = this.#states.get(name);
     if (value === null) this.#states.delete(name);
@@ -226,6 +243,7 @@ export class ShareStateShard extends Shard<ShareRecord> {
     const fields = { partition: this.partition, err };
     this.#context.logger.error('states of share groups could not be loaded; retrying', fields);
     this.#states.clear();
+    this.#rates.clear();
   }
 
   protected loaded(): void {

@@ -38,6 +38,7 @@ const ERRORS = [
   'group-stalled',
   'queue-aging',
   'queue-refusing',
+  'schedule-overdue',
 ] as const;
 const WARNINGS = [
   'metadata-lost',

@@ -12,6 +12,7 @@ import {
   type TopicId,
 } from '@moldau/base';
 import {
+  allowsBrokerProducers,
   createsDeadLetterTopics,
   deadLetterTopicProblem,
   type ShareGroupConfig,
@@ -22,6 +23,7 @@ import {
 import { ApiService, ControllerService, CreateTopicsRequest, NewTopic, ProduceItem } from '@moldau/proto';
 import { type BatchProducer, cutError, sequenceAfter } from '@moldau/records';
 import type { BrokerView, Partition } from '../broker-view.ts';
+import { produceBatch } from '../produce-batch.ts';
 import type { DeadRecord } from '../state/share-partition.ts';
 import { type DeadLetter, type LetterBatch, letterBatch, reduceLetters } from './dead-letter.ts';
 import { withContent } from './dead-letter-content.ts';
@@ -229,7 +231,16 @@ export class DeadLetterProducer {
   }
 
   /** Resolves when the batch is replicated. @throws RequestError */
-  #write({ topicId, partition }: Sender, records: Uint8Array): Promise<void> {
+  async #write(sender: Sender, records: Uint8Array): Promise<void> {
+    const { broker } = this.#context;
+    const { topicId, partition } = sender;
+    if (allowsBrokerProducers(broker.image().features))
+      await produceBatch(broker, { topicId, partition, records, timeoutMs: WRITE_TIMEOUT_MS });
+    else await this.#writeAsClient(sender, records);
+  }
+
+  /** For brokers of 0.2.0. Without TLS, their ACLs see an anonymous client. @throws RequestError */
+  #writeAsClient({ topicId, partition }: Sender, records: Uint8Array): Promise<void> {
     const { image, channels, timers } = this.#context.broker;
     const leader = channels.to(image().topics.get(topicId)?.partitions[partition]?.leader ?? NO_LEADER);
     if (leader === undefined) throw new RequestError('LEADER_NOT_AVAILABLE', 'the dead-letter topic has no leader now');

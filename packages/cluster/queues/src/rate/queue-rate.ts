@@ -3,6 +3,7 @@ import { shareGroupConfig } from '@moldau/metadata';
 import type { TakePermitsRequest, TakePermitsResponse } from '@moldau/proto';
 import type { BrokerView } from '../broker-view.ts';
 import { type Rate, RateWindow } from './rate-window.ts';
+import { StoredRate } from './stored-rate.ts';
 
 /** Time for which permits are valid: enough for a write of the state and a read of the log. */
 const PERMIT_MS = 1000;
@@ -24,6 +25,7 @@ export class QueueRate {
   readonly #broker: BrokerView;
   readonly #queue: { readonly groupId: string; readonly topicId: TopicId };
   readonly #window = new RateWindow();
+  readonly #stored: StoredRate;
   /** The waiting request of each partition. */
   readonly #waiters = new Map<number, Waiter>();
   /** The number of each partition's last grant. The partition with the lowest is served first. */
@@ -35,11 +37,12 @@ export class QueueRate {
   constructor(broker: BrokerView, { groupId, topicId }: TakePermitsRequest) {
     this.#broker = broker;
     this.#queue = { groupId, topicId };
+    this.#stored = new StoredRate(broker, { groupId, topicId, window: this.#window, written: () => this.serve() });
   }
 
   /** Whether no request waits, and no permit counts against the limit. */
   get isIdle(): boolean {
-    return this.#waiters.size === 0 && this.#window.isEmpty;
+    return this.#waiters.size === 0 && this.#window.isEmpty && this.#stored.isIdle;
   }
 
   get #rate(): Rate {
@@ -60,7 +63,13 @@ export class QueueRate {
     });
   }
 
-  /** Answers the requests that get permits or have waited long enough. Must also be called periodically. */
+  /** Must be called periodically. */
+  sweep(): void {
+    this.serve();
+    this.#stored.expire(this.#rate, this.#broker.clock.nowMs());
+  }
+
+  /** Answers the requests that get permits or have waited long enough. */
   serve(): void {
     const { clock, timers } = this.#broker;
     const nowMs = clock.nowMs();
@@ -74,8 +83,10 @@ export class QueueRate {
       ([left], [right]) => (this.#turns.get(left) ?? 0) - (this.#turns.get(right) ?? 0),
     );
     for (const [index, [partition, { request, sinceMs, answer }]] of line.entries()) {
-      const permits = Math.min(request.wanted, Math.ceil(free / (line.length - index)));
-      if (permits === 0 && request.waits && nowMs - sinceMs < PERMIT_WAIT_MS) continue;
+      const covered = this.#stored.claim(this.#rate, { free, endMs: nowMs + OPEN_MS });
+      const permits = Math.min(request.wanted, Math.ceil(covered / (line.length - index)));
+      // A free permit that is not stored yet will be in a moment.
+      if (permits === 0 && (request.waits || free > 0) && nowMs - sinceMs < PERMIT_WAIT_MS) continue;
       if (permits > 0) {
         free -= permits;
         this.#window.grant(request.holder, { sequence: request.sequence, count: permits, endMs: nowMs + OPEN_MS });

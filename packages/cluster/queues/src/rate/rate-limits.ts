@@ -6,7 +6,7 @@ import type { BrokerView } from '../broker-view.ts';
 import { PERMIT_WAIT_MS, QueueRate } from './queue-rate.ts';
 
 // Under `share.rate.limit` each delivery needs a permit. The leader of the topic's partition 0 grants them to the leaders
-// of all partitions. It counts them in memory, whichever members come and go.
+// of all partitions. It counts them whichever members come and go, and stores the count of a long window.
 
 const CALL_MS_MAX = PERMIT_WAIT_MS + 1000;
 const HOLDER_LENGTH_MAX = 64;
@@ -46,8 +46,9 @@ export class RateLimits {
 
   /** Serves the waiting requests, and forgets idle limits. Must be called about ten times a second. */
   sweep(): void {
+    if (this.#isClosed) return;
     for (const [name, queue] of this.#queues) {
-      queue.serve();
+      queue.sweep();
       if (queue.isIdle) this.#queues.delete(name);
     }
   }

@@ -1,5 +1,5 @@
 import type { ShareGroupConfig } from '@moldau/metadata';
-import type { TakePermitsRequest } from '@moldau/proto';
+import type { RateUse, TakePermitsRequest } from '@moldau/proto';
 
 // Counts the permits of one rate limit. Pure: takes requests and monotonic times, returns results.
 //
@@ -36,6 +36,12 @@ export class RateWindow {
   readonly #used: { readonly firstMs: number; lastMs: number; count: number }[] = [];
   /** Number of permits that count against the rate limit. */
   #taken = 0;
+  #spent = 0;
+
+  /** Number of permits that were ever granted, without those that came back while they were valid. */
+  get spent(): number {
+    return this.#spent;
+  }
 
   get isEmpty(): boolean {
     return this.#taken === 0;
@@ -62,6 +68,22 @@ export class RateWindow {
   grant(holder: string, grant: Grant): void {
     this.#open.set(holder, grant);
     this.#taken += grant.count;
+    this.#spent += grant.count;
+  }
+
+  /** Returns the permits that count. Those of a valid grant count at `openAtMs`, because they may be granted again. */
+  uses({ nowMs, openAtMs }: Readonly<Record<'nowMs' | 'openAtMs', number>>): RateUse[] {
+    return [
+      ...this.#used.map(({ lastMs, count }) => ({ atMs: lastMs, count })),
+      ...Array.from(this.#open.values(), ({ endMs, count }) => ({ atMs: nowMs < endMs ? openAtMs : endMs, count })),
+    ];
+  }
+
+  /** Replaces all permits by these used ones, of which the oldest is first. */
+  restore(uses: readonly RateUse[]): void {
+    this.#open.clear();
+    this.#used.splice(0, Infinity, ...uses.map(({ atMs, count }) => ({ firstMs: atMs, lastMs: atMs, count })));
+    this.#taken = uses.reduce((sum, { count }) => sum + count, 0);
   }
 
   /** Ends the open grant of the request's holder. Returns false if the request is not newer than that grant. */
@@ -81,10 +103,11 @@ export class RateWindow {
     if (sequence <= grant.sequence) return false;
     this.#open.delete(holder);
     this.#taken -= grant.count;
-    // The grant has never arrived.
-    if (usedSequence < grant.sequence) return true;
     // If the holder had a later grant, its report of this one has gone to another broker.
-    const count = usedSequence === grant.sequence ? Math.min(used, grant.count) : grant.count;
+    const reported = usedSequence === grant.sequence ? Math.min(used, grant.count) : grant.count;
+    const hasArrived = usedSequence >= grant.sequence;
+    const count = hasArrived ? reported : 0;
+    if (nowMs < grant.endMs) this.#spent -= grant.count - count;
     if (count === 0) return true;
     this.#taken += count;
     const atMs = Math.min(nowMs - usedAgoMs, grant.endMs);

@@ -1,5 +1,6 @@
 import { errorNumber, pureChecksum, utf8Encode } from '@moldau/base';
 import { recordsOf, ShareMember, ShareWorld } from '@moldau/broker/test-support';
+import { ShareStateClient } from '@moldau/coordinators';
 import { AlterJobRequest, ListJobsRequest, ShareApiService, ShareRequest, ShareSubscribe } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -138,12 +139,14 @@ test.each([
 );
 
 test.each([
-  { partition: 1, total: 10 },
-  { partition: 0, total: 20 },
+  { partition: 1, level: 18, total: 10 },
+  { partition: 0, level: 18, total: 10 },
+  { partition: 0, level: 17, total: 20 },
 ])(
-  'rate limit: after the leader of partition $partition has died, a window of 10 has $total',
-  async ({ partition, total }) => {
+  'rate limit: after the leader of partition $partition has died at level $level, a window of 10 has $total',
+  async ({ partition, level, total }) => {
     const world = await QueueWorld.open('failover', rate(10, 600_000));
+    world.controller.setMetadataVersion(level);
     for (const each of ALL) await world.send(each, 50);
     const times = world.watch();
     world.subscribe();
@@ -157,6 +160,43 @@ test.each([
     expect(times).toHaveLength(total);
   },
 );
+
+test('rate limit: a stored window outlasts a restart of all brokers, loses no permit, and ends on time', async () => {
+  const world = await QueueWorld.open('stored', rate(300, 30_000));
+  world.controller.setMetadataVersion(18);
+  await world.send(1, 100);
+  const times = world.watch();
+  world.subscribe();
+  await world.until(() => times.length === 100);
+  await world.run(6000);
+  for (const id of [1, 2, 3]) {
+    world.kill(id);
+    world.controller.fence(id);
+    await world.startBroker(id);
+    await world.run(2000);
+  }
+  await world.send(1, 400);
+  world.subscribe();
+  await world.run(Number(times[0]) + 29_900 - world.scheduler.nowMs);
+  expect(times).toHaveLength(300);
+  await world.run(3000);
+  expect([times.length, fullestWindow(times, 30_000)]).toEqual([400, 300]);
+});
+
+test('rate limit: jobs far below a stored limit share one write', async () => {
+  const world = await QueueWorld.open('writes', rate(1_000_000, 3_600_000));
+  world.controller.setMetadataVersion(18);
+  const writes = vi.spyOn(ShareStateClient.prototype, 'storeRateWindow');
+  onTestFinished(() => writes.mockRestore());
+  const times = world.watch();
+  world.subscribe();
+  for (let job = 1; job <= 30; job++) {
+    await world.send(1, 1);
+    await world.until(() => times.length === job);
+    await world.run(30);
+  }
+  expect(writes).toHaveBeenCalledTimes(1);
+});
 
 test('rate limit: it holds for whole batches, last attempts and new members of Kafka, until it is removed', async () => {
   const world = await QueueWorld.open('kafka', { ...rate(2, 4000), 'share.delivery.count.limit': '2' });

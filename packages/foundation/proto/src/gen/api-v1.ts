@@ -1295,10 +1295,12 @@ export interface MetadataResponse {
   readonly topics: readonly TopicInfo[];
   /** Empty unless the cluster was restored from a backup. */
   readonly restoreId: string;
+  /** Whether the brokers make the jobs of schedules. Otherwise the workers of each queue do. */
+  readonly makesTicks: boolean;
 }
 export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<MetadataResponse>({
   listsPartitions: true,
-  empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [], restoreId: '' }),
+  empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [], restoreId: '', makesTicks: false }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.clusterId !== '') w.uint32(18).string(m.clusterId);
@@ -1306,6 +1308,7 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
     for (const item of m.brokers) writeNested(w, 34, BrokerInfo, item);
     for (const item of m.topics) writeNested(w, 42, TopicInfo, item);
     if (m.restoreId !== '') w.uint32(50).string(m.restoreId);
+    if (m.makesTicks !== false) w.uint32(56).bool(m.makesTicks);
   },
   read(r, end) {
     let metadataOffset: number = 0;
@@ -1314,6 +1317,7 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
     const brokers: BrokerInfo[] = [];
     const topics: TopicInfo[] = [];
     let restoreId: string = '';
+    let makesTicks: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1335,11 +1339,14 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
         case 50:
           restoreId = r.string();
           break;
+        case 56:
+          makesTicks = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, clusterId, controllerId, brokers, topics, restoreId };
+    return { metadataOffset, clusterId, controllerId, brokers, topics, restoreId, makesTicks };
   },
 });
 

@@ -3,7 +3,7 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, MirrorQueueRequest, MirrorQueueResponse, MissingBroker, QueueCounts, SendReportsRequest, SendReportsResponse, UncheckedPart } from './api-v1.ts';
+import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, EndTransactionRequest, EndTransactionResponse, InitProducerIdRequest, InitProducerIdResponse, MirrorQueueRequest, MirrorQueueResponse, MissingBroker, ProduceItem, QueueCounts, SendReportsRequest, SendReportsResponse, UncheckedPart } from './api-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -617,6 +617,42 @@ export const FindRecordTimesResponse: MessageCodec<FindRecordTimesResponse> = me
       }
     }
     return { timestamps };
+  },
+});
+
+export interface BrokerProduceResponse {
+  readonly errorCode: number;
+  readonly message: string;
+  readonly baseOffset: number;
+}
+export const BrokerProduceResponse: MessageCodec<BrokerProduceResponse> = messageCodec<BrokerProduceResponse>({
+  empty: () => ({ errorCode: 0, message: '', baseOffset: 0 }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.baseOffset !== 0) int64Write(w.uint32(24), m.baseOffset);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let message: string = '';
+    let baseOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 24:
+          baseOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, message, baseOffset };
   },
 });
 
@@ -1777,6 +1813,163 @@ export const CountShareRecordsRequest: MessageCodec<CountShareRecordsRequest> = 
   },
 });
 
+/** The permits that count against a rate limit. */
+export interface StoredRateWindow {
+  /** A random id, and a number that rises with each of its writes. */
+  readonly writer: string;
+  readonly sequence: number;
+  /** The oldest first. */
+  readonly uses: readonly RateUse[];
+  /** Unix time at which all of them are free again. */
+  readonly expiresMs: number;
+}
+export const StoredRateWindow: MessageCodec<StoredRateWindow> = messageCodec<StoredRateWindow>({
+  empty: () => ({ writer: '', sequence: 0, uses: [], expiresMs: 0 }),
+  write(w, m) {
+    if (m.writer !== '') w.uint32(10).string(m.writer);
+    if (m.sequence !== 0) int64Write(w.uint32(16), m.sequence);
+    for (const item of m.uses) writeNested(w, 26, RateUse, item);
+    if (m.expiresMs !== 0) int64Write(w.uint32(32), m.expiresMs);
+  },
+  read(r, end) {
+    let writer: string = '';
+    let sequence: number = 0;
+    const uses: RateUse[] = [];
+    let expiresMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          writer = r.string();
+          break;
+        case 16:
+          sequence = int64Read(r);
+          break;
+        case 26:
+          uses.push(readNested(r, RateUse));
+          break;
+        case 32:
+          expiresMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { writer, sequence, uses, expiresMs };
+  },
+});
+
+export interface RateUse {
+  /** Unix time by which the permits were used, or will be. */
+  readonly atMs: number;
+  readonly count: number;
+}
+export const RateUse: MessageCodec<RateUse> = messageCodec<RateUse>({
+  empty: () => ({ atMs: 0, count: 0 }),
+  write(w, m) {
+    if (m.atMs !== 0) int64Write(w.uint32(8), m.atMs);
+    if (m.count !== 0) w.uint32(16).uint32(m.count);
+  },
+  read(r, end) {
+    let atMs: number = 0;
+    let count: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          atMs = int64Read(r);
+          break;
+        case 16:
+          count = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { atMs, count };
+  },
+});
+
+export interface StoreRateWindowRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly window: StoredRateWindow | undefined;
+  /** The last window of another writer whose permits this one includes. */
+  readonly seenWriter: string;
+  readonly seenSequence: number;
+}
+export const StoreRateWindowRequest: MessageCodec<StoreRateWindowRequest> = messageCodec<StoreRateWindowRequest>({
+  empty: () => ({ groupId: '', topicId: '', window: undefined, seenWriter: '', seenSequence: 0 }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.window !== undefined) writeNested(w, 26, StoredRateWindow, m.window);
+    if (m.seenWriter !== '') w.uint32(34).string(m.seenWriter);
+    if (m.seenSequence !== 0) int64Write(w.uint32(40), m.seenSequence);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    let window: StoredRateWindow | undefined = undefined;
+    let seenWriter: string = '';
+    let seenSequence: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 26:
+          window = readNested(r, StoredRateWindow);
+          break;
+        case 34:
+          seenWriter = r.string();
+          break;
+        case 40:
+          seenSequence = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, window, seenWriter, seenSequence };
+  },
+});
+
+export interface StoreRateWindowResponse {
+  readonly errorCode: number;
+  /** The stored window, if the writer has not seen it. Nothing was written then. */
+  readonly conflict: StoredRateWindow | undefined;
+}
+export const StoreRateWindowResponse: MessageCodec<StoreRateWindowResponse> = messageCodec<StoreRateWindowResponse>({
+  empty: () => ({ errorCode: 0, conflict: undefined }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.conflict !== undefined) writeNested(w, 18, StoredRateWindow, m.conflict);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let conflict: StoredRateWindow | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          conflict = readNested(r, StoredRateWindow);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, conflict };
+  },
+});
+
 export interface RecordedEvent {
   readonly event: ClusterEvent | undefined;
   /** Of two copies of an event, the one with the higher revision counts. */
@@ -2399,6 +2592,16 @@ export const LagService: {
   countBacklogs: { kind: 'unary', path: '/moldau.coordination.v1.Lag/CountBacklogs', request: CountBacklogsRequest, response: CountBacklogsResponse },
 };
 
+export const BrokerProducerService: {
+  readonly produce: UnaryMethod<ProduceItem, BrokerProduceResponse>;
+  readonly initProducerId: UnaryMethod<InitProducerIdRequest, InitProducerIdResponse>;
+  readonly endTransaction: UnaryMethod<EndTransactionRequest, EndTransactionResponse>;
+} = {
+  produce: { kind: 'unary', path: '/moldau.coordination.v1.BrokerProducer/Produce', request: ProduceItem, response: BrokerProduceResponse },
+  initProducerId: { kind: 'unary', path: '/moldau.coordination.v1.BrokerProducer/InitProducerId', request: InitProducerIdRequest, response: InitProducerIdResponse },
+  endTransaction: { kind: 'unary', path: '/moldau.coordination.v1.BrokerProducer/EndTransaction', request: EndTransactionRequest, response: EndTransactionResponse },
+};
+
 export const ReportsService: {
   readonly copyReports: UnaryMethod<ReportCopy, SendReportsResponse>;
   readonly readReports: UnaryMethod<DescribeReportsRequest, ReadReportsResponse>;
@@ -2441,6 +2644,8 @@ export const ShareCoordinationService: {
   readonly mirrorShareState: UnaryMethod<MirrorQueueRequest, MirrorQueueResponse>;
   /** Sent by the leader of a partition to the leader of partition 0, which keeps the `share.rate.limit` of the topic. */
   readonly takePermits: UnaryMethod<TakePermitsRequest, TakePermitsResponse>;
+  /** Sent by the leader of partition 0 to the coordinator of that partition. Needs level 18 of `metadata.version`. */
+  readonly storeRateWindow: UnaryMethod<StoreRateWindowRequest, StoreRateWindowResponse>;
 } = {
   openShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/OpenShareState', request: OpenShareStateRequest, response: OpenShareStateResponse },
   readShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ReadShareState', request: OpenShareStateRequest, response: OpenShareStateResponse },
@@ -2450,6 +2655,7 @@ export const ShareCoordinationService: {
   countShareRecords: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/CountShareRecords', request: CountShareRecordsRequest, response: QueueCounts },
   mirrorShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/MirrorShareState', request: MirrorQueueRequest, response: MirrorQueueResponse },
   takePermits: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/TakePermits', request: TakePermitsRequest, response: TakePermitsResponse },
+  storeRateWindow: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/StoreRateWindow', request: StoreRateWindowRequest, response: StoreRateWindowResponse },
 };
 
 export const TimelineService: {

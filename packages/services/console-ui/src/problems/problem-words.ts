@@ -33,6 +33,7 @@ const LABELS: Readonly<Record<string, string>> = {
   'queue-paused': 'Paused',
   'queue-rate-limited': 'At its rate limit',
   'queue-refusing': 'Jobs refused',
+  'schedule-overdue': 'Schedule overdue',
   'queue-holding': 'Queue never read',
   'dead-letters-waiting': 'Queue blocked',
   'dead-letters-growing': 'Dead letters',

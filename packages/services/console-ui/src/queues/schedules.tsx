@@ -38,10 +38,10 @@ export function Schedules({ queue }: { readonly queue: string }) {
                 </span>
               ),
             },
-            data.some(({ problem }) => problem !== null) && {
+            data.some(({ problem, warnings }) => problem !== null || warnings.length > 0) && {
               title: 'Problem',
               kind: 'prose',
-              value: ({ problem }) => problem && sentence(problem),
+              value: ({ problem, warnings }) => [problem ?? [], warnings].flat().map(sentence).join(' ') || null,
             },
             {
               title: 'Last tick',

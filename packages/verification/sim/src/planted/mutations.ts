@@ -869,9 +869,10 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'progress-outside-its-transaction': [
     {
-      file: 'libraries/client/src/jobs/schedules/scheduler.ts',
-      find: 'transaction.send(scheduleTopic, record)',
-      replace: '(this.plain ??= this.#client.producer()).send(scheduleTopic, record)',
+      file: 'cluster/queues/src/schedules/queue-scheduler.ts',
+      find: 'const refused = await sendJobs(',
+      replace:
+        "const other = new RoundProducer(broker, 'planted', () => undefined); await other.transaction(() => other.send({ topic: this.#partition.topic, topicId: this.#partition.topicId, partition: 0 }, parts.map((part) => ({ ...progressRecord(part.name, part.progress), headers: [] })), 0)); const refused = await sendJobs(",
     },
   ],
   'retention-ignores-queues': [

@@ -34,7 +34,7 @@ const NOT_COORDINATOR = errorNumber('NOT_COORDINATOR');
 const TO_CONTROLLER = /^(Controller|Quorum)\/|^Timeline\/(Write|List)|^Recovery\/(Install|List)/;
 const TO_LEADER =
   /Produce|Fetch$|Share$|ShareAck|ListOffsets|LeaderEpoch|DeleteRecords|Markers|Mirrored|^Lag|RecordTimes|Jobs?$|ShareRecords|InPartition/;
-const TO_SHARE_STATES = /^ShareCoordination\/\w+ShareStates?$/;
+const TO_SHARE_STATES = /^ShareCoordination\/\w+(ShareStates?|RateWindow)$/;
 const TO_TRANSACTIONS = /InitProducerId|ToTxn|EndTxn|Transactions?$/;
 const TO_GROUPS = /Group|Offset|^Heartbeat/;
 

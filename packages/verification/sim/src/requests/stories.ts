@@ -69,6 +69,7 @@ export const LAST_EPOCHS: readonly Step[] = [
 // biome-ignore format: one story in a line or two
 const OF_APPLICATIONS: readonly (readonly Step[])[] = [
   [INIT, PRODUCE, PRODUCE, PRODUCE, 'DescribeProducers|Api/DescribeProducers', INIT, PRODUCE],
+  [transactional, 'BrokerProducer/InitProducerId', 'BrokerProducer/Produce', 'BrokerProducer/EndTransaction'],
   [PRODUCE, 'Fetch', 'Fetch', PRODUCE, 'Fetch', 'OffsetForLeaderEpoch', OFFSETS, 'Fetch', 'Api/ListRecordTimes'],
   [OFFSETS, PRODUCE, 'Api/CountBacklogs', 'Lag/CountBacklogs'],
   [OFFSETS, 'Api/Fetch', PRODUCE, 'Api/Fetch', 'Api/Fetch', 'Lag/FindRecordTimes', 'DeleteRecords|Api/DeleteRecords'],
@@ -115,7 +116,7 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
     'MirrorGroupsApi/DescribePositions', 'MirrorGroupsApi/ClaimPositions', 'ShareCoordination/ResetShareStates'],
   [shareGroup, config('group', 'share.rate.limit', '5'), 'Api/AlterConfigs', 'ShareApi/StartShare', ...SHARE_STREAM,
     'ShareCoordination/ReadShareState', 'ShareApi/ListJobs', 'ShareApi/FindJob', 'ShareApi/AlterJob',
-    'ShareCoordination/TakePermits', undo, 'Api/AlterConfigs'],
+    'ShareCoordination/TakePermits', 'ShareCoordination/StoreRateWindow', undo, 'Api/AlterConfigs'],
 ];
 
 const VOTER_CHANGE: readonly Step[] = [

@@ -60,6 +60,7 @@ export type ClusterProblemKind =
   | 'queue-paused'
   | 'queue-rate-limited'
   | 'queue-refusing'
+  | 'schedule-overdue'
   | 'queue-holding'
   | 'dead-letters-waiting'
   | 'dead-letters-growing'

@@ -1,12 +1,12 @@
 import { type AbortSignalLike, LogThrottle } from '@moldau/base';
 import type { RecordData } from '@moldau/records';
+import { murmur2 } from '@moldau/records';
 import type { HandlerCall } from '../base/closing.ts';
 import { MoldauError } from '../base/errors.ts';
 import { partitionKey } from '../base/partition-name.ts';
 import { abortable, deferred, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { Standby } from '../cluster/standby.ts';
 import type { ClientPorts } from '../ports/ports.ts';
-import { murmur2 } from '../producer/murmur2.ts';
 import type { Message } from '../records/record.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import type { PartitionReader } from './fetch/partition-reader.ts';

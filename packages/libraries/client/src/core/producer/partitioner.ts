@@ -1,14 +1,4 @@
-import { assert, type PartitionId, type Random, randomInteger } from '@moldau/base';
-import { murmur2 } from './murmur2.ts';
-
-/**
- * Returns the partition of a key, with the algorithm of Kafka's clients: the sign bit of the hash is dropped, not
- * folded.
- */
-export function partitionOfKey(key: Uint8Array, partitionCount: number): PartitionId {
-  assert(partitionCount > 0, 'a topic has partitions');
-  return (murmur2(key) & 0x7fffffff) % partitionCount;
-}
+import { type PartitionId, type Random, randomInteger } from '@moldau/base';
 
 /**
  * Partition for records without a key. It stays the same until its batch is closed, then changes at random: batches are

@@ -9,6 +9,7 @@ import {
   warnOfUnknownOptions,
 } from '@moldau/base';
 import type { RecordHeader } from '@moldau/records';
+import { partitionOfKey } from '@moldau/records';
 import { SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
 import { checkTopicName } from '../base/topic-name.ts';
@@ -39,7 +40,7 @@ import type { DelayRetention } from './delay-retention.ts';
 import { DeliveryClock } from './delivery-clock.ts';
 import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
 import { PartitionQueue } from './partition-queue.ts';
-import { partitionOfKey, StickyPartition } from './partitioner.ts';
+import { StickyPartition } from './partitioner.ts';
 import { PendingRecords, type Unplaced } from './pending-records.ts';
 import { isUnawaited, ProducerBatch, type RecordSettlement } from './producer-batch.ts';
 import {

@@ -1,8 +1,7 @@
 import { getOrCreate } from '@moldau/base';
-import { BATCH_HEADER_BYTES, JOB_ID } from '@moldau/records';
+import { BATCH_HEADER_BYTES, JOB_ID, partitionOfKey } from '@moldau/records';
 import { MoldauError } from '../../core/base/errors.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
-import { partitionOfKey } from '../../core/producer/partitioner.ts';
 import { DELAY_OPTIONS } from '../../core/producer/producer-options.ts';
 import { checkDelayHeaders, type DelayOptions, delayHeader, isDelayHeader } from '../../core/records/delays.ts';
 import {

@@ -1,4 +1,5 @@
 import { type Clock, stringifiable } from '@moldau/base';
+import { cronWarnings, scheduleTopicOf, tickJob } from '@moldau/schedules';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
@@ -8,10 +9,8 @@ import { jobTimeOf } from '../../core/ports/ports.ts';
 import { withOwnBytes } from '../../core/records/record.ts';
 import type { Registrations } from '../../core/typed/registrations.ts';
 import { encodeTypedRecord } from '../../core/typed/typed-record.ts';
-import { scheduleTopicOf } from '../schedules/schedule-log.ts';
 import type { ScheduleStore } from '../schedules/schedule-store.ts';
 import type { ScheduleDescription, ScheduleOptions } from '../schedules/schedule-types.ts';
-import { scheduledJob } from '../schedules/scheduled-job.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
 import type { SentJob } from './queue-options.ts';
 import { hasQueue } from './queue-setup.ts';
@@ -88,7 +87,7 @@ export class Schedules {
     await this.#checkQueue(topic);
     const { partitionCount } = await partsOf(client).metadata.awaitTopic(topic, { timeoutMs: RUN_TIMEOUT_MS });
     const tickMs = clockOf(this.#context).wallMs();
-    const job = scheduledJob({ queue, topic, partitionCount }, definition, { name, tickMs });
+    const job = tickJob({ queue, topic, partitionCount }, definition, { name, tickMs });
     const producer = client.producer({ deliveryTimeoutMs: RUN_TIMEOUT_MS });
     try {
       const { partition, offset } = await producer.send(topic, { ...job, timestamp: tickMs });
@@ -110,7 +109,7 @@ export class Schedules {
   }
 }
 
-/** The schedules of a declared queue: `queue.schedules`. The workers of the queue make their jobs. */
+/** The schedules of a declared queue: `queue.schedules`. */
 export class QueueSchedules<Key, Value> extends Schedules {
   readonly #context: SchedulesContext & DeclarationParts;
 
@@ -127,7 +126,7 @@ export class QueueSchedules<Key, Value> extends Schedules {
    * `queue.send`
    */
   async set(name: string, options: ScheduleOptions<Key, Value>): Promise<{ readonly changed: boolean }> {
-    const { declared, registrations, setUp, store } = this.#context;
+    const { client, queue, declared, registrations, setUp, store } = this.#context;
     const topic = declared.topic.name;
     const nowMs = clockOf(this.#context).wallMs();
     const settings = scheduleSettings(name, options, nowMs);
@@ -147,6 +146,8 @@ export class QueueSchedules<Key, Value> extends Schedules {
     }
     const failure = await setUp();
     if (failure !== undefined) throw failure;
+    for (const warning of options.cron === undefined ? [] : cronWarnings(options.cron))
+      client.ports.logger.warn('schedule.ambiguous_cron', { queue, schedule: name, cron: options.cron, warning });
     return { changed: await store().set(name, { ...settings, topic, key, value, partitionKey }) };
   }
 }

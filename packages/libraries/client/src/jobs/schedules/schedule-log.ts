@@ -1,10 +1,10 @@
 import { type AbortSignalLike, present, topicNameProblem } from '@moldau/base';
+import { ScheduleTable, scheduleTopicOf } from '@moldau/schedules';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { createTopicIfMissing } from '../../admin/setup/internal-topics.ts';
 import { TopicStore } from '../../admin/store/topic-store.ts';
 import { MoldauError, unlessError } from '../../core/base/errors.ts';
 import { partsOf } from '../../core/cluster/parts-of.ts';
-import { ScheduleTable } from './schedule-table.ts';
 
 /** A declared queue. Its name is that of its share group. */
 export interface QueueName {
@@ -23,11 +23,6 @@ const CONFIGS = {
   // A read to the end must not miss a record because a newer one, beyond that end, has replaced it meanwhile.
   'min.compaction.lag.ms': '60000',
 };
-
-/** Returns the name of the topic with the schedules of a queue. The scheduler's group and transactional id have it too. */
-export function scheduleTopicOf(queue: string): string {
-  return `${queue}.schedules`;
-}
 
 /** A table that follows the topic of a queue's schedules, until the store is closed. */
 export class ScheduleLog {

@@ -1,14 +1,10 @@
 import { bytesEqual, present, type Timer } from '@moldau/base';
+import { type Definition, definitionRecord, isSameTiming, SCHEDULES_MAX, ScheduleTable } from '@moldau/schedules';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { LinkedAbortController, throwIfAborted } from '../../core/base/waiting.ts';
 import { checkScheduleTopic, createScheduleTopic, findScheduleTopic, ScheduleLog } from './schedule-log.ts';
-import { type Definition, definitionRecord } from './schedule-records.ts';
-import { ScheduleTable } from './schedule-table.ts';
-import { isSameTiming } from './ticks.ts';
 
-/** Most schedules of a queue. The scheduler, and each process that changes or lists them, holds all in memory. */
-const SCHEDULES_MAX = 10_000;
 /** Time without a call after which the topic is no longer followed. Until then, a call reads only what is new. */
 const IDLE_MS = 5_000;
 

@@ -1,10 +1,7 @@
+import type { MissedTicks } from '@moldau/schedules';
 import type { DelayText } from '../../core/records/delays.ts';
 
-/**
- * What a schedule does when its oldest due tick is more than a minute late. `once`: one job, for the latest tick. `skip`:
- * jobs only for the ticks of the last minute. `all`: a job for each of the latest 1,000 ticks.
- */
-export type MissedTicks = 'skip' | 'once' | 'all';
+export type { JobSchedule, MissedTicks, ScheduleDescription, SkippedTicks } from '@moldau/schedules';
 
 interface CronOptions {
   /** A cron expression: five fields, six that begin with the seconds, or a name such as `@daily`. */
@@ -32,48 +29,18 @@ export type ScheduleOptions<K, V> = (CronOptions | IntervalOptions) & {
   readonly missed?: MissedTicks | undefined;
 };
 
-/** The first and the last of consecutive ticks that made no job, in Unix ms. */
-export interface SkippedTicks {
-  readonly firstMs: number;
-  readonly lastMs: number;
-}
-
-/** A stored schedule. If its definition cannot be read, it has a `problem`, and no times or job. */
-export interface ScheduleDescription {
-  readonly name: string;
-  readonly cron?: string;
-  readonly timeZone?: string;
-  readonly everyMs?: number;
-  readonly missed?: MissedTicks;
-  readonly key?: Uint8Array | null;
-  readonly value?: Uint8Array | null;
-  /** The first tick that is still to be handled, in Unix ms. It can lie in the past, for example while no worker runs. */
-  readonly nextTickMs: number | undefined;
-  /** The latest tick that made a job, in Unix ms. */
-  readonly lastTickMs: number | undefined;
-  /** The ticks that were skipped most recently. */
-  readonly skipped: SkippedTicks | undefined;
-  /** What is wrong, and what helps. */
-  readonly problem: string | undefined;
-}
-
-/** The schedule that made a job. */
-export interface JobSchedule {
-  readonly name: string;
-  /** The time for which the job was planned, in Unix ms; after `runNow`, the time of that call. */
-  readonly tickMs: number;
-}
-
 /** What a worker does for the schedules of its queue. */
 export interface SchedulerHealth {
   /**
+   * - `brokers`: nothing, because the brokers make the jobs. The other states are those below level 18 of
+   *   `metadata.version`.
    * - `none`: it knows of no schedules.
    * - `denied`: its login may not see whether the queue has schedules.
    * - `standby`: it waits to be elected.
    * - `active`: it makes the jobs of all schedules.
    * - `failing`: it cannot make the jobs of some or all schedules. It keeps trying.
    */
-  readonly state: 'none' | 'denied' | 'standby' | 'active' | 'failing';
+  readonly state: 'brokers' | 'none' | 'denied' | 'standby' | 'active' | 'failing';
   /** Why it is `denied` or `failing`; otherwise empty. */
   readonly reason: string;
 }

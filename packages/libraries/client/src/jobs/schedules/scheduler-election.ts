@@ -1,11 +1,13 @@
 import { Backoff, sleep } from '@moldau/base';
+import { scheduleTopicOf } from '@moldau/schedules';
 import type { BaseClient } from '../../admin/base-client.ts';
+import { askMetadata } from '../../admin/calls/admin-calls.ts';
 import { errorText, MoldauError } from '../../core/base/errors.ts';
 import type { PartitionName } from '../../core/base/partition-name.ts';
 import { abortable, deferred, LinkedAbortController } from '../../core/base/waiting.ts';
 import { partsOf } from '../../core/cluster/parts-of.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
-import { findScheduleTopic, type QueueName, scheduleTopicOf } from './schedule-log.ts';
+import { findScheduleTopic, type QueueName } from './schedule-log.ts';
 import type { SchedulerHealth } from './schedule-types.ts';
 import { Scheduler } from './scheduler.ts';
 
@@ -13,6 +15,8 @@ import { Scheduler } from './scheduler.ts';
 const TOPIC_CHECK_MS = 3_000;
 /** Time between two such requests after one was denied. Each denial leaves a line in the audit log. */
 const DENIED_CHECK_MS = 600_000;
+/** Time between two questions whether the brokers make the ticks. A standby or a restored cluster may have a lower level. */
+const LEVEL_CHECK_MS = 10_000;
 /** Time after which another worker replaces a dead scheduler. */
 const SESSION_TIMEOUT_MS = 10_000;
 /** Time between heartbeats. A scheduler that closes is replaced within it. */
@@ -20,10 +24,10 @@ const HEARTBEAT_INTERVAL_MS = 1_000;
 const RETRY = { msMin: 200, msMax: 10_000 };
 
 /**
- * A worker's part in the schedules of its queue. The workers form a consumer group on the topic of the schedules, and the
- * owner of its partition 0 runs the {@link Scheduler}. States:
+ * A worker's part in the schedules of its queue, while the brokers do not make the ticks. The workers form a consumer group
+ * on the topic of the schedules, and the owner of its partition 0 runs the {@link Scheduler}. States:
  *
- *     none or denied -> standby -> active
+ *     none or denied -> standby -> active, and from each of them -> brokers
  *
  * After a failure, or the loss of the partition, the worker leaves the group and begins again. So another one gets its turn.
  */
@@ -64,18 +68,31 @@ export class SchedulerElection {
     const { logger, timers } = this.#client.ports;
     while (!this.#aborter.aborted) {
       try {
-        if (await this.#lookForTopic()) await this.#takePart();
+        if (await this.#brokersMakeTicks(this.#aborter)) {
+          this.#health = { state: 'brokers', reason: '' };
+          await sleep(timers, LEVEL_CHECK_MS, this.#aborter);
+        } else if (await this.#lookForTopic()) await this.#takePart();
       } catch (err) {
         if (!(err instanceof MoldauError)) throw err;
         if (this.#aborter.aborted) return;
         // The worker itself reports a cluster that cannot be reached.
-        if (this.#health.state !== 'none' || !err.retriable) {
+        if (!['none', 'brokers'].includes(this.#health.state) || !err.retriable) {
           this.#health = { state: 'failing', reason: err.message };
           logger.warn('scheduler.failed', { ...this.#of, err });
         }
         await sleep(timers, this.#backoff.next(), this.#aborter);
       }
     }
+  }
+
+  async #brokersMakeTicks(signal: LinkedAbortController): Promise<boolean> {
+    return (await askMetadata(partsOf(this.#client), { topics: [], brokersOnly: true }, { signal })).makesTicks;
+  }
+
+  /** Resolves when the level is raised, or the term has ended. @throws MoldauError */
+  async #untilBrokersMakeTicks(term: LinkedAbortController): Promise<void> {
+    do await sleep(this.#client.ports.timers, LEVEL_CHECK_MS, term);
+    while (!term.aborted && !(await this.#brokersMakeTicks(term)));
   }
 
   /** Returns whether the queue has a topic of schedules. If not, it first waits for the time of the next look. */
@@ -131,14 +148,13 @@ export class SchedulerElection {
       metadataMaxAgeMs: TOPIC_CHECK_MS,
       listener: { onAssigned, onRevoked: onLost, onLost },
     });
-    // A member must read to stay in its group. The scheduler has a reader of its own, which reports its position.
-    member
-      .run(() => undefined)
-      .catch((cause: unknown) =>
-        term.abort(
-          cause instanceof MoldauError ? cause : new MoldauError('UNKNOWN_SERVER_ERROR', errorText(cause), { cause }),
-        ),
+    const fail = (cause: unknown): void =>
+      term.abort(
+        cause instanceof MoldauError ? cause : new MoldauError('UNKNOWN_SERVER_ERROR', errorText(cause), { cause }),
       );
+    // A member must read to stay in its group. The scheduler has a reader of its own, which reports its position.
+    member.run(() => undefined).catch(fail);
+    this.#untilBrokersMakeTicks(term).then(() => term.abort(deposed), fail);
     try {
       await abortable(member.start(), term);
       if (!member.assignments().some(isFirst)) this.#health = { state: 'standby', reason: '' };

@@ -1,4 +1,15 @@
 import { type AbortSignalLike, LogThrottle, sleep } from '@moldau/base';
+import {
+  CLOCK_RECORD,
+  progressRecord,
+  ROUND_RECORD,
+  ROUND_TIMEOUT_MS,
+  ROUND_WRITE_TIMEOUT_MS,
+  type RoundPart,
+  RoundPlanner,
+  scheduleTopicOf,
+  tickJob,
+} from '@moldau/schedules';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { abortable, delay, throwIfAborted } from '../../core/base/waiting.ts';
@@ -7,23 +18,17 @@ import { partsOf } from '../../core/cluster/parts-of.ts';
 import { type JobTime, jobTimeOf } from '../../core/ports/ports.ts';
 import type { Producer } from '../../core/producer/producer.ts';
 import type { Transaction } from '../../core/transactions/transaction.ts';
-import { type RoundPart, RoundPlanner } from './round-planner.ts';
-import { type QueueName, ScheduleLog, scheduleTopicOf } from './schedule-log.ts';
-import { CLOCK_RECORD, progressRecord, ROUND_RECORD } from './schedule-records.ts';
-import { scheduledJob } from './scheduled-job.ts';
+import { type QueueName, ScheduleLog } from './schedule-log.ts';
 
-/** Longest time for which the open transaction of a dead scheduler holds back later jobs of the queue. */
-const TRANSACTION_TIMEOUT_MS = 5_000;
-/** Maximum time of one write of a round. A job that cannot be written fails before its transaction expires. */
-const WRITE_TIMEOUT_MS = 3_000;
 /** Longest time between two readings of the cluster's clock, which may jump. */
 const CLOCK_AGE_MS_MAX = 5_000;
 /** Pause after a refused job, so that many failing schedules do not fill the logs with aborted records. */
 const REFUSED_PAUSE_MS = 200;
 
 /**
- * Makes the jobs of a queue's schedules while its worker is elected. It learns what it has done only from the committed
- * records, as a successor would. docs/design/queues.md#schedules explains why each tick makes one job.
+ * Makes the jobs of a queue's schedules while its worker is elected, below level 18 of `metadata.version`. It learns what it
+ * has done only from the committed records, as a successor would.
+ * docs/design/queues.md#schedules explains why each tick makes one job.
  */
 export class Scheduler {
   readonly #client: BaseClient;
@@ -50,8 +55,8 @@ export class Scheduler {
     this.#throttle = new LogThrottle(client.ports.timers);
     this.#producer = client.producer({
       transactionalId: scheduleTopicOf(of.queue),
-      transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
-      deliveryTimeoutMs: WRITE_TIMEOUT_MS,
+      transactionTimeoutMs: ROUND_TIMEOUT_MS,
+      deliveryTimeoutMs: ROUND_WRITE_TIMEOUT_MS,
     });
   }
 
@@ -144,7 +149,7 @@ export class Scheduler {
     const { store, table } = this.#log;
     const { queue, topic } = this.#of;
     const scheduleTopic = scheduleTopicOf(queue);
-    const limits = { timeoutMs: WRITE_TIMEOUT_MS, signal: this.#signal };
+    const limits = { timeoutMs: ROUND_WRITE_TIMEOUT_MS, signal: this.#signal };
     const { partitionCount } = await partsOf(this.#client).metadata.awaitTopic(topic, limits);
     // The plan includes each change before this record. The writer of a later change waits for the end of the transaction.
     const { offset } = await transaction.send(scheduleTopic, ROUND_RECORD);
@@ -154,7 +159,7 @@ export class Scheduler {
     const parts = this.#planner.plan();
     const jobs = parts.flatMap((part) =>
       part.ticksMs.map((tickMs) => {
-        const job = scheduledJob({ queue, topic, partitionCount }, part.definition, { name: part.name, tickMs });
+        const job = tickJob({ queue, topic, partitionCount }, part.definition, { name: part.name, tickMs });
         // A failed record also makes the transaction throw. A worker without the right to write gives way to another one.
         return transaction.send(topic, { ...job, timestamp: table.clockMs }).catch((error: unknown) => {
           if (!(error instanceof MoldauError) || error.code === 'TOPIC_AUTHORIZATION_FAILED') throw error;

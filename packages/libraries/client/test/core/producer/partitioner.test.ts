@@ -1,7 +1,7 @@
 import { utf8Encode } from '@moldau/base';
+import { murmur2 } from '@moldau/records';
 import { SimRandom } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
-import { murmur2 } from '../../../src/core/producer/murmur2.ts';
 import { StickyPartition } from '../../../src/core/producer/partitioner.ts';
 import { partitionOfKey } from '../../../src/index.ts';
 

@@ -1,9 +1,7 @@
 import { sized } from '@moldau/sim-host/test-tier';
 import { type Cluster, startCluster } from '@moldau/testing';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
-  type AclOperation,
-  type AclResourceType,
   type Client,
   type DeclaredQueue,
   defineQueue,
@@ -37,7 +35,12 @@ function work(queue: DeclaredQueue<string, string, string, string>) {
   const worker = client.worker(queue, { concurrency: 100 }, (job) => jobs.push(job));
   const hours = (name: string): number[] =>
     jobs.flatMap(({ schedule }) => (schedule?.name === name ? [(schedule.tickMs - dayMs) / HOUR_MS] : []));
-  return { jobs, hours, health: () => worker.health().schedules };
+  const problem = async (): Promise<string | undefined> => {
+    const all = await client.admin().describeProblems();
+    const found = all.find(({ kind, subject }) => kind === 'schedule-overdue' && subject?.name === queue.name);
+    return found && `${found.summary}: ${found.cause}`;
+  };
+  return { jobs, hours, problem, health: () => worker.health().schedules };
 }
 
 describe('schedules', { timeout: 60_000 }, () => {
@@ -47,7 +50,7 @@ describe('schedules', { timeout: 60_000 }, () => {
     const { hours, health } = work(mails);
     const nightly = { cron: '0 11 * * *', timeZone: 'Asia/Tokyo', value: 'v' };
     for (const missed of ['all', 'once', 'skip'] as const) await schedules.set(missed, { ...nightly, missed });
-    await expect.poll(health, SOON).toEqual({ state: 'active', reason: '' });
+    await expect.poll(health, SOON).toEqual({ state: 'brokers', reason: '' });
     await cluster.clock.advance(1.5 * HOUR_MS);
     await expect.poll(() => ['all', 'once', 'skip'].map(hours), SOON).toEqual([[2], [2], [2]]);
     expect(await schedules.set('once', nightly)).toEqual({ changed: false });
@@ -67,6 +70,8 @@ describe('schedules', { timeout: 60_000 }, () => {
   test('keep their due ticks through a new value, but not through new times or a removal', async () => {
     const changes = defineQueue('changes', { value: string() });
     const { schedules } = client.queue(changes);
+    // Ticks wait behind a job that has no worker.
+    await client.queue(changes).send('first');
     const hourly = { every: '1h', value: 'old', missed: 'all' } as const;
     await Promise.all(['gone', 'back', 'times', 'value'].map((name) => schedules.set(name, hourly)));
     await cluster.clock.advance(2 * HOUR_MS);
@@ -92,21 +97,18 @@ describe('schedules', { timeout: 60_000 }, () => {
     await schedules.set('large', { ...hourly, value: 'v'.repeat(3_000) });
     await schedules.set('small', hourly);
     await cluster.clock.advance(HOUR_MS);
-    const { hours, health } = work(faults);
+    const { hours, problem } = work(faults);
     await expect.poll(() => hours('small'), SOON).toEqual([1]);
-    expect(health()).toEqual({
-      state: 'failing',
-      reason: expect.stringContaining('schedule large: its job was refused'),
-    });
+    await expect.poll(problem, SOON).toMatch(/^schedule large .*: its job was refused/);
     await client
       .producer({ key: string(), value: string() })
       .send(schedules.topic, { key: 'schedule/small', value: '{' });
     await schedules.set('large', hourly);
     await cluster.clock.advance(HOUR_MS);
     await expect.poll(() => hours('large'), SOON).toEqual([1, 2]);
-    await expect.poll(() => health()?.reason, SOON).toMatch(/^schedule small: its definition cannot be read/);
+    await expect.poll(problem, SOON).toMatch(/^schedule small .*: its definition cannot be read/);
     await schedules.set('small', hourly);
-    await expect.poll(() => [hours('small'), health()?.state], SOON).toEqual([[1, 2], 'active']);
+    await expect.poll(async () => [hours('small'), await problem()], SOON).toEqual([[1, 2], undefined]);
   });
 
   test('wait while their queue is full', async () => {
@@ -116,10 +118,10 @@ describe('schedules', { timeout: 60_000 }, () => {
     await queue.pause();
     await expect.poll(() => queue.send('v'.repeat(2_000)).catch(String), SOON).toContain('queue is full');
     await cluster.clock.advance(2 * HOUR_MS);
-    const { hours, health } = work(full);
-    await expect.poll(() => health()?.reason, SOON).toMatch(/^schedule a: .*queue is full/);
+    const { hours, problem } = work(full);
+    await expect.poll(problem, SOON).toMatch(/^schedule a .*queue is full/);
     await queue.resume();
-    await expect.poll(() => [hours('a'), health()?.state], SOON).toEqual([[1, 2], 'active']);
+    await expect.poll(async () => [hours('a'), await problem()], SOON).toEqual([[1, 2], undefined]);
   });
 
   test('run at once by the name of their queue, and only for that queue of a shared topic', async () => {
@@ -142,11 +144,23 @@ describe('schedules', { timeout: 60_000 }, () => {
     const { schedules } = client.queue(renewed);
     const { hours, health } = work(renewed);
     await schedules.set('old', { every: '1h', value: 'v' });
-    await expect.poll(() => health()?.state, SOON).toBe('active');
+    await expect.poll(() => health()?.state, SOON).toBe('brokers');
     await client.admin().deleteTopics([schedules.topic]);
     await schedules.set('new', { every: '1h', value: 'v' });
     await cluster.clock.advance(HOUR_MS);
     await expect.poll(() => ['old', 'new'].map(hours), SOON).toEqual([[], [1]]);
+  });
+
+  test('warn of a cron expression that other tools read differently', async () => {
+    const warn = vi.spyOn(client.ports.logger, 'warn');
+    const { schedules } = client.queue(defineQueue('ported', { value: string() }));
+    await schedules.set('noon', { cron: '0 12 * * ? *', value: 'v' });
+    const warning = expect.stringContaining('AWS');
+    expect(warn).toHaveBeenCalledWith(
+      'schedule.ambiguous_cron',
+      expect.objectContaining({ schedule: 'noon', warning }),
+    );
+    expect(await schedules.list()).toMatchObject([{ warnings: [warning] }]);
   });
 
   test('refuse what cannot work', async () => {
@@ -188,30 +202,4 @@ describe('schedules', { timeout: 60_000 }, () => {
     await expect.poll(() => jobs.length, SOON).toBe(names.length);
     expect(jobs.map(({ schedule }) => schedule?.name).sort()).toEqual(names.sort());
   });
-});
-
-test('schedules: a worker without a right says so, handles other jobs, and loses no tick', {
-  timeout: 60_000,
-}, async () => {
-  const settings = { 'authorizer.class.name': 'StandardAuthorizer', 'allow.everyone.if.no.acl.found': true };
-  await using guarded = await startCluster({ settings });
-  client = guarded.client();
-  const admin = client.admin();
-  const rights = defineQueue('rights', { value: string() });
-  await client.queue(rights).schedules.set('a', { every: '10m', value: 'v', missed: 'all' });
-  const tickMs = (await client.schedules('rights').list())[0]?.nextTickMs;
-  const acl = (principal: string, resourceType: AclResourceType, operation: AclOperation) =>
-    admin.createAcls([{ principal, resourceType, operation, resourceName: 'rights.schedules' }]);
-  for (const type of ['topic', 'group', 'transactional-id'] as const) await acl('User:other', type, 'all');
-  const { jobs, health } = work(rights);
-  await client.queue(rights).send('sent');
-  await expect.poll(() => [jobs.length, health()?.state], SOON).toEqual([1, 'denied']);
-  await acl('User:*', 'topic', 'read');
-  await acl('User:*', 'topic', 'write');
-  await guarded.clock.advance(600_000);
-  await expect.poll(() => health()?.reason, SOON).toMatch(/group rights.schedules/);
-  await acl('User:*', 'group', 'read');
-  await expect.poll(() => health()?.reason, SOON).toMatch(/transactional-id rights.schedules/);
-  await acl('User:*', 'transactional-id', 'write');
-  await expect.poll(() => jobs[1]?.schedule, SOON).toEqual({ name: 'a', tickMs });
 });

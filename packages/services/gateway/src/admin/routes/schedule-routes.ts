@@ -72,6 +72,7 @@ function scheduleData(schedule: ScheduleDescription, { key, value }: DecodedReco
     next_tick_ms: schedule.nextTickMs ?? null,
     last_tick_ms: schedule.lastTickMs ?? null,
     problem: schedule.problem ?? null,
+    warnings: [...schedule.warnings],
     key,
     value,
   };

@@ -60,6 +60,7 @@ const Schedule = DecodedRecord.pick({ key: true, value: true })
     next_tick_ms: Long.nullable(),
     last_tick_ms: Long.nullable(),
     problem: z.string().nullable(),
+    warnings: z.array(z.string()),
   })
   .openapi('Schedule');
 export type Schedule = z.infer<typeof Schedule>;

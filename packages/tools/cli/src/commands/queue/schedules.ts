@@ -28,7 +28,8 @@ const SCHEDULE: readonly Column<ReturnType<typeof rowOf>>[] = [
 
 export async function listSchedules(context: Context, queue: string): Promise<number> {
   const { all } = await readSchedules(context, queue);
-  for (const { name, problem } of all) if (problem !== undefined) context.warn(`schedule ${name}: ${problem}`);
+  for (const { name, problem, warnings } of all)
+    for (const text of [problem ?? [], warnings].flat()) context.warn(`schedule ${name}: ${text}`);
   return await context.show({ kind: 'ScheduleList', items: all.map(rowOf), columns: SCHEDULE });
 }
 

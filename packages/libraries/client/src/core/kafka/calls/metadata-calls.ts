@@ -73,6 +73,7 @@ function infoOf({ clusterId, controllerId, brokers, topics }: KafkaMetadata): Me
     clusterId: clusterId ?? '',
     controllerId,
     restoreId: '',
+    makesTicks: false,
     brokers: brokers.map(({ nodeId, rack, ...endpoint }) => {
       const address = formatAddress(endpoint);
       const names = {

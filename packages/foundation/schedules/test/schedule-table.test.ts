@@ -1,8 +1,8 @@
 import { present, utf8Encode } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
-import { RoundPlanner } from '../../../src/jobs/schedules/round-planner.ts';
-import { definitionRecord, progressRecord } from '../../../src/jobs/schedules/schedule-records.ts';
-import { ScheduleTable } from '../../../src/jobs/schedules/schedule-table.ts';
+import { RoundPlanner } from '../src/round-planner.ts';
+import { definitionRecord, progressRecord } from '../src/schedule-records.ts';
+import { ScheduleTable } from '../src/schedule-table.ts';
 import { unixMsOf } from './unix-ms.ts';
 
 // Samples of version 1. Every later client must read them.
@@ -27,6 +27,7 @@ describe('the table of schedules', () => {
     const table = tableOf(['progress/a/b', PROGRESS, 1], ['schedule/a/b', NIGHTLY, 2], ['other', '?', 3]);
     expect(table.describe('a/b', 0)).toEqual({
       name: 'a/b',
+      warnings: [],
       cron: '0 2 * * *',
       timeZone: 'Europe/Prague',
       missed: 'once',
@@ -75,6 +76,7 @@ describe('the table of schedules', () => {
     expect(tableOf(['schedule/a', value, 0]).describe('a', 0)).toEqual({
       name: 'a',
       problem: expect.stringContaining(problem),
+      warnings: [],
     });
   });
 });

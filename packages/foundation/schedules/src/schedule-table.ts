@@ -1,9 +1,14 @@
 import { getOrCreate, type Timers, yieldToIo } from '@moldau/base';
-import type { Message } from '../../core/records/record.ts';
+import type { RecordData } from '@moldau/records';
+import { cronWarnings } from './cron-warnings.ts';
 import { type Definition, decodeDefinition, decodeKey, decodeProgress, type Progress } from './schedule-records.ts';
 import type { ScheduleDescription } from './schedule-types.ts';
 import { isSameTiming, LATE_MS_MAX, tickAfter } from './ticks.ts';
 
+/** Most schedules of a queue. The scheduler, and each process that changes or lists them, holds all in memory. */
+export const SCHEDULES_MAX = 10_000;
+/** Estimated memory of a definition or a progress, besides the bytes of its record. */
+const ENTRY_BYTES = 500;
 /** Number of next ticks that are computed before other work of the process gets a turn. */
 const TICKS_PER_TURN = 200;
 
@@ -13,14 +18,19 @@ export class ScheduleTable {
   clockMs = 0;
   /** A counter that rises whenever a definition is written. */
   revision = 0;
+  /** An estimate of the table's memory. */
+  bytes = 0;
+  /** That estimate for each definition and progress, by its key. */
+  readonly #sizes = new Map<string, number>();
   /** The definitions by name. A string in place of one says why it cannot be read. */
   readonly #definitions = new Map<string, (Definition & { readonly sinceMs: number }) | string>();
   readonly #progress = new Map<string, Progress & { readonly damage?: string }>();
   readonly #nextTicksMs = new Map<string, number>();
 
-  apply({ key, value, timestamp }: Pick<Message, 'key' | 'value' | 'timestamp'>): void {
+  apply({ key, value, timestamp }: Pick<RecordData, 'key' | 'value'> & { readonly timestamp: number }): void {
     const { kind, name } = decodeKey(key);
     this.#nextTicksMs.delete(name);
+    if (kind === 'schedule' || kind === 'progress') this.#measure(`${kind}/${name}`, value);
     if (kind === 'clock') this.clockMs = timestamp;
     else if (kind === 'schedule') this.#define(name, value && decodeDefinition(value), timestamp);
     else if (kind === 'progress') this.#advance(name, value && decodeProgress(value), timestamp);
@@ -29,7 +39,8 @@ export class ScheduleTable {
   /** Forgets all schedules, before the records are applied again. */
   clear(): void {
     this.revision++;
-    for (const each of [this.#definitions, this.#progress, this.#nextTicksMs]) each.clear();
+    this.bytes = 0;
+    for (const each of [this.#sizes, this.#definitions, this.#progress, this.#nextTicksMs]) each.clear();
   }
 
   get size(): number {
@@ -68,7 +79,8 @@ export class ScheduleTable {
     const unknown = this.names().filter((name) => !this.#nextTicksMs.has(name));
     for (const [index, name] of unknown.entries()) {
       if (index > 0 && index % TICKS_PER_TURN === 0) await yieldToIo(timers);
-      this.nextTickMs(name);
+      // An expression that matches no date searches the whole calendar.
+      if (this.definition(name) !== undefined && this.nextTickMs(name) === Infinity) await yieldToIo(timers);
     }
   }
 
@@ -92,8 +104,7 @@ export class ScheduleTable {
     const definition = this.definition(name);
     const progress = this.progress(name);
     const nextTickMs = this.nextTickMs(name);
-    const overdue =
-      'its next tick is overdue: start a worker of the queue, or see health().schedules of its running workers';
+    const overdue = 'its next tick is overdue: start a worker of the queue, or ask moldau why';
     return {
       name,
       ...(definition && {
@@ -106,7 +117,15 @@ export class ScheduleTable {
       lastTickMs: progress?.lastTickMs,
       skipped: progress?.skipped,
       problem: this.damage(name) ?? (nowMs - nextTickMs > LATE_MS_MAX ? overdue : undefined),
+      warnings: definition !== undefined && 'cron' in definition.timing ? cronWarnings(definition.timing.cron) : [],
     };
+  }
+
+  #measure(key: string, value: Uint8Array | null): void {
+    const bytes = value === null ? 0 : ENTRY_BYTES + 2 * key.length + value.length;
+    this.bytes += bytes - (this.#sizes.get(key) ?? 0);
+    if (value === null) this.#sizes.delete(key);
+    else this.#sizes.set(key, bytes);
   }
 
   #define(name: string, definition: Definition | string | null, appendMs: number): void {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { dueTicks, type Timing, tickAfter } from '../../../src/jobs/schedules/ticks.ts';
+import { dueTicks, type Timing, tickAfter } from '../src/ticks.ts';
 import { unixMsOf } from './unix-ms.ts';
 
 const QUARTER_MS = 900_000;

@@ -24,6 +24,10 @@ interface Refusal {
   readonly reason: string;
 }
 
+/** Longest time for which the open round of a dead scheduler holds back later jobs of the queue. */
+export const ROUND_TIMEOUT_MS = 5_000;
+/** Maximum time of one write of a round. A job that cannot be written fails before its transaction expires. */
+export const ROUND_WRITE_TIMEOUT_MS = 3_000;
 /** Most schedules in one round. Workers get no later job while its transaction is open. */
 const ROUND_SCHEDULES_MAX = 256;
 /** A round takes no further schedule when it has this many jobs. */
@@ -58,9 +62,13 @@ export class RoundPlanner {
     return this.#table.names().reduce((earliest, name) => Math.min(earliest, this.#dueMs(name)), Infinity);
   }
 
-  /** Returns the parts of a round at the latest reading of the cluster's clock. */
-  plan(): readonly RoundPart[] {
-    const due = this.#table.names().filter((name) => this.#dueMs(name) <= this.#table.clockMs);
+  /** Returns the schedules that are due at the latest reading of the cluster's clock. */
+  due(): readonly string[] {
+    return this.#table.names().filter((name) => this.#dueMs(name) <= this.#table.clockMs);
+  }
+
+  /** Returns the parts of a round. @param due some of the result of {@link due} */
+  plan(due: readonly string[] = this.due()): readonly RoundPart[] {
     const refusals = due.reduce((least, name) => Math.min(least, this.#refusalCount(name)), Infinity);
     const chosen = due
       .filter((name) => this.#refusalCount(name) === refusals)

@@ -1,8 +1,19 @@
+import { assert, type PartitionId } from '@moldau/base';
+
 // MurmurHash2 with 32 bits and the seed of Kafka's clients: equal keys must go to the same partition, whichever client
 // writes them.
 const SEED = 0x9747b28c;
 const MULTIPLIER = 0x5bd1e995;
 const SHIFT = 24;
+
+/**
+ * Returns the partition of a key, with the algorithm of Kafka's clients: the sign bit of the hash is dropped, not
+ * folded.
+ */
+export function partitionOfKey(key: Uint8Array, partitionCount: number): PartitionId {
+  assert(partitionCount > 0, 'a topic has partitions');
+  return (murmur2(key) & 0x7fffffff) % partitionCount;
+}
 
 /** Returns the hash as an unsigned number. */
 export function murmur2(bytes: Uint8Array): number {

@@ -52,9 +52,35 @@ export interface ScheduleRecord {
 }
 
 const VERSION = 1;
+/** Largest value that is parsed. That of `schedules.set` is smaller, also with a partition key as long as its key. */
+const VALUE_BYTES_MAX = 65_536;
+const TOPIC_SUFFIX = '.schedules';
 
 export const CLOCK_RECORD: ScheduleRecord = record('clock', {});
 export const ROUND_RECORD: ScheduleRecord = record('round', {});
+
+/** Returns the name of the topic with the schedules of a queue. The scheduler's group and transactional id have it too. */
+export function scheduleTopicOf(queue: string): string {
+  return queue + TOPIC_SUFFIX;
+}
+
+/** Whether a topic has a name under which it can keep the schedules of a queue. */
+export function isScheduleTopic(topic: string): boolean {
+  return topic.endsWith(TOPIC_SUFFIX);
+}
+
+/** Returns the topic to which a record would send jobs; undefined if it is no definition. */
+export function jobTopicOf({
+  key,
+  value,
+}: {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+}): string | undefined {
+  if (decodeKey(key).kind !== 'schedule') return undefined;
+  const read = decode(value, (fields) => ({ topic: text(fields, 'topic') }));
+  return typeof read === 'string' ? undefined : read.topic;
+}
 
 /** Returns the record that stores a definition; with null, the one that deletes it. */
 export function definitionRecord(name: string, definition: Definition | null): ScheduleRecord {
@@ -122,12 +148,13 @@ function record(key: string, fields: object | null): ScheduleRecord {
 }
 
 function decode<T>(value: Uint8Array, read: (fields: Fields) => T): T | string {
+  if (value.length > VALUE_BYTES_MAX) return `it has more than ${VALUE_BYTES_MAX} bytes`;
   try {
     const json = parsePlainJson(utf8Decode(value));
     const fields: Fields = new Map(typeof json === 'object' && json !== null ? Object.entries(json) : []);
     const version = fields.get('version');
     if (typeof version !== 'number') throw invalidField('version');
-    return version === VERSION ? read(fields) : `it has version ${version}, and this client knows only ${VERSION}`;
+    return version === VERSION ? read(fields) : `it has version ${version}, but only ${VERSION} is known`;
   } catch (error) {
     if (error instanceof MalformedBytesError || error instanceof JsonError) return error.message;
     throw error;
