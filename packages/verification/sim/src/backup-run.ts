@@ -87,8 +87,12 @@ export class BackupRun {
     world.ghost.tierCoverage.healings++;
   }
 
-  /** Called when the faults have ended, or in a seed that heals, when the brokers have stopped. */
-  async restore(): Promise<void> {
+  /**
+   * Called when the faults have ended, or in a seed that heals, when the brokers have stopped.
+   *
+   * @param resume is the first to use the restored cluster
+   */
+  async restore(resume?: (restored: World, point: PointGhost) => Promise<void>): Promise<void> {
     const [first, { ending, forksForeign }] = [this.#world, this.#plan];
     const { tierCoverage } = first.ghost;
     if (!this.#plan.heals) await awaitPoint(first, this.#loadMs + LOAD_MS_MIN);
@@ -105,6 +109,7 @@ export class BackupRun {
     if (ending === 'drill') await awaitDrillGarbageCollections({ first, second: world });
     if (ending === 'retirement') await retire(world, point.image.storeId);
     await awaitWhole(world);
+    await resume?.(world, point);
     await useHeirs(world);
     const second = world.ghost.tierCoverage;
     for (const name of ['inheritedRecords', 'inheritedReads', 'restoredOffsets', 'foreignForks'] as const)

@@ -18,8 +18,9 @@ import { serveJobs } from './command/worker.ts';
 import { addCoverage, type Coverage, emptyCoverage, shortfalls, sumsBelow } from './coverage.ts';
 import { emptyJobCoverage, JOB_SUMS_MIN } from './jobs/job-coverage.ts';
 import { emptyLossCoverage, LOSS_SUMS_MIN } from './mixed/losses/loss-coverage.ts';
-import { mixWithAbsence, mixWithLoss } from './mixed/mix.ts';
+import { type Mix, mixWithAbsence, mixWithLoss, mixWithQueues } from './mixed/mix.ts';
 import { Pairs } from './mixed/pairs.ts';
+import { emptyQueueCoverage, QUEUE_SUMS_MIN } from './mixed/queues/queue-coverage.ts';
 import { FAULT_KINDS, mayDraw, TIERED_FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
 import type { PartitionCounts } from './run-seed.ts';
@@ -43,8 +44,13 @@ const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 function jobOf(command: Command, seed: number): Job {
   const { only, planted, isTiered, isMixed, hasUnits, hasJobs, isLasting } = command;
-  const mix = command.hasAbsences ? mixWithAbsence(seed) : command.hasLosses ? mixWithLoss(seed) : command.mix;
-  return { seed, only, planted, isTiered, isMixed, hasUnits, hasJobs, isLasting, mix };
+  return { seed, only, planted, isTiered, isMixed, hasUnits, hasJobs, isLasting, mix: mixOf(command, seed) };
+}
+
+function mixOf({ hasAbsences, hasLosses, hasQueues, mix }: Command, seed: number): Mix | undefined {
+  if (hasAbsences) return mixWithAbsence(seed);
+  if (hasLosses) return mixWithLoss(seed);
+  return hasQueues ? mixWithQueues(seed) : mix;
 }
 
 function isOfOneKind({ isTiered, isMixed, hasUnits, hasJobs, isLasting }: Command): boolean {
@@ -98,6 +104,7 @@ async function runMany(command: Command): Promise<boolean> {
   const tiered = { total: emptyTierCoverage(), count: 0 };
   const jobs = { total: emptyJobCoverage(), count: 0 };
   const losses = { total: emptyLossCoverage(), count: 0 };
+  const queues = { total: emptyQueueCoverage(), count: 0 };
   const pairs = new Pairs();
   const hasTiered = command.isTiered || command.kind === 'nightly';
   const kinds =
@@ -116,7 +123,11 @@ async function runMany(command: Command): Promise<boolean> {
     planted: command.planted,
     workers: command.workers,
     onResult: (done) => {
-      const { failure, coverage, tierCoverage, lossCoverage, isThin } = done.result;
+      const { failure, coverage, tierCoverage, lossCoverage, queueCoverage, isThin } = done.result;
+      if (queueCoverage !== undefined) {
+        addCoverage(queues.total, queueCoverage);
+        queues.count++;
+      }
       if (lossCoverage !== undefined) {
         addCoverage(losses.total, lossCoverage);
         losses.count++;
@@ -155,6 +166,7 @@ async function runMany(command: Command): Promise<boolean> {
   }
   if (pairs.seedCount > 0) say(pairs.describe());
   if (losses.count > 0) say(`${losses.count} seeds with losses met: ${describeCoverage(losses.total)}`);
+  if (queues.count > 0) say(`${queues.count} mixed seeds with queues met: ${describeCoverage(queues.total)}`);
   if (jobs.count > 0) say(`${jobs.count} seeds with jobs met: ${describeCoverage(jobs.total)}`);
   say(describePartitions(partitions));
   if (thin > 0) say(`${thin} seeds met too little to count`);
@@ -170,6 +182,7 @@ async function runMany(command: Command): Promise<boolean> {
           ...pairs.shortfalls(),
           ...sumsBelow(TIER_SUMS_MIN, tiered.total, tiered.count),
           ...sumsBelow(LOSS_SUMS_MIN, losses.total, losses.count),
+          ...sumsBelow(QUEUE_SUMS_MIN, queues.total, queues.count),
           ...sumsBelow(JOB_SUMS_MIN, jobs.total, jobs.count),
         ];
   for (const each of missing) say(`FAILED coverage: ${each}`);

@@ -243,7 +243,7 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly backups?: BackupPlan;
   /** Features and operator actions. Only mixed seeds have them. */
   readonly mix?: Mix;
-  /** Only seeds with jobs have it. */
+  /** Only seeds with jobs, and mixed ones with queues. */
   readonly jobs?: JobPlan;
   /** Only seeds with lasting faults have it. */
   readonly lasting?: LastingPlan;
@@ -301,7 +301,7 @@ export function drawOptions(seed: number, only?: readonly FaultKind[], isTiered 
 }
 
 /** Returns the options of the cluster that a tiered seed restores. Its faults are dense, because a restore is short. */
-export function restoredOptions(first: SimOptions): SimOptions {
+export function restoredOptions({ jobs, ...first }: SimOptions): SimOptions {
   const random = new SimRandom(first.seed).fork('restore');
   const kinds = [RESTORE_FAULT_KINDS, BUCKET_FAULT_KINDS].flatMap(
     (all) => (random.chance(RESTORE_FAULT_SHARE) && pick(random, all)) || [],

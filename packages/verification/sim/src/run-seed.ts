@@ -20,6 +20,7 @@ import { runQueues } from './jobs/run-queues.ts';
 import { type LastingOutcome, LastingPhase } from './lasting/lasting-phase.ts';
 import type { LossCoverage } from './mixed/losses/loss-coverage.ts';
 import { hasLoss, type Mix } from './mixed/mix.ts';
+import { type QueueCoverage, queueCoverageOf } from './mixed/queues/queue-coverage.ts';
 import { runMixed } from './mixed/run-mixed.ts';
 import { Stage } from './mixed/stage.ts';
 import type { FaultKind, SimOptions } from './options.ts';
@@ -94,6 +95,8 @@ export interface SeedResult {
   readonly mixed?: Mix;
   /** Only of a mixed seed with a loss. */
   readonly lossCoverage?: LossCoverage;
+  /** Only of a mixed seed with queues. */
+  readonly queueCoverage?: QueueCoverage;
   /** Only of a seed with jobs. */
   readonly jobCoverage?: JobCoverage;
   /** Only of a seed with lasting faults. */
@@ -117,8 +120,8 @@ export async function runSeed(options: SimOptions, surroundings: SeedHooks = {})
   const stage = options.mix && new Stage(world, options.mix);
   const lasting = options.lasting && new LastingPhase(world, options.lasting);
   try {
-    if (options.jobs !== undefined) await runQueues(world, options.jobs);
-    else await (stage === undefined ? runWorld(world, lasting) : runMixed(stage));
+    if (stage !== undefined) await runMixed(stage);
+    else await (options.jobs === undefined ? runWorld(world, lasting) : runQueues(world, options.jobs));
     await surroundings.beforeVerdict?.();
     world.check();
   } catch (error) {
@@ -143,10 +146,15 @@ function metByKind(
   world: World,
   stage: Stage | undefined,
   lasting: LastingPhase | undefined,
-): Pick<SeedResult, 'isThin' | 'lasting' | 'mixed' | 'lossCoverage' | 'jobCoverage' | 'tierCoverage'> {
+): Pick<
+  SeedResult,
+  'isThin' | 'lasting' | 'mixed' | 'lossCoverage' | 'queueCoverage' | 'jobCoverage' | 'tierCoverage'
+> {
   const { options, ghost, coverage } = world;
   if (stage && hasLoss(stage.mix))
     return { mixed: stage.met(), lossCoverage: stage.losses, isThin: !hasLoss(stage.met()) };
+  if (stage?.has('queues'))
+    return { mixed: stage.met(), queueCoverage: queueCoverageOf(ghost.jobs), isThin: !stage.effects.has('queues') };
   if (stage) return { mixed: stage.met(), isThin: stage.met().length < 2 };
   if (lasting) return { lasting: lasting.outcome, isThin: lasting.outcome.judgedCount === 0 };
   if (options.jobs) return { jobCoverage: jobCoverageOf(world), isThin: !isEnoughForJobs(world) };

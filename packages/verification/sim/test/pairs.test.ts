@@ -19,7 +19,7 @@ test('pairs: the table counts each pair, and each item alone', () => {
   pairs.add(['tiering', 'backups']);
   pairs.add(['backups', 'compaction']);
   const [title, , ...rows] = pairs.describe().split('\n');
-  expect(title).toBe('2 of 136 pairs met in 2 mixed seeds:');
+  expect(title).toBe('2 of 153 pairs met in 2 mixed seeds:');
   expect(rows.slice(0, 3).map((row) => row.trim().replace(/ +/g, ' '))).toEqual([
     '1 tiering 1',
     '2 backups 1 2',

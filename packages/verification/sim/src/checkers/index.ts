@@ -18,11 +18,15 @@ import { oneOwner } from './groups/one-owner.ts';
 import { sharedUntilAcknowledged } from './groups/shared-until-acknowledged.ts';
 import { staleEpochsAreRejected } from './groups/stale-epochs-are-refused.ts';
 import { cancelledStaysCancelled } from './jobs/cancelled-stays-cancelled.ts';
+import { idsLast } from './jobs/ids-last.ts';
 import { keysInOrder } from './jobs/keys-in-order.ts';
 import { noJobIsLost } from './jobs/no-job-is-lost.ts';
 import { noneIsEarly } from './jobs/none-is-early.ts';
 import { oneJobPerId } from './jobs/one-job-per-id.ts';
 import { oneJobPerTick } from './jobs/one-job-per-tick.ts';
+import { startsOnce } from './jobs/starts-once.ts';
+import { startsPromptly } from './jobs/starts-promptly.ts';
+import { takeoverFinishesJobs } from './jobs/takeover-finishes-jobs.ts';
 import { atLeastOneResult } from './loops/at-least-one-result.ts';
 import { atMostOneResult } from './loops/at-most-one-result.ts';
 import { completeDeadLetters } from './loops/complete-dead-letters.ts';
@@ -149,6 +153,10 @@ export const JOB_INVARIANTS: readonly Invariant[] = [
   noJobIsLost,
   noneIsEarly,
   cancelledStaysCancelled,
+  startsPromptly,
+  startsOnce,
+  idsLast,
+  takeoverFinishesJobs,
 ];
 
 /**

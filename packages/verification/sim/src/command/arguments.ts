@@ -31,6 +31,8 @@ export interface Command {
   readonly hasAbsences: boolean;
   /** Whether each mixed seed loses a controller's disk, a broker or the quorum. */
   readonly hasLosses: boolean;
+  /** Whether each mixed seed has declared queues. */
+  readonly hasQueues: boolean;
   readonly hasUnits: boolean;
   readonly hasJobs: boolean;
   readonly isLasting: boolean;
@@ -72,6 +74,7 @@ and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS
      --mixed             let random features and operator actions meet on one topic, and count the pairs
      --absences          mixed seeds in which a broker and a copier stay away for longer than every retention
      --losses            mixed seeds that lose a controller's disk, a broker for good, or the quorum
+     --queues            mixed seeds with declared queues: a deploy, restarts, and often a failover or a restore
      --with ITEM[,ITEM]  with --mixed: exactly these, actions in this order: ${MIX_ITEMS.join(', ')}
      --workers N         run N seeds at a time, instead of one per core`;
 
@@ -94,7 +97,10 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   const isTiered = values.tiered ?? false;
   const hasAbsences = values.absences ?? false;
   const hasLosses = values.losses ?? false;
-  const isMixed = values.mixed ?? (hasAbsences || hasLosses);
+  const hasQueues = values.queues ?? false;
+  const isMixed = values.mixed ?? (hasAbsences || hasLosses || hasQueues);
+  if (hasQueues && (hasAbsences || hasLosses || values.with !== undefined))
+    throw new UsageError('--queues does not go with --absences, --losses or --with: name queues in --with');
   if (hasLosses && (hasAbsences || values.with !== undefined))
     throw new UsageError('--losses does not go with --absences or --with: name the actions in --with');
   if (hasAbsences && values.with !== undefined)
@@ -105,7 +111,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   if (isMixed && hasUnits) throw new UsageError('--units does not go with --mixed');
   const hasJobs = values.jobs ?? false;
   if (hasJobs && (isTiered || isMixed || hasUnits))
-    throw new UsageError('--jobs does not go with --tiered, --mixed or --units');
+    throw new UsageError('--jobs does not go with --tiered, --mixed or --units: --queues runs mixed seeds with jobs');
   const isLasting = values.lasting ?? false;
   if (isLasting && (isTiered || isMixed || hasUnits || hasJobs))
     throw new UsageError('--lasting does not go with --tiered, --mixed, --units or --jobs');
@@ -117,6 +123,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
     isMixed,
     hasAbsences,
     hasLosses,
+    hasQueues,
     mix: values.with === undefined ? undefined : mixItems(values.with),
     workers:
       values.workers === undefined ? undefined : positive('workers', String(wholeNumber('workers', values.workers))),
@@ -156,6 +163,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
         values.mixed,
         values.absences,
         values.losses,
+        values.queues,
         values.units,
         values.jobs,
         values.lasting,
@@ -203,6 +211,7 @@ type Values = Readonly<
         | 'mixed'
         | 'absences'
         | 'losses'
+        | 'queues'
         | 'units'
         | 'jobs'
         | 'lasting',
@@ -230,6 +239,7 @@ function parse(args: readonly string[]): { readonly values: Values } {
     mixed: flag,
     absences: flag,
     losses: flag,
+    queues: flag,
     units: flag,
     jobs: flag,
     lasting: flag,

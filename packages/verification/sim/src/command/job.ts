@@ -1,5 +1,5 @@
 import { emptyCoverage } from '../coverage.ts';
-import { jobOptions } from '../job-plan.ts';
+import { jobOptions, withQueues } from '../job-plan.ts';
 import { lastingOptions } from '../lasting-plan.ts';
 import { type Mix, mixedOptions } from '../mixed/mix.ts';
 import { drawOptions, type FaultKind, type SimOptions } from '../options.ts';
@@ -31,7 +31,7 @@ export interface JobResult {
 export function optionsOf({ seed, only, isTiered, isMixed, hasUnits, hasJobs, isLasting, mix }: Job): SimOptions {
   if (isLasting) return lastingOptions(seed, only);
   if (hasJobs) return jobOptions(seed, only);
-  if (isMixed) return mixedOptions(seed, only, mix);
+  if (isMixed) return withQueues(mixedOptions(seed, only, mix));
   const options = drawOptions(seed, only, isTiered);
   return hasUnits ? withUnits(options) : options;
 }

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import type { Coverage } from '../coverage.ts';
 import type { JobCoverage } from '../jobs/job-coverage.ts';
 import type { LossCoverage } from '../mixed/losses/loss-coverage.ts';
+import type { QueueCoverage } from '../mixed/queues/queue-coverage.ts';
 import { describeOptions } from '../options.ts';
 import type { PartitionCounts } from '../run-seed.ts';
 import type { TierCoverage } from '../tiering.ts';
@@ -43,7 +44,9 @@ export function describeResult({ job, result, durationMs }: JobResult): string {
   return `${job.isTiered ? 'tiered ' : ''}seed ${job.seed}${job.hasUnits ? ' with units' : ''}: ${verdict} (${run}, trace ${traceHash.toString(16)}; ${describeCoverage({ ...coverage, ...result.tierCoverage })}${exempt})`;
 }
 
-export function describeCoverage(coverage: Coverage | TierCoverage | JobCoverage | LossCoverage): string {
+export function describeCoverage(
+  coverage: Coverage | TierCoverage | JobCoverage | LossCoverage | QueueCoverage,
+): string {
   return Object.entries(coverage)
     .map(([name, count]) => `${name} ${count}`)
     .join(', ');

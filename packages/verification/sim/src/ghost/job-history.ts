@@ -1,6 +1,6 @@
 import type { LeaderEpoch, Offset, PartitionId } from '@moldau/base';
 import type { JobChange } from '@moldau/client';
-import type { QueuePlan, SchedulePlan } from '../job-plan.ts';
+import { DELIVERIES_MAX, type QueuePlan, type SchedulePlan } from '../job-plan.ts';
 
 // A *step* is a position in the list of events. Times that end in `wallMs` or come from records are Unix ms.
 
@@ -54,7 +54,34 @@ interface Push extends Omit<Delivery, 'since' | 'step'> {
 /** One call of a handler. It stays `running` if its process ends. */
 export interface Attempt {
   readonly count: number;
-  state: 'running' | 'done' | 'failed' | 'timed out' | 'lost';
+  state: 'running' | 'done' | 'failed' | 'unreadable' | 'timed out' | 'lost';
+}
+
+/** One worker of one queue. */
+export interface GhostWorker {
+  readonly name: string;
+  readonly queue: string;
+  /** Returns the true time since which it has had room for a job; Infinity if it is full or gone. */
+  readonly roomSinceMs: () => number;
+}
+
+/** A time without faults, which begins with empty queues. With `restarts`, brokers and workers stop gracefully. */
+export interface Calm {
+  readonly kind: 'steady' | 'restarts';
+  readonly step: number;
+}
+
+/** What became of the jobs in the cluster that has taken over. Jobs are named by {@link lastingName}. */
+export interface Takeover {
+  readonly way: 'restore' | 'planned failover' | 'forced failover';
+  /** The jobs that it must finish, and those that it must not start. */
+  readonly due: readonly string[];
+  readonly finished: readonly string[];
+  /** The jobs that have failed for good before, and whose letters it must have. */
+  readonly failed: readonly string[];
+  /** What its workers have done, and its dead letters. */
+  readonly done: readonly string[];
+  readonly letters: readonly string[];
 }
 
 /** One call of `send`. Its value is unique. */
@@ -88,6 +115,9 @@ export type JobEvent =
   | { readonly kind: 'delivered'; readonly job: GhostJob; readonly delivery: Delivery }
   | ({ readonly kind: 'started' | 'letter'; readonly queue: string } & JobPlace & JobContent)
   | { readonly kind: 'altered'; readonly alteration: Alteration }
+  /** A sender or a handler has seen the default id of a job, in any cluster. */
+  | { readonly kind: 'identified'; readonly name: string; readonly id: string }
+  | ({ readonly kind: 'takeover' } & Takeover)
   /** The healed cluster has had its time for all jobs, and for the ticks up to `throughMs`. */
   | { readonly kind: 'end'; readonly throughMs: number; readonly wallMs: number };
 
@@ -99,6 +129,10 @@ export class JobHistory {
   readonly sends: Map<string, Send> = new Map();
   readonly alterations: Alteration[] = [];
   readonly schedules: GhostSchedule[] = [];
+  readonly workers: GhostWorker[] = [];
+  calm: Calm | undefined;
+  /** Maps the id of a restore point to the jobs that were settled when it was committed. */
+  readonly settledAtPoints: Map<string, readonly GhostJob[]> = new Map();
   /** Pushes of the current event. They become deliveries after it, because it may also have replicated their jobs. */
   readonly #pushes: Push[] = [];
   idWindowMs = 0;
@@ -161,6 +195,11 @@ export class JobHistory {
     return attempt;
   }
 
+  /** Records the id, unless a sender has chosen it. */
+  identified(name: string, id: string): void {
+    if (isDefaultId(id)) this.add({ kind: 'identified', name, id });
+  }
+
   letterStored(queue: string, letter: JobPlace & JobContent): void {
     const job = this.at(queue, letter);
     if (job !== undefined) job.hasLetter = true;
@@ -202,13 +241,32 @@ export class JobHistory {
   }
 }
 
-/** Returns whether an attempt has failed after which no retry is left. */
-export function isGivenUp({ attempts, queue }: GhostJob): boolean {
-  return attempts.some(({ state, count }) => (state === 'failed' || state === 'timed out') && count > queue.retries);
+/** Returns whether an attempt has failed after which no retry is left, or the last delivery has been made. */
+export function isGivenUp({ attempts, deliveries, queue }: GhostJob): boolean {
+  return (
+    attempts.some((attempt) => hasFailed(attempt) && attempt.count > queue.retries) ||
+    deliveries.some(({ count }) => count >= DELIVERIES_MAX)
+  );
+}
+
+export function hasFailed({ state }: Attempt): boolean {
+  return state === 'failed' || state === 'unreadable' || state === 'timed out';
 }
 
 export function isTarget(job: GhostJob, { queue, id, answer }: Alteration): boolean {
   return job.queue.name === queue && (id === job.id || id === placeId(job)) && job.step < (answer?.step ?? Infinity);
+}
+
+export function isDefaultId(id: string): boolean {
+  return id.startsWith('@');
+}
+
+/** Returns a name that a job has in every cluster. After a takeover, its place alone may be that of another job. */
+export function lastingName(
+  queue: string,
+  job: JobPlace & { readonly value: string; readonly tick?: { readonly ms: number } | undefined },
+): string {
+  return `${queue} ${placeId(job)} ${job.value.replace(/\.+$/, '')}${job.tick ? ` for ${job.tick.ms}` : ''}`;
 }
 
 export function placeId({ partition, offset }: JobPlace): string {

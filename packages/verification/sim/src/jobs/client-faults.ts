@@ -1,21 +1,21 @@
 import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
-import type { JobContext } from './declarations.ts';
+import type { World } from '../world/world.ts';
 
 const PAUSE_MS_MAX = 3_000;
 const DOWN_MS_MAX = 500;
 /** Longer than a lock. */
 const STALL_MS_MAX = 3_000;
 
-/** Kills and stalls clients until the load ends, and closes workers as a deployment does. */
+/** Kills and stalls clients for the time of the faults, and closes workers as a deployment does. */
 export function disturbClients(
-  context: JobContext,
+  world: World,
   { all, workers }: Readonly<Record<'all' | 'workers', readonly Machine<unknown>[]>>,
 ): void {
-  const { world } = context;
   const random = world.random.fork('client faults');
+  const endMs = world.nowMs + world.options.faultPhaseMs;
   const strike = (): void => {
-    if (!context.loading) return;
+    if (world.nowMs >= endMs) return;
     const kind = pick(random, ['kill', 'kill', 'stall', 'close'] as const);
     const machine = pick(random, kind === 'close' ? workers : all);
     world.scheduler.after(random.between(0, PAUSE_MS_MAX), strike);

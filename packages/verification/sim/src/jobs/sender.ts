@@ -1,14 +1,13 @@
 import { type Ports, randomInteger } from '@moldau/base';
 import type { Client, ClientErrorCode, Producer, Queue } from '@moldau/client';
 import type { SimRandom } from '@moldau/sim-host';
-import { type Alteration, placeId, type Send } from '../ghost/job-history.ts';
+import { type Alteration, type Calm, lastingName, placeId, type Send } from '../ghost/job-history.ts';
 import { pick } from '../pick.ts';
 import { COORDINATOR_CODES, clientMachine, expectMoldauError, sleep } from '../workloads/client-machine.ts';
 import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
-import type { JobContext } from './declarations.ts';
+import { type Declarations, declarationsOf, type JobContext, MARKS } from './declarations.ts';
 
-const PAUSE_MS_MAX = 300;
 /** Most jobs that are sent at once, so that they share a batch. */
 const BURST_MAX = 4;
 const DELAY_MS_MAX = 1_500;
@@ -34,7 +33,9 @@ export function senderMachine(context: JobContext, host: string): Machine<Client
   const { world } = context;
   return clientMachine(world, host, (client, ports, life) => {
     const random = world.random.fork(`workload ${host}/${life}`);
-    new Sender(context, { host, client, ports, random }).run().catch((error: unknown) => world.fail(error));
+    new Sender(context, { ...declarationsOf(context, host), host, client, ports, random })
+      .run()
+      .catch((error: unknown) => world.fail(error));
   });
 }
 
@@ -48,7 +49,7 @@ export async function alter(
   answered(await (call.action === 'cancel' ? queue.cancel(call.id) : queue.runNow(call.id)));
 }
 
-interface SenderProcess {
+interface SenderProcess extends Declarations {
   readonly host: string;
   readonly client: Client;
   readonly ports: Ports;
@@ -59,6 +60,7 @@ class Sender {
   readonly #context: JobContext;
   readonly #own: SenderProcess;
   #producer: Producer | undefined;
+  #calm: Calm | undefined;
 
   constructor(context: JobContext, own: SenderProcess) {
     this.#context = context;
@@ -66,10 +68,10 @@ class Sender {
   }
 
   async run(): Promise<void> {
-    const { world, calls } = this.#context;
+    const { world, plan, calls } = this.#context;
     const { host, ports, random } = this.#own;
     const count = (change: number): void => void calls.set(host, (calls.get(host) ?? 0) + change);
-    for (calls.set(host, 0); this.#context.loading; await sleep(ports, random.between(0, PAUSE_MS_MAX))) {
+    for (calls.set(host, 0); this.#context.loading; await sleep(ports, random.between(0, plan.sendPauseMsMax))) {
       for (let left = random.between(0, BURST_MAX); left > 0; left--) {
         count(1);
         this.#sendOne()
@@ -81,8 +83,8 @@ class Sender {
   }
 
   async #sendOne(): Promise<void> {
-    const { world, plan, queues, topic } = this.#context;
-    const { client, ports, random } = this.#own;
+    const { world, plan } = this.#context;
+    const { queues, topic, client, ports, random } = this.#own;
     const declared = pick(random, queues) ?? queues[0];
     const queue = client.queue(declared);
     const send = this.#draw(declared.name);
@@ -95,6 +97,7 @@ class Sender {
       : queue.send(value, { key, id, ...time }));
     const place = { partition: sent.partition, offset: Number(sent.offset) };
     world.ghost.jobs.add({ kind: 'answered', send, ...place, duplicate: id === undefined ? false : sent.duplicate });
+    if ('id' in sent) world.ghost.jobs.identified(lastingName(declared.name, { ...place, value }), sent.id);
     if (!random.chance(plan.alteredShare)) return;
     // About when the job is due, so that the call races with its delivery.
     await sleep(ports, random.between(0, 1.2 * Math.min(dueMs - wallMs, DELAY_MS_MAX)));
@@ -107,12 +110,23 @@ class Sender {
     return this.#producer;
   }
 
+  #drawMarks(): string[] {
+    const { world, plan } = this.#context;
+    const { random, version } = this.#own;
+    // Each phase of a calm time begins with a long job, which the others must pass, and which its restarts meet.
+    const isFirst = this.#calm !== world.ghost.jobs.calm;
+    this.#calm = world.ghost.jobs.calm;
+    if (isFirst || random.chance(plan.longShare)) return [MARKS.long];
+    if (random.chance(plan.doomedShare)) return [MARKS.doomed];
+    return version === 2 && random.chance(plan.newTypeShare) ? [MARKS.newType] : [];
+  }
+
   #draw(queue: string): Send {
     const { world, plan } = this.#context;
     const { host, random } = this.#own;
     const { wallMs } = world;
     const { size } = world.ghost.jobs.sends;
-    const job = { queue, wallMs, value: `${host}.${size}`.padEnd(VALUE_LENGTH, '.') };
+    const job = { queue, wallMs, value: [`${host}.${size}`, ...this.#drawMarks()].join(' ').padEnd(VALUE_LENGTH, '.') };
     // With a key, it would hold back the later jobs of that key for the whole run.
     if (random.chance(DISTANT_SHARE))
       return { ...job, key: undefined, id: `distant-${size}`, dueMs: wallMs + DISTANT_MS };

@@ -19,6 +19,7 @@ import { loseBroker } from './losses/lose-broker.ts';
 import { loseQuorum } from './losses/lose-quorum.ts';
 import type { Action } from './mix.ts';
 import { CALL, deleteTopic, insistOn } from './operator-requests.ts';
+import { mayShip } from './queues/shipping.ts';
 import { nameOf, SHARED_TOPIC, type Stage } from './stage.ts';
 
 /** Longest wait for a step. The operator then goes on, and the actions overlap. */
@@ -91,7 +92,8 @@ async function addPartitions(stage: Stage): Promise<boolean> {
 async function changeConfig(stage: Stage): Promise<boolean> {
   const keepsAll = { 'local.retention.bytes': undefined, 'local.retention.ms': undefined };
   const later = stage.mix.slice(stage.mix.indexOf('change-config'));
-  const mayEndTiering = !later.some((item) => item === 'undelete' || item === 'fork') && !stage.has('backups');
+  const mayEndTiering =
+    !later.some((item) => item === 'undelete' || item === 'fork') && !stage.has('backups') && !mayShip(stage);
   const changes: Readonly<Record<string, string | undefined>>[] = [
     { 'segment.ms': '300' },
     { ...keepsAll, 'retention.bytes': '6000', 'cleanup.policy': stage.has('compaction') ? 'compact,delete' : 'delete' },
@@ -110,10 +112,11 @@ async function changeConfig(stage: Stage): Promise<boolean> {
   );
 }
 
-/** The topic returns under its own name, while all its clients run. */
+/** The topic returns under its own name, while its clients run, except those that would take the name. */
 async function undelete(stage: Stage): Promise<boolean> {
   const { world, random } = stage;
   const { ghost } = world;
+  for (const machine of stage.creators) world.takeAway(machine, 'kill');
   const topicId = await deleteTopic(stage, SHARED_TOPIC);
   stage.formerIds.push(topicId);
   await world.runFor(random.between(0, PAUSE_MS_MAX));
@@ -122,6 +125,7 @@ async function undelete(stage: Stage): Promise<boolean> {
     isDone: () => ghost.topicIds.get(SHARED_TOPIC) !== topicId,
     codes: FORK_CODES,
   });
+  for (const machine of stage.creators) world.bringBack(machine);
   await awaitBucketRecoveries(stage);
   return true;
 }

@@ -87,9 +87,12 @@ function committedIn(stage: Stage, partition: PartitionId): readonly Read[] {
 }
 
 /** Returns those of the records that neither retention nor compaction may remove. */
-function remaining({ legalStart, compaction }: PartitionGhost, records: readonly Read[]): Read[] {
+function remaining(known: PartitionGhost, records: readonly Read[]): Read[] {
+  const { legalStart, compaction, isDispensable } = known;
   const last = compaction === undefined ? records : [...new Map(records.map((each) => [each.key, each])).values()];
-  return last.filter(({ offset, value }) => offset >= legalStart && value !== '');
+  const mayBeThinned = ({ offset, value }: Read): boolean =>
+    isDispensable !== undefined && known.past.get(offset)?.value === value && known.mayLack(offset, 0);
+  return last.filter((record) => record.offset >= legalStart && record.value !== '' && !mayBeThinned(record));
 }
 
 function newest(stage: Stage, partition: PartitionId) {

@@ -3,9 +3,10 @@ import { start as startBroker } from '@moldau/broker';
 import { Client, type ClientErrorCode } from '@moldau/client';
 import { LinkedAbortController } from '@moldau/client/parts';
 import { start as startController } from '@moldau/controller';
-import { Copier, createLink, describeLinks, repairCopies } from '@moldau/mirror';
+import { Copier, createLink, describeLinks, failOver, type NewLink, repairCopies } from '@moldau/mirror';
 import { SimDisk } from '@moldau/sim-host';
 import { surplus } from '../checkers/mixed/each-audit.ts';
+import { JOB_TOPIC } from '../job-plan.ts';
 import type { Errand } from '../workloads/backup/errand.ts';
 import { clientMachine, sleep } from '../workloads/client-machine.ts';
 import { GuaranteeViolation } from '../world/guarantee.ts';
@@ -18,6 +19,7 @@ import { SHARED_TOPIC, type Stage } from './stage.ts';
 
 const BROKER_ADDRESS = 'mirror-broker:19100';
 const CONTROLLER_ADDRESS = 'mirror-controller:19090';
+const SOURCE = bootstrapKafka().map((address) => `kafka://${address}`);
 const LINK = 'copy';
 const CALL = { timeoutMs: 5_000 };
 const LOOK_MS = 400;
@@ -37,6 +39,7 @@ export class Mirror {
   readonly #stage: Stage;
   readonly #controller: Machine<unknown>;
   readonly #broker: Machine<unknown>;
+  readonly #copier: Machine<unknown>;
   #isRenewed = false;
 
   constructor(stage: Stage) {
@@ -44,7 +47,6 @@ export class Mirror {
     this.#stage = stage;
     this.#controller = node(world, 'mirror-controller', bootController);
     this.#broker = node(world, 'mirror-broker', (ports) => bootBroker(ports, world));
-    const source = bootstrapKafka().map((address) => `kafka://${address}`);
     const copy = (client: Client, ports: Ports): void => {
       const copier = new Copier({ source: client, target: targetClient({ world, ports }) }, LINK);
       copier.run(new LinkedAbortController()).catch((error: unknown) => world.fail(error));
@@ -55,15 +57,15 @@ export class Mirror {
       };
       look();
     };
-    const copier = clientMachine(world, 'copier', copy, source);
-    stage.copiers.push(copier);
-    this.machines = [copier, this.#broker];
+    this.#copier = clientMachine(world, 'copier', copy, SOURCE);
+    stage.copiers.push(this.#copier);
+    this.machines = [this.#copier, this.#broker];
   }
 
   async prepare(): Promise<void> {
     this.#controller.start();
     this.#broker.start();
-    const link = { name: LINK, sourceProfile: '', topics: [SHARED_TOPIC], groups: [], bytesPerSecondMax: 0 };
+    const link = { name: LINK, sourceProfile: '', ...scopeOf(this.#stage), bytesPerSecondMax: 0 };
     const wanted = { ...link, sourceAddresses: bootstrapKafka(), copiesAcls: this.#stage.has('acls') };
     await this.#stage.errand('linker', (errand) => {
       const clusters = { source: errand.client, target: targetClient(errand) };
@@ -93,6 +95,22 @@ export class Mirror {
     });
   }
 
+  /** A forced failover gets no answer from the source. */
+  async failOver({ isForced }: { readonly isForced: boolean }): Promise<void> {
+    if (isForced) this.#copier.kill();
+    await this.#stage.errand('failover', (errand) => {
+      const { world, ports } = errand;
+      const common = {
+        name: LINK,
+        target: targetClient(errand),
+        note: (text: string) => ports.logger.info('note', { text }),
+      };
+      const source = (): Client => new Client(ports, { bootstrap: SOURCE, ...loginOf(world.options) });
+      const way = isForced ? { isForced, source: undefined } : { isForced, source: source() };
+      return failOver({ ...common, ...way }, { timeoutMs: FINISH_MS_MAX });
+    });
+  }
+
   #read(errand: Errand, target: Client, partition: number): ReturnType<typeof auditRead> {
     return errand.insist(async () => {
       await this.#followAdvice(errand, target);
@@ -115,6 +133,13 @@ export class Mirror {
     this.#isRenewed = true;
     await target.admin().deleteTopics([SHARED_TOPIC], CALL);
   }
+}
+
+/** With declared queues, the mirror also has their topics and all share groups, as a planned failover demands. */
+function scopeOf({ world }: Stage): Pick<NewLink, 'topics' | 'groups' | 'copiesQueues'> {
+  const [first] = world.options.jobs?.queues ?? [];
+  if (first === undefined) return { topics: [SHARED_TOPIC], groups: [] };
+  return { topics: [SHARED_TOPIC, JOB_TOPIC, 'dlq.*', `${first.name}.*`], groups: ['*'], copiesQueues: true };
 }
 
 export function targetClient({ world, ports }: Pick<Errand, 'world' | 'ports'>, user?: string): Client {

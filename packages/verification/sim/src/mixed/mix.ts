@@ -31,10 +31,10 @@ const LOSSES = ['empty-controller', 'lose-broker', 'lose-quorum'] as const;
 export type Action = (typeof DRAWN_ACTIONS)[number] | 'leader-zones' | 'long-absence' | (typeof LOSSES)[number];
 const ZONELESS_ACTIONS: readonly Action[] = [...DRAWN_ACTIONS, 'long-absence', ...LOSSES];
 export const ACTIONS: readonly Action[] = [...ZONELESS_ACTIONS, 'leader-zones'];
-export type MixItem = (typeof FEATURES)[number] | Action;
-export const MIX_ITEMS: readonly MixItem[] = [...FEATURES, ...ACTIONS];
+export type MixItem = (typeof FEATURES)[number] | 'queues' | Action;
+export const MIX_ITEMS: readonly MixItem[] = [...FEATURES, 'queues', ...ACTIONS];
 /** What every mixed seed may draw. */
-export const DRAWN_ITEMS: readonly MixItem[] = [...FEATURES, ...DRAWN_ACTIONS, 'leader-zones'];
+export const DRAWN_ITEMS: readonly MixItem[] = [...FEATURES, 'queues', ...DRAWN_ACTIONS, 'leader-zones'];
 
 /** The features of a seed, and then its actions in their order. */
 export type Mix = readonly MixItem[];
@@ -43,6 +43,8 @@ export type Mix = readonly MixItem[];
 const BUCKET_ITEMS: Mix = ['tiering', 'backups', 'undelete', 'fork', 'lose-bucket'];
 const FEATURE_SHARE = 0.45;
 const ACTION_SHARE = 0.3;
+/** Less than other features, because it doubles the time of a seed. */
+const QUEUES_SHARE = 0.25;
 
 /**
  * Faults that harm no disk, and leave the clocks right. So only actions cost copies, and a partition can be exempt only
@@ -99,6 +101,16 @@ export function mixWithLoss(seed: number): Mix {
   ];
 }
 
+/** A seed that is about queues mostly takes them to another cluster, and has fewer of the other items. */
+const QUEUE_SHARES: Readonly<Partial<Record<MixItem, number>>> = { mirror: 0.4, backups: 0.3, streams: 0.08 };
+const QUEUE_OTHER_SHARE = 0.18;
+
+export function mixWithQueues(seed: number): Mix {
+  const random = new SimRandom(seed).fork('queues');
+  const all: Mix = [...FEATURES, 'queues', 'leader-zones', ...shuffled(random, DRAWN_ACTIONS)];
+  return all.filter((item) => item === 'queues' || random.chance(QUEUE_SHARES[item] ?? QUEUE_OTHER_SHARE));
+}
+
 export function hasLoss(mix: Mix): boolean {
   return LOSSES.some((item) => mix.includes(item));
 }
@@ -108,6 +120,7 @@ export function mixedOptions(seed: number, only?: readonly FaultKind[], chosen?:
   const random = new SimRandom(seed).fork('mix');
   const drawn = [
     ...FEATURES.filter(() => random.chance(FEATURE_SHARE)),
+    ...(new SimRandom(seed).fork('queues').chance(QUEUES_SHARE) ? (['queues'] as const) : []),
     // It comes first, so that the other actions meet its preferences.
     ...(new SimRandom(seed).fork('zones').chance(ACTION_SHARE) ? (['leader-zones'] as const) : []),
     ...shuffled(random, DRAWN_ACTIONS).filter(() => random.chance(ACTION_SHARE)),
@@ -150,7 +163,8 @@ export function mixedOptions(seed: number, only?: readonly FaultKind[], chosen?:
           pauses: false,
           heals: true,
           ending: 'disaster',
-          disasterAt: NEVER,
+          // Queues need a point with unfinished jobs.
+          disasterAt: mix.includes('queues') && !mix.includes('lose-bucket') ? backups.disasterAt : NEVER,
         },
       }),
   };

@@ -9,13 +9,13 @@ const ABSENCES_PER_MISS_MAX = 4;
 export class Pairs {
   seedCount = 0;
   #absenceCount = 0;
-  #lossCount = 0;
+  #chosenCount = 0;
   readonly #counts = new Map<string, number>();
 
   /** @param chosen what the seed had in place of its own draw */
   add(met: Mix, chosen: Mix = []): void {
-    if (hasLoss(chosen)) this.#lossCount++;
-    else if (chosen.includes('long-absence')) this.#absenceCount++;
+    if (chosen.length > 0) this.#chosenCount++;
+    if (!hasLoss(chosen) && chosen.includes('long-absence')) this.#absenceCount++;
     this.seedCount++;
     for (const row of met) for (const column of met) this.#counts.set(`${row} ${column}`, this.#count(row, column) + 1);
   }
@@ -50,8 +50,8 @@ export class Pairs {
     const absencesMin = Math.floor(this.#absenceCount / ABSENCES_PER_MISS_MAX);
     if (this.#count('long-absence', 'long-absence') < absencesMin)
       return [`${this.#describeAbsences()}, at least ${absencesMin} expected`];
-    // Seeds with an absence or a loss draw the other items too rarely.
-    if (this.seedCount - this.#absenceCount - this.#lossCount < PAIR_SEEDS_MIN) return [];
+    // Seeds that are about an absence, a loss or queues draw the other items too rarely.
+    if (this.seedCount - this.#chosenCount < PAIR_SEEDS_MIN) return [];
     return this.#empty().map((pair) => `${pair} met in none of ${this.seedCount} mixed seeds`);
   }
 

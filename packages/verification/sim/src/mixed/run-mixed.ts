@@ -1,7 +1,7 @@
 /**
  * Runs one mixed seed:
  *
- *   boot -> load of all features, faults, and the actions one after another -> heal -> audits -> with backups, maybe a restore
+ *   boot -> load of all features, faults, and the actions one after another -> heal -> audits -> maybe a restore or a failover
  *
  * All invariants are checked after every event, as in other seeds.
  */
@@ -26,7 +26,9 @@ import { forgeRecords, INTRUDER_ACLS, intruderMachine, reuseName } from './intru
 import { Mirror } from './mirror.ts';
 import { ACTIONS, SHORT_TOMBSTONES_MS } from './mix.ts';
 import { outlastOutage } from './outage.ts';
-import { Queue } from './queue.ts';
+import { DeclaredQueues } from './queues/declared-queues.ts';
+import { mayShip, Shipping } from './queues/shipping.ts';
+import { ShareGroup } from './share-group.ts';
 import { SHARED_TOPIC, type Stage } from './stage.ts';
 import { writerMachines } from './writers.ts';
 
@@ -62,12 +64,19 @@ interface Reader {
 export async function runMixed(stage: Stage): Promise<void> {
   const { world, random } = stage;
   const { options } = world;
+  const mirror = stage.has('mirror') ? new Mirror(stage) : undefined;
+  const queues = options.jobs && new DeclaredQueues(stage, options.jobs);
   const readers: Reader[] = [
-    ...(stage.has('share-groups') ? [new Queue(stage)] : []),
+    ...(stage.has('share-groups') ? [new ShareGroup(stage)] : []),
+    ...(mayShip(stage) ? [new Shipping(stage)] : []),
     ...(stage.has('streams') ? [new ListingApplication(stage)] : []),
-    ...(stage.has('mirror') ? [new Mirror(stage)] : []),
+    ...(mirror ? [mirror] : []),
   ];
-  const clients = [...writerMachines(stage), ...readers.flatMap(({ machines }) => machines)];
+  const clients = [
+    ...writerMachines(stage),
+    ...readers.flatMap(({ machines }) => machines),
+    ...(queues?.machines ?? []),
+  ];
   const driver = new FaultDriver(world, clients);
   const context = { world, history: new History(), topics: new Topics(), loading: true };
   const backups = options.backups && new BackupRun(context, options.backups);
@@ -79,12 +88,14 @@ export async function runMixed(stage: Stage): Promise<void> {
   operatorMachine(world).start();
   await awaitWhole(stage);
   await createTopics(stage);
+  await queues?.prepare();
   for (const reader of readers) await reader.prepare?.();
   await backups?.prepare();
   await awaitWhole(stage);
 
   startClients();
   if (stage.has('acls')) intruderMachine(stage).start();
+  queues?.start();
   backups?.start();
   driver.start();
   stage.faultsEndMs = world.nowMs + options.faultPhaseMs;
@@ -98,6 +109,7 @@ export async function runMixed(stage: Stage): Promise<void> {
   await world.runFor(Math.max(stage.faultsEndMs - world.nowMs, PAUSE_MS_MAX));
 
   stage.loading = false;
+  queues?.endLoad();
   world.ring.add('world', 'info', 'the load ends', {});
   startClients();
   await runUntilContent(world, options.healMsMax, () => [...stage.busy].map((host) => `${host} does not end`));
@@ -106,17 +118,27 @@ export async function runMixed(stage: Stage): Promise<void> {
   await endTransactions(stage);
   auditTransactions(stage);
   for (const reader of readers) await reader.audit();
-  for (const machine of clients) machine.kill();
+  // Only one cluster can take the queues over: the fence of a failover would be restored too.
+  const failsOver = queues !== undefined && mirror !== undefined && (backups === undefined || options.seed % 2 === 0);
+  const staying = [...(queues?.machines ?? []), ...(failsOver ? mirror.machines : [])];
+  for (const machine of clients) if (!staying.includes(machine)) machine.kill();
+  await queues?.runCalmly();
   await awaitUploads(world);
   await awaitCopies(world);
   auditReplicas(stage);
   await readBack(stage);
   noteStorage(stage);
   if (stage.has('acls') && isTiered(stage)) await (random.chance(REUSE_SHARE) ? reuseName : forgeRecords)(stage);
-  if (backups === undefined) return await useHeirs(world);
-  await backups.settle();
+  await (backups?.settle() ?? useHeirs(world));
+  if (failsOver) await queues.failOver(mirror);
+  else if (queues !== undefined) await backups?.restore((restored, point) => queues.resume(restored, point));
+  else if (backups !== undefined) await endBackups(stage, backups);
+}
+
+async function endBackups(stage: Stage, backups: BackupRun): Promise<void> {
+  const { world, random } = stage;
   // The outage needs brokers 1 and 2, and a repair that does not end it.
-  if (options.seed % SEEDS_PER_OUTAGE === 1 && !stage.has('lose-broker'))
+  if (world.options.seed % SEEDS_PER_OUTAGE === 1 && !stage.has('lose-broker'))
     await outlastOutage(stage).then(() => awaitWhole(stage));
   if (random.chance(RESTORE_SHARE)) await backups.restore();
 }

@@ -32,6 +32,8 @@ export class Stage {
   readonly busy: Set<string> = new Set();
   /** Clients that keep a copy of a topic, or state that they have read from one. */
   readonly copiers: Machine<unknown>[] = [];
+  /** Clients that create the shared topic if it is missing at their start. */
+  readonly creators: Machine<unknown>[] = [];
   /** Of the shared topic, as far as their creation was confirmed. */
   partitionCount = 2;
   /** Clients start nothing new after this becomes false. */

@@ -61,7 +61,7 @@ export function bootController(
       ['log.cleaner.backoff.ms', '500'],
       ['log.cleaner.min.cleanable.ratio', '0.1'],
       ['group.share.record.lock.duration.ms', '2000'],
-      // No record is given up, so all must be acknowledged in the end.
+      // No record is given up, so all must be acknowledged in the end. Declared queues have a limit of their own.
       ['group.share.delivery.count.limit', '1000'],
       // Otherwise a broker whose clock is behind would reject producers' records, and its wrong clock would have no
       // effect.

@@ -49,7 +49,13 @@ export class JobGhosts {
         this.#ends.set(known, known.committedEnd);
       }
     }
-    ghost.jobs.enterPushes();
+    const { jobs, backup } = ghost;
+    jobs.enterPushes();
+    for (const { id } of backup.points.slice(jobs.settledAtPoints.size))
+      jobs.settledAtPoints.set(
+        id,
+        jobs.all.filter((job) => jobs.isSettled(job)),
+      );
   }
 
   #replicated(partition: PartitionId, record: PlacedRecord): void {

@@ -42,7 +42,10 @@ function noteTopics(ghost: Ghost, image: ClusterImage): void {
     const known = getOrCreate(ghost.everKnown, key, () => {
       const created = new PartitionGhost({ flushed, hasRetention, compaction });
       const origin = ghost.backup.origins.get(topic.name);
-      created.lostEnd = origin?.ghost.everKnown.get(partitionKey(origin.topicId, state.partition))?.lostEnd ?? 0;
+      const source = origin?.ghost.everKnown.get(partitionKey(origin.topicId, state.partition));
+      created.lostEnd = source?.lostEnd ?? 0;
+      // The copy of a queue's topic inherits the offsets without a record.
+      if (source?.isDispensable !== undefined) created.isDispensable = () => created.hasRetention;
       created.bornMs = state.isRecoveringFromBucket ? Infinity : 0;
       if (state.isRecoveringFromBucket) ghost.backup.unborn.set(key, created);
       else if (!ghost.condemned.has(topic.name)) ghost.partitions.set(key, created);

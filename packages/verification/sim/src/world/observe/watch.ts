@@ -45,6 +45,7 @@ export class Watch {
   readonly #all: readonly Check[];
   /** Checks for steps in which no controller has changed. */
   readonly #withoutQuorum: readonly Check[];
+  readonly #ofJobs: readonly Check[];
   readonly #controllers: readonly Watched<Controller, SeenQuorumView>[];
   readonly #brokers: readonly Watched<Broker, BrokerView>[];
   /** Called with the image of each committed entry, in order, also if one event commits several. */
@@ -86,6 +87,7 @@ export class Watch {
     ];
     const others = all.filter(({ invariant }) => !QUORUM_INVARIANTS.includes(invariant));
     this.#withoutQuorum = [...notes, ...others.map(({ check }) => check)];
+    this.#ofJobs = all.flatMap(({ invariant, check }) => (JOB_INVARIANTS.includes(invariant) ? check : []));
     this.#observation = { nowMs: 0, quorum: [], brokers: [], ghost: world.ghost };
   }
 
@@ -119,6 +121,11 @@ export class Watch {
     this.#quorumChanged = false;
     this.#changed = new Set();
     for (const check of checks) check(this.#observation);
+  }
+
+  /** Runs only the checkers of jobs, whose history outlives the cluster. @throws InvariantViolation */
+  judgeJobs(): void {
+    for (const check of this.#ofJobs) check(this.#observation);
   }
 
   /**

@@ -3,9 +3,9 @@ import { type Client, type ClientErrorCode, string } from '@moldau/client';
 import { COORDINATOR_CODES, clientMachine, expectMoldauError, sleep } from '../workloads/client-machine.ts';
 import type { Machine } from '../world/machine.ts';
 import { inputsOf } from './inputs.ts';
+import type { MixItem } from './mix.ts';
 import { nameOf, SHARED_TOPIC, type Stage } from './stage.ts';
 
-const GROUP = 'packers';
 const RETRY_MS = 200;
 const WORK_MS_MAX = 50;
 const LOOK_MS = 100;
@@ -13,18 +13,35 @@ const LOOK_MS = 100;
 const FINISH_MS_MAX = 30_000;
 const CODES: readonly ClientErrorCode[] = ['UNKNOWN_TOPIC_OR_PARTITION', ...COORDINATOR_CODES];
 
-/** A share group that takes the records of the shared topic as jobs, with the production worker. */
-export class Queue {
-  readonly machines: readonly Machine<unknown>[];
-  readonly #stage: Stage;
-  readonly #done: string[] = [];
+interface GroupKind {
+  readonly host: string;
+  readonly feature: MixItem;
+  readonly open: (
+    client: Client,
+    handle: (job: { readonly value: string | null }) => Promise<void>,
+  ) => { readonly closed: Promise<void> };
+}
 
-  constructor(stage: Stage) {
+const OPTIONS = { group: 'packers', from: 'earliest', isolation: 'read-committed', concurrency: 4 } as const;
+const PACKERS: GroupKind = {
+  host: 'worker',
+  feature: 'share-groups',
+  open: (client, handle) => client.worker(SHARED_TOPIC, { ...OPTIONS, value: string() }, handle),
+};
+
+/** A share group that takes the records of the shared topic as jobs, with the production worker. */
+export class ShareGroup {
+  readonly machines: readonly Machine<unknown>[];
+  /** The names of the records that a handler has finished. */
+  readonly done: string[] = [];
+  readonly #stage: Stage;
+
+  constructor(stage: Stage, kind: GroupKind = PACKERS) {
     const { world } = stage;
     this.#stage = stage;
     this.machines = [
-      clientMachine(world, 'worker', (client, ports) => {
-        this.#work(client, ports).catch((error: unknown) => world.fail(error));
+      clientMachine(world, kind.host, (client, ports) => {
+        this.#work(kind, client, ports).catch((error: unknown) => world.fail(error));
       }),
     ];
   }
@@ -32,19 +49,18 @@ export class Queue {
   /** Runs until all jobs are done, and shows them to the checkers. */
   async audit(): Promise<void> {
     const { world } = this.#stage;
-    const isDone = (): boolean => inputsOf(this.#stage).due.every((name) => this.#done.includes(name));
+    const isDone = (): boolean => inputsOf(this.#stage).due.every((name) => this.done.includes(name));
     for (const endMs = world.nowMs + FINISH_MS_MAX; !isDone() && world.nowMs < endMs; ) await world.runFor(LOOK_MS);
-    world.ghost.audited({ kind: 'jobs', found: this.#done, ...inputsOf(this.#stage) });
+    world.ghost.audited({ kind: 'jobs', found: this.done, ...inputsOf(this.#stage) });
   }
 
-  async #work(client: Client, ports: Ports): Promise<void> {
+  async #work(kind: GroupKind, client: Client, ports: Ports): Promise<void> {
     const { world, effects } = this.#stage;
-    const options = { group: GROUP, from: 'earliest', isolation: 'read-committed', concurrency: 4 } as const;
     for (; ; await sleep(ports, RETRY_MS)) {
-      const worker = client.worker(SHARED_TOPIC, { ...options, value: string() }, async ({ value }) => {
+      const worker = kind.open(client, async ({ value }) => {
         await sleep(ports, randomInteger(ports.random, 0, WORK_MS_MAX));
-        if (value !== null) this.#done.push(nameOf(value));
-        if (this.#stage.loading) effects.add('share-groups');
+        if (value !== null) this.done.push(nameOf(value));
+        if (this.#stage.loading) effects.add(kind.feature);
       });
       await worker.closed.catch((error: unknown) => expectMoldauError(world, error, CODES));
     }

@@ -1,0 +1,136 @@
+/**
+ * The feature `queues`: the application of the seeds with jobs, beside all other features and actions.
+ *
+ *   faults and a deploy -> all jobs end -> steady load -> graceful restarts -> all jobs end -> maybe a takeover
+ *
+ * Its topic is not the shared one, because its checkers know a job by its offset, which an unclean election reuses.
+ */
+import { present } from '@moldau/base';
+import type { PointGhost } from '../../ghost/backup-ghost.ts';
+import { JOB_TOPIC, type JobPlan } from '../../job-plan.ts';
+import { disturbClients } from '../../jobs/client-faults.ts';
+import { JobWorkload } from '../../jobs/job-workload.ts';
+import { pick, shuffled } from '../../pick.ts';
+import { runErrand } from '../../workloads/backup/errand.ts';
+import { runUntilContent } from '../../world/guarantee.ts';
+import type { Machine } from '../../world/machine.ts';
+import { partitionsOfTopic } from '../../world/topic-partitions.ts';
+import type { World } from '../../world/world.ts';
+import { type Mirror, targetClient } from '../mirror.ts';
+import type { Stage } from '../stage.ts';
+import { takeOver } from './takeover.ts';
+
+/** Time in which a job can wait for too long behind a long one. */
+const STEADY_MS = 2_000;
+/** Longest load before a restart. */
+const PAUSE_MS_MAX = 600;
+/** The load before a failover. The longer ones span a copy of the queues' state. */
+const LAST_LOAD_MS = { min: 500, max: 2_500 };
+const FORCED_SHARE = 0.5;
+
+export class DeclaredQueues {
+  readonly machines: readonly Machine<unknown>[];
+  readonly #stage: Stage;
+  readonly #workload: JobWorkload;
+
+  constructor(stage: Stage, plan: JobPlan) {
+    this.#stage = stage;
+    this.#workload = new JobWorkload(stage.world, plan);
+    this.machines = this.#workload.all;
+  }
+
+  prepare(): Promise<void> {
+    return this.#workload.setUp();
+  }
+
+  /** Called when the faults begin. Senders and workers get the second version under them, in any order. */
+  start(): void {
+    const { world, random } = this.#stage;
+    const { context, senders, workers } = this.#workload;
+    disturbClients(world, this.#workload);
+    for (const machine of [...senders, ...workers]) {
+      world.scheduler.after(random.between(0, world.options.faultPhaseMs), () => {
+        world.ring.add(machine.host, 'info', 'the second version is deployed', {});
+        context.upgraded.add(machine.host);
+        if (senders.includes(machine)) machine.kill();
+        machine.stop(() => world.startLater(machine, 0));
+      });
+    }
+  }
+
+  endLoad(): void {
+    const { world, effects } = this.#stage;
+    this.#workload.context.loading = false;
+    if (world.ghost.jobs.all.some(({ attempts }) => attempts.length > 0)) effects.add('queues');
+  }
+
+  /** Lets the jobs of the faults end, and then runs the load without faults, where the checkers ask for more. */
+  async runCalmly(): Promise<void> {
+    const { world, random } = this.#stage;
+    const { workers } = this.#workload;
+    const { jobs } = world.ghost;
+    await this.#finish();
+    const step = jobs.now;
+    world.ring.add('world', 'info', 'a calm time begins', {});
+    jobs.calm = { kind: 'steady', step };
+    this.#resumeLoad();
+    await world.runFor(STEADY_MS);
+    jobs.calm = { kind: 'restarts', step };
+    const { state } = present(pick(random, partitionsOfTopic(world, JOB_TOPIC)), 'a partition of the queues');
+    const restarted = [world.brokers.get(state.leader), pick(random, workers)].filter((each) => each !== undefined);
+    for (const machine of shuffled<Machine<unknown>>(random, restarted)) {
+      await world.runFor(random.between(0, PAUSE_MS_MAX));
+      world.ring.add(machine.host, 'info', 'a graceful restart begins', {});
+      machine.stop(() => world.startLater(machine, 0));
+    }
+    await this.#finish();
+    jobs.calm = undefined;
+  }
+
+  /** Fails over with waiting, running and failing jobs, and lets the target finish them. */
+  async failOver(mirror: Mirror): Promise<void> {
+    const { world, random } = this.#stage;
+    const { context, senders, workers } = this.#workload;
+    const { jobs } = world.ghost;
+    const isForced = random.chance(FORCED_SHARE);
+    this.#resumeLoad();
+    await world.runFor(random.between(LAST_LOAD_MS.min, LAST_LOAD_MS.max));
+    context.loading = false;
+    for (const machine of isForced ? this.machines : senders) machine.kill();
+    await mirror.failOver({ isForced });
+    for (const machine of workers) machine.kill();
+    const settled = jobs.all.filter((job) => jobs.isSettled(job));
+    const way = isForced ? 'forced failover' : 'planned failover';
+    await this.#stage.errand('successor', (errand) =>
+      takeOver(context, { ...errand, client: targetClient(errand) }, { way, settled }),
+    );
+  }
+
+  /** Lets a restored cluster finish the jobs of its point. */
+  async resume(restored: World, point: PointGhost): Promise<void> {
+    const { context } = this.#workload;
+    const settled = present(context.world.ghost.jobs.settledAtPoints.get(point.id), 'the jobs of a point');
+    await runErrand(restored, 'successor', (errand) => takeOver(context, errand, { way: 'restore', settled }));
+    // The first cluster is gone, so nothing else runs its checkers.
+    context.world.watch.judgeJobs();
+  }
+
+  async #finish(): Promise<void> {
+    const { context, all } = this.#workload;
+    const { world } = context;
+    context.loading = false;
+    await runUntilContent(world, world.options.healMsMax, function* () {
+      for (const { host, stopping, process } of [...all, ...world.machines()])
+        if (stopping || process.paused) yield `${host} does not return`;
+    });
+    await this.#workload.awaitWhole();
+    await this.#workload.finish();
+  }
+
+  #resumeLoad(): void {
+    const { context, senders, workers } = this.#workload;
+    for (const machine of this.machines) if (!workers.some((each) => each === machine)) machine.kill();
+    context.loading = true;
+    for (const machine of senders) machine.start();
+  }
+}
