@@ -59,6 +59,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'fixed-seeds', simulation: ['--ci'] },
   { name: 'absences', simulation: ['--absences', '--minutes', SEED_MINUTES] },
   { name: 'losses', simulation: ['--losses', '--minutes', SEED_MINUTES] },
+  { name: 'queue-seeds', simulation: ['--queues', '--minutes', SEED_MINUTES] },
   { name: 'lasting-faults', simulation: ['--lasting', '--minutes', SEED_MINUTES] },
   // The other parts have too few mixed seeds to demand that each pair of features meets.
   { name: 'mixed-seeds', simulation: ['--mixed', '--minutes', SEED_MINUTES] },

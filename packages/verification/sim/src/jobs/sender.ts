@@ -21,6 +21,8 @@ const BOTH_SHARE = 0.3;
 const IDS = { count: 12, everyMs: 250 };
 /** So that a few jobs fill a segment. */
 const VALUE_LENGTH = 400;
+/** Each phase of a calm time begins with these jobs, which the others must pass, and which its restarts meet. */
+const OPENING = [MARKS.long, MARKS.doomed];
 /** Errors that the calls of a queue may end with during faults. */
 export const QUEUE_CODES: readonly ClientErrorCode[] = [
   'OUTCOME_UNKNOWN',
@@ -61,6 +63,7 @@ class Sender {
   readonly #own: SenderProcess;
   #producer: Producer | undefined;
   #calm: Calm | undefined;
+  #opening: string[] = [];
 
   constructor(context: JobContext, own: SenderProcess) {
     this.#context = context;
@@ -111,12 +114,9 @@ class Sender {
   }
 
   #drawMarks(): string[] {
-    const { world, plan } = this.#context;
+    const { plan } = this.#context;
     const { random, version } = this.#own;
-    // Each phase of a calm time begins with a long job, which the others must pass, and which its restarts meet.
-    const isFirst = this.#calm !== world.ghost.jobs.calm;
-    this.#calm = world.ghost.jobs.calm;
-    if (isFirst || random.chance(plan.longShare)) return [MARKS.long];
+    if (random.chance(plan.longShare)) return [MARKS.long];
     if (random.chance(plan.doomedShare)) return [MARKS.doomed];
     return version === 2 && random.chance(plan.newTypeShare) ? [MARKS.newType] : [];
   }
@@ -126,7 +126,11 @@ class Sender {
     const { host, random } = this.#own;
     const { wallMs } = world;
     const { size } = world.ghost.jobs.sends;
-    const job = { queue, wallMs, value: [`${host}.${size}`, ...this.#drawMarks()].join(' ').padEnd(VALUE_LENGTH, '.') };
+    if (this.#calm !== world.ghost.jobs.calm) [this.#calm, this.#opening] = [world.ghost.jobs.calm, [...OPENING]];
+    const opening = this.#opening.shift();
+    const marks = opening === undefined ? this.#drawMarks() : [opening];
+    const job = { queue, wallMs, value: [`${host}.${size}`, ...marks].join(' ').padEnd(VALUE_LENGTH, '.') };
+    if (opening !== undefined) return { ...job, key: `${opening}-${host}`, id: undefined, dueMs: wallMs };
     // With a key, it would hold back the later jobs of that key for the whole run.
     if (random.chance(DISTANT_SHARE))
       return { ...job, key: undefined, id: `distant-${size}`, dueMs: wallMs + DISTANT_MS };

@@ -8,6 +8,7 @@ import type {
   GhostSchedule,
   JobHistory,
   Send,
+  Takeover,
 } from '../../src/ghost/job-history.ts';
 import { observation, type Story } from './states.ts';
 
@@ -17,14 +18,15 @@ const QUEUE = { name: 'q', isOrdered: true, retries: 1, timeoutMs: 0, hasRateLim
 const LOCK = { leaderEpoch: 1, endMs: 2_000, stream: { isOpen: true } };
 const WALL_MS = 200_000;
 
-/** Returns a story in which only the last step is wrong. */
-function story(complaint: RegExp, ...all: readonly Step[]): Story {
+/** Returns a story in which only the last step is wrong. A number sets the true time. */
+function story(complaint: RegExp, ...all: readonly (Step | number)[]): Story {
   const steps = () =>
     all.map((_, last) => {
       const ghost = new Ghost();
       ghost.jobs.idWindowMs = 1_000;
-      for (const step of all.slice(0, last + 1)) step(ghost.jobs);
-      return observation({ ghost });
+      const past = all.slice(0, last + 1);
+      for (const step of past) if (typeof step !== 'number') step(ghost.jobs);
+      return observation({ ghost, nowMs: past.findLast((step) => typeof step === 'number') ?? 0 });
     });
   return { complaint, steps };
 }
@@ -99,6 +101,22 @@ function end(second = 0): Step {
   return (jobs) => jobs.add({ kind: 'end', throughMs: second * 1_000, wallMs: second * 1_000 });
 }
 
+function worker(roomMs: number, queue = 'q'): Step {
+  return (jobs) => jobs.workers.push({ name: 'w', queue, roomSinceMs: () => roomMs });
+}
+
+function identified(name: string, id: string): Step {
+  return (jobs) => jobs.identified(name, id);
+}
+
+function takeover(fields: Partial<Takeover>): Step {
+  return (jobs) =>
+    jobs.add({ kind: 'takeover', way: 'restore', due: [], finished: [], failed: [], done: ['a'], letters: ['b'], ...fields });
+}
+
+const calm: Step = (jobs) => {
+  jobs.calm = { kind: 'steady', step: jobs.now };
+};
 const gap: Step = (jobs) => jobs.add({ kind: 'gap', partition: 0, offset: 1 });
 const TWO = [stored(0), stored(1)];
 const FIRST = stored(0, { id: 'a' });
@@ -173,6 +191,27 @@ export const JOB_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/has no job/, stored(0), ran(0, 'done'), ran(1, 'done')),
     story(/dead letter of q @0:0 has k,,/, stored(0), ran(0, 'timed out', 2), letter(0), end(), letter(0, '')),
     story(/before its last retry/, stored(0), ran(0, 'failed'), letter(0)),
+    story(/@0:1 comes before/, ...TWO, ran(0, 'unreadable', 2), letter(0), ran(1, 'unreadable'), letter(1)),
+    story(/@0:1 comes before/, ...TWO, delivered(0, { count: 5 }), letter(0), delivered(1, { count: 4 }), letter(1)),
+  ],
+  'jobs/starts-promptly': [
+    story(/@0:0 has waited for 1001 ms/, calm, worker(0), stored(0), 1_000, 1_001),
+    story(/for 1501 ms/, calm, worker(Infinity), worker(0, 'other'), worker(500), stored(0), 1_500, 1_501),
+    story(/for 1001 ms/, calm, worker(0), stored(0, {}, 700), 1_700, 1_701),
+    story(/@0:1 has waited/, calm, worker(0), ...TWO, ran(0, 'failed'), 5_000, ran(0, 'done', 2), 6_000, 6_001),
+  ],
+  'jobs/starts-once': [
+    story(/@0:1 has the attempts 1 \(lost\)/, stored(0), calm, stored(1), ran(0, 'lost'), ran(0, 'done'), ran(1, 'lost'), ran(1, 'done', 2)),
+    story(/2 \(failed\), 2/, calm, stored(0), ran(0, 'unreadable'), ran(0, 'failed', 2), ran(0, 'done', 2)),
+  ],
+  'jobs/ids-last': [
+    story(/a had the id @1, and now has @2/, identified('a', '@1'), identified('a', '@1'), identified('a', '@2')),
+    story(/d has the id @1 of c/, identified('a', 'own'), identified('b', 'own'), identified('c', '@1'), identified('d', '@1')),
+  ],
+  'jobs/takeover-finishes-jobs': [
+    story(/\[c\] do not run/, takeover({ due: ['a', 'b'] }), takeover({ due: ['a', 'c'] })),
+    story(/\[c\] have no dead letters/, takeover({ failed: ['a', 'b'] }), takeover({ failed: ['c'] })),
+    story(/\[a\] run again/, takeover({ finished: ['c'] }), takeover({ finished: ['a'] })),
   ],
   'jobs/none-is-early': [
     story(/1 ms early/, stored(0, {}, 5), delivered(0, { wallMs: 5 }), delivered(0, { wallMs: 4 })),

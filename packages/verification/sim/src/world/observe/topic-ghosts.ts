@@ -57,6 +57,7 @@ function noteTopics(ghost: Ghost, image: ClusterImage): void {
     const local = known.localRetention;
     // The disks of a tiered queue evict expired jobs, which the bucket keeps.
     if (config.queueGroups.length > 0 && retentionMs >= 0) local.ms = Math.min(local.ms, retentionMs);
+    if (config.queueGroups.length > 0 && retentionBytes >= 0) local.bytes = Math.min(local.bytes, retentionBytes);
     if (config.localRetentionMs !== retentionMs) local.ms = Math.min(local.ms, config.localRetentionMs);
     if (config.localRetentionBytes !== retentionBytes) local.bytes = Math.min(local.bytes, config.localRetentionBytes);
   }
