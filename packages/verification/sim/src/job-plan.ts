@@ -106,7 +106,7 @@ function mixedJobPlan(seed: number, mix: Mix): JobPlan {
     queues: [vary(queues[0]), ...queues.slice(1).map(vary)],
     keys: oneOf(5, 12),
     sendPauseMsMax: 700,
-    workers: 2,
+    workers: oneOf(1, 2),
     failingShare: oneOf(0, 0.1),
     doomedShare: oneOf(0.05, 0.15),
     longShare: 0.03,

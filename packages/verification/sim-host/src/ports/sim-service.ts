@@ -64,8 +64,8 @@ export function acceptExchange(life: Life, peer: string, service: ServiceOptions
       const expiry = life.after(leftMs, 'timer', () => stream.close(LOGIN_EXPIRED));
       gone.addEventListener('abort', () => expiry.cancel());
     };
-    const isNode = service.certifiedHosts.has(peer.slice(0, peer.lastIndexOf(':')));
-    const tls = isNode ? { principal: undefined, isNode } : undefined;
+    const isCertified = service.certifiedHosts.has(peer.slice(0, peer.lastIndexOf(':')));
+    const tls = isCertified ? { principal: undefined, isNode: true } : undefined;
     const admitted = admitCall({ path, peer: call.peer, authorization, tls }, service);
     if (!(admitted instanceof Promise)) return serve(admitted);
     // A paused wire delivers only the loss of the caller.

@@ -73,7 +73,10 @@ function* shortReplicas({ ghost, watch }: World): Iterable<string> {
   for (const { key, topicId, state } of partitionsOf(image)) {
     const known = ghost.promised(key);
     const topic = image.topics.get(topicId)?.name ?? '';
-    const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes, queueGroups } = topicConfig(image, topic);
+    const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes, queueGroups } = topicConfig(
+      image,
+      topic,
+    );
     if (!known?.tierId || localRetentionMs !== retentionMs || localRetentionBytes !== retentionBytes) continue;
     // For a tiered queue, retention is also the local one: only the bucket keeps its expired jobs.
     if (queueGroups.length > 0 && known.hasRetention) continue;

@@ -111,7 +111,16 @@ function identified(name: string, id: string): Step {
 
 function takeover(fields: Partial<Takeover>): Step {
   return (jobs) =>
-    jobs.add({ kind: 'takeover', way: 'restore', due: [], finished: [], failed: [], done: ['a'], letters: ['b'], ...fields });
+    jobs.add({
+      kind: 'takeover',
+      way: 'restore',
+      due: [],
+      finished: [],
+      failed: [],
+      done: ['a'],
+      letters: ['b'],
+      ...fields,
+    });
 }
 
 const calm: Step = (jobs) => {
@@ -201,12 +210,27 @@ export const JOB_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/@0:1 has waited/, calm, worker(0), ...TWO, ran(0, 'failed'), 5_000, ran(0, 'done', 2), 6_000, 6_001),
   ],
   'jobs/starts-once': [
-    story(/@0:1 has the attempts 1 \(lost\)/, stored(0), calm, stored(1), ran(0, 'lost'), ran(0, 'done'), ran(1, 'lost'), ran(1, 'done', 2)),
+    story(
+      /@0:1 has the attempts 1 \(lost\)/,
+      stored(0),
+      calm,
+      stored(1),
+      ran(0, 'lost'),
+      ran(0, 'done'),
+      ran(1, 'lost'),
+      ran(1, 'done', 2),
+    ),
     story(/2 \(failed\), 2/, calm, stored(0), ran(0, 'unreadable'), ran(0, 'failed', 2), ran(0, 'done', 2)),
   ],
   'jobs/ids-last': [
     story(/a had the id @1, and now has @2/, identified('a', '@1'), identified('a', '@1'), identified('a', '@2')),
-    story(/d has the id @1 of c/, identified('a', 'own'), identified('b', 'own'), identified('c', '@1'), identified('d', '@1')),
+    story(
+      /d has the id @1 of c/,
+      identified('a', 'own'),
+      identified('b', 'own'),
+      identified('c', '@1'),
+      identified('d', '@1'),
+    ),
   ],
   'jobs/takeover-finishes-jobs': [
     story(/\[c\] do not run/, takeover({ due: ['a', 'b'] }), takeover({ due: ['a', 'c'] })),
