@@ -152,6 +152,7 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauQueuePaused: found('queue-paused'),
   MoldauQueueRateLimited: found('queue-rate-limited'),
   MoldauScheduleOverdue: found('schedule-overdue'),
+  MoldauJobsFailed: found('jobs-failed'),
   MoldauQueueRefusing: found('queue-refusing'),
   MoldauTransactionHanging: found('transaction-hanging'),
   MoldauWorkStopped: found('task-failed', 'task-waiting', 'worker-silent'),

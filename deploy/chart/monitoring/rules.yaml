@@ -311,6 +311,14 @@ groups:
         annotations:
           summary: "A schedule of queue {{ $labels.name }} makes no jobs."
           description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
+      - alert: MoldauJobsFailed
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="jobs-failed"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Jobs of queue {{ $labels.name }} have failed for good, and wait to be resent or discarded."
+          description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells how many, and what to do."
       - alert: MoldauQueueRefusing
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="queue-refusing"}[3m]))
         for: 5m

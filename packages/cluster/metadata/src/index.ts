@@ -96,6 +96,7 @@ export * from './position-bytes.ts';
 export * from './queues/declared-queue.ts';
 export { isOrphanedSave, parseSavedTopicName, savedTopicName } from './saved-topic-name.ts';
 export { ShardedMap } from './sharded-map.ts';
+export * from './share-fates.ts';
 export * from './share-state-within.ts';
 export * from './stalls/demotion.ts';
 export * from './stalls/stall-meter.ts';

@@ -25,9 +25,12 @@ import {
   shareGroupConfig,
 } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
-import type { ActiveGroup, ClusterProblem, QueueCounts, QueuePartition } from '@moldau/proto';
-import type { Access, BrokerView, LedPartition } from './broker-view.ts';
+import type { ActiveGroup, ClusterProblem, FoundJob, QueueCounts, QueuePartition, ShareFates } from '@moldau/proto';
+import type { Access, BrokerView, LedPartition, Partition } from './broker-view.ts';
 import { deadLetterProblems } from './dead-letters/dead-letter-problems.ts';
+import { FailedJobs } from './dead-letters/failed-jobs.ts';
+import { failureOf } from './dead-letters/letter-calls.ts';
+import { LetterIndex } from './dead-letters/letter-index.ts';
 import { DelayMemory } from './delays/delay-memory.ts';
 import { LedSharePartition } from './delivery/led-share-partition.ts';
 import { MemberHoldings } from './delivery/member-holdings.ts';
@@ -43,6 +46,7 @@ import { CountCaches } from './inspection/count-cache.ts';
 import { fullQueueProblems } from './inspection/full-queue-problems.ts';
 import { checkNotMirrored, storedQueue } from './inspection/job-checks.ts';
 import { JobList, type JobPage, type JobQuery } from './inspection/job-list.ts';
+import { type JobLookup, lookUpJobs } from './inspection/job-lookup.ts';
 import { type InspectedPartition, queueCounts } from './inspection/queue-counts.ts';
 import { queueGauges } from './inspection/queue-gauges.ts';
 import { shareSamples } from './inspection/share-metrics.ts';
@@ -69,6 +73,8 @@ export class Queues {
   readonly deduplication: JobDeduplication;
   readonly search: JobSearch;
   readonly #schedulers: Schedulers;
+  readonly letters: LetterIndex;
+  readonly #failedJobs: FailedJobs;
   readonly #broker: BrokerView;
   readonly #coordinator: ShareStateCoordinator;
   readonly #context: ShareContext;
@@ -84,8 +90,12 @@ export class Queues {
     this.states = broker.states;
     this.#schedulers = new Schedulers(broker);
     this.rates = new RateLimits(broker);
+    this.letters = new LetterIndex(broker);
+    this.#failedJobs = new FailedJobs(broker);
     this.storage = new QueueStorage(broker, settings.delayedBytesMax);
-    this.deduplication = new JobDeduplication(broker, settings.idBytesMax);
+    this.deduplication = new JobDeduplication(broker, settings.idBytesMax, (partition, groupId) =>
+      this.#storedFates(partition, groupId),
+    );
     this.search = new JobSearch(broker, settings.idBytesMax / 4);
     this.#context = {
       broker,
@@ -93,6 +103,7 @@ export class Queues {
       holdings: new MemberHoldings(),
       delayMemory: new DelayMemory(settings.delayedBytesMax),
       letterErrors: new RecentlyUsed({ entriesMax: LETTER_ERRORS_MAX }),
+      failedJobs: this.#failedJobs,
       rates: this.rates,
       handedBackEnds: new WeakMap(),
       claimsAwaited: new WeakMap(),
@@ -220,6 +231,37 @@ export class Queues {
     return await led.alter(offset, action);
   }
 
+  /**
+   * Returns the jobs with an id in a partition that this broker leads, newest first.
+   *
+   * @param withFates whether the ends of the jobs must be stored, and the newest one needs its error
+   * @throws RequestError
+   */
+  async findJobs(lookup: JobLookup, withFates: boolean): Promise<FoundJob[]> {
+    const { key } = lookup;
+    const stored = this.#isOpen(key) ? NO_STATE : await storedQueue(this.#broker, key, this.#readyLeader(key));
+    if (stored === undefined) return [];
+    const led = this.#isOpen(key) ? this.#led.get(coordinatorKey(key)) : undefined;
+    const view = this.#view(key, this.#readyLeader(key), stored);
+    const jobs = await lookUpJobs({ broker: this.#broker, search: this.search }, view, lookup);
+    if (!withFates) return jobs;
+    if (jobs.some(({ dueMs }) => dueMs === undefined)) await led?.confirm();
+    const [newest] = jobs;
+    if (newest?.fate !== 'failed') return jobs;
+    return jobs.with(0, { ...newest, ...(await failureOf(this.#context, view.partition, key.groupId, newest.offset)) });
+  }
+
+  async #storedFates(
+    { topicId, partition, leaderEpoch, log }: Partition,
+    groupId: string,
+  ): Promise<ShareFates | undefined> {
+    const key = { groupId, topicId, partition };
+    const open = this.#led.get(coordinatorKey(key))?.state;
+    return open === undefined
+      ? (await this.states.read(key, leaderEpoch, log.epochs.entries)).fates
+      : open.fates.confirmed;
+  }
+
   #isOpen(key: SharePartitionKey): boolean {
     return this.#led.get(coordinatorKey(key))?.state !== undefined;
   }
@@ -285,6 +327,7 @@ export class Queues {
     }
     this.#schedulers.sweep();
     this.rates.sweep();
+    this.#failedJobs.sweep();
     this.storage.sweep(() => this.#undeclaredDelayBytes());
     this.#context.holdings.prune(this.#broker.clock.nowMs());
   }
@@ -292,6 +335,7 @@ export class Queues {
   /** Frees the memory of job ids that are no longer needed. Must be called about once a second. */
   sweepIds(): void {
     this.deduplication.sweep(this.#broker.clock.wallMs());
+    this.letters.sweep(this.#broker.clock.nowMs());
     this.search.sweep(this.#broker.clock.nowMs());
   }
 
@@ -310,6 +354,7 @@ export class Queues {
       ...this.#schedulers.problems(),
       ...fullQueueProblems(this.#led.values(), nodeId),
       ...this.storage.problems(),
+      ...this.#failedJobs.problems(),
     ];
   }
 
@@ -319,6 +364,7 @@ export class Queues {
     yield* this.#schedulers.samples();
     yield* this.deduplication.samples();
     yield* this.search.samples();
+    yield* this.#failedJobs.samples();
   }
 
   /** Returns the gauges of each queue. @param sampled the last result of {@link describe} for the charts */

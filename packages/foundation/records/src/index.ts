@@ -74,6 +74,7 @@ export { cutError, type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } 
 export { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt } from './delay-headers.ts';
 export {
   JOB_COPY_HEADERS,
+  JOB_FIRST_ID,
   JOB_GROUP,
   JOB_ID,
   JOB_RESENT,
@@ -84,8 +85,20 @@ export {
   LETTER_ORIGIN,
   QUEUE_FULL,
   SCHEDULE_TOPIC,
+  withoutJobHeaders,
 } from './job-headers.ts';
 export { murmur2, partitionOfKey } from './key-hash.ts';
+export {
+  carriedJobId,
+  type JobIdForm,
+  type JobQueue,
+  jobIdOf,
+  newJobStamp,
+  parseJobId,
+  type StoredJob,
+  stampedJobId,
+  withFirstJobId,
+} from './job-id.ts';
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export { type CopyProgress, cleanOffsetAfterRead, continuesHistory, type PurgeState } from './purge.ts';

@@ -1,3 +1,6 @@
+import { DELIVER_AFTER, DELIVER_AT } from './delay-headers.ts';
+import type { RecordHeader } from './record.ts';
+
 // The headers of jobs, which brokers read from level 17 of `metadata.version` on. Their values are UTF-8.
 
 /** The id of a job. A topic with declared queues drops a second job with the same id and {@link JOB_GROUP}. */
@@ -8,10 +11,17 @@ export const JOB_GROUP = '__job.group';
 export const JOB_RESENT = '__job.resent';
 /** Random digits that `queue.send` gives a job without an id. They become part of its default id. */
 export const JOB_STAMP = '__job.stamp';
+/** In a dead letter and in the job that is resent from it: the default id of the first job, a space, and a hash. */
+export const JOB_FIRST_ID = '__job.first.id';
 /** A header that each dead letter has. */
 export const LETTER_ORIGIN = '__dlq.errors.topic';
 /** The headers that exempt a record from the check of its id: it is a resent job or a dead letter. */
 export const JOB_COPY_HEADERS: readonly string[] = [JOB_RESENT, LETTER_ORIGIN];
+
+/** Returns the headers without those that name, address or delay one job. Passed on, they would affect another. */
+export function withoutJobHeaders(headers: readonly RecordHeader[]): RecordHeader[] {
+  return headers.filter(({ name }) => !name.startsWith('__job.') && name !== DELIVER_AT && name !== DELIVER_AFTER);
+}
 
 /** Enough for a name of 255 characters with a key or a time. */
 const JOB_ID_BYTES_MAX = 512;
@@ -22,10 +32,10 @@ export function jobIdProblem(id: Uint8Array): string | undefined {
   if (id.length === 0 || id.length > JOB_ID_BYTES_MAX)
     return `the id of a job must have 1 to ${JOB_ID_BYTES_MAX} bytes, not ${id.length}`;
   if (id[0] !== AT_SIGN) return undefined;
-  return 'the id of a job must not begin with @, because @PARTITION:OFFSET names a job without an id';
+  return 'the id of a job must not begin with @, which marks default ids and @PARTITION:OFFSET';
 }
 
-/** The name of the schedule that made the job. Only clients read it. */
+/** The name of the schedule that made the job. */
 export const JOB_SCHEDULE = '__job.schedule';
 /** The tick of {@link JOB_SCHEDULE}, as Unix ms in decimal digits. */
 export const JOB_TICK = '__job.tick';

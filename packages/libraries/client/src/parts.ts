@@ -12,6 +12,7 @@ export { type GuardedOptions, MIRROR_GUARD } from './admin/calls/mirror-guard.ts
 export { alterConfigs } from './admin/cluster/config-admin.ts';
 export { groupCommitter } from './admin/groups/group-admin.ts';
 export { diagnosisOf } from './admin/monitoring/problem-admin.ts';
+export { findJob } from './admin/queues/job-admin.ts';
 export { createAcls, deleteAcls } from './admin/security/acl-admin.ts';
 export { describeProxyTrust } from './admin/security/proxy-trust.ts';
 export { quotaEntityOf, quotaEntityParts } from './admin/security/quota-admin.ts';
@@ -26,7 +27,6 @@ export type { ClientParts } from './core/cluster/client-parts.ts';
 export { Coordinator } from './core/cluster/coordinator/coordinator.ts';
 export { throwGroupError } from './core/cluster/coordinator/group-errors.ts';
 export { fetchCommitted } from './core/cluster/coordinator/group-offsets.ts';
-export { findJob } from './core/cluster/job-ids.ts';
 export { askLeaders } from './core/cluster/leader-calls.ts';
 export { EARLIEST, LATEST, listOffsets } from './core/cluster/list-offsets.ts';
 export { partsOf } from './core/cluster/parts-of.ts';

@@ -23,10 +23,10 @@ async function declare(name: string, partitions: number, configs: Record<string,
   return { group: name, topic: name };
 }
 
-/** Returns the jobs of all pages. */
+/** Returns the jobs of all pages. Of a default id it keeps only the position. */
 async function listed(filter: JobFilter): Promise<string[]> {
   const { jobs, next } = await admin.listJobs(filter);
-  const texts = jobs.map(({ id, state, isHeld }) => `${id} ${state}${isHeld ? ' held' : ''}`);
+  const texts = jobs.map(({ id, state, isHeld }) => `${id.replace(/:[0-9a-f]{16}$/, '')} ${state}${isHeld ? ' held' : ''}`);
   return next === undefined ? texts : [...texts, ...(await listed({ ...filter, after: next }))];
 }
 

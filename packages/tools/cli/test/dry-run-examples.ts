@@ -106,6 +106,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'queue cancel': 'jobs later',
   'queue delete': 'jobs',
   'queue describe': 'jobs',
+  'queue job': 'jobs later',
   'queue jobs': 'jobs',
   'queue list': '',
   'queue pause': 'jobs',

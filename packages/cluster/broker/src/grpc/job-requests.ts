@@ -9,7 +9,7 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import { coordinatorKey, type SharePartitionKey } from '@moldau/coordinators';
-import { allowsJobs, isLevelTooLow, topicById } from '@moldau/metadata';
+import { allowsJobs, allowsQueueRecords, isLevelTooLow, topicById } from '@moldau/metadata';
 import { type AlterJobRequest, AlterJobResponse, ListJobsResponse, ShareApiService } from '@moldau/proto';
 import type { Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
@@ -67,7 +67,7 @@ async function alter(
   try {
     const result = await share.alterJob(key, access, offset, change);
     access.changed(`${change}Job`, resource, result.outcome === 'changed' ? undefined : 'INVALID_RECORD_STATE');
-    return AlterJobResponse.create(result);
+    return AlterJobResponse.create({ ...result, freesIds: allowsQueueRecords(requests.image().features) });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     access.changed(`${change}Job`, resource, error.code);

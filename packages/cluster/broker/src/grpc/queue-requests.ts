@@ -30,10 +30,11 @@ export function queueHandlers(
       );
       return { errorCode, coverage, partitions };
     }),
+    unaryHandler(ShareCoordinationService.inspectLetters, (request) => share.letters.inspect(request)),
     unaryHandler(ShareCoordinationService.takePermits, (request) => share.rates.grant(request)),
     unaryHandler(ShareCoordinationService.countShareRecords, async (request) => {
       const { groupId, topicId, partition } = request;
-      const stored = decodeRecords(request);
+      const stored = decodeRecords({ ...request, fates: undefined });
       if (stored === undefined) throw new RequestError('INVALID_REQUEST', 'the state is not valid');
       const readMs = Math.min(request.readMs, READ_MS_MAX);
       const sampleMs = request.sampleMs && Math.min(request.sampleMs, READ_MS_MAX);

@@ -7,7 +7,7 @@ import {
   uuidFromBytes,
   uuidToBytes,
 } from '@moldau/base';
-import type { ShareEpochStart } from '@moldau/proto';
+import { type ShareEpochStart, ShareFates } from '@moldau/proto';
 import type { KeyAndValue, RecordFormat } from '../runtime/coordinator-log.ts';
 import { readString, readUnsigned, string, unsigned } from '../runtime/record-fields.ts';
 import type { ShareStateValue } from './share-state.ts';
@@ -32,12 +32,14 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 //
 // From level 18 on, tag 4 of a snapshot has the epochs of its leader's log, each as i32 epoch and i64 start offset.
 // Tag 8 of a batch has the bytes of its `retryList`.
+// Tag 5 of both values is the Protobuf message `ShareFates`. An update lists the ranges that were added since its snapshot.
 
 const KEYS = ['snapshot', 'update'] as const;
 const VALUE_VERSION = 0;
 const TAG_COUNT = 4;
 const EPOCHS_TAG = 4;
 const RETRIES_TAG = 8;
+const FATES_TAG = 5;
 const EPOCH_BYTES = 12;
 const INT64_BYTES = 8;
 const UUID_BYTES = 16;
@@ -110,7 +112,7 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
   writeTaggedFields(
     writer,
     [value.sequence || undefined, value.totals?.givenUp, value.totals?.deleted, value.isMirrored && 1],
-    [[EPOCHS_TAG, value.epochs && encodeEpochs(value.epochs)]],
+    [[EPOCHS_TAG, value.epochs && encodeEpochs(value.epochs)], [FATES_TAG, value.fates && ShareFates.encode(value.fates)]],
   );
   return writer.finish();
 }
@@ -159,6 +161,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
   }
   const { values, blobs } = readTagged(reader);
   const epochs = blobs?.get(EPOCHS_TAG);
+  const fates = blobs?.get(FATES_TAG);
   const [sequence = 0, givenUp, deleted = 0, mirrored] = values;
   const totals = givenUp === undefined ? undefined : { givenUp, deleted };
   return {
@@ -169,6 +172,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     batches,
     sequence,
     totals,
+    ...(fates && { fates: ShareFates.decode(fates) }),
     ...(epochs && { epochs: decodeEpochs(epochs) }),
     ...(mirrored === 1 && { isMirrored: true }),
   };

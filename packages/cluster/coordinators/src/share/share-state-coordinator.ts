@@ -14,6 +14,7 @@ import {
   allowsRateWindows,
   allowsShareEpochs,
   allowsShareGroups,
+  areFatesValid,
   isLevelTooLow,
   lastRecoveryEpoch,
   shareStateWithin,
@@ -187,10 +188,10 @@ export class ShareStateCoordinator {
 }
 
 /** {@link StoredRecords} as the messages between brokers have them. */
-type SentRecords = Pick<OpenShareStateResponse, 'startOffset' | 'batches' | 'totals'>;
+type SentRecords = Pick<OpenShareStateResponse, 'startOffset' | 'batches' | 'totals' | 'fates'>;
 
-export function encodeRecords({ startOffset, batches, totals }: StoredRecords): SentRecords {
-  return { startOffset, batches: batches.map(encodeBatch), totals };
+export function encodeRecords({ startOffset, batches, totals, fates }: StoredRecords): SentRecords {
+  return { startOffset, batches: batches.map(encodeBatch), totals, fates };
 }
 
 function encodeBatch({
@@ -206,7 +207,8 @@ function encodeBatch({
 }
 
 /** Returns undefined when the batches are not in order, overlap, or have a state or a count that cannot be stored. */
-export function decodeRecords({ startOffset, batches, totals }: SentRecords): StoredRecords | undefined {
+export function decodeRecords({ startOffset, batches, totals, fates }: SentRecords): StoredRecords | undefined {
+  if (fates !== undefined && !areFatesValid(fates)) return undefined;
   if (Object.values(totals ?? {}).some((total) => total < 0 || total >= COUNT_END)) return undefined;
   const decoded: StateBatch[] = [];
   let from = 0;
@@ -221,7 +223,7 @@ export function decodeRecords({ startOffset, batches, totals }: SentRecords): St
     decoded.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList, retryList });
     from = end;
   }
-  return { startOffset, batches: decoded, totals };
+  return { startOffset, batches: decoded, totals, fates };
 }
 
 /** @throws RequestError INVALID_REQUEST */

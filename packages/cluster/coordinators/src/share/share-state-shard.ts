@@ -80,7 +80,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
     // Written although the state does not change: the next coordinator must reject the earlier leaders, too.
     const change = state.change(
       { stateEpoch: value.stateEpoch, leaderEpoch, sequence },
-      { ...value, batches: [] },
+      { ...value, batches: [], fates: undefined },
       stored,
     );
     return (await this.#write(key, change)) ?? { ...value, leaderEpoch, sequence };

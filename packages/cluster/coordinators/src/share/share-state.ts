@@ -1,4 +1,5 @@
 import type { ErrorCode, Offset } from '@moldau/base';
+import { fatesBelow, mergedFates } from '@moldau/metadata';
 import type { ShareEpochStart } from '@moldau/proto';
 import { divergingOffset, epochEnd } from './diverging-offset.ts';
 import type { StateBatch, StoredRecords } from './state-batch.ts';
@@ -52,12 +53,13 @@ export class ShareState {
   constructor(snapshot: ShareStateValue) {
     this.#snapshot = snapshot;
     this.#snapshotSize = sizeInBatches(snapshot.batches);
-    this.#update = { ...snapshot, batches: [] };
+    this.#update = { ...snapshot, batches: [], fates: undefined };
   }
 
   /** The whole state. It is computed here, so that a small change does not copy a large state. */
   get value(): ShareStateValue {
-    return { ...this.#update, batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset) };
+    const fates = mergedFates(this.#snapshot.fates, this.#update.fates);
+    return { ...this.#update, fates, batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset) };
   }
 
   /** Returns the error for a writer that another one has replaced. */
@@ -75,25 +77,38 @@ export class ShareState {
    */
   change(
     writer: Writer,
-    { startOffset, batches, totals = this.#update.totals }: StoredRecords,
+    { startOffset, batches, totals = this.#update.totals, fates }: StoredRecords,
     opened?: readonly ShareEpochStart[],
   ): ShareStateChange {
     const { snapshotEpoch } = this.#snapshot;
     const { stateEpoch, leaderEpoch, sequence } = writer;
-    const value = { stateEpoch, leaderEpoch, sequence, startOffset, totals };
+    const value = {
+      stateEpoch,
+      leaderEpoch,
+      sequence,
+      startOffset,
+      totals,
+      fates: mergedFates(this.#update.fates, fates),
+    };
     const update = mergedBatches(this.#update.batches, batches, startOffset);
     // A small write, such as the renewal of a lease, must not cause a snapshot between two usual ones.
     const changeSize = Math.max(sizeInBatches(batches), (2 * this.#snapshotSize) / (this.#snapshot.batches.length + 1));
-    const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt(this.#snapshotSize * changeSize));
+    const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt((this.#snapshotSize + fateBatches(this.#snapshot)) * changeSize));
     const known = this.#epochsOf(leaderEpoch);
     const epochs = known ?? opened;
-    if (epochs === known && stateEpoch === this.#snapshot.stateEpoch && sizeInBatches(update) <= updateBatchesMax) {
+    if (epochs === known && stateEpoch === this.#snapshot.stateEpoch && sizeInBatches(update) + fateBatches(value) <= updateBatchesMax) {
       return { kind: 'update', value: { ...value, snapshotEpoch, batches: update } };
     }
     const all = this.#overSnapshot(update, startOffset);
     return {
       kind: 'snapshot',
-      value: { ...value, snapshotEpoch: (snapshotEpoch + 1) % SNAPSHOT_EPOCH_END, batches: all, epochs },
+      value: {
+        ...value,
+        snapshotEpoch: (snapshotEpoch + 1) % SNAPSHOT_EPOCH_END,
+        batches: all,
+        epochs,
+        fates: mergedFates(this.#snapshot.fates, value.fates),
+      },
     };
   }
 
@@ -114,7 +129,10 @@ export class ShareState {
       .map((batch) => ({ ...batch, end: Math.min(batch.end, end) }));
     const snapshotEpoch = (value.snapshotEpoch + 1) % SNAPSHOT_EPOCH_END;
     const startOffset = Math.min(value.startOffset, end);
-    return { kind: 'snapshot', value: { ...value, ...writer, snapshotEpoch, startOffset, batches } };
+    return {
+      kind: 'snapshot',
+      value: { ...value, ...writer, snapshotEpoch, startOffset, batches, fates: fatesBelow(value.fates, end) },
+    };
   }
 
   /** Applies a record, from a change or from the log. An update of another snapshot is ignored. */
@@ -123,7 +141,7 @@ export class ShareState {
       this.#snapshot = value;
       this.#snapshotSize = sizeInBatches(value.batches);
       this.#hasUpdate = false;
-      this.#update = { ...value, batches: [] };
+      this.#update = { ...value, batches: [], fates: undefined };
     } else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) {
       // The record of an update contains no state epoch, because a new one begins with a snapshot.
       this.#update = { ...value, stateEpoch: this.#snapshot.stateEpoch };
@@ -189,6 +207,11 @@ function sizeInBatches(batches: readonly StateBatch[]): number {
   let listBytes = 0;
   for (const { waitingList, retryList } of batches) listBytes += (waitingList?.length ?? 0) + (retryList?.length ?? 0);
   return batches.length + listBytes / BATCH_BYTES;
+}
+
+/** Returns the number of batches that take about as many bytes as the fates. */
+function fateBatches({ fates }: Pick<StoredRecords, 'fates'>): number {
+  return fates === undefined ? 0 : (fates.failed.length + fates.cancelled.length) / 8;
 }
 
 function isSameState(left: StateBatch, right: StateBatch): boolean {

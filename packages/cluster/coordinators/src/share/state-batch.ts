@@ -1,5 +1,5 @@
 import type { Offset } from '@moldau/base';
-import type { ShareTotals } from '@moldau/proto';
+import type { ShareFates, ShareTotals } from '@moldau/proto';
 
 /** The delivery count has 16 bits in records and responses. It stays at this value, which is above every delivery limit. */
 export const DELIVERY_COUNT_MAX = 32_767;
@@ -37,6 +37,8 @@ export interface StoredRecords {
   readonly batches: readonly StateBatch[];
   /** Undefined if nothing was counted. */
   readonly totals?: ShareTotals | undefined;
+  /** Only a declared queue has them. In a change, their lists have only the new ranges. */
+  readonly fates?: ShareFates | undefined;
 }
 
 /** Changes that must be stored. `change` is the number by which the partition's leader knows them. */

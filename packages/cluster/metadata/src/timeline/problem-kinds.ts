@@ -82,6 +82,7 @@ const WARNINGS = [
   'replicas-share-host',
   'internal-topic-unsafe',
   'queue-holding',
+  'jobs-failed',
   'group-unused',
   'broker-replaced',
   'zone-drained',

@@ -2,12 +2,14 @@ import { MalformedBytesError, type Offset, present, RequestError } from '@moldau
 import type { ReadResult } from '@moldau/log';
 import {
   type BatchHeader,
+  type BatchRecord,
   batchEndOffset,
   type CompressionPorts,
   decompressedRecords,
   type RecordData,
   readRecords,
   splitBatches,
+  withFirstJobId,
 } from '@moldau/records';
 import type { BrokerView, Partition } from '../broker-view.ts';
 import { BATCH_BYTES_MAX, type DeadLetter } from './dead-letter.ts';
@@ -23,6 +25,7 @@ const DELETED = 'the record was deleted or compacted before it was copied';
 export async function withContent(
   broker: BrokerView,
   partition: Partition,
+  group: string,
   letters: readonly DeadLetter[],
 ): Promise<DeadLetter[]> {
   const first = present(letters[0], 'a letter');
@@ -39,6 +42,11 @@ export async function withContent(
   const read = await readFrom(broker, partition, { first: first.offset, end: highWatermark });
   if (typeof read === 'string') return [{ ...first, content: read }];
   if (read.bytes === 0) return missing(highWatermark);
+  const withId = (record: BatchRecord | string): RecordData | string => {
+    if (typeof record === 'string') return record;
+    const job = { ...record, partition: partition.partition, timestamp: record.timestampMs };
+    return { ...record, headers: withFirstJobId({ group, topic: partition.topic }, job) };
+  };
   const filled: DeadLetter[] = [];
   let plainBytes = 0;
   for (const part of read.parts) {
@@ -49,7 +57,10 @@ export async function withContent(
       const { bytes, contentAt } = await contentOf(broker, part.subarray(position), header);
       plainBytes += bytes;
       for (const letter of letters.slice(filled.length).filter(({ offset }) => offset < end)) {
-        filled.push({ ...letter, content: letter.offset < header.baseOffset ? DELETED : contentAt(letter.offset) });
+        filled.push({
+          ...letter,
+          content: letter.offset < header.baseOffset ? DELETED : withId(contentAt(letter.offset)),
+        });
       }
     }
   }
@@ -76,7 +87,7 @@ async function contentOf(
   ports: CompressionPorts,
   batch: Uint8Array,
   header: BatchHeader,
-): Promise<{ readonly bytes: number; readonly contentAt: (offset: Offset) => RecordData | string }> {
+): Promise<{ readonly bytes: number; readonly contentAt: (offset: Offset) => BatchRecord | string }> {
   try {
     const plain = await decompressedRecords(ports, batch, header);
     const records = new Map(readRecords(plain, header).map((record) => [record.offset, record]));

@@ -49,6 +49,12 @@ export interface DeadLetterContext {
   readonly counters: Record<'deadLetters' | 'deadLettersWithoutContent' | 'deadLettersFailed', number>;
   /** The errors that workers have reported for records that wait for their dead letters. */
   readonly letterErrors: RecentlyUsed<string, string>;
+  readonly failedJobs: { lettersWritten(source: Partition, groupId: string): void };
+}
+
+/** Returns the key of a record in {@link DeadLetterContext.letterErrors}. */
+export function letterErrorKey({ topicId, partition }: Partition, groupId: string, offset: Offset): string {
+  return `${topicId} ${partition} ${offset} ${groupId}`;
 }
 
 /** The producer of one partition of a dead-letter topic. */
@@ -90,7 +96,7 @@ export class DeadLetterProducer {
   }
 
   #errorKey(offset: Offset): string {
-    return `${this.#source.topicId} ${this.#source.partition} ${offset} ${this.#groupId}`;
+    return letterErrorKey(this.#source, this.#groupId, offset);
   }
 
   /**
@@ -116,6 +122,7 @@ export class DeadLetterProducer {
       this.#backoff.reset();
       this.#failsSinceMs = undefined;
       counters.deadLetters += letters.length;
+      this.#context.failedJobs.lettersWritten(this.#source, this.#groupId);
       for (const { offset } of letters) this.#context.letterErrors.delete(this.#errorKey(offset));
       const bare = letters.filter(({ content }) => typeof content === 'string');
       counters.deadLettersWithoutContent += bare.length;
@@ -145,7 +152,9 @@ export class DeadLetterProducer {
     let letters: readonly DeadLetter[] = records.map((record) => {
       return { ...record, content: undefined, error: this.#context.letterErrors.get(this.#errorKey(record.offset)) };
     });
-    if (config.copiesDeadLetters) letters = await withContent(broker, this.#source, letters);
+    const keepsFailed = this.#source.config.queues.some((queue) => queue.name === this.#groupId && queue.keepsFailed);
+    if (config.copiesDeadLetters || keepsFailed)
+      letters = await withContent(broker, this.#source, this.#groupId, letters);
     const { deliveriesMax } = config;
     const { topic: name, partition } = this.#source;
     const { maxMessageBytes, isCompacted } = topicConfig(broker.image(), topic.name);
@@ -169,7 +178,8 @@ export class DeadLetterProducer {
       } catch (error) {
         const isAboutContent = error instanceof RequestError && CONTENT_ERRORS.has(error.code);
         const fewer = isAboutContent ? reduceLetters(batch.letters, error.message) : undefined;
-        if (fewer === undefined) throw error;
+        // The record stays in its own topic for as long as its letter waits.
+        if (fewer === undefined || (keepsFailed && fewer[0]?.content !== letters[0]?.content)) throw error;
         letters = fewer;
       }
     }

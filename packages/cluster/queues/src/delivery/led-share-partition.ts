@@ -1,6 +1,6 @@
 import { type Denial, type ErrorCode, type LeaderEpoch, type Offset, RequestError, WorkQueues } from '@moldau/base';
 import type { SharePartitionKey, StoredRecords } from '@moldau/coordinators';
-import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
+import { allowsQueueRecords, type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { Partition, PartitionLeader, PartitionReader, TurnTask } from '../broker-view.ts';
 import { DeadLetterWriter } from '../dead-letters/dead-letter-writer.ts';
 import type { Claimant } from '../runs/record-state.ts';
@@ -256,12 +256,17 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const outcome = await this.#alterationQueue.run(this, () => this.#readAndAlter(offset, action));
       // This write is needed even if nothing has changed: the outcome may depend on an unsaved change, and this leader may
       // be deposed.
-      const error = await this.#writer.confirm(this.#currentState());
-      if (error !== undefined) throw new RequestError(error, 'it is unknown whether the change was saved; try again');
+      await this.confirm();
       return outcome;
     } finally {
       this.#alterations--;
     }
+  }
+
+  /** Resolves when all changes so far are stored, and so proves that this leader is not deposed. @throws RequestError */
+  async confirm(): Promise<void> {
+    const error = await this.#writer.confirm(this.#currentState());
+    if (error !== undefined) throw new RequestError(error, 'it is unknown whether the change was saved; try again');
   }
 
   /** @throws RequestError */
@@ -309,6 +314,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#writer.tick(this.#state, now.ms);
     if (this.#state === undefined) return;
     this.#requests.endHeadStarts(now.ms);
+    this.#keepFates(this.#state);
     this.#state.rules = this.#rules;
     if (stalledMs > 0) this.#state.recordLocks.extend(stalledMs);
     this.claims.tick(this.#state, { stalledMs, isDeciding: this.#undecided > 0 });
@@ -318,6 +324,15 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.limitReached === 'runs') this.#warnings.full(unread, this.#state.runs);
     if (this.limitReached === 'memory') this.#warnings.outOfMemory(unread);
     this.#warn();
+  }
+
+  #keepFates(state: SharePartition): void {
+    const { image, clock } = this.#context.broker;
+    const { queues, jobIdWindowMs } = this.partition.config;
+    const queue = queues.find(({ name }) => name === this.key.groupId);
+    // A cancellation must be known for as long as its id would count.
+    if (queue !== undefined && allowsQueueRecords(image().features))
+      state.fates.keep(state, { windowMs: Math.max(queue.fateMs, jobIdWindowMs), wallMs: clock.wallMs() });
   }
 
   #warn(): void {
@@ -360,6 +375,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       this.#requests.locksChanged(memberId, count),
     );
     this.#deleted = this.#state.totals.deleted;
+    this.#keepFates(this.#state);
     this.#state.logStartsAt(this.partition.history.startOffset ?? 0);
   }
 }

@@ -16,10 +16,11 @@ export interface AcceptedJob {
   readonly timeMs: number;
 }
 
-/** The memory that the indexes of a broker share. */
+/** The memory that the indexes of a topic share. */
 export interface IdMemory {
-  bytes: number;
-  readonly bytesMax: number;
+  freeBytes(): number;
+  /** A negative number gives memory back. */
+  take(bytes: number): void;
 }
 
 /** Memory of one id: its digest, offset and time, a link and a bucket. */
@@ -59,13 +60,13 @@ export class IdIndex {
   /** Makes room for this many ids, until the next {@link expire}. Returns false if the broker has too little memory. */
   reserve(count: number): boolean {
     if (count <= (this.#open?.room ?? 0)) return true;
-    const room = Math.floor((this.#memory.bytesMax - this.#memory.bytes) / ID_BYTES);
+    const room = Math.floor(this.#memory.freeBytes() / ID_BYTES);
     if (count > room) return false;
     // Near the limit, an empty table must not take the room that other partitions need.
     const wanted = Math.min(Math.max(this.count / 2, TABLE_IDS_MIN), TABLE_IDS_MAX, room / 2);
     this.#open = new IdTable(Math.max(count, Math.floor(wanted)));
     this.#tables.unshift(this.#open);
-    this.#memory.bytes += this.#open.capacity * ID_BYTES;
+    this.#memory.take(this.#open.capacity * ID_BYTES);
     return true;
   }
 
@@ -80,7 +81,7 @@ export class IdIndex {
     if (this.#open !== undefined && this.#open.firstMs < beforeMs) this.#open = undefined;
     for (let last = this.#tables.at(-1); last !== undefined && last.latestMs < beforeMs; last = this.#tables.at(-1)) {
       this.#tables.pop();
-      this.#memory.bytes -= last.capacity * ID_BYTES;
+      this.#memory.take(-last.capacity * ID_BYTES);
     }
   }
 }

@@ -45,8 +45,12 @@ export class IdWindow {
     return { high: this.#word(0), middle: this.#word(1), low: this.#word(2), offsetDelta };
   }
 
-  /** Returns the jobs of a new batch that are no duplicates, neither of the log's jobs nor of each other. */
-  newJobs(jobs: readonly SentJob[], wallMs: number): SentJob[] {
+  /**
+   * Returns the jobs of a new batch that are no duplicates, neither of the log's jobs nor of each other.
+   *
+   * @param cancelled the offsets of earlier jobs whose ids are free again
+   */
+  newJobs(jobs: readonly SentJob[], wallMs: number, cancelled?: ReadonlySet<Offset>): SentJob[] {
     const seen = new Map<number, SentJob>();
     return jobs.filter((job) => {
       let slot = job.low;
@@ -54,7 +58,7 @@ export class IdWindow {
         if (other.high === job.high && other.middle === job.middle && other.low === job.low) return false;
       seen.set(slot, job);
       const first = this.index.find(job);
-      return first === undefined || wallMs - first.timeMs >= this.windowMs;
+      return first === undefined || wallMs - first.timeMs >= this.windowMs || cancelled?.has(first.offset) === true;
     });
   }
 

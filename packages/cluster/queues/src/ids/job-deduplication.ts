@@ -1,8 +1,11 @@
 import { counter, gauge, type MetricSample, type Offset, present, RequestError, WorkQueues } from '@moldau/base';
+import { allowsQueueRecords } from '@moldau/metadata';
 import type { JobIdCheck } from '@moldau/proto';
-import { type BatchHeader, isAppendTime, isTransactional, type RecordBatches } from '@moldau/records';
+import { type BatchHeader, isAppendTime, isTransactional, QUEUE_FULL, type RecordBatches } from '@moldau/records';
 import type { BrokerView, Partition, PartitionLeader, ProduceRejection } from '../broker-view.ts';
-import type { AcceptedJob, IdMemory } from './id-index.ts';
+import { cancelledAmong, earlierJobs, type ReadFates } from './cancelled-jobs.ts';
+import type { AcceptedJob } from './id-index.ts';
+import { BrokerIdMemory } from './id-memory.ts';
 import { IdWindow, type SentJob } from './id-window.ts';
 import { sentJobs } from './sent-jobs.ts';
 import { type OffsetRange, offsetSince, readJobs } from './stored-jobs.ts';
@@ -55,15 +58,17 @@ interface Decision {
 /** Drops the jobs whose ids were accepted before, in the partitions that this broker leads. */
 export class JobDeduplication {
   readonly #broker: BrokerView;
-  readonly #memory: IdMemory;
+  readonly #memory: BrokerIdMemory;
+  readonly #readFates: ReadFates;
   readonly #led = new Map<Partition, LedWindow>();
   readonly #batches = new WorkQueues<Partition>();
   #duplicates = 0;
   #refused = 0;
 
-  constructor(broker: BrokerView, bytesMax: number) {
+  constructor(broker: BrokerView, bytesMax: number, readFates: ReadFates) {
     this.#broker = broker;
-    this.#memory = { bytes: 0, bytesMax };
+    this.#memory = new BrokerIdMemory(bytesMax);
+    this.#readFates = readFates;
   }
 
   /**
@@ -110,8 +115,10 @@ export class JobDeduplication {
         const outcome = await batch.append(records);
         return outcome.kind === 'rejected' ? outcome : { ...outcome, jobIds: window.answer(jobs, outcome.baseOffset) };
       }
+      const cancelled = await this.#cancelled(batch, window, jobs);
+      if ('kind' in cancelled) return cancelled;
       const timeMs = broker.clock.wallMs();
-      const fresh = window.newJobs(jobs, timeMs);
+      const fresh = window.newJobs(jobs, timeMs, cancelled);
       const dropped = new Set(jobs.map(({ offsetDelta }) => offsetDelta));
       for (const { offsetDelta } of fresh) dropped.delete(offsetDelta);
       const kept = await broker.batches.without(records, dropped, partition.config);
@@ -140,11 +147,34 @@ export class JobDeduplication {
     yield counter(`${name}_duplicates_total`, 'Jobs dropped because their id was accepted before', this.#duplicates);
   }
 
+  /** Returns the offsets of the cancelled jobs whose ids the batch repeats. */
+  async #cancelled(
+    batch: JobBatch,
+    window: IdWindow,
+    jobs: readonly SentJob[],
+  ): Promise<Set<Offset> | ProduceRejection> {
+    const { batches, image } = this.#broker;
+    if (!allowsQueueRecords(image().features) || jobs.every((job) => window.index.find(job) === undefined))
+      return new Set();
+    const header = headerOf(batch);
+    const earlier = await batches.read(batch.records.bytes, header, (plain) => earlierJobs(plain, header, window));
+    try {
+      return await cancelledAmong(earlier, batch.partition, this.#readFates);
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      return batches.tryAgain(`it is unknown whether the earlier job with its id was cancelled (${error.message})`);
+    }
+  }
+
   #open(partition: Partition, leader: PartitionLeader): LedWindow {
     const known = this.#led.get(partition);
     if (known !== undefined && isCurrent(partition, known)) return known;
     known?.window.index.expire(Infinity);
-    const window = new IdWindow(partition.config.jobIdWindowMs, this.#memory, this.#broker.random);
+    const window = new IdWindow(
+      partition.config.jobIdWindowMs,
+      this.#memory.of(partition.topicId),
+      this.#broker.random,
+    );
     const led = { leader, window, unread: undefined };
     this.#led.set(partition, led);
     return led;
@@ -167,9 +197,9 @@ export class JobDeduplication {
   /** Returns the rejection for a full index. It names the jobs, so that the producer can send the other records again. */
   #refuse(jobs: readonly SentJob[]): ProduceRejection {
     this.#refused += jobs.length;
-    const message = `the ids of jobs fill this broker's queue.ids.max.bytes of ${this.#memory.bytesMax}: raise it, shorten queue.id.window.ms of the topic, or send the job later`;
+    const message = `${QUEUE_FULL}the ids of the topic's jobs fill their share of this broker's queue.ids.max.bytes of ${this.#memory.bytesMax}: raise it, shorten queue.id.window.ms of the topic, or send the job later`;
     const recordErrors = jobs.map(({ offsetDelta }) => ({ index: offsetDelta, message }));
-    return { kind: 'rejected', code: 'POLICY_VIOLATION', message, recordErrors };
+    return { kind: 'rejected', code: 'POLICY_VIOLATION', message, recordErrors, isQueueFull: true };
   }
 }
 
@@ -188,7 +218,7 @@ async function load(
       let hasBegun = window.index.count > 0;
       const read: OffsetRange = await readJobs(broker, partition, led.unread, (job, header) => {
         // A batch whose ids were checked has its leader's time. The index has no gaps, also where that time goes back.
-        if (job.isCopy || !isAppendTime(header) || isTransactional(header)) return;
+        if (job.isUnchecked || !isAppendTime(header) || isTransactional(header)) return;
         const accepted = { offset: header.baseOffset + job.offsetDelta, timeMs: header.maxTimestamp };
         hasBegun ||= accepted.timeMs >= sinceMs;
         if (hasBegun) found.push([window.digest(job), accepted]);

@@ -1,14 +1,25 @@
-import { utf8Encode } from '@moldau/base';
-import { type BatchHeader, JOB_COPY_HEADERS, JOB_GROUP, JOB_ID, LETTER_ORIGIN, RecordCursor } from '@moldau/records';
+import { utf8DecodeLossy, utf8Encode } from '@moldau/base';
+import {
+  type BatchHeader,
+  JOB_COPY_HEADERS,
+  JOB_FIRST_ID,
+  JOB_GROUP,
+  JOB_ID,
+  JOB_SCHEDULE,
+  JOB_TICK,
+  LETTER_ORIGIN,
+  RecordCursor,
+} from '@moldau/records';
 
 /** A record with an id. Its bytes are views of the decompressed records of its batch. */
 export interface JobRecord {
   readonly offsetDelta: number;
+  /** The id that its sender gave it, the default id that it was resent with, or its {@link tickKey}. */
   readonly id: Uint8Array;
   /** The only group that gets this job; undefined for all groups. */
   readonly group: Uint8Array | undefined;
-  /** Whether it is a dead letter or a resent job, whose id is not checked. */
-  readonly isCopy: boolean;
+  /** Whether its id is never taken for a duplicate: it is a dead letter or a resent job, or has a default id. */
+  readonly isUnchecked: boolean;
 }
 
 /** Records and headers visited in one step: a few milliseconds with the digests of their ids. */
@@ -16,6 +27,10 @@ const FIELDS_PER_STEP = 5_000;
 const ID_NAME = utf8Encode(JOB_ID);
 const GROUP_NAME = utf8Encode(JOB_GROUP);
 const LETTER_NAME = utf8Encode(LETTER_ORIGIN);
+const FIRST_ID_NAME = utf8Encode(JOB_FIRST_ID);
+const SCHEDULE_NAME = utf8Encode(JOB_SCHEDULE);
+const TICK_NAME = utf8Encode(JOB_TICK);
+const SPACE = 0x20;
 const COPY_NAMES = JOB_COPY_HEADERS.map((name) => utf8Encode(name));
 
 /** Whether the header at the cursor is the id of a job. */
@@ -41,18 +56,33 @@ export function* walkJobs(
     cursor.nextRecord();
     let id: Uint8Array | undefined;
     let group: Uint8Array | undefined;
+    let firstId: Uint8Array | undefined;
+    let schedule: Uint8Array | undefined;
+    let tick: Uint8Array | undefined;
     let [isCopy, isLetter] = [false, false];
     while (cursor.headersLeft > 0) {
       cursor.nextHeader();
       if (isAt(ID_NAME)) id = valueAt(records, cursor);
       else if (isAt(GROUP_NAME)) group = cursor.valueBytes === 0 ? undefined : valueAt(records, cursor);
+      else if (isAt(FIRST_ID_NAME)) firstId = valueAt(records, cursor);
+      else if (isAt(SCHEDULE_NAME)) schedule = valueAt(records, cursor);
+      else if (isAt(TICK_NAME)) tick = valueAt(records, cursor);
       else isCopy ||= COPY_NAMES.some(isAt);
       isLetter ||= isAt(LETTER_NAME);
       if (++fields % FIELDS_PER_STEP === 0) yield;
     }
-    if (id !== undefined) visit({ offsetDelta: cursor.offsetDelta, id, group: isLetter ? undefined : group, isCopy });
+    const isUnchecked = isCopy || id === undefined;
+    id ??= firstId?.subarray(0, firstId.lastIndexOf(SPACE));
+    id ??= schedule && tick && tickKey({ schedule: utf8DecodeLossy(schedule), tick: utf8DecodeLossy(tick) });
+    if (id !== undefined)
+      visit({ offsetDelta: cursor.offsetDelta, id, group: isLetter ? undefined : group, isUnchecked });
     if (++fields % FIELDS_PER_STEP === 0) yield;
   }
+}
+
+/** Returns the bytes by which a search finds the jobs of a tick. Their ids also depend on their queues and contents. */
+export function tickKey({ schedule, tick }: Readonly<Record<'schedule' | 'tick', string>>): Uint8Array {
+  return utf8Encode(`@${tick} ${schedule}`);
 }
 
 export function isNamed(records: Uint8Array, { keyStart, keyBytes }: RecordCursor, name: Uint8Array): boolean {

@@ -7,7 +7,7 @@ import {
   RequestError,
   WorkQueues,
 } from '@moldau/base';
-import type { FoundJob } from '@moldau/proto';
+import { FoundJob } from '@moldau/proto';
 import { xxhash32 } from '@moldau/records';
 import type { BrokerView, LedPartition, Partition, PartitionLeader } from '../broker-view.ts';
 import { type OffsetRange, offsetSince, READ_BYTES, readJobs } from './stored-jobs.ts';
@@ -37,7 +37,7 @@ interface SearchedLog {
 interface JobQuery {
   readonly id: Uint8Array;
   readonly group: Uint8Array;
-  /** The group has finished all jobs below this offset. */
+  /** Jobs below this offset are wanted only within the window of ids. */
   readonly startOffset: Offset;
   readonly deadlineMs: number;
 }
@@ -55,7 +55,7 @@ export class JobSearch {
     this.#bytesMax = bytesMax;
   }
 
-  /** Returns the jobs from the group's start offset on, and those within the window, newest first. @throws RequestError */
+  /** Returns the jobs from the query's start offset on, and those within the window, newest first. @throws RequestError */
   find(partition: LedPartition, query: JobQuery): Promise<FoundJob[]> {
     const broker = this.#broker;
     const { leader } = partition;
@@ -108,7 +108,7 @@ export class JobSearch {
         if (summary === undefined) hashes.push(xxhash32(id));
         const offset = header.baseOffset + offsetDelta;
         if (offset < start || !bytesEqual(id, query.id) || !bytesEqual(group, query.group)) return;
-        if (found.push({ offset, timestampMs: header.maxTimestamp }) > FOUND_MAX) found.shift();
+        if (found.push(FoundJob.create({ offset, timestampMs: header.maxTimestamp })) > FOUND_MAX) found.shift();
       });
       first = read.end;
       // A short end of the log is read again, or each search would leave a tiny summary.

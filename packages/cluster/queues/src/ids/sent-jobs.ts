@@ -18,7 +18,7 @@ export function* sentJobs(
   const recordErrors: RecordError[] = [];
   let count = 0;
   yield* walkJobs(records, header, (job) => {
-    if (job.isCopy || ++count > BATCH_IDS_MAX) return;
+    if (job.isUnchecked || ++count > BATCH_IDS_MAX) return;
     const message = isTransactional(header) ? IN_TRANSACTION : jobIdProblem(job.id);
     if (message === undefined) jobs.push(window.digest(job));
     else recordErrors.push({ index: job.offsetDelta, message });

@@ -26,17 +26,29 @@ export async function offsetSince(broker: BrokerView, partition: Partition, time
   return found.kind === 'record' ? found.record.offset : found.header.baseOffset;
 }
 
-/**
- * Makes one read at the start of the range, and visits its jobs. Returns the range that it has covered, in whole
- * batches.
- *
- * @throws RequestError
- */
-export async function readJobs(
+/** Like {@link readBatches}, and visits the jobs. @throws RequestError */
+export function readJobs(
   broker: BrokerView,
   partition: Partition,
   range: OffsetRange,
   visit: (job: JobRecord, header: BatchHeader) => void,
+): ReturnType<typeof readBatches> {
+  return readBatches(broker, partition, range, (records, header) =>
+    walkJobs(records, header, (job) => visit(job, header)),
+  );
+}
+
+/**
+ * Makes one read at the start of the range, and runs steps on the decompressed records of each batch. Returns the range
+ * that it has covered, in whole batches.
+ *
+ * @throws RequestError
+ */
+export async function readBatches(
+  broker: BrokerView,
+  partition: Partition,
+  range: OffsetRange,
+  steps: (records: Uint8Array, header: BatchHeader) => Generator<void, void>,
 ): Promise<OffsetRange & { readonly bytes: number }> {
   const { history } = partition;
   const from = Math.max(range.first, history.knownStart());
@@ -49,9 +61,7 @@ export async function readJobs(
       first = Math.min(first, header.baseOffset);
       if (isControl(header) || header.recordCount === 0) continue;
       try {
-        const walked = broker.batches.read(part.subarray(position), header, (records) =>
-          walkJobs(records, header, (job) => visit(job, header)),
-        );
+        const walked = broker.batches.read(part.subarray(position), header, (records) => steps(records, header));
         if (walked instanceof Promise) await walked;
       } catch (error) {
         // A topic with queues accepts no such batch, so it has no accepted id. The members that get it report it.

@@ -8,6 +8,7 @@ import {
   decompressedRecords,
   inSteps,
   isControl,
+  jobIdOf,
   readRecords,
   splitBatches,
 } from '@moldau/records';
@@ -36,6 +37,12 @@ const RANGES_PER_TURN = 20_000;
 export type JobQuery = Pick<ListJobsRequest, 'fromOffset' | 'state' | 'limit'>;
 export type JobPage = Pick<ListJobsResponse, 'jobs' | 'nextOffset'>;
 
+interface SingleJob {
+  readonly id: string;
+  readonly timestampMs: number;
+  readonly unfinished: ListedJob | undefined;
+}
+
 /** Collects one page of the unfinished jobs of a share partition, without changing its state. */
 export class JobList {
   readonly #broker: BrokerView;
@@ -43,7 +50,9 @@ export class JobList {
   readonly #query: JobQuery;
   readonly #wallMs: number;
   readonly #deadlineMs: number;
-  readonly #end: Offset;
+  #end: Offset;
+  /** Called for each job of the group that is read, finished or not. */
+  #onJob: ((record: BatchRecord) => void) | undefined;
   readonly #jobs: ListedJob[] = [];
   /** With an order by key, the keys of the unfinished jobs that this page has read. */
   readonly #keys = new Set<number>();
@@ -73,12 +82,32 @@ export class JobList {
     return { jobs: this.#jobs, nextOffset: this.#next < this.#end ? this.#next : undefined };
   }
 
+  /** Reads only the job at the query's offset, also if it is finished. Undefined if there is none. @throws RequestError */
+  async single(group: string): Promise<SingleJob | undefined> {
+    const { topic, partition, log, history } = this.#of.partition;
+    if (this.#next >= log.endOffset || this.#next < history.knownStart()) return undefined;
+    if (this.#next >= this.#end)
+      throw new RequestError(
+        'OFFSET_NOT_AVAILABLE',
+        'the job is not replicated yet, or waits behind an open transaction; try again',
+      );
+    this.#end = this.#next + 1;
+    let found: SingleJob | undefined;
+    this.#onJob = (record) => {
+      const { timestampMs } = record;
+      const id = jobIdOf({ group, topic }, { ...record, partition, timestamp: timestampMs });
+      found = { id, timestampMs, unfinished: this.#jobs[0] };
+    };
+    await this.#read();
+    return found;
+  }
+
   get #isFull(): boolean {
     return this.#jobs.length >= this.#query.limit || this.#bytes >= PAGE_BYTES_MAX;
   }
 
   get #isOver(): boolean {
-    return this.#isFull || this.#broker.clock.nowMs() >= this.#deadlineMs;
+    return this.#isFull || this.#next >= this.#end || this.#broker.clock.nowMs() >= this.#deadlineMs;
   }
 
   /** Moves towards the next offset that can be in the list. Returns whether it is there. */
@@ -151,9 +180,13 @@ export class JobList {
     let at = 0;
     for (const record of readRecords(plain, header)) {
       if (record.offset < this.#next) continue;
+      if (record.offset >= this.#end) return;
       while ((times[at]?.end ?? Number.POSITIVE_INFINITY) <= record.offset) at++;
       const due = times[at]?.due ?? 'absent';
-      if (due !== 'absent') this.#add(record, due);
+      if (due !== 'absent') {
+        this.#add(record, due);
+        this.#onJob?.(record);
+      }
       this.#next = record.offset + 1;
       if (this.#isFull) return;
     }

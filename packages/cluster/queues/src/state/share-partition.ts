@@ -32,6 +32,7 @@ import {
 import { type UnfinishedRecords, unfinishedIn } from '../runs/unfinished-records.ts';
 import { listUnread } from '../runs/unread-lists.ts';
 import { hasOffset } from '../runs/waiting-records.ts';
+import { JobFates } from './job-fates.ts';
 import type { QueueTally } from './queue-tally.ts';
 import { type AcquiredRecords, RecordLocks, type ShareNow } from './record-locks.ts';
 
@@ -142,6 +143,7 @@ export type JobAction = 'cancel' | 'run';
 type RunFilter = (run: Run<RecordState>) => boolean;
 
 export class SharePartition {
+  readonly fates: JobFates;
   #rules: ShareRules;
   #times: ReadyTimes;
   readonly #runs: RecordRuns<RecordState>;
@@ -164,6 +166,7 @@ export class SharePartition {
     this.#rules = rules;
     this.#times = readyTimes(rules.deliveriesMax);
     this.#storedStart = stored.startOffset;
+    this.fates = new JobFates(stored.fates);
     this.#givenUp = stored.totals?.givenUp ?? 0;
     this.#deleted = stored.totals?.deleted ?? 0;
     this.#runs = new RecordRuns(stored.startOffset, (left, right) => joinedRuns(left, right, this.#joined));
@@ -342,6 +345,7 @@ export class SharePartition {
   alter(offset: Offset, action: JobAction): void {
     const run = present(this.#runs.at(offset), 'the run of a waiting record');
     const change = ++this.#change;
+    if (action === 'cancel') this.fates.add('cancelled', { first: offset, end: offset + 1, change });
     if (action === 'cancel') this.#order?.finished({ first: offset, end: offset + 1, change });
     const fields =
       action === 'cancel'
@@ -504,14 +508,15 @@ export class SharePartition {
       ...storedState(state, foldsDelays),
     }));
     const totals = foldsDelays && this.#givenUp + this.#deleted > 0 ? this.totals : undefined;
-    return { change: this.#change, startOffset: this.startOffset, batches, totals };
+    return { change: this.#change, startOffset: this.startOffset, batches, totals, fates: this.fates.changes() };
   }
 
   /** Notes that the coordinator has stored a result of {@link changes}. */
-  stored({ change, startOffset }: StateChanges): void {
+  stored({ change, startOffset, fates }: StateChanges): void {
     assert(change >= this.#storedChange, 'changes are stored in order', { change });
     this.#storedChange = change;
     this.#storedStart = startOffset;
+    this.fates.stored(fates, change);
     this.#order?.stored(change);
   }
 
@@ -582,6 +587,7 @@ export class SharePartition {
     let state: RecordState = { ...UNREAD, kind: 'archived', deliveryCount, passedMs, change };
     if (isGivenUp) {
       this.#givenUp += end - first;
+      this.fates.add('failed', { first, end, change });
       if (this.rules.hasDeadLetters) state = { ...state, kind: 'archiving' };
     } else if (type === 'release') state = { ...state, kind: 'available', dueMs };
     else if (type === 'handBack')

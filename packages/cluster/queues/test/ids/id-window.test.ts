@@ -1,12 +1,14 @@
 import { utf8Encode } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
+import { IdIndex } from '../../src/ids/id-index.ts';
+import { BrokerIdMemory } from '../../src/ids/id-memory.ts';
 import { IdWindow } from '../../src/ids/id-window.ts';
 
 test('window of ids: decides as a map of all ids does, and frees its memory', () => {
   const random = new SimRandom('window');
-  const memory = { bytes: 0, bytesMax: 100_000 };
-  const window = new IdWindow(60_000, memory, random);
+  const memory = new BrokerIdMemory(100_000);
+  const window = new IdWindow(60_000, memory.of('topic'), random);
   const model = new Map<string, { offset: number; timeMs: number }>();
   const draw = (end: number): number => Math.floor(random.between(0, end));
   for (let offset = 0, timeMs = 0; offset < 10_000; offset += 10, timeMs += draw(6000)) {
@@ -19,7 +21,12 @@ test('window of ids: decides as a map of all ids does, and frees its memory', ()
       return [];
     });
     const jobs = sent.map(({ id, group }, offsetDelta) =>
-      window.digest({ id: utf8Encode(id), group: group ? utf8Encode(group) : undefined, offsetDelta, isCopy: false }),
+      window.digest({
+        id: utf8Encode(id),
+        group: group ? utf8Encode(group) : undefined,
+        offsetDelta,
+        isUnchecked: false,
+      }),
     );
     const fresh = window.newJobs(jobs, timeMs);
     expect(window.index.reserve(fresh.length)).toBe(true);
@@ -28,4 +35,11 @@ test('window of ids: decides as a map of all ids does, and frees its memory', ()
   }
   window.index.expire(Infinity);
   expect(memory.bytes).toBe(0);
+});
+
+test('memory of ids: a topic that takes all it can, in any number of partitions, leaves room for another', () => {
+  const memory = new BrokerIdMemory(1_000_000);
+  while (new IdIndex(memory.of('greedy')).reserve(1));
+  expect(memory.bytes).toBeGreaterThan(870_000);
+  expect(new IdIndex(memory.of('neighbour')).reserve(3000)).toBe(true);
 });

@@ -59,7 +59,7 @@ class IdWorld extends ShareWorld {
 
   async search(id: string): Promise<FindJobResult | undefined> {
     const channel = this.client.rpc.connect(`broker-${this.leader}:19100`, { purpose: 'client', clientId: 'test' });
-    const request = { groupId: 'g', topicId: this.topicId, partitions: [0], id };
+    const request = { groupId: 'g', topicId: this.topicId, partitions: [0], id, withFates: false };
     return (await this.settle(channel.call(ShareApiService.findJob, request, { timeoutMs: 10_000 }))).results[0];
   }
 
@@ -178,4 +178,21 @@ test('job ids: a new leader finds a delayed job after the window, and reads the 
   expect(reads).toHaveBeenCalledTimes(1);
   await world.send(['far']);
   expect(await world.find('far')).toEqual([6002, 0]);
+});
+
+test.each([
+  { level: 18, again: '1>1', thirdTime: '0>2' },
+  { level: 17, again: '0>0 1>1', thirdTime: '0>0' },
+])('job ids: the next leader knows which are free by a cancellation, at level $level', async ({ level, again, thirdTime }) => {
+  const world = await IdWorld.open('cancel', 3);
+  world.controller.setMetadataVersion(level);
+  await world.run(500);
+  await world.send(['a', 'b']);
+  const channel = world.client.rpc.connect(`broker-${world.leader}:19100`, { purpose: 'client', clientId: 'test' });
+  const request = { groupId: 'g', topicId: world.topicId, partition: 0, offset: 0, change: 'cancel', requestId: '' } as const;
+  const cancelled = await world.settle(channel.call(ShareApiService.alterJob, request, { timeoutMs: 10_000 }));
+  expect(cancelled).toMatchObject({ outcome: 'changed', freesIds: level === 18 });
+  await world.failOver();
+  expect(dropped(await world.send(['a', 'b']))).toBe(again);
+  expect(dropped(await world.send(['a']))).toBe(thirdTime);
 });

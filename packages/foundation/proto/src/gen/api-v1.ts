@@ -17,6 +17,9 @@ export const quotaMatchCodec: EnumCodec<QuotaMatch> = enumCodec([[0, 'unspecifie
 export type AccessReason = 'unspecified' | 'no-authorizer' | 'super-user' | 'acl' | 'no-matching-acl' | 'no-acl-found';
 export const accessReasonCodec: EnumCodec<AccessReason> = enumCodec([[0, 'unspecified'], [1, 'no-authorizer'], [2, 'super-user'], [3, 'acl'], [4, 'no-matching-acl'], [5, 'no-acl-found']]);
 
+export type Fate = 'unspecified' | 'waiting' | 'delayed' | 'running' | 'done' | 'failed' | 'cancelled' | 'finished';
+export const fateCodec: EnumCodec<Fate> = enumCodec([[0, 'unspecified'], [1, 'waiting'], [2, 'delayed'], [3, 'running'], [4, 'done'], [5, 'failed'], [6, 'cancelled'], [7, 'finished']]);
+
 export type ShareStart = 'unspecified' | 'earliest' | 'latest';
 export const shareStartCodec: EnumCodec<ShareStart> = enumCodec([[0, 'unspecified'], [1, 'earliest'], [2, 'latest']]);
 
@@ -8202,10 +8205,13 @@ export interface FindJobRequest {
   readonly groupId: string;
   readonly topicId: string;
   readonly partitions: readonly number[];
+  /** Brokers up to 0.2 refuse an id that begins with @. */
   readonly id: string;
+  /** Asks what has become of the newest ten. Needs level 18 of `metadata.version`. */
+  readonly withFates: boolean;
 }
 export const FindJobRequest: MessageCodec<FindJobRequest> = messageCodec<FindJobRequest>({
-  empty: () => ({ groupId: '', topicId: '', partitions: [], id: '' }),
+  empty: () => ({ groupId: '', topicId: '', partitions: [], id: '', withFates: false }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -8215,12 +8221,14 @@ export const FindJobRequest: MessageCodec<FindJobRequest> = messageCodec<FindJob
       w.ldelim();
     }
     if (m.id !== '') w.uint32(34).string(m.id);
+    if (m.withFates !== false) w.uint32(40).bool(m.withFates);
   },
   read(r, end) {
     let groupId: string = '';
     let topicId: string = '';
     const partitions: number[] = [];
     let id: string = '';
+    let withFates: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8239,11 +8247,14 @@ export const FindJobRequest: MessageCodec<FindJobRequest> = messageCodec<FindJob
         case 34:
           id = r.string();
           break;
+        case 40:
+          withFates = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, topicId, partitions, id };
+    return { groupId, topicId, partitions, id, withFates };
   },
 });
 
@@ -8279,20 +8290,24 @@ export interface FindJobResult {
   readonly currentLeader: CurrentLeader | undefined;
   /** The newest 1,000, newest first. Finished jobs may be among them. */
   readonly jobs: readonly FoundJob[];
+  /** False if they were not asked for, or if the broker runs a version up to 0.2. */
+  readonly hasFates: boolean;
 }
 export const FindJobResult: MessageCodec<FindJobResult> = messageCodec<FindJobResult>({
-  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, jobs: [] }),
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, jobs: [], hasFates: false }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
     if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
     for (const item of m.jobs) writeNested(w, 34, FoundJob, item);
+    if (m.hasFates !== false) w.uint32(40).bool(m.hasFates);
   },
   read(r, end) {
     let errorCode: number = 0;
     let message: string = '';
     let currentLeader: CurrentLeader | undefined = undefined;
     const jobs: FoundJob[] = [];
+    let hasFates: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8308,11 +8323,14 @@ export const FindJobResult: MessageCodec<FindJobResult> = messageCodec<FindJobRe
         case 34:
           jobs.push(readNested(r, FoundJob));
           break;
+        case 40:
+          hasFates = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, currentLeader, jobs };
+    return { errorCode, message, currentLeader, jobs, hasFates };
   },
 });
 
@@ -8320,16 +8338,31 @@ export interface FoundJob {
   readonly offset: number;
   /** The highest timestamp of its batch. */
   readonly timestampMs: number;
+  readonly fate: Fate;
+  /** Number of deliveries, of an unfinished job or one that has a dead letter. */
+  readonly deliveryCount: number | undefined;
+  /** Unix time from which an unfinished job may start. */
+  readonly dueMs: number | undefined;
+  /** Why it has failed. Absent if it has no dead letter any more. */
+  readonly error: string | undefined;
 }
 export const FoundJob: MessageCodec<FoundJob> = messageCodec<FoundJob>({
-  empty: () => ({ offset: 0, timestampMs: 0 }),
+  empty: () => ({ offset: 0, timestampMs: 0, fate: fateCodec.empty, deliveryCount: undefined, dueMs: undefined, error: undefined }),
   write(w, m) {
     if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
     if (m.timestampMs !== 0) int64Write(w.uint32(16), m.timestampMs);
+    if (m.fate !== fateCodec.empty) w.uint32(24).int32(fateCodec.number(m.fate));
+    if (m.deliveryCount !== undefined) w.uint32(32).int32(m.deliveryCount);
+    if (m.dueMs !== undefined) int64Write(w.uint32(40), m.dueMs);
+    if (m.error !== undefined) w.uint32(50).string(m.error);
   },
   read(r, end) {
     let offset: number = 0;
     let timestampMs: number = 0;
+    let fate: Fate = fateCodec.empty;
+    let deliveryCount: number | undefined = undefined;
+    let dueMs: number | undefined = undefined;
+    let error: string | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8339,11 +8372,23 @@ export const FoundJob: MessageCodec<FoundJob> = messageCodec<FoundJob>({
         case 16:
           timestampMs = int64Read(r);
           break;
+        case 24:
+          fate = fateCodec.name(r.int32());
+          break;
+        case 32:
+          deliveryCount = r.int32();
+          break;
+        case 40:
+          dueMs = int64Read(r);
+          break;
+        case 50:
+          error = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { offset, timestampMs };
+    return { offset, timestampMs, fate, deliveryCount, dueMs, error };
   },
 });
 
@@ -11055,15 +11100,18 @@ export interface AlterJobResponse {
   readonly outcome: JobOutcome;
   /** The record was delivered before, or an earlier leader may have delivered it. */
   readonly mayHaveStarted: boolean;
+  /** Whether the cluster frees the ids of cancelled jobs, which it does from level 18 of `metadata.version` on. */
+  readonly freesIds: boolean;
 }
 export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<AlterJobResponse>({
-  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, outcome: jobOutcomeCodec.empty, mayHaveStarted: false }),
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, outcome: jobOutcomeCodec.empty, mayHaveStarted: false, freesIds: false }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
     if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
     if (m.outcome !== jobOutcomeCodec.empty) w.uint32(32).int32(jobOutcomeCodec.number(m.outcome));
     if (m.mayHaveStarted !== false) w.uint32(40).bool(m.mayHaveStarted);
+    if (m.freesIds !== false) w.uint32(48).bool(m.freesIds);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -11071,6 +11119,7 @@ export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<Alt
     let currentLeader: CurrentLeader | undefined = undefined;
     let outcome: JobOutcome = jobOutcomeCodec.empty;
     let mayHaveStarted: boolean = false;
+    let freesIds: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -11089,11 +11138,14 @@ export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<Alt
         case 40:
           mayHaveStarted = r.bool();
           break;
+        case 48:
+          freesIds = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, currentLeader, outcome, mayHaveStarted };
+    return { errorCode, message, currentLeader, outcome, mayHaveStarted, freesIds };
   },
 });
 

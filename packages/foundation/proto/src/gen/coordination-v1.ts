@@ -1171,9 +1171,10 @@ export interface OpenShareStateResponse {
   readonly startOffset: number;
   readonly batches: readonly ShareStateBatch[];
   readonly totals: ShareTotals | undefined;
+  readonly fates: ShareFates | undefined;
 }
 export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = messageCodec<OpenShareStateResponse>({
-  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined }),
+  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.stateEpoch !== 0) w.uint32(16).int32(m.stateEpoch);
@@ -1181,6 +1182,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     if (m.startOffset !== 0) int64Write(w.uint32(32), m.startOffset);
     for (const item of m.batches) writeNested(w, 42, ShareStateBatch, item);
     if (m.totals !== undefined) writeNested(w, 50, ShareTotals, m.totals);
+    if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -1189,6 +1191,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     let startOffset: number = 0;
     const batches: ShareStateBatch[] = [];
     let totals: ShareTotals | undefined = undefined;
+    let fates: ShareFates | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1210,11 +1213,87 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
         case 50:
           totals = readNested(r, ShareTotals);
           break;
+        case 98:
+          fates = readNested(r, ShareFates);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, stateEpoch, sequence, startOffset, batches, totals };
+    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, fates };
+  },
+});
+
+/** How the jobs of a declared queue have ended. Stored from level 18 of `metadata.version` on. */
+export interface ShareFates {
+  /** From this offset on, a finished job that is in neither list is done. */
+  readonly knownFrom: number;
+  /** The jobs below this offset had ended before the queue's fate window began. */
+  readonly windowStart: number;
+  /** The start offset at the Unix time `noted_ms`. It becomes `window_start` one window later. */
+  readonly notedStart: number;
+  readonly notedMs: number;
+  /** Ranges of offsets in order, each as its first offset and its end. */
+  readonly failed: readonly number[];
+  readonly cancelled: readonly number[];
+}
+export const ShareFates: MessageCodec<ShareFates> = messageCodec<ShareFates>({
+  empty: () => ({ knownFrom: 0, windowStart: 0, notedStart: 0, notedMs: 0, failed: [], cancelled: [] }),
+  write(w, m) {
+    if (m.knownFrom !== 0) int64Write(w.uint32(8), m.knownFrom);
+    if (m.windowStart !== 0) int64Write(w.uint32(16), m.windowStart);
+    if (m.notedStart !== 0) int64Write(w.uint32(24), m.notedStart);
+    if (m.notedMs !== 0) int64Write(w.uint32(32), m.notedMs);
+    if (m.failed.length > 0) {
+      w.uint32(42).fork();
+      for (const item of m.failed) int64Write(w, item);
+      w.ldelim();
+    }
+    if (m.cancelled.length > 0) {
+      w.uint32(50).fork();
+      for (const item of m.cancelled) int64Write(w, item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let knownFrom: number = 0;
+    let windowStart: number = 0;
+    let notedStart: number = 0;
+    let notedMs: number = 0;
+    const failed: number[] = [];
+    const cancelled: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          knownFrom = int64Read(r);
+          break;
+        case 16:
+          windowStart = int64Read(r);
+          break;
+        case 24:
+          notedStart = int64Read(r);
+          break;
+        case 32:
+          notedMs = int64Read(r);
+          break;
+        case 40:
+          failed.push(int64Read(r));
+          break;
+        case 42:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) failed.push(int64Read(r));
+          break;
+        case 48:
+          cancelled.push(int64Read(r));
+          break;
+        case 50:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) cancelled.push(int64Read(r));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { knownFrom, windowStart, notedStart, notedMs, failed, cancelled };
   },
 });
 
@@ -1341,9 +1420,11 @@ export interface WriteShareStateRequest {
   /** States that have changed. */
   readonly batches: readonly ShareStateBatch[];
   readonly totals: ShareTotals | undefined;
+  /** Its lists have only the new ranges. */
+  readonly fates: ShareFates | undefined;
 }
 export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = messageCodec<WriteShareStateRequest>({
-  empty: () => ({ groupId: '', topicId: '', partition: 0, stateEpoch: 0, leaderEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined }),
+  empty: () => ({ groupId: '', topicId: '', partition: 0, stateEpoch: 0, leaderEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -1354,6 +1435,7 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
     if (m.startOffset !== 0) int64Write(w.uint32(56), m.startOffset);
     for (const item of m.batches) writeNested(w, 66, ShareStateBatch, item);
     if (m.totals !== undefined) writeNested(w, 74, ShareTotals, m.totals);
+    if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
   },
   read(r, end) {
     let groupId: string = '';
@@ -1365,6 +1447,7 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
     let startOffset: number = 0;
     const batches: ShareStateBatch[] = [];
     let totals: ShareTotals | undefined = undefined;
+    let fates: ShareFates | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1395,11 +1478,14 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
         case 74:
           totals = readNested(r, ShareTotals);
           break;
+        case 98:
+          fates = readNested(r, ShareFates);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, topicId, partition, stateEpoch, leaderEpoch, sequence, startOffset, batches, totals };
+    return { groupId, topicId, partition, stateEpoch, leaderEpoch, sequence, startOffset, batches, totals, fates };
   },
 });
 
@@ -1967,6 +2053,107 @@ export const StoreRateWindowResponse: MessageCodec<StoreRateWindowResponse> = me
       }
     }
     return { errorCode, conflict };
+  },
+});
+
+export interface InspectLettersRequest {
+  /** The partition of the dead-letter topic. */
+  readonly topicId: string;
+  readonly partition: number;
+  /** The queue whose letters are meant. */
+  readonly groupId: string;
+  readonly jobTopic: string;
+  /** With an offset, the response also describes the newest letter of that job. */
+  readonly jobPartition: number;
+  readonly jobOffset: number | undefined;
+}
+export const InspectLettersRequest: MessageCodec<InspectLettersRequest> = messageCodec<InspectLettersRequest>({
+  empty: () => ({ topicId: '', partition: 0, groupId: '', jobTopic: '', jobPartition: 0, jobOffset: undefined }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.groupId !== '') w.uint32(26).string(m.groupId);
+    if (m.jobTopic !== '') w.uint32(34).string(m.jobTopic);
+    if (m.jobPartition !== 0) w.uint32(40).int32(m.jobPartition);
+    if (m.jobOffset !== undefined) int64Write(w.uint32(48), m.jobOffset);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let groupId: string = '';
+    let jobTopic: string = '';
+    let jobPartition: number = 0;
+    let jobOffset: number | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 26:
+          groupId = r.string();
+          break;
+        case 34:
+          jobTopic = r.string();
+          break;
+        case 40:
+          jobPartition = r.int32();
+          break;
+        case 48:
+          jobOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, groupId, jobTopic, jobPartition, jobOffset };
+  },
+});
+
+export interface InspectLettersResponse {
+  readonly count: number;
+  /** Unix time of the oldest letter. */
+  readonly oldestMs: number;
+  /** Absent if the job has no letter here. */
+  readonly error: string | undefined;
+  readonly deliveryCount: number;
+}
+export const InspectLettersResponse: MessageCodec<InspectLettersResponse> = messageCodec<InspectLettersResponse>({
+  empty: () => ({ count: 0, oldestMs: 0, error: undefined, deliveryCount: 0 }),
+  write(w, m) {
+    if (m.count !== 0) int64Write(w.uint32(8), m.count);
+    if (m.oldestMs !== 0) int64Write(w.uint32(16), m.oldestMs);
+    if (m.error !== undefined) w.uint32(26).string(m.error);
+    if (m.deliveryCount !== 0) w.uint32(32).int32(m.deliveryCount);
+  },
+  read(r, end) {
+    let count: number = 0;
+    let oldestMs: number = 0;
+    let error: string | undefined = undefined;
+    let deliveryCount: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          count = int64Read(r);
+          break;
+        case 16:
+          oldestMs = int64Read(r);
+          break;
+        case 26:
+          error = r.string();
+          break;
+        case 32:
+          deliveryCount = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { count, oldestMs, error, deliveryCount };
   },
 });
 
@@ -2640,6 +2827,8 @@ export const ShareCoordinationService: {
   readonly listShareStates: UnaryMethod<ListShareStatesRequest, ListShareStatesResponse>;
   /** Sent by a coordinator to the leader of the partition. Changes nothing. */
   readonly countShareRecords: UnaryMethod<CountShareRecordsRequest, QueueCounts>;
+  /** Sent by the leader of a queue's partition to a leader of its dead-letter topic. Changes nothing. */
+  readonly inspectLetters: UnaryMethod<InspectLettersRequest, InspectLettersResponse>;
   /** Passes MirrorQueue on to the coordinator. The broker that calls has authorized the client. */
   readonly mirrorShareState: UnaryMethod<MirrorQueueRequest, MirrorQueueResponse>;
   /** Sent by the leader of a partition to the leader of partition 0, which keeps the `share.rate.limit` of the topic. */
@@ -2653,6 +2842,7 @@ export const ShareCoordinationService: {
   resetShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ResetShareStates', request: ResetShareStatesRequest, response: ResetShareStatesResponse },
   listShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListShareStates', request: ListShareStatesRequest, response: ListShareStatesResponse },
   countShareRecords: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/CountShareRecords', request: CountShareRecordsRequest, response: QueueCounts },
+  inspectLetters: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/InspectLetters', request: InspectLettersRequest, response: InspectLettersResponse },
   mirrorShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/MirrorShareState', request: MirrorQueueRequest, response: MirrorQueueResponse },
   takePermits: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/TakePermits', request: TakePermitsRequest, response: TakePermitsResponse },
   storeRateWindow: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/StoreRateWindow', request: StoreRateWindowRequest, response: StoreRateWindowResponse },

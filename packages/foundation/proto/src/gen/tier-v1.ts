@@ -5,7 +5,7 @@ import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 import { CreateBackupRequest, CreateBackupResponse, DeletedTopicInfo, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, MadeTopicResponse, PurgeDeletedTopicRequest, PurgeDeletedTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
 import { DeleteTopicsResponse } from './controller-v1.ts';
-import { ShareStateBatch, ShareTotals } from './coordination-v1.ts';
+import { ShareFates, ShareStateBatch, ShareTotals } from './coordination-v1.ts';
 import { Acl } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
@@ -849,15 +849,17 @@ export interface KeptShareState {
   readonly startOffset: number;
   readonly batches: readonly ShareStateBatch[];
   readonly totals: ShareTotals | undefined;
+  readonly fates: ShareFates | undefined;
 }
 export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptShareState>({
-  empty: () => ({ groupId: '', partition: 0, startOffset: 0, batches: [], totals: undefined }),
+  empty: () => ({ groupId: '', partition: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
     if (m.startOffset !== 0) int64Write(w.uint32(24), m.startOffset);
     for (const item of m.batches) writeNested(w, 34, ShareStateBatch, item);
     if (m.totals !== undefined) writeNested(w, 42, ShareTotals, m.totals);
+    if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
   },
   read(r, end) {
     let groupId: string = '';
@@ -865,6 +867,7 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
     let startOffset: number = 0;
     const batches: ShareStateBatch[] = [];
     let totals: ShareTotals | undefined = undefined;
+    let fates: ShareFates | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -883,11 +886,14 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
         case 42:
           totals = readNested(r, ShareTotals);
           break;
+        case 98:
+          fates = readNested(r, ShareFates);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, partition, startOffset, batches, totals };
+    return { groupId, partition, startOffset, batches, totals, fates };
   },
 });
 

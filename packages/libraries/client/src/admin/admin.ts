@@ -122,8 +122,8 @@ import { describeEvents } from './monitoring/timeline-admin.ts';
 import type { EventFilter, EventPage } from './monitoring/timeline-types.ts';
 import { describeStorage, describeTopicUsage, describeTraffic } from './monitoring/usage-admin.ts';
 import type { ClusterTraffic, StorageDescription, TopicUsage } from './monitoring/usage-types.ts';
-import { alterJob, JOB_FILTER_OPTIONS, listJobs } from './queues/job-admin.ts';
-import type { JobChange, JobFilter, JobName, JobPage } from './queues/job-types.ts';
+import { alterJob, describeJob, JOB_FILTER_OPTIONS, listJobs } from './queues/job-admin.ts';
+import type { JobChange, JobFate, JobFilter, JobName, JobPage } from './queues/job-types.ts';
 import { describeQueues } from './queues/queue-admin.ts';
 import { DECLARATION_OPTIONS, declarationOf, declareQueue, storedQueues } from './queues/queue-declarations.ts';
 import { setPaused } from './queues/queue-pause.ts';
@@ -884,7 +884,17 @@ export class Admin {
   }
 
   /**
-   * Cancels a job that no worker has. It gets no dead letter.
+   * Tells whether a job waits, runs, is done, has failed and why, or was cancelled.
+   *
+   * @throws MoldauError as {@link listJobs} does
+   */
+  async describeJob(job: JobName, options: AdminOptions = {}): Promise<JobFate> {
+    checkObject('job', job);
+    return await describeJob(this.#source, job, callOptions(options));
+  }
+
+  /**
+   * Cancels a job that no worker has. It gets no dead letter, and its id is free again.
    *
    * @throws MoldauError as {@link listJobs} does, and POLICY_VIOLATION where a mirror owns the queue
    */

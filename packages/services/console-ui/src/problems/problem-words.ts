@@ -35,6 +35,7 @@ const LABELS: Readonly<Record<string, string>> = {
   'queue-refusing': 'Jobs refused',
   'schedule-overdue': 'Schedule overdue',
   'queue-holding': 'Queue never read',
+  'jobs-failed': 'Failed jobs',
   'dead-letters-waiting': 'Queue blocked',
   'dead-letters-growing': 'Dead letters',
   'transaction-hanging': 'Left open',

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
-import { type AbortSignalLike, utf8DecodeLossy } from '@moldau/base';
+import type { AbortSignalLike } from '@moldau/base';
 import type { Client, Message, PartitionName } from '@moldau/client';
 import { abortable } from '@moldau/client/parts';
-import { type DeadLetterFacts, deadLetterFacts, JOB_ID, jobIdProblem, withDeadLetterFacts } from '@moldau/records';
+import { carriedJobId, type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } from '@moldau/records';
 import { FilterFailure } from '../scan/filter/filter-record.ts';
 import { type FilterBudget, messageFilter } from '../scan/filter/message-filter.ts';
 import type { LetterFilter, ResentRange } from './resent-ranges.ts';
@@ -127,10 +127,14 @@ export class Letters {
   }
 }
 
-/** Returns the id that the job had in its queue: its own, or else `@PARTITION:OFFSET`. null if the letter tells neither. */
-export function jobIdOfLetter({ message, facts: { partition, offset } }: Letter): string | null {
-  const id = message.headers.findLast(({ name }) => name === JOB_ID)?.value;
-  if (id && jobIdProblem(id) === undefined) return utf8DecodeLossy(id);
+/** Returns the id that the job had in its queue: the one that the letter carries, or else `@PARTITION:OFFSET`. null if the letter tells neither. */
+export function jobIdOfLetter(
+  { message, facts: { topic, group = '', partition, offset } }: Letter,
+  { hidesContent = false } = {},
+): string | null {
+  const id = carriedJobId({ group, topic }, message);
+  // A default id can have a hash of the key and the value.
+  if (id !== undefined && !(hidesContent && id.startsWith('@'))) return id;
   const position = `@${partition}:${offset}`;
   return /^@\d{1,10}:\d{1,19}$/.test(position) ? position : null;
 }

@@ -116,7 +116,7 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
     'MirrorGroupsApi/DescribePositions', 'MirrorGroupsApi/ClaimPositions', 'ShareCoordination/ResetShareStates'],
   [shareGroup, config('group', 'share.rate.limit', '5'), 'Api/AlterConfigs', 'ShareApi/StartShare', ...SHARE_STREAM,
     'ShareCoordination/ReadShareState', 'ShareApi/ListJobs', 'ShareApi/FindJob', 'ShareApi/AlterJob',
-    'ShareCoordination/TakePermits', 'ShareCoordination/StoreRateWindow', undo, 'Api/AlterConfigs'],
+    'ShareCoordination/InspectLetters', 'ShareCoordination/TakePermits', 'ShareCoordination/StoreRateWindow', undo, 'Api/AlterConfigs'],
 ];
 
 const VOTER_CHANGE: readonly Step[] = [

@@ -317,7 +317,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   [
     'FindJob',
     ({ world, topicId, groupId }) =>
-      world.call(ShareApiService.findJob, { groupId, topicId, partitions: [0], id: 'a' }),
+      world.call(ShareApiService.findJob, { groupId, topicId, partitions: [0], id: 'a', withFates: false }),
   ],
   ['DeclareQueue', ({ world, topic, groupId }) => world.call(QueueApiService.declareQueue, { name: groupId, topic })],
   ['DescribeDeclarations', ({ world, topic }) => world.call(QueueApiService.describeDeclarations, { topics: [topic] })],

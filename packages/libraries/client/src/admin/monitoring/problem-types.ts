@@ -62,6 +62,7 @@ export type ClusterProblemKind =
   | 'queue-refusing'
   | 'schedule-overdue'
   | 'queue-holding'
+  | 'jobs-failed'
   | 'dead-letters-waiting'
   | 'dead-letters-growing'
   | 'transaction-hanging'

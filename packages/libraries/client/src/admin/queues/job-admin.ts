@@ -1,20 +1,29 @@
 /** The admin's calls for single jobs. The leaders of their partitions answer. */
 
-import { type KnownOptions, present, RpcError, randomUuid, requiredLevel, type UnaryMethod } from '@moldau/base';
+import {
+  type KnownOptions,
+  present,
+  RpcError,
+  randomUuid,
+  requiredLevel,
+  stringifiable,
+  type UnaryMethod,
+} from '@moldau/base';
 import {
   type AlterJobResponse,
   type ListJobsResponse,
   ShareApiService,
   type ListedJob as WireJob,
 } from '@moldau/proto';
+import { type JobQueue, jobIdOf } from '@moldau/records';
 import { checkNumber, checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import type { CallOptions } from '../../core/cluster/broker-calls.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
-import { findJob, jobIdOf } from '../../core/cluster/job-ids.ts';
+import { formOfJobId, searchJobs } from '../../core/cluster/job-ids.ts';
 import { askLeaders } from '../../core/cluster/leader-calls.ts';
 import { recordBytesMax } from '../../core/records/record.ts';
-import type { JobChange, JobFilter, JobName, JobPage, ListedJob } from './job-types.ts';
+import type { JobChange, JobFate, JobFilter, JobName, JobPage, ListedJob } from './job-types.ts';
 
 export const JOB_FILTER_OPTIONS: KnownOptions<keyof JobFilter> = {
   names: { group: true, topic: true, state: true, limit: true, after: true },
@@ -42,7 +51,7 @@ export async function listJobs(source: ClientParts, filter: JobFilter, options: 
   do {
     const request = { groupId, topicId, partition, fromOffset, state, limit: limit - jobs.length } as const;
     const response = await askLeader(source, topic, ShareApiService.listJobs, request, remaining());
-    for (const job of response.jobs.map((each) => jobOf(each, request.partition))) {
+    for (const job of response.jobs.map((each) => jobOf(filter, each, request.partition))) {
       jobs.push(job);
       bytes += recordBytesMax(job);
     }
@@ -69,7 +78,70 @@ export async function alterJob(
     responses.push(await askLeader(source, topic, ShareApiService.alterJob, request, remaining()));
   }
   const outcome = OUTCOMES.find((each) => responses.some((response) => response.outcome === each)) ?? 'unknown';
+  if (
+    change === 'cancel' &&
+    !id.startsWith('@') &&
+    responses.some((each) => each.outcome === 'changed' && !each.freesIds)
+  ) {
+    const reason = `a new job with this id is dropped within idWindow: freeing an id needs ${requiredLevel(18)}`;
+    source.ports.logger.warn('queue.id_not_freed', { group, id, reason });
+  }
   return { outcome, mayHaveStarted: responses.some((each) => each.outcome === outcome && each.mayHaveStarted) };
+}
+
+/** Describes the newest job with the id. One that is unfinished counts before one that has ended. */
+export async function describeJob(
+  source: ClientParts,
+  { group, topic, id }: JobName,
+  options: CallOptions,
+): Promise<JobFate> {
+  for (const [name, given] of Object.entries({ group, topic, id })) checkText(name, given);
+  const jobs = await searchJobs(source, { group, topic, id, withFates: true }, options);
+  const job = jobs.find(({ dueMs }) => dueMs !== undefined) ?? jobs[0];
+  if (job === undefined) return { id, state: 'unknown' };
+  const { fate, partition, offset, deliveryCount: attempts, dueMs, error } = job;
+  return stringifiable({
+    id,
+    state: knownState(fate),
+    partition,
+    offset: BigInt(offset),
+    ...(attempts !== undefined && { attempts }),
+    ...(dueMs !== undefined && { dueMs }),
+    ...(error !== undefined && { error }),
+  });
+}
+
+/**
+ * Returns where the jobs with this id are, newest first. `@PARTITION:OFFSET` is returned as it is, whether or not a job is
+ * there.
+ *
+ * @throws MoldauError like {@link searchJobs}
+ */
+export async function findJob(
+  source: ClientParts,
+  job: JobName,
+  options: CallOptions,
+): Promise<Pick<ListedJob, 'partition' | 'offset'>[]> {
+  const form = formOfJobId(job.id);
+  const remaining = countDown(source, options);
+  try {
+    const found = form.kind === 'position' ? [form] : await searchJobs(source, { ...job, withFates: false }, options);
+    return found.map(({ partition, offset }) => ({ partition, offset: BigInt(offset) }));
+  } catch (error) {
+    if (!(form.kind === 'default' && error instanceof MoldauError && error.code === 'UNSUPPORTED_VERSION')) throw error;
+    // A broker of 0.2 knows no default ids, but its list has all that they are made of.
+    const { jobs } = await listJobs(
+      source,
+      { ...job, after: `${form.partition}:${form.offset}`, limit: 1 },
+      remaining(),
+    );
+    return jobs.filter(({ id }) => id === job.id);
+  }
+}
+
+function knownState<State extends string>(state: State | 'unspecified'): State {
+  if (state !== 'unspecified') return state;
+  throw new MoldauError('UNSUPPORTED_VERSION', 'a job has a state that this client does not know: upgrade the client');
 }
 
 /** Returns a function that gives the options with the time that is left. */
@@ -103,7 +175,7 @@ function explainOldBroker(cause: unknown): never {
   throw new MoldauError('UNSUPPORTED_VERSION', message, { cause });
 }
 
-function jobOf(job: WireJob, partition: number): ListedJob {
+function jobOf(queue: JobQueue, job: WireJob, partition: number): ListedJob {
   const {
     state,
     timestampMs: timestamp,
@@ -114,14 +186,9 @@ function jobOf(job: WireJob, partition: number): ListedJob {
     key = null,
     value = null,
   } = job;
-  if (state === 'unspecified')
-    throw new MoldauError(
-      'UNSUPPORTED_VERSION',
-      'a job has a state that this client does not know: upgrade the client',
-    );
   const headers = job.headers.map((header) => ({ name: header.name, value: header.value ?? null }));
   const record = { partition, offset: BigInt(job.offset), timestamp, key, value, headers };
-  return { id: jobIdOf(record), state, dueMs, attempts, isHeld, ...record, valueBytes };
+  return { id: jobIdOf(queue, record), state: knownState(state), dueMs, attempts, isHeld, ...record, valueBytes };
 }
 
 function checkFilter({ group, topic, state, limit, after }: JobFilter): void {

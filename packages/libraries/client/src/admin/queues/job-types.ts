@@ -24,7 +24,7 @@ export interface JobPage {
 
 /** A job that is not finished. */
 export interface ListedJob {
-  /** The id that its sender gave it, or else `@PARTITION:OFFSET`. */
+  /** The id that its sender gave it, or else its default id. */
   readonly id: string;
   readonly partition: number;
   readonly offset: bigint;
@@ -49,8 +49,27 @@ export interface ListedJob {
 export interface JobName {
   readonly group: string;
   readonly topic: string;
-  /** The id that its sender gave it, or `@PARTITION:OFFSET`. */
+  /** Its id, or `@PARTITION:OFFSET`. */
   readonly id: string;
+}
+
+/** What has become of a job. */
+export interface JobFate {
+  readonly id: string;
+  /**
+   * - `done`, `failed`, `cancelled`: how it has ended.
+   * - `finished`: it has ended, and the queue no longer knows how.
+   * - `unknown`: the queue has no job with this id, or has forgotten it. All further fields are then missing.
+   */
+  readonly state: JobState | 'done' | 'failed' | 'cancelled' | 'finished' | 'unknown';
+  readonly partition?: number;
+  readonly offset?: bigint;
+  /** Number of attempts, of a job that is unfinished or has a dead letter. */
+  readonly attempts?: number;
+  /** Unix time in ms from which an unfinished job may start. */
+  readonly dueMs?: number;
+  /** Why it has failed. Missing when its dead letter was discarded. */
+  readonly error?: string;
 }
 
 /** The result of cancelling a job, or of running it now. */

@@ -1,4 +1,5 @@
 import { stringifiable } from '@moldau/base';
+import { withoutJobHeaders } from '@moldau/records';
 import type { JobPage, ListedJob } from '../../admin/queues/job-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { readField } from '../../core/consumer/typed-fields.ts';
@@ -19,8 +20,9 @@ export interface QueuedJobPage<K = string, V = unknown> extends Omit<JobPage, 'j
 /** Decodes a listed job as a worker would. */
 export async function queuedJob<K, V>(
   topic: DeclaredTopic<unknown, K, unknown, V>,
-  job: ListedJob,
+  listed: ListedJob,
 ): Promise<QueuedJob<K, V>> {
+  const job = { ...listed, headers: withoutJobHeaders(listed.headers) };
   const at = { topic: topic.name, partition: job.partition, offset: Number(job.offset) };
   const unreadable = (error: MoldauError): QueuedJob<K, V> =>
     stringifiable({ ...job, key: undefined, value: undefined, error });

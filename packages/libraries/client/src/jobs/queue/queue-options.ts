@@ -9,7 +9,7 @@ export interface JobOptions<Key = string> extends SendOptions {
   /** Key of the job. With `orderBy: 'key'`, jobs with the same key run one after the other. */
   readonly key?: Key | null | undefined;
   /**
-   * Id of the job; default `@PARTITION:OFFSET`. A second job with this id within `idWindow` is dropped. With `orderBy:
+   * Id of the job; by default a unique one. A second job with this id within `idWindow` is dropped. With `orderBy:
    * 'key'`, it is dropped only if it also has the same key.
    */
   readonly id?: string | undefined;

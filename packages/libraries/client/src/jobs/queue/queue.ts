@@ -1,7 +1,8 @@
-import { type Clock, stringifiable } from '@moldau/base';
+import { type Clock, RecentlyUsed, stringifiable } from '@moldau/base';
+import { newJobStamp, stampedJobId } from '@moldau/records';
 import type { Admin } from '../../admin/admin.ts';
 import { type AdminOptions, callOptions } from '../../admin/calls/admin-options.ts';
-import type { JobChange, JobFilter } from '../../admin/queues/job-types.ts';
+import type { JobChange, JobFate, JobFilter } from '../../admin/queues/job-types.ts';
 import type { QueueCounts } from '../../admin/queues/queue-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { within } from '../../core/base/waiting.ts';
@@ -16,6 +17,9 @@ import { JOB_OPTIONS, type JobOptions, type SentJob } from './queue-options.ts';
 import { QueuePresence } from './queue-presence.ts';
 import type { QueueParts } from './queue-setup.ts';
 import { QueueSchedules, type SchedulesContext } from './schedules.ts';
+
+/** Number of the latest ids of an ordered queue whose partitions a sender remembers. */
+const NOTED_IDS_MAX = 10_000;
 
 /** Objects that a queue shares with its client. */
 export interface QueueContext extends QueueParts {
@@ -37,6 +41,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
   readonly #presence: QueuePresence;
   readonly #producer: Producer;
   readonly #clock: Clock;
+  readonly #idPartitions = new RecentlyUsed<string, number>({ entriesMax: NOTED_IDS_MAX });
 
   /** @internal Programs call `client.queue()`. */
   constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
@@ -67,20 +72,30 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     const { topic } = this.#declared;
     checkOptionNames('queue.send', options, JOB_OPTIONS);
     const { id, delay, at, signal } = options;
-    const record = jobRecord(this.#declared, value, options);
-    const sent = await this.#producer
-      .send(topic, record, signal ? { delay, at, signal } : { delay, at })
-      .catch((error: unknown) => this.#presence.explain(error));
+    const stamp = id === undefined ? newJobStamp(this.#context.source.ports.random) : '';
+    const record = jobRecord(this.#declared, value, options, stamp);
+    const sent = await this.#producer.send(topic, record, signal ? { delay, at, signal } : { delay, at }).catch((error: unknown) => this.#presence.explain(error));
     const { partition, offset } = sent;
+    if (id !== undefined && this.#declared.rules.orderBy === 'key') this.#notePartition(id, partition);
     return stringifiable({
-      id: id ?? `@${partition}:${offset}`,
+      id: id ?? stampedJobId(this.#names, sent, stamp),
       partition,
       offset,
       duplicate: id === undefined ? false : sent.duplicate,
     });
   }
 
-  /** Cancels a job that no worker has. @throws MoldauError like `admin.cancelJob` */
+  /**
+   * Tells whether a job waits, runs, is done, has failed and why, or was cancelled. The end of a job is known for the
+   * queue's `fateWindow`.
+   *
+   * @throws MoldauError like `admin.describeJob`
+   */
+  async job(id: string, options: AdminOptions = {}): Promise<JobFate> {
+    return await (await this.#admin(options)).describeJob({ ...this.#names, id }, options);
+  }
+
+  /** Cancels a job that no worker has, and frees its id. @throws MoldauError like `admin.cancelJob` */
   async cancel(id: string, options: AdminOptions = {}): Promise<JobChange> {
     return await (await this.#admin(options)).cancelJob({ ...this.#names, id }, options);
   }
@@ -135,6 +150,15 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
 
   get #names(): Pick<JobFilter, 'group' | 'topic'> {
     return { group: this.#declared.name, topic: this.#declared.topic.name };
+  }
+
+  /** Warns of an id that has gone to two partitions, each of which finds only its own duplicates. */
+  #notePartition(id: string, partition: number): void {
+    const before = this.#idPartitions.get(id) ?? partition;
+    this.#idPartitions.set(id, partition);
+    if (before === partition) return;
+    const reason = 'an earlier job had this id and another key, and both run: give the jobs of one id the same key';
+    this.#context.source.ports.logger.warn('queue.id_with_other_key', { ...this.#names, id, reason });
   }
 
   /** Returns the admin when the queue is set up. */

@@ -1,9 +1,9 @@
-import { type Clock, stringifiable } from '@moldau/base';
+import { type Clock, stringifiable, utf8Encode } from '@moldau/base';
 import { cronWarnings, scheduleTopicOf, tickJob } from '@moldau/schedules';
+import { JOB_STAMP, newJobStamp, stampedJobId } from '@moldau/records';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
-import { jobIdOf } from '../../core/cluster/job-ids.ts';
 import { partsOf } from '../../core/cluster/parts-of.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
 import { withOwnBytes } from '../../core/records/record.ts';
@@ -88,10 +88,18 @@ export class Schedules {
     const { partitionCount } = await partsOf(client).metadata.awaitTopic(topic, { timeoutMs: RUN_TIMEOUT_MS });
     const tickMs = clockOf(this.#context).wallMs();
     const job = tickJob({ queue, topic, partitionCount }, definition, { name, tickMs });
+    // Without a stamp, two calls in one millisecond would be the same tick, and have one id.
+    const stamp = newJobStamp(partsOf(client).ports.random);
+    const headers = [...job.headers, { name: JOB_STAMP, value: utf8Encode(stamp) }];
     const producer = client.producer({ deliveryTimeoutMs: RUN_TIMEOUT_MS });
     try {
-      const { partition, offset } = await producer.send(topic, { ...job, timestamp: tickMs });
-      return stringifiable({ id: jobIdOf({ partition, offset, headers: [] }), partition, offset, duplicate: false });
+      const { partition, offset } = await producer.send(topic, { ...job, headers, timestamp: tickMs });
+      return stringifiable({
+        id: stampedJobId({ group: queue, topic }, { partition, offset }, stamp),
+        partition,
+        offset,
+        duplicate: false,
+      });
     } finally {
       await producer.close();
     }

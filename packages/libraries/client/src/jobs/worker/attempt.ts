@@ -1,11 +1,11 @@
-import { bigintsAsText, type Timer } from '@moldau/base';
-import type { RecordHeader } from '@moldau/records';
+import { assert, bigintsAsText, type Timer } from '@moldau/base';
+import { jobIdOf, type RecordData, type RecordHeader, withoutJobHeaders } from '@moldau/records';
 import { MoldauError } from '../../core/base/errors.ts';
-import { jobIdOf } from '../../core/cluster/job-ids.ts';
 import { type ClientPorts, type JobAborter, type JobSignal, jobTimeOf, newJobAborter } from '../../core/ports/ports.ts';
 import type { Message } from '../../core/records/record.ts';
 import type { JobSchedule } from '../schedules/schedule-types.ts';
 import { scheduleOf } from '../schedules/scheduled-job.ts';
+import type { SharedRecord } from './shared-records.ts';
 import type { RunningJob } from './worker-options.ts';
 
 /** Time that a handler gets to end after its timeout. Waiting without a limit would let one job stop its worker. */
@@ -100,6 +100,12 @@ export class Attempt {
   }
 }
 
+/** The record of a job as the log has it, and the group that runs it. */
+interface JobSource<Read = RecordData> {
+  readonly group: string;
+  readonly record: Read;
+}
+
 /** The argument of a handler. `id` and `signal` are getters, so they cost nothing until they are read. */
 export class AttemptedJob<K, V> implements RunningJob<K, V> {
   readonly topic: string;
@@ -111,25 +117,37 @@ export class AttemptedJob<K, V> implements RunningJob<K, V> {
   readonly headers: readonly RecordHeader[];
   readonly attempt: number;
   readonly #of: Attempt;
+  readonly #stored: JobSource;
+  #id: string | undefined;
 
-  constructor(message: Message<K, V>, deliveryCount: number, of: Attempt) {
+  constructor(
+    message: Message<K, V>,
+    deliveryCount: number,
+    of: Attempt,
+    { group, record }: JobSource<SharedRecord['record']>,
+  ) {
+    assert(typeof record !== 'string', 'the record of a job was read');
     this.topic = message.topic;
     this.partition = message.partition;
     this.offset = message.offset;
     this.timestamp = message.timestamp;
     this.key = message.key;
     this.value = message.value;
-    this.headers = message.headers;
+    this.headers = withoutJobHeaders(message.headers);
+    this.#stored = { group, record };
     this.attempt = deliveryCount;
     this.#of = of;
   }
 
   get schedule(): JobSchedule | undefined {
-    return scheduleOf(this.headers);
+    return scheduleOf(this.#stored.record.headers);
   }
 
   get id(): string {
-    return jobIdOf(this);
+    const { topic, partition, offset, timestamp } = this;
+    const { group, record } = this.#stored;
+    this.#id ??= jobIdOf({ group, topic }, { ...record, partition, offset, timestamp });
+    return this.#id;
   }
 
   get signal(): JobSignal {

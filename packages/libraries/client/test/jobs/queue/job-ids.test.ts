@@ -1,7 +1,8 @@
-import { JOB_ID } from '@moldau/records';
+import { JOB_ID, jobIdOf } from '@moldau/records';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { checkJobId, findJob, jobIdOf } from '../../../src/core/cluster/job-ids.ts';
+import { findJob } from '../../../src/admin/queues/job-admin.ts';
+import { checkJobId } from '../../../src/core/cluster/job-ids.ts';
 import { partsOf } from '../../../src/core/cluster/parts-of.ts';
 import { type Client, createClient, string } from '../../../src/index.ts';
 import { codeOf, take, warningsInto } from '../../support/outcomes.ts';
@@ -44,7 +45,11 @@ test.each(['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const)(
     expect(sent.map(({ offset, duplicate }) => `${offset} ${duplicate}`).join()).toBe(
       '0 false,0 true,2 undefined,3 false,3 true',
     );
-    expect((await read(client, compression)).map(jobIdOf)).toEqual(['a', '@0:2', 'b']);
+    expect((await read(client, compression)).map((job) => jobIdOf({ group: 'g', topic: job.topic }, job))).toEqual([
+      'a',
+      expect.stringMatching(/^@0:2:/),
+      'b',
+    ]);
     expect(dropped).toBe(2);
   },
 );

@@ -63,7 +63,9 @@ function changeRoute(verb: 'cancel' | 'run', summary: string): Route {
 
 function jobData(job: ListedJob, record: DecodedRecord, masking: Masking): Job {
   const { topic_name, partition_id, offset, timestamp, key, value } = record;
-  const isIdMasked = masking.of(topic_name, job.headers).header(JOB_ID).length > 0;
+  const masks = masking.of(topic_name, job.headers);
+  // A default id can have a hash of the key and the value.
+  const isIdMasked = (job.id.startsWith('@') ? masks.rules : masks.header(JOB_ID)).length > 0;
   return {
     job_id: isIdMasked ? `@${partition_id}:${offset}` : job.id,
     state: job.state,

@@ -23,7 +23,7 @@ const Job = DecodedRecord.pick({
   value: true,
 })
   .extend({
-    job_id: z.string().openapi({ description: '`@PARTITION:OFFSET` if it has no id, or if that header is masked.' }),
+    job_id: z.string().openapi({ description: '`@PARTITION:OFFSET` if a mask hides its id.' }),
     state: JobState,
     due_ms: Long.openapi({ description: 'Unix time from which it may start.' }),
     attempts: z.int(),

@@ -64,7 +64,7 @@ export const DeadLetter = DecodedRecord.pick({
     job_id: z
       .string()
       .nullable()
-      .openapi({ description: '`@PARTITION:OFFSET` if the job has no id; null if it is masked or unknown.' }),
+      .openapi({ description: '`@PARTITION:OFFSET` if the letter has no id; null if it is masked or unknown.' }),
     reason: z.string().nullable().openapi({ description: 'null under a mask, because an error may quote its record.' }),
     attempts: z.int().nullable(),
     has_record: z.boolean().openapi({ description: 'false: it only names its job, and cannot be sent back.' }),

@@ -151,7 +151,7 @@ async function letterData(letter: Letter, decoder: RecordDecoder): Promise<DeadL
     timestamp,
     key,
     value,
-    job_id: isIdMasked ? null : jobIdOfLetter(letter),
+    job_id: isIdMasked ? null : jobIdOfLetter(letter, { hidesContent: masks.rules.length > 0 }),
     reason: masks.rules.length > 0 ? null : cutError(facts.message ?? ''),
     attempts:
       Number.isSafeInteger(attempts) && masks.header('__dlq.errors.delivery.count').length === 0 ? attempts : null,

@@ -47,6 +47,13 @@ function addJobs(queue: CliCommand): void {
     .addOption(new Option('--all', 'list them without a limit').conflicts('limit'))
     .option(...TOPIC)
     .runs(READS, async (context, name: string, options) => (await load()).listJobs(context, name, options));
+  queue
+    .command('job <queue> <ids...>')
+    .description('tell whether jobs wait, run, are done, have failed and why, or were cancelled')
+    .option(...TOPIC)
+    .runs(READS, async (context, name: string, ids: string[], { topic }) =>
+      (await load()).describeJobs(context, name, { ids, topic }),
+    );
   for (const [verb, description] of [
     ['cancel', 'cancel waiting or delayed jobs, by their ids or as @PARTITION:OFFSET'],
     ['run', 'make delayed jobs due now'],

@@ -1,6 +1,6 @@
 import { findQueue, jobRefusal, topicOfQueue } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
-import type { JobChange, JobName, JobState, ListedJob, QueueDescription } from '@moldau/client';
+import type { JobChange, JobFate, JobName, JobState, ListedJob, QueueDescription } from '@moldau/client';
 import { findJob, partsOf } from '@moldau/client/parts';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
@@ -41,6 +41,14 @@ const CHANGED: readonly Column<{ readonly id: string; readonly result: string; r
   { header: 'MAY-HAVE-STARTED', value: (job) => (job.mayHaveStarted ? 'yes' : 'no') },
 ];
 
+const FATE: readonly Column<JobFate>[] = [
+  { header: 'ID', value: (job) => job.id },
+  { header: 'STATE', value: (job) => job.state },
+  { header: 'DUE', value: (job) => (job.dueMs === undefined ? '' : timeText(job.dueMs)) },
+  { header: 'ATTEMPTS', value: (job) => job.attempts ?? '', right: true },
+  { header: 'ERROR', value: (job) => job.error ?? '' },
+];
+
 /** Prints the jobs as they are read. */
 export async function listJobs(context: Context, group: string, options: ListOptions): Promise<number> {
   context.io.endWithReader?.();
@@ -59,6 +67,25 @@ export async function listJobs(context: Context, group: string, options: ListOpt
   const code = await listing.end();
   if (after !== undefined) context.note(`more jobs may follow: add --after ${after}, or use --all`);
   return code;
+}
+
+/** Prints the fates of jobs. Each unknown id is an error. */
+export async function describeJobs(
+  context: Context,
+  group: string,
+  { ids, topic: chosen }: Omit<Change, 'verb'>,
+): Promise<number> {
+  const admin = await context.admin();
+  const topic = topicOfQueue(await findQueue(admin, group, context.call), chosen);
+  const listing = context.listing({ kind: 'JobFateList', columns: FATE });
+  const fates: JobFate[] = [];
+  for (const id of new Set(ids)) fates.push(await admin.describeJob({ group, topic, id }, context.call));
+  await listing.add(fates.filter(({ state }) => state !== 'unknown'));
+  const unknown = fates.filter(({ state }) => state === 'unknown');
+  const hint = "a job that has ended is known for its queue's fateWindow";
+  return await listing.end(
+    unknown.map(({ id }) => ({ name: id, ...jobRefusal({ group, topic, id }, 'unknown'), hint })),
+  );
 }
 
 /** Cancels jobs, or makes them due. Each job that stays as it was is an error. */

@@ -1,0 +1,78 @@
+import { deferred } from '@moldau/base';
+import { defineQueue, defineTopic, string } from '@moldau/client';
+import { afterAll, expect, test } from 'vitest';
+import { startCluster } from '../src/index.ts';
+
+const cluster = await startCluster({ brokers: 2, settings: { 'share.coordinator.state.topic.num.partitions': 2 } });
+afterAll(() => cluster.close());
+const client = cluster.client();
+const value = string();
+const WAIT = { timeout: 20_000, interval: 20 };
+
+test.each(['given', 'default'])('fate: a %s id tells each state, with and without a worker', async (form) => {
+  const declared = defineQueue(form, { value, retries: 0, partitions: 2 });
+  const queue = client.queue(declared);
+  const sent = await Promise.all(
+    ['good', 'bad', 'slow', 'late', 'unwanted'].map((text) =>
+      queue.send(text, { ...(form === 'given' && { id: text }), ...(text === 'late' && { delay: '300d' }) }),
+    ),
+  );
+  const [good = '', bad = '', slow, , unwanted = ''] = sent.map(({ id }) => id);
+  const states = async () => (await Promise.all(sent.map(({ id }) => queue.job(id)))).map(({ state }) => state).join(' ');
+  expect(await states()).toBe('waiting waiting waiting delayed waiting');
+  await queue.cancel(unwanted);
+  const [end, seen] = [deferred<void>(), new Set<string>()];
+  const worker = client.worker(declared, { concurrency: 5 }, async (job) => {
+    seen.add(job.id);
+    if (job.value === 'bad') throw new Error('no such card');
+    if (job.value === 'slow') await end.promise;
+  });
+  await expect.poll(states, WAIT).toBe('done failed running delayed cancelled');
+  expect(seen).toEqual(new Set([good, bad, slow]));
+  end.resolve();
+  await worker.close();
+  expect(await states()).toBe('done failed done delayed cancelled');
+  await expect.poll(() => queue.job(bad), WAIT).toMatchObject({ error: 'Error: no such card', attempts: 1 });
+  const position = `@${sent[0]?.partition}:${sent[0]?.offset}`;
+  expect(await queue.job(position)).toMatchObject({ state: 'done' });
+  for (const id of ['never', '@0:99', '@7:0', `${position}:${'0'.repeat(16)}`]) expect(await queue.job(id)).toEqual({ id, state: 'unknown' });
+  await expect(queue.job('@first')).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
+});
+
+test('identity: a plain record and a tick have another id in each queue, which names no job of the other', async () => {
+  const topic = defineTopic('orders', { value, partitions: 1 });
+  const [one, other] = [defineQueue('charges', { topic }), defineQueue('receipts', { topic })];
+  for (const each of [one, other]) await client.ensureQueue(each);
+  for (const headers of [{}, { '__job.schedule': 'nightly', '__job.tick': '1000' }]) await client.producer().send(topic, { value: 'tea', headers });
+  const { jobs } = await client.queue(one).jobs();
+  expect(jobs).toHaveLength(2);
+  for (const { id } of jobs) {
+    expect(await client.queue(other).cancel(id)).toMatchObject({ outcome: 'unknown' });
+    expect(await client.queue(one).cancel(id)).toMatchObject({ outcome: 'changed' });
+  }
+  const listed = (await client.queue(other).jobs()).jobs.map(({ id }) => id);
+  const ran: string[] = [];
+  await using _worker = client.worker(other, {}, ({ id }) => void ran.push(id));
+  await expect.poll(() => ran, WAIT).toEqual(listed);
+});
+
+test('identity: a reminder is moved by cancelling it and sending its id again', async () => {
+  const queue = client.queue(defineQueue('reminders', { value }));
+  await queue.send('Monday', { id: 'booking', delay: '1d' });
+  await queue.cancel('booking');
+  expect(await queue.send('Tuesday', { id: 'booking', delay: '2d' })).toMatchObject({ duplicate: false });
+  expect(await queue.send('Friday', { id: 'booking' })).toMatchObject({ duplicate: true });
+  expect((await queue.jobs()).jobs).toMatchObject([{ value: 'Tuesday' }]);
+  expect(await queue.job('booking')).toMatchObject({ state: 'delayed', offset: 1n });
+});
+
+test('headers: a handler gets only those of the user, and others that are passed on have no effect', async () => {
+  const declared = defineQueue('packing', { topic: defineTopic('parcels', { value, partitions: 1 }) });
+  const queue = client.queue(declared);
+  const headers = { tenant: 'ann', 'deliver-after': '14d', '__job.resent': '', '__dlq.errors.topic': 'old' };
+  for (const duplicate of [false, true]) expect(await queue.send('a', { id: 'a', headers })).toMatchObject({ duplicate });
+  await queue.send('b', { headers, delay: 1 });
+  const names: string[] = [];
+  await using _worker = client.worker(declared, {}, (job) => void names.push(job.headers.map(({ name }) => name).join()));
+  await expect.poll(() => names, WAIT).toEqual(['tenant', 'tenant']);
+});
