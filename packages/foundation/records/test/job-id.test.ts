@@ -18,7 +18,13 @@ const tick = jobWith({ '__job.schedule': 'each night', '__job.tick': '1798761600
 describe('default id', () => {
   test('is computed as when programs stored it', () => {
     const ids = [plain, stamped, tick].map((job) => jobIdOf(QUEUE, job));
-    expect(ids).toMatchInlineSnapshot();
+    expect(ids).toMatchInlineSnapshot(`
+      [
+        "@2:17:ce8bd40016b1725a",
+        "@2:17:012345675677e376",
+        "@tick:1798761600000:16b1725a:each night",
+      ]
+    `);
     expect(ids.map(parseJobId)).toMatchObject([
       { partition: 2, offset: 17 },
       { kind: 'default' },

@@ -43,7 +43,8 @@ export async function withContent(
   if (typeof read === 'string') return [{ ...first, content: read }];
   if (read.bytes === 0) return missing(highWatermark);
   const withId = (record: BatchRecord | string): RecordData | string => {
-    if (typeof record === 'string') return record;
+    // The letters of other share groups have only Kafka's headers.
+    if (typeof record === 'string' || !partition.config.queueGroups.includes(group)) return record;
     const job = { ...record, partition: partition.partition, timestamp: record.timestampMs };
     return { ...record, headers: withFirstJobId({ group, topic: partition.topic }, job) };
   };

@@ -25,7 +25,7 @@ export interface Job<K = Uint8Array, V = Uint8Array> extends Omit<Message<K, V>,
 
 /** A job as its handler gets it. `id` and `signal` are getters, which `{ ...job }` does not copy. */
 export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
-  /** The id that its sender gave it, or else a unique one. It is the same in each attempt, and after a resend. */
+  /** The id that its sender gave it, or else a unique one. It is the same in each attempt, and after a resend to a declared queue. */
   readonly id: string;
   /** The schedule and the tick that made the job; undefined for a job that was sent. */
   readonly schedule?: JobSchedule | undefined;
