@@ -26,7 +26,9 @@ async function declare(name: string, partitions: number, configs: Record<string,
 /** Returns the jobs of all pages. Of a default id it keeps only the position. */
 async function listed(filter: JobFilter): Promise<string[]> {
   const { jobs, next } = await admin.listJobs(filter);
-  const texts = jobs.map(({ id, state, isHeld }) => `${id.replace(/:[0-9a-f]{16}$/, '')} ${state}${isHeld ? ' held' : ''}`);
+  const texts = jobs.map(
+    ({ id, state, isHeld }) => `${id.replace(/:[0-9a-f]{16}$/, '')} ${state}${isHeld ? ' held' : ''}`,
+  );
   return next === undefined ? texts : [...texts, ...(await listed({ ...filter, after: next }))];
 }
 

@@ -18,7 +18,8 @@ test.each(['given', 'default'])('fate: a %s id tells each state, with and withou
     ),
   );
   const [good = '', bad = '', slow, , unwanted = ''] = sent.map(({ id }) => id);
-  const states = async () => (await Promise.all(sent.map(({ id }) => queue.job(id)))).map(({ state }) => state).join(' ');
+  const states = async () =>
+    (await Promise.all(sent.map(({ id }) => queue.job(id)))).map(({ state }) => state).join(' ');
   expect(await states()).toBe('waiting waiting waiting delayed waiting');
   await queue.cancel(unwanted);
   const [end, seen] = [deferred<void>(), new Set<string>()];
@@ -35,7 +36,8 @@ test.each(['given', 'default'])('fate: a %s id tells each state, with and withou
   await expect.poll(() => queue.job(bad), WAIT).toMatchObject({ error: 'Error: no such card', attempts: 1 });
   const position = `@${sent[0]?.partition}:${sent[0]?.offset}`;
   expect(await queue.job(position)).toMatchObject({ state: 'done' });
-  for (const id of ['never', '@0:99', '@7:0', `${position}:${'0'.repeat(16)}`]) expect(await queue.job(id)).toEqual({ id, state: 'unknown' });
+  for (const id of ['never', '@0:99', '@7:0', `${position}:${'0'.repeat(16)}`])
+    expect(await queue.job(id)).toEqual({ id, state: 'unknown' });
   await expect(queue.job('@first')).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
 });
 
@@ -43,7 +45,8 @@ test('identity: a plain record and a tick have another id in each queue, which n
   const topic = defineTopic('orders', { value, partitions: 1 });
   const [one, other] = [defineQueue('charges', { topic }), defineQueue('receipts', { topic })];
   for (const each of [one, other]) await client.ensureQueue(each);
-  for (const headers of [{}, { '__job.schedule': 'nightly', '__job.tick': '1000' }]) await client.producer().send(topic, { value: 'tea', headers });
+  for (const headers of [{}, { '__job.schedule': 'nightly', '__job.tick': '1000' }])
+    await client.producer().send(topic, { value: 'tea', headers });
   const { jobs } = await client.queue(one).jobs();
   expect(jobs).toHaveLength(2);
   for (const { id } of jobs) {
@@ -70,9 +73,14 @@ test('headers: a handler gets only those of the user, and others that are passed
   const declared = defineQueue('packing', { topic: defineTopic('parcels', { value, partitions: 1 }) });
   const queue = client.queue(declared);
   const headers = { tenant: 'ann', 'deliver-after': '14d', '__job.resent': '', '__dlq.errors.topic': 'old' };
-  for (const duplicate of [false, true]) expect(await queue.send('a', { id: 'a', headers })).toMatchObject({ duplicate });
+  for (const duplicate of [false, true])
+    expect(await queue.send('a', { id: 'a', headers })).toMatchObject({ duplicate });
   await queue.send('b', { headers, delay: 1 });
   const names: string[] = [];
-  await using _worker = client.worker(declared, {}, (job) => void names.push(job.headers.map(({ name }) => name).join()));
+  await using _worker = client.worker(
+    declared,
+    {},
+    (job) => void names.push(job.headers.map(({ name }) => name).join()),
+  );
   await expect.poll(() => names, WAIT).toEqual(['tenant', 'tenant']);
 });

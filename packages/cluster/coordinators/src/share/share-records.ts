@@ -112,7 +112,10 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
   writeTaggedFields(
     writer,
     [value.sequence || undefined, value.totals?.givenUp, value.totals?.deleted, value.isMirrored && 1],
-    [[EPOCHS_TAG, value.epochs && encodeEpochs(value.epochs)], [FATES_TAG, value.fates && ShareFates.encode(value.fates)]],
+    [
+      [EPOCHS_TAG, value.epochs && encodeEpochs(value.epochs)],
+      [FATES_TAG, value.fates && ShareFates.encode(value.fates)],
+    ],
   );
   return writer.finish();
 }

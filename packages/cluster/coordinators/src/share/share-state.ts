@@ -93,10 +93,17 @@ export class ShareState {
     const update = mergedBatches(this.#update.batches, batches, startOffset);
     // A small write, such as the renewal of a lease, must not cause a snapshot between two usual ones.
     const changeSize = Math.max(sizeInBatches(batches), (2 * this.#snapshotSize) / (this.#snapshot.batches.length + 1));
-    const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt((this.#snapshotSize + fateBatches(this.#snapshot)) * changeSize));
+    const updateBatchesMax = Math.max(
+      UPDATE_BATCHES_MIN,
+      Math.sqrt((this.#snapshotSize + fateBatches(this.#snapshot)) * changeSize),
+    );
     const known = this.#epochsOf(leaderEpoch);
     const epochs = known ?? opened;
-    if (epochs === known && stateEpoch === this.#snapshot.stateEpoch && sizeInBatches(update) + fateBatches(value) <= updateBatchesMax) {
+    if (
+      epochs === known &&
+      stateEpoch === this.#snapshot.stateEpoch &&
+      sizeInBatches(update) + fateBatches(value) <= updateBatchesMax
+    ) {
       return { kind: 'update', value: { ...value, snapshotEpoch, batches: update } };
     }
     const all = this.#overSnapshot(update, startOffset);

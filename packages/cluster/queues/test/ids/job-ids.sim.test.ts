@@ -146,16 +146,17 @@ test('job ids: bad ids and too many are refused, and the memory is free after th
   const bad = await world.send(['', 'good', '@0:1', 'x'.repeat(513)]);
   expect(bad.recordErrors.map(({ index }) => index)).toEqual([0, 2, 3]);
   expect((await world.send(ids('', 10_001))).message).toContain('10001 jobs with an id');
-  expect(dropped(await world.send(ids('a', 277)))).toBe('');
+  expect(dropped(await world.send(ids('a', 243)))).toBe('');
   expect(await world.send([{}, 'a0', 'b'])).toMatchObject({
     errorCode: errorNumber('POLICY_VIOLATION'),
     message: expect.stringContaining('queue.ids.max.bytes'),
+    queueFull: true,
     recordErrors: [{ index: 2 }],
   });
   expect(dropped(await world.send([{}, 'a0']))).toBe('1>0');
   await world.run(183_000);
   expect(world.metric('ids_bytes')).toBe(0);
-  expect(dropped(await world.send(ids('a', 277)))).toBe('');
+  expect(dropped(await world.send(ids('a', 243)))).toBe('');
   await world.send(ids('c', 300).map((id) => ({ [JOB_ID]: id, [JOB_RESENT]: '' })));
   expect((await world.search('b'))?.message).toContain('more ids than this broker can search');
 });
@@ -183,16 +184,26 @@ test('job ids: a new leader finds a delayed job after the window, and reads the 
 test.each([
   { level: 18, again: '1>1', thirdTime: '0>2' },
   { level: 17, again: '0>0 1>1', thirdTime: '0>0' },
-])('job ids: the next leader knows which are free by a cancellation, at level $level', async ({ level, again, thirdTime }) => {
-  const world = await IdWorld.open('cancel', 3);
-  world.controller.setMetadataVersion(level);
-  await world.run(500);
-  await world.send(['a', 'b']);
-  const channel = world.client.rpc.connect(`broker-${world.leader}:19100`, { purpose: 'client', clientId: 'test' });
-  const request = { groupId: 'g', topicId: world.topicId, partition: 0, offset: 0, change: 'cancel', requestId: '' } as const;
-  const cancelled = await world.settle(channel.call(ShareApiService.alterJob, request, { timeoutMs: 10_000 }));
-  expect(cancelled).toMatchObject({ outcome: 'changed', freesIds: level === 18 });
-  await world.failOver();
-  expect(dropped(await world.send(['a', 'b']))).toBe(again);
-  expect(dropped(await world.send(['a']))).toBe(thirdTime);
-});
+])(
+  'job ids: the next leader knows which are free by a cancellation, at level $level',
+  async ({ level, again, thirdTime }) => {
+    const world = await IdWorld.open('cancel', 3);
+    world.controller.setMetadataVersion(level);
+    await world.run(500);
+    await world.send(['a', 'b']);
+    const channel = world.client.rpc.connect(`broker-${world.leader}:19100`, { purpose: 'client', clientId: 'test' });
+    const request = {
+      groupId: 'g',
+      topicId: world.topicId,
+      partition: 0,
+      offset: 0,
+      change: 'cancel',
+      requestId: '',
+    } as const;
+    const cancelled = await world.settle(channel.call(ShareApiService.alterJob, request, { timeoutMs: 10_000 }));
+    expect(cancelled).toMatchObject({ outcome: 'changed', freesIds: level === 18 });
+    await world.failOver();
+    expect(dropped(await world.send(['a', 'b']))).toBe(again);
+    expect(dropped(await world.send(['a']))).toBe(thirdTime);
+  },
+);

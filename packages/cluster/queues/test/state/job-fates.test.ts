@@ -60,7 +60,9 @@ describe('fates of jobs', () => {
 
   test('keep the bytes of level 18', () => {
     const { key, value } = SHARE_RECORDS.encode({ kind: 'snapshot', key: KEY, value: { ...EMPTY, fates } });
-    expect(Array.from(value ?? [], (byte) => byte.toString(16).padStart(2, '0')).join('')).toMatchInlineSnapshot(`"0000000000000000000000000000000000000000010200080000000000000001051008021001180320092a02040532020609"`);
+    expect(Array.from(value ?? [], (byte) => byte.toString(16).padStart(2, '0')).join('')).toMatchInlineSnapshot(
+      `"0000000000000000000000000000000000000000010200080000000000000001051008021001180320092a02040532020609"`,
+    );
     expect(decodeShareRecord(key, value)?.value?.fates).toEqual(fates);
   });
 });

@@ -74,7 +74,9 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     const { id, delay, at, signal } = options;
     const stamp = id === undefined ? newJobStamp(this.#context.source.ports.random) : '';
     const record = jobRecord(this.#declared, value, options, stamp);
-    const sent = await this.#producer.send(topic, record, signal ? { delay, at, signal } : { delay, at }).catch((error: unknown) => this.#presence.explain(error));
+    const sent = await this.#producer
+      .send(topic, record, signal ? { delay, at, signal } : { delay, at })
+      .catch((error: unknown) => this.#presence.explain(error));
     const { partition, offset } = sent;
     if (id !== undefined && this.#declared.rules.orderBy === 'key') this.#notePartition(id, partition);
     return stringifiable({

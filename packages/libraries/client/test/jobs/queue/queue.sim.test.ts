@@ -139,7 +139,7 @@ test.each([
       machine.start();
     }
     await world.until(() => jobs.length === 2, 'the second attempt');
-    expect(jobs[1]).toMatchObject({ id: '@0:0', attempt: 2 });
+    expect(jobs[1]).toMatchObject({ id: expect.stringMatching(/^@0:0:/), attempt: 2 });
     machine.kill();
   },
 );

@@ -73,7 +73,7 @@ test('queue: jobs that are sent before the first worker run, as they were at eac
   for (; mail.n < 20; mail.n++) sends.push(sender.queue(mails).send(mail));
   await sender.close();
   const sent = await Promise.all(sends);
-  expect(sent[3]).toEqual({ id: '@0:3', partition: 0, offset: 3n, duplicate: false });
+  expect(sent[3]).toEqual({ id: expect.stringMatching(/^@0:3:/), partition: 0, offset: 3n, duplicate: false });
   const got: unknown[] = [];
   connect().worker(mails, {}, (job) => {
     expectTypeOf(job.value).toEqualTypeOf<{ n: number }>();
@@ -127,7 +127,9 @@ test('queue: a handler can send a job while its client closes', async () => {
   closing.resolve();
   await closed;
   expect(() => client.queue(next)).toThrow('the client is closed');
-  expect((await connect().queue(next).jobs()).jobs).toMatchObject([{ id: '@0:0', value: 'b' }]);
+  expect((await connect().queue(next).jobs()).jobs).toMatchObject([
+    { id: expect.stringMatching(/^@0:0:/), value: 'b' },
+  ]);
   expect(logged).toEqual([]);
 });
 
