@@ -87,7 +87,6 @@ export {
   SCHEDULE_TOPIC,
   withoutJobHeaders,
 } from './job-headers.ts';
-export { murmur2, partitionOfKey } from './key-hash.ts';
 export {
   carriedJobId,
   type JobIdForm,
@@ -99,6 +98,7 @@ export {
   stampedJobId,
   withFirstJobId,
 } from './job-id.ts';
+export { murmur2, partitionOfKey } from './key-hash.ts';
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export { type CopyProgress, cleanOffsetAfterRead, continuesHistory, type PurgeState } from './purge.ts';

@@ -1,6 +1,6 @@
 import { type Clock, stringifiable, utf8Encode } from '@moldau/base';
-import { cronWarnings, scheduleTopicOf, tickJob } from '@moldau/schedules';
 import { JOB_STAMP, newJobStamp, stampedJobId } from '@moldau/records';
+import { cronWarnings, scheduleTopicOf, tickJob } from '@moldau/schedules';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';

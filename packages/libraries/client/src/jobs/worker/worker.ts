@@ -465,7 +465,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     }
     held.hasHandler = true;
     try {
-      await call.run(() => this.#run(held, new AttemptedJob(message, attempt, held.attempt, { group: this.#of.group, record: held.record })));
+      await call.run(() =>
+        this.#run(
+          held,
+          new AttemptedJob(message, attempt, held.attempt, { group: this.#of.group, record: held.record }),
+        ),
+      );
       this.#held.settle(held, ACCEPTED);
     } catch (err) {
       if (this.#isClosing && !held.attempt.isLost && err instanceof MoldauError && err.code === 'CLOSED') {
