@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { RetriableError } from '@moldau/connect';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Database } from '../../packages/services/connectors/src/sql/database.ts';
+import { moldau } from '../support/command.ts';
 import {
   connectTo,
   DatabaseServer,
@@ -21,8 +22,11 @@ import { NIGHTLY } from '../support/tier.ts';
 import { runFaults } from './cdc-faults.ts';
 import { outboxCases } from './outbox-cases.ts';
 import { outboxFaultCases } from './outbox-fault-cases.ts';
+import { outboxRefusalCases } from './outbox-refusal-cases.ts';
+import { outboxSetupCases, outboxSlotCases } from './outbox-setup-cases.ts';
 import { postgresCdcCases } from './postgres-cdc-cases.ts';
 import { randomCopyCases } from './random-copy.ts';
+import { workerUrl } from './shared-worker.ts';
 import { type Product, type SqlFixture, sqlCases } from './sql-cases.ts';
 import { sqlServerCases } from './sql-server-cases.ts';
 import { sqlSinkCases } from './sql-sink-cases.ts';
@@ -69,6 +73,9 @@ describe('PostgreSQL', () => {
   uncleanElectionCases(server);
   postgresCdcCases(server);
   outboxCases(server);
+  outboxRefusalCases(server);
+  outboxSetupCases(server);
+  outboxSlotCases(server);
   outboxFaultCases(server);
 
   test('PostgresCdcSource: the topic has every row once after kills of worker, broker and database', async () => {
@@ -78,11 +85,23 @@ describe('PostgreSQL', () => {
   });
 });
 
+describe('PostgreSQL without logical replication', () => {
+  const server = started(postgres, (folder) => DatabaseServer.postgres(folder, ['fsync=off', 'wal_level=replica']));
+
+  test('outbox create: its advice fits a managed service', async () => {
+    const advice = async () => (await moldau(['outbox', 'create', '--database', server().url, '--url', workerUrl])).err;
+    expect(await advice()).toContain('ALTER SYSTEM');
+    await server().sql('CREATE ROLE rds_superuser');
+    expect(await advice()).toContain('rds.logical_replication');
+  });
+});
+
 describe('PostgreSQL 18', () => {
   const server = started(postgres18, (folder) => DatabaseServer.postgres(folder, ['fsync=off']));
   describe('SQL connectors', NIGHTLY, () => allSqlCases('postgresql', () => fixtureOf(server())));
   randomCopyCases('postgresql', server, [3, 4]);
   sqlServerCases(server, pgBouncer);
+  outboxSlotCases(server);
   describe('old workers', NIGHTLY, () => upgradeCases(server));
 });
 

@@ -1,67 +1,26 @@
-import { defineQueue, defineTopic, type Message, type SqlTransaction, string } from '@moldau/client';
-import { ConfigError, type ConnectRecord, configOf, SourceDriver } from '@moldau/connect';
+import { defineQueue, defineTopic, type SqlTransaction, string } from '@moldau/client';
+import { ConfigError, configOf, SourceDriver } from '@moldau/connect';
 import { postgresOutboxSource } from '@moldau/connectors';
 import pg from 'pg';
-import { afterEach, describe, expect, expectTypeOf, test } from 'vitest';
+import { describe, expect, expectTypeOf, test } from 'vitest';
 import { z } from 'zod';
-import { envelopeOf, moldau } from '../support/command.ts';
-import { type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
-import { NIGHTLY } from '../support/tier.ts';
+import type { DatabaseServer } from '../support/databases.ts';
 import { until } from '../support/until.ts';
-import { READ_MS, untilReleased } from './change-capture/fixture.ts';
+import { READ_MS } from './change-capture/fixture.ts';
+import { outboxFixture, textsOf } from './outbox-fixture.ts';
 import { client, firstRecords, runInWorker, workerUrl } from './shared-worker.ts';
 
 const orders = defineTopic('outbox-orders', { value: z.object({ id: z.string() }), partitions: 7 });
 const notes = defineTopic('outbox-notes', { value: string(), partitions: 1, configs: { 'max.message.bytes': '2000' } });
-const textsOf = (records: readonly (ConnectRecord | Message)[]): string[] =>
-  records.map(({ value }) => (value instanceof Uint8Array ? Buffer.from(value).toString() : ''));
 
 export function outboxCases(server: () => DatabaseServer): void {
-  const outbox = client.outbox();
-  const cell = async (query: string): Promise<unknown> => (await server().sql(query))[0]?.[0];
-  const untilEmpty = () =>
-    until('the table is empty', async () => (await cell('SELECT count(*) FROM moldau_outbox')) === '0');
-  const migrate = async () => server().sql((await moldau(['outbox', 'sql'])).out);
-  const command = (...argv: string[]) =>
-    moldau(argv, { env: { MOLDAU_CONNECT_URL: workerUrl, DATABASE_URL: server().url } });
-  const login = () => ({
-    ...{ 'database.hostname': '127.0.0.1', 'database.port': String(server().port), 'database.dbname': 'postgres' },
-    ...{ 'database.user': USER, 'database.password': PASSWORD, 'heartbeat.interval.ms': '20' },
-  });
-
-  async function create(...argv: string[]): Promise<unknown[]> {
-    const { items, errors } = envelopeOf(await command('outbox', 'create', '-o', 'json', ...argv));
-    return [...items.map(({ change }) => change), ...errors.map(({ message }) => message)];
-  }
-
-  async function transact(work: (connection: pg.Client) => Promise<unknown>, end = 'COMMIT'): Promise<void> {
-    const connection = new pg.Client(server().url);
-    await connection.connect();
-    try {
-      await connection.query('BEGIN');
-      await work(connection);
-      await connection.query(end);
-    } finally {
-      await connection.end();
-    }
-  }
-
-  async function commitNotes(...values: string[]): Promise<void> {
-    await client.ensureTopic(notes);
-    await transact((tx) => Promise.all(values.map((value) => outbox.send(tx, notes, { value }))));
-  }
-
-  async function dropSlots(): Promise<void> {
-    await untilReleased(server());
-    await server().sql('SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots');
-  }
-
   describe('outbox', () => {
-    afterEach(async () => {
-      await fetch(`${workerUrl}/connectors/outbox-postgres`, { method: 'DELETE' });
-      await dropSlots();
-      await server().sql('DROP TABLE IF EXISTS moldau_outbox; DROP PUBLICATION IF EXISTS public_moldau_outbox');
-    });
+    const { outbox, cell, untilEmpty, migrate, login, create, transact, dropSlots } = outboxFixture(server);
+
+    async function commitNotes(...values: string[]): Promise<void> {
+      await client.ensureTopic(notes);
+      await transact((tx) => Promise.all(values.map((value) => outbox.send(tx, notes, { value }))));
+    }
 
     test('PostgresOutboxSource: delivers what a producer and a queue would send, after one command', async () => {
       expect(await create('--dry-run')).toEqual(['create', 'create', 'create', 'create']);
@@ -76,9 +35,15 @@ export function outboxCases(server: () => DatabaseServer): void {
       await using producer = client.producer();
       const { partition } = await producer.send(orders, record);
       await transact((tx) => outbox.send(tx, orders, { ...record, value: { id: 'undone' } }), 'ROLLBACK');
-      await transact((tx) => outbox.send(tx, orders, record));
+      let id = '';
+      await transact(async (tx) => {
+        await outbox.send(tx, orders, { ...record, headers: { ...headers, '__outbox.id': 'passed on' } });
+        id = (await tx.query('SELECT id FROM moldau_outbox')).rows[0].id;
+      });
       const [direct, relayed] = await firstRecords(orders.name, 2, partition);
-      expect(relayed).toEqual({ ...direct, offset: 1n });
+      expect({ ...relayed, headers: relayed?.headers.slice(0, -1) }).toEqual({ ...direct, offset: 1n });
+      const last = relayed?.headers.at(-1);
+      expect([last?.name, Buffer.from(last?.value ?? []).toString()]).toEqual(['__outbox.id', id]);
 
       const mails = defineQueue('outbox-mails', { value: string(), partitions: 3 });
       await transact(async (tx) => {
@@ -181,38 +146,6 @@ export function outboxCases(server: () => DatabaseServer): void {
       );
       expect(await cell('SELECT count(*) FROM moldau_outbox')).toBe('0');
     });
-
-    test(
-      'PostgresOutboxSource: bad input is reported, and waits until its topic, row or queue is mended',
-      NIGHTLY,
-      async () => {
-        await create();
-        const reported = (text: string) =>
-          until(`the status says ${text}`, async () =>
-            (await command('connect', 'status', '-o', 'json')).out.includes(text),
-          );
-        await server().sql(`INSERT INTO moldau_outbox (topic, value)
-          VALUES ('outbox-late', 'before'), ('outbox-late', repeat('x', 2000000)::bytea), ('outbox-late', 'after')`);
-        await reported('The topic outbox-late does not exist');
-        await client.admin().createTopics([{ name: 'outbox-late', partitions: 1 }]);
-        await reported('FAILED');
-        expect(await create()).toEqual([expect.stringMatching(/FAILED.*outbox-late/)]);
-        await server().sql('DELETE FROM moldau_outbox WHERE length(value) > 1000');
-        await command('connect', 'restart', 'outbox-postgres');
-        expect(textsOf(await firstRecords('outbox-late', 2))).toEqual(['before', 'after']);
-        await reported('position 2 was left out');
-
-        const small = defineQueue('outbox-small', { value: string(), maxBytes: 1000 });
-        await expect
-          .poll(() => client.queue(small).send('x'.repeat(2000)).catch(String), { timeout: READ_MS })
-          .toContain('queue is full');
-        await transact((tx) => outbox.sendJob(tx, small, 'late'));
-        await reported('queue is full');
-        const jobs: string[] = [];
-        await using _worker = client.worker(small, {}, ({ value }) => jobs.push(value));
-        await until('the job has run', () => jobs.includes('late'));
-      },
-    );
 
     test('EventRouter: a configuration for Debezium publishes a row that its transaction has deleted again', async () => {
       const insert = (id: string) =>

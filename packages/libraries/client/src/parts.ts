@@ -2,6 +2,7 @@
 
 export {
   isValidTimestamp,
+  JOB_GROUP,
   JOB_ID,
   letterTimestamp,
 } from '@moldau/records';
@@ -31,5 +32,11 @@ export { askLeaders } from './core/cluster/leader-calls.ts';
 export { EARLIEST, LATEST, listOffsets } from './core/cluster/list-offsets.ts';
 export { partsOf } from './core/cluster/parts-of.ts';
 export { SHARE_OFFSETS } from './core/kafka/calls/share-calls.ts';
-export { OUTBOX_TABLE_DEFAULT, type OutboxTable, outboxTable, outboxTableProblem } from './jobs/outbox/outbox-table.ts';
+export {
+  OUTBOX_ID,
+  OUTBOX_TABLE_DEFAULT,
+  type OutboxTable,
+  outboxTable,
+  outboxTableProblem,
+} from './jobs/outbox/outbox-table.ts';
 export { checkScheduleTopic } from './jobs/schedules/schedule-log.ts';

@@ -23,6 +23,7 @@ export {
   type RawConfig,
 } from './sdk/config.ts';
 export {
+  type BatchRefusal,
   type Connector,
   defineSink,
   defineSource,

@@ -97,6 +97,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'mirror status': { words: 'copies', stopsAt: 'copier' },
   'mirror throttle': 'copies 1MiB',
   'outbox create': { words: '--database postgres://ann@127.0.0.1:1/shop', stopsAt: 'PostgreSQL' },
+  'outbox delete': { words: '--database postgres://ann@127.0.0.1:1/shop', stopsAt: 'PostgreSQL' },
   'outbox sql': '',
   produce: 'orders',
   'profile create': 'second -b 127.0.0.1:1',

@@ -37,6 +37,8 @@ async function checkout(order: z.infer<typeof Order>): Promise<boolean> {
   const tx = await pool.connect();
   try {
     await tx.query('BEGIN');
+    // With this lock the customer's orders keep their order even if the outbox loses its slot.
+    await tx.query('SELECT pg_advisory_xact_lock(hashtext($1))', [customer]);
     await outbox.send(tx, orders, { key: customer, value: order });
     await outbox.sendJob(tx, reminders, order, { id, delay: Number(REMIND_AFTER_MS) });
     const added = await tx.query('INSERT INTO shop_orders VALUES ($1, $2, $3) ON CONFLICT DO NOTHING', [

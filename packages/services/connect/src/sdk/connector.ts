@@ -1,5 +1,5 @@
 import type { Logger } from '@moldau/base';
-import type { PartitionName } from '@moldau/client';
+import type { MoldauError, PartitionName } from '@moldau/client';
 import type { ConnectRecord, Origin, SinkRecord, StoredOffset } from '../data/record.ts';
 import type { ConfigOf, ConfigSchema, RawConfig } from './config.ts';
 import type { Configurable } from './parse-config.ts';
@@ -37,6 +37,11 @@ export interface TaskContext<C> {
   readonly allowsCloudCredentials?: boolean | undefined;
   /** Shows a sentence in the status of the running task, such as what it waits for. `undefined` removes it. */
   setNote(note: string | undefined): void;
+  /**
+   * Says why some of the task's work cannot be done, while it goes on with the rest. The status shows it as a note, and the
+   * cluster as the problem `task-waiting`. `undefined` removes it.
+   */
+  setObstacle(text: string | undefined): void;
   /** Shows a warning in the status of the task, and logs it once. The same key replaces it, and `undefined` removes it. */
   warn(key: string, text: string | undefined): void;
   /** Reports a number, such as `slot_wal_bytes`, in the metric `moldau_connect_task_gauge`. `undefined` removes it. */
@@ -63,6 +68,19 @@ export interface SourceBatch {
   readonly partitionCount?: number | undefined;
   /** Called, in the order of the batches, when the records and the offsets are committed. */
   onCommitted?(): void | Promise<void>;
+  /**
+   * Called in place of `onCommitted` if records of the batch are refused. Its offsets are then not stored, and the task goes on.
+   * A batch with this method is committed alone and at once. Without it, a refusal restarts the task or fails it.
+   */
+  onRefused?(refusal: BatchRefusal): void;
+}
+
+/** What became of a batch that was not committed. */
+export interface BatchRefusal {
+  /** The refused records. Outside a transaction they include those that timed out, which may be stored. */
+  readonly errors: ReadonlyMap<ConnectRecord, MoldauError>;
+  /** True outside a transaction. False if the other records were aborted, and must be yielded again. */
+  readonly areOthersStored: boolean;
 }
 
 /** What the worker gives the task of a source connector. */

@@ -32,6 +32,7 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
     allowsCloudCredentials: spec.allowsCloudCredentials,
     logger,
     setNote: notices.setNote.bind(notices),
+    setObstacle: notices.setObstacle.bind(notices),
     warn: notices.warn.bind(notices),
     setGauge: notices.setGauge.bind(notices),
   };

@@ -3,21 +3,21 @@
  * gathered there without waiting for single records, and commits it with its offsets. Meanwhile the reader continues.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
-import { utf8Encode } from '@moldau/base';
-import { type ClientErrorCode, MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
-import { createTopicIfMissing, unlessError } from '@moldau/client/parts';
+import { present, utf8Encode } from '@moldau/base';
+import { MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
+import type { ConnectRecord } from '../data/record.ts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { JsonObject, SourceBatch, SourceConnector } from '../sdk/connector.ts';
-import { RetriableError } from '../sdk/errors.ts';
 import { configOf } from '../sdk/parse-config.ts';
 import { offsetKey } from '../storage/offset-store.ts';
 import { logRecord } from '../storage/topic-log.ts';
 import { workerTopics } from '../storage/topics.ts';
 import { SOURCE_FIELDS } from '../worker/connector-settings.ts';
-import { topicSpec } from '../worker/topic-creation.ts';
 import { type Attempt, aborted, awaitEnd } from './attempt.ts';
 import { BatchQueue } from './batch-queue.ts';
 import type { OutgoingRecord } from './pipeline.ts';
+import { BAD_RECORD, commitUnlessRefused, isRefusal, type RefusedRecords, sendEach } from './refusals.ts';
+import { SourceTopics } from './source-topics.ts';
 
 const QUEUE_BYTES_MAX = 4 * 1024 * 1024;
 /** What a record or a batch counts in the queue besides its bytes. */
@@ -26,14 +26,6 @@ const OVERHEAD_BYTES = 400;
 const COMMIT_GAP_MS = 20;
 /** A connector that never waits would keep timers and sockets from their turn. */
 const TURN_MS_MAX = 5;
-/** Rejections that concern one record. */
-const BAD_RECORD: ReadonlySet<ClientErrorCode> = new Set([
-  'BAD_RECORD',
-  'INVALID_ARGUMENT',
-  'INVALID_RECORD',
-  'INVALID_TIMESTAMP',
-  'MESSAGE_TOO_LARGE',
-]);
 
 interface ReadyBatch {
   readonly records: readonly OutgoingRecord[];
@@ -41,6 +33,7 @@ interface ReadyBatch {
   readonly hasJobIds?: boolean | undefined;
   readonly partitionCount?: number | undefined;
   readonly onCommitted?: (() => void | Promise<void>) | undefined;
+  readonly onRefused?: ((refused: RefusedRecords, areOthersStored: boolean) => void) | undefined;
 }
 
 export class SourceRun {
@@ -51,8 +44,7 @@ export class SourceRun {
   /** For jobs with ids. It is created when the first one comes. */
   #jobProducer: Producer | undefined;
   readonly #queue = new BatchQueue<ReadyBatch>(QUEUE_BYTES_MAX);
-  /** Topics that exist, with a number of partitions that they have at least. */
-  readonly #knownTopics = new Map<string, number>();
+  readonly #topics: SourceTopics;
 
   constructor(attempt: Attempt, connector: SourceConnector) {
     const { config, transactionalId } = attempt.spec;
@@ -60,6 +52,10 @@ export class SourceRun {
     this.#connector = connector;
     this.#settings = configOf({ config: SOURCE_FIELDS }, config);
     this.#producer = this.#newProducer(transactionalId);
+    this.#topics = new SourceTopics(attempt, {
+      createsTopics: connector.createsTopics ?? true,
+      groups: this.#settings['topic.creation.groups'],
+    });
   }
 
   #newProducer(transactionalId: string | undefined): Producer {
@@ -123,11 +119,14 @@ export class SourceRun {
   async #convert(batch: SourceBatch): Promise<void> {
     const { spec, link, pipeline, errors } = this.#attempt;
     const records: OutgoingRecord[] = [];
+    const originals = batch.onRefused && new Map<OutgoingRecord, ConnectRecord>();
     link.counters.records_read += batch.records.length;
     await errors.each(batch.records, pipeline, {
       convert: (original) => pipeline.encode(original),
-      onResult: (record) => {
-        if (record !== null) records.push(record);
+      onResult: (record, original) => {
+        if (record === null) return;
+        records.push(record);
+        originals?.set(record, original);
       },
       onFailure: (content, step) => errors.note({ ...step, content }),
     });
@@ -136,7 +135,15 @@ export class SourceRun {
       return [key, logRecord(key, offset)] as const;
     });
     const { partitionCount, hasJobIds } = batch;
-    this.#push({ records, offsets, partitionCount, hasJobIds, onCommitted: batch.onCommitted?.bind(batch) });
+    const onRefused: ReadyBatch['onRefused'] =
+      originals &&
+      ((refused, areOthersStored) => {
+        const entries = [...refused].map(
+          ([record, error]) => [present(originals.get(record), 'a record of the batch'), error] as const,
+        );
+        batch.onRefused?.({ errors: new Map(entries), areOthersStored });
+      });
+    this.#push({ records, offsets, partitionCount, hasJobIds, onRefused, onCommitted: batch.onCommitted?.bind(batch) });
   }
 
   #push(batch: ReadyBatch): void {
@@ -164,18 +171,67 @@ export class SourceRun {
     for (await queue.items(); !queue.isEmpty; await queue.items()) {
       const nextMs = performance.now() + COMMIT_GAP_MS;
       const batches = queue.take();
-      const records = batches.flatMap((batch) => batch.records);
-      const offsets = [...new Map(batches.flatMap((batch) => batch.offsets)).values()];
-      const endWait = this.#attempt.link.notices.beginWait(`the cluster to commit ${records.length} records`);
-      for (const { records: own, partitionCount = 1 } of batches)
-        for (const topic of new Set(own.map((record) => record.topic))) await this.#prepareTopic(topic, partitionCount);
-      const jobs = new Set(batches.flatMap((batch) => (batch.hasJobIds ? batch.records : [])));
-      if (records.length + offsets.length > 0) await this.#commit(records, offsets, jobs);
-      endWait();
-      for (const { onCommitted } of batches) await onCommitted?.();
-      this.#attempt.progressed();
+      if (batches.some(({ onRefused }) => onRefused !== undefined)) {
+        for (const batch of batches) await (batch.onRefused ? this.#writeAlone(batch) : this.#writeTogether([batch]));
+        continue;
+      }
+      await this.#writeTogether(batches);
       if (!queue.isFull && performance.now() < nextMs) await sleep(Math.max(nextMs - performance.now(), 0));
     }
+  }
+
+  async #writeTogether(batches: readonly ReadyBatch[]): Promise<void> {
+    const records = batches.flatMap((batch) => batch.records);
+    const offsets = [...new Map(batches.flatMap((batch) => batch.offsets)).values()];
+    const endWait = this.#attempt.link.notices.beginWait(`the cluster to commit ${records.length} records`);
+    for (const { records: own, partitionCount } of batches)
+      for (const topic of new Set(own.map((record) => record.topic))) await this.#topics.prepare(topic, partitionCount);
+    const jobs = new Set(batches.flatMap((batch) => (batch.hasJobIds ? batch.records : [])));
+    if (records.length + offsets.length > 0) await this.#commit(records, offsets, jobs);
+    endWait();
+    for (const { onCommitted } of batches) await onCommitted?.();
+    // A source may commit an offset at each start. If that counted, the pause between its failures would never grow.
+    if (records.length > 0) this.#attempt.progressed();
+  }
+
+  /** Commits a batch with `onRefused`, or tells the connector which records are in the way. */
+  async #writeAlone(batch: ReadyBatch): Promise<void> {
+    const { spec, link } = this.#attempt;
+    const { records } = batch;
+    const offsets = { topic: workerTopics(spec.groupId).offsets, records: batch.offsets.map(([, offset]) => offset) };
+    const isAtomic = spec.transactionalId !== undefined && batch.hasJobIds !== true;
+    const endWait = link.notices.beginWait(`the cluster to commit ${records.length} records`);
+    let refused = await this.#withoutTopic(batch);
+    if (!isAtomic) {
+      const others = records.filter((record) => !refused.has(record));
+      refused = new Map([...refused, ...(await sendEach(this.#plainProducer(), others))]);
+      this.#countWritten(records.filter((record) => !refused.has(record)));
+      if (refused.size === 0) await this.#commit([], offsets.records, new Set());
+    } else if (refused.size === 0) {
+      refused = await commitUnlessRefused(this.#producer, records, offsets);
+      if (refused.size === 0) {
+        this.#countWritten(records);
+        link.counters.commits++;
+      }
+    }
+    endWait();
+    for (const [{ topic }, { code }] of refused) if (code === 'UNKNOWN_TOPIC_OR_PARTITION') this.#topics.forget(topic);
+    link.counters.record_errors += refused.size;
+    if (refused.size > 0) return batch.onRefused?.(refused, !isAtomic);
+    await batch.onCommitted?.();
+    this.#attempt.progressed();
+  }
+
+  /** Prepares the topics of a batch, and returns the records whose topic cannot be used. */
+  async #withoutTopic({ records, partitionCount }: ReadyBatch): Promise<RefusedRecords> {
+    const refused: RefusedRecords = new Map();
+    for (const topic of new Set(records.map((record) => record.topic))) {
+      await this.#topics.prepare(topic, partitionCount).catch((error: unknown) => {
+        if (!isRefusal(error)) throw error;
+        for (const record of records) if (record.topic === topic) refused.set(record, error);
+      });
+    }
+    return refused;
   }
 
   async #commit(
@@ -183,14 +239,12 @@ export class SourceRun {
     offsets: readonly ProducerRecord[],
     jobs: ReadonlySet<OutgoingRecord>,
   ): Promise<void> {
-    const { spec, link, errors } = this.#attempt;
+    const { spec, link } = this.#attempt;
     const producer = this.#producer;
     const offsetsTopic = workerTopics(spec.groupId).offsets;
-    const topics = new Set(records.map(({ topic }) => topic));
-    topics.delete(errors.deadLetterTopic);
     const rejected = new Set<OutgoingRecord>();
     if (spec.transactionalId !== undefined) {
-      if (jobs.size > 0) await this.#sendJobs(jobs);
+      await Promise.all([...jobs].map((job) => this.#plainProducer().send(job.topic, job)));
       const others = jobs.size > 0 ? records.filter((record) => !jobs.has(record)) : records;
       await producer.transaction(async (transaction) => {
         for (const record of others) while (!transaction.enqueue(record.topic, record)) await transaction.ready();
@@ -205,17 +259,24 @@ export class SourceRun {
       await Promise.all(records.map(send));
       await Promise.all(offsets.map((offset) => producer.send(offsetsTopic, offset)));
     }
-    for (const record of records) {
-      if (!rejected.has(record)) link.counters[topics.has(record.topic) ? 'records_written' : 'dead_letters']++;
-    }
-    for (const topic of topics) link.topics.add(topic);
+    this.#countWritten(records.filter((record) => !rejected.has(record)));
     link.counters.commits++;
   }
 
-  async #sendJobs(jobs: ReadonlySet<OutgoingRecord>): Promise<void> {
+  #countWritten(records: readonly OutgoingRecord[]): void {
+    const { link, errors } = this.#attempt;
+    for (const { topic } of records) {
+      const isLetter = topic === errors.deadLetterTopic;
+      link.counters[isLetter ? 'dead_letters' : 'records_written']++;
+      if (!isLetter) link.topics.add(topic);
+    }
+  }
+
+  /** Returns a producer without transactions. */
+  #plainProducer(): Producer {
+    if (this.#attempt.spec.transactionalId === undefined) return this.#producer;
     this.#jobProducer ??= this.#newProducer(undefined);
-    const producer = this.#jobProducer;
-    await Promise.all([...jobs].map((job) => producer.send(job.topic, job)));
+    return this.#jobProducer;
   }
 
   /** Throws the error of a send, unless it concerns this record alone and errors are tolerated. */
@@ -224,30 +285,6 @@ export class SourceRun {
     if (!(error instanceof MoldauError && BAD_RECORD.has(error.code))) throw error;
     errors.note({ stage: 'KAFKA_PRODUCE', plugin: this.#connector.name, error, content: record.value });
     if (!errors.isTolerant || record.topic === errors.deadLetterTopic) throw error;
-  }
-
-  async #prepareTopic(topic: string, partitionCount: number): Promise<void> {
-    const { client, spec, errors } = this.#attempt;
-    if ((this.#knownTopics.get(topic) ?? 0) >= partitionCount || topic === errors.deadLetterTopic) return;
-    if (Object.values(workerTopics(spec.groupId)).includes(topic))
-      throw new Error(`a source must not write to ${topic}, which belongs to the workers`);
-    const admin = client.admin();
-    if (this.#connector.createsTopics === false) {
-      if ((await unlessError('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([topic]))) === undefined)
-        throw new RetriableError(`The topic ${topic} does not exist. All records wait until you create it.`);
-      this.#knownTopics.set(topic, partitionCount);
-      return;
-    }
-    const rule = topicSpec(spec.config, this.#settings['topic.creation.groups'], topic);
-    const partitions = partitionCount > (rule.partitions ?? 1) ? partitionCount : rule.partitions;
-    const isNew = await createTopicIfMissing(client, { ...rule, partitions });
-    if (!isNew && partitionCount > 1) {
-      const [found] = await admin.describeTopics([topic]);
-      // Another task may add them at the same time.
-      if ((found?.partitions.length ?? 0) < partitionCount)
-        await unlessError('INVALID_PARTITIONS', admin.createPartitions([{ name: topic, partitions: partitionCount }]));
-    }
-    this.#knownTopics.set(topic, partitionCount);
   }
 }
 

@@ -31,6 +31,7 @@ export class TaskNotices implements Notices {
   readonly gauges: Map<string, number> = new Map();
   isCollecting = false;
   #note: string | undefined;
+  #obstacle: string | undefined;
   readonly #waits = new Set<Wait>();
   readonly #warnings = new Map<string, string>();
   readonly #logger: Logger;
@@ -44,11 +45,14 @@ export class TaskNotices implements Notices {
 
   /** The note of the connector, and what the worker has long been waiting for. */
   get note(): string | undefined {
-    const text = [this.#note, ...this.#longWaits().map(({ what }) => `waiting for ${what}`)].filter(Boolean).join('; ');
+    const text = [this.#note, this.#obstacle, ...this.#longWaits().map(({ what }) => `waiting for ${what}`)]
+      .filter(Boolean)
+      .join('; ');
     return text === '' ? undefined : this.#shown(text);
   }
 
   get wait(): Notices['wait'] {
+    if (this.#obstacle !== undefined) return 'held-up';
     const waits = this.#longWaits();
     if (waits.length === 0) return undefined;
     return waits.every(({ isIdle }) => isIdle) ? 'idle' : 'held-up';
@@ -65,6 +69,12 @@ export class TaskNotices implements Notices {
     this.#note = note;
   }
 
+  setObstacle(text: string | undefined): void {
+    if (this.#obstacle === undefined && text !== undefined)
+      this.#logger.warn('connect.task_warning', { warning: text });
+    this.#obstacle = text;
+  }
+
   /** Begins a wait, which the note names if it takes long. Returns the function that ends it. */
   beginWait(what: string, { isIdle = false }: { readonly isIdle?: boolean } = {}): () => void {
     const wait = { what, isIdle, sinceMs: performance.now() };
@@ -79,6 +89,7 @@ export class TaskNotices implements Notices {
   /** Removes the note and the waits of a run that has ended. */
   endRun(): void {
     this.#note = undefined;
+    this.#obstacle = undefined;
     this.isCollecting = false;
     this.#waits.clear();
   }

@@ -41,6 +41,7 @@ export function driverContext<S extends ConfigSchema>(
       notices.setNote(note);
       options.onNote?.(note);
     },
+    setObstacle: notices.setObstacle.bind(notices),
     warn: notices.warn.bind(notices),
     setGauge: notices.setGauge.bind(notices),
   };

@@ -1,38 +1,24 @@
-import { JOB_ID } from '@moldau/client/parts';
-import type { ConnectRecord } from '@moldau/connect';
-
-/** A row of an outbox as a record. */
-export interface OutboxEvent extends ConnectRecord {
-  readonly id: string;
-  readonly key: Buffer | null;
-}
-
-/** Events that are committed together. */
-interface Round {
-  readonly hasJobIds: boolean;
-  readonly events: OutboxEvent[];
-}
+import { getOrCreate } from '@moldau/base';
+import type { OutboxEvent } from './outbox-event.ts';
 
 /**
- * Separates jobs with ids, which cannot be in a transaction, from the other events. Rounds of both kinds take turns, and no
- * event is in a round before an earlier one of its key. Two such jobs of a key are never in one round: without a
- * transaction the second could be stored although the first is refused.
+ * Divides events into rounds that are committed one after the other. No event is in a round before an earlier one of its lane.
+ *
+ * - A round is a transaction on one topic, so that a refusal aborts no record of another topic.
+ * - Or it has jobs with ids, which cannot be in a transaction. Two of a lane are never in one round, because the second
+ *   could be stored although the first is refused.
  */
-export function roundsOf(events: readonly OutboxEvent[]): Round[] {
-  const rounds: Round[] = [];
-  const earliestOfKey = new Map<string, number>();
+export function roundsOf<T extends Pick<OutboxEvent, 'topic' | 'lane' | 'hasJobId'>>(events: readonly T[]): T[][] {
+  // Even steps have the transactions, and odd steps the jobs.
+  const steps: Map<string, T[]>[] = [];
+  const earliestOfLane = new Map<string, number>();
   for (const event of events) {
-    const hasId = event.headers?.some(({ name }) => name === JOB_ID) === true;
-    const key = event.key && `${event.topic} ${event.key.toString('latin1')}`;
-    const earliest = (key === null ? undefined : earliestOfKey.get(key)) ?? 0;
-    const at = isForJobs(earliest) === hasId ? earliest : earliest + 1;
-    if (key !== null) earliestOfKey.set(key, hasId ? at + 1 : at);
-    while (rounds.length <= at) rounds.push({ hasJobIds: isForJobs(rounds.length), events: [] });
-    rounds[at]?.events.push(event);
+    const { topic, lane, hasJobId } = event;
+    const earliest = earliestOfLane.get(lane) ?? 0;
+    const at = earliest % 2 === Number(hasJobId) ? earliest : earliest + 1;
+    earliestOfLane.set(lane, hasJobId ? at + 1 : at);
+    steps[at] ??= new Map();
+    getOrCreate(steps[at], hasJobId ? '' : topic, () => []).push(event);
   }
-  return rounds.filter((round) => round.events.length > 0);
-}
-
-function isForJobs(round: number): boolean {
-  return round % 2 === 1;
+  return steps.flatMap((step) => [...step.values()]);
 }

@@ -1,13 +1,8 @@
 import { OUTBOX_TABLE_DEFAULT, outboxTable, outboxTableProblem } from '@moldau/client/parts';
-import { type ConfigOf, configOf, defineSource, field, type SourceConnector } from '@moldau/connect';
+import { defineSource, field, type SourceConnector } from '@moldau/connect';
 import { DATABASE_FIELDS, serverOf } from '../postgres-cdc/database-fields.ts';
-import { postgresCdcSource } from '../postgres-cdc/source.ts';
 import { checkSslMode } from '../sql/server.ts';
 import { untilStopped } from '../sql/until-stopped.ts';
-import { publicationOf, slotOf } from './table.ts';
-
-/** The offset lists the ids of one batch, with 37 bytes for each. */
-const BATCH_EVENTS_MAX = 1000;
 
 const CONFIG = {
   ...DATABASE_FIELDS,
@@ -46,27 +41,11 @@ export const postgresOutboxSource: SourceConnector = defineSource({
   poll: (context) =>
     untilStopped(context.signal, async function* (own) {
       const { PostgresDatabase } = await import('../sql/drivers/postgres.ts');
-      const { relay } = await import('./relay.ts');
+      const { InsertFeed } = await import('./insert-feed.ts');
+      const { Relay } = await import('./relay.ts');
       const { config } = context;
       const database = own(await PostgresDatabase.open(serverOf(config), {}));
-      const inserts = postgresCdcSource.poll({ ...context, config: captureConfigOf(config) });
-      yield* relay({ context, database, table: outboxTable(config['table.name']) }, inserts);
+      const table = outboxTable(config['table.name']);
+      yield* new Relay({ context, database, table, feed: own(new InsertFeed(context, database, table)) }).batches();
     }),
 });
-
-function captureConfigOf(config: ConfigOf<typeof CONFIG>): Readonly<Record<string, unknown>> {
-  const table = outboxTable(config['table.name']);
-  const slot = slotOf(table, config['database.dbname']);
-  return configOf(postgresCdcSource, {
-    ...Object.fromEntries(Object.entries(config).map(([name, value]) => [name, String(value)])),
-    'topic.prefix': slot,
-    'slot.name': slot,
-    'publication.name': publicationOf(table),
-    'publication.autocreate.mode': 'disabled',
-    'table.include.list': `${table.schema}\\.${table.name}`,
-    'skipped.operations': 'u,d,t',
-    // The table has exactly the events that wait, so a snapshot makes up for a lost slot.
-    'snapshot.mode': 'when_needed',
-    'max.batch.size': String(BATCH_EVENTS_MAX),
-  });
-}

@@ -3,6 +3,16 @@
 import { createHash } from 'node:crypto';
 import type { OutboxTable } from '@moldau/client/parts';
 
+/**
+ * Selects a row if the publication $2 has all inserts of the table $1. Its text changes when either is made anew, or the
+ * publication is altered.
+ */
+export const PUBLICATION_STAMP = `SELECT concat_ws(' ', c.oid, p.oid, p.xmin,
+    (SELECT oid FROM pg_publication_rel WHERE prpubid = p.oid AND prrelid = c.oid))
+  FROM pg_publication p JOIN pg_publication_tables t USING (pubname), pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+  WHERE c.oid = to_regclass($1) AND pubname = $2 AND (schemaname, tablename) = (nspname, relname)
+    AND pubinsert AND to_jsonb(t) ->> 'rowfilter' IS NULL`;
+
 export function publicationOf({ schema, name }: OutboxTable): string {
   return `${schema}_${name}`;
 }

@@ -15,6 +15,7 @@ export const DATABASE_FIELDS: typeof TLS_FIELDS &
     'database.password': string;
     'database.dbname': string;
     'database.sslmode': SslMode;
+    'database.channelBinding': NonNullable<Server['channelBinding']>;
     'database.query.timeout.ms': number;
   }> = {
   'database.hostname': field.string({
@@ -24,13 +25,19 @@ export const DATABASE_FIELDS: typeof TLS_FIELDS &
   }),
   'database.port': field.int({ doc: 'Port of the server.', default: 5432, min: 1, max: 65_535, group }),
   'database.user': field.string({
-    doc: 'A user with the attribute REPLICATION.',
+    doc: 'A user with the attribute REPLICATION, or on RDS and Aurora with the role rds_replication.',
     group,
     check: patternCheck(/./, 'a name'),
   }),
   'database.password': SERVER_FIELDS.password,
   'database.dbname': field.string({ doc: 'The database to capture.', group, check: patternCheck(/./, 'a name') }),
   'database.sslmode': SERVER_FIELDS.sslMode,
+  'database.channelBinding': field.choice(['disable', 'prefer', 'require'], {
+    doc: 'Whether the login is bound to its TLS connection, with SCRAM-SHA-256-PLUS. `require` refuses any other login.',
+    default: 'disable',
+    group,
+    lenient: true,
+  }),
   ...TLS_FIELDS,
   'database.query.timeout.ms': {
     ...SERVER_FIELDS.queryTimeoutMs,
@@ -47,6 +54,7 @@ export function serverOf(config: ConfigOf<typeof DATABASE_FIELDS>): Server {
     user: config['database.user'],
     password: config['database.password'],
     ...tlsOf(config, config['database.sslmode']),
+    channelBinding: config['database.channelBinding'],
     queryTimeoutMs: config['database.query.timeout.ms'] || INT32_MAX,
   };
 }

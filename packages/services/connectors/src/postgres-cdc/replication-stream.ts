@@ -9,6 +9,9 @@ import { stateOf } from './transaction.ts';
 /** The server ends a connection that is silent for `wal_sender_timeout`, also while we do not read. */
 const STATUS_INTERVAL_MS = 1000;
 
+export const REPLICATION_ADVICE =
+  'The user needs the right to replicate: ALTER ROLE ... REPLICATION, or on RDS and Aurora GRANT rds_replication TO ...';
+
 export interface StreamOptions {
   readonly slot: string;
   readonly publication: string;
@@ -173,6 +176,8 @@ export async function openReplication(server: Server): Promise<PostgresDatabase>
   try {
     return await PostgresDatabase.open(server, { isReplication: true });
   } catch (error) {
+    if (error instanceof Error && stateOf(error) === '42501' && /wal ?sender/i.test(error.message))
+      throw new Error(`${error.message}. ${REPLICATION_ADVICE}`, { cause: error.cause });
     if (stateOf(error) !== '08P01' || !String(error).includes('startup parameter')) throw error;
     throw new Error('This pool does not pass replication. Connect to the server itself.', { cause: error });
   }

@@ -1,10 +1,14 @@
 /** The replication slot, and whether it and the server continue a stored offset. */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { RetriableError } from '@moldau/connect';
 import type { Database } from '../sql/database.ts';
 import { formatLsn, type Progress, parseLsn } from './position.ts';
 import type { CaptureRules } from './rules.ts';
-import { queryAlone } from './transaction.ts';
+import { queryAlone, stateOf } from './transaction.ts';
+
+/** Time between two attempts to drop a slot that is in use. */
+const DROP_POLL_MS = 100;
 
 export interface System {
   readonly id: string;
@@ -77,6 +81,19 @@ export async function createSlot(
   const option = system.version >= 17 && !system.isStandby && failover !== 'false' ? ', failover => true' : '';
   const sql = `SELECT lsn FROM pg_create_logical_replication_slot($1, 'pgoutput'${option})`;
   return parseLsn(String((await queryAlone(database, { sql, parameters: [slot] })).rows[0]?.[0]));
+}
+
+/** Drops a slot as soon as its reader has left. Returns whether it existed. */
+export async function dropSlot(database: Database, name: string, waitMsMax: number): Promise<boolean> {
+  const sql = `SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
+    WHERE slot_name = $1 AND database = current_database()`;
+  for (const endMs = performance.now() + waitMsMax; ; await sleep(DROP_POLL_MS)) {
+    try {
+      return (await database.query({ sql, parameters: [name] })).rows.length > 0;
+    } catch (error) {
+      if (stateOf(error) !== '55006' || performance.now() >= endMs) throw error;
+    }
+  }
 }
 
 /** Returns why a slot lacks changes after a position. A slot behind it is normal after a crash of the server. */

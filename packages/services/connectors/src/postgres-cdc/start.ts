@@ -8,6 +8,7 @@ import type { CaptureRules, Context } from './rules.ts';
 import {
   awaitsPromotion,
   createSlot,
+  dropSlot,
   historyLoss,
   lossError,
   readSlot,
@@ -68,8 +69,7 @@ export async function firstProgress({
   context.setNote(WAITS_FOR_DATABASE);
   const isPublicationNew = await watch.begin();
   if (rules.snapshot === 'initial_only') return at(system.endLsn);
-  if (slot?.invalidation !== undefined)
-    await database.query({ sql: 'SELECT pg_drop_replication_slot($1)', parameters: [rules.slot] });
+  if (slot?.invalidation !== undefined) await dropSlot(database, rules.slot, 0);
   if (slot === undefined || slot.invalidation !== undefined) return at(await createSlot(database, rules, system));
   if (cursor === undefined && !isPublicationNew) return at(slot.lsn);
   // The server cannot decode what is older than the publication, and a snapshot does not need it.

@@ -16,7 +16,8 @@ export interface Server {
   readonly queryTimeoutMs: number;
   /** Default: `CONNECT_TIMEOUT_MS`. */
   readonly connectTimeoutMs?: number;
-  /** These two are PostgreSQL's. */
+  /** These three are PostgreSQL's. */
+  readonly channelBinding?: 'disable' | 'prefer' | 'require';
   readonly searchPath?: string;
   readonly applicationName?: string;
   /** Whether a login to MySQL without TLS trusts the public key that the server sends. Default: false. */

@@ -10,7 +10,7 @@ import {
   readBatchRecords,
   withRecords,
 } from '@moldau/records';
-import type { MoldauError } from '../base/errors.ts';
+import { MoldauError } from '../base/errors.ts';
 import type { Deferred } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import { type EncodedRecord, type RecordMetadata, recordBytesMax } from '../records/record.ts';
@@ -291,8 +291,11 @@ export class ProducerBatch implements InFlightBatch {
     assert(!this.#settled, 'a batch is settled once');
     this.#settled = true;
     this.#leavePool({ isReusable: false });
+    // In a transaction the other records fail with those that the broker has named. Their cause tells them apart.
+    const [cause] = this.isTransactional ? (this.recordErrors?.values() ?? []) : [];
+    const ofOthers = cause === undefined ? error : new MoldauError(error.code, error.message, { ...error, cause });
     for (const [index, settlement] of this.#settlements.entries())
-      settlement?.reject(this.recordErrors?.get(index) ?? error);
+      settlement?.reject(this.recordErrors?.get(index) ?? ofOthers);
     this.#onSettled(this, -1n, error);
   }
 }

@@ -1,6 +1,8 @@
 import { MoldauError } from '../../core/base/errors.ts';
 
 export const OUTBOX_TABLE_DEFAULT = 'moldau_outbox';
+/** The header that the connector adds to each record. It has the UUID of the row, by which a consumer knows a repetition. */
+export const OUTBOX_ID = '__outbox.id';
 
 /**
  * `SCHEMA.TABLE` or `TABLE`. Both parts go into the name of a publication, which has at most 63 bytes. The name of a

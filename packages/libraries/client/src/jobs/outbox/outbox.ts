@@ -19,7 +19,7 @@ import { JOB_OPTIONS, type JobOptions } from '../queue/queue-options.ts';
 import { QueuePresence } from '../queue/queue-presence.ts';
 import type { QueueParts } from '../queue/queue-setup.ts';
 import { checkTransaction, insertEvent, type OutboxEvent, type SqlTransaction } from './insert-event.ts';
-import type { OutboxTable } from './outbox-table.ts';
+import { OUTBOX_ID, type OutboxTable } from './outbox-table.ts';
 import { TopicLimits } from './topic-limits.ts';
 
 /** Options of `client.outbox`. */
@@ -48,6 +48,8 @@ interface Draft {
   readonly timestamp?: number | undefined;
 }
 
+/** Has the size of the header that the connector adds. */
+const ID_HEADER = { name: OUTBOX_ID, value: new Uint8Array(36) };
 const { signal: _signal, ...JOB_OPTION_NAMES } = JOB_OPTIONS.names;
 
 /**
@@ -174,14 +176,16 @@ export class Outbox {
 
 /**
  * Returns the row for a record. It refuses what the brokers would refuse, because a row that cannot be published holds
- * up all later ones.
+ * up the later ones of its key.
  */
 async function eventOf({ topic, limits, record, timestamp }: Draft): Promise<OutboxEvent> {
   const fields = await record.pending;
   if (fields instanceof MoldauError) throw fields;
   const data = { ...record.data, ...fields };
-  const { batchBytesMax, partitionCount } = await limits.get();
-  const bytes = BATCH_HEADER_BYTES + recordBytesMax(data);
+  const { batchBytesMax, partitionCount, isCompacted } = await limits.get();
+  if (isCompacted && data.key === null)
+    throw new MoldauError('BAD_RECORD', `topic ${topic} is compacted, so each event needs a key`, { topic });
+  const bytes = BATCH_HEADER_BYTES + recordBytesMax({ ...data, headers: [...data.headers, ID_HEADER] });
   if (bytes > batchBytesMax) {
     const message = `an event of about ${bytes} bytes is too large for topic ${topic}, whose max.message.bytes is ${batchBytesMax}`;
     throw new MoldauError('MESSAGE_TOO_LARGE', message, { topic });

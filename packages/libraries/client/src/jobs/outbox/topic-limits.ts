@@ -16,6 +16,7 @@ const BATCH_BYTES_MAX_DEFAULT = 1_048_588;
 interface Limits {
   readonly batchBytesMax: number;
   readonly partitionCount: number | undefined;
+  readonly isCompacted: boolean;
 }
 
 interface Parts {
@@ -27,7 +28,7 @@ interface Parts {
 }
 
 /**
- * The size limit and the partition count of a topic. An outbox must take events while the cluster is unreachable, so
+ * What a topic demands of its records. An outbox must take events while the cluster is unreachable, so
  * only the first events wait for its answer, and briefly. Without an answer, the declared values apply.
  */
 export class TopicLimits {
@@ -50,6 +51,7 @@ export class TopicLimits {
         }),
       ),
       partitionCount: partitions,
+      isCompacted: configs?.['cleanup.policy']?.includes('compact') ?? false,
     };
   }
 
@@ -101,8 +103,12 @@ export class TopicLimits {
     }
     // A user who may only write to the topic cannot read its configs.
     const [configs] = (await unlessWithheld(admin.describeConfigs([{ type: 'topic', name }]))) ?? [];
-    const limit = configs?.entries.find((entry) => entry.name === 'max.message.bytes')?.value;
-    return { batchBytesMax: Number(limit ?? this.#limits.batchBytesMax), partitionCount: found.partitions.length };
+    const configOf = (config: string) => configs?.entries.find((entry) => entry.name === config)?.value;
+    return {
+      batchBytesMax: Number(configOf('max.message.bytes') ?? this.#limits.batchBytesMax),
+      partitionCount: found.partitions.length,
+      isCompacted: configOf('cleanup.policy')?.includes('compact') ?? this.#limits.isCompacted,
+    };
   }
 }
 

@@ -20,6 +20,9 @@ describeOnCluster('outbox', (cluster) => {
     await expect(outbox.send(sql, notes, { value: 'a', partition: 1 })).rejects.toThrow('partitions 0 to 0');
     await expect(outbox.send(sql, notes, { value: 'a', headers: { '__job.id': '1' } })).rejects.toThrow('sendJob');
     await expect(outbox.send(vi.fn<() => never>(), notes, { value: 'a' })).rejects.toThrow('runs the SQL');
+    const profiles = defineTopic('profiles', { value: z.string() });
+    await client.ensureTopic({ ...profiles, configs: { 'cleanup.policy': 'compact' } });
+    await expect(outbox.send(sql, profiles, { value: 'a' })).rejects.toThrow('each event needs a key');
     expect(sql).not.toHaveBeenCalled();
     expect(() => client.outbox({ table: 'a; DROP TABLE b' })).toThrow('SCHEMA.TABLE');
   });

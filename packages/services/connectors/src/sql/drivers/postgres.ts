@@ -16,6 +16,7 @@ import {
   type Statement,
 } from '../database.ts';
 import { CONNECT_TIMEOUT_MS, isNetworkError, negotiateTls, type Server } from '../server.ts';
+import { connectWithBinding } from './channel-binding.ts';
 import { COLUMNS, openTransactions, STATE, TABLES } from './postgres-catalog.ts';
 
 /** PostgreSQL cuts a longer name without an error. */
@@ -113,7 +114,7 @@ export class PostgresDatabase implements Database {
   #lost: Error | undefined;
 
   private constructor(server: Server, isReplication: boolean) {
-    const { host, port, database, user, password, sslMode, tls } = server;
+    const { host, port, database, user, password, sslMode, tls, channelBinding = 'disable' } = server;
     this.#queryTimeoutMs = server.queryTimeoutMs;
     this.#searchPath = server.searchPath;
     this.client = new pg.Client({
@@ -124,6 +125,7 @@ export class PostgresDatabase implements Database {
         ...tls,
         ...(sslMode === 'verify-ca' && { checkServerIdentity: () => undefined }),
       },
+      ...(sslMode !== 'disable' && channelBinding !== 'disable' && { enableChannelBinding: true }),
       application_name: server.applicationName ?? 'moldau-connect',
       connectionTimeoutMillis: server.connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
       keepAlive: true,
@@ -140,7 +142,7 @@ export class PostgresDatabase implements Database {
     return negotiateTls(server, async (settled) => {
       const database = new PostgresDatabase(settled, isReplication);
       try {
-        await database.client.connect();
+        await (server.channelBinding === 'require' ? connectWithBinding(database.client) : database.client.connect());
         if (isReplication) await database.query({ sql: REPLICATION_SESSION });
       } catch (error) {
         database.close();

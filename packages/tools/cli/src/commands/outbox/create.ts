@@ -1,37 +1,31 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '@moldau/base';
 import { type OutboxTable, outboxTable } from '@moldau/client/parts';
-import { creationSql, OutboxDatabase, publicationOf, slotOf } from '@moldau/connectors/outbox';
+import { creationSql, type OutboxDatabase } from '@moldau/connectors/outbox';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { settings } from '../../input/settings.ts';
 import { write } from '../../io.ts';
-import type { ListingSpec } from '../../output/listing.ts';
 import { checkDefinition, differencesOf, storeDefinition, storedConfigs } from '../connect/changes.ts';
 import type { Definition } from '../connect/definitions.ts';
-import { type Rest, type RestOptions, restClient } from '../connect/rest-client.ts';
+import { type Rest, restClient } from '../connect/rest-client.ts';
 import { statusOf } from '../connect/show.ts';
-import { databaseSettings } from './database-url.ts';
+import { type DatabaseSettings, databaseSettings } from './database-url.ts';
+import {
+  databaseParts,
+  failInDatabase,
+  fixedSettings,
+  IDENTITY,
+  type OutboxOptions,
+  openDatabase,
+  PARTS,
+} from './outbox-parts.ts';
 
 const POLL_MS = 100;
-/** The settings that tell one outbox from another. */
-const IDENTITY = ['connector.class', 'database.hostname', 'database.port', 'database.dbname', 'table.name'];
 
-interface CreateOptions extends RestOptions {
-  readonly database?: string;
-  readonly table?: string;
-  readonly name?: string;
+interface CreateOptions extends OutboxOptions {
   readonly set?: readonly string[];
 }
-
-const PARTS: ListingSpec<{ readonly part: string; readonly name: string; readonly change: string }> = {
-  kind: 'OutboxPartList',
-  columns: [
-    { header: 'PART', value: ({ part }) => part },
-    { header: 'NAME', value: ({ name }) => name },
-    { header: 'CHANGE', value: ({ change }) => change },
-  ],
-};
 
 /** Checks the worker and the database before it changes either. After a failure the next run continues there. */
 export async function createOutbox(context: Context, options: CreateOptions): Promise<number> {
@@ -42,9 +36,8 @@ export async function createOutbox(context: Context, options: CreateOptions): Pr
   if (connector.problems.length > 0) return await context.show({ ...PARTS, items: [], errors: connector.problems });
   const stored = await storedConfigs(rest);
   checkIsAlone(connector, stored);
-  const timeout = { 'database.query.timeout.ms': String(context.call.timeoutMs) };
-  using database = await OutboxDatabase.open({ ...login, ...timeout }, table).catch(failInDatabase);
-  const { exists } = await database.state().catch(failInDatabase);
+  using database = await openDatabase(context, table, login);
+  const { exists } = await database.checkCreate().catch(failInDatabase);
 
   const isNew = !stored.has(connector.name);
   const changed = differencesOf(connector, stored.get(connector.name)).map(({ setting }) => setting);
@@ -54,18 +47,11 @@ export async function createOutbox(context: Context, options: CreateOptions): Pr
     if (changed.length > 0) await storeDefinition(rest, connector, { isNew });
     await untilWorking(context, { rest, database, name: connector.name, isChanged: !isNew && changed.length > 0 });
   }
-  const inDatabase = (part: keyof typeof exists, name: string) => ({
-    part,
-    name,
-    change: exists[part] ? 'none' : 'create',
-  });
   const change = isNew ? 'create' : changed.length > 0 ? `change ${changed.join(', ')}` : 'none';
   return await context.show({
     ...PARTS,
     items: [
-      inDatabase('table', `${table.schema}.${table.name}`),
-      inDatabase('publication', publicationOf(table)),
-      inDatabase('slot', slotOf(table, login['database.dbname'])),
+      ...databaseParts(table, login).map((each) => ({ ...each, change: exists[each.part] ? 'none' : 'create' })),
       { part: 'connector', name: connector.name, change },
     ],
   });
@@ -79,13 +65,16 @@ export async function printSql(context: Context, options: { readonly table?: str
   return EXIT.done;
 }
 
-function definitionOf(table: OutboxTable, login: Readonly<Record<string, string>>, options: CreateOptions): Definition {
-  const { name = `outbox-${login['database.dbname']}` } = options;
-  const fixed = { name, 'connector.class': 'PostgresOutboxSource', 'table.name': `${table.schema}.${table.name}` };
+function definitionOf(table: OutboxTable, login: DatabaseSettings, options: CreateOptions): Definition {
+  const fixed = fixedSettings(table, login, options);
   const own = settings(options.set ?? []);
   const [taken] = own.find(([setting]) => Object.hasOwn(fixed, setting) || setting === 'database.dbname') ?? [];
   if (taken !== undefined) throw usageError(`--set cannot change ${taken}`, 'use --name, --table and --database');
-  return { name, config: new Map([...Object.entries({ ...fixed, ...login }), ...own]), initialState: undefined };
+  return {
+    name: fixed.name,
+    config: new Map([...Object.entries({ ...fixed, ...login }), ...own]),
+    initialState: undefined,
+  };
 }
 
 /** @throws CliError if the name belongs to another connector, or the table has another connector */
@@ -129,10 +118,4 @@ async function untilWorking(
       hint: `events wait in the table; ${advice}`,
     });
   }
-}
-
-function failInDatabase(error: Error): never {
-  throw error.name === 'RetriableError'
-    ? new CliError('UNREACHABLE', error.message, { exitCode: EXIT.unreachable, hint: 'check --database' })
-    : new CliError('FAILED', error.message, { exitCode: EXIT.someFailed });
 }

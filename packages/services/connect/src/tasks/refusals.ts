@@ -1,0 +1,69 @@
+/** Sends the records of a batch with `onRefused`, and finds out which of them the cluster refuses. */
+
+import { type ClientErrorCode, MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
+import type { OutgoingRecord } from './pipeline.ts';
+
+/** Rejections that concern one record. */
+export const BAD_RECORD: ReadonlySet<ClientErrorCode> = new Set([
+  'BAD_RECORD',
+  'INVALID_ARGUMENT',
+  'INVALID_RECORD',
+  'INVALID_TIMESTAMP',
+  'MESSAGE_TOO_LARGE',
+]);
+/** Rejections that concern a topic or a queue, and not the producer. */
+const BAD_DESTINATION: ReadonlySet<ClientErrorCode> = new Set([
+  'GROUP_ID_NOT_FOUND',
+  'INVALID_TOPIC_EXCEPTION',
+  'POLICY_VIOLATION',
+  'QUEUE_FULL',
+  'RECORD_LIST_TOO_LARGE',
+  'TOPIC_AUTHORIZATION_FAILED',
+  'UNKNOWN_TOPIC_OR_PARTITION',
+]);
+
+export type RefusedRecords = Map<OutgoingRecord, MoldauError>;
+
+export function isRefusal(error: unknown): error is MoldauError {
+  return error instanceof MoldauError && (BAD_RECORD.has(error.code) || BAD_DESTINATION.has(error.code));
+}
+
+/** Commits the records with the offsets. If it returns any record, it has aborted the transaction. */
+export async function commitUnlessRefused(
+  producer: Producer,
+  records: readonly OutgoingRecord[],
+  offsets: { readonly topic: string; readonly records: readonly ProducerRecord[] },
+): Promise<RefusedRecords> {
+  const refused: RefusedRecords = new Map();
+  try {
+    await producer.transaction(async (transaction) => {
+      const send = (record: OutgoingRecord): Promise<unknown> =>
+        transaction.send(record.topic, record).catch((error: unknown) => {
+          if (isRefusal(error)) refused.set(record, error);
+          throw error;
+        });
+      await Promise.all(records.map(send));
+      await Promise.all(offsets.records.map((offset) => transaction.send(offsets.topic, offset)));
+    });
+  } catch (error) {
+    if (refused.size === 0) throw error;
+  }
+  // A record that only shared a batch with a refused one has the error of that one as its cause.
+  const errors = new Set<unknown>(refused.values());
+  return new Map([...refused].filter(([, { cause }]) => !errors.has(cause)));
+}
+
+/**
+ * Sends records without a transaction, and returns those that were not acknowledged. A timeout counts too, because a restart
+ * of the task would send the acknowledged ones again.
+ */
+export async function sendEach(producer: Producer, records: readonly OutgoingRecord[]): Promise<RefusedRecords> {
+  const refused: RefusedRecords = new Map();
+  const send = (record: OutgoingRecord): Promise<unknown> =>
+    producer.send(record.topic, record).catch((error: unknown) => {
+      if (!(error instanceof MoldauError)) throw error;
+      refused.set(record, error);
+    });
+  await Promise.all(records.map(send));
+  return refused;
+}

@@ -1,0 +1,99 @@
+/**
+ * Publishes rows, one round at a time:
+ *
+ * 1. Commit their records in the cluster, together with an offset that lists their ids.
+ * 2. Delete the rows.
+ *
+ * A task first repeats step 2 for the stored offset. So it never reads a row that is published, even if the stream or a scan
+ * names it again. Brokers refuse a job with an id in a transaction, so it is sent before step 1, and its id drops a repetition.
+ */
+
+import { EventEmitter, once } from 'node:events';
+import type { MoldauError } from '@moldau/client';
+import type { OutboxTable } from '@moldau/client/parts';
+import type { BatchRefusal, JsonObject, SourceBatch, SourceContext } from '@moldau/connect';
+import { z } from 'zod';
+import type { Outcomes, Refusal, RowOutcome } from './held-rows.ts';
+import type { OutboxEvent } from './outbox-event.ts';
+import { arrayOf, type OutboxRows } from './outbox-rows.ts';
+import { roundsOf } from './rounds.ts';
+
+/** The offset of a round. It has ids and not positions, because a restored database uses positions again. */
+const PUBLISHED = z.object({ ids: z.string() });
+
+type Context = Pick<SourceContext<unknown>, 'offset' | 'signal'>;
+
+export class Publisher {
+  readonly #context: Context;
+  readonly #rows: Pick<OutboxRows, 'delete'>;
+  readonly #partition: JsonObject;
+
+  constructor(context: Context, rows: Pick<OutboxRows, 'delete'>, table: OutboxTable) {
+    this.#context = context;
+    this.#rows = rows;
+    this.#partition = { published: `${table.schema}.${table.name}` };
+  }
+
+  /** Deletes the rows that the last task has published. Without any it still shows a missing right. */
+  async recover(): Promise<void> {
+    await this.#rows.delete(PUBLISHED.parse(this.#context.offset(this.#partition) ?? { ids: arrayOf([]) }).ids);
+  }
+
+  /** Publishes each event, unless it or an earlier one of its lane is refused. */
+  async *publish(events: readonly OutboxEvent[]): AsyncGenerator<SourceBatch, Outcomes> {
+    const outcomes = new Map<string, RowOutcome>();
+    for (const { id, defect } of events)
+      if (defect !== undefined) outcomes.set(id, { cause: 'defect', reason: defect });
+    for (let open = sendable(events, outcomes); open.length > 0; open = sendable(events, outcomes)) {
+      for (const round of roundsOf(open)) {
+        const refusal = yield* this.#commit({ sent: round, listed: round });
+        const stored = refusal?.areOthersStored === false ? [] : round.filter((event) => !refusal?.errors.has(event));
+        for (const { id } of stored) outcomes.set(id, 'gone');
+        if (refusal === undefined) continue;
+        if (stored.length > 0) yield* this.#commit({ sent: [], listed: stored });
+        for (const event of round) {
+          const error = refusal.errors.get(event);
+          if (error !== undefined) outcomes.set(event.id, refusalOf(event, error));
+        }
+        // The later rounds may have rows that must wait now.
+        break;
+      }
+    }
+    return outcomes;
+  }
+
+  async *#commit({
+    sent,
+    listed,
+  }: Record<'sent' | 'listed', readonly OutboxEvent[]>): AsyncGenerator<SourceBatch, BatchRefusal | undefined> {
+    const ids = arrayOf(listed.map(({ id }) => id));
+    const emitter = new EventEmitter();
+    const ends: (BatchRefusal | undefined)[] = [];
+    const end = (refusal?: BatchRefusal): void => {
+      ends.push(refusal);
+      emitter.emit('end');
+    };
+    yield {
+      records: sent,
+      hasJobIds: sent.some(({ hasJobId }) => hasJobId),
+      offsets: [{ partition: this.#partition, offset: { ids } }],
+      onCommitted: () => this.#rows.delete(ids).then(() => end()),
+      onRefused: end,
+    };
+    if (ends.length === 0) await once(emitter, 'end', { signal: this.#context.signal });
+    return ends[0];
+  }
+}
+
+/** Returns the events without an outcome that follow no refused one. */
+function sendable(events: readonly OutboxEvent[], outcomes: Outcomes): OutboxEvent[] {
+  const stoppedLanes = new Set<string>();
+  return events.filter(({ id, lane }) => {
+    if (typeof outcomes.get(id) === 'object') stoppedLanes.add(lane);
+    return !outcomes.has(id) && !stoppedLanes.has(lane);
+  });
+}
+
+function refusalOf({ topic, queue }: OutboxEvent, { code, partition, message }: MoldauError): Refusal {
+  return { cause: `${topic} ${partition} ${code} ${queue}`, reason: message };
+}
