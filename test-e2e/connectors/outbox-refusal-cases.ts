@@ -73,7 +73,7 @@ export function outboxRefusalCases(server: () => DatabaseServer): void {
       await until('the jobs have run', () => jobs.includes('named') && jobs.includes('plain'));
     });
 
-    test('a deleted topic, a missing partition and many refused rows hold up no others', async () => {
+    test('a deleted topic, a missing partition and many refused rows hold up no others', NIGHTLY, async () => {
       await Promise.all([create(), createTopic('deleted'), createTopic('kept', { 'cleanup.policy': 'compact' })]);
       await server().sql(`${INSERT} VALUES ('deleted', 'a', 'early')`);
       await untilEmpty();
