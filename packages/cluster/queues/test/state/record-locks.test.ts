@@ -1,0 +1,64 @@
+import { present } from '@moldau/base';
+import { expect, test } from 'vitest';
+import { SharePartition, type ShareRules } from '../../src/state/share-partition.ts';
+
+const RULES: ShareRules = { lockMs: 30_000, deliveriesMax: 5, locksMax: 1, hasDeadLetters: false, foldsDelays: true };
+const ANN = { id: 'ann', blockedMsMax: 60_000 };
+const BOB = { id: 'bob', blockedMsMax: 0 };
+const at = (ms: number) => ({ ms, wallMs: 1_000_000 + ms });
+
+/** Returns a partition with three records, of which Ann has the first. */
+function running(): SharePartition {
+  const state = new SharePartition(RULES, { startOffset: 0, batches: [] });
+  state.read(0, [{ end: 3, due: 0 }]);
+  state.acquire('old', { first: 0, end: 3, recordsMax: 1, claimant: ANN }, at(0));
+  return state;
+}
+
+function claim(state: SharePartition, claimant = ANN, offset = 0) {
+  return state.recordLocks.claim({ memberId: 'new', claimant, offset, deliveryCount: 1 }, at(1_000));
+}
+
+test('claim: only the claimant takes over a lock, and its old stream has no say afterwards', () => {
+  const state = running();
+  expect([claim(state, BOB), claim(state)]).toEqual(['refused', 'granted']);
+  state.releaseAll('old');
+  expect(state.locks).toBe(1);
+});
+
+test.each(['accept', 'release', 'reject'] as const)('claim: it does not undo the outcome %s', (type) => {
+  const state = running();
+  state.acknowledge('old', [{ first: 0, end: 1, type }], at(0));
+  expect([claim(state), state.locks]).toEqual(['ended', 0]);
+});
+
+test('claim: it gets an expired lock back, but not the next attempt', () => {
+  const [free, taken] = [running(), running()];
+  for (const state of [free, taken]) state.tick(at(90_000));
+  taken.acquire('old', { first: 0, end: 3, recordsMax: 1, claimant: ANN }, at(90_000));
+  expect([free.locks, claim(free), claim(taken)]).toEqual([0, 'granted', 'refused']);
+});
+
+test('claim: there are at most twice as many locks as the group allows', () => {
+  const state = running();
+  expect([claim(state, BOB, 1), claim(state, BOB, 2)]).toEqual(['granted', 'refused']);
+});
+
+test('stored lock: it costs a long job one write, and the next leader keeps the job until the lock ends', () => {
+  const state = running();
+  expect([100, 600, 5_000].map((ms) => state.recordLocks.store(at(ms)))).toEqual([false, true, false]);
+  const next = new SharePartition(RULES, present(state.changes(), 'the lock'));
+  expect([next.next(at(89_999)), next.next(at(90_000))]).toEqual([1, 0]);
+  expect(next.recordLocks.wasLocked(0)).toBe(true);
+  expect(claim(next)).toBe('granted');
+});
+
+test('broken stream: a silent member keeps its locks, until it returns without claiming them', () => {
+  const state = running();
+  state.recordLocks.disconnected('old', at(20_000));
+  state.tick(at(50_000));
+  expect(state.locks).toBe(1);
+  state.recordLocks.reconnected('new', ANN, at(50_000));
+  state.tick(at(52_000));
+  expect(state.locks).toBe(0);
+});
