@@ -94,6 +94,7 @@ export { topicSizeProblem } from './placement/topic-size.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';
 export * from './position-bytes.ts';
 export * from './queues/declared-queue.ts';
+export * from './resent-group.ts';
 export { isOrphanedSave, parseSavedTopicName, savedTopicName } from './saved-topic-name.ts';
 export { ShardedMap } from './sharded-map.ts';
 export * from './share-fates.ts';

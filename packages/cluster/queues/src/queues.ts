@@ -92,7 +92,7 @@ export class Queues {
     this.rates = new RateLimits(broker);
     this.letters = new LetterIndex(broker);
     this.#failedJobs = new FailedJobs(broker);
-    this.storage = new QueueStorage(broker, settings.delayedBytesMax);
+    this.storage = new QueueStorage(broker, settings.delayedBytesMax, this.#failedJobs);
     this.deduplication = new JobDeduplication(broker, settings.idBytesMax, (partition, groupId) =>
       this.#storedFates(partition, groupId),
     );

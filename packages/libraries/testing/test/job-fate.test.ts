@@ -84,3 +84,17 @@ test('headers: a handler gets only those of the user, and others that are passed
   );
   await expect.poll(() => names, WAIT).toEqual(['tenant', 'tenant']);
 });
+
+test('fate: it is known for its window, also if the job has waited beyond the retention', async () => {
+  const declared = defineQueue('trials', { value });
+  const queue = client.queue(declared);
+  await queue.send('the trial ends', { id: 'trial', delay: '30d' });
+  const stateAfter = async (...hours: number[]) => {
+    for (const each of hours) await cluster.clock.advance(each * 3_600_000);
+    return (await queue.job('trial')).state;
+  };
+  expect(await stateAfter(29 * 24)).toBe('delayed');
+  await queue.cancel('trial');
+  expect(await stateAfter(1, 1, 20, 1)).toBe('cancelled');
+  await expect.poll(() => stateAfter(24), WAIT).toBe('unknown');
+});

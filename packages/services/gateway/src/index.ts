@@ -5,8 +5,9 @@ export { declaredQueues, findReaders, type OtherReaders } from './admin/views/le
 export { queueConfigs } from './admin/views/queue-summaries.ts';
 export { plumbingTopics } from './admin/views/topic-configs.ts';
 export { hasRecord, jobIdOfLetter, type Letter, Letters } from './dead-letters/letters.ts';
-export { addresseeOf, openSender, resend } from './dead-letters/resend.ts';
+export { addresseeOf, discard, openSender, resend } from './dead-letters/resend.ts';
 export { type LetterFilter, readRanges, resentGroupOf } from './dead-letters/resent-ranges.ts';
+export { deleteSettled, keepsFailedJobs } from './dead-letters/settled-letters.ts';
 export { Masking, type MaskRule, MaskRuleError } from './decode/masking.ts';
 export { RecordDecoder } from './decode/record-decoder.ts';
 export type { DecodedPart, DecodedRecord, Format } from './decode/shapes.ts';

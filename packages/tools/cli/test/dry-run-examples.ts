@@ -59,6 +59,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'connect worker': '--listen 127.0.0.1:0',
   console: '--listen 127.0.0.1:0',
   consume: 'orders -g readers -n 1',
+  'dead-letter discard': 'letters',
   'dead-letter list': 'letters',
   'dead-letter resend': 'letters',
   'debug bundle': '--file bundle.tar.gz',

@@ -14,6 +14,8 @@ export interface GroupContext extends CoordinatorPorts {
   /** Records events on the timeline. */
   readonly events: { rebalanced(groupId: string, rebalance: Rebalance): void };
   readonly patterns: TopicPatterns;
+  /** Whether the offsets of a group never expire. */
+  readonly isLasting: (groupId: string) => boolean;
   /** Whether this broker may coordinate another group. */
   readonly hasRoom: () => boolean;
 }

@@ -16,6 +16,7 @@ import {
   closedGroups,
   closesGroup,
   isLevelTooLow,
+  marksLastingLetters,
   type TopicImage,
   topicById,
   topicByName,
@@ -189,6 +190,7 @@ export class GroupCoordinator {
       counters: this.#counters,
       events,
       patterns: this.#patterns,
+      isLasting: (groupId) => marksLastingLetters(topic.image, groupId),
       hasRoom: () => this.shards.size < settings.groupsMax,
     };
     const create = (of: ShardPartition): GroupShard => new GroupShard(this.#context, of);

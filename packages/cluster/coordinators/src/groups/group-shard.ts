@@ -250,6 +250,7 @@ export class GroupShard extends Shard<GroupRecord> {
 
   #expireClassic(groupId: string, group: Group, of: { readonly nowMs: number; readonly retentionMs: number }): void {
     const offsets = this.offsets.get(groupId);
+    if (offsets !== undefined && this.#context.isLasting(groupId)) return;
     const expired = offsets?.expired(expiryRule(group), of) ?? [];
     // A rejected deletion is repeated at the next check.
     const done: Outcome = (error) => {

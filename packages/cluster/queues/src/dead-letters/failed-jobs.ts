@@ -42,6 +42,7 @@ export class FailedJobs {
     if (queue?.keepsFailed !== true || jobs < queue.failedMax) return undefined;
     return {
       groupId,
+      takesResent: true,
       summary: `queue ${shortened(groupId)} takes no new jobs`,
       cause: `it keeps ${counted(jobs, 'failed job')}, and its maxFailed is ${queue.failedMax}`,
       nextStep: this.#advice(groupId),

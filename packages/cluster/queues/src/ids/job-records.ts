@@ -5,6 +5,7 @@ import {
   JOB_FIRST_ID,
   JOB_GROUP,
   JOB_ID,
+  JOB_RESENT,
   JOB_SCHEDULE,
   JOB_TICK,
   LETTER_ORIGIN,
@@ -28,6 +29,7 @@ const ID_NAME = utf8Encode(JOB_ID);
 const GROUP_NAME = utf8Encode(JOB_GROUP);
 const LETTER_NAME = utf8Encode(LETTER_ORIGIN);
 const FIRST_ID_NAME = utf8Encode(JOB_FIRST_ID);
+const RESENT_NAME = utf8Encode(JOB_RESENT);
 const SCHEDULE_NAME = utf8Encode(JOB_SCHEDULE);
 const TICK_NAME = utf8Encode(JOB_TICK);
 const SPACE = 0x20;
@@ -78,6 +80,22 @@ export function* walkJobs(
       visit({ offsetDelta: cursor.offsetDelta, id, group: isLetter ? undefined : group, isUnchecked });
     if (++fields % FIELDS_PER_STEP === 0) yield;
   }
+}
+
+/** Returns the positions of the jobs that are sent back from dead letters. Runs in steps. @throws MalformedBytesError */
+export function* resentRecords(records: Uint8Array, { recordCount }: BatchHeader): Generator<void, Set<number>> {
+  const cursor = new RecordCursor(records);
+  const resent = new Set<number>();
+  for (let [index, fields] = [0, 0]; index < recordCount; index++) {
+    cursor.nextRecord();
+    while (cursor.headersLeft > 0) {
+      cursor.nextHeader();
+      if (isNamed(records, cursor, RESENT_NAME) || isNamed(records, cursor, FIRST_ID_NAME)) resent.add(index);
+      if (++fields % FIELDS_PER_STEP === 0) yield;
+    }
+    if (++fields % FIELDS_PER_STEP === 0) yield;
+  }
+  return resent;
 }
 
 /** Returns the bytes by which a search finds the jobs of a tick. Their ids also depend on their queues and contents. */

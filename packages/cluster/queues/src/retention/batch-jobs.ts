@@ -2,6 +2,7 @@ import { getOrCreate } from '@moldau/base';
 import type { RecordBatches } from '@moldau/records';
 import type { BrokerView } from '../broker-view.ts';
 import { readBatch } from '../delays/read-batch.ts';
+import { resentRecords } from '../ids/job-records.ts';
 
 /** The positions of the records that would be jobs of a queue, and of those among them that are not due yet. */
 type JobIndexes = Readonly<Record<'all' | 'delayed', readonly number[]>>;
@@ -19,6 +20,21 @@ export class BatchJobs {
 
   of(group: string): Promise<JobIndexes> {
     return getOrCreate(this.#known, group, () => this.#read(group));
+  }
+
+  /** Returns the positions of the records that are sent back from dead letters. */
+  async resent(): Promise<ReadonlySet<number>> {
+    const { bytes, batches } = this.#records;
+    const resent = new Set<number>();
+    let first = 0;
+    for (const { header, position } of batches) {
+      const found = await this.#broker.batches.read(bytes.subarray(position), header, (plain) =>
+        resentRecords(plain, header),
+      );
+      for (const index of found) resent.add(first + index);
+      first += header.recordCount;
+    }
+    return resent;
   }
 
   async #read(group: string): Promise<JobIndexes> {

@@ -8,6 +8,8 @@ import type { MeasuredQueue, QueueLoad } from './queue-load.ts';
 
 export interface Refusal extends Pick<ClusterProblem, 'summary' | 'cause' | 'nextStep'> {
   readonly groupId: string;
+  /** Whether resent jobs are accepted all the same, because resending is a way out. */
+  readonly takesResent?: boolean;
 }
 
 export function sizeRefusal(load: QueueLoad, { groupId, bytes }: MeasuredQueue): Refusal {

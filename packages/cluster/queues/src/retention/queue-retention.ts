@@ -1,4 +1,5 @@
 import type { BrokerView, Partition } from '../broker-view.ts';
+import type { EndedJobs } from './ended-jobs.ts';
 import { readQueues, type StoredQueue } from './stored-queues.ts';
 import { unfinishedOfAny } from './unfinished-jobs.ts';
 
@@ -10,7 +11,7 @@ import { unfinishedOfAny } from './unfinished-jobs.ts';
  * that has finished records. It makes one more pass after each restart. The marker of a transaction stays for
  * `delete.retention.ms` after its records, and goes with a later thinning.
  */
-export async function retainUnfinished(broker: BrokerView, partition: Partition): Promise<void> {
+export async function retainUnfinished(broker: BrokerView, partition: Partition, ended: EndedJobs): Promise<void> {
   const { log, history } = partition;
   const hasWork = history.isTiered ? partition.leader !== undefined : log.retainedFrom(log.config) > log.startOffset;
   const queues = hasWork ? await readQueues(broker, partition) : undefined;
@@ -18,7 +19,12 @@ export async function retainUnfinished(broker: BrokerView, partition: Partition)
     log.setUnfinished(undefined);
     return;
   }
-  const unfinished = unfinishedOfAny(broker, queues);
+  const earlier = ended.earlier(partition, queues, broker.clock.wallMs());
+  // After a reset or a truncation, the current states need records that the earlier ones had finished.
+  const unfinished = {
+    ...unfinishedOfAny(broker, [...new Set([...queues, ...earlier])]),
+    count: unfinishedOfAny(broker, earlier).count,
+  };
   const confirm = async (): Promise<boolean> => {
     const now = await readQueues(broker, partition);
     const isSame = now !== undefined && versionOf(now) === versionOf(queues);

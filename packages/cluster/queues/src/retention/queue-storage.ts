@@ -7,6 +7,7 @@ import { DelayMemory, isSmall } from '../delays/delay-memory.ts';
 import { declaredPartitions } from '../state/declared-queues.ts';
 import { RUNS_MAX } from '../state/share-partition.ts';
 import { BatchJobs } from './batch-jobs.ts';
+import { EndedJobs } from './ended-jobs.ts';
 import { QueueLoad } from './queue-load.ts';
 import {
   bucketProblems,
@@ -31,9 +32,16 @@ const NAMED_RECORDS_MAX = 100;
 /** Maximum number of problems of one broker. The metrics count all partitions. */
 const PROBLEMS_MAX = 100;
 
+interface FailedLimit {
+  /** Returns why the queue takes no new jobs, if it keeps too many failed ones. */
+  refusal(partition: Partition, groupId: string): Refusal | undefined;
+}
+
 /** The retention and the limits of the declared queues on one broker. See docs/design/queues.md#retention. */
 export class QueueStorage {
   readonly #broker: BrokerView;
+  readonly #failedJobs: FailedLimit;
+  readonly #ended = new EndedJobs();
   readonly #loads = new Map<Partition, QueueLoad>();
   /** The memory that delayed records will take when workers have read all accepted jobs. */
   readonly #expected: DelayMemory;
@@ -41,7 +49,8 @@ export class QueueStorage {
   #sweepMs = Number.NEGATIVE_INFINITY;
   #refusedBatches = 0;
 
-  constructor(broker: BrokerView, delayedBytesMax: number) {
+  constructor(broker: BrokerView, delayedBytesMax: number, failedJobs: FailedLimit) {
+    this.#failedJobs = failedJobs;
     this.#broker = broker;
     this.#expected = new DelayMemory(delayedBytesMax * DELAYED_SHARE_MAX);
   }
@@ -90,7 +99,9 @@ export class QueueStorage {
   ): Promise<(Refusal & { readonly indexes: readonly number[] }) | undefined> {
     for (const refusal of this.#closed(load)) {
       const { all } = await jobs.of(refusal.groupId);
-      if (all.length > 0) return { ...refusal, indexes: all };
+      const resent = refusal.takesResent && all.length > 0 ? await jobs.resent() : undefined;
+      const indexes = all.filter((index) => resent?.has(index) !== true);
+      if (indexes.length > 0) return { ...refusal, indexes };
     }
     for (const { groupId } of load.queues) {
       if (this.#delayLimit(load, groupId, count) === undefined) continue;
@@ -114,7 +125,7 @@ export class QueueStorage {
     );
     const declared = [...new Set(replicas)].filter(({ config }) => config.queueGroups.length > 0);
     this.#forEach('retention', declared, async (partition) => {
-      await retainUnfinished(this.#broker, partition);
+      await retainUnfinished(this.#broker, partition, this.#ended);
       if (partition.leader !== undefined && partition.config.queueGroups.length > 0)
         await this.#loadOf(partition).measure();
     });
@@ -196,9 +207,11 @@ export class QueueStorage {
     return [...closed, ...others.flatMap(({ groupId }) => this.#delayRefusal(load, groupId, 1) ?? [])];
   }
 
-  /** Returns the refusals of the queues that take no jobs at all. */
+  /** Returns the refusals of the queues that take no new jobs at all. */
   #closed(load: QueueLoad): Refusal[] {
-    return load.full.map((queue) => sizeRefusal(load, queue));
+    const { partition } = load;
+    const ofFailed = partition.config.queues.flatMap(({ name }) => this.#failedJobs.refusal(partition, name) ?? []);
+    return [...load.full.map((queue) => sizeRefusal(load, queue)), ...ofFailed];
   }
 
   #delayRefusal(load: QueueLoad, groupId: string, more: number): Refusal | undefined {

@@ -1,4 +1,5 @@
 import { RequestError } from '@moldau/base';
+import type { ShareFates } from '@moldau/proto';
 import type { BrokerView, Partition } from '../broker-view.ts';
 import { queueStart } from '../state/declared-queues.ts';
 import { UnfinishedJobs } from './unfinished-jobs.ts';
@@ -9,6 +10,7 @@ export interface StoredQueue {
   /** The epoch of the state, which a reset of the offsets changes. Undefined if the queue has never read the partition. */
   readonly stateEpoch: number | undefined;
   readonly jobs: UnfinishedJobs;
+  readonly fates: Pick<ShareFates, 'windowStart' | 'notedStart' | 'notedMs'> | undefined;
 }
 
 /**
@@ -27,7 +29,7 @@ export async function readQueues(
     const state = await states.read({ groupId, topicId, partition }, leaderEpoch, epochs);
     const startOffset = state.startOffset < 0 ? queueStart(replica, groupId).offset : state.startOffset;
     const jobs = new UnfinishedJobs({ ...state, startOffset }, { first: history.startOffset ?? 0, end: highWatermark });
-    return { groupId, stateEpoch: state.startOffset < 0 ? undefined : state.stateEpoch, jobs };
+    return { groupId, stateEpoch: state.startOffset < 0 ? undefined : state.stateEpoch, jobs, fates: state.fates };
   };
   try {
     const queues = await Promise.all([...new Set(groups)].map(read));

@@ -35,6 +35,8 @@ export interface Letter {
 export interface LetterBatch {
   readonly place: Place;
   readonly letters: readonly Letter[];
+  /** All records that were read. */
+  readonly messages: readonly Message[];
   /** Size of the values that were read, selected or not. */
   readonly bytes: number;
   /** Offset after the batch. */
@@ -48,14 +50,16 @@ type Judge = (letter: Letter) => Promise<boolean | FilterFailure>;
 
 /** After so much work, other requests get their turn. */
 const TURN_MS = 10;
+/** Any producer can write a letter, with any origin. */
+const ORIGINS_MAX = 100;
 
 /** Some letters of a dead-letter topic. */
 export class Letters {
   readonly selection: Selection;
   /** Numbers of the records that the last reading has left out, by the reason. Those that the filter rejects do not count. */
   readonly skipped = new Map<string, number>();
-  /** Whether a reading has met a letter, selected or not. */
-  hasMetLetter = false;
+  /** The topics of the letters that a reading has met, selected or not. */
+  readonly origins = new Set<string>();
   readonly #client: Client;
   readonly #judge: Judge;
   /** The ranges whose letters are left out. */
@@ -98,7 +102,7 @@ export class Letters {
           turnEndMs = performance.now() + TURN_MS;
         }
         const bytes = messages.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
-        yield { place, letters, end, leaderEpoch, bytes };
+        yield { place, letters, messages, end, leaderEpoch, bytes };
       }
     }
   }
@@ -106,17 +110,17 @@ export class Letters {
   async #select(message: Message): Promise<Letter | undefined> {
     const { topic, ...facts } = deadLetterFacts(message.headers);
     if (topic === undefined) return this.#skip('no dead letter of a worker or of consumer.run');
-    this.hasMetLetter = true;
+    if (this.origins.size < ORIGINS_MAX) this.origins.add(topic);
     const letter = { message, facts: { ...facts, topic } };
     const verdict = await this.#judge(letter);
     if (verdict instanceof FilterFailure)
       return this.#skip('the filter cannot judge them, as for a missing field or a schema');
     if (!verdict) return undefined;
-    // No run has sent it back.
-    if (!hasRecord(letter)) return letter;
-    for (const { start, end, judge } of this.#leftOut.get(message.partition) ?? []) {
+    for (const { start, end, judge, isDiscarded } of this.#leftOut.get(message.partition) ?? []) {
       const isInRange = message.offset >= start && message.offset < end;
-      if (isInRange && (await judge(letter)) === true) return this.#skip('sent back before; --all includes them');
+      // No run has sent a letter without its record back.
+      if (isInRange && (isDiscarded || hasRecord(letter)) && (await judge(letter)) === true)
+        return this.#skip(`${isDiscarded ? 'discarded' : 'sent back'} before; --all includes them`);
     }
     return letter;
   }

@@ -80,13 +80,12 @@ interface Targets {
 }
 
 /** Sends letters back in steps, and yields the number of each step when it is stored. @throws MoldauError */
-export async function* resend(
+export function resend(
   found: Letters,
   sender: LetterSender,
   { to, partitionCounts, declared }: Targets,
 ): AsyncGenerator<number> {
-  const { resent, filter } = found.selection;
-  const addressed = (letter: Letter) => {
+  return settle(found, sender, (letter) => {
     const topic = to ?? letter.facts.topic;
     const partitionCount = partitionCounts.get(topic);
     const addressee = addresseeOf(letter, topic, declared.get(topic) ?? []);
@@ -97,7 +96,21 @@ export async function* resend(
       'INVALID_REQUEST',
       `the letter at offset ${offset} of partition ${partition} is for none of the topics ${[...partitionCounts.keys()].join(', ')}: use moldau dead-letter resend`,
     );
-  };
+  });
+}
+
+/** Marks letters as discarded in steps, and yields the number of each step when it is stored. @throws MoldauError */
+export function discard(found: Letters, sender: LetterSender): AsyncGenerator<number> {
+  return settle(found, sender, undefined);
+}
+
+/** @param addressed returns the record that is sent for a letter; undefined if the letters are discarded */
+async function* settle(
+  found: Letters,
+  sender: LetterSender,
+  addressed: ((letter: Letter) => readonly [topic: string, record: ProducerRecord]) | undefined,
+): AsyncGenerator<number> {
+  const { resent, filter } = found.selection;
   const finish = async ({ place, end, leaderEpoch, earlier, letters }: Step): Promise<number> => {
     const range = {
       start: Number(place.start),
@@ -105,9 +118,10 @@ export async function* resend(
       epoch: leaderEpoch < 0 ? undefined : leaderEpoch,
       earlier,
       of: filter,
+      ...(addressed === undefined && { isDiscarded: true as const }),
     };
     const ranges = withRange(resent.get(place.partition) ?? [], range, Number(place.first));
-    await writeRanges((offsets) => sender.step(letters.map(addressed), offsets), place, ranges);
+    await writeRanges((offsets) => sender.step(addressed ? letters.map(addressed) : [], offsets), place, ranges);
     return letters.length;
   };
   let step: Step | undefined;
@@ -122,7 +136,7 @@ export async function* resend(
       step.earlier = epochEnds([{ offset: Number(step.end), leaderEpoch: step.leaderEpoch }, ...step.earlier]);
     step.end = end;
     step.leaderEpoch = leaderEpoch;
-    for (const letter of letters.filter(hasRecord)) {
+    for (const letter of addressed ? letters.filter(hasRecord) : letters) {
       step.letters.push(letter);
       step.bytes += letter.message.value?.length ?? 0;
     }
@@ -164,8 +178,9 @@ function recordOf(
   );
   if (addressee !== null) own.push({ name: JOB_GROUP, value: utf8Encode(addressee) });
   const has = (header: string): boolean => own.some(({ name }) => name === header);
-  // A declared queue would drop the job as a duplicate of its first run.
-  if (has(JOB_ID) && !has(JOB_RESENT)) own.push({ name: JOB_RESENT, value: new Uint8Array() });
+  // A declared queue would drop the job as a duplicate of its first run, and refuse it at its limit of failed jobs.
+  if ((has(JOB_ID) || (addressee !== null && addressee === facts.group)) && !has(JOB_RESENT))
+    own.push({ name: JOB_RESENT, value: new Uint8Array() });
   const partition = /^\d+$/.test(facts.partition ?? '') ? Number(facts.partition) : partitionCount;
   return { key, value, headers: own, partition: partition < partitionCount ? partition : undefined };
 }

@@ -18,7 +18,14 @@ const FILTER = z.object({ group: z.string().optional(), search: z.string().optio
 const EPOCH = z.int().min(0).max(LEADER_EPOCH_MAX);
 const EARLIER = z.array(z.object({ offset: z.int().min(0), leaderEpoch: EPOCH }));
 const RANGES = z.array(
-  z.object({ start: z.number(), end: z.number(), epoch: EPOCH.optional(), earlier: EARLIER.optional(), of: FILTER }),
+  z.object({
+    start: z.number(),
+    end: z.number(),
+    epoch: EPOCH.optional(),
+    earlier: EARLIER.optional(),
+    of: FILTER,
+    isDiscarded: z.literal(true).optional(),
+  }),
 );
 
 export interface LetterFilter {
@@ -36,11 +43,14 @@ export interface ResentRange {
   /** Where earlier epochs end within the range. Earlier versions ignore this. */
   readonly earlier?: Position['earlier'];
   readonly of: LetterFilter;
+  /** They were discarded instead, also those without their record. Earlier versions take them for sent back. */
+  readonly isDiscarded?: true | undefined;
 }
 
 /** Returns the ranges with one more, and without those that it or retention makes needless. */
 export function withRange(ranges: readonly ResentRange[], added: ResentRange, logStart: number): ResentRange[] {
-  const filterOf = ({ of }: ResentRange): string => JSON.stringify([of.group, of.search, of.filter]);
+  const filterOf = ({ of, isDiscarded }: ResentRange): string =>
+    JSON.stringify([of.group, of.search, of.filter, isDiscarded]);
   const isUnfiltered = Object.values(added.of).every((part) => part === undefined);
   let { start, end, epoch } = added;
   const others = ranges.filter((range) => {
@@ -50,7 +60,10 @@ export function withRange(ranges: readonly ResentRange[], added: ResentRange, lo
     return false;
   });
   const isCovered = (range: ResentRange): boolean =>
-    isUnfiltered && Math.max(range.start, logStart) >= start && range.end <= end;
+    isUnfiltered &&
+    (added.isDiscarded ?? !range.isDiscarded) &&
+    Math.max(range.start, logStart) >= start &&
+    range.end <= end;
   const ends = [added, ...ranges.filter((range) => !others.includes(range))].flatMap((range) => [
     { offset: range.end, leaderEpoch: range.epoch ?? -1 },
     ...(range.earlier ?? []),
@@ -64,6 +77,7 @@ export function withRange(ranges: readonly ResentRange[], added: ResentRange, lo
       ends.filter(({ offset }) => offset > logStart),
     ),
     of: added.of,
+    ...(added.isDiscarded && { isDiscarded: added.isDiscarded }),
   };
   return [...others.filter((range) => range.end > logStart && !isCovered(range)), merged];
 }

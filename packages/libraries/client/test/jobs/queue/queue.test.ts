@@ -306,3 +306,11 @@ test('queue: a name that no topic can have is refused in the declaration', () =>
   );
   expect(() => defineQueue('m'.repeat(247), { value: string() })).toThrow(/^a queue cannot be named .* shorter name/);
 });
+
+test('queue: an ordered queue warns of an id that runs twice because it came with another key', async () => {
+  const queue = connect().queue(defineQueue('rekeyed', { value, orderBy: 'key', partitions: 4 }));
+  for (const key of 'aa') await queue.send(key, { id: 'same', key });
+  expect(events('queue.id_with_other_key')).toEqual([]);
+  for (const key of 'bcde') await queue.send(key, { id: 'same', key });
+  expect(events('queue.id_with_other_key')[0]).toMatchObject({ id: 'same' });
+});

@@ -21,10 +21,14 @@ export function addDeadLetter(program: CliCommand): void {
       )
       .option('-O, --offset <place>', OFFSET_HELP, 'start')
       .option('-p, --partitions <numbers>', 'of the dead-letter topic, such as 0,2; default: all', integers)
-      .option('--all', 'also the letters that were sent back before');
+      .option('--all', 'also the letters that were sent back or discarded before, and are not deleted yet');
   verb('list <topic>', 'list the letters of a dead-letter topic with their errors').runs(
     READS,
     async (context, topic: string, options) => (await import('./list.ts')).listLetters(context, topic, options),
+  );
+  verb('discard <topic>', 'delete letters, so that their jobs never run; shows them, then asks').runs(
+    PREVIEWS,
+    async (context, topic: string, options) => (await import('./discard.ts')).discardLetters(context, topic, options),
   );
   verb('resend <topic>', 'send letters back to the topics that they came from; shows them and who gets them, then asks')
     .option('--to <topic>', 'send them to this topic instead')

@@ -1,5 +1,5 @@
 import { counted } from '@moldau/base';
-import { FilterFailure, type LetterFilter, Letters, readRanges } from '@moldau/gateway';
+import { deleteSettled, FilterFailure, type LetterFilter, Letters, readRanges } from '@moldau/gateway';
 import { explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
@@ -34,6 +34,22 @@ export async function findLetters(context: Context, topic: string, options: Lett
   } catch (error) {
     throw error instanceof FilterFailure ? usageError(error.message) : error;
   }
+}
+
+/** Deletes the letters that were sent back or discarded, and tells the user of those that must stay. */
+export async function deleteLetters(
+  context: Context,
+  topic: string,
+  { selection: { places, signal } }: Letters,
+): Promise<void> {
+  for (const { partition, offset } of await deleteSettled(
+    await context.client(),
+    { topic, places, signal },
+    context.call,
+  ))
+    context.note(
+      `the record at offset ${offset} of partition ${partition} is neither sent back nor discarded: until it is, all later letters stay in ${topic}, and count as failed jobs`,
+    );
 }
 
 /** Tells the user what the last reading has left out. */

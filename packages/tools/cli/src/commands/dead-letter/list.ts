@@ -1,4 +1,4 @@
-import { jobIdOfLetter, type Letter } from '@moldau/gateway';
+import { jobIdOfLetter, type Letter, type Letters } from '@moldau/gateway';
 import type { Context } from '../../context.ts';
 import { type JsonRecord, jsonRecord } from '../../output/record-json.ts';
 import type { Column } from '../../output/table.ts';
@@ -31,16 +31,27 @@ const ROW: readonly Column<Row>[] = [
   { header: 'ERROR', value: (row) => shownError(row.error) },
 ];
 
-/** Prints the letters as they are read. */
 export async function listLetters(context: Context, topic: string, options: LetterOptions): Promise<number> {
   context.io.endWithReader?.();
-  const found = await findLetters(context, topic, options);
+  return (await printLetters(context, topic, await findLetters(context, topic, options))).code;
+}
+
+/** Prints the letters as they are read. Returns their number and the exit code. */
+export async function printLetters(
+  context: Context,
+  topic: string,
+  found: Letters,
+): Promise<Record<'count' | 'code', number>> {
+  let count = 0;
   const listing = context.listing({ kind: 'DeadLetterList', columns: ROW });
-  for await (const { letters } of found.read()) await listing.add(letters.map(rowOf));
-  if (!found.hasMetLetter) await rejectQueueName(context, topic);
+  for await (const { letters } of found.read()) {
+    count += letters.length;
+    await listing.add(letters.map(rowOf));
+  }
+  if (found.origins.size === 0) await rejectQueueName(context, topic);
   const code = await listing.end();
   noteSkipped(context, found);
-  return code;
+  return { count, code };
 }
 
 function rowOf(letter: Letter): Row {

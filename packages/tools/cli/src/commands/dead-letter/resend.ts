@@ -5,6 +5,7 @@ import {
   findReaders,
   Gaps,
   hasRecord,
+  keepsFailedJobs,
   Letters,
   type OtherReaders,
   openSender,
@@ -15,7 +16,7 @@ import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
-import { findLetters, type LetterOptions, noteSkipped, shownError } from './letters.ts';
+import { deleteLetters, findLetters, type LetterOptions, noteSkipped, shownError } from './letters.ts';
 import { rejectQueueName } from './queue-name.ts';
 
 export interface ResendOptions extends LetterOptions {
@@ -54,7 +55,7 @@ export async function resendLetters(context: Context, topic: string, options: Re
   if (options.to === topic) throw usageError('--to names the dead-letter topic itself');
   const found = await findLetters(context, topic, options);
   const { piles, emptyCount, declared } = await preview(context, found, options);
-  if (!found.hasMetLetter) await rejectQueueName(context, topic);
+  if (found.origins.size === 0) await rejectQueueName(context, topic);
   if (piles.length === 0) await context.show({ kind: KIND, items: [], columns: PILE });
   else await showWithReaders(context, piles);
   noteSkipped(context, found);
@@ -65,18 +66,22 @@ export async function resendLetters(context: Context, topic: string, options: Re
   }
   const code = emptyCount > 0 ? EXIT.someFailed : EXIT.done;
   const total = piles.reduce((sum, { letters }) => sum + letters, 0);
+  const client = await context.client();
+  const deletes = await keepsFailedJobs(client, topic, [...found.origins], context.call);
   if (total === 0) {
     context.note('there are no letters to send back');
+    // An earlier run may have ended before it deleted its letters.
+    if (deletes && context.options.dryRun !== true) await deleteLetters(context, topic, found);
     return code;
   }
   const targets = [...new Set(piles.map((pile) => pile.topic))];
   // A missing topic shows before anything is sent.
   const described = await (await context.admin()).describeTopics(targets, context.call);
   const reach = piles.every(({ addressee }) => addressee === null) ? ', where every group gets them' : '';
-  const what = `this sends ${counted(total, 'letter')} to ${targets.join(', ')}${reach}. This cannot be undone; the letters also stay in ${topic} for its retention`;
+  const after = deletes ? `are then deleted from ${topic}` : `also stay in ${topic} for its retention`;
+  const what = `this sends ${counted(total, 'letter')} to ${targets.join(', ')}${reach}. This cannot be undone; the letters ${after}`;
   if (!(await context.mayChange(what))) return code;
   const partitionCounts = new Map(described.map(({ name, partitions }) => [name, partitions.length]));
-  const client = await context.client();
   await using sender = await openSender(client, topic, context.call.signal);
   if (!sender.isTransactional) context.note('no transaction can be used, so a failure may double the last letters');
   // Somebody else may have sent some since the preview.
@@ -89,6 +94,7 @@ export async function resendLetters(context: Context, topic: string, options: Re
     advance({ count: sent, share: Math.min(sent / total, 1) });
   }
   context.note(`sent ${counted(sent, 'letter')} back`);
+  if (deletes) await deleteLetters(context, topic, found);
   return code;
 }
 

@@ -1,0 +1,27 @@
+import { counted } from '@moldau/base';
+import { discard, Letters, openSender, readRanges } from '@moldau/gateway';
+import { EXIT } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { deleteLetters, findLetters, type LetterOptions } from './letters.ts';
+import { printLetters } from './list.ts';
+
+/** Shows the letters, asks, and deletes them. Letters that arrive meanwhile stay. */
+export async function discardLetters(context: Context, topic: string, options: LetterOptions): Promise<number> {
+  const found = await findLetters(context, topic, options);
+  const { count } = await printLetters(context, topic, found);
+  if (found.origins.size === 0) {
+    context.note('there are no letters to discard');
+    return EXIT.done;
+  }
+  const what = `this deletes ${counted(count, 'letter')} of ${topic}, and those that were sent back or discarded before. This cannot be undone`;
+  if (!(await context.mayChange(what))) return EXIT.done;
+  const client = await context.client();
+  await using sender = await openSender(client, topic, context.call.signal);
+  // Somebody else may have sent some back since the list.
+  const resent = await readRanges(client, topic, found.selection.places, context.call);
+  let discarded = 0;
+  for await (const step of discard(new Letters(client, { ...found.selection, resent }), sender)) discarded += step;
+  context.note(`discarded ${counted(discarded, 'letter')}`);
+  await deleteLetters(context, topic, found);
+  return EXIT.done;
+}
