@@ -10,6 +10,11 @@ import { readRanges } from './resent-ranges.ts';
 // A letter is settled when it was sent back or discarded. Brokers count each letter of a queue as a failed job until it
 // is deleted, and a log deletes only from its start.
 
+interface KeptRecord {
+  readonly partition: number;
+  readonly offset: bigint;
+}
+
 /** Errors of a cluster that has no declarations, or does not show them to this caller. */
 const UNTOLD = ['UNSUPPORTED_VERSION', 'TOPIC_AUTHORIZATION_FAILED', 'UNKNOWN_TOPIC_OR_PARTITION'];
 
@@ -49,9 +54,9 @@ export async function deleteSettled(
     readonly budget?: FilterBudget;
   },
   call: Call,
-): Promise<{ readonly partition: number; readonly offset: bigint }[]> {
+): Promise<KeptRecord[]> {
   const resent = await readRanges(client, topic, places, call);
-  const blocked = [];
+  const blocked: KeptRecord[] = [];
   for (const place of places) {
     const { partition, first } = place;
     const ranges = resent.get(partition) ?? [];
