@@ -72,3 +72,31 @@ test('failed jobs: they stay whole beyond all retentions, until they are discard
   await expect.poll(() => failedIn('mails'), WAIT).toEqual([]);
   expect(await queue.counts()).toMatchObject({ waiting: 0 });
 });
+
+test('failed jobs: a letter that its topic cannot take waits, and is whole when it can', async () => {
+  const declared = defineQueue('scans', { value, retries: 0 });
+  await client.ensureQueue(declared);
+  // zstd finds the repetitions, which lie too far apart for the gzip of a letter.
+  const scan = randomBytes(60_000).toString('base64').repeat(25);
+  await client.producer({ compression: 'zstd' }).send(declared.topic, { value: scan });
+  await using _worker = client.worker(declared, {}, () => Promise.reject(new Error('blurred')));
+  const kinds = async () => {
+    await cluster.clock.advance(6000);
+    return (await client.admin().describeProblems()).map(({ kind }) => kind);
+  };
+  await expect.poll(kinds, WAIT).toContain('dead-letters-waiting');
+  expect(await client.queue(declared).job('@0:0')).toMatchObject({ state: 'failed', error: 'Error: blurred' });
+  await client
+    .admin()
+    .alterConfigs([{ type: 'topic', name: 'dlq.scans', setting: 'max.message.bytes', value: '4000000' }]);
+  await expect.poll(() => failedIn('scans'), WAIT).toHaveLength(1);
+  expect(JSON.stringify(await items('dead-letter list dlq.scans')).includes(scan)).toBe(true);
+});
+
+test('job ids: those of a deleted queue are free in its successor', async () => {
+  const declared = defineQueue('twice', { value });
+  await client.queue(declared).send('given up', { id: 'a' });
+  expect(await moldau('queue delete twice --yes')).toMatchObject({ code: 0 });
+  await client.ensureQueue(declared);
+  expect(await cluster.client().queue(declared).send('wanted', { id: 'a' })).toMatchObject({ duplicate: false });
+});

@@ -3,6 +3,7 @@ import { fateAt } from '@moldau/metadata';
 import type { ShareFates } from '@moldau/proto';
 import type { BatchHeader } from '@moldau/records';
 import type { Partition } from '../broker-view.ts';
+import { queueStart } from '../state/declared-queues.ts';
 import type { IdWindow } from './id-window.ts';
 import { walkJobs } from './job-records.ts';
 
@@ -30,7 +31,8 @@ export function* earlierJobs(
 }
 
 /**
- * Returns the offsets of the jobs that were cancelled. A job that names no queue was sent to the one with the name of the
+ * Returns the offsets of the jobs that were cancelled, or that lie before the start of their queue, as after its deletion.
+ * A job that names no queue was sent to the one with the name of the
  * topic. If there is none, all queues must have cancelled it, or the others would run it twice.
  *
  * @throws RequestError
@@ -48,7 +50,9 @@ export async function cancelledAmong(
     await Promise.all(asked.map(async (name) => [name, await readFates(partition, name)] as const)),
   );
   const cancelled = jobs.filter((job) =>
-    queuesOf(job).every((name) => fateAt(fates.get(name), job.offset) === 'cancelled'),
+    queuesOf(job).every(
+      (name) => fateAt(fates.get(name), job.offset) === 'cancelled' || job.offset < queueStart(partition, name).offset,
+    ),
   );
   return new Set(cancelled.map(({ offset }) => offset));
 }

@@ -37,12 +37,15 @@ export async function lookUpJobs(
   // Only a job that has failed can have been resent, so most default ids need no search.
   if (form.kind === 'position' || named.some(({ fate }) => fate !== 'failed' && fate !== 'finished')) return named;
   const windowStart = state.fates.confirmed?.windowStart ?? state.startOffset;
-  const startOffset = Math.max(windowStart, named[0]?.offset ?? 0);
-  const query = { group: utf8Encode(key.groupId), startOffset, deadlineMs };
   const found: FoundJob[] = [];
-  for (const sought of form.kind === 'tick' ? [utf8Encode(id), tickKey(form)] : [utf8Encode(id)]) {
-    const candidates = await search.find(broker.ledPartition(key), { ...query, id: sought });
-    for (const { offset } of candidates.slice(0, READ_JOBS_MAX)) found.push(...(await read(offset)));
+  // Most callers ask for a recent job. The whole fate window is read only if there is none.
+  for (const startOffset of new Set([state.startOffset, Math.max(windowStart, named[0]?.offset ?? 0)])) {
+    const query = { group: utf8Encode(key.groupId), startOffset, deadlineMs };
+    for (const sought of form.kind === 'tick' ? [utf8Encode(id), tickKey(form)] : [utf8Encode(id)]) {
+      const candidates = await search.find(broker.ledPartition(key), { ...query, id: sought });
+      for (const { offset } of candidates.slice(0, READ_JOBS_MAX)) found.push(...(await read(offset)));
+    }
+    if (found.length > 0) break;
   }
   return [...found, ...named].sort((left, right) => right.offset - left.offset);
 }

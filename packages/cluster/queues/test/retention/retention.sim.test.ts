@@ -46,7 +46,9 @@ describe('retention of declared queues', () => {
     await world.until(() => [1, 2].every((id) => world.log(id).sizeBytes < 12_000), 10_000);
     await world.crash(world.leader);
     const { jobs } = await world.settle(admin.listJobs({ ...queue, state: 'waiting' }));
-    expect(jobs.map(({ id }) => id)).toEqual(kept.map((_, index) => `@0:${2 * index}`));
+    expect(jobs.map(({ partition, offset }) => `@${partition}:${offset}`)).toEqual(
+      kept.map((_, index) => `@0:${2 * index}`),
+    );
     await world.work(kept.length);
     expect(world.ran).toEqual(kept);
   });
