@@ -34,3 +34,9 @@ test('records of level 18: the state of a queue with the epochs of its leader', 
     { epoch: 3, startOffset: 5 },
   ]);
 });
+
+test('records of level 18: the state of partition 0 with the number of partitions', () => {
+  const value = '0000 0001 00000002 00000003 0000000000000007 01 02 00080000000000000001 090400000003';
+  const record = decodeSample(SHARE_RECORDS, { key: `0000 000171 ${TOPIC_ID} 00000000`, value });
+  expect(record?.value?.firstPartitionCount).toBe(3);
+});

@@ -248,7 +248,7 @@ export function allowsMirrorRecords(features: ReadonlyMap<string, number>): bool
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
-/** Whether the state of a share partition may store the epochs of its leader's log. */
+/** Whether the state of a share partition may store the epochs of its leader's log, and the number of partitions. */
 export function allowsShareEpochs(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }

@@ -39,7 +39,6 @@ test("configs: a topic's value takes precedence over the cluster's, and that ove
     queueGroups: [],
     queues: [],
     hasDeclarations: false,
-    queueBytesMax: 1_073_741_824,
     jobIdWindowMs: 3_600_000,
     isCopyDisabled: false,
     isResident: false,

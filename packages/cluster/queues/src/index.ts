@@ -10,6 +10,5 @@ export { isAtJobId } from './ids/job-records.ts';
 export { coordinatedQueues, READ_MS_MAX } from './inspection/coordinated-queues.ts';
 export { Queues } from './queues.ts';
 export type { Claimant } from './runs/record-state.ts';
-export { topicEnds } from './state/declared-queues.ts';
 export { JobAddress } from './state/job-address.ts';
 export type { Acknowledgement, AcknowledgeType } from './state/share-partition.ts';

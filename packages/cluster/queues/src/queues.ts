@@ -25,7 +25,15 @@ import {
   shareGroupConfig,
 } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
-import type { ActiveGroup, ClusterProblem, FoundJob, QueueCounts, QueuePartition, ShareFates } from '@moldau/proto';
+import type {
+  ActiveGroup,
+  ClusterProblem,
+  FoundJob,
+  QueueCounts,
+  QueuePartition,
+  QueueStart,
+  ShareFates,
+} from '@moldau/proto';
 import type { Access, BrokerView, LedPartition, Partition } from './broker-view.ts';
 import { deadLetterProblems } from './dead-letters/dead-letter-problems.ts';
 import { FailedJobs } from './dead-letters/failed-jobs.ts';
@@ -56,6 +64,7 @@ import { releaseQueue } from './retention/release-queue.ts';
 import { Schedulers } from './schedules/schedulers.ts';
 import { NO_STATE, queueStart } from './state/declared-queues.ts';
 import type { JobOutcome } from './state/job-actions.ts';
+import type { PurgedRange } from './state/purge.ts';
 import { type JobAction, SharePartition } from './state/share-partition.ts';
 
 /**
@@ -205,6 +214,12 @@ export class Queues {
     return withCounts(this.#broker, countedQueues(this.#coordinator, this.#broker).filter(isWanted), purpose);
   }
 
+  /** Returns the start of a queue that begins at the end of a partition which this broker leads. @throws RequestError */
+  endOf(key: Omit<SharePartitionKey, 'groupId'>): QueueStart {
+    const { highWatermark: offset, leaderEpoch } = this.#readyLeader(key);
+    return { offset, historyEnd: offset, leaderEpoch };
+  }
+
   /** Ends the declaration of a group that is being deleted. See {@link releaseQueue}. */
   release(groupId: string): Promise<ErrorCode | undefined> {
     return releaseQueue(this.#broker, groupId);
@@ -223,12 +238,24 @@ export class Queues {
    * @throws RequestError
    */
   async alterJob(key: SharePartitionKey, access: Access, offset: Offset, action: JobAction): Promise<JobOutcome> {
+    const led = await this.#openToAlter(key, access);
+    return (await led?.alter(offset, action)) ?? { outcome: 'unknown', mayHaveStarted: false };
+  }
+
+  /** See {@link LedSharePartition.purge}. @throws RequestError */
+  async purgeJobs(key: SharePartitionKey, access: Access, range: PurgedRange): Promise<Offset> {
+    const led = await this.#openToAlter(key, access);
+    return (await led?.purge(range)) ?? range.end;
+  }
+
+  /** Returns undefined if the group has no jobs in the partition. @throws RequestError */
+  async #openToAlter(key: SharePartitionKey, access: Access): Promise<LedSharePartition | undefined> {
     const hasJobs = this.#isOpen(key) || (await storedQueue(this.#broker, key, this.#readyLeader(key))) !== undefined;
     checkNotMirrored(this.#broker, key.groupId, this.#readyLeader(key));
-    if (!hasJobs) return { outcome: 'unknown', mayHaveStarted: false };
+    if (!hasJobs) return undefined;
     const led = this.#open(key, access, 'earliest');
     if ('code' in led) throw new RequestError(led.code, led.message);
-    return await led.alter(offset, action);
+    return led;
   }
 
   /**
@@ -267,7 +294,7 @@ export class Queues {
   }
 
   /** Returns the partition if this broker leads it and knows its high watermark. @throws RequestError */
-  #readyLeader(key: SharePartitionKey): LedPartition {
+  #readyLeader(key: Omit<SharePartitionKey, 'groupId'>): LedPartition {
     const partition = this.#broker.ledPartition(key);
     if (partition.leader.reachedEpochStart) return partition;
     throw new RequestError(

@@ -106,6 +106,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'profile list': '',
   'profile use': 'first',
   'queue cancel': 'jobs later',
+  'queue purge': 'jobs',
   'queue delete': 'jobs',
   'queue describe': 'jobs',
   'queue job': 'jobs later',

@@ -81,6 +81,15 @@ test('queue: schedules are run and removed, and go with their queue', async () =
   expect(await answer('describe reports')).toMatchObject(refused('GROUP_ID_NOT_FOUND'));
 });
 
+test('queue: a purge cancels the jobs, but only when it is confirmed', async () => {
+  const queue = client.queue(defineQueue('flooded', { value }));
+  for (const delay of [0, 3_600_000]) await queue.send('x', { delay });
+  expect((await moldau('purge flooded')).code).toBe(2);
+  expect(await items('purge flooded --dry-run')).toMatchObject([{ jobs: 2, isPurged: false }]);
+  expect(await items('purge flooded')).toMatchObject([{ jobs: 2, isPurged: true }]);
+  expect(await items('jobs flooded')).toEqual([]);
+});
+
 test('queue: a deletion leaves a topic that only has the name of the schedules', async () => {
   await cluster.createTopic('trains.schedules');
   await client.ensureQueue(defineQueue('trains', { value }));

@@ -8,8 +8,8 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import { allowsQueueRecords, type ClusterImage, declaredQueue, queueRecordsOf, topicByName } from '@moldau/metadata';
-import { ControllerService, type DeclareQueueRequest, QueueApiService } from '@moldau/proto';
-import { type Queues, topicEnds } from '@moldau/queues';
+import { ControllerService, type DeclareQueueRequest, QueueApiService, ShareCoordinationService } from '@moldau/proto';
+import type { Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
 import { deadLetterTopicRejection } from '../access/authorization/config-access.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
@@ -29,6 +29,9 @@ export function declarationHandlers(services: Services, share: Queues): RpcHandl
       const of = (topic: string) => queueRecordsOf(observer.image, topic).map((record) => ({ topic, record }));
       return Promise.resolve({ declarations: [...new Set(topics)].flatMap(of) });
     }),
+    unaryHandler(ShareCoordinationService.listQueueEnds, ({ topicId, partitions }) =>
+      Promise.resolve({ ends: partitions.map((partition) => share.endOf({ topicId, partition })) }),
+    ),
     unaryHandler(QueueApiService.declareQueue, async (declaration, call) => {
       const { name, rules, copy, validateOnly } = declaration;
       const [access, image] = [authorizer.admit(call), observer.image];
@@ -40,7 +43,7 @@ export function declarationHandlers(services: Services, share: Queues): RpcHandl
         const message = `there is no topic ${shortened(declaration.topic)}: create it before its queue`;
         throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', message);
       }
-      const ends = isListed || copy !== undefined ? [] : await topicEnds(share.states, topic);
+      const ends = isListed || copy !== undefined ? [] : await share.states.queueEnds(topic);
       const alterableTopics = [topic.name, rules?.deadLetterTopic ?? share.configOf(name).deadLetterTopic].filter(
         (each) => access.allows('alterTopicConfigs', each),
       );

@@ -10,7 +10,13 @@ import {
 } from '@moldau/base';
 import { coordinatorKey, type SharePartitionKey } from '@moldau/coordinators';
 import { allowsJobs, allowsQueueRecords, isLevelTooLow, topicById } from '@moldau/metadata';
-import { type AlterJobRequest, AlterJobResponse, ListJobsResponse, ShareApiService } from '@moldau/proto';
+import {
+  type AlterJobRequest,
+  AlterJobResponse,
+  ListJobsResponse,
+  PurgeJobsResponse,
+  ShareApiService,
+} from '@moldau/proto';
 import type { Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
 import { leaderInstead } from '../requests/leadership.ts';
@@ -35,6 +41,22 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
       } catch (error) {
         if (!(error instanceof RequestError)) throw error;
         return ListJobsResponse.create(errorFields(requests, error, key));
+      }
+    }),
+    unaryHandler(ShareApiService.purgeJobs, async ({ fromOffset: first, endOffset: end, ...key }, call) => {
+      const access = authorizer.admit(call);
+      admit(requests, access, 'purgeQueue', key);
+      if (first < 0 || end < first) throw new RequestError('INVALID_REQUEST', 'give a range of offsets from 0 on');
+      const topic = topicById(requests.image(), key.topicId)?.name ?? shortened(key.topicId);
+      const resource = `offsets [${first}, ${end}) of group ${shortened(key.groupId)} in ${topic}-${key.partition}`;
+      try {
+        const nextOffset = await share.purgeJobs(key, access, { first, end });
+        access.changed('purgeQueue', resource, undefined);
+        return PurgeJobsResponse.create({ nextOffset });
+      } catch (error) {
+        if (!(error instanceof RequestError)) throw error;
+        access.changed('purgeQueue', resource, error.code);
+        return PurgeJobsResponse.create(errorFields(requests, error, key));
       }
     }),
     unaryHandler(ShareApiService.alterJob, async (request, call) => {
@@ -79,7 +101,7 @@ async function alter(
 function admit(
   requests: RequestContext,
   access: Access,
-  action: 'listJobs' | 'cancelJob' | 'runJob',
+  action: 'listJobs' | 'cancelJob' | 'purgeQueue' | 'runJob',
   key: SharePartitionKey,
 ): void {
   enforce(access.rejection(action, key.groupId) ?? access.topicIdRejection('consume', key.topicId));

@@ -31,6 +31,7 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 // `waitingList`, which stands before the tags: its length as an unsigned varint, and its bytes.
 //
 // From level 18 on, tag 4 of a snapshot has the epochs of its leader's log, each as i32 epoch and i64 start offset.
+// Tag 9 of a snapshot is its `firstPartitionCount` as i32.
 // Tag 8 of a batch has the bytes of its `retryList`.
 // Tag 5 of both values is the Protobuf message `ShareFates`. An update lists the ranges that were added since its snapshot.
 
@@ -40,6 +41,7 @@ const TAG_COUNT = 4;
 const EPOCHS_TAG = 4;
 const RETRIES_TAG = 8;
 const FATES_TAG = 5;
+const PARTITIONS_TAG = 9;
 const EPOCH_BYTES = 12;
 const INT64_BYTES = 8;
 const UUID_BYTES = 16;
@@ -115,6 +117,10 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
     [
       [EPOCHS_TAG, value.epochs && encodeEpochs(value.epochs)],
       [FATES_TAG, value.fates && ShareFates.encode(value.fates)],
+      [
+        PARTITIONS_TAG,
+        value.firstPartitionCount ? new ByteWriter(4).int32(value.firstPartitionCount).finish() : undefined,
+      ],
     ],
   );
   return writer.finish();
@@ -163,6 +169,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     });
   }
   const { values, blobs } = readTagged(reader);
+  const partitions = blobs?.get(PARTITIONS_TAG);
   const epochs = blobs?.get(EPOCHS_TAG);
   const fates = blobs?.get(FATES_TAG);
   const [sequence = 0, givenUp, deleted = 0, mirrored] = values;
@@ -177,6 +184,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     totals,
     ...(fates && { fates: ShareFates.decode(fates) }),
     ...(epochs && { epochs: decodeEpochs(epochs) }),
+    ...(partitions && { firstPartitionCount: new ByteReader(partitions).int32() }),
     ...(mirrored === 1 && { isMirrored: true }),
   };
 }

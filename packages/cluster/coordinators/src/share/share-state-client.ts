@@ -1,17 +1,19 @@
 import {
   type ErrorCode,
   errorCodeFromNumber,
+  INT32_MAX,
   NO_ERROR,
   NO_LEADER,
   type NodeId,
   type Offset,
   outcomeNumber,
+  present,
   RequestError,
   RpcError,
   type TopicPartition,
   type UnaryMethod,
 } from '@moldau/base';
-import { partitionOf } from '@moldau/metadata';
+import { partitionOf, type TopicImage } from '@moldau/metadata';
 import {
   ApiService,
   type CountShareRecordsRequest,
@@ -20,6 +22,7 @@ import {
   type MirrorQueueResponse,
   type OpenShareStateResponse,
   type QueueCounts,
+  type QueueStart,
   type ResetShareState,
   ShareCoordinationService,
   type ShareEpochStart,
@@ -38,8 +41,6 @@ import type { StoredRecords } from './state-batch.ts';
 const LATEST = -1;
 /** Time for a leader's count, besides its reading of the log. */
 const COUNT_MS_MAX = 2000;
-
-type AskedPartition = TopicPartition & { readonly leaderEpoch?: number };
 
 /** How long a leader may read its log for a count. */
 export type CountTimes = Pick<CountShareRecordsRequest, 'readMs' | 'sampleMs'>;
@@ -80,6 +81,16 @@ export class ShareStateClient {
     if (this.#topic.topic === undefined) return { stateEpoch: 0, sequence: 0, startOffset: -1, batches: [] };
     const method = ShareCoordinationService.readShareState;
     return decodeState(await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch, epochs }));
+  }
+
+  /** Whether the partition was added to its topic after the group had begun to read that. @throws RequestError */
+  async isAddedPartition(key: SharePartitionKey): Promise<boolean> {
+    if (key.partition === 0) return false;
+    // The highest epoch, because this broker need not know that of partition 0.
+    const first = { ...key, partition: 0, leaderEpoch: INT32_MAX, epochs: [] };
+    const state = await this.#call(await this.#coordinatorOf(first), ShareCoordinationService.readShareState, first);
+    check(state.errorCode);
+    return state.startOffset >= 0 && state.firstPartitionCount > 0 && key.partition >= state.firstPartitionCount;
   }
 
   /** Resolves when the changes are replicated. @throws RequestError; unless it was fenced, the write may be stored */
@@ -156,25 +167,36 @@ export class ShareStateClient {
     return responses.flatMap(({ states }) => states);
   }
 
-  /**
-   * Returns the high watermarks of partitions, as their leaders report them; undefined where one is not available, or
-   * where the leader does not have the given epoch.
-   */
-  async highWatermarks(partitions: readonly AskedPartition[]): Promise<ReadonlyMap<TopicPartition, Offset>> {
+  /** Returns the starts of a queue that begins at the present end of a topic. @throws RequestError */
+  async queueEnds({ topicId, name, partitions: all }: TopicImage): Promise<QueueStart[]> {
+    const found: QueueStart[] = [];
+    const ask = async (leader: NodeId): Promise<void> => {
+      const partitions = all.filter((each) => each.leader === leader).map(({ partition }) => partition);
+      try {
+        const request = { topicId, partitions };
+        const { ends } = await this.#call(leader, ShareCoordinationService.listQueueEnds, request, COUNT_MS_MAX);
+        for (const [index, partition] of partitions.entries()) found[partition] = present(ends[index], 'an end');
+      } catch (cause) {
+        if (!(cause instanceof RequestError)) throw cause;
+        const message = `the leader of partition ${partitions[0]} of ${name} has not told its end; try again`;
+        throw new RequestError('LEADER_NOT_AVAILABLE', message, { cause });
+      }
+    };
+    await Promise.all([...new Set(all.map(({ leader }) => leader))].map(ask));
+    return found;
+  }
+
+  /** Returns the high watermarks of partitions, as their leaders report them; undefined where one is not available. */
+  async highWatermarks(partitions: readonly TopicPartition[]): Promise<ReadonlyMap<TopicPartition, Offset>> {
     const { image } = this.#topic;
-    const byBroker = new Map<NodeId, AskedPartition[]>();
+    const byBroker = new Map<NodeId, TopicPartition[]>();
     for (const each of partitions) {
       const leader = partitionOf(image, each.topicId, each.partition)?.leader ?? NO_LEADER;
       if (leader !== NO_LEADER) byBroker.set(leader, [...(byBroker.get(leader) ?? []), each]);
     }
     const found = new Map<TopicPartition, Offset>();
-    const ask = async (leader: NodeId, asked: readonly AskedPartition[]): Promise<void> => {
-      const items = asked.map(({ topicId, partition, leaderEpoch = -1 }) => ({
-        topicId,
-        partition,
-        leaderEpoch,
-        timestamp: LATEST,
-      }));
+    const ask = async (leader: NodeId, asked: readonly TopicPartition[]): Promise<void> => {
+      const items = asked.map(({ topicId, partition }) => ({ topicId, partition, leaderEpoch: -1, timestamp: LATEST }));
       const { results } = await this.#call(leader, ApiService.listOffsets, { items, readCommitted: false });
       for (const [index, each] of asked.entries()) {
         const result = results[index];

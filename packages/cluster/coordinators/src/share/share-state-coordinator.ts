@@ -65,6 +65,8 @@ export class ShareStateCoordinator {
       settings,
       hasRoom: () => this.shards.size < settings.statesMax,
       storesEpochs: () => allowsShareEpochs(topic.image.features),
+      partitionCount: (topicId) =>
+        allowsShareEpochs(topic.image.features) ? topicById(topic.image, topicId)?.partitions.length : undefined,
       isDeleted: (topicId, leaderEpoch) =>
         topicById(topic.image, topicId) === undefined && Math.max(leaderEpoch, 0) >= lastRecoveryEpoch(topic.image),
     };
@@ -161,8 +163,8 @@ export class ShareStateCoordinator {
     const shard = this.#shardOf(key);
     const value = typeof shard === 'string' ? shard : await shard[use](key, leaderEpoch, epochs);
     if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
-    const { stateEpoch, sequence } = value;
-    return { errorCode: NO_ERROR, stateEpoch, sequence, ...encodeRecords(value) };
+    const { stateEpoch, sequence, firstPartitionCount = 0 } = value;
+    return { errorCode: NO_ERROR, stateEpoch, sequence, firstPartitionCount, ...encodeRecords(value) };
   }
 
   #list(groupId: string): ListShareStatesResponse {

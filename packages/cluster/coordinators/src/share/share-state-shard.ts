@@ -17,6 +17,8 @@ export interface ShareStateContext extends CoordinatorPorts {
   readonly hasRoom: () => boolean;
   /** Whether `metadata.version` lets a state store the epochs of its leader. */
   readonly storesEpochs: () => boolean;
+  /** Returns the number of a topic's partitions, if `metadata.version` lets a state store it. */
+  readonly partitionCount: (topicId: string) => number | undefined;
   /**
    * Whether the metadata of this broker lacks the topic of a state with this leader epoch. That proves nothing for a
    * state from before a recovery of the quorum, which may have forgotten the topic.
@@ -65,7 +67,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
     const stored = this.#context.storesEpochs() && epochs.length > 0 ? epochs.slice(-EPOCHS_STORED_MAX) : undefined;
     if (state === undefined) {
       if (!this.#context.hasRoom()) return 'COORDINATOR_NOT_AVAILABLE';
-      const created = { ...this.#created(-1, leaderEpoch), epochs: stored };
+      const created = { ...this.#created(key, -1, leaderEpoch), epochs: stored };
       return (await this.#write(key, { kind: 'snapshot', value: created })) ?? created;
     }
     const { value } = state;
@@ -93,7 +95,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
     epochs: readonly ShareEpochStart[],
   ): Promise<ShareStateValue | ErrorCode> {
     const state = this.#states.get(coordinatorKey(key))?.state;
-    if (state === undefined) return this.#created(-1, leaderEpoch);
+    if (state === undefined) return this.#created(key, -1, leaderEpoch);
     const { value } = state;
     if (leaderEpoch < value.leaderEpoch) return 'FENCED_LEADER_EPOCH';
     const { stateEpoch, sequence } = value;
@@ -115,14 +117,17 @@ export class ShareStateShard extends Shard<ShardRecord> {
     const before = this.#states.get(coordinatorKey(key))?.state.value;
     if (startOffset === 'deleted') return before === undefined ? undefined : await this.#write(key, 'deletion');
     if (before === undefined && !this.#context.hasRoom()) return 'COORDINATOR_NOT_AVAILABLE';
-    return await this.#write(key, { kind: 'snapshot', value: this.#created(startOffset, before?.leaderEpoch ?? -1) });
+    return await this.#write(key, {
+      kind: 'snapshot',
+      value: this.#created(key, startOffset, before?.leaderEpoch ?? -1),
+    });
   }
 
   /** Creates the state with these records, unless it exists. Returns false if there is no room for it. */
   async restore(key: SharePartitionKey, records: StoredRecords): Promise<ErrorCode | boolean> {
     if (this.#states.has(coordinatorKey(key))) return true;
     if (!this.#context.hasRoom()) return false;
-    return (await this.#write(key, { kind: 'snapshot', value: { ...this.#created(-1, -1), ...records } })) ?? true;
+    return (await this.#write(key, { kind: 'snapshot', value: { ...this.#created(key, -1, -1), ...records } })) ?? true;
   }
 
   /** Stores the state of a mirror, unless somebody else has used it. Returns the outcome that `MirrorQueue` describes. */
@@ -138,7 +143,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
   claim(key: SharePartitionKey, records: StoredRecords, leaderEpoch: LeaderEpoch): Promise<ErrorCode | undefined> {
     return this.#write(key, {
       kind: 'snapshot',
-      value: { ...this.#created(-1, leaderEpoch), ...records, isMirrored: true },
+      value: { ...this.#created(key, -1, leaderEpoch), ...records, isMirrored: true },
     });
   }
 
@@ -185,10 +190,11 @@ export class ShareStateShard extends Shard<ShardRecord> {
     this.#rates.clear();
   }
 
-  #created(startOffset: Offset, leaderEpoch: LeaderEpoch): ShareStateValue {
+  #created({ topicId, partition }: SharePartitionKey, startOffset: Offset, leaderEpoch: LeaderEpoch): ShareStateValue {
     // The offset in the log grows, so that no earlier state of this key had the same epoch.
     const stateEpoch = this.log.endOffset % EPOCH_END;
-    return { snapshotEpoch: 0, stateEpoch, leaderEpoch, sequence: 1, startOffset, batches: [] };
+    const firstPartitionCount = partition === 0 ? this.#context.partitionCount(topicId) : undefined;
+    return { snapshotEpoch: 0, stateEpoch, leaderEpoch, sequence: 1, startOffset, batches: [], firstPartitionCount };
   }
 
   #write(key: SharePartitionKey, change: ShareStateChange | RateRecord | 'deletion'): Promise<ErrorCode | undefined> {

@@ -35,6 +35,8 @@ export interface ShareStateValue extends Writer, StoredRecords {
   readonly isMirrored?: true;
   /** Of a snapshot: the latest epochs in the log of the leader that opened the state, with its own. */
   readonly epochs?: readonly ShareEpochStart[] | undefined;
+  /** Of a snapshot of partition 0: the partitions that the topic had when the state was created. */
+  readonly firstPartitionCount?: number | undefined;
 }
 
 /** A record to append. */
@@ -59,7 +61,13 @@ export class ShareState {
   /** The whole state. It is computed here, so that a small change does not copy a large state. */
   get value(): ShareStateValue {
     const fates = mergedFates(this.#snapshot.fates, this.#update.fates);
-    return { ...this.#update, fates, batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset) };
+    const { firstPartitionCount } = this.#snapshot;
+    return {
+      ...this.#update,
+      firstPartitionCount,
+      fates,
+      batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset),
+    };
   }
 
   /** Returns the error for a writer that another one has replaced. */
@@ -80,7 +88,7 @@ export class ShareState {
     { startOffset, batches, totals = this.#update.totals, fates }: StoredRecords,
     opened?: readonly ShareEpochStart[],
   ): ShareStateChange {
-    const { snapshotEpoch } = this.#snapshot;
+    const { snapshotEpoch, firstPartitionCount } = this.#snapshot;
     const { stateEpoch, leaderEpoch, sequence } = writer;
     const value = {
       stateEpoch,
@@ -113,6 +121,7 @@ export class ShareState {
         ...value,
         snapshotEpoch: (snapshotEpoch + 1) % SNAPSHOT_EPOCH_END,
         batches: all,
+        firstPartitionCount,
         epochs,
         fates: mergedFates(this.#snapshot.fates, value.fates),
       },

@@ -16,6 +16,8 @@ export interface ShareGroupConfig {
   readonly deliveriesMax: number;
   readonly locksMax: number;
   readonly offsetReset: 'latest' | 'earliest' | { readonly agoMs: number };
+  /** Whether the group sets `offsetReset` itself. */
+  readonly hasOwnOffsetReset: boolean;
   readonly allowsRenewals: boolean;
   readonly isCommittedOnly: boolean;
   /** Empty: none. */
@@ -36,6 +38,8 @@ export function shareGroupConfig(image: ClusterImage, groupId: string): ShareGro
     deliveriesMax: integerValue(value('share.delivery.count.limit')),
     locksMax: integerValue(value('share.partition.max.record.locks')),
     offsetReset: present(offsetResetOf(value(OFFSET_RESET)), `a valid ${OFFSET_RESET}`),
+    hasOwnOffsetReset:
+      image.configs.get(configResourceKey({ type: 'group', name: groupId }))?.values.has(OFFSET_RESET) === true,
     allowsRenewals: value('share.renew.acknowledge.enable') === 'true',
     isCommittedOnly: value('share.isolation.level') === 'read_committed',
     deadLetterTopic: value(DEAD_LETTER_TOPIC),

@@ -78,8 +78,6 @@ export interface TopicConfig {
   readonly queues: readonly DeclaredQueue[];
   /** Whether the topic has or had a queue with a stored declaration. It then refuses the jobs of unknown queues. */
   readonly hasDeclarations: boolean;
-  /** Limit of the unfinished jobs of a declared queue in one partition. */
-  readonly queueBytesMax: number;
   /** Time for which a job's id makes later jobs with this id duplicates. */
   readonly jobIdWindowMs: number;
 }
@@ -144,7 +142,6 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     queueGroups: listValue(topicConfigValue(image, topic, 'queue.groups')),
     queues: resolveQueues(image, topic),
     hasDeclarations: queueRecordsOf(image, topic).length > 0,
-    queueBytesMax: number('queue.max.bytes'),
     jobIdWindowMs: number('queue.id.window.ms'),
     schemaRules: schemaRulesOf((name) => topicConfigValue(image, topic, name)),
   };

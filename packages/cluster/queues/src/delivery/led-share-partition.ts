@@ -5,6 +5,7 @@ import type { Partition, PartitionLeader, PartitionReader, TurnTask } from '../b
 import { DeadLetterWriter } from '../dead-letters/dead-letter-writer.ts';
 import type { Claimant } from '../runs/record-state.ts';
 import { alterJob, type JobOutcome } from '../state/job-actions.ts';
+import type { PurgedRange } from '../state/purge.ts';
 import {
   type Acknowledgement,
   type JobAction,
@@ -36,6 +37,9 @@ const CLAIM_ERRORS = { ended: 'DUPLICATE_SEQUENCE_NUMBER', refused: 'INVALID_REC
 
 type Answer = ErrorCode | Promise<ErrorCode | undefined>;
 
+/** Steps of a purge in one request. Each may read the log, and handles up to about a thousand delayed records. */
+const PURGE_STEPS_MAX = 64;
+
 export class LedSharePartition implements PartitionReader, TurnTask {
   queued = false;
   readonly key: SharePartitionKey;
@@ -59,7 +63,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #state: SharePartition | undefined;
   /** The group's parsed configs, and the configs of the metadata from which they were parsed. */
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
-  /** Number of calls of {@link alter} that have not ended. */
+  /** Number of calls of {@link alter} and {@link purge} that have not ended. */
   #alterations = 0;
   /** Number of claims that are not decided. */
   #undecided = 0;
@@ -241,19 +245,40 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   /** Cancels a job or makes it due. Resolves when that is stored. @throws RequestError */
   async alter(offset: Offset, action: JobAction): Promise<JobOutcome> {
+    const outcome = await this.#alterUpTo(offset, () => this.#readAndAlter(offset, action));
+    return outcome ?? { outcome: 'unknown', mayHaveStarted: false };
+  }
+
+  /** Cancels the waiting jobs in a first part of the range. Resolves with its end when that is stored. @throws RequestError */
+  async purge({ first, end }: PurgedRange): Promise<Offset> {
+    const reached = await this.#alterUpTo(end - 1, async () => {
+      let from = first;
+      for (let steps = 0; from < end && steps < PURGE_STEPS_MAX; steps++) {
+        const { next, unread } = this.#currentState().purge({ first: from, end });
+        if (unread !== undefined) await this.#reader.readIntoState(this.#currentState(), unread);
+        from = next;
+      }
+      return from;
+    });
+    if (reached !== undefined) return reached;
+    throw new RequestError('OFFSET_OUT_OF_RANGE', `the partition ends before offset ${end}; begin the purge again`);
+  }
+
+  /** Makes and stores a change of the jobs up to this one. Returns undefined if the log ends before it. @throws RequestError */
+  async #alterUpTo<T>(offset: Offset, change: () => Promise<T>): Promise<T | undefined> {
     this.#alterations++;
     try {
       const denial = this.#hasEnded ? undefined : await this.opened();
       if (denial !== undefined) throw new RequestError(denial.code, denial.message);
       this.#currentState();
-      if (offset >= this.partition.log.endOffset) return { outcome: 'unknown', mayHaveStarted: false };
+      if (offset >= this.partition.log.endOffset) return undefined;
       if (offset >= this.#reader.end)
         throw new RequestError(
           'OFFSET_NOT_AVAILABLE',
           'the job is not replicated yet, or waits behind an open transaction; try again',
         );
       // Jobs are changed one at a time, because a change may make the state forget what was read for another job.
-      const outcome = await this.#alterationQueue.run(this, () => this.#readAndAlter(offset, action));
+      const outcome = await this.#alterationQueue.run(this, change);
       // This write is needed even if nothing has changed: the outcome may depend on an unsaved change, and this leader may
       // be deposed.
       await this.confirm();

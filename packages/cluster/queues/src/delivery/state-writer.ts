@@ -197,6 +197,10 @@ export class StateWriter {
     const { history, highWatermark } = this.#owner.partition;
     if (this.#isDeclared)
       return Math.max(history.knownStart(), queueStart(this.#owner.partition, this.#owner.key.groupId).offset);
+    // All records of an added partition are newer than the group, so the default must skip none.
+    const skipsByDefault = this.#start === undefined && !this.#owner.config.hasOwnOffsetReset && this.#firstEnd > 0;
+    if (skipsByDefault && (await this.#context.broker.states.isAddedPartition(this.#owner.key)))
+      return history.knownStart();
     if (offsetReset === 'earliest') return history.knownStart();
     if (offsetReset === 'latest') return Math.min(this.#firstEnd, highWatermark);
     const sinceMs = Math.max(0, this.#context.broker.clock.wallMs() - offsetReset.agoMs);

@@ -118,8 +118,11 @@ export class KeyOrder {
   /** Frees the records whose predecessors have ended with this change or an earlier one. */
   stored(change: number): void {
     const ended: Offset[] = [];
-    for (const each of this.#unsaved)
-      if (each.change <= change) for (let offset = each.first; offset < each.end; offset++) ended.push(offset);
+    for (const { first, end } of this.#unsaved.filter((each) => each.change <= change)) {
+      // A purge can finish far more records than there are links.
+      if (end - first <= this.#links.size) for (let offset = first; offset < end; offset++) ended.push(offset);
+      else for (const offset of this.#links.keys()) if (first <= offset && offset < end) ended.push(offset);
+    }
     this.#unsaved = this.#unsaved.filter((each) => each.change > change);
     this.#unsavedWithoutKeys = this.#unsavedWithoutKeys.filter((each) => each.change > change);
     this.#remove(ended);

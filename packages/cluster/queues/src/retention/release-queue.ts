@@ -2,7 +2,6 @@ import { type ErrorCode, errorCodeFromNumber, NO_ERROR, RequestError } from '@mo
 import { allowsQueueRecords, type TopicImage, topicByName, topicsOfQueue } from '@moldau/metadata';
 import { AlterConfigsRequest, ConfigChange, ControllerService } from '@moldau/proto';
 import type { BrokerView } from '../broker-view.ts';
-import { topicEnds } from '../state/declared-queues.ts';
 
 /** Ends the declaration of a group that is being deleted. Returns GROUP_ID_NOT_FOUND if no topic lists it. */
 export async function releaseQueue(broker: BrokerView, name: string): Promise<ErrorCode | undefined> {
@@ -12,7 +11,7 @@ export async function releaseQueue(broker: BrokerView, name: string): Promise<Er
   try {
     if (!allowsQueueRecords(image.features)) return await unlist(broker, name, topics);
     for (const topic of topics) {
-      const ends = await topicEnds(broker.states, topic);
+      const ends = await broker.states.queueEnds(topic);
       await broker.changeMetadata(ControllerService.deleteQueue, { name, topicId: topic.topicId, ends });
     }
     return undefined;

@@ -1,7 +1,6 @@
-import { type Offset, RequestError } from '@moldau/base';
-import type { SharePartitionKey, ShareStateClient, StoredRecords } from '@moldau/coordinators';
-import { type ClusterImage, type TopicImage, topicByName, topicConfig } from '@moldau/metadata';
-import type { QueueStart } from '@moldau/proto';
+import type { Offset } from '@moldau/base';
+import type { SharePartitionKey, StoredRecords } from '@moldau/coordinators';
+import { type ClusterImage, topicByName, topicConfig } from '@moldau/metadata';
 import type { Partition } from '../broker-view.ts';
 
 /** Stands for the state of a queue that has none yet. */
@@ -32,15 +31,4 @@ export function queueStart(
   if (start === undefined) return { offset: 0, historyEnd: 0 };
   const keptEnd = log.epochs.endOffsetFor(start.leaderEpoch)?.endOffset ?? log.endOffset;
   return { offset: Math.min(start.offset, keptEnd), historyEnd: Math.min(start.historyEnd, keptEnd) };
-}
-
-/** Returns the starts of a queue that begins at the present end of a topic. @throws RequestError */
-export async function topicEnds(states: ShareStateClient, { name, partitions }: TopicImage): Promise<QueueStart[]> {
-  const ends = await states.highWatermarks(partitions);
-  return partitions.map((state) => {
-    const offset = ends.get(state);
-    if (offset !== undefined) return { offset, historyEnd: offset, leaderEpoch: state.leaderEpoch };
-    const message = `the leader of partition ${state.partition} of ${name} has not told its end; try again`;
-    throw new RequestError('LEADER_NOT_AVAILABLE', message);
-  });
 }

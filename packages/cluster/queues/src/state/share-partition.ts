@@ -33,6 +33,7 @@ import { type UnfinishedRecords, unfinishedIn } from '../runs/unfinished-records
 import { listUnread } from '../runs/unread-lists.ts';
 import { hasOffset } from '../runs/waiting-records.ts';
 import { JobFates } from './job-fates.ts';
+import { type PurgedRange, type PurgeStep, purgeStep } from './purge.ts';
 import type { QueueTally } from './queue-tally.ts';
 import { type AcquiredRecords, RecordLocks, type ShareNow } from './record-locks.ts';
 
@@ -455,6 +456,22 @@ export class SharePartition {
     this.#archiveDeleted(first, offset);
     this.#order?.logStartsAt(offset);
     this.#advance();
+  }
+
+  /** Cancels the waiting records in the first run of a range. */
+  purge({ first: from, end }: PurgedRange): Pick<PurgeStep, 'next' | 'unread'> {
+    const first = Math.max(from, this.startOffset);
+    if (first >= end) return { next: end };
+    this.#runs.append(end, UNREAD);
+    const change = ++this.#change;
+    const step = purgeStep(present(this.#runs.at(first), 'a run at each offset'), { first, end }, change);
+    for (const range of step.cancelled) {
+      this.fates.add('cancelled', { ...range, change });
+      this.#order?.finished({ ...range, change });
+    }
+    if (step.runs.length > 0) this.#runs.set(step.runs);
+    this.#advance();
+    return step;
   }
 
   /** Returns the first records that must be copied to the dead-letter topic. */

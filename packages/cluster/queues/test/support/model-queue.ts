@@ -52,6 +52,14 @@ export class Queue {
     return alterJob(this.leader, { offset, action, deliveredUntilMs: -1 }).outcome;
   }
 
+  purge(end: number): void {
+    for (let first = 0; first < end; ) {
+      const { next, unread } = this.leader.purge({ first, end });
+      if (unread !== undefined) this.#read(unread.first);
+      first = next;
+    }
+  }
+
   /** Reads the batch of a record, and returns its end. */
   #read(first: number): number {
     const base = first - (first % this.#batchSize);

@@ -11093,6 +11093,98 @@ export const AlterJobRequest: MessageCodec<AlterJobRequest> = messageCodec<Alter
   },
 });
 
+export interface PurgeJobsRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partition: number;
+  readonly fromOffset: number;
+  /** The client fixes it once, so that a retry cancels no later jobs. */
+  readonly endOffset: number;
+}
+export const PurgeJobsRequest: MessageCodec<PurgeJobsRequest> = messageCodec<PurgeJobsRequest>({
+  empty: () => ({ groupId: '', topicId: '', partition: 0, fromOffset: 0, endOffset: 0 }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+    if (m.fromOffset !== 0) int64Write(w.uint32(32), m.fromOffset);
+    if (m.endOffset !== 0) int64Write(w.uint32(40), m.endOffset);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    let partition: number = 0;
+    let fromOffset: number = 0;
+    let endOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        case 32:
+          fromOffset = int64Read(r);
+          break;
+        case 40:
+          endOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partition, fromOffset, endOffset };
+  },
+});
+
+export interface PurgeJobsResponse {
+  readonly errorCode: number;
+  readonly message: string;
+  readonly currentLeader: CurrentLeader | undefined;
+  /** Where the next request continues; end_offset when the range is done. */
+  readonly nextOffset: number;
+}
+export const PurgeJobsResponse: MessageCodec<PurgeJobsResponse> = messageCodec<PurgeJobsResponse>({
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, nextOffset: 0 }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
+    if (m.nextOffset !== 0) int64Write(w.uint32(32), m.nextOffset);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let message: string = '';
+    let currentLeader: CurrentLeader | undefined = undefined;
+    let nextOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 26:
+          currentLeader = readNested(r, CurrentLeader);
+          break;
+        case 32:
+          nextOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, message, currentLeader, nextOffset };
+  },
+});
+
 export interface AlterJobResponse {
   readonly errorCode: number;
   readonly message: string;
@@ -11454,6 +11546,8 @@ export const ShareApiService: {
   readonly listJobs: UnaryMethod<ListJobsRequest, ListJobsResponse>;
   /** Cancels a record that no member has, or ends its delay. The leader of the partition answers when that is stored. */
   readonly alterJob: UnaryMethod<AlterJobRequest, AlterJobResponse>;
+  /** Cancels the records of a range that no member has, or a first part of them. The leader answers when that is stored. */
+  readonly purgeJobs: UnaryMethod<PurgeJobsRequest, PurgeJobsResponse>;
 } = {
   share: { kind: 'stream', path: '/moldau.api.v1.ShareApi/Share', request: ShareRequest, response: ShareResponse },
   listShareStarts: { kind: 'unary', path: '/moldau.api.v1.ShareApi/ListShareStarts', request: ListShareStartsRequest, response: ListShareStartsResponse },
@@ -11462,4 +11556,5 @@ export const ShareApiService: {
   describeQueues: { kind: 'unary', path: '/moldau.api.v1.ShareApi/DescribeQueues', request: DescribeQueuesRequest, response: DescribeQueuesResponse },
   listJobs: { kind: 'unary', path: '/moldau.api.v1.ShareApi/ListJobs', request: ListJobsRequest, response: ListJobsResponse },
   alterJob: { kind: 'unary', path: '/moldau.api.v1.ShareApi/AlterJob', request: AlterJobRequest, response: AlterJobResponse },
+  purgeJobs: { kind: 'unary', path: '/moldau.api.v1.ShareApi/PurgeJobs', request: PurgeJobsRequest, response: PurgeJobsResponse },
 };

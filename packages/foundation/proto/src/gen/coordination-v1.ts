@@ -4,6 +4,7 @@ import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeN
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, EndTransactionRequest, EndTransactionResponse, InitProducerIdRequest, InitProducerIdResponse, MirrorQueueRequest, MirrorQueueResponse, MissingBroker, ProduceItem, QueueCounts, SendReportsRequest, SendReportsResponse, UncheckedPart } from './api-v1.ts';
+import { QueueStart } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -1172,9 +1173,11 @@ export interface OpenShareStateResponse {
   readonly batches: readonly ShareStateBatch[];
   readonly totals: ShareTotals | undefined;
   readonly fates: ShareFates | undefined;
+  /** Of partition 0: the partitions that the topic had when the state was created; 0 if that is not known. */
+  readonly firstPartitionCount: number;
 }
 export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = messageCodec<OpenShareStateResponse>({
-  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined }),
+  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined, firstPartitionCount: 0 }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.stateEpoch !== 0) w.uint32(16).int32(m.stateEpoch);
@@ -1183,6 +1186,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     for (const item of m.batches) writeNested(w, 42, ShareStateBatch, item);
     if (m.totals !== undefined) writeNested(w, 50, ShareTotals, m.totals);
     if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
+    if (m.firstPartitionCount !== 0) w.uint32(72).int32(m.firstPartitionCount);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -1192,6 +1196,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     const batches: ShareStateBatch[] = [];
     let totals: ShareTotals | undefined = undefined;
     let fates: ShareFates | undefined = undefined;
+    let firstPartitionCount: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1216,11 +1221,14 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
         case 98:
           fates = readNested(r, ShareFates);
           break;
+        case 72:
+          firstPartitionCount = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, fates };
+    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, fates, firstPartitionCount };
   },
 });
 
@@ -2157,6 +2165,68 @@ export const InspectLettersResponse: MessageCodec<InspectLettersResponse> = mess
   },
 });
 
+export interface ListQueueEndsRequest {
+  readonly topicId: string;
+  readonly partitions: readonly number[];
+}
+export const ListQueueEndsRequest: MessageCodec<ListQueueEndsRequest> = messageCodec<ListQueueEndsRequest>({
+  empty: () => ({ topicId: '', partitions: [] }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partitions.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.partitions) w.int32(item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let topicId: string = '';
+    const partitions: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partitions.push(r.int32());
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) partitions.push(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partitions };
+  },
+});
+
+export interface ListQueueEndsResponse {
+  /** The high watermarks, in the order of the partitions. */
+  readonly ends: readonly QueueStart[];
+}
+export const ListQueueEndsResponse: MessageCodec<ListQueueEndsResponse> = messageCodec<ListQueueEndsResponse>({
+  empty: () => ({ ends: [] }),
+  write(w, m) {
+    for (const item of m.ends) writeNested(w, 10, QueueStart, item);
+  },
+  read(r, end) {
+    const ends: QueueStart[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          ends.push(readNested(r, QueueStart));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { ends };
+  },
+});
+
 export interface RecordedEvent {
   readonly event: ClusterEvent | undefined;
   /** Of two copies of an event, the one with the higher revision counts. */
@@ -2829,6 +2899,8 @@ export const ShareCoordinationService: {
   readonly countShareRecords: UnaryMethod<CountShareRecordsRequest, QueueCounts>;
   /** Sent by the leader of a queue's partition to a leader of its dead-letter topic. Changes nothing. */
   readonly inspectLetters: UnaryMethod<InspectLettersRequest, InspectLettersResponse>;
+  /** Sent to the leader of the partitions when a queue is declared or deleted. Changes nothing. */
+  readonly listQueueEnds: UnaryMethod<ListQueueEndsRequest, ListQueueEndsResponse>;
   /** Passes MirrorQueue on to the coordinator. The broker that calls has authorized the client. */
   readonly mirrorShareState: UnaryMethod<MirrorQueueRequest, MirrorQueueResponse>;
   /** Sent by the leader of a partition to the leader of partition 0, which keeps the `share.rate.limit` of the topic. */
@@ -2843,6 +2915,7 @@ export const ShareCoordinationService: {
   listShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListShareStates', request: ListShareStatesRequest, response: ListShareStatesResponse },
   countShareRecords: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/CountShareRecords', request: CountShareRecordsRequest, response: QueueCounts },
   inspectLetters: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/InspectLetters', request: InspectLettersRequest, response: InspectLettersResponse },
+  listQueueEnds: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListQueueEnds', request: ListQueueEndsRequest, response: ListQueueEndsResponse },
   mirrorShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/MirrorShareState', request: MirrorQueueRequest, response: MirrorQueueResponse },
   takePermits: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/TakePermits', request: TakePermitsRequest, response: TakePermitsResponse },
   storeRateWindow: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/StoreRateWindow', request: StoreRateWindowRequest, response: StoreRateWindowResponse },

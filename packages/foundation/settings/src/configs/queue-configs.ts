@@ -16,7 +16,7 @@ export const QUEUE_TOPIC_CONFIGS: readonly ConfigDefinition[] = [
     name: 'queue.groups',
     type: { kind: 'list' },
     defaultValue: '',
-    doc: 'The share groups that are declared queues of the topic. Retention deletes no record that one of them has not finished.',
+    doc: 'The share groups that are declared queues of the topic. Retention deletes no record that one of them has not finished. moldau queue delete removes one.',
   }),
   queueConfig('topic', {
     name: 'queue.max.bytes',

@@ -122,7 +122,7 @@ import { describeEvents } from './monitoring/timeline-admin.ts';
 import type { EventFilter, EventPage } from './monitoring/timeline-types.ts';
 import { describeStorage, describeTopicUsage, describeTraffic } from './monitoring/usage-admin.ts';
 import type { ClusterTraffic, StorageDescription, TopicUsage } from './monitoring/usage-types.ts';
-import { alterJob, describeJob, JOB_FILTER_OPTIONS, listJobs } from './queues/job-admin.ts';
+import { alterJob, describeJob, JOB_FILTER_OPTIONS, listJobs, purgeQueue } from './queues/job-admin.ts';
 import type { JobChange, JobFate, JobFilter, JobName, JobPage } from './queues/job-types.ts';
 import { describeQueues } from './queues/queue-admin.ts';
 import { DECLARATION_OPTIONS, declarationOf, declareQueue, storedQueues } from './queues/queue-declarations.ts';
@@ -902,6 +902,18 @@ export class Admin {
     checkObject('job', job);
     this.#checkChange('cancelJob', options, CALL_OPTIONS);
     return await alterJob(this.#source, job, 'cancel', callOptions(options));
+  }
+
+  /**
+   * Cancels all waiting and delayed jobs that a queue has at the call. Running jobs go on, with their retries. After an error
+   * some jobs may be cancelled.
+   *
+   * @throws MoldauError as {@link cancelJob} does
+   */
+  async purgeQueue(queue: Pick<JobName, 'group' | 'topic'>, options: AdminOptions = {}): Promise<void> {
+    checkObject('queue', queue);
+    this.#checkChange('purgeQueue', options, CALL_OPTIONS);
+    await purgeQueue(this.#source, queue, callOptions(options));
   }
 
   /** Ends the delay of a job. A pause and a rate limit still apply. @throws MoldauError as {@link cancelJob} does */

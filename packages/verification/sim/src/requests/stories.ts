@@ -117,6 +117,9 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
   [shareGroup, config('group', 'share.rate.limit', '5'), 'Api/AlterConfigs', 'ShareApi/StartShare', ...SHARE_STREAM,
     'ShareCoordination/ReadShareState', 'ShareApi/ListJobs', 'ShareApi/FindJob', 'ShareApi/AlterJob',
     'ShareCoordination/InspectLetters', 'ShareCoordination/TakePermits', 'ShareCoordination/StoreRateWindow', undo, 'Api/AlterConfigs'],
+  [ownTopic, everywhere('CreateTopics'), 20, shareGroup, 'ShareCoordination/ListQueueEnds', 'QueueApi/DeclareQueue',
+    'Controller/StoreQueue', PRODUCE, 'QueueApi/DescribeDeclarations', 'ShareApi/PurgeJobs', 'Controller/DeleteQueue',
+    everywhere('DeleteTopics')],
 ];
 
 const VOTER_CHANGE: readonly Step[] = [

@@ -123,6 +123,11 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
   'WriteShareState.sequence': (f) => f.stateSequence + 1,
   'ListJobs.limit TakePermits.wanted': either(1, 10),
   'ListJobs.fromOffset AlterJob.offset': () => 0,
+  'DeclareQueue.name StoreQueue.name DeleteQueue.name': (f) => f.groupId,
+  'DeclareQueue.copy StoreQueue.copy rules.deadLetterTopic': () => null,
+  'rules.deliveries rules.rateLimit rules.rateWindowMs rules.idWindowMs rules.maxFailed rules.fateWindowMs': () =>
+    1_000,
+  'PurgeJobs.fromOffset': () => 0,
   'FindJob.id': () => 'job',
   'MirrorQueue.state MirrorShareState.state': ({ groupId }) =>
     KeptShareState.encode(KeptShareState.create({ groupId: `${groupId}-mirrored` })),

@@ -40,6 +40,7 @@ export const PERMISSIONS = {
   listJobs: { operation: 'describe', on: 'group' },
   cancelJob: { operation: 'read', on: 'group' },
   runJob: { operation: 'read', on: 'group' },
+  purgeQueue: { operation: 'read', on: 'group' },
   declareQueue: { operation: 'alter-configs', on: 'group' },
   deleteGroupOffsets: { operation: 'delete', on: 'group' },
   describeGroupConfigs: { operation: 'describe-configs', on: 'group' },

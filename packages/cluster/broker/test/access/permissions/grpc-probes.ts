@@ -332,6 +332,11 @@ export const GRPC_PROBES: readonly Probe[] = [
     { gets: 'GROUP_ID_NOT_FOUND' },
   ],
   [
+    'PurgeJobs',
+    ({ world, topicId, groupId }) => world.call(ShareApiService.purgeJobs, { groupId, topicId }),
+    { gets: 'GROUP_ID_NOT_FOUND' },
+  ],
+  [
     'StartShare',
     ({ world, topicId, groupId }) => world.call(ShareApiService.startShare, { groupId, topicId, partitions: [0] }),
   ],

@@ -12,6 +12,7 @@ import {
 import {
   type AlterJobResponse,
   type ListJobsResponse,
+  type PurgeJobsResponse,
   ShareApiService,
   type ListedJob as WireJob,
 } from '@moldau/proto';
@@ -22,6 +23,7 @@ import type { CallOptions } from '../../core/cluster/broker-calls.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { formOfJobId, searchJobs } from '../../core/cluster/job-ids.ts';
 import { askLeaders } from '../../core/cluster/leader-calls.ts';
+import { LATEST, listOffsets } from '../../core/cluster/list-offsets.ts';
 import { recordBytesMax } from '../../core/records/record.ts';
 import type { JobChange, JobFate, JobFilter, JobName, JobPage, ListedJob } from './job-types.ts';
 
@@ -144,6 +146,27 @@ function knownState<State extends string>(state: State | 'unspecified'): State {
   throw new MoldauError('UNSUPPORTED_VERSION', 'a job has a state that this client does not know: upgrade the client');
 }
 
+/** Cancels the jobs that the topic has now, and that no worker has. */
+export async function purgeQueue(
+  source: ClientParts,
+  { group, topic }: Pick<JobName, 'group' | 'topic'>,
+  options: CallOptions,
+): Promise<void> {
+  for (const [name, given] of Object.entries({ group, topic })) checkText(name, given);
+  const remaining = countDown(source, options);
+  const { topicId, partitionCount: length } = await source.metadata.awaitTopic(topic, options);
+  const queries = Array.from({ length }, (_, partition) => ({ topic, partition, timestamp: LATEST }));
+  const ends = await listOffsets(source, queries, remaining());
+  const purges = ends.map(async ({ offset: endOffset }, partition) => {
+    let fromOffset = 0;
+    do {
+      const request = { groupId: group, topicId, partition, fromOffset, endOffset };
+      fromOffset = (await askLeader(source, topic, ShareApiService.purgeJobs, request, remaining())).nextOffset;
+    } while (fromOffset < endOffset);
+  });
+  await Promise.all(purges);
+}
+
 /** Returns a function that gives the options with the time that is left. */
 function countDown({ ports: { clock } }: ClientParts, { timeoutMs, signal }: CallOptions): () => CallOptions {
   const deadlineMs = clock.nowMs() + timeoutMs;
@@ -152,7 +175,7 @@ function countDown({ ports: { clock } }: ClientParts, { timeoutMs, signal }: Cal
 
 async function askLeader<
   Request extends { readonly partition: number },
-  Response extends ListJobsResponse | AlterJobResponse,
+  Response extends ListJobsResponse | PurgeJobsResponse | AlterJobResponse,
 >(
   source: ClientParts,
   topic: string,

@@ -102,6 +102,11 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     return await (await this.#admin(options)).cancelJob({ ...this.#names, id }, options);
   }
 
+  /** Cancels all waiting and delayed jobs. Running jobs go on. @throws MoldauError like `admin.purgeQueue` */
+  async purge(options: AdminOptions = {}): Promise<void> {
+    await (await this.#admin(options)).purgeQueue(this.#names, options);
+  }
+
   /** Ends the delay or the backoff of a job. @throws MoldauError like `admin.runJob` */
   async runNow(id: string, options: AdminOptions = {}): Promise<JobChange> {
     return await (await this.#admin(options)).runJob({ ...this.#names, id }, options);

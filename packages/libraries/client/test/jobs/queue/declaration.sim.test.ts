@@ -1,5 +1,5 @@
 import type { LogFields, Logger, Ports } from '@moldau/base';
-import { bootstrapBrokers, GroupWorld, sleep } from '@moldau/sim';
+import { bootstrapBrokers, bootstrapKafka, GroupWorld, sleep } from '@moldau/sim';
 import { beforeAll, expect, test } from 'vitest';
 import { Client, type DeclaredQueue, defineQueue, defineTopic, string } from '../../../src/index.ts';
 import { codeOf } from '../../support/outcomes.ts';
@@ -82,4 +82,44 @@ test('queue declaration: the old version of a program obeys the new one, and say
     ]);
     await client.ensureQueue(old, { force: true });
     expect(await client.admin().queueDeclarations(['versions'])).toEqual([old.declaration]);
+  }));
+
+test('queue purge: its own waiting jobs are cancelled and free their ids, and a running one goes on', () =>
+  world.asAdmin(async (client, ports) => {
+    const topic = defineTopic('flooded', { value, partitions: 2 });
+    const [declared, neighbour] = [defineQueue('purged', { topic, orderBy: 'key' }), defineQueue('beside', { topic })];
+    const queue = client.queue(declared);
+    const ended: string[] = [];
+    await client.ensureQueue(neighbour);
+    await client.worker(declared, { concurrency: 5 }, (job) => sleep(ports, 3000).then(() => ended.push(job.value)))
+      .ready;
+    for (const text of ['running', 'held']) await client.producer().send(topic, { key: 'k', value: text });
+    await queue.send('delayed', { id: 'd', delay: '4s' });
+    await sleep(ports, 1000);
+    await queue.purge();
+    expect(await queue.counts()).toMatchObject({ waiting: 0, delayed: 0, running: 1 });
+    expect(await queue.job('d')).toMatchObject({ state: 'cancelled' });
+    expect(await queue.send('again', { id: 'd' })).toMatchObject({ duplicate: false });
+    await sleep(ports, 7000);
+    expect([ended, await work(ports, neighbour)]).toEqual([
+      ['running', 'again'],
+      ['held', 'running'],
+    ]);
+  }));
+
+test('worker over Kafka: it gets the first jobs of a partition that was added after its group began', () =>
+  world.asAdmin(async (client, ports) => {
+    const got: string[] = [];
+    const read = async (group: string): Promise<void> => {
+      await using kafka = new Client(ports, { bootstrap: bootstrapKafka().map((address) => `kafka://${address}`) });
+      await kafka.worker('grown', { group, value }, (job) => got.push(`${group}: ${job.value}`)).ready;
+      await sleep(ports, 1000);
+    };
+    await client.admin().createTopics([{ name: 'grown', partitions: 2, replicationFactor: 3 }]);
+    await client.producer({ value }).send('grown', { value: 'old', partition: 1 });
+    await read('early');
+    await client.admin().createPartitions([{ name: 'grown', partitions: 3 }]);
+    await client.producer({ value }).send('grown', { value: 'added', partition: 2 });
+    for (const group of ['early', 'late']) await read(group);
+    expect(got).toEqual(['early: added']);
   }));

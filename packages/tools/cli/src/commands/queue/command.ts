@@ -30,6 +30,10 @@ export function addQueue(program: CliCommand): void {
       .description(description)
       .runs(PREVIEWS, async (context, name: string) => (await load()).pauseOrResume(context, name, verb));
   queue
+    .command('purge <queue>')
+    .description('cancel all waiting and delayed jobs; running jobs go on')
+    .runs(PREVIEWS, async (context, name: string) => (await load()).confirmAndPurge(context, name));
+  queue
     .command('delete <queue>')
     .description('delete a queue without workers, and its schedules; its topic stays')
     .runs(PREVIEWS, async (context, name: string) => (await load()).confirmAndDelete(context, name));

@@ -1,4 +1,12 @@
-import { deleteQueue, findQueue, noQueue, planQueueDeletion, topicsOf } from '@moldau/admin-plans';
+import {
+  deleteQueue,
+  findQueue,
+  noQueue,
+  planQueueDeletion,
+  planQueuePurge,
+  purgeQueue,
+  topicsOf,
+} from '@moldau/admin-plans';
 import type { QueueDescription } from '@moldau/client';
 import { silentLeaders } from '@moldau/client/parts';
 import type { Context } from '../../context.ts';
@@ -75,6 +83,20 @@ export async function confirmAndDelete(context: Context, queue: string): Promise
     items: [{ ...plan, isDeleted: isConfirmed }],
     columns: [NAME, { header: 'DELETED', value: (row) => (row.isDeleted ? 'yes' : 'no') }],
     errors: error ? [error] : [],
+  });
+}
+
+/** Says how many jobs a queue has, asks, and cancels them. */
+export async function confirmAndPurge(context: Context, queue: string): Promise<number> {
+  const admin = await context.admin();
+  const plan = await planQueuePurge(admin, queue, context.call);
+  for (const effect of plan.effects) context.note(effect);
+  const isPurged = await context.mayChange(`this cancels the jobs of queue ${queue}. This cannot be undone`);
+  if (isPurged) await purgeQueue(admin, plan, context.call);
+  return await context.show({
+    kind: 'PurgedQueueList',
+    items: [{ ...plan, isPurged }],
+    columns: [NAME, { header: 'PURGED', value: (row) => (row.isPurged ? 'yes' : 'no') }],
   });
 }
 
