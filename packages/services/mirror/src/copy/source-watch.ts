@@ -84,7 +84,7 @@ export class SourceWatch {
       const differences = await findDifferences(this.#clusters, { link, store: this.#store }, call);
       // Fails if the source has gone meanwhile. A forced failover then needs the earlier findings.
       await sourceTopics(this.#clusters.source, link, call);
-      this.#found = { ...this.#found, differences: differences.slice(0, FINDINGS_MAX) };
+      await this.#keep(link, { differences: differences.slice(0, FINDINGS_MAX) }, call);
     }
     this.#compared = { link, shape, atMs: isDue ? atMs : last.atMs };
   }
@@ -93,9 +93,6 @@ export class SourceWatch {
     if (!(await hasMirrorRepairs(this.#clusters.target, call))) return;
     const nowMs = partsOf(this.#clusters.target).ports.clock.wallMs();
     const { partitions, source, target } = await compareSides(this.#clusters, { link }, call);
-    // A topic that has moved meanwhile would seem to have no copy.
-    await this.#store.refresh(call);
-    if (!this.#store.isCurrent(link)) return;
     const since = new Map(this.findings.uncopied.map((each) => [partitionKey(each), each.sinceMs]));
     const ids = new Map(target.topics.map(({ name, topicId }) => [name, topicId]));
     const uncopied = partitions
@@ -109,6 +106,12 @@ export class SourceWatch {
         sinceMs: since.get(partitionKey(each)) ?? nowMs,
         otherTopicId: each.relation === 'unrelated' ? (ids.get(each.topic) ?? '') : '',
       }));
-    this.#found = { ...this.#found, uncopied, unlistedTopics: source?.hidden.slice(0, FINDINGS_MAX) ?? [] };
+    await this.#keep(link, { uncopied, unlistedTopics: source?.hidden.slice(0, FINDINGS_MAX) ?? [] }, call);
+  }
+
+  /** Drops findings of a link that has changed meanwhile: a topic that has moved would seem to have no copy. */
+  async #keep(link: MirrorLink, found: Partial<Findings>, call: Call): Promise<void> {
+    await this.#store.refresh(call);
+    if (this.#store.isCurrent(link)) this.#found = { ...this.#found, ...found };
   }
 }

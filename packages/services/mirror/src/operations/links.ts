@@ -6,7 +6,7 @@ import type { Call, Clusters } from '../cluster/call.ts';
 import { requireFullMirrors } from '../cluster/level.ts';
 import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
-import { configOf, listCopies, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
+import { configOf, isCopy, listCopies, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { withdrawTakeovers } from '../failover/takeover.ts';
 import { controlOf, scopeOf } from '../link/adoption.ts';
@@ -71,7 +71,13 @@ export async function createLink(
   await using store = await LinkStore.open(target, call);
   if (store.find(wanted.name) !== undefined)
     throw new MoldauError('DUPLICATE_RESOURCE', `mirror ${wanted.name} exists: delete it, or choose another name`);
-  const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
+  const existing = await targetTopics(target, link, call);
+  const stopped = existing.find((topic) => isCopy(topic, link) && configOf(topic, 'mirror.state') === 'stopped');
+  if (stopped !== undefined) {
+    const message = `topic ${stopped.name}: a failback of it has not ended. Run that again, or export its records with moldau consume and only then delete it`;
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
+  const plan = await compareTopics(clusters, link, existing, call);
   const [blocked] = plan.blocked;
   if (blocked !== undefined) throw new MoldauError('POLICY_VIOLATION', `topic ${blocked.topic}: ${blocked.message}`);
   onDifferences?.(await compareClusters(clusters, link, call));

@@ -212,6 +212,7 @@ test('failover record: an unfinished failback keeps the old source closed until 
       await east.admin.alterConfigs(UNSET);
     });
     await expect(failing).rejects.toThrow('closed here');
+    await expect(createLink(world.clusters(west, east), link, CALL)).rejects.toThrow('a failback of it has not ended');
     expect(await writable(world, 'u')).toEqual(['west']);
     expect(await openSource(east.client, { name: LINK }, CALL)).toMatchObject({ topics: ['u'], copies: ['t'] });
     expect(await writable(world)).toEqual(['east', 'west']);
