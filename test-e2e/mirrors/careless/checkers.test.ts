@@ -23,6 +23,7 @@ const write =
       partition: 0,
       offset: history.writes.length,
       atMs,
+      isTransactional: false,
       isAcknowledged: list === 'writes',
       stays,
       ...more,
@@ -31,6 +32,7 @@ const write =
 const [east, west, marker] = [write('east'), write('west'), write('east', {}, 'markers')];
 const unanswered = write('east', { isAcknowledged: false });
 const inNewTopic = write('east', { topic: 'app.new' });
+const IN_SAVED: Partial<Write> = { stays: [{ side: 'east', topic: SAVED, ...from(0) }] };
 const copy: Step = ({ writes }, atMs) =>
   writes.map(({ side, topic, stays }) => stays.push({ side: otherSide(side), topic, ...from(atMs) }));
 const save: Step = ({ writes }, atMs) =>
@@ -222,6 +224,10 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
     'a tail has its size': [
       [east, east, tail(2)],
       [east, east, tail(1)],
+    ],
+    'a saved record that a failover has aborted does not count': [
+      [write('west', { ...IN_SAVED, isTransactional: true }), write('east', IN_SAVED, 'markers'), saved(0)],
+      [write('west', { ...IN_SAVED, isTransactional: true }), write('west', IN_SAVED, 'markers'), saved(0)],
     ],
     'saved records are there': [
       [east, east, save, saved(2)],

@@ -24,6 +24,7 @@ export interface Write {
   readonly partition: number;
   readonly offset: number;
   readonly atMs: number;
+  readonly isTransactional: boolean;
   /** In a transaction: whether its commit was acknowledged. */
   isAcknowledged: boolean;
   readonly stays: Stay[];

@@ -1,4 +1,4 @@
-import { batchEndOffset, isControl, splitBatches } from '@moldau/records';
+import { batchEndOffset, isControl, isTransactional, splitBatches } from '@moldau/records';
 import type {
   MirrorWorld,
   WorldOptions,
@@ -41,14 +41,14 @@ export class Witness {
       if (frame.kind !== 'append') return endStays(stays, frame, atMs);
       const topic = this.#topicName(world, side, topicId);
       if (topic === undefined || (topic.startsWith('__') && !SAVED.test(topic))) return;
-      for (const { id, offset, isMarker } of entriesIn(frame.batches)) {
+      for (const { id, offset, isMarker, ...kind } of entriesIn(frame.batches)) {
         const value = isMarker ? `${topic.replace(SAVED, '')}/${partition}@${offset} ${id}` : id;
         const stay = { side, topic, startMs: atMs, endMs: Infinity } as const;
         stays.set(offset, stay);
         const known = this.#writes.get(value);
         known?.stays.push(stay);
         if (known !== undefined) continue;
-        const write: Write = { side, topic, partition, offset, atMs, isAcknowledged: false, stays: [stay] };
+        const write: Write = { side, topic, partition, offset, atMs, ...kind, isAcknowledged: false, stays: [stay] };
         this.#writes.set(value, write);
         this.history[isMarker ? 'markers' : 'writes'].push(write);
         this.noteRights(world);
@@ -92,12 +92,19 @@ function newestImage(world: MirrorWorld, side: Side) {
     .reduce((newest, image) => (image.offset > newest.offset ? image : newest));
 }
 
-function* entriesIn(batches: Uint8Array): Generator<{ id: string; offset: number; isMarker: boolean }> {
+function* entriesIn(
+  batches: Uint8Array,
+): Generator<{ id: string; offset: number; isMarker: boolean; isTransactional: boolean }> {
   for (const { header, position } of splitBatches(batches)) {
     const text = Buffer.from(batches.buffer, batches.byteOffset + position, header.sizeBytes).toString('latin1');
     const isMarker = isControl(header);
     const ids = isMarker ? [`${header.producerId} ${header.maxTimestamp}`] : [...new Set(text.match(VALUE))];
-    yield* ids.map((id, index) => ({ id, offset: batchEndOffset(header) - ids.length + index, isMarker }));
+    yield* ids.map((id, index) => ({
+      id,
+      offset: batchEndOffset(header) - ids.length + index,
+      isMarker,
+      isTransactional: isTransactional(header),
+    }));
   }
 }
 

@@ -92,9 +92,15 @@ function* savedCounts({ writes, markers }: History, command: Command): Generator
     };
   }
   for (const [, printed = '', topic] of command.err.matchAll(/saved (\d+) records? of .*?consume (\S+)/g)) {
-    const saved = writes.filter(({ stays }) =>
-      stays.some((stay) => stay.side === side && stay.topic === topic && overlap(stay, command)),
-    );
+    const isSaved = ({ stays }: Write): boolean =>
+      stays.some((stay) => stay.side === side && stay.topic === topic && overlap(stay, command));
+    // A forced failover aborts an open transaction, which the other cluster may still commit and acknowledge.
+    const isAborted = (write: Write): boolean =>
+      write.isTransactional &&
+      write.side !== side &&
+      markers.find((each) => isSaved(each) && each.partition === write.partition && each.offset > write.offset)
+        ?.side === side;
+    const saved = writes.filter((write) => isSaved(write) && !isAborted(write));
     const min = saved.filter(({ isAcknowledged }) => isAcknowledged).length;
     yield { command, what: `the records in ${topic}`, printed, min, max: saved.length };
   }
