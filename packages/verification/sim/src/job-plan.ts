@@ -83,6 +83,11 @@ export function jobOptions(seed: number, only?: readonly FaultKind[]): SimOption
   };
 }
 
+/** Retention waits for the fates, so a seed with retention keeps them only briefly. */
+export function fateWindowMsOf({ retentionMs }: JobPlan): number {
+  return retentionMs === Infinity ? 3_600_000 : 1_000;
+}
+
 /** Gives a mixed seed its plan for jobs, if it has the feature `queues`. */
 export function withQueues(options: SimOptions): SimOptions {
   const { seed, mix } = options;

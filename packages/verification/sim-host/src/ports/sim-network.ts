@@ -44,8 +44,6 @@ export class SimNetwork {
   readonly scheduler: Scheduler;
   readonly listeners: Map<string, SimListener> = new Map();
   readonly connections: Set<SimConnection> = new Set();
-  /** Hosts whose calls count as if they came with the certificate of a node. */
-  readonly certifiedHosts: Set<string> = new Set();
   /**
    * Called with each error of a handler that is neither a rejection nor a broken invariant. As in production, the caller
    * only learns that the handler failed. A world may treat the error as a bug.

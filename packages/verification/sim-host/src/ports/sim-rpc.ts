@@ -28,7 +28,7 @@ export class SimRpc implements Rpc {
 
   listen(options: RpcListenOptions): Promise<RpcListener> {
     const onHandlerError = (error: unknown): void => this.#network.onHandlerError(this.#end.life, error);
-    const service = { ...options, logger: this.#logger, onHandlerError, certifiedHosts: this.#network.certifiedHosts };
+    const service = { ...options, logger: this.#logger, onHandlerError };
     return listenAt(this.#network, this.#end, options.address, (peer, wire, done) =>
       acceptExchange(this.#end.life, peer, service, wire, done),
     );

@@ -26,7 +26,6 @@ type UnaryHandler = Extract<RpcHandler, { readonly handle: unknown }>;
 type StreamHandler = Extract<RpcHandler, { readonly open: unknown }>;
 
 export interface ServiceOptions extends RpcListenOptions {
-  readonly certifiedHosts: ReadonlySet<string>;
   readonly logger: Logger;
   readonly onHandlerError: (error: unknown) => void;
 }
@@ -64,9 +63,7 @@ export function acceptExchange(life: Life, peer: string, service: ServiceOptions
       const expiry = life.after(leftMs, 'timer', () => stream.close(LOGIN_EXPIRED));
       gone.addEventListener('abort', () => expiry.cancel());
     };
-    const isCertified = service.certifiedHosts.has(peer.slice(0, peer.lastIndexOf(':')));
-    const tls = isCertified ? { principal: undefined, isNode: true } : undefined;
-    const admitted = admitCall({ path, peer: call.peer, authorization, tls }, service);
+    const admitted = admitCall({ path, peer: call.peer, authorization, tls: undefined }, service);
     if (!(admitted instanceof Promise)) return serve(admitted);
     // A paused wire delivers only the loss of the caller.
     wire.pause();

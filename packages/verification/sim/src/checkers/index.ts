@@ -18,6 +18,8 @@ import { oneOwner } from './groups/one-owner.ts';
 import { sharedUntilAcknowledged } from './groups/shared-until-acknowledged.ts';
 import { staleEpochsAreRejected } from './groups/stale-epochs-are-refused.ts';
 import { cancelledStaysCancelled } from './jobs/cancelled-stays-cancelled.ts';
+import { declarationHolds } from './jobs/declaration-holds.ts';
+import { fatesAreTrue } from './jobs/fates-are-true.ts';
 import { idsLast } from './jobs/ids-last.ts';
 import { keysInOrder } from './jobs/keys-in-order.ts';
 import { noJobIsLost } from './jobs/no-job-is-lost.ts';
@@ -156,6 +158,8 @@ export const JOB_INVARIANTS: readonly Invariant[] = [
   startsPromptly,
   startsOnce,
   idsLast,
+  fatesAreTrue,
+  declarationHolds,
   takeoverFinishesJobs,
 ];
 

@@ -1,5 +1,5 @@
 import type { LeaderEpoch, Offset, PartitionId } from '@moldau/base';
-import type { JobChange } from '@moldau/client';
+import type { JobChange, JobFate } from '@moldau/client';
 import { DELIVERIES_MAX, type QueuePlan, type SchedulePlan } from '../job-plan.ts';
 
 // A *step* is a position in the list of events. Times that end in `wallMs` or come from records are Unix ms.
@@ -65,7 +65,7 @@ export interface GhostWorker {
   readonly roomSinceMs: () => number;
 }
 
-/** A time without faults, which begins with empty queues. With `restarts`, brokers and workers stop gracefully. */
+/** A time without faults, which begins with empty queues. With `restarts`, leaders and workers change. */
 export interface Calm {
   readonly kind: 'steady' | 'restarts';
   readonly step: number;
@@ -89,6 +89,7 @@ export interface Send extends JobContent {
   readonly queue: string;
   readonly wallMs: number;
   readonly dueMs: number;
+  readonly step: number;
 }
 
 /** One call of `cancel` or `runNow`. Without an answer, it may have its effect at any later time. */
@@ -117,6 +118,21 @@ export type JobEvent =
   | { readonly kind: 'altered'; readonly alteration: Alteration }
   /** A sender or a handler has seen the default id of a job, in any cluster. */
   | { readonly kind: 'identified'; readonly name: string; readonly id: string }
+  /** What the metadata says of a queue: the version of the application that has declared it, and the configs of all versions. */
+  | {
+      readonly kind: 'declared';
+      readonly queue: string;
+      readonly version: number | undefined;
+      readonly configs: readonly string[];
+    }
+  /** The answer of `queue.job`. `hasEnded`: its queue was empty before the call. */
+  | {
+      readonly kind: 'told';
+      readonly job: GhostJob;
+      readonly fate: JobFate;
+      readonly hasEnded: boolean;
+      readonly wallMs: number;
+    }
   | ({ readonly kind: 'takeover' } & Takeover)
   /** The healed cluster has had its time for all jobs, and for the ticks up to `throughMs`. */
   | { readonly kind: 'end'; readonly throughMs: number; readonly wallMs: number };
@@ -136,6 +152,7 @@ export class JobHistory {
   /** Pushes of the current event. They become deliveries after it, because it may also have replicated their jobs. */
   readonly #pushes: Push[] = [];
   idWindowMs = 0;
+  fateWindowMs = 0;
   /** Number of replicated records whose transactions have no marker yet. */
   undecidedCount = 0;
   readonly #byPlace = new Map<string, GhostJob>();
@@ -237,7 +254,7 @@ export class JobHistory {
 
   /** Returns whether the cluster may forget the job: a handler has done it, it has a dead letter, or it may be cancelled. */
   isSettled(job: GhostJob): boolean {
-    return job.hasLetter || job.attempts.some(({ state }) => state === 'done') || this.mayBeAltered(job, 'cancel');
+    return job.hasLetter || isDone(job) || this.mayBeAltered(job, 'cancel');
   }
 }
 
@@ -247,6 +264,10 @@ export function isGivenUp({ attempts, deliveries, queue }: GhostJob): boolean {
     attempts.some((attempt) => hasFailed(attempt) && attempt.count > queue.retries) ||
     deliveries.some(({ count }) => count >= DELIVERIES_MAX)
   );
+}
+
+export function isDone({ attempts }: GhostJob): boolean {
+  return attempts.some(({ state }) => state === 'done');
 }
 
 export function hasFailed({ state }: Attempt): boolean {

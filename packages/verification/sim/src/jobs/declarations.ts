@@ -2,6 +2,7 @@ import { type Codec, present } from '@moldau/base';
 import { type Client, type DeclaredQueue, type DeclaredTopic, defineQueue, defineTopic, string } from '@moldau/client';
 import type { JobHistory } from '../ghost/job-history.ts';
 import {
+  fateWindowMsOf,
   JOB_TOPIC,
   type JobPlan,
   LETTER_TOPIC,
@@ -55,6 +56,7 @@ export function declare({ options, ghost }: World, plan: JobPlan, version: Versi
       maxBytes: version * VERSION_BYTES,
       retries,
       backoff: { firstMs: 30, maxMs: 300 },
+      fateWindow: fateWindowMsOf(plan),
       idWindow: plan.idWindowMs,
       deadLetterTopic: LETTER_TOPIC,
       ...(isOrdered && { orderBy: 'key' }),

@@ -8,6 +8,7 @@ import type { Machine } from '../world/machine.ts';
 import { Topics } from '../world/topics.ts';
 import type { World } from '../world/world.ts';
 import { declare, type JobContext, setSchedule } from './declarations.ts';
+import { askForFates } from './fates.ts';
 import { kafkaMemberMachine } from './kafka-member.ts';
 import { alter, DISTANT_MS, QUEUE_CODES, senderMachine } from './sender.ts';
 import { workerMachine } from './worker.ts';
@@ -82,13 +83,16 @@ export class JobWorkload {
     for (const endMs = world.nowMs + FINISH_MS_MAX; !isOver() && world.nowMs < endMs; ) await world.runFor(LOOK_MS);
     jobs.add({ kind: 'end', throughMs, wallMs: world.wallMs });
     world.check();
-    await this.#errand('wait-for-empty-queues', async ({ client, insist }) => {
+    const ended = [...jobs.all];
+    await this.#errand('wait-for-empty-queues', async (errand) => {
+      const { client, insist } = errand;
       for (const queue of queues) {
         await insist(async () => {
           const { waiting, delayed, running } = await client.queue(queue).counts();
           return waiting + delayed + running === 0 || undefined;
         }, QUEUE_CODES);
       }
+      await askForFates(this.context, errand, ended);
     });
   }
 

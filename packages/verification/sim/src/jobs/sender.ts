@@ -1,4 +1,4 @@
-import { type Ports, randomInteger } from '@moldau/base';
+import { type Ports, present, randomInteger } from '@moldau/base';
 import type { Client, ClientErrorCode, Producer, Queue } from '@moldau/client';
 import type { SimRandom } from '@moldau/sim-host';
 import { type Alteration, type Calm, lastingName, placeId, type Send } from '../ghost/job-history.ts';
@@ -15,6 +15,8 @@ const DELAY_MS_MAX = 1_500;
 export const DISTANT_MS = 86_400_000;
 const DISTANT_SHARE = 0.04;
 const KEYLESS_SHARE = 0.15;
+/** Share of the jobs with a default id for whose fate the sender asks. */
+const ASKED_SHARE = 0.1;
 /** On a topic with two queues, the share of jobs without an id that a producer sends to both. */
 const BOTH_SHARE = 0.3;
 /** All senders draw from the same few ids. One of these is replaced at each interval. */
@@ -101,9 +103,15 @@ class Sender {
     const place = { partition: sent.partition, offset: Number(sent.offset) };
     world.ghost.jobs.add({ kind: 'answered', send, ...place, duplicate: id === undefined ? false : sent.duplicate });
     if ('id' in sent) world.ghost.jobs.identified(lastingName(declared.name, { ...place, value }), sent.id);
-    if (!random.chance(plan.alteredShare)) return;
+    const asks = 'id' in sent && id === undefined && random.chance(ASKED_SHARE);
+    if (!asks && !random.chance(plan.alteredShare)) return;
     // About when the job is due, so that the call races with its delivery.
     await sleep(ports, random.between(0, 1.2 * Math.min(dueMs - wallMs, DELAY_MS_MAX)));
+    if (asks) {
+      const fate = await queue.job(sent.id);
+      const job = present(world.ghost.jobs.at(declared.name, place), 'the job of an answered send');
+      return world.ghost.jobs.add({ kind: 'told', job, fate, hasEnded: false, wallMs: world.wallMs });
+    }
     const action = random.chance(0.6) ? 'cancel' : 'run';
     await alter(world, queue, { action, queue: declared.name, id: id ?? placeId(place) });
   }
@@ -129,7 +137,12 @@ class Sender {
     if (this.#calm !== world.ghost.jobs.calm) [this.#calm, this.#opening] = [world.ghost.jobs.calm, [...OPENING]];
     const opening = this.#opening.shift();
     const marks = opening === undefined ? this.#drawMarks() : [opening];
-    const job = { queue, wallMs, value: [`${host}.${size}`, ...marks].join(' ').padEnd(VALUE_LENGTH, '.') };
+    const job = {
+      queue,
+      wallMs,
+      step: world.ghost.jobs.now,
+      value: [`${host}.${size}`, ...marks].join(' ').padEnd(VALUE_LENGTH, '.'),
+    };
     if (opening !== undefined) return { ...job, key: `${opening}-${host}`, id: undefined, dueMs: wallMs };
     // With a key, it would hold back the later jobs of that key for the whole run.
     if (random.chance(DISTANT_SHARE))

@@ -12,7 +12,7 @@ const WORK_MS_MAX = 20;
 /** Slow handlers outlast a timeout, and some the renewal of their lock. */
 const SLOW = { share: 0.04, msMax: 1_200 };
 /** Longer than a lock. */
-const LONG_MS = 2_300;
+export const LONG_MS = 2_300;
 
 /** Creates an instance of the application: it has a worker for each queue, and sets the schedules at each start. */
 export function workerMachine(context: JobContext, host: string): Machine<Client> {

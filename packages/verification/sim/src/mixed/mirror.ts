@@ -47,7 +47,6 @@ export class Mirror {
     this.#stage = stage;
     this.#controller = node(world, 'mirror-controller', bootController);
     this.#broker = node(world, 'mirror-broker', (ports) => bootBroker(ports, world));
-    if (stage.has('acls')) world.network.certifiedHosts.add(this.#broker.host);
     const copy = (client: Client, ports: Ports): void => {
       const copier = new Copier({ source: client, target: targetClient({ world, ports }) }, LINK);
       copier.run(new LinkedAbortController()).catch((error: unknown) => world.fail(error));

@@ -157,9 +157,6 @@ export class World {
     const spares = SPARE_BROKER_IDS.slice(0, spareCount);
     for (const nodeId of options.racks?.keys() ?? [...BROKER_IDS, ...spares])
       this.brokers.set(nodeId, this.#brokerMachine(nodeId));
-    // Brokers write dead letters and ticks as clients do, and have no login.
-    if (options.mix?.includes('acls'))
-      for (const { host } of this.brokers.values()) this.network.certifiedHosts.add(host);
     this.ring.onEvent('registered', (host) => {
       for (const machine of this.brokers.values()) if (machine.host === host) this.#told.set(host, machine.lifeNumber);
     });

@@ -1,4 +1,5 @@
-import type { JobChange } from '@moldau/client';
+import { present } from '@moldau/base';
+import type { JobChange, JobFate } from '@moldau/client';
 import { Ghost } from '../../src/ghost/ghost.ts';
 import type {
   Alteration,
@@ -24,6 +25,7 @@ function story(complaint: RegExp, ...all: readonly (Step | number)[]): Story {
     all.map((_, last) => {
       const ghost = new Ghost();
       ghost.jobs.idWindowMs = 1_000;
+      ghost.jobs.fateWindowMs = 1_000;
       const past = all.slice(0, last + 1);
       for (const step of past) if (typeof step !== 'number') step(ghost.jobs);
       return observation({ ghost, nowMs: past.findLast((step) => typeof step === 'number') ?? 0 });
@@ -34,7 +36,7 @@ function story(complaint: RegExp, ...all: readonly (Step | number)[]): Story {
 const recordAt = (offset: number) => ({ partition: 0, offset, key: 'k', value: `v${offset}`, id: undefined });
 
 function sent(jobs: JobHistory, offset: number, fields: Partial<Send>): Send {
-  const send = { ...recordAt(offset), queue: 'q', wallMs: 0, dueMs: 0, ...fields };
+  const send = { ...recordAt(offset), queue: 'q', wallMs: 0, dueMs: 0, step: jobs.now, ...fields };
   jobs.sends.set(send.value, send);
   return send;
 }
@@ -123,6 +125,17 @@ function takeover(fields: Partial<Takeover>): Step {
     });
 }
 
+function declared(version: number | undefined, configs = ['share.order=key']): Step {
+  return (jobs) => jobs.add({ kind: 'declared', queue: 'q', version, configs });
+}
+
+function told(offset: number, state: JobFate['state'], { hasEnded = true, wallMs = 0, error = 'why' } = {}): Step {
+  return (jobs) => {
+    const job = present(jobs.at('q', recordAt(offset)), 'a job');
+    jobs.add({ kind: 'told', job, fate: { id: '', state, error }, hasEnded, wallMs });
+  };
+}
+
 const calm: Step = (jobs) => {
   jobs.calm = { kind: 'steady', step: jobs.now };
 };
@@ -152,6 +165,21 @@ export const JOB_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'jobs/one-job-per-id': [
     story(/repeats q @0:1/, FIRST, stored(1, { id: 'a', timeMs: 1_000 }), stored(2, { id: 'a', timeMs: 1_999 })),
     story(/repeats q @0:0/, stored(0), stored(1, { value: 'v0' })),
+    story(
+      /repeats q @0:1/,
+      FIRST,
+      altered('cancel', 0, 'changed'),
+      stored(1, { id: 'a' }),
+      altered('cancel', 1, 'running'),
+      stored(2, { id: 'a' }),
+    ),
+    story(
+      /a duplicate of/,
+      FIRST,
+      altered('cancel', 0, 'changed'),
+      answered(0, true, { id: 'a', step: 1 }),
+      answered(0, true, { id: 'a' }),
+    ),
     story(/not on its way/, stored(0, { timeMs: WALL_MS + 1 })),
     story(
       /a duplicate of/,
@@ -204,10 +232,10 @@ export const JOB_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/@0:1 comes before/, ...TWO, delivered(0, { count: 5 }), letter(0), delivered(1, { count: 4 }), letter(1)),
   ],
   'jobs/starts-promptly': [
-    story(/@0:0 has waited for 1001 ms/, calm, worker(0), stored(0), 1_000, 1_001),
-    story(/for 1501 ms/, calm, worker(Infinity), worker(0, 'other'), worker(500), stored(0), 1_500, 1_501),
-    story(/for 1001 ms/, calm, worker(0), stored(0, {}, 700), 1_700, 1_701),
-    story(/@0:1 has waited/, calm, worker(0), ...TWO, ran(0, 'failed'), 5_000, ran(0, 'done', 2), 6_000, 6_001),
+    story(/@0:0 has waited for 501 ms/, calm, worker(0), stored(0), 500, 501),
+    story(/for 1501 ms/, calm, worker(Infinity), worker(0, 'other'), worker(1_000), stored(0), 1_500, 1_501),
+    story(/for 501 ms/, calm, worker(0), stored(0, {}, 700), 1_200, 1_201),
+    story(/@0:1 has waited/, calm, worker(0), ...TWO, ran(0, 'failed'), 5_000, ran(0, 'done', 2), 5_500, 5_501),
   ],
   'jobs/starts-once': [
     story(
@@ -221,6 +249,38 @@ export const JOB_STORIES: Readonly<Record<string, readonly Story[]>> = {
       ran(1, 'done', 2),
     ),
     story(/2 \(failed\), 2/, calm, stored(0), ran(0, 'unreadable'), ran(0, 'failed', 2), ran(0, 'done', 2)),
+  ],
+  'jobs/declaration-holds': [
+    story(/version 1 after 2/, declared(1), declared(2), declared(1)),
+    story(/version undefined after 1/, declared(1), declared(undefined)),
+    story(/share.order=none/, declared(1), declared(2), declared(2, ['share.order=none'])),
+  ],
+  'jobs/fates-are-true': [
+    story(/as waiting/, stored(0), told(0, 'waiting', { hasEnded: false }), told(0, 'waiting')),
+    story(/@0:1 is reported as done/, ...TWO, ran(0, 'done'), told(0, 'done'), ran(1, 'failed', 2), told(1, 'done')),
+    story(/as failed/, stored(0), ran(0, 'failed'), told(0, 'failed')),
+    story(
+      /@0:1 is reported as cancelled/,
+      ...TWO,
+      altered('cancel', 0, 'changed'),
+      told(0, 'cancelled'),
+      told(1, 'cancelled'),
+    ),
+    story(
+      /as unknown/,
+      stored(0),
+      ran(0, 'done'),
+      told(0, 'unknown', { wallMs: 1_000 }),
+      told(0, 'unknown', { wallMs: 999 }),
+    ),
+    story(
+      /without a reason/,
+      stored(0),
+      ran(0, 'failed', 2),
+      letter(0),
+      told(0, 'failed'),
+      told(0, 'failed', { error: '' }),
+    ),
   ],
   'jobs/ids-last': [
     story(/a had the id @1, and now has @2/, identified('a', '@1'), identified('a', '@1'), identified('a', '@2')),

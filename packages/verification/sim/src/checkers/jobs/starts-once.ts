@@ -6,7 +6,7 @@ export const startsOnce: Invariant = {
   name: 'jobs/starts-once',
   // Limits of the check: only the jobs of the calm time of a mixed seed.
   sentence:
-    'Without faults, a job starts again only after its attempt has failed, and then as the next attempt. That also holds while brokers and workers restart gracefully.',
+    'Without faults, a job starts again only after its attempt has failed, and then as the next attempt. That also holds while brokers and workers restart gracefully, and within the timeout of its queue if a leader is killed or a worker blocks its event loop.',
   create() {
     const check = violationReporter(startsOnce.name);
     return eachJobEvent((event, jobs) => {

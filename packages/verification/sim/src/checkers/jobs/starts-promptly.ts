@@ -1,15 +1,15 @@
 import { getOrCreate } from '@moldau/base';
-import { type GhostJob, type JobHistory, nameOf } from '../../ghost/job-history.ts';
+import { type GhostJob, isDone, type JobHistory, nameOf } from '../../ghost/job-history.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
 
-/** It covers a change of leader, and is less than half of a long job. */
-const WAIT_MS_MAX = 1_000;
+/** It covers the 275 ms for which a new leader waits, and several round trips. */
+const WAIT_MS_MAX = 500;
 
 export const startsPromptly: Invariant = {
   name: 'jobs/starts-promptly',
   // Limits of the check: only first attempts, in the steady time of a mixed seed, and in queues without a rate limit.
   sentence:
-    'Without faults, a job that is due and has no unfinished job of its key before it does not wait for a second while a worker has room, whatever other jobs fail or take long.',
+    'Without faults, a job that is due and has no unfinished job of its key before it does not wait for half a second while a worker has room, whatever other jobs fail or take long.',
   create() {
     const check = violationReporter(startsPromptly.name);
     const readyMs = new Map<string, number>();
@@ -48,7 +48,7 @@ function waitsForWorker(job: GhostJob, jobs: JobHistory): boolean {
 /** A call that cancels several jobs with one id may have missed one that runs. */
 function hasEnded(job: GhostJob, jobs: JobHistory): boolean {
   const { hasLetter, attempts } = job;
-  return hasLetter || attempts.some(({ state }) => state === 'done') || (attempts.length === 0 && jobs.isSettled(job));
+  return hasLetter || isDone(job) || (attempts.length === 0 && jobs.isSettled(job));
 }
 
 function delayOf({ value }: GhostJob, { sends }: JobHistory): number {

@@ -1,7 +1,7 @@
 /**
  * The feature `queues`: the application of the seeds with jobs, beside all other features and actions.
  *
- *   faults and a deploy -> all jobs end -> steady load -> graceful restarts -> all jobs end -> maybe a takeover
+ *   faults and a deploy -> all jobs end -> steady load -> restarts -> all jobs end -> maybe a takeover
  *
  * Its topic is not the shared one, because its checkers know a job by its offset, which an unclean election reuses.
  */
@@ -10,7 +10,6 @@ import type { PointGhost } from '../../ghost/backup-ghost.ts';
 import { JOB_TOPIC, type JobPlan } from '../../job-plan.ts';
 import { disturbClients } from '../../jobs/client-faults.ts';
 import { JobWorkload } from '../../jobs/job-workload.ts';
-import { pick, shuffled } from '../../pick.ts';
 import { runErrand } from '../../workloads/backup/errand.ts';
 import { runUntilContent } from '../../world/guarantee.ts';
 import type { Machine } from '../../world/machine.ts';
@@ -18,12 +17,12 @@ import { partitionsOfTopic } from '../../world/topic-partitions.ts';
 import type { World } from '../../world/world.ts';
 import { type Mirror, targetClient } from '../mirror.ts';
 import type { Stage } from '../stage.ts';
+import { configToolMachine, noteDeclarations } from './declared-configs.ts';
+import { restartLeaderAndWorker } from './restarts.ts';
 import { takeOver } from './takeover.ts';
 
 /** Time in which a job can wait for too long behind a long one. */
-const STEADY_MS = 2_000;
-/** Longest load before a restart. */
-const PAUSE_MS_MAX = 600;
+const STEADY_MS = 1_800;
 /** The load before a failover. The longer ones span a copy of the queues' state. */
 const LAST_LOAD_MS = { min: 500, max: 2_500 };
 const FORCED_SHARE = 0.5;
@@ -47,6 +46,9 @@ export class DeclaredQueues {
   start(): void {
     const { world, random } = this.#stage;
     const { context, senders, workers } = this.#workload;
+    noteDeclarations(context, this.#stage.image);
+    world.watch.imageListeners.push((image) => noteDeclarations(context, image));
+    configToolMachine(context).start();
     disturbClients(world, this.#workload);
     for (const machine of [...senders, ...workers]) {
       world.scheduler.after(random.between(0, world.options.faultPhaseMs), () => {
@@ -66,23 +68,22 @@ export class DeclaredQueues {
 
   /** Lets the jobs of the faults end, and then runs the load without faults, where the checkers ask for more. */
   async runCalmly(): Promise<void> {
-    const { world, random } = this.#stage;
-    const { workers } = this.#workload;
+    const { world } = this.#stage;
     const { jobs } = world.ghost;
     await this.#finish();
     const step = jobs.now;
     world.ring.add('world', 'info', 'a calm time begins', {});
     jobs.calm = { kind: 'steady', step };
     this.#resumeLoad();
-    await world.runFor(STEADY_MS);
+    // A new leader waits for claims, and the controller may still move leaders back to their preferred replicas.
+    const epochs = (): string =>
+      partitionsOfTopic(world, JOB_TOPIC)
+        .map(({ state }) => state.leaderEpoch)
+        .join();
+    const before = epochs();
+    await world.runUntil(() => epochs() !== before, STEADY_MS);
     jobs.calm = { kind: 'restarts', step };
-    const { state } = present(pick(random, partitionsOfTopic(world, JOB_TOPIC)), 'a partition of the queues');
-    const restarted = [world.brokers.get(state.leader), pick(random, workers)].filter((each) => each !== undefined);
-    for (const machine of shuffled<Machine<unknown>>(random, restarted)) {
-      await world.runFor(random.between(0, PAUSE_MS_MAX));
-      world.ring.add(machine.host, 'info', 'a graceful restart begins', {});
-      machine.stop(() => world.startLater(machine, 0));
-    }
+    await restartLeaderAndWorker(this.#stage, this.#workload);
     await this.#finish();
     jobs.calm = undefined;
   }

@@ -12,6 +12,7 @@ const QUEUE = defineQueue('shipping', {
   topic: defineTopic(SHARED_TOPIC, { value: string() }),
   orderBy: 'key',
   retries: 100,
+  fateWindow: '1s',
   idWindow: '1s',
 });
 

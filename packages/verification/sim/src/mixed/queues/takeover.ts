@@ -2,12 +2,14 @@
 
 import { type Client, type Queue, string } from '@moldau/client';
 import { JOB_TICK } from '@moldau/records';
-import { type GhostJob, lastingName, placeId, type Takeover } from '../../ghost/job-history.ts';
+import { type GhostJob, isDone, lastingName, placeId, type Takeover } from '../../ghost/job-history.ts';
 import { valueText } from '../../ghost/replica-log.ts';
-import { JOB_TOPIC, LETTER_TOPIC } from '../../job-plan.ts';
+import { JOB_TOPIC, LETTER_TOPIC, VERSION_BYTES } from '../../job-plan.ts';
 import { declare, type JobContext } from '../../jobs/declarations.ts';
+import { askForFates } from '../../jobs/fates.ts';
 import { QUEUE_CODES } from '../../jobs/sender.ts';
 import type { Errand } from '../../workloads/backup/errand.ts';
+import { describeConfigs } from './declared-configs.ts';
 
 const CONCURRENCY = 20;
 /** After a loss, these get the offsets of lost jobs. */
@@ -20,13 +22,23 @@ interface Handover {
 }
 
 /** Sends new jobs, works until the queues are empty, and shows the checkers what has run. All handlers succeed. */
-export async function takeOver({ world, plan }: JobContext, errand: Errand, { way, settled }: Handover): Promise<void> {
+export async function takeOver(context: JobContext, errand: Errand, { way, settled }: Handover): Promise<void> {
+  const { world, plan } = context;
   const { client, insist } = errand;
   const { jobs } = world.ghost;
   const isPlanned = way === 'planned failover';
   const copied = isPlanned ? jobs.all : await insist(() => copiedJobs(client, jobs.all), ['OFFSET_OUT_OF_RANGE']);
   const names = (all: readonly GhostJob[]): string[] => all.map((job) => lastingName(job.queue.name, job));
   const due = names(copied.filter((job) => !settled.includes(job)));
+  // A worker would mend them.
+  const configs = await Promise.all(plan.queues.map((queue) => describeConfigs(client.admin(), queue)));
+  // The other ways may lose the ends of jobs.
+  if (isPlanned)
+    await askForFates(
+      context,
+      errand,
+      settled.filter((job) => isDone(job) || job.hasLetter),
+    );
   const done: string[] = [];
   for (const declared of declare(world, plan, 2).queues) {
     const queue = client.queue(declared);
@@ -46,7 +58,16 @@ export async function takeOver({ world, plan }: JobContext, errand: Errand, { wa
     for (let count = 0; count < NEW_JOBS; count++) due.push(identify(await queue.send(`new.${count}`), `new.${count}`));
     await insist(() => runDelayedJobs(queue), QUEUE_CODES);
   }
-  const isDone = ({ attempts }: GhostJob): boolean => attempts.some(({ state }) => state === 'done');
+  const stored = await client.admin().queueDeclarations([JOB_TOPIC]);
+  for (const [index, { name }] of plan.queues.entries()) {
+    const maxBytes = stored.find((each) => each.name === name)?.maxBytes;
+    jobs.add({
+      kind: 'declared',
+      queue: name,
+      version: maxBytes && maxBytes / VERSION_BYTES,
+      configs: configs[index] ?? [],
+    });
+  }
   // A forced failover copies each partition up to a moment of its own, so it may lose the last letters.
   const failed =
     way === 'forced failover'

@@ -4,7 +4,7 @@ import type { GhostJob, JobContent, JobPlace } from '../../ghost/job-history.ts'
 import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';
 import type { GhostRecord, PlacedRecord } from '../../ghost/replica-log.ts';
-import { JOB_TOPIC, type JobPlan, LETTER_TOPIC } from '../../job-plan.ts';
+import { fateWindowMsOf, JOB_TOPIC, type JobPlan, LETTER_TOPIC } from '../../job-plan.ts';
 import type { World } from '../world.ts';
 
 export function contentOf({ key, value, headers }: GhostRecord): JobContent {
@@ -31,6 +31,7 @@ export class JobGhosts {
     this.#world = world;
     this.#plan = plan;
     world.ghost.jobs.idWindowMs = plan.idWindowMs;
+    world.ghost.jobs.fateWindowMs = fateWindowMsOf(plan);
   }
 
   look(): void {
