@@ -282,12 +282,13 @@ export function isDefaultId(id: string): boolean {
   return id.startsWith('@');
 }
 
-/** Returns a name that a job has in every cluster. After a takeover, its place alone may be that of another job. */
+/** Returns a name that a job has in every cluster. After a takeover, its place alone may be that of another job, and a tick may get a new one. */
 export function lastingName(
   queue: string,
   job: JobPlace & { readonly value: string; readonly tick?: { readonly ms: number } | undefined },
 ): string {
-  return `${queue} ${placeId(job)} ${job.value.replace(/\.+$/, '')}${job.tick ? ` for ${job.tick.ms}` : ''}`;
+  if (job.tick !== undefined) return `${queue} ${job.value} for ${job.tick.ms}`;
+  return `${queue} ${placeId(job)} ${job.value.replace(/\.+$/, '')}`;
 }
 
 export function placeId({ partition, offset }: JobPlace): string {
