@@ -49,6 +49,8 @@ export type CountTimes = Pick<CountShareRecordsRequest, 'readMs' | 'sampleMs'>;
 export interface OpenedState extends Omit<Writer, 'leaderEpoch'>, StoredRecords {
   /** -1: the leader must choose it. */
   readonly startOffset: number;
+  /** Whether no leader has delivered from it, although it has a start offset. */
+  readonly isUnused?: boolean;
 }
 
 /** Sends the requests of this broker to the coordinators of share states, of which it may be one itself. */
@@ -246,11 +248,11 @@ export class ShareStateClient {
 
 function decodeState(response: OpenShareStateResponse): OpenedState {
   check(response.errorCode);
-  const { stateEpoch, sequence } = response;
+  const { stateEpoch, sequence, isUnused } = response;
   const records = decodeRecords(response);
   if (records === undefined)
     throw new RequestError('UNKNOWN_SERVER_ERROR', 'the stored state of a share group is invalid');
-  return { stateEpoch, sequence, ...records };
+  return { stateEpoch, sequence, isUnused, ...records };
 }
 
 function check(errorCode: number): void {

@@ -161,10 +161,11 @@ export class ShareStateCoordinator {
     { leaderEpoch, epochs, ...key }: OpenShareStateRequest,
   ): Promise<OpenShareStateResponse> {
     const shard = this.#shardOf(key);
+    const isUnused = typeof shard !== 'string' && shard.isUnused(key);
     const value = typeof shard === 'string' ? shard : await shard[use](key, leaderEpoch, epochs);
     if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
     const { stateEpoch, sequence, firstPartitionCount = 0 } = value;
-    return { errorCode: NO_ERROR, stateEpoch, sequence, firstPartitionCount, ...encodeRecords(value) };
+    return { errorCode: NO_ERROR, stateEpoch, sequence, firstPartitionCount, isUnused, ...encodeRecords(value) };
   }
 
   #list(groupId: string): ListShareStatesResponse {

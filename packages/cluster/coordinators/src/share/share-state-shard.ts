@@ -88,6 +88,11 @@ export class ShareStateShard extends Shard<ShardRecord> {
     return (await this.#write(key, change)) ?? { ...value, leaderEpoch, sequence };
   }
 
+  /** See {@link ShareState.isUnused}. */
+  isUnused(key: SharePartitionKey): boolean {
+    return this.#states.get(coordinatorKey(key))?.state.isUnused === true;
+  }
+
   /** Returns what {@link open} would return, as soon as that is replicated. It writes nothing. */
   async read(
     key: SharePartitionKey,

@@ -70,6 +70,11 @@ export class ShareState {
     };
   }
 
+  /** Whether no leader has written to the state since it was created or replaced. */
+  get isUnused(): boolean {
+    return this.#snapshot.snapshotEpoch === 0 && !this.#hasUpdate;
+  }
+
   /** Returns the error for a writer that another one has replaced. */
   fault({ stateEpoch, leaderEpoch, sequence }: Writer): ErrorCode | undefined {
     const last = this.#update;
@@ -134,7 +139,7 @@ export class ShareState {
    */
   truncation(writer: Writer, epochs: readonly ShareEpochStart[]): ShareStateChange | undefined {
     // A tool has set the offset, at an unknown epoch, and no leader has opened it since.
-    if (this.#snapshot.snapshotEpoch === 0 && !this.#hasUpdate) return undefined;
+    if (this.isUnused) return undefined;
     const { value } = this;
     const stored = this.#epochsOf(value.leaderEpoch);
     const diverging = stored === undefined ? Infinity : divergingOffset({ stored, current: epochs });

@@ -4,7 +4,6 @@ import type { PartitionLeader } from '../broker-view.ts';
 import type { Claimant } from '../runs/record-state.ts';
 import { CLAIM_MS, type Claim, type ClaimOutcome, LOCK_STORED_AFTER_MS } from '../state/record-locks.ts';
 import type { AcknowledgeType, SharePartition } from '../state/share-partition.ts';
-import type { Lease } from './lease.ts';
 import { type ShareContext, type ShareOwner, shareNow } from './share-context.ts';
 
 type Owner = ShareOwner & { readonly state: SharePartition | undefined };
@@ -17,17 +16,15 @@ export class Claims {
   readonly #context: ShareContext;
   readonly #owner: Owner;
   readonly #leader: PartitionLeader;
-  readonly #lease: Lease;
   /** Monotonic time at which the wait for claims ends; infinite until this leader can grant them. */
   #waitEndMs: number;
   #hasClaimants = false;
   #storeAtMs = 0;
 
-  constructor(context: ShareContext, owner: Owner, leader: PartitionLeader, lease: Lease) {
+  constructor(context: ShareContext, owner: Owner, leader: PartitionLeader) {
     this.#context = context;
     this.#owner = owner;
     this.#leader = leader;
-    this.#lease = lease;
     const hasWaited = context.claimsAwaited.get(owner.partition.role)?.has(owner.key.groupId) === true;
     this.#waitEndMs = hasWaited ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   }
@@ -36,7 +33,7 @@ export class Claims {
   keepsBack(offset: Offset): boolean {
     if (offset >= this.#leader.epochStart || this.#waitEndMs === Number.NEGATIVE_INFINITY) return false;
     const { partition, key } = this.#owner;
-    return this.#hadPredecessor && (this.#hasClaimants || partition.config.queueGroups.includes(key.groupId));
+    return this.#hasClaimants || partition.config.queueGroups.includes(key.groupId);
   }
 
   /** Returns the epoch by which {@link hasRecord} recognizes this record, and those before it. */
@@ -84,22 +81,18 @@ export class Claims {
   tick(state: SharePartition, of: { readonly stalledMs: number; readonly isDeciding: boolean }): void {
     const now = shareNow(this.#context);
     if (this.#leader.reachedEpochStart) this.#waitEndMs = Math.min(this.#waitEndMs + of.stalledMs, now.ms + CLAIM_MS);
-    const isOver = !this.#hadPredecessor || (this.#waitEndMs <= now.ms && !of.isDeciding);
-    if (isOver && Number.isFinite(this.#waitEndMs)) this.#endWait();
+    if (Number.isFinite(this.#waitEndMs) && this.#waitEndMs <= now.ms && !of.isDeciding) this.endWait();
     if (now.ms < this.#storeAtMs || !this.#hasClaimants || !this.#storesLocks) return;
     this.#storeAtMs = now.ms + LOCK_STORED_AFTER_MS;
     if (state.recordLocks.store(now)) this.#context.broker.turn.send(this.#owner);
-  }
-
-  get #hadPredecessor(): boolean {
-    return this.#lease.predecessorEndWallMs >= 0;
   }
 
   get #storesLocks(): boolean {
     return allowsStoredLocks(this.#context.broker.image().features);
   }
 
-  #endWait(): void {
+  /** Delivers all records from now on, also after the state was opened again in this epoch. */
+  endWait(): void {
     const { claimsAwaited } = this.#context;
     const { partition, key } = this.#owner;
     this.#waitEndMs = Number.NEGATIVE_INFINITY;

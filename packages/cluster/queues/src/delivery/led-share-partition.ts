@@ -92,14 +92,17 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       onRead: () => this.#requests.noteMemory(),
     });
     this.#lease = new Lease(context.broker.clock);
-    this.claims = new Claims(context, this, leader, this.#lease);
+    this.claims = new Claims(context, this, leader);
     this.#requests = new WaitingRequests(context, this, this.#lease, this.#reader);
     this.#writer = new StateWriter(context, this, {
       leader,
       lease: this.#lease,
       start,
       events: {
-        opened: (stored) => this.#restore(stored),
+        opened: (stored, { hadDeliveries }) => {
+          this.#restore(stored);
+          if (!hadDeliveries) this.claims.endWait();
+        },
         leaseRenewed: () => this.#requests.resume(),
         fenced: (reason) => this.end(reason),
       },

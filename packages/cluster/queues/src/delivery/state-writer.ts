@@ -41,7 +41,7 @@ interface WaitingResponse {
 /** What a {@link StateWriter} tells the rest of its share partition. */
 interface StateEvents {
   /** The stored state was loaded. */
-  opened(stored: StoredRecords): void;
+  opened(stored: StoredRecords, of: { readonly hadDeliveries: boolean }): void;
   /** The lease was renewed while a delivery waited for it. */
   leaseRenewed(): void;
   /** Another leader has opened the state, or a tool has replaced it. */
@@ -119,7 +119,7 @@ export class StateWriter {
           await states.write(this.#owner.key, this.#nextVersion(), { startOffset, batches: [] });
         }
         if (this.#owner.hasEnded) return;
-        this.#events.opened({ ...opened, startOffset });
+        this.#events.opened({ ...opened, startOffset }, { hadDeliveries: opened.startOffset >= 0 && !opened.isUnused });
         this.#endOpening(undefined);
         this.#context.broker.turn.send(this.#owner);
         return;

@@ -1,4 +1,6 @@
+import { errorNumber } from '@moldau/base';
 import { ShareMember, ShareWorld } from '@moldau/broker/test-support';
+import { ShareAcknowledgement, ShareApiService, ShareRequest, ShareSubscribe } from '@moldau/proto';
 import { expect, test } from 'vitest';
 
 /** Starts a partition whose follower, broker 2, has stopped after the first record. That record is done. */
@@ -44,6 +46,43 @@ test.each([17, 18])(
     await world.run(3_000);
     await world.producer(2).produce(world.topicId, ['x', 'y', 'z']);
     expect(await work(new ShareMember(world, 'b', 2))).toEqual(['x', 'y', 'z']);
+  },
+);
+
+test.each([17, 18])(
+  'unclean election: a claim does not finish the record that has replaced its own, level %i',
+  async (level) => {
+    const { world, work, elect } = await withoutFollower(level);
+    await elect(2);
+    await world.startBroker(1);
+    await world.run(3_000);
+    await world.producer(2).produce(world.topicId, ['x', 'y']);
+    const claimEpoch = world.broker(2).replica(world.topicId, 0)?.leaderEpoch;
+    const cases = [
+      [{ firstOffset: 0, endOffset: 1, claimEpoch: 0 }, errorNumber('DUPLICATE_SEQUENCE_NUMBER')],
+      [{ firstOffset: 1, endOffset: 2, claimEpoch: 0 }, errorNumber('INVALID_RECORD_STATE')],
+      [{ firstOffset: 1, endOffset: 3, claimEpoch }, errorNumber('INVALID_REQUEST')],
+      [{ firstOffset: 2, endOffset: 3, claimEpoch }, 0],
+      [{ firstOffset: 3, endOffset: 4, claimEpoch }, errorNumber('INVALID_RECORD_STATE')],
+    ] as const;
+    const codes: number[] = [];
+    const channel = world.client.rpc.connect('broker-2:19100', { purpose: 'client', clientId: 'test' });
+    const stream = channel.open(ShareApiService.share, {
+      onMessage: ({ results }) => {
+        for (const { correlation, errorCode } of results) codes[correlation] = errorCode;
+      },
+      onReady: () => undefined,
+      onClose: () => undefined,
+    });
+    const claimant = { id: 'a worker of the lost leader', blockedMsMax: 0 };
+    const subscribe = [ShareSubscribe.create({ groupId: 'g', topicId: world.topicId, claimant })];
+    const acknowledgements = cases.map(([claim], correlation) =>
+      ShareAcknowledgement.create({ ...claim, correlation, outcome: 'accept', deliveryCount: 1 }),
+    );
+    stream.send(ShareRequest.create({ subscribe, acknowledgements }));
+    await world.run(1_000);
+    expect(codes).toEqual(cases.map(([, code]) => code));
+    expect(await work(new ShareMember(world, 'b', 2))).toEqual(['x']);
   },
 );
 

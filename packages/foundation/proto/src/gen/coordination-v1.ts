@@ -1172,12 +1172,14 @@ export interface OpenShareStateResponse {
   readonly startOffset: number;
   readonly batches: readonly ShareStateBatch[];
   readonly totals: ShareTotals | undefined;
+  /** Whether a tool, a mirror or a restore has written the state, and no leader has opened it before. */
+  readonly isUnused: boolean;
   readonly fates: ShareFates | undefined;
   /** Of partition 0: the partitions that the topic had when the state was created; 0 if that is not known. */
   readonly firstPartitionCount: number;
 }
 export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = messageCodec<OpenShareStateResponse>({
-  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined, firstPartitionCount: 0 }),
+  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, isUnused: false, fates: undefined, firstPartitionCount: 0 }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.stateEpoch !== 0) w.uint32(16).int32(m.stateEpoch);
@@ -1185,6 +1187,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     if (m.startOffset !== 0) int64Write(w.uint32(32), m.startOffset);
     for (const item of m.batches) writeNested(w, 42, ShareStateBatch, item);
     if (m.totals !== undefined) writeNested(w, 50, ShareTotals, m.totals);
+    if (m.isUnused !== false) w.uint32(56).bool(m.isUnused);
     if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
     if (m.firstPartitionCount !== 0) w.uint32(72).int32(m.firstPartitionCount);
   },
@@ -1195,6 +1198,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     let startOffset: number = 0;
     const batches: ShareStateBatch[] = [];
     let totals: ShareTotals | undefined = undefined;
+    let isUnused: boolean = false;
     let fates: ShareFates | undefined = undefined;
     let firstPartitionCount: number = 0;
     while (r.pos < end) {
@@ -1218,6 +1222,9 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
         case 50:
           totals = readNested(r, ShareTotals);
           break;
+        case 56:
+          isUnused = r.bool();
+          break;
         case 98:
           fates = readNested(r, ShareFates);
           break;
@@ -1228,7 +1235,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, fates, firstPartitionCount };
+    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, isUnused, fates, firstPartitionCount };
   },
 });
 
