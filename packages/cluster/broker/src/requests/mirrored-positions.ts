@@ -1,6 +1,6 @@
 /** The broker's side of the groups and queues of a mirror (docs/reference/mirrored-groups.md). */
 import { checkCount, enforce, outcomeNumber, RequestError, requiredLevel } from '@moldau/base';
-import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState, encodeRecords } from '@moldau/coordinators';
+import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState } from '@moldau/coordinators';
 import { allowsFullMirrors, allowsMirrorRepairs, closedGroups, isLevelTooLow, topicById } from '@moldau/metadata';
 import {
   type ActiveGroup,
@@ -17,6 +17,7 @@ import {
 } from '@moldau/proto';
 import { coordinatedQueues, type Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
+import { knownDeclarations } from './known-declarations.ts';
 import type { RequestContext } from './request-context.ts';
 
 /** Topics or offsets in one request: as many as a cluster may have partitions. */
@@ -34,7 +35,7 @@ export interface PositionsContext {
 export function describePositions(
   context: PositionsContext,
   access: Access,
-  { topicIds, ofQueues, withStates, page }: DescribePositionsRequest,
+  { topicIds, ofQueues, withStates, withDeclarations, page }: DescribePositionsRequest,
 ): DescribePositionsResponse {
   checkCount(topicIds.length, ITEMS_MAX, 'topics');
   const { requests, coordinators } = context;
@@ -59,7 +60,9 @@ export function describePositions(
       .map(({ topicId }) => topicId),
     hiddenTopicIds: topics.filter(({ name }) => hidden.has(name)).map(({ topicId }) => topicId),
     active: (ofQueues ? context.share.activeIn(names) : committingIn(coordinators, names)).filter(sees),
+    declarations: withDeclarations ? knownDeclarations(requests, access, topics) : undefined,
     ...pageOf(
+      coordinators,
       queues.filter(({ key, topic }) => withStates && names.has(topic) && coordinatorKey(key) >= page && sees(key)),
     ),
   });
@@ -71,14 +74,17 @@ function committingIn({ groups }: Coordinators, topics: ReadonlySet<string>): Ac
     .flatMap(([groupId, offsets]) => (offsets.isChangingIn(topics) ? { groupId, isBusy: true } : []));
 }
 
-function pageOf(queues: ReturnType<typeof coordinatedQueues>): Pick<DescribePositionsResponse, 'states' | 'nextPage'> {
+function pageOf(
+  { shareStates }: Coordinators,
+  queues: ReturnType<typeof coordinatedQueues>,
+): Pick<DescribePositionsResponse, 'states' | 'nextPage'> {
   const named = queues.map((queue) => ({ ...queue, name: coordinatorKey(queue.key) }));
   const states: QueueState[] = [];
   let bytes = 0;
   for (const { name, key, state } of named.sort((left, right) => (left.name < right.name ? -1 : 1))) {
     if (bytes >= PAGE_BYTES_MAX) return { states, nextPage: name };
     const { value } = state;
-    const encoded = KeptShareState.encode({ ...key, ...encodeRecords(value) });
+    const encoded = KeptShareState.encode(shareStates.kept(key, value));
     const { stateEpoch, isMirrored = false } = value;
     states.push({ topicId: key.topicId, state: encoded, stateEpoch, isMirrored });
     bytes += encoded.length + key.topicId.length;

@@ -11,6 +11,7 @@ import {
   isGroupsTopic,
   isInternalTopic,
   producerIdsRecord,
+  queueRecord,
   storeMismatch,
   storeRecord,
 } from '@moldau/metadata';
@@ -60,7 +61,8 @@ export function createFromHeads(
   const internal = isOfRestore ? undefined : missing.find(({ name }) => isInternalTopic(name));
   if (internal !== undefined)
     throw new RequestError('INVALID_TOPIC_EXCEPTION', `${internal.name} belongs to the brokers. Choose another name.`);
-  return decided(planFromManifests(image, missing, context));
+  const queues = missing.flatMap(({ topicId, queues }) => queues.map((each) => queueRecord({ ...each, topicId })));
+  return decided([...planFromManifests(image, missing, context), ...queues]);
 }
 
 /** @throws RequestError */

@@ -47,6 +47,19 @@ test('lost quorum: groups and queues go on, and a new topic inherits nothing of 
   expect(world.stops).toEqual([]);
 });
 
+test('lost quorum: a declared queue keeps its start and its rules', async () => {
+  const world = await LostWorld.begin();
+  await world.settle(world.admin.declareQueue({ name: 'q', topic: 't', from: 'latest', maxFailed: 7 }));
+  const history = world.acknowledged.length;
+  await world.send();
+  await world.run(1_000);
+  world.kill(1);
+
+  await recoverFromBroker1(world);
+  expect(await world.settle(world.admin.queueDeclarations(['t']))).toMatchObject([{ name: 'q', maxFailed: 7 }]);
+  expect(await drain(world, 't')).toEqual(world.acknowledged.slice(history));
+});
+
 test('lost quorum: a running client and its transactions go on without a forgotten partition', async () => {
   const world = await LostWorld.begin();
   const writer = world.client.producer({ key: string(), value: string(), transactionalId: 'x' });

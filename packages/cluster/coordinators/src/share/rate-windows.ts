@@ -67,9 +67,13 @@ export class RateWindows {
     return this.#windows.size < countMax || this.#windows.has(coordinatorKey(key));
   }
 
+  get(key: SharePartitionKey): StoredRateWindow | undefined {
+    return this.#windows.get(coordinatorKey(key))?.value;
+  }
+
   /** Returns the stored window if the write would lose permits of it: it is of another writer and unseen, or newer. */
   conflict(key: SharePartitionKey, { window, seenWriter, seenSequence }: RateWrite): StoredRateWindow | undefined {
-    const stored = this.#windows.get(coordinatorKey(key))?.value;
+    const stored = this.get(key);
     if (stored?.writer === window.writer) return stored.sequence < window.sequence ? undefined : stored;
     return stored?.writer === seenWriter && stored.sequence === seenSequence ? undefined : stored;
   }

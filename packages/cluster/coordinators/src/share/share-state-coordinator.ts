@@ -30,6 +30,7 @@ import {
   ShareCoordinationService,
   type ShareStateBatch,
   type ShareStateSummary,
+  type StoredRateWindow,
 } from '@moldau/proto';
 import { ClosedTopics } from '../runtime/closed-topics.ts';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
@@ -123,19 +124,40 @@ export class ShareStateCoordinator {
       }),
       unaryHandler(ShareCoordinationService.listShareStates, ({ groupId }) => Promise.resolve(this.#list(groupId))),
       unaryHandler(ShareCoordinationService.mirrorShareState, async (request) => {
-        const { key, records } = decodeKeptState(request);
+        const { key, records, rateWindow } = decodeKeptState(request);
         const shard = isLevelTooLow(this.#topic.image, allowsFullMirrors) ? 'UNSUPPORTED_VERSION' : this.#shardOf(key);
         if (typeof shard === 'string') throw new RequestError(shard, `the coordinator of the queue answered ${shard}`);
-        return { errorCode: outcomeNumber(await shard.mirror(key, records, request.expectedStateEpoch)) };
+        const error = await shard.mirror(key, records, request.expectedStateEpoch);
+        return { errorCode: outcomeNumber(error ?? (await this.#copyRate(shard, key, rateWindow))) };
       }),
     ];
   }
 
+  /** Returns a loaded state as a mirror or a deleted topic keeps it. */
+  kept(key: SharePartitionKey, records: StoredRecords): KeptShareState {
+    const shard = this.shards.of(coordinatorKey(key));
+    return { ...key, ...encodeRecords(records), rateWindow: typeof shard === 'string' ? undefined : shard.rateOf(key) };
+  }
+
   /** Stores the state of an undeleted topic, unless there is one. Returns false if there is no room for it. */
-  async restore(key: SharePartitionKey, sent: SentRecords): Promise<ErrorCode | boolean> {
+  async restore(
+    key: SharePartitionKey,
+    sent: Omit<KeptShareState, 'groupId' | 'partition'>,
+  ): Promise<ErrorCode | boolean> {
     const [shard, records] = [this.#shardOf(key), decodeRecords(sent)];
     if (typeof shard === 'string') return shard;
-    return records === undefined ? 'INVALID_REQUEST' : await shard.restore(key, records);
+    if (records === undefined) return 'INVALID_REQUEST';
+    return (await this.#copyRate(shard, key, sent.rateWindow)) ?? (await shard.restore(key, records));
+  }
+
+  /** Below level 18 no window is stored, and each leader begins with all permits. */
+  async #copyRate(
+    shard: ShareStateShard,
+    key: SharePartitionKey,
+    window: StoredRateWindow | undefined,
+  ): Promise<ErrorCode | undefined> {
+    if (window === undefined || isLevelTooLow(this.#topic.image, allowsRateWindows)) return undefined;
+    return key.partition === 0 && isRateWindow(window) ? await shard.replaceRate(key, window) : 'INVALID_REQUEST';
   }
 
   /** Marks the loaded states in the topics as a mirror's, and cuts them at the ends. Returns the writes. */
@@ -233,12 +255,13 @@ export function decodeRecords({ startOffset, batches, totals, fates }: SentRecor
 export function decodeKeptState({ topicId, state }: MirrorQueueRequest): {
   key: SharePartitionKey;
   records: StoredRecords;
+  rateWindow: StoredRateWindow | undefined;
 } {
   try {
     const { groupId, partition, ...sent } = KeptShareState.decode(state);
     const records = decodeRecords(sent);
     if (records !== undefined && records.startOffset >= 0 && partition >= 0 && groupId !== '')
-      return { key: { groupId, topicId, partition }, records };
+      return { key: { groupId, topicId, partition }, records, rateWindow: sent.rateWindow };
   } catch (error) {
     if (!(error instanceof MalformedBytesError)) throw error;
   }

@@ -158,6 +158,18 @@ export class ShareStateShard extends Shard<ShardRecord> {
     return this.#rates.conflict(key, write) ?? (await this.#write(key, { kind: 'rate', key, value: write.window }));
   }
 
+  /** Stores the window that a queue has had in another cluster or topic. */
+  async replaceRate(key: SharePartitionKey, value: StoredRateWindow): Promise<ErrorCode | undefined> {
+    if (!this.#rates.hasRoomFor(key, this.#context.settings.statesMax)) return 'COORDINATOR_NOT_AVAILABLE';
+    return await this.#write(key, { kind: 'rate', key, value });
+  }
+
+  /** Returns the window of a rate limit, unless all its permits are free again. */
+  rateOf(key: SharePartitionKey): StoredRateWindow | undefined {
+    const window = this.#rates.get(key);
+    return window !== undefined && window.expiresMs > this.#context.clock.wallMs() ? window : undefined;
+  }
+
   *list(groupId: string): Iterable<{ readonly key: SharePartitionKey; readonly value: ShareStateValue }> {
     for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield { key, value: state.value };
   }

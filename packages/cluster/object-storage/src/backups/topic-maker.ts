@@ -1,5 +1,5 @@
 import { randomUuid, type TopicId } from '@moldau/base';
-import { ControllerService, NewTopicsEntry } from '@moldau/proto';
+import { ControllerService, NewTopicsEntry, type QueueRecord } from '@moldau/proto';
 import {
   CLOSED_GROUP_CONFIGS,
   FAILOVER_POINT_CONFIG,
@@ -38,6 +38,8 @@ export interface TopicOfManifests {
   readonly manifests: readonly PartitionManifest[];
   /** The number of partitions of a topic without manifests, which starts empty. */
   readonly partitions?: number;
+  /** The declarations of its queues, as its source had them. */
+  readonly queues: readonly QueueRecord[];
 }
 
 /**
@@ -74,6 +76,7 @@ export class TopicMaker {
         tierId: manifests.length > 0 ? randomUuid(random) : '',
         configs: manifests.length > 0 ? new Map(configs).set(TIERING, 'true') : configs,
         leaderEpochs: manifests.map(({ leaderEpoch }) => leaderEpoch + 1),
+        queues: rest.queues.map((queue) => queueWithin(queue, manifests)),
       }),
     );
     const records = topics.flatMap(({ tierId, manifests }) =>
@@ -93,6 +96,16 @@ export class TopicMaker {
   runDue(): void {
     this.#proposals.runDue();
   }
+}
+
+/** Lowers the starts of a queue to the ends of the new topic. The records that get the later offsets are new jobs. */
+function queueWithin(queue: QueueRecord, manifests: readonly PartitionManifest[]): QueueRecord {
+  const starts = queue.starts.map(({ offset, historyEnd, leaderEpoch }, partition) => {
+    const manifest = manifests[partition];
+    const end = Math.max(manifest?.truncation?.end ?? manifest?.end ?? 0, 0);
+    return { offset: Math.min(offset, end), historyEnd: Math.min(historyEnd, end), leaderEpoch };
+  });
+  return { ...queue, starts };
 }
 
 /** Returns the configs of a topic that a fork, an undelete or a restore of it takes over. */

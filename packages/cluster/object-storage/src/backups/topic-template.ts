@@ -3,11 +3,14 @@ import { listValue, RequestError } from '@moldau/base';
 import {
   type ClusterImage,
   configResourceKey,
+  declaredQueue,
+  queueRecordsOf,
   type TopicConfig,
   type TopicImage,
   targetReplicas,
   topicConfig,
   topicConfigValue,
+  topicsOfQueue,
 } from '@moldau/metadata';
 import type { TopicTemplate } from '@moldau/proto';
 import { configProblem, integerValue, TIERING, VALIDATION_CONFIGS } from '@moldau/settings';
@@ -27,7 +30,27 @@ export function templateOf(image: ClusterImage, { name, partitions }: TopicImage
     configs: portableConfigs(image.configs.get(configResourceKey({ type: 'topic', name }))?.values),
     cleanup: new Map(CLEANUP.map((config) => [config, topicConfigValue(image, name, config)])),
     isReadOnly: topicConfig(image, name).mirrorState !== 'none',
+    queues: queueRecordsOf(image, name),
   };
+}
+
+/**
+ * Returns the template for a new topic of this name, and the queues that it loses. A queue has one topic. So a copy under
+ * another name has none, and a topic that returns does not get back a queue which another topic has by now.
+ */
+export function withOwnQueues(
+  image: ClusterImage,
+  source: TopicTemplate,
+  name: string,
+): { readonly template: TopicTemplate; readonly lostQueues: readonly string[] } {
+  const isOwn = (queue: string): boolean =>
+    name === source.name && !topicsOfQueue(image, queue).some((topic) => declaredQueue(image, topic, queue)?.isStored);
+  const configs = new Map(source.configs);
+  const listed = listValue(configs.get('queue.groups') ?? '');
+  if (listed.some(isOwn)) configs.set('queue.groups', listed.filter(isOwn).join());
+  else configs.delete('queue.groups');
+  const queues = source.queues.filter((queue) => isOwn(queue.name));
+  return { template: { ...source, configs, queues }, lostQueues: listed.filter((queue) => !isOwn(queue)) };
 }
 
 /** @throws RequestError */

@@ -32,7 +32,7 @@ test('tiered queue: the disks evict its jobs, and the bucket keeps them, also in
   const untiered = { 'remote.storage.enable': 'false', 'remote.log.delete.on.disable': 'true' };
   await expect(world.configure(untiered)).rejects.toThrow('only in the bucket');
 
-  expect((await world.fork()).warnings.join()).toContain('config unset f queue.groups');
+  expect((await world.fork()).warnings.join()).toMatch(/no retention.*do not read it: q/);
   await world.delete('t');
   await world.settle(world.admin.undeleteTopic({ name: 't', configs: { 'retention.ms': '1000' } }));
   await world.turnTo('t');
@@ -42,13 +42,8 @@ test('tiered queue: the disks evict its jobs, and the bucket keeps them, also in
 
   await world.turnTo('f');
   expect(await world.pairs('f')).toHaveLength(30);
-  expect(
-    world
-      .broker(world.leaderId)
-      .share.problems()
-      .map(({ kind }) => kind),
-  ).toContain('queue-holding');
-  await world.settle(world.admin.deleteGroup('q'));
+  expect(world.led.config.queueGroups).toEqual([]);
+  await world.settle(world.admin.alterConfigs([{ type: 'topic', name: 'f', setting: 'retention.ms', value: '1000' }]));
   await world.until(() => world.led.history.startOffset === world.led.log.endOffset);
 });
 

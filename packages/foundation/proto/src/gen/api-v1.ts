@@ -9071,20 +9071,23 @@ export interface DescribePositionsRequest {
   readonly withStates: boolean;
   /** `next_page` of the response before; empty for the first page. */
   readonly page: string;
+  readonly withDeclarations: boolean;
 }
 export const DescribePositionsRequest: MessageCodec<DescribePositionsRequest> = messageCodec<DescribePositionsRequest>({
-  empty: () => ({ topicIds: [], ofQueues: false, withStates: false, page: '' }),
+  empty: () => ({ topicIds: [], ofQueues: false, withStates: false, page: '', withDeclarations: false }),
   write(w, m) {
     for (const item of m.topicIds) w.uint32(10).string(item);
     if (m.ofQueues !== false) w.uint32(16).bool(m.ofQueues);
     if (m.withStates !== false) w.uint32(24).bool(m.withStates);
     if (m.page !== '') w.uint32(34).string(m.page);
+    if (m.withDeclarations !== false) w.uint32(40).bool(m.withDeclarations);
   },
   read(r, end) {
     const topicIds: string[] = [];
     let ofQueues: boolean = false;
     let withStates: boolean = false;
     let page: string = '';
+    let withDeclarations: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9100,11 +9103,14 @@ export const DescribePositionsRequest: MessageCodec<DescribePositionsRequest> = 
         case 34:
           page = r.string();
           break;
+        case 40:
+          withDeclarations = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicIds, ofQueues, withStates, page };
+    return { topicIds, ofQueues, withStates, page, withDeclarations };
   },
 });
 
@@ -9120,9 +9126,11 @@ export interface DescribePositionsResponse {
   readonly nextPage: string;
   /** Topics in which a group that the client may not describe has a position. */
   readonly hiddenTopicIds: readonly string[];
+  /** Absent below level 18. */
+  readonly declarations: KnownDeclarations | undefined;
 }
 export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> = messageCodec<DescribePositionsResponse>({
-  empty: () => ({ errorCode: 0, coverage: undefined, closedTopicIds: [], active: [], states: [], nextPage: '', hiddenTopicIds: [] }),
+  empty: () => ({ errorCode: 0, coverage: undefined, closedTopicIds: [], active: [], states: [], nextPage: '', hiddenTopicIds: [], declarations: undefined }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.coverage !== undefined) writeNested(w, 18, Coverage, m.coverage);
@@ -9131,6 +9139,7 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
     for (const item of m.states) writeNested(w, 42, QueueState, item);
     if (m.nextPage !== '') w.uint32(50).string(m.nextPage);
     for (const item of m.hiddenTopicIds) w.uint32(58).string(item);
+    if (m.declarations !== undefined) writeNested(w, 66, KnownDeclarations, m.declarations);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -9140,6 +9149,7 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
     const states: QueueState[] = [];
     let nextPage: string = '';
     const hiddenTopicIds: string[] = [];
+    let declarations: KnownDeclarations | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9164,11 +9174,148 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
         case 58:
           hiddenTopicIds.push(r.string());
           break;
+        case 66:
+          declarations = readNested(r, KnownDeclarations);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, coverage, closedTopicIds, active, states, nextPage, hiddenTopicIds };
+    return { errorCode, coverage, closedTopicIds, active, states, nextPage, hiddenTopicIds, declarations };
+  },
+});
+
+/** The stored declarations of queues, as one broker knows them. */
+export interface KnownDeclarations {
+  readonly metadataOffset: number;
+  /** Without the topics whose configs the client may not describe. */
+  readonly topics: readonly TopicDeclarations[];
+  /** For the partitions that this broker leads. */
+  readonly shortEpochs: readonly ShortEpoch[];
+}
+export const KnownDeclarations: MessageCodec<KnownDeclarations> = messageCodec<KnownDeclarations>({
+  empty: () => ({ metadataOffset: 0, topics: [], shortEpochs: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    for (const item of m.topics) writeNested(w, 18, TopicDeclarations, item);
+    for (const item of m.shortEpochs) writeNested(w, 26, ShortEpoch, item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const topics: TopicDeclarations[] = [];
+    const shortEpochs: ShortEpoch[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          topics.push(readNested(r, TopicDeclarations));
+          break;
+        case 26:
+          shortEpochs.push(readNested(r, ShortEpoch));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, topics, shortEpochs };
+  },
+});
+
+export interface TopicDeclarations {
+  readonly topicId: string;
+  /** Also those of deleted queues. */
+  readonly records: readonly QueueRecord[];
+  /** Its queue.groups. */
+  readonly listed: readonly string[];
+  /** The current one of each partition. */
+  readonly leaderEpochs: readonly number[];
+}
+export const TopicDeclarations: MessageCodec<TopicDeclarations> = messageCodec<TopicDeclarations>({
+  empty: () => ({ topicId: '', records: [], listed: [], leaderEpochs: [] }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    for (const item of m.records) writeNested(w, 18, QueueRecord, item);
+    for (const item of m.listed) w.uint32(26).string(item);
+    if (m.leaderEpochs.length > 0) {
+      w.uint32(34).fork();
+      for (const item of m.leaderEpochs) w.int32(item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let topicId: string = '';
+    const records: QueueRecord[] = [];
+    const listed: string[] = [];
+    const leaderEpochs: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 18:
+          records.push(readNested(r, QueueRecord));
+          break;
+        case 26:
+          listed.push(r.string());
+          break;
+        case 32:
+          leaderEpochs.push(r.int32());
+          break;
+        case 34:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) leaderEpochs.push(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, records, listed, leaderEpochs };
+  },
+});
+
+/** A leader epoch that ends earlier than the start of a queue says, because the log has lost records since. */
+export interface ShortEpoch {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly leaderEpoch: number;
+  readonly endOffset: number;
+}
+export const ShortEpoch: MessageCodec<ShortEpoch> = messageCodec<ShortEpoch>({
+  empty: () => ({ topicId: '', partition: 0, leaderEpoch: 0, endOffset: 0 }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
+    if (m.endOffset !== 0) int64Write(w.uint32(32), m.endOffset);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let leaderEpoch: number = 0;
+    let endOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          leaderEpoch = r.int32();
+          break;
+        case 32:
+          endOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, leaderEpoch, endOffset };
   },
 });
 

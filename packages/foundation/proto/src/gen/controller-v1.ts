@@ -2607,9 +2607,11 @@ export interface TopicFromManifests {
   readonly configs: ReadonlyMap<string, string>;
   /** The first leader epoch of each partition that has a manifest. */
   readonly leaderEpochs: readonly number[];
+  /** From level 18: the declarations of its queues. They get its topic id. */
+  readonly queues: readonly QueueRecord[];
 }
 export const TopicFromManifests: MessageCodec<TopicFromManifests> = messageCodec<TopicFromManifests>({
-  empty: () => ({ name: '', topicId: '', tierId: '', partitions: 0, replicationFactor: 0, configs: new Map(), leaderEpochs: [] }),
+  empty: () => ({ name: '', topicId: '', tierId: '', partitions: 0, replicationFactor: 0, configs: new Map(), leaderEpochs: [], queues: [] }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -2622,6 +2624,7 @@ export const TopicFromManifests: MessageCodec<TopicFromManifests> = messageCodec
       for (const item of m.leaderEpochs) w.int32(item);
       w.ldelim();
     }
+    for (const item of m.queues) writeNested(w, 66, QueueRecord, item);
   },
   read(r, end) {
     let name: string = '';
@@ -2631,6 +2634,7 @@ export const TopicFromManifests: MessageCodec<TopicFromManifests> = messageCodec
     let replicationFactor: number = 0;
     const configs: Map<string, string> = new Map();
     const leaderEpochs: number[] = [];
+    const queues: QueueRecord[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2658,11 +2662,14 @@ export const TopicFromManifests: MessageCodec<TopicFromManifests> = messageCodec
         case 58:
           for (const until = lengthDelimitedEnd(r); r.pos < until; ) leaderEpochs.push(r.int32());
           break;
+        case 66:
+          queues.push(readNested(r, QueueRecord));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, topicId, tierId, partitions, replicationFactor, configs, leaderEpochs };
+    return { name, topicId, tierId, partitions, replicationFactor, configs, leaderEpochs, queues };
   },
 });
 

@@ -5,8 +5,8 @@ import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 import { CreateBackupRequest, CreateBackupResponse, DeletedTopicInfo, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, MadeTopicResponse, PurgeDeletedTopicRequest, PurgeDeletedTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
 import { DeleteTopicsResponse } from './controller-v1.ts';
-import { ShareFates, ShareStateBatch, ShareTotals } from './coordination-v1.ts';
-import { Acl } from './metadata-v1.ts';
+import { ShareFates, ShareStateBatch, ShareTotals, StoredRateWindow } from './coordination-v1.ts';
+import { Acl, QueueRecord } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -850,9 +850,11 @@ export interface KeptShareState {
   readonly batches: readonly ShareStateBatch[];
   readonly totals: ShareTotals | undefined;
   readonly fates: ShareFates | undefined;
+  /** From level 18, and only in partition 0. */
+  readonly rateWindow: StoredRateWindow | undefined;
 }
 export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptShareState>({
-  empty: () => ({ groupId: '', partition: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined }),
+  empty: () => ({ groupId: '', partition: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined, rateWindow: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -860,6 +862,7 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
     for (const item of m.batches) writeNested(w, 34, ShareStateBatch, item);
     if (m.totals !== undefined) writeNested(w, 42, ShareTotals, m.totals);
     if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
+    if (m.rateWindow !== undefined) writeNested(w, 106, StoredRateWindow, m.rateWindow);
   },
   read(r, end) {
     let groupId: string = '';
@@ -868,6 +871,7 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
     const batches: ShareStateBatch[] = [];
     let totals: ShareTotals | undefined = undefined;
     let fates: ShareFates | undefined = undefined;
+    let rateWindow: StoredRateWindow | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -889,11 +893,14 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
         case 98:
           fates = readNested(r, ShareFates);
           break;
+        case 106:
+          rateWindow = readNested(r, StoredRateWindow);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, partition, startOffset, batches, totals, fates };
+    return { groupId, partition, startOffset, batches, totals, fates, rateWindow };
   },
 });
 
@@ -960,9 +967,11 @@ export interface TopicTemplate {
   readonly cleanup: ReadonlyMap<string, string>;
   /** A mirror had closed it to producers. */
   readonly isReadOnly: boolean;
+  /** From level 18. Only a topic of the same name takes them over. */
+  readonly queues: readonly QueueRecord[];
 }
 export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemplate>({
-  empty: () => ({ name: '', partitionCount: 0, replicationFactor: 0, configs: new Map(), cleanup: new Map(), isReadOnly: false }),
+  empty: () => ({ name: '', partitionCount: 0, replicationFactor: 0, configs: new Map(), cleanup: new Map(), isReadOnly: false, queues: [] }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.partitionCount !== 0) w.uint32(16).int32(m.partitionCount);
@@ -970,6 +979,7 @@ export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemp
     for (const [key, value] of m.configs) w.uint32(34).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
     for (const [key, value] of m.cleanup) w.uint32(42).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
     if (m.isReadOnly !== false) w.uint32(48).bool(m.isReadOnly);
+    for (const item of m.queues) writeNested(w, 58, QueueRecord, item);
   },
   read(r, end) {
     let name: string = '';
@@ -978,6 +988,7 @@ export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemp
     const configs: Map<string, string> = new Map();
     const cleanup: Map<string, string> = new Map();
     let isReadOnly: boolean = false;
+    const queues: QueueRecord[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -999,11 +1010,14 @@ export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemp
         case 48:
           isReadOnly = r.bool();
           break;
+        case 58:
+          queues.push(readNested(r, QueueRecord));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, partitionCount, replicationFactor, configs, cleanup, isReadOnly };
+    return { name, partitionCount, replicationFactor, configs, cleanup, isReadOnly, queues };
   },
 });
 

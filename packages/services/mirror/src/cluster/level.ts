@@ -1,5 +1,5 @@
 import { type Client, MoldauError } from '@moldau/client';
-import { allowsFullMirrors, allowsMirrorRecords, allowsMirrorRepairs } from '@moldau/metadata';
+import { allowsFullMirrors, allowsMirrorRecords, allowsMirrorRepairs, allowsQueueRecords } from '@moldau/metadata';
 import { type Call, hasCode } from './call.ts';
 
 export const RAISE_LEVEL = 'upgrade all nodes and copiers, and raise metadata.version of this cluster to 17';
@@ -19,6 +19,11 @@ export function hasMirrorRepairs(target: Client, call: Call): Promise<boolean> {
 /** Whether the target's metadata has the records of mirrors. @throws MoldauError */
 export function hasMirrorRecords(target: Client, call: Call): Promise<boolean> {
   return hasLevel(target, allowsMirrorRecords, call);
+}
+
+/** Whether the target's metadata has the declarations of queues. @throws MoldauError */
+export function hasQueueRecords(target: Client, call: Call): Promise<boolean> {
+  return hasLevel(target, allowsQueueRecords, call);
 }
 
 async function hasLevel(target: Client, allows: typeof allowsFullMirrors, call: Call): Promise<boolean> {

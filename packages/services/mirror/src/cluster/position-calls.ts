@@ -14,7 +14,7 @@ import {
 import type { Call, Clusters } from './call.ts';
 
 type Limits = Parameters<RpcChannel['call']>[2];
-type Question = Omit<DescribePositionsRequest, 'page'>;
+type Question = Partial<Omit<DescribePositionsRequest, 'page'>>;
 
 /** What a source offers that cannot describe positions: Apache Kafka from 4.1 on and older Moldau, or older Kafka. */
 export type PlainSource = 'start-offsets' | 'no-queues';
@@ -74,9 +74,9 @@ function describeAll(
   ask: (channel: RpcChannel, request: DescribePositionsRequest, limits: Limits) => Promise<DescribePositionsResponse>,
 ): Promise<DescribePositionsResponse[]> {
   return askAll(client, question.ofQueues ? 'queues' : 'groups', call, async (channel, limits) => {
-    let all = await ask(channel, { ...question, page: '' }, limits);
+    let all = await ask(channel, DescribePositionsRequest.create(question), limits);
     while (all.nextPage !== '') {
-      const next = await ask(channel, { ...question, page: all.nextPage }, limits);
+      const next = await ask(channel, DescribePositionsRequest.create({ ...question, page: all.nextPage }), limits);
       // A partition that the broker has gained or lost between two pages is incomplete.
       const before = new Set(all.coverage?.partitions);
       const coverage = next.coverage && {

@@ -104,8 +104,12 @@ async function compare(
   const found = answers.flat();
   // After the configs: another copier records a value before it sets it.
   if (found.length > 0) await store.refresh(call);
+  const wanted = found.flatMap((it) => it.wanted);
+  // The copy of a declaration sets configs too, and those are the link's.
+  const declared = new Set(declaredQueues(topics));
+  const ofQueues = wanted.filter(({ groupId }) => declared.has(groupId));
   const { set, removed, owned, overridden } = planValues(
-    { source: found.flatMap((it) => it.wanted), target: found.flatMap((it) => it.existing), recorded: recorded() },
+    { source: wanted, target: found.flatMap((it) => it.existing), recorded: [...recorded(), ...ofQueues] },
     ({ groupId, name }) => JSON.stringify([groupId, name]),
   );
   for (const { groupId, name } of overridden) omissions.push({ groupId, why: `this cluster has its own ${name}` });

@@ -9,6 +9,7 @@ import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, sourceTopics, type Topic } from '../cluster/topics.ts';
+import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from './declaration-sync.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
@@ -46,12 +47,15 @@ export const QUEUE_SYNC: StateSync = {
     const coarse = found.offers === 'states' ? [] : names.filter((groupId) => copiesQueue(link, groupId));
     const isCopying = link.copiesQueues && (await hasFullMirrors(clusters.target, call));
     const here = isCopying ? await targetQueues(clusters, await listCopies(clusters.target, link, call), call) : [];
+    const { declared, differences } = await compareDeclarations(clusters, link, topics, call);
+    const living = declared.flatMap(({ record }) => (record.isDeleted ? [] : record.name));
     const stale = groupIdsOf(here.filter(({ isMirrored, startOffset }) => isMirrored && startOffset >= 0)).filter(
-      (groupId) => copiesQueue(link, groupId) && !names.includes(groupId),
+      (groupId) => copiesQueue(link, groupId) && !names.includes(groupId) && !living.includes(groupId),
     );
     const when = (applies: boolean, message: string, remedy: string) =>
       applies ? [{ kind: 'queues', message, remedy }] : [];
     return [
+      ...differences,
       ...when(uncopied.length > 0, `${UNCOPIED}: ${someNames(uncopied)}`, UNCOPIED_REMEDY),
       ...when(
         coarse.length > 0,
@@ -91,7 +95,10 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
   const activity = isFinal ? await sourceActivity(clusters, { kind: 'queues', topics }, call) : undefined;
   const existing = byKey(isCopying ? await targetQueues(clusters, [...topics.values()], call) : []);
   const found = await sourceQueues(clusters, originals, call);
+  const declaring = isCopying && found.offers === 'states' ? [...topics.values()] : [];
+  const declarations = await syncDeclarations(clusters, round, declaring, call);
   const wanted = found.queues.filter(({ groupId }) => copiesQueue(link, groupId));
+  wanted.push(...startStates(declarations, { source: byKey(wanted), target: existing }));
   const problems = found.problems.filter(({ groupId }) => copiesGroup(link, groupId));
   if (wanted.length > 0) {
     const ends = await copiedEnds(clusters, topics, call);
@@ -100,7 +107,7 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
       const at = partitionKey(queue);
       const of = { queue, before: existing.get(queueKey(queue)), topic: topics.get(queue.topic), end: ends.get(at) };
       const { groupId } = queue;
-      const position = queue.batches.at(-1)?.endOffset ?? queue.startOffset;
+      const position = positionOf(queue);
       if (isLastRound(round, groupId) && awaitsCopy(round, of.topic, { position, end: of.end }))
         problems.push({ groupId, at, text: 'the copy lacks some of its jobs, or has no leader', severity: 'pending' });
       const problem = await copyQueue(clusters, round, of, call);
@@ -112,10 +119,34 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
   const isHiding = handover !== undefined && (await hidesQueues(clusters, found, originals, call));
   return [
     ...(isHiding ? [{ topic: '', message: `${HIDDEN}: ${HIDDEN_REMEDY}`, severity: 'loss' } as const] : []),
+    ...declarations.problems,
     ...leftBehind(round, found.queues),
     ...(activity?.problems ?? []),
     ...syncProblems('queue', problems, round),
   ];
+}
+
+/**
+ * Returns states that stand for the starts of queues which have no state in the source. The target needs one if it still has
+ * that of a deleted queue, whose jobs would run, or if it cannot store the declaration.
+ */
+function startStates(
+  { declared, isStored }: CopiedDeclarations,
+  { source, target }: { source: ReadonlyMap<string, Queue>; target: ReadonlyMap<string, StoredQueue> },
+): Queue[] {
+  return declared.flatMap(({ topic, record: { name: groupId, starts } }) =>
+    starts.flatMap(({ offset: startOffset }, partition) => {
+      const start = { ...KeptShareState.create({ groupId, partition, startOffset }), topic };
+      const stored = target.get(queueKey(start));
+      if (startOffset === 0 || source.has(queueKey(start))) return [];
+      const isNeeded = stored === undefined ? !isStored : stored.isMirrored && positionOf(stored) <= startOffset;
+      return isNeeded ? start : [];
+    }),
+  );
+}
+
+function positionOf({ batches, startOffset }: Queue): Offset {
+  return batches.at(-1)?.endOffset ?? startOffset;
 }
 
 async function copyQueue(
@@ -140,7 +171,7 @@ async function copyQueue(
     return { text, severity: Math.min(before.startOffset, wanted.startOffset) >= end ? 'harmless' : 'loss' };
   }
   // The target also shows a state that is not replicated yet. So the last round writes it again, and waits for that.
-  if (!isLast && isSame(before, wanted)) return undefined;
+  if (!isLast && isSame(before, wanted) && hasPermitsOf(before, wanted)) return undefined;
   const state = KeptShareState.encode(wanted);
   const request = { topicId: topic.topicId, state, expectedStateEpoch: before?.stateEpoch ?? -1 };
   try {
@@ -202,6 +233,13 @@ function byKey<T extends Queue>(queues: readonly T[]): Map<string, T> {
   return new Map(queues.map((queue) => [queueKey(queue), queue]));
 }
 
+/** Compares the jobs. The window of a rate limit also changes while no job does. */
 function isSame(left: Queue | undefined, right: Queue): boolean {
-  return left !== undefined && bytesEqual(KeptShareState.encode(left), KeptShareState.encode(right));
+  const jobsOf = (queue: Queue): Uint8Array => KeptShareState.encode({ ...queue, rateWindow: undefined });
+  return left !== undefined && bytesEqual(jobsOf(left), jobsOf(right));
+}
+
+function hasPermitsOf(copy: Queue | undefined, { rateWindow: wanted }: Queue): boolean {
+  const stored = copy?.rateWindow;
+  return wanted === undefined || (stored?.writer === wanted.writer && stored.sequence === wanted.sequence);
 }

@@ -25,7 +25,6 @@ import type {
   TransactionCoordinator,
 } from '@moldau/coordinators';
 import {
-  encodeRecords,
   GROUP_ID_LENGTH_MAX,
   offsetsIn,
   pendingProducersIn,
@@ -106,8 +105,7 @@ async function closePositions(parts: Parts, request: ClosePositionsRequest): Pro
     ...each.entries(),
   ])) {
     const value = states.has(key.topicId) ? state.value : undefined;
-    if (value !== undefined && value.startOffset >= 0)
-      states.get(key.topicId)?.push({ ...key, ...encodeRecords(value) });
+    if (value !== undefined && value.startOffset >= 0) states.get(key.topicId)?.push(shareStates.kept(key, value));
   }
   const offsets = offsetsIn(serving(groups.shards, request.offsetsPartitions), topics);
   return {

@@ -1,7 +1,8 @@
 /** Creates a topic from the records of an existing topic, of a deleted one, or of one in a restore point. */
-import { quoted, RequestError, randomUuid, type TopicId } from '@moldau/base';
+import { quoted, RequestError, randomUuid, requiredLevel, type TopicId } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import {
+  allowsQueueRecords,
   type ClusterImage,
   countDomains,
   isCordoned,
@@ -34,6 +35,7 @@ import {
   configsFrom,
   retentionAfterReturn,
   templateOf,
+  withOwnQueues,
 } from '../topic-template.ts';
 import { DeletedTopics } from './deleted-topics.ts';
 import { Deletions } from './deletions.ts';
@@ -268,12 +270,17 @@ export class Forks implements CoordinatorTask {
   async #make(source: Source, request: ForkTopicRequest): Promise<MadeTopicResponse> {
     const { context } = this.#coordinator;
     const { name, timeMs } = request;
-    const { configs, retention, isCompacted } = configsFrom(this.#image, source.template, request.configs);
+    const { template, lostQueues } = withOwnQueues(this.#image, source.template, name);
+    const { queues } = template;
+    if (queues.length > 0 && !allowsQueueRecords(this.#image.features))
+      throw new RequestError('UNSUPPORTED_VERSION', `The queues of ${name} need ${requiredLevel(18)}`);
+    const { configs, retention, isCompacted } = configsFrom(this.#image, template, request.configs);
+    const leavesQueues = lostQueues.length > 0;
     const isChosen = [...source.template.cleanup.keys()].some((config) => request.configs.has(config));
     const truncatedManifests = (): PartitionManifest[] =>
       source.manifests().map((manifest) => withTruncation(manifest, { timeMs }));
     const surveyed = truncatedManifests();
-    const retentionBytes = isChosen ? retention.retentionBytes : -1;
+    const retentionBytes = isChosen || leavesQueues ? retention.retentionBytes : -1;
     const findings = await survey(context, surveyed, { ...retention, retentionBytes, isCompacted });
     const [warnings, omissions] = [[...source.warnings], [...(source.omissions ?? [])]];
     if (findings.some(({ isDamaged }) => isDamaged) && !omissions.includes(DAMAGED)) omissions.push(DAMAGED);
@@ -284,7 +291,8 @@ export class Forks implements CoordinatorTask {
       );
     const topic = { name, topicId: randomUuid(context.random) };
     const ends = surveyed.map(({ end }) => end);
-    const positions = source.positions && positionsWithin(source.positions, ends);
+    const shareStates = source.positions?.shareStates.filter(({ groupId }) => !lostQueues.includes(groupId)) ?? [];
+    const positions = source.positions && positionsWithin({ ...source.positions, shareStates }, ends);
     // Store the offsets before the topic exists. A running consumer would otherwise find no committed offset, and reset
     // to the earliest or latest offset.
     if (positions !== undefined && !(await this.#restorePositions(topic, positions)))
@@ -304,7 +312,10 @@ export class Forks implements CoordinatorTask {
     const asOfMs = Math.min(source.asOfMs ?? Infinity, timeMs ?? Infinity);
     if (findings.some(({ expires }) => expires)) {
       if (isChosen) warnings.push('With the given configs, retention deletes some of its records within an hour.');
-      else if (asOfMs < Infinity) {
+      else if (leavesQueues) {
+        configs.set('retention.ms', '-1').set('retention.bytes', '-1');
+        warnings.push('It has no retention, which would delete the jobs that only the queues of its source have kept.');
+      } else if (asOfMs < Infinity) {
         const raisedMs = retentionAfterReturn({ ...retention, ageMs: context.clock.wallMs() - asOfMs });
         configs.set('retention.ms', String(raisedMs));
         warnings.push(
@@ -313,9 +324,11 @@ export class Forks implements CoordinatorTask {
       }
     }
 
+    if (leavesQueues)
+      warnings.push(`These queues belong to another topic, and do not read it: ${lostQueues.join(', ')}.`);
     if (configs.get('queue.groups') && positions === undefined)
       warnings.push(
-        `Its declared queues have finished none of its records, so retention keeps all. If no worker will read it: moldau topic config unset ${name} queue.groups`,
+        'Its declared queues do not know which jobs were finished, and run them again. To prevent that: moldau queue purge QUEUE',
       );
 
     const usable = [...this.#image.brokers.values()].filter(({ brokerId }) => !isCordoned(this.#image, brokerId));
@@ -330,7 +343,7 @@ export class Forks implements CoordinatorTask {
         `It is read-only, as it was in its mirror. To write to it: moldau topic config unset ${name} mirror.state`,
       );
     }
-    await this.#maker.make([{ ...topic, configs, replicationFactor, manifests }]);
+    await this.#maker.make([{ ...topic, configs, queues, replicationFactor, manifests }]);
     if (positions !== undefined) await this.#confirmOffsets(topic, positions);
     if (topicConfig(this.#image, name).schemaRules !== undefined) {
       if (name !== request.source)

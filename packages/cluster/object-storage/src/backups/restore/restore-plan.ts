@@ -16,6 +16,7 @@ import {
   isInternalTopic,
   isMember,
   METADATA_BATCH_VERSION,
+  queueRecordsOf,
   quotaEntityKey,
   quotaEntityOf,
   registeredZones,
@@ -271,7 +272,8 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
       ...manifest,
       leaderEpoch: manifest.leaderEpoch + LEADER_EPOCH_GAP,
     }));
-    const topic = { name, configs, replicationFactor, partitions: partitions.length, manifests: own };
+    const queues = queueRecordsOf(old, name);
+    const topic = { name, configs, queues, replicationFactor, partitions: partitions.length, manifests: own };
     // A topic that starts empty gets a new id, so that the old offsets of groups do not apply to it.
     if (topic.manifests.length === 0) return topic;
     const retentionMs = integerValue(topicConfigValue(old, name, 'retention.ms'));

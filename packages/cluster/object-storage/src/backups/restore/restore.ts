@@ -18,6 +18,7 @@ import {
   ControllerService,
   MetadataRecord,
   type PointEntry,
+  QueueRecord,
   type RestoreBackupRequest,
   type RestoreEntry,
   type RestoreProgress,
@@ -246,6 +247,8 @@ function hasSameDisks(old: ClusterImage, image: ClusterImage): boolean {
   return old.clusterId === image.clusterId && idsOf(old).some((id) => own.has(id));
 }
 
-function topicBytes({ name, partitions, configs }: RestorePlan['topics'][number]): number {
-  return [...configs].reduce((sum, entry) => sum + name.length + entry.join().length, partitions * PARTITION_BYTES);
+function topicBytes({ name, partitions, configs, queues }: RestorePlan['topics'][number]): number {
+  const ofConfigs = [...configs].reduce((sum, entry) => sum + name.length + entry.join().length, 0);
+  const ofQueues = queues.reduce((sum, queue) => sum + QueueRecord.encode(queue).length, 0);
+  return ofConfigs + ofQueues + partitions * PARTITION_BYTES;
 }

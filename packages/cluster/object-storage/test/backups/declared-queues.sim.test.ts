@@ -1,0 +1,89 @@
+import { Client, string } from '@moldau/client';
+import { queueRecord, queueRecordsOf } from '@moldau/metadata';
+import { QueueRecord, QueueRules, TopicTemplate } from '@moldau/proto';
+import { expect, test } from 'vitest';
+import { numbered, type TieredWorld } from '../support/tiered-world.ts';
+import { ForkWorld, HOUR_MS } from './forks/fork-world.ts';
+import { RECORDS, RestoreWorld } from './restore/restore-world.ts';
+
+/** Gives `t` the queue `q` and the deleted queue `gone`, which both start at this offset. */
+async function declare(world: TieredWorld, offset: number): Promise<QueueRecord[]> {
+  await world.configure({ 'queue.groups': 'q' });
+  const starts = [{ offset, historyEnd: offset, leaderEpoch: world.led.state.leaderEpoch }];
+  const of = { topicId: world.topicId, starts };
+  const records = [
+    QueueRecord.create({ ...of, name: 'q', rules: QueueRules.create({ timeoutMs: 9000 }), keepsFailed: true }),
+    QueueRecord.create({ ...of, name: 'gone', isDeleted: true }),
+  ];
+  world.controller.commit(records.map(queueRecord));
+  await world.run(500);
+  return records;
+}
+
+/** Adds the job `new`, and returns all jobs that a worker gets. */
+async function jobsOf(world: TieredWorld): Promise<unknown[]> {
+  await world.write(['k=new']);
+  const values: unknown[] = [];
+  const client = new Client(world.client, { bootstrap: ['broker-1:19100'] });
+  const worker = client.worker('t', { group: 'q', value: string() }, ({ value }) => void values.push(value));
+  await world.until(() => values.includes('new'));
+  await world.settle(worker.close());
+  return values;
+}
+
+test('declared queues: they return with an undeleted topic, and a copy under another name has none', async () => {
+  const world = await ForkWorld.newest('declared');
+  await world.write([...numbered(5), 'k=waits']);
+  const records = await declare(world, 5);
+  await world.fork();
+  await world.delete('t');
+  await world.settle(world.admin.undeleteTopic({ name: 't', newName: 'copy' }));
+  await world.settle(world.admin.undeleteTopic({ name: 't' }));
+  await world.turnTo('t');
+  const { topicId } = world;
+  expect([...world.controller.image.queues]).toEqual([[topicId, records.map((each) => ({ ...each, topicId }))]]);
+  expect(await jobsOf(world)).toEqual(['waits', 'new']);
+  expect(await world.settle(world.admin.describeQueues(['q']))).toMatchObject([
+    { declaredTopics: ['t'], counts: { waiting: 0 } },
+  ]);
+
+  await world.delete('t');
+  await world.settle(world.admin.declareQueue({ name: 'q', topic: 'other' }));
+  expect((await world.settle(world.admin.undeleteTopic({ name: 't' }))).warnings.join()).toContain('do not read it: q');
+  expect(await world.settle(world.admin.describeQueues(['q']))).toMatchObject([{ partitions: [{ topic: 'other' }] }]);
+});
+
+test('declared queues: an undelete keeps the fates of jobs, and the used permits', async () => {
+  const world = await ForkWorld.newest('fates');
+  const job = { group: 'q', topic: 't', id: '@0:0' };
+  await world.settle(world.admin.declareQueue({ name: 'q', topic: 't', rateLimit: { jobs: 1, perMs: HOUR_MS } }));
+  await world.write(['k=cancelled']);
+  await world.settle(world.admin.cancelJob(job));
+  expect(await jobsOf(world)).toEqual(['new']);
+  await world.delete('t');
+  await world.settle(world.admin.undeleteTopic({ name: 't' }));
+  await world.turnTo('t');
+  await world.write(['k=limited']);
+  world.user.worker('t', { group: 'q' }, () => undefined);
+  await world.run(5000);
+  expect(await world.settle(world.admin.describeJob(job))).toMatchObject({ state: 'cancelled' });
+  expect(await world.settle(world.admin.describeQueues(['q']))).toMatchObject([{ counts: { waiting: 1, workers: 1 } }]);
+});
+
+test.for([0, 10])('declared queues: a restore skips their history, of which it lacks %i records', async (lacking) => {
+  const old = await RestoreWorld.original('declared', { level: 18 });
+  const records = await declare(old, RECORDS.length + lacking);
+  await old.point();
+  old.destroy();
+  const fresh = await RestoreWorld.empty('declared-fresh', { beside: old, level: 18 });
+  await fresh.restore(old);
+  const starts = [{ offset: RECORDS.length, historyEnd: RECORDS.length }];
+  expect(queueRecordsOf(fresh.image, 't')).toMatchObject(records.map((each) => ({ ...each, starts })));
+  expect(await jobsOf(fresh)).toEqual(['new']);
+});
+
+test('declared queues: the stored template of a deleted topic stays readable', () => {
+  expect(TopicTemplate.decode(Buffer.from('0a01743a0d0a01712a060805100618023001', 'hex')).queues).toMatchObject([
+    { name: 'q', keepsFailed: true, starts: [{ offset: 5, historyEnd: 6, leaderEpoch: 2 }] },
+  ]);
+});

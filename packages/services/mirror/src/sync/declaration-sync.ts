@@ -1,0 +1,179 @@
+/** Copies the stored declarations of queues. They move with their topic. All calls throw MoldauError. */
+import { groupBy } from '@moldau/base';
+import { MIRROR_GUARD, partsOf } from '@moldau/client/parts';
+import {
+  DeclareQueueRequest,
+  type KnownDeclarations,
+  type MirrorDifference,
+  type MirrorLink,
+  QueueApiService,
+  type QueueRecord,
+  type TopicDeclarations,
+} from '@moldau/proto';
+import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { hasQueueRecords } from '../cluster/level.ts';
+import { copiesQueue, selectsTopic, unmoved } from '../cluster/link-scope.ts';
+import { sourcePositions, targetPositions } from '../cluster/position-calls.ts';
+import { someNames } from '../cluster/some-names.ts';
+import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
+import { currentDeclarations, planDeclarations } from './declaration-plan.ts';
+import type { GroupTopic } from './group-topics.ts';
+import { guardedCall } from './guarded-call.ts';
+import type { SyncProblem, SyncRound } from './state-sync.ts';
+
+/** Number of topics in one call. A declaration has some hundred bytes. */
+const TOPICS_PER_CALL = 500;
+const TOO_OLD =
+  'this cluster cannot store the declarations of these queues, so they have no timeout or limits of their own here';
+const TOO_OLD_REMEDY = 'upgrade all its nodes, and raise its metadata.version to 18';
+
+export interface CopiedDeclarations {
+  /** Those of the source. */
+  readonly declared: readonly Declaration[];
+  /** Whether the target has the level to store them. */
+  readonly isStored: boolean;
+  readonly problems: readonly SyncProblem[];
+}
+
+interface Declaration {
+  readonly topic: string;
+  readonly record: QueueRecord;
+}
+
+/** The declarations of some topics, by topic id. */
+type Declarations = ReadonlyMap<string, TopicDeclarations>;
+
+/** Makes the declarations of the copies follow the source. */
+export async function syncDeclarations(
+  clusters: Clusters,
+  round: SyncRound,
+  topics: readonly GroupTopic[],
+  call: Call,
+): Promise<CopiedDeclarations> {
+  const { link, handover } = round;
+  const copies = unmoved(link, topics);
+  const originals = copies.map((copy) => ({ ...copy, topicId: copy.sourceTopicId }));
+  const found = await sourceDeclarations(clusters, originals, call);
+  const declared = selected(link, originals, found);
+  if (found.size === 0 || !(await hasQueueRecords(clusters.target, call))) {
+    const problems = declared
+      .filter(({ topic }) => handover?.topics.has(topic))
+      .map(
+        ({ topic, record: { name } }): SyncProblem => ({
+          topic,
+          message: `${TOO_OLD}: ${name}; ${TOO_OLD_REMEDY}`,
+          severity: 'harmless',
+        }),
+      );
+    return { declared, isStored: false, problems };
+  }
+  const changes = await findChanges(clusters, { link, copies, found }, call);
+  if (changes.length === 0) return { declared, isStored: true, problems: [] };
+  const guarded = await guardedCall(clusters.target, round, call);
+  const problems: SyncProblem[] = [];
+  await mapConcurrently([...groupBy(changes, ({ topic }) => topic).values()], async (ofTopic) => {
+    for (const change of ofTopic) problems.push(...(await store(clusters, round, change, guarded)));
+  });
+  return { declared, isStored: true, problems };
+}
+
+/** Returns the declarations of the source's topics, and names those that the target lacks. */
+export async function compareDeclarations(
+  clusters: Clusters,
+  link: MirrorLink,
+  originals: readonly Topic[],
+  call: Call,
+): Promise<{ readonly declared: readonly Declaration[]; readonly differences: readonly MirrorDifference[] }> {
+  const found = await sourceDeclarations(clusters, unmoved(link, originals), call);
+  const declared = selected(link, originals, found);
+  if (found.size === 0) return { declared, differences: [] };
+  const ofLetters = naming(
+    declared.filter(({ topic, record }) => !selectsTopic(link, record.rules?.deadLetterTopic ?? topic)),
+    'these declared queues are copied without their failed jobs',
+    'add their dead-letter topics to --topics',
+  );
+  if (!(await hasQueueRecords(clusters.target, call)))
+    return { declared, differences: [...ofLetters, ...naming(declared, TOO_OLD, TOO_OLD_REMEDY)] };
+  const existing = await listCopies(clusters.target, link, call);
+  const copies = existing.map((copy) => ({ ...copy, sourceTopicId: inSource(copy).topicId }));
+  const ofChanges = naming(
+    await findChanges(clusters, { link, copies, found }, call),
+    'these queues are declared differently here',
+    'a copier that is newer than 0.2.0 mends that within seconds; see moldau mirror status',
+  );
+  return { declared, differences: [...ofLetters, ...ofChanges] };
+}
+
+function naming(some: readonly Declaration[], what: string, remedy: string): MirrorDifference[] {
+  const message = `${what}: ${someNames(some.map(({ record }) => record.name).sort())}`;
+  return some.length === 0 ? [] : [{ kind: 'queues', message, remedy }];
+}
+
+function selected(link: MirrorLink, originals: readonly Topic[], found: Declarations): Declaration[] {
+  return originals
+    .flatMap(({ name: topic, topicId }) => found.get(topicId)?.records.map((record) => ({ topic, record })) ?? [])
+    .filter(({ record }) => copiesQueue(link, record.name));
+}
+
+async function findChanges(
+  clusters: Clusters,
+  { link, copies, found }: { link: MirrorLink; copies: readonly GroupTopic[]; found: Declarations },
+  call: Call,
+): Promise<Declaration[]> {
+  // The epochs of a copy are short until it has caught up, and its records are compared as they are stored.
+  const stored = await readDeclarations(copies, async (topicIds) =>
+    (await targetPositions(clusters, questionFor(topicIds), call)).flatMap(({ declarations }) =>
+      declarations === undefined ? [] : { ...declarations, shortEpochs: [] },
+    ),
+  );
+  return copies
+    .flatMap(({ name: topic, topicId, sourceTopicId }) => {
+      const [original, copy] = [found.get(sourceTopicId), stored.get(topicId)];
+      return original && copy ? planDeclarations({ original, copy }).map((record) => ({ topic, record })) : [];
+    })
+    .filter(({ record }) => copiesQueue(link, record.name));
+}
+
+async function store(
+  { target }: Clusters,
+  { handover }: SyncRound,
+  { topic, record }: Declaration,
+  call: Call,
+): Promise<SyncProblem[]> {
+  const request = DeclareQueueRequest.create({ name: record.name, topic, copy: record, guard: call[MIRROR_GUARD] });
+  try {
+    await partsOf(target).calls.any(
+      (channel, limits) => channel.call(QueueApiService.declareQueue, request, limits),
+      call,
+    );
+    return [];
+  } catch (error) {
+    const { message, retriable } = failureOf(error, call.signal);
+    const ifMoved = retriable ? 'pending' : 'loss';
+    const severity = handover?.topics.has(topic) ? ifMoved : 'harmless';
+    return [{ topic, message: `the declaration of queue ${record.name} is not copied: ${message}`, severity }];
+  }
+}
+
+function sourceDeclarations(clusters: Clusters, topics: readonly Topic[], call: Call): Promise<Declarations> {
+  return readDeclarations(topics, async (topicIds) => {
+    const answers = await sourcePositions(clusters, questionFor(topicIds), call);
+    return typeof answers === 'string' ? [] : answers.flatMap(({ declarations }) => declarations ?? []);
+  });
+}
+
+async function readDeclarations(
+  topics: readonly Topic[],
+  ask: (topicIds: readonly string[]) => Promise<KnownDeclarations[]>,
+): Promise<Declarations> {
+  const found = new Map<string, TopicDeclarations>();
+  for (let at = 0; at < topics.length; at += TOPICS_PER_CALL) {
+    const answers = await ask(topics.slice(at, at + TOPICS_PER_CALL).map(({ topicId }) => topicId));
+    for (const each of currentDeclarations(answers)) found.set(each.topicId, each);
+  }
+  return found;
+}
+
+function questionFor(topicIds: readonly string[]) {
+  return { topicIds, ofQueues: true, withDeclarations: true };
+}
