@@ -241,6 +241,8 @@ provisioning:
   quotas: []
   # - { name: billing, config: { consumer.session.timeout.ms: 50000 } }
   groups: []
+  # - { name: mails, orderBy: key, retries: 10, timeout: 5m }
+  queues: []
   # - { subject: orders-value, schema: '"string"', type: avro, compatibility: full, references: [] }
   schemas: []
   # - { name: export, state: running, config: { connector.class: SqlSink, topics: orders } }

@@ -18,6 +18,16 @@ export const OPERATION_FLAGS: ReadonlyMap<AclOperation, string> = new Map([
   ['all', 'every operation'],
 ]);
 
+/** A flag that takes a queue, and stands for several operations. */
+export type QueueRole = 'send' | 'work';
+
+export const ROLE_FLAGS: ReadonlyMap<QueueRole, string> = new Map([
+  ['send', 'all that a sender needs: send, cancel and look up jobs, set schedules, set the queue up'],
+  ['work', 'all that a worker needs: run jobs, set the queue up'],
+]);
+
+export const SCHEMAS_TOPIC = '_schemas';
+
 export const RESOURCE_HELP =
   "A resource is TOPIC, topic:NAME, group:NAME, txn:ID, user:NAME, token:ID or cluster. '*' is any name, 'orders-*' a prefix.";
 

@@ -1,5 +1,5 @@
 import { INT32_MAX } from '@moldau/base';
-import type { Acl, QuotaAlteration, TeamMembership } from '@moldau/client';
+import type { Acl, DeclaredQueue, QuotaAlteration, TeamMembership } from '@moldau/client';
 import { aclProblem, membershipProblem } from '@moldau/metadata';
 import {
   COMPATIBILITY_LEVELS,
@@ -11,8 +11,17 @@ import {
 import { list, readShape, record, wholeNumber } from '@moldau/shapes';
 import { z } from 'zod';
 import { usageError } from '../cli-error.ts';
-import { OPERATION_FLAGS, parsePrincipal, parseResource, parseTeam } from './acl-rights.ts';
+import {
+  OPERATION_FLAGS,
+  parsePrincipal,
+  parseResource,
+  parseTeam,
+  type QueueRole,
+  type Right,
+  ROLE_FLAGS,
+} from './acl-rights.ts';
 import { onlyDocument } from './documents.ts';
+import { QUEUE_ENTRY, queueOf } from './queue-entry.ts';
 import { quotable } from './quotable.ts';
 import { DEFAULT_ENTITY, entityText, quotaName, quotaValue } from './quotas.ts';
 import { declarationOfResources, isResource } from './strimzi.ts';
@@ -24,6 +33,7 @@ export type Config = Readonly<Record<string, string>>;
 export interface Declaration {
   readonly config: Config;
   readonly topics: readonly DeclaredTopic[];
+  readonly queues: readonly DeclaredQueue[];
   readonly users: readonly DeclaredUser[];
   readonly teams: readonly DeclaredTeam[];
   /** All quotas of each entity. */
@@ -41,20 +51,28 @@ export interface DeclaredTopic {
   readonly config: Config;
 }
 
-interface DeclaredUser {
+/** An entry of `acls` that stands for all rights of a sender or a worker. */
+interface QueueGrant extends Pick<Acl, 'principal' | 'host'> {
+  readonly role: QueueRole;
+  readonly queue: string;
+}
+
+export interface DeclaredRights {
+  /** With the grants, all ACLs of the user or team. Absent: they stay as they are. */
+  readonly acls: readonly Acl[] | undefined;
+  readonly grants: readonly QueueGrant[];
+}
+
+interface DeclaredUser extends DeclaredRights {
   readonly name: string;
   /** The variable with the password. Absent for a user who logs in with a certificate or a token. */
   readonly passwordEnv: string | undefined;
-  /** All ACLs of the user. Absent: they stay as they are. */
-  readonly acls: readonly Acl[] | undefined;
 }
 
-interface DeclaredTeam {
+interface DeclaredTeam extends DeclaredRights {
   readonly name: string;
   /** All stored members. Absent: they stay as they are. */
   readonly members: readonly TeamMembership[] | undefined;
-  /** All ACLs of the team. Absent: they stay as they are. */
-  readonly acls: readonly Acl[] | undefined;
 }
 
 export interface DeclaredSchema {
@@ -94,7 +112,7 @@ const ACL = z.strictObject({
   // Kafka's tools print DESCRIBE_CONFIGS.
   operation: z.preprocess(
     (given) => (typeof given === 'string' ? given.toLowerCase().replaceAll('_', '-') : given),
-    z.enum([...OPERATION_FLAGS.keys()]),
+    z.enum([...OPERATION_FLAGS.keys(), ...ROLE_FLAGS.keys()]),
   ),
   resource: z.string(),
   host: z.string().default('*'),
@@ -139,6 +157,7 @@ const CONNECTOR = z.strictObject({
 const FILE = z.strictObject({
   config: CONFIG,
   topics: list(TOPIC, ITEMS_MAX).default([]),
+  queues: list(QUEUE_ENTRY, ITEMS_MAX).default([]),
   users: list(USER, ITEMS_MAX).default([]),
   teams: list(TEAM, ITEMS_MAX).default([]),
   quotas: list(QUOTA, ITEMS_MAX).default([]),
@@ -160,11 +179,12 @@ export function readDeclaration(
   const given = readShape(FILE, document, { where: file, fail: usageError });
   const declaration = {
     ...given,
+    queues: given.queues.map(queueOf),
     users: given.users.map(userOf),
     teams: given.teams.map(teamOf),
     quotas: given.quotas.map(quotaOf),
   };
-  for (const field of ['topics', 'users', 'teams', 'quotas', 'groups', 'schemas', 'connectors'] as const) {
+  for (const field of ['topics', 'queues', 'users', 'teams', 'quotas', 'groups', 'schemas', 'connectors'] as const) {
     const names = declaration[field].map((each) =>
       'name' in each ? each.name : 'subject' in each ? each.subject : entityText(each.entity),
     );
@@ -184,7 +204,7 @@ function userOf({ name, acls, passwordEnv }: z.infer<typeof USER>): DeclaredUser
   const principal = parsePrincipal(name);
   // With both spellings, two entries could name one principal, and each would delete the ACLs of the other.
   if (name === principal) throw usageError(`write the user ${name} without User:`);
-  return { name, passwordEnv: passwordEnv || undefined, acls: acls?.map((each) => aclOf(each, principal)) };
+  return { name, passwordEnv: passwordEnv || undefined, ...rightsOf(acls, principal) };
 }
 
 function teamOf({ name, members: users, acls }: z.infer<typeof TEAM>): DeclaredTeam {
@@ -193,10 +213,25 @@ function teamOf({ name, members: users, acls }: z.infer<typeof TEAM>): DeclaredT
   const members = users && [...new Set(users)].map((user) => ({ team: name, user }));
   const problem = members?.map(membershipProblem).find((each) => each !== undefined);
   if (problem !== undefined) throw usageError(`${principal}: ${problem}`);
-  return { name, members, acls: acls?.map((each) => aclOf(each, principal)) };
+  return { name, members, ...rightsOf(acls, principal) };
 }
 
-function aclOf({ operation, resource, host, deny }: z.infer<typeof ACL>, principal: string): Acl {
+function rightsOf(entries: readonly z.infer<typeof ACL>[] | undefined, principal: string): DeclaredRights {
+  const acls: Acl[] = [];
+  const grants: QueueGrant[] = [];
+  for (const { operation, ...entry } of entries ?? []) {
+    if (operation !== 'send' && operation !== 'work') acls.push(aclOf({ ...entry, operation }, principal));
+    else if (entry.deny) throw usageError(`${principal}: ${operation} can only allow`, 'deny single operations');
+    else grants.push({ principal, host: entry.host, role: operation, queue: entry.resource });
+  }
+  return { acls: entries && acls, grants };
+}
+
+/** @throws CliError */
+export function aclOf(
+  { operation, resource, host, deny }: Right & { host: string; deny: boolean },
+  principal: string,
+): Acl {
   const acl: Acl = { principal, operation, ...parseResource(resource), host, permission: deny ? 'deny' : 'allow' };
   const problem = aclProblem(acl);
   if (problem !== undefined) throw usageError(`${principal}: ${problem}`);

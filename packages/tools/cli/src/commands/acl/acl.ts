@@ -3,8 +3,16 @@ import type { AccessCheck, AccessDecision, Acl, AclFilter } from '@moldau/client
 import { ALL_TEAMS, aclProblem, aclText, teamOf } from '@moldau/metadata';
 import { EXIT, usageError } from '../../cli-error.ts';
 import { type Context, itemErrors } from '../../context.ts';
-import { parsePrincipal, parseResource, parseTeam, type Right } from '../../input/acl-rights.ts';
+import {
+  parsePrincipal,
+  parseResource,
+  parseTeam,
+  type Right,
+  ROLE_FLAGS,
+  SCHEMAS_TOPIC,
+} from '../../input/acl-rights.ts';
 import type { Column } from '../../output/table.ts';
+import { clusterTraits, findQueueNames, queueRights } from './queue-rights.ts';
 
 /** Options of `acl create`, `delete` and `check`. */
 export interface AclOptions {
@@ -13,6 +21,10 @@ export interface AclOptions {
   readonly host?: readonly string[];
   readonly deny?: boolean;
   readonly rights: readonly Right[];
+  /** Names of queues. */
+  readonly send?: readonly string[];
+  readonly work?: readonly string[];
+  readonly schemasTopic?: string | false;
 }
 
 const COLUMNS: readonly Column<Acl>[] = [
@@ -26,7 +38,9 @@ const COLUMNS: readonly Column<Acl>[] = [
 ];
 
 export async function createAcls(context: Context, options: AclOptions): Promise<number> {
-  const acls = combinations(options).map((each): Acl => ({ ...each, host: each.host ?? '*' }));
+  const acls = combinations(await withQueueRights(context, options)).map(
+    (each): Acl => ({ ...each, host: each.host ?? '*' }),
+  );
   const problem = acls.map(aclProblem).find((each) => each !== undefined);
   if (problem !== undefined) throw usageError(problem);
   await checkTeams(context, options);
@@ -97,7 +111,7 @@ const CHECKED: readonly Column<AccessRow>[] = [
 ];
 
 export async function checkAcls(context: Context, options: AclOptions): Promise<number> {
-  const checks = combinations(options).map(
+  const checks = combinations(await withQueueRights(context, options)).map(
     ({ principal, host, operation, resourceType, resourceName, patternType }) => {
       if (patternType === 'prefixed' || operation === 'all')
         throw usageError('a check needs one operation and one name, not --all or a prefix');
@@ -130,6 +144,29 @@ function ruleOf({ allowed, reason, acl }: AccessRow): string {
     default:
       return unreachable(reason);
   }
+}
+
+/** Adds the rights that `--send` and `--work` stand for. @throws CliError, MoldauError */
+async function withQueueRights(context: Context, options: AclOptions): Promise<AclOptions> {
+  const names = new Set([...(options.send ?? []), ...(options.work ?? [])]);
+  if (names.size === 0) {
+    if (options.schemasTopic === undefined) return options;
+    throw usageError('--schemas-topic and --no-schemas-topic apply only to a queue', 'add --send or --work');
+  }
+  if (options.deny === true)
+    throw usageError('--send and --work can only allow', 'deny single operations, such as --write TOPIC');
+  const traits = await clusterTraits(context, options.schemasTopic ?? SCHEMAS_TOPIC);
+  const rights = [...options.rights];
+  for (const name of names) {
+    const queue = await findQueueNames(context, name);
+    for (const role of ROLE_FLAGS.keys())
+      if (options[role]?.includes(name)) rights.push(...queueRights({ role, queue, setsUp: true }, traits));
+  }
+  const distinct = new Map(rights.map((right) => [`${right.resource} ${right.operation}`, right]));
+  return {
+    ...options,
+    rights: [...distinct.values()].sort((left, right) => left.resource.localeCompare(right.resource)),
+  };
 }
 
 /** Reports names that would match nobody. @throws MoldauError if the cluster would store ACLs of teams, but not apply them */

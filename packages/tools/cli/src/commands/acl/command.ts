@@ -2,7 +2,7 @@ import { Option } from 'commander';
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS, READS } from '../../declarations.ts';
 import type { Right } from '../../input/acl-rights.ts';
-import { OPERATION_FLAGS, RESOURCE_HELP } from '../../input/acl-rights.ts';
+import { OPERATION_FLAGS, RESOURCE_HELP, ROLE_FLAGS, SCHEMAS_TOPIC } from '../../input/acl-rights.ts';
 import { collect } from '../../input/option-values.ts';
 
 /** Adds `moldau acl`. */
@@ -27,7 +27,12 @@ export function addAcl(program: CliCommand): void {
       );
     for (const [operation, help] of OPERATION_FLAGS)
       command.option(`--${operation} <resource>`, help, (resource) => rights.push({ operation, resource }));
-    return command;
+    // Several queues can need one ACL, so a deletion by queue would stop the others.
+    if (verb === 'delete') return command;
+    for (const [role, help] of ROLE_FLAGS) command.option(`--${role} <queue>`, `${help}; repeatable`, collect);
+    return command
+      .option('--schemas-topic <topic>', `for a queue: the topic of the schema registry; default ${SCHEMAS_TOPIC}`)
+      .option('--no-schemas-topic', 'for a queue: leave out the right to read and register schemas');
   };
   withRights('create', 'allow operations: --user ann --read orders --read group:billing', 'any').option(
     '--deny',

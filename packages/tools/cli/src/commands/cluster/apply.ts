@@ -10,6 +10,8 @@ import { describeDeclared, untilBrokersRun } from './apply/cluster-state.ts';
 import { checkSteps, clusterSteps } from './apply/cluster-steps.ts';
 import { factorChanges, splitAtMoves } from './apply/factor-changes.ts';
 import { factorSteps, untilMoved } from './apply/factor-steps.ts';
+import { withGrants } from './apply/queue-grants.ts';
+import { queueSteps } from './apply/queue-steps.ts';
 import { checkMinimums } from './apply/raised-minimums.ts';
 import { openServices, planService, type ServiceOptions } from './apply/services.ts';
 import type { Step } from './apply/step.ts';
@@ -33,16 +35,18 @@ const CHANGES: ListingSpec<Omit<Step, 'run'>> = {
  */
 export async function applyFile(context: Context, file: string, options: ApplyOptions): Promise<number> {
   const isDryRun = context.options.dryRun === true;
-  const declared = readDeclaration(await readDocuments(context.io.directory, file), file, (text) => context.note(text));
-  const services = await openServices(context, declared, file, options);
+  const given = readDeclaration(await readDocuments(context.io.directory, file), file, (text) => context.note(text));
+  const services = await openServices(context, given, file, options);
+  const declared = await withGrants(context, given);
   const admin = await context.admin();
   const present = await describeDeclared(context, admin, declared);
   noteIdleConfigs(context, declared, present);
   const factors = factorChanges(declared, present);
   const { before, after } = splitAtMoves(planChanges(declared, present), declared, present);
-  const steps = await clusterSteps(context, admin, before);
+  const steps = [...(await clusterSteps(context, admin, before)), ...(await queueSteps(context, declared, before))];
   const placesReplicas =
-    factors.length > 0 || before.some(({ kind }) => kind === 'create-topic' || kind === 'add-partitions');
+    factors.length > 0 ||
+    steps.some(({ change }) => ['create-topic', 'add-partitions', 'create-queue'].includes(change));
   if (placesReplicas && !isDryRun) await untilBrokersRun(context, admin, options.brokers ?? 1);
   await checkSteps(context, steps);
   await checkMinimums(context, admin, declared, [...before, ...after]);
@@ -83,13 +87,16 @@ async function confirmLosses(context: Context, steps: readonly Step[], file: str
   const acls = steps.filter(({ change }) => change === 'delete-acl');
   const members = steps.filter(({ change }) => change === 'remove-member');
   const topics = steps.filter(({ change }) => change === 'remove-replicas');
+  const queues = steps.filter(({ change }) => change === 'remove-rules');
   const losses = [
     ...(acls.length > 0 ? [`${counted(acls.length, 'ACL')} that ${file} does not have`] : []),
     ...(members.length > 0 ? [counted(members.length, 'team membership')] : []),
     ...(topics.length > 0 ? [`replicas of ${counted(topics.length, 'topic')}`] : []),
+    ...(queues.length > 0 ? [`rules of ${counted(queues.length, 'queue')}`] : []),
   ];
   if (losses.length === 0) return;
-  if (context.options.yes !== true) for (const { subject } of [...acls, ...members, ...topics]) context.note(subject);
+  if (context.options.yes !== true)
+    for (const { subject } of [...acls, ...members, ...topics, ...queues]) context.note(subject);
   await context.confirm(
     `this deletes ${losses.join(', and ')}. To undo it, apply a file that has them; replicas are then copied again`,
   );

@@ -30,7 +30,7 @@ export function addCluster(program: CliCommand): void {
   cluster
     .command('apply <file>')
     .description(
-      'create and change the settings, topics, users, teams, ACLs, quotas, schemas and connectors that a file of JSON or YAML declares; can be repeated',
+      'create and change the settings, topics, queues, users, teams, ACLs, quotas, schemas and connectors that a file of JSON or YAML declares; can be repeated',
     )
     .option('--brokers <count>', 'wait for this number of brokers before placing replicas', integer(1))
     .addOption(rateOption())
