@@ -150,6 +150,7 @@ test('queues: what Apache Kafka lacks is refused, and the error names Moldau', a
     ensureQueue: () => client.ensureQueue(declared),
     listJobs: () => admin.listJobs(of),
     cancelJob: () => admin.cancelJob({ ...of, id: 'a' }),
+    describeJob: () => admin.describeJob({ ...of, id: 'a' }),
     runJob: () => admin.runJob({ ...of, id: '@0:0' }),
     pauseQueue: () => admin.pauseQueue('undeclared'),
   };

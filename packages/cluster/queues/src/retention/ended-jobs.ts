@@ -27,10 +27,9 @@ export class EndedJobs {
       const declared = config.queues.find(({ name }) => name === groupId);
       // A limit of bytes protects the disk, which matters more than a fate.
       if (fates === undefined || declared?.isStored !== true || config.retentionBytes >= 0) return queue;
-      // A leader that writes a state notes the time once in each window.
+      // A leader that writes a state notes the time once in each window. After two, nothing has ended within the last.
       const windows = (wallMs - fates.notedMs) / Math.max(declared.fateMs, config.jobIdWindowMs);
-      if (windows > 2) return queue;
-      let states = before?.get(groupId);
+      let states = windows > 2 ? { ripe: jobs, next: jobs, nextReadMs: wallMs } : before?.get(groupId);
       if (states === undefined || wallMs - states.nextReadMs >= Math.min(declared.fateMs, config.retentionMs))
         states = { ripe: states?.next, next: jobs, nextReadMs: wallMs };
       after.set(groupId, states);
