@@ -75,8 +75,7 @@ test('queues: order, ids and ticks hold while brokers and workers are killed', a
   const killEach = async (): Promise<void> => {
     const brokers = local.plan.filter(({ role }) => role === 'broker');
     const [schedules] = await client.admin().describeTopics([queue.schedules.topic]);
-    const makesTicks = ({ nodeId }: { nodeId: number }): number =>
-      Number(nodeId === schedules?.partitions[0]?.leaderId);
+    const makesTicks = ({ id }: { id: number }): number => Number(id === schedules?.partitions[0]?.leaderId);
     brokers.sort((left, right) => makesTicks(right) - makesTicks(left));
     for (const { name } of sampled(brokers, 1)) {
       await untilAllGoOn();

@@ -87,7 +87,6 @@ test('dead letters: a broker without a certificate writes them whatever the ACLs
   await client.worker(failing, {}, () => Promise.reject(new Error('it fails'))).ready;
   for (const operation of ['read', 'describe-configs'] as const) await acl('User:*', 'topic', operation, 'dlq.failing');
   await client.queue(failing).send('job');
-  const letters = () =>
-    Array.fromAsync(client.consumer({ assignments: [{ topic: 'dlq.failing', from: 'earliest' }], until: 'end' }));
-  await expect.poll(letters, SOON).toHaveLength(1);
+  const letters = client.consumer({ assignments: [{ topic: 'dlq.failing', from: 'earliest' }], value: string() });
+  expect((await letters[Symbol.asyncIterator]().next()).value).toMatchObject({ value: 'job' });
 });

@@ -360,6 +360,7 @@ export class FakeCluster {
       clusterId: 'cluster',
       controllerId: 11,
       restoreId: '',
+      makesTicks: false,
       brokers: ids.map((brokerId) => ({
         brokerId,
         grpcAddress: addressOf(brokerId),
