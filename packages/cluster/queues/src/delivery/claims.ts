@@ -6,6 +6,9 @@ import { CLAIM_MS, type Claim, type ClaimOutcome, LOCK_STORED_AFTER_MS } from '.
 import type { AcknowledgeType, SharePartition } from '../state/share-partition.ts';
 import { type ShareContext, type ShareOwner, shareNow } from './share-context.ts';
 
+/** Maximum number of unread records that newer ones pass. They are read for that, and their keys take memory. */
+const PASSED_MAX = 10_000;
+
 type Owner = ShareOwner & { readonly state: SharePartition | undefined };
 
 /**
@@ -34,6 +37,12 @@ export class Claims {
     if (offset >= this.#leader.epochStart || this.#waitEndMs === Number.NEGATIVE_INFINITY) return false;
     const { partition, key } = this.#owner;
     return this.#hasClaimants || partition.config.queueGroups.includes(key.groupId);
+  }
+
+  /** Returns the offset from which deliveries go on while earlier records are kept back; otherwise 0. */
+  passingStart({ endOffset }: SharePartition): Offset {
+    const { epochStart } = this.#leader;
+    return this.keepsBack(0) && epochStart - endOffset <= PASSED_MAX ? epochStart : 0;
   }
 
   /** Returns the epoch by which {@link hasRecord} recognizes this record, and those before it. */

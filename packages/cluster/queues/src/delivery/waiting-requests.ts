@@ -247,7 +247,7 @@ export class WaitingRequests {
   }
 
   #next(state: SharePartition, now: ShareNow): Offset | undefined {
-    const next = state.next(now, this.#readableStart);
+    const next = state.next(now, Math.max(this.#readableStart, this.#owner.claims.passingStart(state)));
     if (next !== state.endOffset || !this.isOutOfMemory) return next;
     this.#wasOutOfMemory = true;
     return undefined;

@@ -166,6 +166,22 @@ test.each([
   },
 );
 
+test('claims: while a new leader waits for them, fresh jobs of other keys start', async () => {
+  const queue = await openQueue('fresh');
+  await queue.send('a first');
+  const { machine } = queue.startWorker();
+  await queue.expectAllDone(1);
+  machine.kill();
+  await queue.send('a old');
+  await restart(await queue.leader(), 'stop');
+  await queue.send('a new', 'b new');
+  queue.startWorker();
+  await world.run(1_000);
+  expect(ends).toEqual(['a first', 'b new']);
+  await queue.expectAllDone(4);
+  expect(ends.slice(2)).toEqual(['a old', 'a new']);
+});
+
 test('claims: a worker that is closing still makes them', async () => {
   const queue = await openQueue('closing');
   const leader = await queue.leader();
