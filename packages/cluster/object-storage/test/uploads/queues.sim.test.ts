@@ -113,3 +113,18 @@ test('tiered queue: a reset of its offsets saves jobs that expire before the nex
   await world.run(4000);
   expect(world.led.history.startOffset).toBe(0);
 });
+
+test('tiered queue: a cancellation by id does not download the finished jobs between distant ones', async () => {
+  const { world, client } = await withDistantJob('search');
+  const producer = client.producer({ value: string() });
+  await world.settle(Promise.all(numbered(300).map((value) => producer.send('t', { value }))));
+  await world.write(numbered(30));
+  await world.settle(producer.send('t', { value: 'later', headers: { '__job.id': 'a' } }, { delay: '1h' }));
+  await work(world, 330);
+  await world.evicted();
+  const reads = vi.spyOn(world.led.history, 'read');
+  await world.settle(client.admin().cancelJob({ group: 'q', topic: 't', id: 'a' }));
+  expect(reads.mock.calls.map(([from]) => from).filter((from) => from > 100 && from < 361)).toEqual([]);
+  const { jobs } = await world.settle(client.admin().listJobs({ group: 'q', topic: 't' }));
+  expect(jobs).toHaveLength(1);
+});

@@ -40,6 +40,8 @@ interface JobQuery {
   /** Jobs below this offset are wanted only within the window of ids. */
   readonly startOffset: Offset;
   readonly deadlineMs: number;
+  /** Reads which jobs are unfinished. With it, no others are downloaded from the bucket, except within the window. */
+  readonly unfinished?: () => Promise<{ spansIn(range: OffsetRange): Iterable<OffsetRange> }>;
 }
 
 /** Finds jobs by their ids in the partitions that this broker leads. */
@@ -94,7 +96,14 @@ export class JobSearch {
     const start = Math.max(Math.min(windowStart, query.startOffset), history.knownStart());
     const hash = xxhash32(query.id) | 0;
     const found: FoundJob[] = [];
+    const evictedEnd = Math.min(windowStart, partition.log.startOffset);
+    const open = start < evictedEnd ? await query.unfinished?.() : undefined;
     for (let first = start; first < highWatermark; ) {
+      if (open !== undefined && first < evictedEnd) {
+        const [span] = open.spansIn({ first, end: evictedEnd });
+        first = span?.first ?? evictedEnd;
+        if (span === undefined) continue;
+      }
       const next = log.summaries[countBelow(log.summaries, first)];
       const summary = next !== undefined && next.first <= first ? next : undefined;
       if (summary !== undefined && !hasHash(summary, hash)) {

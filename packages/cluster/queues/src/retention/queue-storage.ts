@@ -1,4 +1,5 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
+import type { SharePartitionKey } from '@moldau/coordinators';
 import type { UnfinishedRecords } from '@moldau/log';
 import type { ClusterProblem } from '@moldau/proto';
 import { QUEUE_FULL, type RecordBatches } from '@moldau/records';
@@ -19,7 +20,7 @@ import {
 } from './queue-refusals.ts';
 import { retainUnfinished } from './queue-retention.ts';
 import { readQueues } from './stored-queues.ts';
-import { unfinishedOfAny } from './unfinished-jobs.ts';
+import { UnfinishedJobs, unfinishedOfAny } from './unfinished-jobs.ts';
 
 /** Share of the memory for delayed records, and of a partition's runs, above which delayed jobs are refused. Retries need the rest. */
 const DELAYED_SHARE_MAX = 0.75;
@@ -116,6 +117,13 @@ export class QueueStorage {
   async unfinishedIn(replica: Partition): Promise<Omit<UnfinishedRecords, 'confirm'> | undefined> {
     const queues = await readQueues(this.#broker, replica);
     return queues && unfinishedOfAny(this.#broker, queues);
+  }
+
+  /** Returns the records that a share group has not finished in a led partition. @throws RequestError */
+  async unfinishedOf(key: SharePartitionKey): Promise<UnfinishedJobs> {
+    const { leaderEpoch, log, highWatermark } = this.#broker.ledPartition(key);
+    const state = await this.#broker.states.read(key, leaderEpoch, log.epochs.entries);
+    return new UnfinishedJobs(state, { first: 0, end: highWatermark });
   }
 
   /** Begins a check of retention for this broker's replicas that have declared queues. */

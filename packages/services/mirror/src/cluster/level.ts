@@ -1,5 +1,5 @@
 import { type Client, MoldauError } from '@moldau/client';
-import { allowsFullMirrors, allowsMirrorRecords, allowsMirrorRepairs, allowsQueueRecords } from '@moldau/metadata';
+import { allowsFoldedRetries, allowsFullMirrors, allowsMirrorRecords, allowsMirrorRepairs, allowsQueueRecords } from '@moldau/metadata';
 import { type Call, hasCode } from './call.ts';
 
 export const RAISE_LEVEL = 'upgrade all nodes and copiers, and raise metadata.version of this cluster to 17';
@@ -24,6 +24,11 @@ export function hasMirrorRecords(target: Client, call: Call): Promise<boolean> {
 /** Whether the target's metadata has the declarations of queues. @throws MoldauError */
 export function hasQueueRecords(target: Client, call: Call): Promise<boolean> {
   return hasLevel(target, allowsQueueRecords, call);
+}
+
+/** Whether all brokers of the target read the lists of retries in the state of a queue. @throws MoldauError */
+export function hasFoldedRetries(target: Client, call: Call): Promise<boolean> {
+  return hasLevel(target, allowsFoldedRetries, call);
 }
 
 async function hasLevel(target: Client, allows: typeof allowsFullMirrors, call: Call): Promise<boolean> {

@@ -4,7 +4,7 @@ import { partitionKey, partsOf, throwGroupError } from '@moldau/client/parts';
 import { matchesPattern, shareStateWithin } from '@moldau/metadata';
 import { KeptShareState, MirrorGroupsApiService } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
-import { hasFullMirrors } from '../cluster/level.ts';
+import { hasFoldedRetries, hasFullMirrors } from '../cluster/level.ts';
 import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
@@ -114,6 +114,7 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
       if (problem !== undefined) problems.push({ ...problem, groupId, at });
     });
   }
+  problems.push(...(await forgottenRetries(clusters, wanted, call)));
   if (activity !== undefined)
     problems.push(...(await checkFinal(clusters, round, { activity, found, originals }, call)));
   const isHiding = handover !== undefined && (await hidesQueues(clusters, found, originals, call));
@@ -147,6 +148,14 @@ function startStates(
 
 function positionOf({ batches, startOffset }: Queue): Offset {
   return batches.at(-1)?.endOffset ?? startOffset;
+}
+
+async function forgottenRetries({ target }: Clusters, queues: readonly Queue[], call: Call): Promise<GroupProblem[]> {
+  const folded = queues.filter(({ batches }) => batches.some(({ retryList }) => retryList !== undefined));
+  if (folded.length === 0 || (await hasFoldedRetries(target, call))) return [];
+  const text =
+    'jobs that wait for a retry may run early here, with all their attempts. Upgrade this cluster, and raise its metadata.version to 18';
+  return folded.map((queue) => ({ groupId: queue.groupId, at: partitionKey(queue), text, severity: 'harmless' }));
 }
 
 async function copyQueue(

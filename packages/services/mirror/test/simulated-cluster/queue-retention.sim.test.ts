@@ -1,5 +1,6 @@
 import { Client, string } from '@moldau/client';
 import { expect, test } from 'vitest';
+import { pretendLevel17 } from './ledger.ts';
 import { MirrorWorld, values } from './mirror-world.ts';
 
 const CONFIGS = { 'queue.groups': 'q', 'queue.id.window.ms': '1000', 'retention.ms': '1000', 'segment.bytes': '4096' };
@@ -40,4 +41,30 @@ test('declared queue: a client with a standby does not take a full queue for a c
     const producer = new Client(ports, { bootstrap: east.grpc, standby: west.grpc }).producer({ value: string() });
     await producer.send('t', { value: 'first' });
     await expect(producer.send('t', { value: 'second' })).rejects.toMatchObject({ code: 'QUEUE_FULL' });
+  }));
+
+test('declared queue: many retries keep their attempts in a failover, and a target below level 18 is reported', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    await east.admin.createTopics([{ name: 't', partitions: 1, configs: { 'queue.groups': 'q' } }]);
+    const producer = east.producer();
+    await Promise.all(values('k', 300).map((key) => producer.send('t', { key, value: 'job' })));
+    const options = { group: 'q', concurrency: 50, backoff: { firstMs: 3_600_000, maxMs: 3_600_000 } };
+    let starts = 0;
+    const worker = east.client.worker('t', options, () => {
+      if (++starts % 2 === 0) throw new Error('down');
+    });
+    await world.until('all jobs have started', () => starts === 300);
+    await worker.close();
+    const query = { group: 'q', topic: 't', limit: 200 };
+    const { jobs } = await east.admin.listJobs(query);
+    expect(jobs).toHaveLength(150);
+    const level = pretendLevel17();
+    await world.link({ copiesQueues: true });
+    world.copier();
+    await world.until('it is reported', async () => (await world.problems()).includes('may run early here'));
+    level.mockRestore();
+    await world.until('the report ends', async () => (await world.problems()) === '');
+    await world.failOver(false);
+    expect((await west.admin.listJobs(query)).jobs).toEqual(jobs);
   }));
