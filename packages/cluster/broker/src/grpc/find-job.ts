@@ -41,7 +41,11 @@ export function findJobHandler({ authorizer, requests }: Services, share: Queues
         const unfinished = () => share.storage.unfinishedOf(key);
         const jobs = await (needsStates
           ? share.findJobs({ key, id, form, deadlineMs }, withFates)
-          : share.search.find(ledPartition(requests, key), { ...query, unfinished, startOffset: starts.get(partition) ?? 0 }));
+          : share.search.find(ledPartition(requests, key), {
+              ...query,
+              unfinished,
+              startOffset: starts.get(partition) ?? 0,
+            }));
         return FindJobResult.create({ jobs, hasFates: withFates });
       } catch (error) {
         if (!(error instanceof RequestError)) throw error;

@@ -1,7 +1,7 @@
 /** Decides which neighbours become one run, and bounds the lists that the stored state needs for that. */
 import { WAITING_MAX } from '@moldau/coordinators';
 import type { RecordRuns, Run } from '../runs/record-runs.ts';
-import { isDone, joinedEqual, listOf, type RecordState, waitingState } from '../runs/record-state.ts';
+import { DUE_AFTER_CRASH, isDone, joinedEqual, listOf, type RecordState, waitingState } from '../runs/record-state.ts';
 import { concatenated } from '../runs/waiting-records.ts';
 import { eachOf } from './delayed-runs.ts';
 
@@ -19,8 +19,6 @@ const RUNS_PER_DOUBLING = 1000;
 const RUNS_WITH_LISTS_MIN = 100;
 /** Maximum number of records in a run with retries. Each change stores the whole run again, with an entry for each. */
 const RETRIES_MAX = 128;
-/** Lower due times are marks, which a run keeps only while it stays apart. */
-const RETRY_MS_MIN = 3;
 /** Maximum size of all lists. The stored state must fit into one append of 12 MiB. */
 const LIST_BYTES_MAX = 7_500_000;
 /** Size of all lists from which they take no more retries. The remaining room is for cancellations. */
@@ -60,10 +58,10 @@ export function hasRoomInLists(runs: RecordRuns<RecordState>, bytesMax: number =
   return runs.sum(listBytes) < bytesMax;
 }
 
-/** Whether the records wait for the time of a retry. One that is woken has no time, so it stays apart until it is acquired. */
+/** Whether the records wait for the time of a retry. Those that are woken, made due or were in a crash have no such time. */
 function isRetry({ first, end, state }: Run<RecordState>): boolean {
   return (
-    state.kind === 'available' && state.deliveryCount > 0 && state.dueMs >= RETRY_MS_MIN && end - first <= RETRIES_MAX
+    state.kind === 'available' && state.deliveryCount > 0 && state.dueMs > DUE_AFTER_CRASH && end - first <= RETRIES_MAX
   );
 }
 
