@@ -1,5 +1,11 @@
 import { type Client, MoldauError } from '@moldau/client';
-import { allowsFoldedRetries, allowsFullMirrors, allowsMirrorRecords, allowsMirrorRepairs, allowsQueueRecords } from '@moldau/metadata';
+import {
+  allowsFoldedRetries,
+  allowsFullMirrors,
+  allowsMirrorRecords,
+  allowsMirrorRepairs,
+  allowsQueueRecords,
+} from '@moldau/metadata';
 import { type Call, hasCode } from './call.ts';
 
 export const RAISE_LEVEL = 'upgrade all nodes and copiers, and raise metadata.version of this cluster to 17';
