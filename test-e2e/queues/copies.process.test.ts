@@ -50,7 +50,7 @@ class Ledger {
     await this.#untilTick();
     expect(this.#ran).toEqual(this.#rounds.map((round) => `${round} done`));
     for (const round of this.#rounds) {
-      for (const id of [`${round} done`, `${round} reminder 1`])
+      for (const id of [`${round} done`, `${round} reminder 0`])
         expect(await queue.send('v', { id })).toMatchObject({ duplicate: true });
       expect(await queue.runNow(`${round} key 2`)).toMatchObject({ outcome: 'held' });
       expect(await queue.runNow(`${round} reminder ${REMINDERS - 1}`)).toMatchObject({ outcome: 'finished' });
