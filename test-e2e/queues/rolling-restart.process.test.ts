@@ -91,7 +91,8 @@ test('queues: in a rolling restart of brokers and workers, no job starts twice e
   await untilAllDone();
   await Promise.all(stops.map((stop) => stop()));
 
-  for (const [key, jobs] of Map.groupBy(sent, (job) => job.key)) {
+  for (const key of new Set(sent.map((job) => job.key))) {
+    const jobs = sent.filter((job) => job.key === key);
     const expected = jobs.flatMap(({ id, kind }) =>
       Array.from({ length: ATTEMPTS[kind] }, (_, index) => [`${id} starts ${index + 1}`, `${id} ends`]).flat(),
     );

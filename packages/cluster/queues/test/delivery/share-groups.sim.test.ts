@@ -414,6 +414,7 @@ describe('share groups', () => {
       partition: 0,
       creditRecords: 2,
       wantsOffers: false,
+      claimant: undefined,
     };
     stream.send(ShareRequest.create({ subscribe: [subscribe] }));
     await world.run(2000);

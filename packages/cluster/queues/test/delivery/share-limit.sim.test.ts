@@ -22,6 +22,7 @@ test('gRPC share stream: its limit applies to all subscriptions together, which 
     partition: 0,
     creditRecords: 100,
     wantsOffers: false,
+    claimant: undefined,
   }));
   const acquired = (): number[][] =>
     pushes.flatMap((push) => push.acquired.map((each) => [push.subscription, each.firstOffset, each.endOffset]));
@@ -59,7 +60,17 @@ test('gRPC share stream: a member over the quota of its user waits for the next 
   });
   stream.send(
     ShareRequest.create({
-      subscribe: [{ subscription: 1, groupId: 'g', topicId, partition: 0, creditRecords: 100, wantsOffers: false }],
+      subscribe: [
+        {
+          subscription: 1,
+          groupId: 'g',
+          topicId,
+          partition: 0,
+          creditRecords: 100,
+          wantsOffers: false,
+          claimant: undefined,
+        },
+      ],
     }),
   );
   await world.until(() => pushes.length === 1);

@@ -25,7 +25,17 @@ beforeAll(async () => {
   topicId = await world.createTopic('orders');
   await world.call(ApiService.findCoordinator, { groupId: 'any' });
   await world.stream(ShareApiService.share, {
-    subscribe: [{ subscription: 1, groupId: 'any', topicId, partition: 0, creditRecords: 1, wantsOffers: false }],
+    subscribe: [
+      {
+        subscription: 1,
+        groupId: 'any',
+        topicId,
+        partition: 0,
+        creditRecords: 1,
+        wantsOffers: false,
+        claimant: undefined,
+      },
+    ],
   });
   await world.run(1_000);
 });
