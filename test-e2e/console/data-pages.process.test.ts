@@ -87,6 +87,23 @@ describe('console', () => {
     await expect.poll(() => client.admin().describeQueues(['bills']), PATIENT).toEqual([]);
   });
 
+  test('a job is found by its id, and its queue is purged', async (context) => {
+    const fines = defineQueue('fines', { value: string(), retries: 0 });
+    const queue = client.queue(fines);
+    await queue.send('now', { id: 'fine-1' });
+    await queue.send('later', { id: 'fine-2', delay: '1h' });
+    await using _ = client.worker(fines, {}, () => Promise.reject(new Error('<b>no such car</b>')));
+    await expect.poll(async () => (await queue.job('fine-1')).error, PATIENT).toBeDefined();
+    const page = await open(context, `${site.url}/#/queues/fines`);
+    await fill(page, { 'Job id': 'fine-1' });
+    const fate = await openDialog(page, 'Find');
+    await fate.getByText('<b>no such car</b>').waitFor();
+    await expectUsable(page, 'fate');
+    await confirm(fate, 'Close');
+    await confirm(await openDialog(page, 'Purge', { 'Type fines to confirm': 'fines' }), 'Purge');
+    await shown(page, 'No unfinished jobs');
+  });
+
   test('an open transaction shows whom it holds up, and is aborted', async (context) => {
     await using stack = new AsyncDisposableStack();
     await stageTransaction(stack, client);

@@ -210,6 +210,19 @@ describe('declared queues', () => {
     expect((await admin.listJobs({ group: 'stock', topic: 'sales' })).jobs).toMatchObject([{ offset: 0n }]);
   });
 
+  test('a mask on a queue or its dead letters hides why a job has failed', async () => {
+    const loans = defineQueue('loans', { value: string(), retries: 0 });
+    const { id } = await client.queue(loans).send('secret');
+    await using _ = client.worker(loans, {}, ({ value }) => Promise.reject(new Error(value)));
+    const path = `${CLUSTER}/queues/loans/job?job_id=`;
+    await expect.poll(async () => (await viewer.get(path + id)).json.reason, PATIENT).toContain('secret');
+    for (const topic of ['loans', 'dlq.loans']) {
+      const masked = await serve({ masks: [{ topic, part: 'value' }] });
+      expect((await masked.get(`${path}@0:0`)).json).toMatchObject({ job_id: '@0:0', state: 'failed', reason: null });
+      expect((await masked.get(path + id)).status).toBe(topic === 'loans' ? 403 : 200);
+    }
+  });
+
   test('masks, read-only mode, rights and the audit log apply to jobs and schedules', async () => {
     const queue = client.queue(
       defineQueue('charges', { topic: defineTopic('fee', { value: string(), partitions: 1 }) }),
@@ -240,6 +253,7 @@ describe('declared queues', () => {
     const changes = {
       pause: undefined,
       resume: undefined,
+      purge: {},
       delete: {},
       'jobs:cancel': job,
       'jobs:run': job,

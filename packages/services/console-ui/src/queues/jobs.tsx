@@ -15,6 +15,7 @@ import { useSession } from '../state/session.ts';
 import { formatWord } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { contentText } from './content-text.ts';
+import { FindJob } from './find-job.tsx';
 import { queuePath } from './queue-path.ts';
 
 /** Few enough that the schedules and dead letters below stay in reach. */
@@ -83,6 +84,7 @@ export function Jobs({ queue, topics }: { readonly queue: QueueSummary; readonly
               onChange={(to) => setView({ topic: to, state, cursors: [] })}
             />
           )}
+          <FindJob queue={queue.queue_id} topic={topic} />
         </div>
         {isPaged && (
           <div class="row">

@@ -1,4 +1,4 @@
-import type { QueueDeletion, QueueSummary } from '@moldau/gateway';
+import type { QueueDeletion, QueuePurge, QueueSummary } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
 import { useLoad } from '../api/use-load.ts';
@@ -11,22 +11,29 @@ import { useSession } from '../state/session.ts';
 import { visible } from '../text/visible.ts';
 import { queuePath } from './queue-path.ts';
 
+type Removal = 'Purge' | 'Delete';
+
 /**
- * The buttons that pause, resume and delete a queue. Without a `queue` they are hidden, but an open dialog stays, because a
+ * The buttons that pause, resume, purge and delete a queue. Without a `queue` they are hidden, but an open dialog stays, because a
  * deletion can fail after the queue is gone.
  */
 export function QueueActions({ name, queue }: { readonly name: string; readonly queue: QueueSummary | undefined }) {
-  const [isDeleting, setDeleting] = useState(false);
+  const [removal, setRemoval] = useState<Removal>();
   const canChange = !useSession().is_read_only && queue !== undefined && queue.is_paused !== null;
   return (
     <>
       {canChange && <PauseButton queue={queue} />}
       {canChange && (
-        <Button danger onClick={() => setDeleting(true)}>
+        <Button danger onClick={() => setRemoval('Purge')}>
+          Purge
+        </Button>
+      )}
+      {canChange && (
+        <Button danger onClick={() => setRemoval('Delete')}>
           Delete
         </Button>
       )}
-      {isDeleting && <DeleteQueue name={name} onClose={() => setDeleting(false)} />}
+      {removal && <RemovalDialog verb={removal} name={name} onClose={() => setRemoval(undefined)} />}
     </>
   );
 }
@@ -46,19 +53,29 @@ function PauseButton({ queue: { queue_id: name, is_paused } }: { readonly queue:
   );
 }
 
-function DeleteQueue({ name, onClose }: { readonly name: string; readonly onClose: () => void }) {
-  const ask = (validate_only: boolean) => send<QueueDeletion>('POST', queuePath(name, '/delete'), { validate_only });
-  const plan = useLoad(`deletion of ${name}`, () => ask(true), 0);
+/** Shows what a purge or a deletion would do, and then does it. */
+function RemovalDialog({
+  verb,
+  name,
+  onClose,
+}: {
+  readonly verb: Removal;
+  readonly name: string;
+  readonly onClose: () => void;
+}) {
+  const path = queuePath(name, `/${verb.toLowerCase()}`);
+  const ask = (validate_only: boolean) => send<QueueDeletion | QueuePurge>('POST', path, { validate_only });
+  const plan = useLoad(path, () => ask(true), 0);
   const remove = async (): Promise<string> => {
-    const { error } = await ask(false);
-    if (error !== null) throw new Error(error.message);
-    navigate('#/queues');
-    return `Deleted the queue ${name}.`;
+    const result = await ask(false);
+    if ('error' in result && result.error !== null) throw new Error(result.error.message);
+    if (verb === 'Delete') navigate('#/queues');
+    return `${verb}d the queue ${name}.`;
   };
   return (
     <FormDialog
-      title={`Delete the queue ${name}?`}
-      submit="Delete"
+      title={`${verb} the queue ${name}?`}
+      submit={verb}
       danger
       confirmName={name}
       disabled={plan.data === undefined}

@@ -277,12 +277,17 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     expect(await api.get(`${path}/jobs?after=${next}`)).toMatchObject({ data: [{ job_id: 'b' }], next: null });
     const cancel = (job_id: string) => status('/jobs:cancel', { job_id });
     expect([await cancel('a'), await cancel('a'), await cancel('z')]).toEqual([200, 409, 404]);
+    expect(await api.get(`${path}/job?job_id=a`)).toMatchObject({ state: 'cancelled', offset: 0 });
+    expect(await api.get(`${path}/job?job_id=z`)).toMatchObject({ state: 'unknown', offset: null });
     await api.ok('POST', `${path}/jobs:run`, { job_id: 'b' });
     expect((await api.get(`${path}/schedules`)).data).toMatchObject([{ every_ms: 24 * HOUR_MS }]);
     const daily = (verb: string) => status(`/schedules:${verb}`, { schedule_name: 'daily' });
     expect([await daily('run'), await daily('remove'), await daily('remove')]).toEqual([200, 204, 404]);
     await api.ok('POST', `${path}/delete`, { validate_only: true });
+    await api.ok('POST', `${path}/purge`, { validate_only: true });
     await soon(`${path}/jobs?state=waiting`).toMatchObject({ data: [{ job_id: 'b' }, { value: { data: 'c' } }] });
+    expect(await api.ok('POST', `${path}/purge`, {})).toMatchObject({ job_count: 2 });
+    expect((await api.get(`${path}/jobs`)).data).toEqual([]);
     expect(await api.ok('POST', `${path}/delete`, {})).toMatchObject({ error: null });
     await soon(path).toMatchObject({ code: 'GROUP_ID_NOT_FOUND' });
   });
@@ -447,9 +452,11 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
             'listSeries',
             'pauseQueue',
             'resumeQueue',
+            'purgeQueue',
             'deleteQueue',
             'resendDeadLetters',
             'listJobs',
+            'getJob',
             'cancelJob',
             'runJob',
             'listSchedules',

@@ -1,4 +1,4 @@
-import { deleteQueue, findQueue, noQueue, planQueueDeletion } from '@moldau/admin-plans';
+import { deleteQueue, findQueue, noQueue, planQueueDeletion, planQueuePurge, purgeQueue } from '@moldau/admin-plans';
 import { MoldauError } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
 import { adminRoute } from '../admin-route.ts';
@@ -7,6 +7,7 @@ import {
   DeleteQueueRequest,
   QueueDeletion,
   QueueDetail,
+  QueuePurge,
   QueueSummary,
   ResendRequest,
   ResendResult,
@@ -62,6 +63,21 @@ export function queueRoutes(): Route[] {
           await admin[`${verb}Queue`](path.queue_id, call);
         },
       ),
+    ),
+    adminRoute(
+      {
+        method: 'post',
+        path: `${QUEUE}/purge`,
+        id: 'purgeQueue',
+        summary: 'Cancel all waiting and delayed jobs of a queue',
+        body: DeleteQueueRequest,
+        response: QueuePurge,
+      },
+      async ({ admin, path, body, call }) => {
+        const plan = await planQueuePurge(admin, path.queue_id, call);
+        if (!body.validate_only) await purgeQueue(admin, plan, call);
+        return { job_count: plan.jobs, effects: [...plan.effects] };
+      },
     ),
     adminRoute(
       {

@@ -50,6 +50,28 @@ export const JobResult = z
   .openapi('JobResult');
 export type JobResult = z.infer<typeof JobResult>;
 
+/** `GET ~/queues/{queue_id}/job` */
+export const JobFateQuery = z.object(JobRequest.shape);
+
+export const JobFate = z
+  .object({
+    job_id: z.string(),
+    state: z.enum([...JobState.options, 'done', 'failed', 'cancelled', 'finished', 'unknown']).openapi({
+      description: '`finished`: it is no longer known how it ended. `unknown`: there is no such job, or no longer.',
+    }),
+    topic_name: z.string(),
+    partition_id: z.int().nullable(),
+    offset: Long.nullable(),
+    attempts: z.int().nullable(),
+    due_ms: Long.nullable(),
+    reason: z
+      .string()
+      .nullable()
+      .openapi({ description: 'Why it has failed. null under a mask, as for a dead letter.' }),
+  })
+  .openapi('JobFate');
+export type JobFate = z.infer<typeof JobFate>;
+
 const Schedule = DecodedRecord.pick({ key: true, value: true })
   .extend({
     schedule_name: z.string(),

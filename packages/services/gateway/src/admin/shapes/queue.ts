@@ -33,7 +33,7 @@ export const QueueDetail = QueueSummary.extend({
 }).openapi('QueueDetail');
 export type QueueDetail = z.infer<typeof QueueDetail>;
 
-/** `POST ~/queues/{queue_id}/delete` */
+/** `POST ~/queues/{queue_id}/delete` and `purge` */
 export const DeleteQueueRequest = z
   .strictObject({ validate_only: z.boolean().optional() })
   .openapi('DeleteQueueRequest');
@@ -50,6 +50,16 @@ export const QueueDeletion = z
   })
   .openapi('QueueDeletion');
 export type QueueDeletion = z.infer<typeof QueueDeletion>;
+
+export const QueuePurge = z
+  .object({
+    job_count: Long.nullable().openapi({
+      description: 'Its waiting and delayed jobs just before the purge; null if unknown.',
+    }),
+    effects: z.array(z.string()).openapi({ description: 'What happens to its jobs, in sentences.' }),
+  })
+  .openapi('QueuePurge');
+export type QueuePurge = z.infer<typeof QueuePurge>;
 
 const OffsetRange = z.strictObject({ partition_id: PartitionId, start_offset: Long.min(0), end_offset: Long.min(0) });
 
