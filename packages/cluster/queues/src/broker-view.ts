@@ -95,7 +95,7 @@ export interface PartitionReader {
 }
 
 /** The records of a partition as clients see them: first those in the bucket, then those in the log. */
-interface History extends Pick<PartitionLog, 'memoryStart' | 'read'> {
+interface History extends Pick<PartitionLog, 'memoryStart' | 'read' | 'epochs'> {
   /** The log start offset; undefined while the bucket may have earlier records than the log. */
   readonly startOffset: Offset | undefined;
   readonly isTiered: boolean;

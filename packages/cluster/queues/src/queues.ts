@@ -399,8 +399,13 @@ export class Queues {
     return queueGauges(this.#coordinator, this.#broker, sampled);
   }
 
+  /** See {@link LedSharePartition.prepareHandOver}. */
+  async prepareHandOver(): Promise<void> {
+    await Promise.all([...this.#led.values()].map((led) => led.prepareHandOver()));
+  }
+
   close(): void {
-    for (const led of [...this.#led.values()]) led.leadershipEnded();
+    for (const led of [...this.#led.values()]) led.end();
     this.#schedulers.close();
     this.rates.close();
   }

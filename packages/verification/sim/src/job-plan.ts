@@ -109,6 +109,8 @@ function mixedJobPlan(seed: number, mix: Mix): JobPlan {
   return {
     ...usual,
     queues: [vary(queues[0]), ...queues.slice(1).map(vary)],
+    // Not the default, whose config a tool may remove.
+    idWindowMs: Math.min(usual.idWindowMs, 600_000),
     keys: oneOf(5, 12),
     sendPauseMsMax: 700,
     workers: oneOf(1, 2),

@@ -12,6 +12,8 @@ const CONTROLLED_SHUTDOWN_MS = 10_000;
  * off.
  */
 const METADATA_WAIT_MS_MAX = 500;
+/** Time limit for storing the locks of running jobs. It takes one replicated write. */
+const LOCKS_WAIT_MS_MAX = 500;
 
 /** What runs beside the parts, and must be stopped or awaited too. */
 interface Running {
@@ -54,6 +56,7 @@ export class Shutdown {
     const { activation, listeners, recurring, upkeep } = this.#running;
     if (clean && parts.registration.brokerEpoch !== undefined) {
       const waitMs = parts.config.controlledShutdownMs ?? CONTROLLED_SHUTDOWN_MS;
+      await Promise.race([parts.share.prepareHandOver(), sleep(parts.ports.timers, LOCKS_WAIT_MS_MAX)]);
       await Promise.race([this.#handOver(), sleep(parts.ports.timers, waitMs)]);
     }
     activation.stop();

@@ -8,6 +8,8 @@ import { type ShareContext, type ShareOwner, shareNow } from './share-context.ts
 
 /** Maximum number of unread records that newer ones pass. They are read for that, and their keys take memory. */
 const PASSED_MAX = 10_000;
+/** Time for which a broker that stops delivers nothing. If it still leads then, it may have no successor. */
+const HAND_OVER_MS = 2_000;
 
 type Owner = ShareOwner & { readonly state: SharePartition | undefined };
 
@@ -23,6 +25,7 @@ export class Claims {
   #waitEndMs: number;
   #hasClaimants = false;
   #storeAtMs = 0;
+  #handOverEndMs = Number.NEGATIVE_INFINITY;
 
   constructor(context: ShareContext, owner: Owner, leader: PartitionLeader) {
     this.#context = context;
@@ -48,7 +51,7 @@ export class Claims {
   /** Returns the epoch by which {@link hasRecord} recognizes this record, and those before it. */
   epochAt(offset: Offset): LeaderEpoch {
     return (
-      this.#owner.partition.log.epochs.entries.findLast(({ startOffset }) => startOffset <= offset)?.epoch ??
+      this.#owner.partition.history.epochs.entries.findLast(({ startOffset }) => startOffset <= offset)?.epoch ??
       NO_LEADER_EPOCH
     );
   }
@@ -56,12 +59,15 @@ export class Claims {
   /**
    * Whether the log has the record that was delivered. After an unclean election its offset may belong to another one. Two
    * logs that have an epoch are equal until one of them ends it.
+   *
+   * @throws RequestError while the epochs of the records in the bucket are unknown
    */
   hasRecord(offset: Offset, epoch: LeaderEpoch): boolean {
-    const { epochs, endOffset } = this.#owner.partition.log;
-    if (offset < 0 || offset >= endOffset) return false;
+    const { log, history } = this.#owner.partition;
+    if (offset < 0 || offset >= log.endOffset) return false;
+    if (offset < log.startOffset) history.knownStart();
     const own = this.epochAt(offset);
-    return own === epoch || (own < epoch && epochs.entries.some((each) => each.epoch === epoch));
+    return own === epoch || (own < epoch && history.epochs.entries.some((each) => each.epoch === epoch));
   }
 
   /** Decides a claim whose record was read. */
@@ -93,7 +99,24 @@ export class Claims {
     if (Number.isFinite(this.#waitEndMs) && this.#waitEndMs <= now.ms && !of.isDeciding) this.endWait();
     if (now.ms < this.#storeAtMs || !this.#hasClaimants || !this.#storesLocks) return;
     this.#storeAtMs = now.ms + LOCK_STORED_AFTER_MS;
-    if (state.recordLocks.store(now)) this.#context.broker.turn.send(this.#owner);
+    if (state.recordLocks.store(now, LOCK_STORED_AFTER_MS)) this.#context.broker.turn.send(this.#owner);
+  }
+
+  /** Makes changes of the youngest locks too, whose members may be blocked beyond the next leader's wait. Returns whether there are locks. */
+  storeAll(state: SharePartition): boolean {
+    if (!this.#hasClaimants || !this.#storesLocks) return false;
+    state.recordLocks.store(shareNow(this.#context), Number.NEGATIVE_INFINITY);
+    return state.locks > 0;
+  }
+
+  beginHandOver(): void {
+    if (this.#hasClaimants && this.#storesLocks)
+      this.#handOverEndMs = this.#context.broker.clock.nowMs() + HAND_OVER_MS;
+  }
+
+  /** Whether no lock may begin, because the next leader would not know it. */
+  get isHandingOver(): boolean {
+    return Number.isFinite(this.#handOverEndMs) && this.#context.broker.clock.nowMs() < this.#handOverEndMs;
   }
 
   get #storesLocks(): boolean {

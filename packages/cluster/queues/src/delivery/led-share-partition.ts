@@ -34,6 +34,10 @@ const UNDECIDED_MAX = 20_000;
 /** Number of runs from which no record is read for a claim. Only claims of records that nobody got can reach it. */
 const CLAIMED_RUNS_MAX = 2 * RUNS_MAX;
 const CLAIM_ERRORS = { ended: 'DUPLICATE_SEQUENCE_NUMBER', refused: 'INVALID_RECORD_STATE' } as const;
+const LEADER_CHANGED: Denial = {
+  code: 'NOT_LEADER_OR_FOLLOWER',
+  message: 'the leader has changed; refresh the metadata',
+};
 
 type Answer = ErrorCode | Promise<ErrorCode | undefined>;
 
@@ -315,7 +319,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   /** @throws RequestError */
   #currentState(): SharePartition {
     if (this.#hasEnded || this.#state === undefined)
-      throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leader has changed; refresh the metadata');
+      throw new RequestError(LEADER_CHANGED.code, LEADER_CHANGED.message);
     this.#state.logStartsAt(this.partition.history.startOffset ?? 0);
     return this.#state;
   }
@@ -375,11 +379,19 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (!this.#requests.isEmpty) this.#context.broker.turn.send(this);
   }
 
-  leadershipEnded(): void {
-    this.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'the leader has changed; refresh the metadata' });
+  /** Stores all locks before the broker gives up its leadership. If that fails, members can still claim their records. */
+  async prepareHandOver(): Promise<void> {
+    this.claims.beginHandOver();
+    if (this.#state !== undefined && this.claims.storeAll(this.#state)) await this.#writer.confirm(this.#state);
   }
 
-  end(reason: Denial): void {
+  leadershipEnded(): void {
+    if (!this.#hasEnded && this.#state !== undefined && this.claims.storeAll(this.#state))
+      this.#writer.writeLast(this.#state).catch(this.#context.broker.stopProcess);
+    this.end();
+  }
+
+  end(reason: Denial = LEADER_CHANGED): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     this.#warn();

@@ -141,6 +141,18 @@ export class StateWriter {
     if (!this.#isWriting) this.#writeAll(state).catch(this.#context.broker.stopProcess);
   }
 
+  /** Tries once to store all changes after the leadership has ended. That fails if the next leader has opened the state. */
+  async writeLast(state: SharePartition): Promise<void> {
+    // The broker is still applying the metadata, which may also move the coordinator.
+    await Promise.resolve();
+    const changes = state.changes();
+    try {
+      if (changes !== undefined) await this.#context.broker.states.write(this.#owner.key, this.#nextVersion(), changes);
+    } catch (error) {
+      this.#failed(error);
+    }
+  }
+
   /** Resolves when the change is stored and no predecessor delivers, or with the error. `count`: acknowledged records. */
   awaitStored(change: number, count: number): Promise<ErrorCode | undefined> {
     return new Promise((done) => {

@@ -104,6 +104,7 @@ export class WaitingRequests {
   /** Whether members get no more records: the queue is paused, waits for its previous leader, or moves to another cluster. */
   get #isClosed(): boolean {
     const { isPaused, isOrderedByKey } = this.#owner.config;
+    if (this.#owner.claims.isHandingOver) return true;
     // A job that the previous leader delivers now could overlap with a later job of its key.
     if (isPaused || (isOrderedByKey && this.#lease.predecessorMayDeliver)) return true;
     return closesGroup(

@@ -137,9 +137,9 @@ export class RecordLocks {
   }
 
   /** Makes changes of the claimants' locks that are not stored as they are. Returns whether there are any. */
-  store(now: ShareNow): boolean {
+  store(now: ShareNow, ageMsMin: number): boolean {
     const outdated = this.#all().filter(({ state }) => {
-      if (state.claimant === undefined || this.#ageMs(state, now) < LOCK_STORED_AFTER_MS) return false;
+      if (state.claimant === undefined || this.#ageMs(state, now) < ageMsMin) return false;
       return Math.abs(endWallMs(state, now) - state.storedLockEndMs) >= LOCK_STORED_AFTER_MS;
     });
     for (const { first, end } of outdated) this.storeNow(first, end, now);

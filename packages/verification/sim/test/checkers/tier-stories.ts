@@ -133,6 +133,16 @@ export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'tier/last-values-survive': [
     story(/is gone there/, having({ uploaded: copy(['a', 'b'], { end: 3 }) })),
     story(/is gone on broker 1/, (_, ghost) => ghost.log(1, KEY).compact(0, 3, [])),
+    {
+      complaint: /at 2 is gone on broker 1/,
+      steps: () =>
+        [1, 2].map((outdated) =>
+          tiered((known, ghost) => {
+            known.outdated.add(outdated);
+            ghost.log(1, KEY).compact(0, 3, []);
+          }),
+        ),
+    },
   ],
   'tier/uploads-catch-up': [story(/t\/0 waits/, (_, { bucket }) => bucket.overdue.uploads.push('t/0 waits'))],
   'tier/no-garbage-remains': [story(/refers to old/, (_, { bucket }) => bucket.overdue.garbage.push('old'))],

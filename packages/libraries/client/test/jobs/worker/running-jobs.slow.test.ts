@@ -238,6 +238,30 @@ test('computing job: it runs once, although its connection ends and its leader c
   expect(starts).toEqual(['report 1', 'fresh 1']);
 });
 
+test.each(['stops', 'is replaced'])(
+  'computing job: it runs once if its leader %s just after its start',
+  async (how) => {
+    const topic = `young-${how.replace(' ', '-')}`;
+    const queue = await openQueue(topic);
+    const leader = await queue.leader();
+    const isLeader = (brokerId: number): number => Number(brokerHost(brokerId) === leader.host);
+    const replicas = BROKER_IDS.toSorted((left, right) => isLeader(left) - isLeader(right));
+    await queue.send('report');
+    const { machine } = queue.startWorker({ timeout: '10m' }, (_, ports) => sleep(ports, 100));
+    await untilStarts(1);
+    machine.process.stall(10_000);
+    queue.startWorker();
+    if (how === 'stops') await restart(leader, 'stop');
+    else {
+      await world.asAdmin((client) => client.admin().alterPartitionReassignments([{ topic, partition: 0, replicas }]));
+      await world.asAdmin((client) => client.admin().electLeaders('all'));
+      expect((await queue.leader()).host).not.toBe(leader.host);
+    }
+    await queue.expectAllDone(1);
+    expect(starts).toEqual(['report 1']);
+  },
+);
+
 test('computing job: a success after the end of its lock counts while no other worker has the job', async () => {
   const queue = await openQueue('late');
   await queue.send('report');
