@@ -6,6 +6,7 @@ export * from './acls/deciding-acl.ts';
 export * from './acls/teams.ts';
 export * from './configs/backup-config.ts';
 export * from './configs/balance-config.ts';
+export * from './configs/declared-queue.ts';
 export { internalTopicRisks } from './configs/internal-topic-risks.ts';
 export * from './configs/kept-topics.ts';
 export * from './configs/repair-config.ts';
@@ -93,7 +94,6 @@ export {
 export { topicSizeProblem } from './placement/topic-size.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';
 export * from './position-bytes.ts';
-export * from './queues/declared-queue.ts';
 export * from './resent-group.ts';
 export { isOrphanedSave, parseSavedTopicName, savedTopicName } from './saved-topic-name.ts';
 export { ShardedMap } from './sharded-map.ts';

@@ -14,8 +14,8 @@ import {
   throttledReplicas,
 } from '@moldau/settings';
 import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
-import { type DeclaredQueue, queueRecordsOf, resolveQueues } from '../queues/declared-queue.ts';
 import { isInternalTopic } from '../topic-name.ts';
+import { type DeclaredQueue, queueRecordsOf, resolveQueues } from './declared-queue.ts';
 import { brokerConfigValue, clusterConfigValue, isBrokerConfigSet, topicConfigValue } from './resolve.ts';
 
 /** See the config `durability`. */

@@ -39,7 +39,7 @@ const LEADER_CHANGED: Denial = {
   message: 'the leader has changed; refresh the metadata',
 };
 
-type Answer = ErrorCode | Promise<ErrorCode | undefined>;
+type Answer = Promise<ErrorCode | undefined>;
 
 /** Steps of a purge in one request. Each may read the log, and handles up to about a thousand delayed records. */
 const PURGE_STEPS_MAX = 64;
@@ -232,14 +232,14 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const answers = await this.#alterationQueue.run(this, async (): Promise<Answer[]> => {
         const state = this.#currentState();
         for (let range = state.toRead(offset); range !== undefined; range = this.#currentState().toRead(offset)) {
-          if (state.runs >= CLAIMED_RUNS_MAX) return ['INVALID_RECORD_STATE'];
+          if (state.runs >= CLAIMED_RUNS_MAX) return [Promise.resolve('INVALID_RECORD_STATE')];
           await this.#reader.readIntoState(state, range);
         }
         const outcome = this.claims.decide(state, { ...holder, offset, deliveryCount }, acknowledgement.type);
         const answer =
           outcome === 'granted' ? this.acknowledge(holder.memberId, [acknowledgement], error) : CLAIM_ERRORS[outcome];
         // The decision may rest on a change that is not stored, and this leader may be deposed.
-        return [this.#writer.confirm(state), answer];
+        return [this.#writer.confirm(state), Promise.resolve(answer)];
       });
       return Promise.all(answers).then((codes) => codes.find((code) => code !== undefined));
     } catch (failure) {

@@ -250,7 +250,7 @@ export class GroupConfigs {
 }
 
 /** Returns the configs of a group that copies its dead letters to this topic. */
-export function deadLetterConfigs(topic: string): Configs {
+function deadLetterConfigs(topic: string): Configs {
   return { [DEAD_LETTER_TOPIC]: topic, 'errors.deadletterqueue.copy.record.enable': 'true' };
 }
 

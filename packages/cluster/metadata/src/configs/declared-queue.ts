@@ -1,8 +1,8 @@
 import { listValue, type TopicId } from '@moldau/base';
 import type { QueueRecord, QueueStart } from '@moldau/proto';
 import { integerValue } from '@moldau/settings';
-import { topicConfigValue } from '../configs/resolve.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
+import { topicConfigValue } from './resolve.ts';
 
 const FAILED_MAX_DEFAULT = 100_000;
 const FATE_MS_DEFAULT = 86_400_000;

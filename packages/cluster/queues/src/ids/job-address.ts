@@ -1,6 +1,6 @@
 import { bytesEqual, shortened, utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import { JOB_COPY_HEADERS, JOB_GROUP, JOB_STAMP, type RecordCursor } from '@moldau/records';
-import { isAtJobId, isNamed, valueAt } from '../ids/job-records.ts';
+import { isAtJobId, isNamed, valueAt } from './job-records.ts';
 
 const GROUP_NAME = utf8Encode(JOB_GROUP);
 const STAMP_NAME = utf8Encode(JOB_STAMP);
