@@ -19,6 +19,8 @@ export class DirectoryUpkeep {
   /** Directories whose age clock has been set to the time of the cluster. */
   readonly #dated = new WeakSet<LogDirectory>();
   #reopening: Promise<void> | undefined;
+  /** Whether the last check of retention found the broker without a lease. */
+  #isRetentionPostponed = false;
 
   /** @param isServing whether the broker is active and not closing */
   constructor(parts: BrokerParts, isServing: () => boolean) {
@@ -57,11 +59,18 @@ export class DirectoryUpkeep {
     for (const directory of this.#parts.directories.online) this.#setAgeClock(directory);
   }
 
+  /** Makes up for a postponed check of retention when the lease is back. Must be called periodically. */
+  resumeRetention(): void {
+    const { lease, ports } = this.#parts;
+    if (this.#isRetentionPostponed && lease.isInTouch(ports.clock.nowMs())) this.applyRetention();
+  }
+
   applyRetention(): void {
     const { directories, lease, ports, share, strays } = this.#parts;
     const dated = directories.online.filter((directory) => this.#setAgeClock(directory));
     // A broker that is cut off does not know of a new queue or a longer retention, and would delete their records.
-    const deleting = lease.isInTouch(ports.clock.nowMs()) ? dated : dated.filter(isShortOfSpace);
+    this.#isRetentionPostponed = !lease.isInTouch(ports.clock.nowMs());
+    const deleting = this.#isRetentionPostponed ? dated.filter(isShortOfSpace) : dated;
     for (const directory of deleting) directory.applyRetention();
     strays.review(dated).catch(ports.stopProcess);
     if (dated.length < directories.online.length || deleting.length === 0) return;

@@ -13,7 +13,10 @@ const REOPEN_MS = 10_000;
 
 /** Starts the periodic work of a broker, which runs until `recurring` stops. */
 export function startPeriodicTasks(recurring: Recurring, parts: BrokerParts, upkeep: DirectoryUpkeep): void {
-  recurring.every(ACK_SWEEP_MS, (stalledMs) => sweep(parts, stalledMs));
+  recurring.every(ACK_SWEEP_MS, (stalledMs) => {
+    sweep(parts, stalledMs);
+    upkeep.resumeRetention();
+  });
   recurring.every(LAG_CHECK_MS, () => {
     checkLag(parts);
     upkeep.followRequests();

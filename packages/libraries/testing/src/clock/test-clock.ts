@@ -36,5 +36,8 @@ export class TestClock implements ClusterClock {
       this.#clock.hasten(CHECK_INTERVAL_MS);
     }
     await this.#settled();
+    // Retention waits for that contact, and goes on at the next check.
+    this.#clock.hasten(2 * CHECK_INTERVAL_MS);
+    await pause();
   }
 }
