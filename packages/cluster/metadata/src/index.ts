@@ -48,7 +48,7 @@ export {
   recoveryIdOf,
 } from './image/history.ts';
 export type { BatchPosition } from './image/image-builder.ts';
-export { lastRecoveryEpoch } from './image/last-recovery.ts';
+export { lastRecoveryEpoch, RESTORE_EPOCH_GAP } from './image/last-recovery.ts';
 export { MetadataError } from './image/metadata-error.ts';
 export { MetadataStore } from './image/metadata-store.ts';
 export * from './image/partition-state.ts';

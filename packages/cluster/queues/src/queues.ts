@@ -42,7 +42,7 @@ import { LetterIndex } from './dead-letters/letter-index.ts';
 import { DelayMemory } from './delays/delay-memory.ts';
 import { LedSharePartition } from './delivery/led-share-partition.ts';
 import { MemberHoldings } from './delivery/member-holdings.ts';
-import { addressedGroup, type ShareContext, shareRules } from './delivery/share-context.ts';
+import { addressedGroup, type ShareContext, shareNow, shareRules } from './delivery/share-context.ts';
 import { ShareCounters } from './delivery/share-counters.ts';
 import { shareDenial } from './delivery/share-denial.ts';
 import { ShareSessions } from './delivery/share-sessions.ts';
@@ -312,9 +312,9 @@ export class Queues {
       ? Math.max(logStart, queueStart(partition, key.groupId).offset)
       : partition.highWatermark;
     const startOffset = stored.startOffset < 0 ? firstOffset : stored.startOffset;
-    const state =
-      this.#led.get(coordinatorKey(key))?.state ??
-      new SharePartition(shareRules(this.#context, config), { ...stored, startOffset });
+    const open = this.#led.get(coordinatorKey(key))?.state;
+    const state = open ?? new SharePartition(shareRules(this.#context, config), { ...stored, startOffset });
+    if (open === undefined) state.recordLocks.inherit(stored, shareNow(this.#context));
     state.logStartsAt(logStart);
     return {
       partition,

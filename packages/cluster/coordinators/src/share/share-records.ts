@@ -25,7 +25,7 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 //
 //   value     0 sequence of the write; 1 and 2 the totals of records that were given up and deleted;
 //             3 is 1 if a mirror wrote it (level 17)
-//   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`
+//   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`; 3 `lockEndMs` (level 18)
 //
 // Tags 1 and 2 and the state `delayed` need level 12 of `metadata.version`. From level 17 on, the state 6 is `delayed` with a
 // `waitingList`, which stands before the tags: its length as an unsigned varint, and its bytes.
@@ -102,6 +102,7 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
     waitingCount,
     waitingList,
     retryList,
+    lockEndMs,
   } of value.batches) {
     writer
       .int64(first)
@@ -109,7 +110,7 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
       .int8(waitingList === undefined ? (STATES.get(state) ?? 0) : DELAYED_WITH_LIST)
       .int16(deliveryCount);
     if (waitingList !== undefined) unsigned(writer, waitingList.length).bytes(waitingList);
-    writeTaggedFields(writer, [dueMs || undefined, passedMs, waitingCount], [[RETRIES_TAG, retryList]]);
+    writeTaggedFields(writer, [dueMs || undefined, passedMs, waitingCount, lockEndMs], [[RETRIES_TAG, retryList]]);
   }
   writeTaggedFields(
     writer,
@@ -155,7 +156,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     const deliveryCount = reader.int16();
     const waitingList = number === DELAYED_WITH_LIST ? new Uint8Array(reader.bytes(readUnsigned(reader))) : undefined;
     const { values, blobs } = readTagged(reader);
-    const [dueMs = 0, passedMs, waitingCount] = values;
+    const [dueMs = 0, passedMs, waitingCount, lockEndMs] = values;
     batches.push({
       first,
       end,
@@ -166,6 +167,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
       waitingCount,
       waitingList,
       retryList: blobs?.get(RETRIES_TAG),
+      lockEndMs,
     });
   }
   const { values, blobs } = readTagged(reader);

@@ -40,7 +40,7 @@ import { Shards } from '../runtime/shards.ts';
 import { isRateWindow } from './rate-windows.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
-import { completedCount, type Writer } from './share-state.ts';
+import { completedCount, type Writer, withoutLocks } from './share-state.ts';
 import { type ShareStateContext, ShareStateShard } from './share-state-shard.ts';
 import { DELIVERY_COUNT_MAX, type StateBatch, type StoredRecords } from './state-batch.ts';
 import { areListsValid } from './waiting-list.ts';
@@ -136,7 +136,11 @@ export class ShareStateCoordinator {
   /** Returns a loaded state as a mirror or a deleted topic keeps it. */
   kept(key: SharePartitionKey, records: StoredRecords): KeptShareState {
     const shard = this.shards.of(coordinatorKey(key));
-    return { ...key, ...encodeRecords(records), rateWindow: typeof shard === 'string' ? undefined : shard.rateOf(key) };
+    return {
+      ...key,
+      ...encodeRecords(withoutLocks(records)),
+      rateWindow: typeof shard === 'string' ? undefined : shard.rateOf(key),
+    };
   }
 
   /** Stores the state of an undeleted topic, unless there is one. Returns false if there is no room for it. */
@@ -169,7 +173,10 @@ export class ShareStateCoordinator {
         [...shard.entries()]
           .filter(({ key }) => ends.has(key.topicId))
           .map(({ key, state: { value } }) => {
-            const within = shareStateWithin(encodeRecords(value), ends.get(key.topicId)?.[key.partition] ?? 0);
+            const within = shareStateWithin(
+              encodeRecords(withoutLocks(value)),
+              ends.get(key.topicId)?.[key.partition] ?? 0,
+            );
             const records = decodeRecords(within);
             return records === undefined
               ? Promise.resolve('CORRUPT_MESSAGE')
@@ -226,9 +233,10 @@ function encodeBatch({
   waitingCount,
   waitingList,
   retryList,
+  lockEndMs,
   ...rest
 }: StateBatch): ShareStateBatch {
-  return { firstOffset: first, endOffset: end, passedMs, waitingCount, waitingList, retryList, ...rest };
+  return { firstOffset: first, endOffset: end, passedMs, waitingCount, waitingList, retryList, lockEndMs, ...rest };
 }
 
 /** Returns undefined when the batches are not in order, overlap, or have a state or a count that cannot be stored. */
@@ -238,14 +246,35 @@ export function decodeRecords({ startOffset, batches, totals, fates }: SentRecor
   const decoded: StateBatch[] = [];
   let from = 0;
   for (const batch of batches) {
-    const { firstOffset: first, endOffset: end, state, deliveryCount, dueMs, passedMs, waitingCount } = batch;
+    const {
+      firstOffset: first,
+      endOffset: end,
+      state,
+      deliveryCount,
+      dueMs,
+      passedMs,
+      waitingCount,
+      lockEndMs,
+    } = batch;
     // The copy keeps the state from holding on to the whole message.
     const waitingList = batch.waitingList && new Uint8Array(batch.waitingList);
     const retryList = batch.retryList && new Uint8Array(batch.retryList);
     if (!areListsValid(state, batch)) return undefined;
+    if (lockEndMs !== undefined && state !== 'available') return undefined;
     if (state === 'unspecified' || first < from || end <= first) return undefined;
     if (deliveryCount < 0 || deliveryCount > DELIVERY_COUNT_MAX || (waitingCount ?? 0) < 0) return undefined;
-    decoded.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList, retryList });
+    decoded.push({
+      first,
+      end,
+      state,
+      deliveryCount,
+      dueMs,
+      passedMs,
+      waitingCount,
+      waitingList,
+      retryList,
+      lockEndMs,
+    });
     from = end;
   }
   return { startOffset, batches: decoded, totals, fates };

@@ -70,7 +70,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
       const created = { ...this.#created(key, -1, leaderEpoch), epochs: stored };
       return (await this.#write(key, { kind: 'snapshot', value: created })) ?? created;
     }
-    const { value } = state;
+    const value = state.valueFor(leaderEpoch);
     if (leaderEpoch < value.leaderEpoch) return 'FENCED_LEADER_EPOCH';
     const sequence = leaderEpoch === value.leaderEpoch ? value.sequence + 1 : 1;
     const cut = state.truncation({ stateEpoch: value.stateEpoch, leaderEpoch, sequence }, epochs);
@@ -101,7 +101,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
   ): Promise<ShareStateValue | ErrorCode> {
     const state = this.#states.get(coordinatorKey(key))?.state;
     if (state === undefined) return this.#created(key, -1, leaderEpoch);
-    const { value } = state;
+    const value = state.valueFor(leaderEpoch);
     if (leaderEpoch < value.leaderEpoch) return 'FENCED_LEADER_EPOCH';
     const { stateEpoch, sequence } = value;
     const cut = state.truncation({ stateEpoch, leaderEpoch, sequence }, epochs);

@@ -1,5 +1,5 @@
 import type { ErrorCode, Offset } from '@moldau/base';
-import { fatesBelow, mergedFates } from '@moldau/metadata';
+import { fatesBelow, mergedFates, RESTORE_EPOCH_GAP } from '@moldau/metadata';
 import type { ShareEpochStart } from '@moldau/proto';
 import { divergingOffset, epochEnd } from './diverging-offset.ts';
 import type { StateBatch, StoredRecords } from './state-batch.ts';
@@ -70,6 +70,11 @@ export class ShareState {
     };
   }
 
+  /** The whole state for a leader with this epoch. The workers of a restored cluster have none of its locks. */
+  valueFor(leaderEpoch: number): ShareStateValue {
+    return this.#isRestoredAt(leaderEpoch) ? withoutLocks(this.value) : this.value;
+  }
+
   /** Whether no leader has written to the state since it was created or replaced. */
   get isUnused(): boolean {
     return this.#snapshot.snapshotEpoch === 0 && !this.#hasUpdate;
@@ -125,7 +130,7 @@ export class ShareState {
       value: {
         ...value,
         snapshotEpoch: (snapshotEpoch + 1) % SNAPSHOT_EPOCH_END,
-        batches: all,
+        batches: this.#isRestoredAt(leaderEpoch) ? withoutLocks({ batches: all }).batches : all,
         firstPartitionCount,
         epochs,
         fates: mergedFates(this.#snapshot.fates, value.fates),
@@ -140,7 +145,7 @@ export class ShareState {
   truncation(writer: Writer, epochs: readonly ShareEpochStart[]): ShareStateChange | undefined {
     // A tool has set the offset, at an unknown epoch, and no leader has opened it since.
     if (this.isUnused) return undefined;
-    const { value } = this;
+    const value = this.valueFor(writer.leaderEpoch);
     const stored = this.#epochsOf(value.leaderEpoch);
     const diverging = stored === undefined ? Infinity : divergingOffset({ stored, current: epochs });
     const end = Math.min(diverging, epochEnd(epochs, value.leaderEpoch));
@@ -170,6 +175,11 @@ export class ShareState {
     }
   }
 
+  /** A restore point may have the state of a slightly later epoch than the log. */
+  #isRestoredAt(leaderEpoch: number): boolean {
+    return leaderEpoch - this.#update.leaderEpoch > RESTORE_EPOCH_GAP / 2;
+  }
+
   /** Returns the stored epochs if they are those of this leader. */
   #epochsOf(leaderEpoch: number): readonly ShareEpochStart[] | undefined {
     const { epochs } = this.#snapshot;
@@ -179,6 +189,16 @@ export class ShareState {
   #overSnapshot(update: readonly StateBatch[], startOffset: Offset): readonly StateBatch[] {
     return mergedBatches(this.#snapshot.batches, update, startOffset).filter((batch) => !isUntouched(batch));
   }
+}
+
+/** Returns the state for a copy, in which no worker can claim a record. */
+export function withoutLocks<State extends Pick<StoredRecords, 'batches'>>(state: State): State {
+  const batches = state.batches.flatMap((batch) => {
+    if (batch.lockEndMs === undefined) return batch;
+    const unlocked = { ...batch, lockEndMs: undefined };
+    return isUntouched(unlocked) ? [] : unlocked;
+  });
+  return { ...state, batches: mergedBatches(batches, [], 0) };
 }
 
 /** Number of records from the start offset on that are acknowledged or archived. */
@@ -237,11 +257,11 @@ function fateBatches({ fates }: Pick<StoredRecords, 'fates'>): number {
 
 function isSameState(left: StateBatch, right: StateBatch): boolean {
   // Each delayed batch has its own count.
-  if (left.state !== right.state || left.state === 'delayed') return false;
+  if (left.state !== right.state || left.state === 'delayed' || left.lockEndMs !== right.lockEndMs) return false;
   return left.deliveryCount === right.deliveryCount && left.dueMs === right.dueMs && left.passedMs === right.passedMs;
 }
 
 /** Records without a state need none in a snapshot. */
-function isUntouched({ state, deliveryCount, dueMs }: StateBatch): boolean {
-  return state === 'available' && deliveryCount === 0 && dueMs === 0;
+function isUntouched({ state, deliveryCount, dueMs, lockEndMs }: StateBatch): boolean {
+  return state === 'available' && deliveryCount === 0 && dueMs === 0 && lockEndMs === undefined;
 }

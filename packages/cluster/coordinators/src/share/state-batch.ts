@@ -29,6 +29,8 @@ export interface StateBatch {
   readonly waitingList?: Uint8Array | undefined;
   /** The delivery count and due time of each listed record, if some of them wait for a retry. */
   readonly retryList?: Uint8Array | undefined;
+  /** Unix time in ms until which a worker may claim these `available` records. The other fields omit that delivery. */
+  readonly lockEndMs?: number | undefined;
 }
 
 /** What a leader needs to continue. The batches are in order and do not overlap. */

@@ -21,12 +21,12 @@ async function declare(world: TieredWorld, offset: number): Promise<QueueRecord[
 }
 
 /** Adds the job `new`, and returns all jobs that a worker gets. */
-async function jobsOf(world: TieredWorld): Promise<unknown[]> {
+async function jobsOf(world: TieredWorld, awaited = 'new'): Promise<unknown[]> {
   await world.write(['k=new']);
   const values: unknown[] = [];
   const client = new Client(world.client, { bootstrap: ['broker-1:19100'] });
   const worker = client.worker('t', { group: 'q', value: string() }, ({ value }) => void values.push(value));
-  await world.until(() => values.includes('new'));
+  await world.until(() => values.includes('new') && values.includes(awaited));
   await world.settle(worker.close());
   return values;
 }
@@ -80,6 +80,41 @@ test.for([0, 10])('declared queues: a restore skips their history, of which it l
   const starts = [{ offset: RECORDS.length, historyEnd: RECORDS.length }];
   expect(queueRecordsOf(fresh.image, 't')).toMatchObject(records.map((each) => ({ ...each, starts })));
   expect(await jobsOf(fresh)).toEqual(['new']);
+});
+
+/** Starts the job `long`, which never ends, and waits until its lock is stored. */
+async function startLongJob(world: TieredWorld): Promise<void> {
+  await world.write(['k=long']);
+  let isRunning = false;
+  new Client(world.client, { bootstrap: ['broker-1:19100'] }).worker('t', { group: 'q', timeout: '1h' }, () => {
+    isRunning = true;
+    return new Promise(() => undefined);
+  });
+  await world.until(() => isRunning);
+  await world.run(1500);
+}
+
+test('declared queues: a job that was running starts at once after a restore', async () => {
+  const old = await RestoreWorld.original('running', { level: 18 });
+  await declare(old, RECORDS.length);
+  await startLongJob(old);
+  await old.point();
+  old.destroy();
+  const fresh = await RestoreWorld.empty('running-fresh', { beside: old, level: 18 });
+  await fresh.restore(old);
+  const admin = new Client(fresh.client, { bootstrap: ['broker-1:19100'] }).admin();
+  expect(await fresh.settle(admin.describeQueues(['q']))).toMatchObject([{ counts: { waiting: 1, running: 0 } }]);
+  expect((await jobsOf(fresh, 'long')).toSorted()).toEqual(['long', 'new']);
+});
+
+test('declared queues: a job that was running starts at once after an undelete', async () => {
+  const world = await ForkWorld.newest('running');
+  await declare(world, 0);
+  await startLongJob(world);
+  await world.delete('t');
+  await world.settle(world.admin.undeleteTopic({ name: 't' }));
+  await world.turnTo('t');
+  expect(await jobsOf(world)).toEqual(['long', 'new']);
 });
 
 test('declared queues: the stored template of a deleted topic stays readable', () => {

@@ -310,7 +310,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     }
     const predecessorMs = offset < this.#leader.epochStart ? this.#lease.predecessorEndWallMs : -1;
     const deliveredUntilMs = Math.max(
-      state.recordLocks.wasLocked(offset) ? Number.POSITIVE_INFINITY : predecessorMs,
+      predecessorMs,
       offset < this.#handedBackEnd ? shareNow(this.#context).wallMs : -1,
     );
     return alterJob(state, { offset, action, deliveredUntilMs });
@@ -414,6 +414,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#state = new SharePartition(this.#rules, stored, (memberId, count) =>
       this.#requests.locksChanged(memberId, count),
     );
+    this.#state.recordLocks.inherit(stored, shareNow(this.#context));
     this.#deleted = this.#state.totals.deleted;
     this.#keepFates(this.#state);
     this.#state.logStartsAt(this.partition.history.startOffset ?? 0);

@@ -92,9 +92,10 @@ export async function withCounts(
         purpose === 'sample'
           ? { readMs: 0, sampleMs: Math.max(1, SAMPLE_READ_MS_MAX - elapsedMs) }
           : { readMs: Math.max(0, READ_MS_MAX - elapsedMs), sampleMs: undefined };
+      const leaderEpoch = partitionOf(image(), key.topicId, key.partition)?.leaderEpoch ?? 0;
       let counts: QueuePartition['counts'];
       try {
-        if (elapsedMs < ASK_MS_MAX) counts = await states.count(key, state?.value ?? NO_STATE, times);
+        if (elapsedMs < ASK_MS_MAX) counts = await states.count(key, state?.valueFor(leaderEpoch) ?? NO_STATE, times);
       } catch (err) {
         if (!(err instanceof RequestError)) throw err;
         logger.debug('the records of a share group were not counted', { ...described, err });

@@ -23,7 +23,7 @@ export interface RecordState {
   readonly deliveryCount: number;
   /** Unix time in ms before which none of the records is delivered. */
   readonly dueMs: number;
-  /** The member that has acquired the records; empty for others. */
+  /** The member that has acquired the records; empty for others, and for the lock of an earlier leader. */
   readonly memberId: string;
   readonly claimant: Claimant | undefined;
   /** Monotonic time at which the lock ends; 0 without a lock. */
@@ -134,8 +134,14 @@ export function waitingState(
   return { ...UNREAD, passedMs, change, kind: 'delayed', dueMs, waitingCount: offsets.length, waiting };
 }
 
+/** Returns the due time that a record has again if its delivery is undone. With it, the record joins no delayed run. */
+export function dueWhileAcquired({ dueMs }: Pick<RecordState, 'dueMs'>): number {
+  return dueMs <= DUE_AFTER_CRASH ? dueMs : 0;
+}
+
 export function restoredState(batch: StateBatch): RecordState {
-  const { state: kind, deliveryCount, dueMs, passedMs = Number.POSITIVE_INFINITY } = batch;
+  const { state: kind, deliveryCount, passedMs = Number.POSITIVE_INFINITY } = batch;
+  const dueMs = batch.lockEndMs === undefined ? batch.dueMs : dueWhileAcquired(batch);
   const retries = decodeRetryList(batch);
   if (retries !== undefined) {
     const { offsets, times, deliveryCounts } = retries;
@@ -157,7 +163,13 @@ export function storedState(state: RecordState, foldsDelays: boolean): Omit<Stat
   const { kind, deliveryCount, dueMs, waitingCount } = state;
   const passedMs = foldsDelays && Number.isFinite(state.passedMs) ? state.passedMs : undefined;
   if (kind === 'acquired')
-    return { state: 'available', deliveryCount: deliveryCount - 1, dueMs: state.storedLockEndMs || dueMs, passedMs };
+    return {
+      state: 'available',
+      deliveryCount: deliveryCount - 1,
+      dueMs,
+      passedMs,
+      lockEndMs: state.storedLockEndMs || undefined,
+    };
   assert(kind !== 'unread', 'unread records have no changes');
   if (kind !== 'delayed') return { state: kind, deliveryCount, dueMs, passedMs };
   const list = listOf(state);

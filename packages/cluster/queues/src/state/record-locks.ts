@@ -1,13 +1,14 @@
 import { type Offset, present } from '@moldau/base';
+import { DELIVERY_COUNT_MAX, type StoredRecords } from '@moldau/coordinators';
 import { withRecord } from '../delays/delayed-runs.ts';
 import type { RecordRuns, Run } from '../runs/record-runs.ts';
-import { type Claimant, DUE_AFTER_CRASH, DUE_BY_REQUEST, type RecordState } from '../runs/record-state.ts';
+import { type Claimant, DUE_AFTER_CRASH, dueWhileAcquired, type RecordState } from '../runs/record-state.ts';
 import { unfinishedIn } from '../runs/unfinished-records.ts';
 
 // The locks of one share partition. Pure. The lock of a claimant outlives its stream and its leader:
 //
 //   the stream breaks   the lock stays for CLAIM_MS, or to its end if the member had fallen silent before
-//   the leader changes  the record is stored as delayed until the end of its lock, so the next leader keeps it back
+//   the leader changes  the lock is stored, and the next leader keeps it without a member until it is claimed or ends
 
 /** Time in which a member that is not blocked finds the leader, and claims its records. */
 export const CLAIM_MS = 2_000;
@@ -18,6 +19,9 @@ export const LOCK_STORED_AFTER_MS = 500;
  * after 20 s of silence at the earliest.
  */
 const SILENT_MS = 15_000;
+
+/** The holder of an earlier leader's lock. No member can have this id. */
+export const UNCLAIMED = '';
 
 /** The two clocks: locks use the monotonic one, due times the wall clock. */
 export interface ShareNow {
@@ -70,11 +74,23 @@ export class RecordLocks {
   lock({ memberId, claimant }: LockHolder, { first, end, deliveryCount }: AcquiredRecords, now: ShareNow): void {
     const lockEndMs = now.ms + this.#lockMs(claimant);
     this.#runs.update(first, end, (state) => {
-      const dueMs = dueWhileAcquired(state, now.wallMs);
+      const dueMs = dueWhileAcquired(state);
       return { ...state, kind: 'acquired', deliveryCount, dueMs, memberId, claimant, lockEndMs };
     });
     this.#count += end - first;
     this.#owner.onLocks(memberId, end - first);
+  }
+
+  /** Takes over the locks that have not ended. The runs must have just been restored from this state. */
+  inherit({ batches }: StoredRecords, now: ShareNow): void {
+    for (const { first: from, end, deliveryCount: before, lockEndMs: storedLockEndMs = 0 } of batches) {
+      const first = Math.max(from, this.#runs.startOffset);
+      if (storedLockEndMs <= now.wallMs || first >= end) continue;
+      const deliveryCount = Math.min(before + 1, DELIVERY_COUNT_MAX);
+      const lockEndMs = now.ms + storedLockEndMs - now.wallMs;
+      this.lock({ memberId: UNCLAIMED, claimant: undefined }, { first, end, deliveryCount }, now);
+      this.#runs.update(first, end, (state) => ({ ...state, lockEndMs, storedLockEndMs }));
+    }
   }
 
   /** Notes that records of the member are no longer acquired. */
@@ -109,15 +125,19 @@ export class RecordLocks {
     const [record] = unfinishedIn(run, offset);
     if (record?.first !== offset || record.kind === 'dead') return 'ended';
     if (record.kind === 'running') {
-      if (run.state.claimant?.id !== claimant.id || record.deliveryCount !== deliveryCount) return 'refused';
+      // The earlier leader may have begun further attempts after it stored the lock.
+      const isOwn =
+        run.state.memberId === UNCLAIMED
+          ? record.deliveryCount <= deliveryCount
+          : run.state.claimant?.id === claimant.id && record.deliveryCount === deliveryCount;
+      if (!isOwn) return 'refused';
       this.unlocked(run.state.memberId, 1);
     } else {
       const hasExpired = record.dueMs === DUE_AFTER_CRASH && record.deliveryCount === deliveryCount;
       if (record.deliveryCount >= deliveryCount && !hasExpired) return 'ended';
       // This leader may have used up the limit of locks, and so may its predecessor.
       if (record.isHeld || this.#count >= 2 * this.#owner.rules().locksMax) return 'refused';
-      // With its time, the record could be folded into a delayed run again.
-      const dueMs = dueWhileAcquired({ ...run.state, dueMs: record.dueMs }, now.wallMs);
+      const dueMs = dueWhileAcquired(record);
       this.#runs.set(withRecord(run, offset, { kind: 'available', dueMs, change: this.#owner.change() }));
     }
     this.lock(claim, { first: offset, end: offset + 1, deliveryCount }, now);
@@ -152,12 +172,6 @@ export class RecordLocks {
     this.#runs.update(first, end, (state) => ({ ...state, storedLockEndMs: endWallMs(state, now), change }));
   }
 
-  /** Whether the record waits for a time that is not in its headers: that of a retry, or of an earlier leader's lock. */
-  wasLocked(offset: Offset): boolean {
-    const state = this.#runs.at(offset)?.state;
-    return state?.kind === 'available' && state.dueMs > DUE_BY_REQUEST && state.dueMs !== state.passedMs;
-  }
-
   #awaitClaims(runs: readonly Run<RecordState>[], now: ShareNow): void {
     const untilMs = now.ms + CLAIM_MS;
     for (const { first, end } of runs)
@@ -176,13 +190,6 @@ export class RecordLocks {
   #ageMs({ claimant, lockEndMs }: RecordState, now: ShareNow): number {
     return now.ms - lockEndMs + this.#lockMs(claimant);
   }
-}
-
-/** Returns the due time that a record has again if its delivery is undone. */
-function dueWhileAcquired({ dueMs, passedMs }: RecordState, wallMs: number): number {
-  if (dueMs <= DUE_AFTER_CRASH) return dueMs;
-  // The stored lock of a job that runs ahead of its header has replaced that mark.
-  return Number.isFinite(passedMs) && passedMs > wallMs ? DUE_BY_REQUEST : 0;
 }
 
 function endWallMs({ lockEndMs }: RecordState, now: ShareNow): number {

@@ -35,7 +35,7 @@ import { hasOffset } from '../runs/waiting-records.ts';
 import { JobFates } from './job-fates.ts';
 import { type PurgedRange, type PurgeStep, purgeStep } from './purge.ts';
 import type { QueueTally } from './queue-tally.ts';
-import { type AcquiredRecords, RecordLocks, type ShareNow } from './record-locks.ts';
+import { type AcquiredRecords, RecordLocks, type ShareNow, UNCLAIMED } from './record-locks.ts';
 
 // The delivery state of one share group in one partition. Pure: takes requests and times, returns results.
 //
@@ -622,7 +622,12 @@ export class SharePartition {
     if (released.length === 0) return;
     const change = ++this.#change;
     for (const run of released) {
-      const { deliveryCount, dueMs } = run.state;
+      const { deliveryCount, dueMs, memberId } = run.state;
+      // The delivery of an earlier leader may never have arrived.
+      if (memberId === UNCLAIMED) {
+        this.#unlock(run, 'handBack', { dueMs, change });
+        continue;
+      }
       const isRepeated = deliveryCount > 1 && deliveryCount >= this.rules.deliveriesMax && dueMs !== DUE_AFTER_CRASH;
       const crashed = { ...run, state: { ...run.state, dueMs: DUE_AFTER_CRASH } };
       this.#unlock(crashed, isRepeated ? 'handBack' : 'release', { dueMs: DUE_AFTER_CRASH, change });

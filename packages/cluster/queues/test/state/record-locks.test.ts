@@ -15,6 +15,13 @@ function running(): SharePartition {
   return state;
 }
 
+function successorOf(state: SharePartition): SharePartition {
+  const stored = present(state.changes(), 'the lock');
+  const next = new SharePartition(RULES, stored);
+  next.recordLocks.inherit(stored, at(1_000));
+  return next;
+}
+
 function claim(state: SharePartition, claimant = ANN, offset = 0) {
   return state.recordLocks.claim({ memberId: 'new', claimant, offset, deliveryCount: 1 }, at(1_000));
 }
@@ -46,11 +53,13 @@ test('claim: there are at most twice as many locks as the group allows', () => {
 
 test('stored lock: it costs a long job one write, and the next leader keeps the job until the lock ends', () => {
   const state = running();
-  expect([100, 600, 5_000].map((ms) => state.recordLocks.store(at(ms)))).toEqual([false, true, false]);
-  const next = new SharePartition(RULES, present(state.changes(), 'the lock'));
-  expect([next.next(at(89_999)), next.next(at(90_000))]).toEqual([1, 0]);
-  expect(next.recordLocks.wasLocked(0)).toBe(true);
-  expect(claim(next)).toBe('granted');
+  expect([100, 600, 5_000].map((ms) => state.recordLocks.store(at(ms), 500))).toEqual([false, true, false]);
+  const [claimed, left] = [successorOf(state), successorOf(state)];
+  expect([claim(claimed), claimed.locks]).toEqual(['granted', 1]);
+  left.tick(at(89_999));
+  expect([...left.unfinished(0)]).toMatchObject([{ kind: 'running', deliveryCount: 1 }]);
+  left.tick(at(90_000));
+  expect([...left.unfinished(0)]).toMatchObject([{ kind: 'waiting', deliveryCount: 0, dueMs: 0 }]);
 });
 
 test('broken stream: a silent member keeps its locks, until it returns without claiming them', () => {

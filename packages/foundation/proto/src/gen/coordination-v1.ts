@@ -1358,11 +1358,13 @@ export interface ShareStateBatch {
   readonly waitingCount: number | undefined;
   /** The records that wait in a DELAYED batch, if their times do not tell them from the others. From level 17 on. */
   readonly waitingList: Uint8Array | undefined;
+  /** Unix time in ms until which a worker may claim these AVAILABLE records. From level 18 on. */
+  readonly lockEndMs: number | undefined;
   /** The delivery count and the due time of each record of that list, if some wait for a retry. From level 18 on. */
   readonly retryList: Uint8Array | undefined;
 }
 export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<ShareStateBatch>({
-  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined, waitingList: undefined, retryList: undefined }),
+  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined, waitingList: undefined, lockEndMs: undefined, retryList: undefined }),
   write(w, m) {
     if (m.firstOffset !== 0) int64Write(w.uint32(8), m.firstOffset);
     if (m.endOffset !== 0) int64Write(w.uint32(16), m.endOffset);
@@ -1372,6 +1374,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     if (m.passedMs !== undefined) int64Write(w.uint32(48), m.passedMs);
     if (m.waitingCount !== undefined) int64Write(w.uint32(56), m.waitingCount);
     if (m.waitingList !== undefined) w.uint32(66).bytes(m.waitingList);
+    if (m.lockEndMs !== undefined) int64Write(w.uint32(72), m.lockEndMs);
     if (m.retryList !== undefined) w.uint32(82).bytes(m.retryList);
   },
   read(r, end) {
@@ -1383,6 +1386,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     let passedMs: number | undefined = undefined;
     let waitingCount: number | undefined = undefined;
     let waitingList: Uint8Array | undefined = undefined;
+    let lockEndMs: number | undefined = undefined;
     let retryList: Uint8Array | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
@@ -1411,6 +1415,9 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
         case 66:
           waitingList = r.ownBytes();
           break;
+        case 72:
+          lockEndMs = int64Read(r);
+          break;
         case 82:
           retryList = r.ownBytes();
           break;
@@ -1418,7 +1425,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
           r.skipType(tag & 7);
       }
     }
-    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList, retryList };
+    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList, lockEndMs, retryList };
   },
 });
 

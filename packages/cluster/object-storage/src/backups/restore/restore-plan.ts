@@ -19,6 +19,7 @@ import {
   queueRecordsOf,
   quotaEntityKey,
   quotaEntityOf,
+  RESTORE_EPOCH_GAP,
   registeredZones,
   scramKey,
   shardsRemark,
@@ -40,11 +41,6 @@ import { retentionAfterReturn } from '../topic-template.ts';
  * producers may still be running.
  */
 const PRODUCER_ID_GAP = 2 ** 32;
-/**
- * The restored cluster skips this many leader epochs, so that none is used twice. A consumer that has read lost records
- * then learns that the log has diverged.
- */
-const LEADER_EPOCH_GAP = 2 ** 20;
 /** The most names that one warning of a restore lists. */
 const NAMES_MAX = 5;
 /** If a restore point is older than this fraction of a topic's `retention.ms`, the restore raises that config. */
@@ -270,7 +266,7 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
     const configs = configsOf(name, Math.min(zones, replicationFactor));
     const own = (manifests.get(tierId) ?? []).map((manifest) => ({
       ...manifest,
-      leaderEpoch: manifest.leaderEpoch + LEADER_EPOCH_GAP,
+      leaderEpoch: manifest.leaderEpoch + RESTORE_EPOCH_GAP,
     }));
     const queues = queueRecordsOf(old, name);
     const topic = { name, configs, queues, replicationFactor, partitions: partitions.length, manifests: own };

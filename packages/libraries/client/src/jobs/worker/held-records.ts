@@ -36,8 +36,10 @@ const BLOCKED_MS_MAX = 60 * 60_000;
 const CLAIM_RETRY_MS = 100;
 /** Time after which a job that waits for its lock gives its place to the jobs of other partitions. */
 const START_WAIT_MS_MAX = 4_000;
-/** Time for which the worker looks for a leader that takes an outcome. */
+/** Time for which outcomes that find no leader may hold up the jobs of other partitions. */
 const OUTCOME_WAIT_MS_MAX = 60_000;
+/** Number of outcomes that wait beyond that time. Twice as many would stop the worker. */
+const KEPT_OUTCOMES_MAX = 5_000;
 
 type Outcome = Pick<ShareAcknowledgement, 'outcome' | 'delayMs' | 'error' | 'isHandedBack'>;
 
@@ -349,7 +351,8 @@ export class HeldRecords {
     const waits = outcome === undefined ? !hasHandler && !isFresh(lock, nowMs) : lock.state !== 'held';
     held.waitedMs = waits ? held.waitedMs + intervalMs : 0;
     if (outcome !== undefined) {
-      if (held.waitedMs > OUTCOME_WAIT_MS_MAX) this.#answered(held, 'REQUEST_TIMED_OUT');
+      const holdsUp = held.isLastAttempt || this.#unconfirmed > KEPT_OUTCOMES_MAX;
+      if (holdsUp && held.waitedMs > OUTCOME_WAIT_MS_MAX) this.#answered(held, 'REQUEST_TIMED_OUT');
       return;
     }
     this.#noticeExpiry(held, nowMs);

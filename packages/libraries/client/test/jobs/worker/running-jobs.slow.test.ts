@@ -41,6 +41,7 @@ async function openQueue(name: string) {
   });
   const counts = () => world.asAdmin((client) => client.queue(declared).counts());
   return {
+    declared,
     counts,
     send: (...jobs: string[]) =>
       world.asAdmin((client) =>
@@ -282,4 +283,40 @@ test('crash: the job of a killed worker does not wait for its timeout', async ()
   machine.kill();
   await world.run(2_500);
   expect(starts).toEqual(['job 1', 'job 2']);
+});
+
+test('stored lock: the next leader has the job as running, and no command frees it or its key', async () => {
+  const queue = await openQueue('inherited');
+  const leader = await queue.leader();
+  await queue.send('a report');
+  const { machine } = queue.startWorker({ timeout: '10m' }, (_, ports) => sleep(ports, 100));
+  await untilStarts(1);
+  machine.process.stall(25_000);
+  await world.run(2_000);
+  await restart(leader, 'kill');
+  expect(await queue.counts()).toMatchObject({ delayed: 0, running: 1 });
+  queue.startWorker();
+  await world.asAdmin(async (client) => {
+    const jobs = client.queue(queue.declared);
+    await Promise.allSettled([jobs.runNow('@0:0'), jobs.cancel('@0:0')]);
+    await jobs.purge();
+    expect(await jobs.job('@0:0')).toMatchObject({ state: 'running' });
+  });
+  await queue.send('a next');
+  await queue.expectAllDone(2);
+  expect(ends).toEqual(['a report', 'a next']);
+});
+
+test('outage: a job that has ended meanwhile does not run again', async () => {
+  const queue = await openQueue('outage');
+  await queue.send('job');
+  queue.startWorker({ timeout: '10m' }, (_, ports) => sleep(ports, 3_000));
+  await untilStarts(1);
+  await world.run(2_000);
+  for (const broker of world.world.brokers.values()) broker.kill();
+  await world.run(70_000);
+  for (const broker of world.world.brokers.values()) broker.start();
+  await world.run(15_000);
+  await queue.expectAllDone(1);
+  expect(starts).toEqual(['job 1']);
 });
