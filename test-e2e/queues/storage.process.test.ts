@@ -52,8 +52,7 @@ test('queues: a full queue refuses jobs, and takes them again in order when it i
 
 test('queues: a job that waits 30 days does not keep the finished ones on the disk', async () => {
   const { cluster, client, bytesLater } = await onDisk();
-  // Retention waits for one fate window from its first look at expired jobs.
-  const declared = defineQueue('trials', { value, fateWindow: '1m' });
+  const declared = defineQueue('trials', { value });
   const queue = client.queue(declared);
   const ran: string[] = [];
   client.worker(declared, { concurrency: 10 }, ({ id }) => ran.push(id));
