@@ -4,7 +4,7 @@ import { env } from 'node:process';
 import { chosenSeed } from '@moldau/sim-host/test-choice';
 import { type Coverage, namesOf, SEEDS_JUDGED, SUMS_MIN } from '../coverage.ts';
 import { JOB_SUMS_MIN, type JobCoverage } from '../jobs/job-coverage.ts';
-import { mixWithAbsence, mixWithLoss } from '../mixed/mix.ts';
+import { mixWithAbsence, mixWithLoss, mixWithQueues } from '../mixed/mix.ts';
 import { TIER_SUMS_MIN, type TierCoverage } from '../tiering.ts';
 import type { Job } from './job.ts';
 
@@ -23,6 +23,8 @@ const ONCE_FAILED: readonly Seed[] = [
   { seed: 9_002_140, isTiered: true, hasUnits: true },
   // They have found a false deletion by stale metadata, a lost answer about a duplicate, and a late acknowledgement.
   ...[154, 389, 480].map((seed) => ({ seed, hasJobs: true })),
+  // A broker that asked another as an anonymous client, and a claim in the bucket. They end in a failover and a restore.
+  ...[9, 86].map((seed) => ({ seed, isMixed: true, mix: mixWithQueues(seed) })),
   // A hanging controller disk beside a killed unit, lost large packets, lost responses to the heartbeats of all brokers
   // and of one, and markers that waited for a demoted leader. Then a single cut link, metadata from a controller with a slow
   // disk, a demoted follower whose slowness had become usual, a stutter that the pauses of pings hid, sparse stalls, and

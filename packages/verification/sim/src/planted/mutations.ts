@@ -1003,6 +1003,41 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'false',
     },
   ],
+  'failed-jobs-run-alone': [
+    {
+      file: 'cluster/queues/src/runs/ready-times.ts',
+      find: 'dueMs === DUE_AFTER_CRASH && deliveryCount + 1',
+      replace: 'deliveryCount + 1',
+    },
+  ],
+  'claims-are-refused': [
+    {
+      file: 'cluster/queues/src/delivery/led-share-partition.ts',
+      find: '!this.claims.hasRecord(offset, epoch)',
+      replace: 'true',
+    },
+  ],
+  'ids-forget-their-queue': [
+    {
+      file: 'foundation/records/src/job-id.ts',
+      find: 'return stampedJobId(queue, job, stamp);',
+      replace: "return '@' + job.partition + ':' + job.offset;",
+    },
+  ],
+  'old-version-declares-again': [
+    {
+      file: 'cluster/controller/src/managers/queue-declarations.ts',
+      find: 'formerRules.some((former) => includes(former, given))',
+      replace: 'false',
+    },
+  ],
+  'failed-jobs-count-as-done': [
+    {
+      file: 'cluster/queues/src/state/share-partition.ts',
+      find: "this.fates.add('failed', { first, end, change });",
+      replace: 'void 0;',
+    },
+  ],
   'sick-broker-is-reinstated': [
     {
       file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',

@@ -700,6 +700,36 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     hasJobs: true,
   },
   {
+    bug: 'failed-jobs-run-alone',
+    inverts: 'the last attempt of a job runs alone without a crash',
+    primary: 'jobs/starts-promptly',
+    mix: ['queues'],
+  },
+  {
+    bug: 'claims-are-refused',
+    inverts: 'a new leader grants no claim',
+    primary: 'jobs/starts-once',
+    mix: ['queues'],
+  },
+  {
+    bug: 'ids-forget-their-queue',
+    inverts: 'a handler gets only the partition and offset as the default id',
+    primary: 'jobs/ids-last',
+    mix: ['queues'],
+  },
+  {
+    bug: 'old-version-declares-again',
+    inverts: 'an old version of a program turns the declaration back',
+    primary: 'jobs/declaration-holds',
+    mix: ['queues'],
+  },
+  {
+    bug: 'failed-jobs-count-as-done',
+    inverts: 'the state does not note that a job has failed',
+    primary: 'jobs/fates-are-true',
+    mix: ['queues'],
+  },
+  {
     bug: 'demoted-keeps-leading',
     inverts: 'a demotion moves no leadership',
     primary: 'metadata/demoted-leads-last',
