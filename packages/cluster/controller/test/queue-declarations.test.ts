@@ -21,6 +21,7 @@ import {
 import { expect, test } from 'vitest';
 import { alterConfigs } from '../src/managers/configs.ts';
 import type { Decision } from '../src/managers/decision.ts';
+import { updateFeatures } from '../src/managers/features.ts';
 import { deleteQueue, storeQueue } from '../src/managers/queue-declarations.ts';
 import { createTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context } from './images.ts';
@@ -73,6 +74,13 @@ class Scene {
     return outcome?.errorCode ? `${errorCodeFromNumber(outcome.errorCode)} ${outcome.message}` : 'ok';
   }
 
+  raise(): this {
+    // Without brokers, none can be too old.
+    const request = { name: 'metadata.version', level: 18, validateOnly: false };
+    this.#take(updateFeatures({ ...this.image, brokers: new Map() }, request, []));
+    return this;
+  }
+
   idOf(topic: string): string {
     return present(this.image.topicIds.get(topic), 'the topic');
   }
@@ -123,14 +131,14 @@ test('queue declaration: its dead-letter topic follows the size of its jobs, and
   expect(topicConfig(scene.image, 'dlq.q')).toMatchObject(kept);
 });
 
-test('queue declaration: only a replacement goes back, or removes a rule', () => {
+test('queue declaration: a worker does not go back, and only a replacement removes a rule', () => {
   const scene = new Scene().declare(RULES).declare({ rateLimit: 20 });
   scene
-    .declare(RULES)
+    .declare(RULES, { mode: 'advance' })
     .declare({ rateLimit: 30 }, { mode: 'create' })
     .declare({ rateLimit: 40 }, { validateOnly: true });
   expect(scene.group).toMatchObject({ rateLimit: 20, isOrderedByKey: true });
-  scene.declare({ rateLimit: 10 }, { mode: 'replace' }).declare(RULES);
+  scene.declare({ rateLimit: 10 }, { mode: 'replace' }).declare(RULES, { mode: 'advance' });
   expect(scene.group).toMatchObject({ rateLimit: 10, isOrderedByKey: false, deadLetterTopic: 'dlq.q' });
   expect(scene.queue?.maxBytes).toBe(2 ** 30);
 });
@@ -152,6 +160,48 @@ test('queue declaration: a queue of 0.2 migrates with its start, and keeps faile
   });
   expect(topicConfig(scene.image, 'dlq.q').retentionMs).toBe(604_800_000);
   expect(scene.declare({ maxFailed: 5 }).queue).toMatchObject({ keepsFailed: true, failedMax: 5 });
+});
+
+test('queue declaration: level 18 stores it for a queue of 0.2, whose clients can still change its limits', () => {
+  const scene = new Scene(17);
+  for (const change of [
+    'topic dlq.q errors.deadletterqueue.group.enable true',
+    'group q errors.deadletterqueue.topic.name dlq.q',
+    'group q errors.deadletterqueue.copy.record.enable true',
+    'group q share.auto.offset.reset earliest',
+    'group q share.isolation.level read_committed',
+    'group q share.order key',
+    'group q share.rate.limit 5',
+    'topic q queue.groups q,by-hand',
+  ])
+    scene.alter(change);
+  const queues = [{ isStored: true, keepsFailed: false }, { isStored: false }];
+  expect(topicConfig(scene.raise().image, 'q')).toMatchObject({ queues });
+  for (const config of ['share.order', 'errors.deadletterqueue.topic.name'])
+    expect(scene.alter(`group q ${config}`)).toMatch('POLICY_VIOLATION');
+  expect(scene.create('copy', { 'queue.groups': 'q' })).toContain('belongs to topic q');
+  expect(scene.alter('group q share.rate.limit 9')).toBe('ok');
+});
+
+test('queue declaration: a dead-letter topic that is created later keeps the failed jobs', () => {
+  const scene = new Scene().declare({ deadLetterTopic: 'dlq.later' });
+  expect(scene.create('dlq.later', { 'retention.ms': '5000' })).toContain('needs retention.ms=-1');
+  scene.create('dlq.later');
+  expect(topicConfig(scene.image, 'dlq.later')).toMatchObject({ retentionMs: -1 });
+});
+
+test('queue declaration: the copy of a mirror does not change a queue of its name on another topic', () => {
+  const scene = new Scene().declare(RULES);
+  scene.create('far', { 'mirror.state': 'mirroring' });
+  const copy = QueueRecord.create({ rules: QueueRules.create({ rateLimit: 99 }) });
+  expect(() => scene.declare({}, { topic: 'far', copy })).toThrow('belongs to topic q');
+});
+
+test('queue declaration: a topic that is made anew keeps failed jobs, also if its creator declares second', () => {
+  const scene = new Scene();
+  for (const change of ['group q errors.deadletterqueue.topic.name dlq.q', 'topic q queue.groups q'])
+    scene.alter(change);
+  expect(scene.declare(RULES).declare(RULES, { mode: 'create', isTopicNew: true }).queue?.keepsFailed).toBe(true);
 });
 
 test('queue declaration: after a deletion any client begins at its offsets', () => {
@@ -194,14 +244,14 @@ test('queue declaration: a snapshot has it, and shows its change as one of its t
 });
 
 test('queue declaration: the format of level 18', () => {
-  const hex = 'da012d0a01711201741a15080110021803200428053006380740084809520164220210012a0608011002180330013801';
+  const hex = 'da012f0a01711201741a170801100218032004280530063807400848095201645801220210012a0608011002180330013801';
   const rules = { isOrderedByKey: true, deliveries: 2, timeoutMs: 3, rateLimit: 4, rateWindowMs: 5, idWindowMs: 6 };
   expect(MetadataRecord.decode(Buffer.from(hex, 'hex')).record).toEqual({
     kind: 'queue',
     value: {
       name: 'q',
       topicId: 't',
-      rules: { ...rules, maxBytes: 7, maxFailed: 8, fateWindowMs: 9, deadLetterTopic: 'd' },
+      rules: { ...rules, maxBytes: 7, maxFailed: 8, fateWindowMs: 9, deadLetterTopic: 'd', isFixed: true },
       formerRules: [{ deliveries: 1 }],
       starts: [{ offset: 1, historyEnd: 2, leaderEpoch: 3 }],
       keepsFailed: true,

@@ -56,7 +56,7 @@ export {
 } from './share/share-records.ts';
 export { SHARE_SETTINGS_DEFAULT, SHARE_STATE_TOPIC, type ShareSettings } from './share/share-settings.ts';
 export { ShareState, type ShareStateValue } from './share/share-state.ts';
-export { type CountTimes, ShareStateClient } from './share/share-state-client.ts';
+export { type CountTimes, LAG_ITEMS_MAX, ShareStateClient } from './share/share-state-client.ts';
 export {
   decodeKeptState,
   decodeRecords,

@@ -70,7 +70,7 @@ import { outboxTable } from './jobs/outbox/outbox-table.ts';
 import { checkOptionNames, type DeclaredQueue, isDeclaredQueue } from './jobs/queue/declared-queue.ts';
 import { Queue } from './jobs/queue/queue.ts';
 import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './jobs/queue/queue-options.ts';
-import { ensureQueue, type QueueParts, QueueSetup, queuesUnsupported } from './jobs/queue/queue-setup.ts';
+import { ensureQueue, type QueueParts, queuesUnsupported, workerSetup } from './jobs/queue/queue-setup.ts';
 import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
 import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
 import { SchedulerElection } from './jobs/schedules/scheduler-election.ts';
@@ -366,7 +366,7 @@ export class Client {
       onClosed: () => this.#shutdown.workers.delete(worker),
       isKafka: false,
       election: new SchedulerElection(this, { queue: queue.name, topic: queue.topic.name }),
-      setUpQueue: (signal) => new QueueSetup(parts, queue, 'update', signal).attempt(),
+      setUpQueue: workerSetup(parts, queue),
     });
     this.#shutdown.workers.add(worker);
     return worker;
@@ -424,7 +424,8 @@ export class Client {
   /**
    * Sets a declared queue up as its first sender or worker would, and registers its schemas if the client has a registry.
    * Senders and workers then need no right to create or alter anything. `timeoutMs` is 60,000 by default.
-   * With `force` it also goes back to an earlier declaration, and removes the rules that this one leaves out.
+   * Unlike a worker, it also goes back to an earlier declaration. With `force` it removes the rules that this one leaves
+   * out, and replaces a declaration of the cluster file.
    *
    * @throws MoldauError UNSUPPORTED_VERSION, TIMED_OUT, and like {@link ensureTopic} and `admin.alterConfigs`
    */

@@ -1,7 +1,8 @@
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { createClient, string } from '@moldau/client';
+import { createClient, defineQueue, string } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { afterAll, expect, test } from 'vitest';
 import { runCommand } from './run-command.ts';
@@ -67,6 +68,29 @@ queues: [{ name: wide }, { name: receipts, topic: orders, from: latest, deadLett
   expect(out).toMatch(/write topic dlq\.shop.*read topic orders/s);
   // The registry is open to everyone here, and the topic is not the queue's own.
   expect(out).not.toMatch(/_schemas|(write|alter-configs) topic orders/);
+});
+
+test('cluster apply: a program changes a queue of the file only by force', async () => {
+  const declared = (maxBytes: number) => defineQueue('filed', { value: string(), maxBytes });
+  await client.ensureQueue(declared(1000));
+  const file = 'topics: [{ name: filed, partitions: 1 }]\nqueues: [{ name: filed, maxBytes: 1000 }]';
+  await apply(file);
+  await client.worker(declared(2000), {}, () => undefined).ready;
+  await client.ensureQueue(declared(3000));
+  expect(await apply(file)).toMatchObject({ code: 0, out: '' });
+  await client.ensureQueue(declared(3000), { force: true });
+  await client.ensureQueue(declared(4000));
+  expect(await admin.queueDeclarations(['filed'])).toMatchObject([{ maxBytes: 4000 }]);
+});
+
+test('cluster apply: a worker without retries and timeout has those of the file', async () => {
+  await apply('queues: [{ name: slow, retries: 1, timeout: 50 }]');
+  const declared = defineQueue('slow', { value: string(), backoff: { firstMs: 1 } });
+  const { id } = await client.queue(declared).send('hangs');
+  client.worker(declared, {}, ({ signal }) => once(signal, 'abort'));
+  await expect
+    .poll(() => client.queue(declared).job(id), { timeout: 10_000 })
+    .toMatchObject({ state: 'failed', attempts: 2 });
 });
 
 test.for([

@@ -1,5 +1,6 @@
 import { type Ports, RequestError, type RpcHandler, type Timers, unaryHandler, yieldToIo } from '@moldau/base';
-import { LAG_ITEMS_MAX, TIME_UNKNOWN } from '@moldau/monitoring';
+import { LAG_ITEMS_MAX } from '@moldau/coordinators';
+import { TIME_UNKNOWN } from '@moldau/monitoring';
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
 import { BACKLOG_UNKNOWN, countBacklog } from '../requests/backlog.ts';
 import { isLedHere } from '../requests/leadership.ts';

@@ -116,7 +116,7 @@ function headerTimeFault(header: BatchHeader, config: TopicConfig, nowWallMs: nu
 export function looksAtRecords(config: TopicConfig): boolean {
   const { validatesBatches, isCompacted, schemaRules, messageTimestampType, timestampBeforeMsMax } = config;
   if (validatesBatches || isCompacted || schemaRules !== undefined) return true;
-  if (config.queueGroups.length > 0 || config.hasDeclarations) return true;
+  if (config.queueGroups.length > 0 || config.declarations.length > 0) return true;
   return messageTimestampType === 'CreateTime' && timestampBeforeMsMax !== UNLIMITED;
 }
 
@@ -138,7 +138,7 @@ export function* checkRecords(
   let isMisnumbered = false;
   let hasJobIds = false;
   const hasQueues = config.queueGroups.length > 0;
-  const address = config.hasDeclarations ? new JobAddress(config.queueGroups) : undefined;
+  const address = config.declarations.length > 0 ? new JobAddress(config) : undefined;
   for (let index = 0; index < recordCount; index++) {
     cursor.nextRecord();
     const timestampMs = baseTimestamp + cursor.timestampDelta;

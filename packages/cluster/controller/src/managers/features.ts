@@ -1,6 +1,7 @@
 import { type ClusterId, RequestError } from '@moldau/base';
 import {
   allowsMirrorRepairs,
+  allowsQueueRecords,
   allowsTransactions,
   type ClusterImage,
   isInternalTopic,
@@ -18,6 +19,7 @@ import type {
 import { AUTO_REPAIR, configProblem } from '@moldau/settings';
 import type { VoterFeatures } from '../quorum-node.ts';
 import type { Decision } from './decision.ts';
+import { migratedQueues } from './queue-migration.ts';
 import { markOrphanedSaves } from './saved-topics.ts';
 
 /** Returns the first batch of a cluster. The repair is on by this batch, so that an upgrade does not turn it on. */
@@ -102,6 +104,8 @@ export function updateFeatures(
   if (isCompactionDue) records.push(...compactedInternalTopics(image));
   if (!allowsMirrorRepairs(image.features) && allowsMirrorRepairs(new Map([[name, level]])))
     records.push(...markOrphanedSaves(image, (topic) => !image.topicIds.has(topic)));
+  if (!allowsQueueRecords(image.features) && allowsQueueRecords(new Map([[name, level]])))
+    records.push(...migratedQueues(image));
   return { records: validateOnly ? [] : records, respond };
 }
 

@@ -33,7 +33,7 @@ interface Requirement extends ConfigChange {
 
 /** Returns the configs that a declaration in the image needs. */
 export function requiredConfigs(image: ClusterImage, { topic, record }: StoredQueue): Requirement[] {
-  const { name, rules = QueueRules.create({}), keepsFailed } = record;
+  const { name, rules = QueueRules.create({}) } = record;
   const { isOrderedByKey, deadLetterTopic } = rules;
   // A topic has one window for all its queues.
   const idWindowMs = Math.max(...queueRecordsOf(image, topic).map((each) => each.rules?.idWindowMs ?? 0));
@@ -55,16 +55,19 @@ export function requiredConfigs(image: ClusterImage, { topic, record }: StoredQu
     }),
   ];
   if (deadLetterTopic === undefined || !image.topicIds.has(deadLetterTopic)) return required;
-  const ofLetters = requirements('topic', deadLetterTopic, {
+  return [...required, ...letterConfigs(image, { topic, record }, deadLetterTopic)];
+}
+
+function letterConfigs(image: ClusterImage, { topic, record }: StoredQueue, deadLetterTopic: string): Requirement[] {
+  return requirements('topic', deadLetterTopic, {
     'errors.deadletterqueue.group.enable': 'true',
-    ...(keepsFailed && {
+    ...(record.keepsFailed && {
       'retention.ms': -1,
       'retention.bytes': -1,
       'cleanup.policy': 'delete',
       'max.message.bytes': { min: letterBytesMax(topicConfig(image, topic).maxMessageBytes) },
     }),
   });
-  return [...required, ...ofLetters];
 }
 
 function requirements(
@@ -82,10 +85,39 @@ function requirements(
 
 /** Returns the changes after which the configs agree with a declaration. */
 export function missingConfigs(image: ClusterImage, queue: StoredQueue): Requirement[] {
-  return requiredConfigs(image, queue).filter(({ resourceType, resourceName, name, value, isMinimum }) => {
-    const actual = (resourceType === 'group' ? groupConfigValue : topicConfigValue)(image, resourceName, name);
-    return isMinimum ? Number(actual) < Number(value) : actual !== value;
+  return requiredConfigs(image, queue).filter((each) => {
+    const inForce = each.resourceType === 'group' ? groupConfigValue : topicConfigValue;
+    return isUnmet(each, inForce(image, each.resourceName, each.name));
   });
+}
+
+function isUnmet({ value, isMinimum }: Requirement, actual: string): boolean {
+  return isMinimum ? Number(actual) < Number(value) : actual !== value;
+}
+
+/**
+ * Returns the further configs of a new topic that queues have as their dead-letter topic. They replace a lower size limit.
+ *
+ * @throws RequestError if the topic's own configs would delete failed jobs
+ */
+export function newLetterConfigs(
+  image: ClusterImage,
+  topic: string,
+  own: readonly Readonly<Record<'name' | 'value', string>>[],
+): Record<'name' | 'value', string>[] {
+  const added = new Map<string, string>();
+  for (const queue of queuesUsing(image, { type: 'topic', name: topic }))
+    for (const required of letterConfigs(image, queue, topic)) {
+      const { name, value = '', isMinimum } = required;
+      const given = own.find((each) => each.name === name)?.value;
+      if (!isUnmet(required, added.get(name) ?? given ?? topicConfigValue(image, topic, name))) continue;
+      if (given !== undefined && !isMinimum) {
+        const message = `Queue ${queue.record.name} needs ${name}=${value} for its failed jobs in ${topic}. Leave that config out.`;
+        throw new RequestError('POLICY_VIOLATION', message);
+      }
+      added.set(name, value);
+    }
+  return [...added].map(([name, value]) => ({ name, value }));
 }
 
 /**

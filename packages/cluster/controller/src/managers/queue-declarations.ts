@@ -83,7 +83,11 @@ function declared(
   const queue = declaredQueue(image, topic.name, name);
   const before = queueRecordsOf(image, topic.name).find((each) => each.name === name);
   checkDeadLetterTopic(image, topic, rules.deadLetterTopic);
-  if (before !== undefined && queue?.isStored) return mode === 'create' ? before : changed(before, rules, mode);
+  if (before !== undefined && queue?.isStored) {
+    // The configs of a group outlast its topic, so a faster client may have taken the new queue for one of 0.2.
+    const current = isTopicNew && !before.keepsFailed ? { ...before, keepsFailed: true } : before;
+    return mode === 'create' ? current : changed(current, rules, mode);
+  }
   const other = topicsOfQueue(image, name).find((each) => !queue || declaredQueue(image, each, name)?.isStored);
   if (other !== undefined) throw declaredElsewhere({ name, topic: other });
   // A client of 0.2 sets the dead-letter topic before it lists the queue.
@@ -101,7 +105,8 @@ function declared(
 
 function changed(before: QueueRecord, given: QueueRules, mode: DeclareQueueRequest['mode']): QueueRecord {
   const { rules: old = NO_RULES, formerRules } = before;
-  if (mode !== 'replace' && formerRules.some((former) => includes(former, given))) return before;
+  if (mode !== 'replace' && old.isFixed) return before;
+  if (mode === 'advance' && formerRules.some((former) => includes(former, given))) return before;
   const rules = {
     ...(mode === 'replace' ? { ...NO_RULES, deadLetterTopic: old.deadLetterTopic } : old),
     ...stated(given),
@@ -124,6 +129,11 @@ function includes(whole: QueueRules, part: QueueRules): boolean {
 function copied(image: ClusterImage, { name, partitions }: TopicImage, record: QueueRecord): QueueRecord {
   if (topicConfig(image, name).mirrorState === 'none')
     throw new RequestError('POLICY_VIOLATION', `Topic ${name} is no copy of a mirror. Declare the queue itself.`);
+  // The configs of its group would replace those of this cluster's own queue.
+  const other = topicsOfQueue(image, record.name).find(
+    (each) => topicConfig(image, each).mirrorState === 'none' && declaredQueue(image, each, record.name)?.isStored,
+  );
+  if (other !== undefined && !record.isDeleted) throw declaredElsewhere({ name: record.name, topic: other });
   if (record.starts.length > partitions.length || record.formerRules.length > FORMER_RULES_MAX)
     throw invalid(`The copy of queue ${record.name} has too many partitions or former rules. Check topic ${name}.`);
   return record;

@@ -73,7 +73,7 @@ import { isTieredForBackups } from './backup-switch.ts';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { safeInternalConfigs } from './internal-configs.ts';
 import { newTopicProblem } from './mirror-fences.ts';
-import { listingProblem } from './queue-configs.ts';
+import { listingProblem, newLetterConfigs } from './queue-configs.ts';
 import { checkQueueGrowth, queueProblem } from './queues.ts';
 import { markOrphanedSaves } from './saved-topics.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
@@ -246,6 +246,7 @@ function planTopic(
       ? listingProblem(image, topic.name, listValue(inForce('queue.groups')))
       : undefined);
   if (isChecked && ofQueues !== undefined) throw ofQueues;
+  if (isChecked && inForce('mirror.state') === 'none') values.push(...newLetterConfigs(image, topic.name, values));
   if (isChecked) values.push(...safeInternalConfigs(topic, inForce));
   if (!topic.configs.has(TIERING) && isTieredForBackups(image, topic.name, inForce))
     values.push({ name: TIERING, value: 'true' });

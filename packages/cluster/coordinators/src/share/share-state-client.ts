@@ -15,8 +15,8 @@ import {
 } from '@moldau/base';
 import { partitionOf, type TopicImage } from '@moldau/metadata';
 import {
-  ApiService,
   type CountShareRecordsRequest,
+  LagService,
   type ListShareStatesResponse,
   type MirrorQueueRequest,
   type MirrorQueueResponse,
@@ -37,8 +37,8 @@ import type { Writer } from './share-state.ts';
 import { decodeRecords, encodeRecords, type ShareStateCoordinator } from './share-state-coordinator.ts';
 import type { StoredRecords } from './state-batch.ts';
 
-/** Timestamp that stands for the high watermark. */
-const LATEST = -1;
+/** Maximum number of partitions or positions in one request of `LagService`. */
+export const LAG_ITEMS_MAX = 1_000;
 /** Time for a leader's count, besides its reading of the log. */
 const COUNT_MS_MAX = 2000;
 
@@ -198,11 +198,13 @@ export class ShareStateClient {
     }
     const found = new Map<TopicPartition, Offset>();
     const ask = async (leader: NodeId, asked: readonly TopicPartition[]): Promise<void> => {
-      const items = asked.map(({ topicId, partition }) => ({ topicId, partition, leaderEpoch: -1, timestamp: LATEST }));
-      const { results } = await this.#call(leader, ApiService.listOffsets, { items, readCommitted: false });
-      for (const [index, each] of asked.entries()) {
-        const result = results[index];
-        if (result?.errorCode === NO_ERROR) found.set(each, result.offset);
+      for (let at = 0; at < asked.length; at += LAG_ITEMS_MAX) {
+        const some = asked.slice(at, at + LAG_ITEMS_MAX);
+        const { offsets } = await this.#call(leader, LagService.listHighWatermarks, { partitions: some });
+        for (const [index, each] of some.entries()) {
+          const offset = offsets[index] ?? -1;
+          if (offset >= 0) found.set(each, offset);
+        }
       }
     };
     const outcomes = await Promise.allSettled([...byBroker].map(([leader, asked]) => ask(leader, asked)));

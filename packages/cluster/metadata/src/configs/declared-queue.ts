@@ -17,8 +17,6 @@ export interface DeclaredQueue {
   readonly starts: readonly QueueStart[];
   /** Limit of its unfinished jobs in one partition. */
   readonly maxBytes: number;
-  /** The longest attempt; 0: not declared. */
-  readonly timeoutMs: number;
   /** Whether failed jobs stay until they are resent or discarded. */
   readonly keepsFailed: boolean;
   /** The number of failed jobs at which a queue that keeps them refuses new jobs. */
@@ -32,6 +30,12 @@ export function queueRecordsOf(image: ClusterImage, topic: string): readonly Que
   return image.queues.get(image.topicIds.get(topic) ?? '') ?? [];
 }
 
+/** Whether a topic had a queue of its own name, and lists it no more. */
+export function isOwnQueueDeleted(image: ClusterImage, topic: string): boolean {
+  const isOwn = ({ name }: { readonly name: string }): boolean => name === topic;
+  return queueRecordsOf(image, topic).some(isOwn) && !resolveQueues(image, topic).some(isOwn);
+}
+
 /** Returns the queues that a topic lists. `TopicConfig.queues` caches the result. */
 export function resolveQueues(image: ClusterImage, topic: string): DeclaredQueue[] {
   return [...new Set(listValue(topicConfigValue(image, topic, 'queue.groups')))].map((name) => {
@@ -42,7 +46,6 @@ export function resolveQueues(image: ClusterImage, topic: string): DeclaredQueue
       isStored: record?.isDeleted === false,
       starts: record?.starts ?? [],
       maxBytes: record?.rules?.maxBytes ?? integerValue(topicConfigValue(image, topic, 'queue.max.bytes')),
-      timeoutMs: record?.rules?.timeoutMs ?? 0,
       keepsFailed: record?.keepsFailed ?? false,
       failedMax: record?.rules?.maxFailed ?? FAILED_MAX_DEFAULT,
       fateMs: record?.rules?.fateWindowMs ?? FATE_MS_DEFAULT,

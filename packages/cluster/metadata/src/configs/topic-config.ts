@@ -1,4 +1,5 @@
 import { assert, getOrCreate, listValue, type NodeId, type SchemaRules } from '@moldau/base';
+import type { QueueRecord } from '@moldau/proto';
 import {
   BATCH_VALIDATION,
   integerValue,
@@ -15,7 +16,7 @@ import {
 } from '@moldau/settings';
 import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
 import { isInternalTopic } from '../topic-name.ts';
-import { type DeclaredQueue, queueRecordsOf, resolveQueues } from './declared-queue.ts';
+import { type DeclaredQueue, isOwnQueueDeleted, queueRecordsOf, resolveQueues } from './declared-queue.ts';
 import { brokerConfigValue, clusterConfigValue, isBrokerConfigSet, topicConfigValue } from './resolve.ts';
 
 /** See the config `durability`. */
@@ -76,8 +77,10 @@ export interface TopicConfig {
   readonly queueGroups: readonly string[];
   /** The same queues with their rules. */
   readonly queues: readonly DeclaredQueue[];
-  /** Whether the topic has or had a queue with a stored declaration. It then refuses the jobs of unknown queues. */
-  readonly hasDeclarations: boolean;
+  /** The stored declarations of its queues, also those of deleted ones. */
+  readonly declarations: readonly QueueRecord[];
+  /** Whether the queue with the topic's name was deleted. */
+  readonly isOwnQueueDeleted: boolean;
   /** Time for which a job's id makes later jobs with this id duplicates. */
   readonly jobIdWindowMs: number;
 }
@@ -141,7 +144,8 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     mirrorState: topicMirrorState(image, topic),
     queueGroups: listValue(topicConfigValue(image, topic, 'queue.groups')),
     queues: resolveQueues(image, topic),
-    hasDeclarations: queueRecordsOf(image, topic).length > 0,
+    declarations: queueRecordsOf(image, topic),
+    isOwnQueueDeleted: isOwnQueueDeleted(image, topic),
     jobIdWindowMs: number('queue.id.window.ms'),
     schemaRules: schemaRulesOf((name) => topicConfigValue(image, topic, name)),
   };

@@ -1,7 +1,5 @@
 // The values of `LagService` that both the leader of a partition and its callers use.
 
-/** Maximum number of partitions or positions in one request. */
-export const LAG_ITEMS_MAX = 1_000;
 /**
  * Stands for an unknown time: the partition is not led here, its log cannot be read, or the record has no timestamp.
  */

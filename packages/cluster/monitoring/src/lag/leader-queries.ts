@@ -1,6 +1,6 @@
 import { type Clock, NO_ERROR, type Offset, type RpcChannel, RpcError } from '@moldau/base';
+import { LAG_ITEMS_MAX } from '@moldau/coordinators';
 import { ApiService, type Backlog, type LagPartition, type LagPosition, LagService } from '@moldau/proto';
-import { LAG_ITEMS_MAX } from './lag-protocol.ts';
 
 /** Timeout of one request: the time for which a silent leader delays a scrape. */
 const CALL_TIMEOUT_MS = 1_000;

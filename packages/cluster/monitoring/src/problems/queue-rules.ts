@@ -63,7 +63,7 @@ function aging({ name, normalMs, stepMs, endMs, config, ...series }: QueueFacts)
   if (config.rateLimit > 0 && known(series.rateLimited).some((partitions) => partitions > 0))
     return found(
       `its rate limit allows only ${counted(config.rateLimit, 'job')} in ${durationText(config.rateWindowMs)}`,
-      'raise `share.rate.limit` or send fewer jobs, because more workers do not help',
+      'raise its `rateLimit`, or `share.rate.limit` if it declares none. Or send fewer jobs, because more workers do not help',
       'queue-rate-limited',
     );
   if (perSecond === 0 && running > 0)

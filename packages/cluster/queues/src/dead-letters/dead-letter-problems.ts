@@ -23,7 +23,8 @@ export function deadLetterProblems(
       kind: 'dead-letters-waiting',
       summary: 'the dead letters of a queue cannot be written; the queue stops when too many wait',
       cause: `the log of broker ${nodeId} names the group and the reason`,
-      nextStep: 'fix its dead-letter topic, or remove errors.deadletterqueue.topic.name from the group',
+      nextStep:
+        'create or fix its dead-letter topic. For a plain share group you can also remove errors.deadletterqueue.topic.name',
       sinceMs,
       nodeIds: [nodeId],
       topics: [{ topic: replica.topic, partitions: [replica.partition] }],

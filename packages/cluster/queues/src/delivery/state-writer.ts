@@ -207,13 +207,13 @@ export class StateWriter {
   async #firstOffset(): Promise<Offset> {
     const offsetReset = this.#start ?? this.#owner.config.offsetReset;
     const { history, highWatermark } = this.#owner.partition;
-    if (this.#isDeclared)
+    // The workers that outlive the deletion of their queue must not run its past again.
+    if (this.#isDeclared || offsetReset === 'earliest')
       return Math.max(history.knownStart(), queueStart(this.#owner.partition, this.#owner.key.groupId).offset);
     // All records of an added partition are newer than the group, so the default must skip none.
     const skipsByDefault = this.#start === undefined && !this.#owner.config.hasOwnOffsetReset && this.#firstEnd > 0;
     if (skipsByDefault && (await this.#context.broker.states.isAddedPartition(this.#owner.key)))
       return history.knownStart();
-    if (offsetReset === 'earliest') return history.knownStart();
     if (offsetReset === 'latest') return Math.min(this.#firstEnd, highWatermark);
     const sinceMs = Math.max(0, this.#context.broker.clock.wallMs() - offsetReset.agoMs);
     const found = await this.#context.broker.reads.recordByTime(this.#owner.partition, sinceMs);

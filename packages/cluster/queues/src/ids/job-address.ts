@@ -1,4 +1,5 @@
 import { bytesEqual, shortened, utf8DecodeLossy, utf8Encode } from '@moldau/base';
+import type { TopicConfig } from '@moldau/metadata';
 import { JOB_COPY_HEADERS, JOB_GROUP, JOB_STAMP, type RecordCursor } from '@moldau/records';
 import { isAtJobId, isNamed, valueAt } from './job-records.ts';
 
@@ -9,18 +10,22 @@ const COPY_NAMES = JOB_COPY_HEADERS.map((name) => utf8Encode(name));
 /** Finds the produced records that are jobs of no queue of their topic. Dead letters and resent jobs are exempt. */
 export class JobAddress {
   readonly #queues: readonly Uint8Array[];
+  readonly #isOwnQueueDeleted: boolean;
   #group: Uint8Array | undefined;
-  #isJob = false;
+  #isOfDeleted = false;
   #isCopy = false;
 
-  constructor(queues: readonly string[]) {
-    this.#queues = queues.map((name) => utf8Encode(name));
+  constructor({ queueGroups, isOwnQueueDeleted }: TopicConfig) {
+    this.#isOwnQueueDeleted = isOwnQueueDeleted;
+    this.#queues = queueGroups.map((name) => utf8Encode(name));
   }
 
   /** Reads the header at the cursor. */
   addHeader(records: Uint8Array, cursor: RecordCursor): void {
     if (isNamed(records, cursor, GROUP_NAME)) this.#group = valueAt(records, cursor);
-    else if (isAtJobId(records, cursor) || isNamed(records, cursor, STAMP_NAME)) this.#isJob = true;
+    // Any producer may give an id to a job for all queues. Only `queue.send` writes a stamp.
+    else if (isAtJobId(records, cursor)) this.#isOfDeleted ||= this.#queues.length === 0;
+    else if (isNamed(records, cursor, STAMP_NAME)) this.#isOfDeleted ||= this.#isOwnQueueDeleted;
     else this.#isCopy ||= COPY_NAMES.some((name) => isNamed(records, cursor, name));
   }
 
@@ -28,7 +33,7 @@ export class JobAddress {
   endRecord(): string | undefined {
     const problem = this.#isCopy ? undefined : this.#problem();
     this.#group = undefined;
-    this.#isJob = false;
+    this.#isOfDeleted = false;
     this.#isCopy = false;
     return problem;
   }
@@ -36,8 +41,8 @@ export class JobAddress {
   #problem(): string | undefined {
     const group = this.#group;
     if (group === undefined || group.length === 0) {
-      if (!this.#isJob || this.#queues.length > 0) return undefined;
-      return 'the record is a job, and the queues of its topic were deleted: declare one again';
+      if (!this.#isOfDeleted) return undefined;
+      return 'the record is a job, and its queue was deleted: declare that again';
     }
     if (this.#queues.some((name) => bytesEqual(name, group))) return undefined;
     return `the header ${JOB_GROUP} names ${shortened(utf8DecodeLossy(group))}, which is no queue of the topic: declare that queue, or leave the header out`;

@@ -60,7 +60,7 @@ export function holdingProblems({ partition: replica, queues }: QueueLoad): Clus
       nextStep:
         config.mirrorState === 'mirroring'
           ? 'let the mirror copy the queue (moldau mirror edit NAME --queues), and run its workers in the source'
-          : `start a worker, or give its jobs up: remove it from queue.groups of ${topic}`,
+          : `start a worker, or give its jobs up: moldau queue delete ${shortened(groupId)}. If ${topic} is only a copy of its topic, unset queue.groups there instead`,
     }),
   );
 }

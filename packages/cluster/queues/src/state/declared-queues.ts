@@ -20,14 +20,14 @@ export function* declaredPartitions(
 }
 
 /**
- * Returns where a declared queue without a state begins in a partition, and where its history ends. Both can be below the
+ * Returns where a declared or deleted queue without a state begins in a partition, and where its history ends. Both can be below the
  * log start. If the log has lost records since the declaration, those that took their offsets are new jobs.
  */
 export function queueStart(
   { config, partition, log }: Pick<Partition, 'config' | 'partition' | 'log'>,
   groupId: string,
 ): Readonly<Record<'offset' | 'historyEnd', Offset>> {
-  const start = config.queues.find(({ name }) => name === groupId)?.starts[partition];
+  const start = config.declarations.find(({ name }) => name === groupId)?.starts[partition];
   if (start === undefined) return { offset: 0, historyEnd: 0 };
   const keptEnd = log.epochs.endOffsetFor(start.leaderEpoch)?.endOffset ?? log.endOffset;
   return { offset: Math.min(start.offset, keptEnd), historyEnd: Math.min(start.historyEnd, keptEnd) };

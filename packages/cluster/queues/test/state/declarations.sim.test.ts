@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 const topic = defineTopic('q', { value: string() });
 
-test('queue declaration: a queue of level 17 keeps its jobs and limits, until a worker stores it at level 18', async () => {
+test('queue declaration: a queue of level 17 keeps its jobs and limits, also when it is stored at level 18', async () => {
   const world = await QueueWorld.create('upgrade', {});
   const version = (maxBytes: number) => defineQueue('g', { topic, maxBytes });
   const queue = () => declaredQueue(world.controller.image, 'q', 'g');

@@ -18,8 +18,8 @@ export type MirrorEvent = 'unspecified' | 'adopt' | 'begin' | 'close-groups' | '
 export const mirrorEventCodec: EnumCodec<MirrorEvent> = enumCodec([[0, 'unspecified'], [1, 'adopt'], [2, 'begin'], [3, 'close-groups'], [4, 'commit'], [5, 'abort'], [6, 'force'], [7, 'opened'], [8, 'fail-back'], [9, 'failed-back'], [10, 'delete'], [11, 'claim'], [12, 'renew'], [13, 'release'], [14, 'followed'], [15, 'leave-source']]);
 
 /** What a declaration does to a queue that has a stored one. */
-export type DeclareMode = 'unspecified' | 'create' | 'update' | 'replace';
-export const declareModeCodec: EnumCodec<DeclareMode> = enumCodec([[0, 'unspecified'], [1, 'create'], [2, 'update'], [3, 'replace']]);
+export type DeclareMode = 'unspecified' | 'create' | 'update' | 'replace' | 'advance';
+export const declareModeCodec: EnumCodec<DeclareMode> = enumCodec([[0, 'unspecified'], [1, 'create'], [2, 'update'], [3, 'replace'], [4, 'advance']]);
 
 export type QuorumEntryKind = 'unspecified' | 'data' | 'noop' | 'voters';
 export const quorumEntryKindCodec: EnumCodec<QuorumEntryKind> = enumCodec([[0, 'unspecified'], [1, 'data'], [2, 'noop'], [3, 'voters']]);

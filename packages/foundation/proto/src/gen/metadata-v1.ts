@@ -2320,9 +2320,11 @@ export interface QueueRules {
   /** For how long the fate of a finished job is known. */
   readonly fateWindowMs: number | undefined;
   readonly deadLetterTopic: string | undefined;
+  /** Whether only a replacement changes these rules, as those of the cluster file. */
+  readonly isFixed: boolean | undefined;
 }
 export const QueueRules: MessageCodec<QueueRules> = messageCodec<QueueRules>({
-  empty: () => ({ isOrderedByKey: undefined, deliveries: undefined, timeoutMs: undefined, rateLimit: undefined, rateWindowMs: undefined, idWindowMs: undefined, maxBytes: undefined, maxFailed: undefined, fateWindowMs: undefined, deadLetterTopic: undefined }),
+  empty: () => ({ isOrderedByKey: undefined, deliveries: undefined, timeoutMs: undefined, rateLimit: undefined, rateWindowMs: undefined, idWindowMs: undefined, maxBytes: undefined, maxFailed: undefined, fateWindowMs: undefined, deadLetterTopic: undefined, isFixed: undefined }),
   write(w, m) {
     if (m.isOrderedByKey !== undefined) w.uint32(8).bool(m.isOrderedByKey);
     if (m.deliveries !== undefined) w.uint32(16).int32(m.deliveries);
@@ -2334,6 +2336,7 @@ export const QueueRules: MessageCodec<QueueRules> = messageCodec<QueueRules>({
     if (m.maxFailed !== undefined) w.uint32(64).int32(m.maxFailed);
     if (m.fateWindowMs !== undefined) int64Write(w.uint32(72), m.fateWindowMs);
     if (m.deadLetterTopic !== undefined) w.uint32(82).string(m.deadLetterTopic);
+    if (m.isFixed !== undefined) w.uint32(88).bool(m.isFixed);
   },
   read(r, end) {
     let isOrderedByKey: boolean | undefined = undefined;
@@ -2346,6 +2349,7 @@ export const QueueRules: MessageCodec<QueueRules> = messageCodec<QueueRules>({
     let maxFailed: number | undefined = undefined;
     let fateWindowMs: number | undefined = undefined;
     let deadLetterTopic: string | undefined = undefined;
+    let isFixed: boolean | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2379,11 +2383,14 @@ export const QueueRules: MessageCodec<QueueRules> = messageCodec<QueueRules>({
         case 82:
           deadLetterTopic = r.string();
           break;
+        case 88:
+          isFixed = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { isOrderedByKey, deliveries, timeoutMs, rateLimit, rateWindowMs, idWindowMs, maxBytes, maxFailed, fateWindowMs, deadLetterTopic };
+    return { isOrderedByKey, deliveries, timeoutMs, rateLimit, rateWindowMs, idWindowMs, maxBytes, maxFailed, fateWindowMs, deadLetterTopic, isFixed };
   },
 });
 

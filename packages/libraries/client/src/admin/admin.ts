@@ -860,7 +860,7 @@ export class Admin {
   }
 
   /**
-   * Returns the stored declarations of the queues of these topics. A queue that only clients of 0.2 have set up has none.
+   * Returns the stored declarations of the queues of these topics. A queue that a client of 0.2 has set up may have none.
    *
    * @throws MoldauError UNSUPPORTED_VERSION below level 18, and with `kafka://` addresses
    */

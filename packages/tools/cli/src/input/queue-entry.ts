@@ -32,7 +32,8 @@ interface QueueEntry {
 /** `defineQueue` checks the values, so a file and a program mean the same by them. @throws CliError */
 export function queueOf({ name, topic = name, ...rules }: QueueEntry): DeclaredQueue {
   try {
-    return defineQueue(name, { ...(rules as QueueRules), topic: defineTopic(topic, { value: string() }) });
+    const queue = defineQueue(name, { ...(rules as QueueRules), topic: defineTopic(topic, { value: string() }) });
+    return { ...queue, declaration: { ...queue.declaration, isFixed: true } };
   } catch (error) {
     if (!(error instanceof MoldauError)) throw error;
     throw usageError(`queue ${name}: ${error.message}`);

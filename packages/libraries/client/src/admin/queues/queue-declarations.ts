@@ -23,6 +23,7 @@ export const DECLARATION_OPTIONS: KnownOptions<keyof QueueDeclaration> = {
     maxFailed: true,
     fateWindowMs: true,
     deadLetterTopic: true,
+    isFixed: true,
   },
 };
 
@@ -40,7 +41,7 @@ export async function declareQueue(
   const { name, topic, from } = declaration;
   const { mode = 'update', isTopicNew = false, validateOnly = false } = options;
   checkDeclaration(declaration);
-  checkChoice('mode', mode, ['create', 'update', 'replace']);
+  checkChoice('mode', mode, ['create', 'advance', 'update', 'replace']);
   const rules = rulesOf(declaration);
   const request = { name, topic, rules, mode, startsAtEnd: from === 'latest', isTopicNew, validateOnly };
   return await changeCluster(source, QueueApiService.declareQueue, request, options).catch(explainOldCluster);

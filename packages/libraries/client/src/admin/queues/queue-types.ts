@@ -58,10 +58,13 @@ export interface QueueDeclaration {
   readonly maxFailed?: number | undefined;
   readonly fateWindowMs?: number | undefined;
   readonly deadLetterTopic?: string | undefined;
+  /** Whether only the mode `replace` changes it. The cluster file sets this. */
+  readonly isFixed?: boolean | undefined;
 }
 
 /**
- * What a declaration does to a stored one. `create`: nothing. `update`: it changes the rules that it states, unless
- * the queue has had them before. `replace`: it replaces all rules; only the dead-letter topic stays if it names none.
+ * What a declaration does to a stored one. `create`: nothing. `update`: it changes the rules that it states.
+ * `advance`: the same, unless the queue has had them before.
+ * `replace`: it replaces all rules; only the dead-letter topic stays if it names none.
  */
-export type DeclareMode = 'create' | 'update' | 'replace';
+export type DeclareMode = 'create' | 'advance' | 'update' | 'replace';

@@ -111,8 +111,7 @@ export class Outbox {
   ): Promise<void> {
     this.#context.checkQueue(queue);
     checkOptionNames('outbox.sendJob', options, { ...JOB_OPTIONS, names: JOB_OPTION_NAMES });
-    const encoded = this.#encode(queue.topic, jobRecord(queue, value, options), options);
-    const record = { ...encoded, partitionKey: jobPartitionKey(queue, encoded) };
+    const record = this.#encode(queue.topic, jobRecord(queue, value, options), options);
     await this.#write(transaction, { topic: queue.topic.name, limits: this.#limitsOf(queue.topic, queue), record });
   }
 
@@ -190,7 +189,8 @@ async function eventOf({ topic, limits, record, timestamp }: Draft): Promise<Out
     const message = `an event of about ${bytes} bytes is too large for topic ${topic}, whose max.message.bytes is ${batchBytesMax}`;
     throw new MoldauError('MESSAGE_TOO_LARGE', message, { topic });
   }
-  return { ...data, topic, timestamp, partition: partitionOf(topic, record, partitionCount) };
+  const partitionKey = limits.queue ? jobPartitionKey({ rules: limits.queue }, record) : record.partitionKey;
+  return { ...data, topic, timestamp, partition: partitionOf(topic, { ...record, partitionKey }, partitionCount) };
 }
 
 /** Returns the partition of an event; undefined if the connector's producer is to choose it by the key. */

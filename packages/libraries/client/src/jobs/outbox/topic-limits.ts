@@ -66,6 +66,11 @@ export class TopicLimits {
     return this.#limits;
   }
 
+  /** Has the order of the queue; undefined unless the events are jobs. */
+  get queue(): QueuePresence | undefined {
+    return this.#parts.presence;
+  }
+
   close(): void {
     this.#parts.presence?.close();
   }

@@ -2,6 +2,7 @@ import type { AbortSignalLike, Clock } from '@moldau/base';
 import { MoldauError } from '../../core/base/errors.ts';
 import { LinkedAbortController } from '../../core/base/waiting.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
+import { ORDER } from '../worker/group-configs.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
 import { ensureQueue, hasQueue, type QueueParts } from './queue-setup.ts';
 
@@ -24,7 +25,7 @@ export class QueuePresence {
   readonly #clock: Clock;
   readonly #aborter = new LinkedAbortController();
   /** Defined once the queue is set up. `stay` aborts when the client moves to another cluster. */
-  #setUp: { readonly stay: AbortSignalLike | undefined; readonly orderBy: 'key' | undefined } | undefined;
+  #setUp: { readonly stay: AbortSignalLike | undefined; orderBy: 'key' | undefined } | undefined;
   #checkedMs = 0;
   #deleted: MoldauError | undefined;
   #checking: Promise<MoldauError | undefined> | undefined;
@@ -87,8 +88,16 @@ export class QueuePresence {
   async #lookForQueue(): Promise<void> {
     const { source, admin } = this.#parts;
     const [queue, topic] = [this.#queue.name, this.#queue.topic.name];
+    const [setUp, call] = [this.#setUp, { timeoutMs: CHECK_TIMEOUT_MS, signal: this.#aborter }];
+    // The order decides where jobs go, and another version of the program may declare it at any time.
+    const groups = this.#queue.rules.orderBy
+      ? undefined
+      : admin.describeConfigs([{ type: 'group', name: queue }], call);
     try {
-      if (await hasQueue(admin, { queue, topic }, { timeoutMs: CHECK_TIMEOUT_MS, signal: this.#aborter })) {
+      const [exists, [group] = []] = await Promise.all([hasQueue(admin, { queue, topic }, call), groups]);
+      if (setUp && group)
+        setUp.orderBy = group.entries.some(({ name, value }) => name === ORDER && value === 'key') ? 'key' : undefined;
+      if (exists) {
         this.#deleted = undefined;
       } else if (this.#deleted === undefined) {
         const reason = `queue ${queue} was deleted, and its jobs do not run: start a worker or call client.ensureQueue to create it again`;

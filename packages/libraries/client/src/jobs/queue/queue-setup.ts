@@ -1,4 +1,4 @@
-import { type AbortSignalLike, letterBytesMax, requiredLevel } from '@moldau/base';
+import { type AbortSignalLike, getOrCreate, letterBytesMax, requiredLevel } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import type { AdminOptions } from '../../admin/calls/admin-options.ts';
 import type { ConfigTarget, TopicDescription } from '../../admin/calls/admin-types.ts';
@@ -39,6 +39,8 @@ export interface SetUpQueue {
   readonly created: boolean;
   /** The order in force, which another version of the program may have declared. */
   readonly orderBy: 'key' | undefined;
+  /** The declaration of the cluster file, if the queue has one. */
+  readonly fixed: QueueDeclaration | undefined;
 }
 
 /** What the cluster has of a queue. */
@@ -59,7 +61,7 @@ const SETUP_TIMEOUT_MS = 60_000;
 const FORCE = 'call client.ensureQueue with force: true';
 
 /** Makes the cluster agree with the declaration of a queue, and logs the differences that stay. */
-export class QueueSetup {
+class QueueSetup {
   readonly #parts: QueueParts;
   readonly #queue: DeclaredQueue;
   readonly #mode: DeclareMode;
@@ -69,6 +71,8 @@ export class QueueSetup {
   readonly #topic: ConfigTarget;
   #created = false;
   #isTopicNew = false;
+  /** Whether the controller has confirmed the order, which a broker may not show yet. */
+  #isOrdered = false;
   /** Why this client may not change the queue. */
   #denial: MoldauError | undefined;
 
@@ -98,18 +102,18 @@ export class QueueSetup {
     const { name, topic, rules, declaration } = this.#queue;
     const before = await this.#find();
     const isSender = this.#mode === 'create';
-    const isRight =
-      isSender || (this.#mode === 'update' && includes(settingsInForce(before), queueSettings(declaration)));
-    const isKept = before.exists && isRight;
+    const isRight = isSender || before.stored?.isFixed || includes(settingsInForce(before), queueSettings(declaration));
+    const isKept = before.exists && isRight && this.#mode !== 'replace';
     if (!isKept) await (before.isStorable ? this.#declare(before) : this.#configure(before));
-    else if (!isSender) await this.#ensureLetters(before);
+    else if (!isSender) await this.#ensureLetters(before, before.stored?.deadLetterTopic ?? rules.deadLetterTopic);
     // An old version of the program may need more attempts than the declaration in force.
     if (!isSender && before.isStorable)
       await this.#configs.apply({ attempts: jobRules(topic.name, rules).attemptsMax });
     const after = isKept ? before : await this.#find();
-    const orderBy = after.ofGroup[ORDER] === 'key' ? 'key' : undefined;
+    const orderBy = this.#isOrdered || after.ofGroup[ORDER] === 'key' ? 'key' : undefined;
     // Jobs are safe with other limits, but not without their order.
-    if (this.#denial !== undefined && rules.orderBy !== undefined && orderBy === undefined) throw this.#denial;
+    if (!isSender && after.isStorable && rules.orderBy !== undefined && orderBy === undefined)
+      throw this.#denial ?? new MoldauError('POLICY_VIOLATION', `it has no order, and ${keptReason(after.stored)}`);
     await this.#configs.awaitLeaders(
       topic.name,
       async (describe) =>
@@ -117,7 +121,11 @@ export class QueueSetup {
         includes(await describe(this.#group), configsOf({ ...GETS_ALL_JOBS, [ORDER]: orderBy })),
     );
     this.#report({ before, after });
-    return { created: this.#created || this.#isTopicNew, orderBy };
+    return {
+      created: this.#created || this.#isTopicNew,
+      orderBy,
+      fixed: after.stored?.isFixed ? after.stored : undefined,
+    };
   }
 
   async #find(): Promise<FoundQueue> {
@@ -145,16 +153,17 @@ export class QueueSetup {
     const store = async (): Promise<void> => {
       await this.#configs.checkDeadLetterName(rules.deadLetterTopic);
       if (before.topic === undefined) await this.#createTopic(before);
-      await this.#ensureLetters(before);
+      await this.#ensureLetters(before, rules.deadLetterTopic);
       const options = { mode: this.#mode, isTopicNew: this.#isTopicNew, signal: this.#signal };
-      const { created } = await declareQueue(this.#parts.source, declaration, options);
+      const { created, record } = await declareQueue(this.#parts.source, declaration, options);
       this.#created ||= created;
+      this.#isOrdered = record?.rules?.isOrderedByKey === true;
     };
     await (before.exists && this.#mode !== 'replace' ? this.#unlessDenied(store()) : store());
   }
 
   /** Creates the dead-letter topic with the configs that the declaration needs, so that nobody must alter it. */
-  async #ensureLetters({ exists, keepsFailed }: FoundQueue): Promise<void> {
+  async #ensureLetters({ exists, keepsFailed }: FoundQueue, topic: string): Promise<void> {
     const ofTopic = await this.#configs.describe(this.#topic);
     const kept = configsOf({
       'retention.ms': -1,
@@ -162,7 +171,7 @@ export class QueueSetup {
       'cleanup.policy': 'delete',
       'max.message.bytes': letterBytesMax(Number(ofTopic['max.message.bytes'])),
     });
-    await this.#configs.ensureDeadLetterTopic(this.#queue.rules.deadLetterTopic, keepsFailed || !exists ? kept : {});
+    await this.#configs.ensureDeadLetterTopic(topic, keepsFailed || !exists ? kept : {});
   }
 
   /** Sets the queue up in a cluster that stores no declarations. */
@@ -230,7 +239,14 @@ export class QueueSetup {
 
   /** Returns why a setting differs from the declaration; undefined if that is no matter. */
   #reasonOf(setting: string, declared: string | undefined, { stored, isStorable }: FoundQueue): string | undefined {
-    const { name, topic } = this.#queue;
+    const { name, topic, rules } = this.#queue;
+    const isOfWorkers = ['retries', 'timeout'].includes(setting);
+    if (stored?.isFixed) {
+      if (declared === undefined || (setting === 'retries' && rules.retries === undefined)) return undefined;
+      return isOfWorkers
+        ? 'a worker applies its own value: leave it out to get that of the cluster file'
+        : keptReason(stored);
+    }
     if (declared === undefined) {
       if (stored !== undefined && setting in queueSettings(stored))
         return `the declaration leaves this rule out, so it keeps its value: declare it, or ${FORCE}`;
@@ -239,17 +255,37 @@ export class QueueSetup {
         return undefined;
       return 'the declaration leaves this config out, so it keeps its value: declare it, or remove the config';
     }
-    if (this.#denial !== undefined && isStorable) return this.#denial.message;
-    // Workers apply these two by themselves.
-    if (stored === undefined && ['retries', 'timeout'].includes(setting)) return undefined;
+    if (this.#denial !== undefined && isStorable && stored === undefined) return this.#denial.message;
+    if (isOfWorkers && stored?.deliveries === undefined) return undefined;
     if (!isStorable && ['maxFailed', 'fateWindow'].includes(setting)) return `the rule needs ${requiredLevel(18)}`;
     if (this.#mode === 'create') return 'a sender changes no queue: start a worker, or call client.ensureQueue';
-    return this.#denial?.message ?? `a later declaration has replaced this one: to go back, ${FORCE}`;
+    return this.#denial?.message ?? keptReason(stored);
   }
 
   #warn(event: string, fields: Readonly<Record<string, string | number | undefined>>): void {
     this.#parts.source.ports.logger.warn(event, { queue: this.#queue.name, ...fields });
   }
+}
+
+/** Returns why the cluster keeps a stored declaration against a client with all rights. */
+function keptReason(stored: QueueDeclaration | undefined): string {
+  return stored?.isFixed
+    ? `the cluster file declares the queue: change it there, or ${FORCE}`
+    : 'a later declaration has replaced this one: to go back, call client.ensureQueue';
+}
+
+/** Returns what makes one attempt of a worker's setup. The attempts of one setup know what the earlier ones have created. */
+export function workerSetup(parts: QueueParts, queue: DeclaredQueue): (signal: AbortSignalLike) => Promise<SetUpQueue> {
+  const unfinished = new Map<AbortSignalLike, QueueSetup>();
+  return async (signal) => {
+    const result = await getOrCreate(
+      unfinished,
+      signal,
+      () => new QueueSetup(parts, queue, 'advance', signal),
+    ).attempt();
+    unfinished.delete(signal);
+    return result;
+  };
 }
 
 /** Sets a queue up, and tries again after retriable errors. @throws MoldauError */

@@ -21,7 +21,7 @@ import type { WorkerSettings } from './worker-options.ts';
 // The Kafka protocol and older brokers cannot do this. There the first read of a partition sets its start, and the worker
 // warns unless the coordinator then shows that start.
 
-export interface GroupStartEvents {
+interface GroupStartEvents {
   /** Called when more partitions may be read, or the group has become ready. */
   readonly onChange: () => void;
   readonly onReady: () => void;

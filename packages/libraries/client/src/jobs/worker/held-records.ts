@@ -8,7 +8,7 @@ import {
   randomUuid,
   type Timer,
 } from '@moldau/base';
-import type { ShareAcknowledgement, ShareClaimant, SharePush } from '@moldau/proto';
+import type { ShareAcknowledgement, SharePush } from '@moldau/proto';
 import { MoldauError } from '../../core/base/errors.ts';
 import { type Deferred, deferred } from '../../core/base/waiting.ts';
 import type { ClientPorts } from '../../core/ports/ports.ts';
@@ -103,7 +103,7 @@ interface HeldEvents {
 
 /** Renews and claims the locks of a worker, and brings the outcomes of its jobs to the leaders. */
 export class HeldRecords {
-  readonly claimant: ShareClaimant;
+  readonly claimant: { readonly id: string; blockedMsMax: number };
   readonly #ports: ClientPorts;
   readonly #events: HeldEvents;
   readonly #isOrdered: boolean;
@@ -115,11 +115,17 @@ export class HeldRecords {
   #retryTimer: Timer | undefined;
   #isClosed = false;
 
-  constructor(ports: ClientPorts, { timeoutMs = 0, orderBy }: WorkerSettings, events: HeldEvents) {
-    this.claimant = { id: randomUuid(ports.random), blockedMsMax: Math.min(Math.ceil(timeoutMs), BLOCKED_MS_MAX) };
+  constructor(ports: ClientPorts, { timeoutMs, orderBy }: WorkerSettings, events: HeldEvents) {
+    this.claimant = { id: randomUuid(ports.random), blockedMsMax: 0 };
+    this.setTimeoutMs(timeoutMs);
     this.#ports = ports;
     this.#events = events;
     this.#isOrdered = orderBy !== undefined;
+  }
+
+  /** Sets the longest attempt, which later subscriptions add to the locks. */
+  setTimeoutMs(timeoutMs = 0): void {
+    this.claimant.blockedMsMax = Math.min(Math.ceil(timeoutMs), BLOCKED_MS_MAX);
   }
 
   /** Number of outcomes that no leader has confirmed. */

@@ -1,6 +1,7 @@
-import { type LogFields, LogThrottle } from '@moldau/base';
+import { type AbortSignalLike, type LogFields, LogThrottle } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import { cutError } from '@moldau/records';
+import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import {
   CloseLimit,
   type CloseOptions,
@@ -26,7 +27,7 @@ import type { SchedulerHealth } from '../schedules/schedule-types.ts';
 import type { SchedulerElection } from '../schedules/scheduler-election.ts';
 import { AttemptedJob } from './attempt.ts';
 import { DeliveryLimit } from './delivery-limit.ts';
-import { GroupStart, type GroupStartEvents } from './group-start.ts';
+import { GroupStart } from './group-start.ts';
 import { ACCEPTED, HANDED_BACK, type HeldRecord, HeldRecords } from './held-records.ts';
 import { ShareMembership } from './share-membership.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
@@ -75,7 +76,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly ready: Promise<void>;
   readonly #source: ClientParts;
   readonly #of: { readonly group: string; readonly topic: string };
-  readonly #settings: WorkerSettings;
+  #settings: WorkerSettings;
   readonly #decoder: MessageDecoder<K, V>;
   /** Decodes and validates keys and values; only for a typed topic. */
   readonly #readFields: FieldsReader<K, V> | undefined;
@@ -134,7 +135,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       election,
     }: {
       readonly election?: SchedulerElection;
-      readonly setUpQueue?: GroupStartEvents['setUpQueue'];
+      readonly setUpQueue?: (signal: AbortSignalLike) => Promise<{ readonly fixed: QueueDeclaration | undefined }>;
       readonly readFields?: FieldsReader<K, V> | undefined;
       readonly handler: (job: RunningJob<K, V>) => unknown;
       readonly onClosed: () => void;
@@ -172,7 +173,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         election?.run().catch((error: unknown) => this.#fail(asFailure(error)));
       },
       isReading: () => this.#partitions.isReading,
-      setUpQueue,
+      setUpQueue: setUpQueue && (async (aborter) => this.#adopt(options, (await setUpQueue(aborter)).fixed)),
     });
     this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
     this.#held = new HeldRecords(source.ports, this.#settings, {
@@ -218,6 +219,14 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     checkCloseOptions(this.#source.ports.logger, 'worker.close', options);
     this.#beginClose(options);
     return this.#handlers.awaitable(this.#finished.promise);
+  }
+
+  /** Takes the retries and the timeout that the options leave out from the cluster file. */
+  #adopt({ retries }: Pick<WorkerOptions, 'retries'>, fixed: QueueDeclaration | undefined): void {
+    const { attemptsMax, timeoutMs = fixed?.timeoutMs } = this.#settings;
+    const deliveries = retries === undefined ? fixed?.deliveries : undefined;
+    this.#settings = { ...this.#settings, attemptsMax: deliveries ?? attemptsMax, timeoutMs };
+    this.#held.setTimeoutMs(timeoutMs);
   }
 
   #beginClose({ drain = true, timeoutMs }: CloseOptions = {}): void {

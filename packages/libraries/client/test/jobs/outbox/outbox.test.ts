@@ -49,3 +49,12 @@ test('outbox: without a cluster, a declared size limit with a unit applies', asy
   const small = defineTopic('small', { value: z.string(), configs: { 'max.message.bytes': '2kB' } });
   await expect(client.outbox().send(recorder(), small, { value: 'a'.repeat(2000) })).rejects.toThrow('is 2000');
 });
+
+test('outbox: a job is placed by the order that another version has declared', async () => {
+  const definition = { value: z.string(), partitions: 4 };
+  await using cluster = await startCluster({ queues: [defineQueue('ordered', { ...definition, orderBy: 'key' })] });
+  const [outbox, sql] = [cluster.client().outbox(), recorder()];
+  await outbox.sendJob(sql, defineQueue('ordered', definition), 'a', { id: '1', key: 'k' });
+  // Without a partition, the connector places the job by its key.
+  expect(sql.mock.lastCall?.slice(1, 3)).toEqual(['ordered', null]);
+});

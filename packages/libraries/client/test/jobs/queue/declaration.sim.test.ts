@@ -78,10 +78,62 @@ test('queue declaration: the old version of a program obeys the new one, and say
     expect(await work(ports, old, warnings)).toHaveLength(6);
     expect(warnings.filter(({ setting }) => setting === 'queue.max.bytes')).toMatchObject([
       { event: 'queue.differs', actual: '2000000', reason: expect.stringContaining('a sender') },
-      { event: 'queue.differs', actual: '2000000', reason: expect.stringContaining('force: true') },
+      { event: 'queue.differs', actual: '2000000', reason: expect.stringContaining('to go back') },
     ]);
     await client.ensureQueue(old, { force: true });
     expect(await client.admin().queueDeclarations(['versions'])).toEqual([old.declaration]);
+  }));
+
+test('queue declaration: ensureQueue puts an earlier limit back', () =>
+  world.asAdmin(async (client, ports) => {
+    for (const jobs of [10, 100, 10]) {
+      await client.ensureQueue(defineQueue('back', { value, rateLimit: { jobs, per: '1s' } }));
+      await sleep(ports, 100);
+    }
+    expect(await client.admin().queueDeclarations(['back'])).toMatchObject([{ rateLimit: { jobs: 10 } }]);
+  }));
+
+test('queue declaration: a worker does not run without the order that it declares', () =>
+  world.asAdmin(async (client, ports) => {
+    const ordered = defineQueue('unordered', { value, orderBy: 'key' });
+    await client.ensureQueue(ordered);
+    await client.ensureQueue(defineQueue('unordered', { value }), { force: true });
+    await sleep(ports, 100);
+    expect(await codeOf(work(ports, ordered))).toBe('POLICY_VIOLATION');
+  }));
+
+test('queue declaration: a running sender follows an order that is declared later', () =>
+  world.asAdmin(async (client, ports) => {
+    const sender = client.queue(defineQueue('later', { value, partitions: 4 }));
+    await sender.send('first');
+    await client.ensureQueue(defineQueue('later', { value, partitions: 4, orderBy: 'key' }));
+    await sleep(ports, 5000);
+    const sent = await Promise.all([...'abcdef'].map((id) => sender.send(id, { id, key: 'same' })));
+    expect(new Set(sent.map(({ partition }) => partition)).size).toBe(1);
+  }));
+
+test('queue declaration: a deleted queue refuses jobs also if its own topic has another queue', () =>
+  world.asAdmin(async (client, ports) => {
+    const own = defineQueue('host', { value });
+    await client.ensureQueue(defineQueue('guest', { topic: own.topic }));
+    await client.queue(own).send('first');
+    await client.admin().deleteGroup('host');
+    await sleep(ports, 100);
+    expect(await codeOf(client.queue(own).send('late'))).toBe('GROUP_ID_NOT_FOUND');
+    await client.producer().send(own.topic, { value: 'plain', headers: { '__job.id': 'a' } });
+  }));
+
+test('queue declaration: a worker that outlives the deletion runs no finished job again', () =>
+  world.asAdmin(async (client, ports) => {
+    const declared = defineQueue('outlived', { value });
+    const got: string[] = [];
+    await client.worker(declared, {}, (job) => got.push(job.value)).ready;
+    await client.queue(declared).send('paid');
+    await sleep(ports, 1000);
+    await client.admin().deleteGroup('outlived');
+    await client.producer().send(declared.topic, { value: 'plain' });
+    await sleep(ports, 20_000);
+    expect(got.filter((each) => each === 'paid')).toHaveLength(1);
   }));
 
 test('queue purge: its own waiting jobs are cancelled and free their ids, and a running one goes on', () =>

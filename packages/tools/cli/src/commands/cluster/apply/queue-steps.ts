@@ -42,15 +42,16 @@ export async function queueSteps(
     const before = stored.find((each) => each.name === name && each.topic === topic);
     const [old, wanted] = [before && rulesOf(before), rulesOf(declaration)];
     const changed = [...wanted].filter(([rule, value]) => old?.get(rule) !== value);
-    if (changed.length === 0 && existing.has(queue.rules.deadLetterTopic)) return [];
+    if (changed.length === 0 && before?.isFixed && existing.has(queue.rules.deadLetterTopic)) return [];
     const values = changed.map(([rule, value]) => `${rule}=${value ?? '(none)'}`).join(' ');
+    const otherwise = before?.isFixed ? `topic ${queue.rules.deadLetterTopic}` : 'programs no longer change it';
     const ofChange = changed.some(([, value]) => value === undefined) ? 'remove-rules' : 'change-queue';
     const isConfigured = earlier.some((each) => each.kind === 'set-config' && ['', topic].includes(each.target.name));
     const toSetUp = hasTopic ? queue : { ...queue, topic: { ...queue.topic, partitions: 1 } };
     return [
       {
         change: own.length === 0 ? 'create-queue' : ofChange,
-        subject: own.length === 0 ? name : `${name}: ${values || `topic ${queue.rules.deadLetterTopic}`}`,
+        subject: own.length === 0 ? name : `${name}: ${values || otherwise}`,
         ...(existing.has(topic) &&
           !isConfigured && {
             check: () => admin.declareQueue(declaration, { ...call, mode: 'replace', validateOnly: true }),
