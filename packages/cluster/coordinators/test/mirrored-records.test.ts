@@ -47,3 +47,8 @@ test('records of level 18: the lock of a running job', () => {
   const record = decodeSample(SHARE_RECORDS, { key: `0000 000171 ${TOPIC_ID} 00000000`, value });
   expect(record?.value?.batches).toMatchObject([{ first: 7, state: 'available', dueMs: 0, lockEndMs: 99 }]);
 });
+
+test('records of level 18: a later part of an update', () => {
+  const sample = { key: `0002 000171 ${TOPIC_ID} 00000000 05`, value: '0000 0001 00000003 0000000000000007 01 00' };
+  expect(decodeSample(SHARE_RECORDS, sample)).toMatchObject({ kind: 'update', part: 5, value: { startOffset: 7 } });
+});

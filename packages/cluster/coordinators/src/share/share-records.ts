@@ -31,11 +31,13 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 // `waitingList`, which stands before the tags: its length as an unsigned varint, and its bytes.
 //
 // From level 18 on, tag 4 of a snapshot has the epochs of its leader's log, each as i32 epoch and i64 start offset.
+// The key of an update's later part begins with i16 2, and ends with the number of that part as u8.
 // Tag 9 of a snapshot is its `firstPartitionCount` as i32.
 // Tag 8 of a batch has the bytes of its `retryList`.
 // Tag 5 of both values is the Protobuf message `ShareFates`. An update lists the ranges that were added since its snapshot.
 
-const KEYS = ['snapshot', 'update'] as const;
+const KEYS = ['snapshot', 'update', 'update'] as const;
+const PART_KEY = 2;
 const VALUE_VERSION = 0;
 const TAG_COUNT = 4;
 const EPOCHS_TAG = 4;
@@ -65,6 +67,8 @@ export interface SharePartitionKey {
 /** An update must follow its snapshot. */
 export interface ShareRecord {
   readonly kind: 'snapshot' | 'update';
+  /** The number of an update's part. Default 0. */
+  readonly part?: number;
   readonly key: SharePartitionKey;
   readonly value: ShareStateValue | null;
 }
@@ -80,9 +84,10 @@ export const SHARE_RECORDS: RecordFormat<ShareRecord> = {
   tooLarge: 'INVALID_REQUEST',
 };
 
-function encodeShareRecord({ kind, key, value }: ShareRecord): KeyAndValue {
-  const writer = string(new ByteWriter(64).int16(KEYS.indexOf(kind)), key.groupId);
+function encodeShareRecord({ kind, part = 0, key, value }: ShareRecord): KeyAndValue {
+  const writer = string(new ByteWriter(64).int16(part > 0 ? PART_KEY : KEYS.indexOf(kind)), key.groupId);
   writer.bytes(uuidToBytes(key.topicId)).int32(key.partition);
+  if (part > 0) writer.uint8(part);
   return { key: writer.finish(), value: value && encodeValue(kind, value) };
 }
 
@@ -130,12 +135,18 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
 /** Returns undefined for a key of another kind. @throws MalformedBytesError */
 export function decodeShareRecord(keyBytes: Uint8Array, valueBytes: Uint8Array | null): ShareRecord | undefined {
   const reader = new ByteReader(keyBytes);
-  const kind = KEYS[reader.int16()];
+  const number = reader.int16();
+  const kind = KEYS[number];
   if (kind === undefined) return undefined;
   const groupId = readString(reader);
   const topicId = uuidFromBytes(reader.bytes(UUID_BYTES));
   const key = { groupId, topicId, partition: reader.int32() };
-  return { kind, key, value: valueBytes && decodeValue(kind, valueBytes) };
+  return {
+    kind,
+    ...(number === PART_KEY && { part: reader.uint8() }),
+    key,
+    value: valueBytes && decodeValue(kind, valueBytes),
+  };
 }
 
 function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateValue {

@@ -10,6 +10,7 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import {
+  allowsFoldedRetries,
   allowsFullMirrors,
   allowsRateWindows,
   allowsShareEpochs,
@@ -66,6 +67,7 @@ export class ShareStateCoordinator {
       settings,
       hasRoom: () => this.shards.size < settings.statesMax,
       storesEpochs: () => allowsShareEpochs(topic.image.features),
+      allowsParts: () => allowsFoldedRetries(topic.image.features),
       partitionCount: (topicId) =>
         allowsShareEpochs(topic.image.features) ? topicById(topic.image, topicId)?.partitions.length : undefined,
       isDeleted: (topicId, leaderEpoch) =>

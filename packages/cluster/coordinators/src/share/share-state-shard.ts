@@ -17,6 +17,8 @@ export interface ShareStateContext extends CoordinatorPorts {
   readonly hasRoom: () => boolean;
   /** Whether `metadata.version` lets a state store the epochs of its leader. */
   readonly storesEpochs: () => boolean;
+  /** Whether it allows an update in parts. */
+  readonly allowsParts: () => boolean;
   /** Returns the number of a topic's partitions, if `metadata.version` lets a state store it. */
   readonly partitionCount: (topicId: string) => number | undefined;
   /**
@@ -43,6 +45,8 @@ interface StateEntry {
 export class ShareStateShard extends Shard<ShardRecord> {
   readonly #context: ShareStateContext;
   readonly #states = new Map<string, StateEntry>();
+  /** The highest part of an update that the log has for a state, also of earlier snapshots. A deletion needs each key. */
+  readonly #lastParts = new Map<string, number>();
   readonly #rates = new RateWindows();
   readonly #unanswered = new Set<Outcome>();
   #lastWrite: Promise<ErrorCode | undefined> | undefined;
@@ -83,7 +87,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
     const change = state.change(
       { stateEpoch: value.stateEpoch, leaderEpoch, sequence },
       { ...value, batches: [], fates: undefined },
-      stored,
+      { opened: stored },
     );
     return (await this.#write(key, change)) ?? { ...value, leaderEpoch, sequence };
   }
@@ -114,7 +118,10 @@ export class ShareStateShard extends Shard<ShardRecord> {
   async write(key: SharePartitionKey, writer: Writer, of: StoredRecords): Promise<ErrorCode | undefined> {
     const state = this.#states.get(coordinatorKey(key))?.state;
     if (state === undefined) return 'FENCED_STATE_EPOCH';
-    return state.fault(writer) ?? (await this.#write(key, state.change(writer, of)));
+    return (
+      state.fault(writer) ??
+      (await this.#write(key, state.change(writer, of, { allowsParts: this.#context.allowsParts() })))
+    );
   }
 
   /** Replaces the state by one that begins at the offset, or deletes it. */
@@ -204,6 +211,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
   protected dropState(): void {
     for (const respond of [...this.#unanswered]) respond('NOT_COORDINATOR');
     this.#states.clear();
+    this.#lastParts.clear();
     this.#rates.clear();
   }
 
@@ -224,7 +232,10 @@ export class ShareStateShard extends Shard<ShardRecord> {
       change === 'deletion'
         ? [
             { kind: 'snapshot', key, value: null },
-            { kind: 'update', key, value: null },
+            ...Array.from(
+              { length: 1 + (this.#lastParts.get(coordinatorKey(key)) ?? 0) },
+              (_, part) => ({ kind: 'update', part, key, value: null }) as const,
+            ),
           ]
         : [{ ...change, key }];
     const respond: Outcome = (error) => {
@@ -253,11 +264,13 @@ export class ShareStateShard extends Shard<ShardRecord> {
     else this.#applyState(record);
   }
 
-  #applyState({ kind, key, value }: ShareRecord): void {
+  #applyState({ kind, part = 0, key, value }: ShareRecord): void {
     const name = coordinatorKey(key);
     const entry = this.#states.get(name);
+    if (value === null) this.#lastParts.delete(name);
+    else if (part > (this.#lastParts.get(name) ?? 0)) this.#lastParts.set(name, part);
     if (value === null) this.#states.delete(name);
-    else if (entry !== undefined) entry.state.apply({ kind, value });
+    else if (entry !== undefined) entry.state.apply({ kind, part, value });
     // An update without a snapshot remains of a deleted state.
     else if (kind === 'snapshot') this.#states.set(name, { key, state: new ShareState(value), isOrphan: false });
   }
@@ -266,6 +279,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
     const fields = { partition: this.partition, err };
     this.#context.logger.error('states of share groups could not be loaded; retrying', fields);
     this.#states.clear();
+    this.#lastParts.clear();
     this.#rates.clear();
   }
 

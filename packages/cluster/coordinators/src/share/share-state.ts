@@ -7,12 +7,17 @@ import type { StateBatch, StoredRecords } from './state-batch.ts';
 // The stored state of one share partition, as its coordinator sees it. Pure. The log contains a snapshot of the whole
 // state and one update with all changes since that snapshot. Each record replaces the previous one with its key, so the
 // topic can be compacted, and a small change of a large state needs only a small record.
+//
+// The update of a large state has several parts, each with its own key. Only the last one is written again.
 
 /**
  * An update is written as long as it is smaller than this many batches, or than the geometric mean of the snapshot and the
  * change. Both kinds of record together then have the fewest bytes.
  */
 const UPDATE_BATCHES_MIN = 16;
+/** Size in batches from which a state has an update in parts, and their maximum number. */
+const PARTED_BATCHES_MIN = 1000;
+const PARTS_MAX = 64;
 /** About the size of a stored batch without lists. */
 const BATCH_BYTES = 40;
 const SNAPSHOT_EPOCH_END = 2 ** 16;
@@ -42,14 +47,19 @@ export interface ShareStateValue extends Writer, StoredRecords {
 /** A record to append. */
 export interface ShareStateChange {
   readonly kind: 'snapshot' | 'update';
+  /** The number of an update's part. Default 0. */
+  readonly part?: number;
   readonly value: ShareStateValue;
 }
 
 export class ShareState {
+  /** The snapshot, with all parts of the update but the last. */
   #snapshot: ShareStateValue;
   #snapshotSize: number;
-  /** All changes since the snapshot. */
+  /** All changes since then. */
   #update: ShareStateValue;
+  /** The number of the parts before {@link #update}, and their size in batches. */
+  #closed = { parts: 0, size: 0 };
   #hasUpdate = false;
 
   constructor(snapshot: ShareStateValue) {
@@ -91,12 +101,13 @@ export class ShareState {
   /**
    * Returns the record for a change, without applying it.
    *
-   * @param opened the epochs of a leader that opens the state. Only a snapshot stores them, so that updates stay small
+   * @param of `opened`: the epochs of a leader that opens the state. Only a snapshot stores them, so that updates stay
+   * small. `allowsParts`: whether `metadata.version` allows an update in parts
    */
   change(
     writer: Writer,
     { startOffset, batches, totals = this.#update.totals, fates }: StoredRecords,
-    opened?: readonly ShareEpochStart[],
+    of: { readonly opened?: readonly ShareEpochStart[] | undefined; readonly allowsParts?: boolean } = {},
   ): ShareStateChange {
     const { snapshotEpoch, firstPartitionCount } = this.#snapshot;
     const { stateEpoch, leaderEpoch, sequence } = writer;
@@ -111,18 +122,20 @@ export class ShareState {
     const update = mergedBatches(this.#update.batches, batches, startOffset);
     // A small write, such as the renewal of a lease, must not cause a snapshot between two usual ones.
     const changeSize = Math.max(sizeInBatches(batches), (2 * this.#snapshotSize) / (this.#snapshot.batches.length + 1));
-    const updateBatchesMax = Math.max(
-      UPDATE_BATCHES_MIN,
-      Math.sqrt((this.#snapshotSize + fateBatches(this.#snapshot)) * changeSize),
-    );
+    const stateSize = this.#snapshotSize + fateBatches(this.#snapshot);
+    const partsMax = of.allowsParts && stateSize >= PARTED_BATCHES_MIN ? PARTS_MAX : 1;
+    const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt((stateSize * changeSize) / partsMax));
     const known = this.#epochsOf(leaderEpoch);
-    const epochs = known ?? opened;
-    if (
-      epochs === known &&
-      stateEpoch === this.#snapshot.stateEpoch &&
-      sizeInBatches(update) + fateBatches(value) <= updateBatchesMax
-    ) {
-      return { kind: 'update', value: { ...value, snapshotEpoch, batches: update } };
+    const epochs = known ?? of.opened;
+    if (epochs === known && stateEpoch === this.#snapshot.stateEpoch) {
+      const { parts: part, size: closedSize } = this.#closed;
+      const size = sizeInBatches(update) + fateBatches(value);
+      if (size <= updateBatchesMax)
+        return { kind: 'update', ...(part > 0 && { part }), value: { ...value, snapshotEpoch, batches: update } };
+      if (part + 1 < partsMax && closedSize + size <= stateSize) {
+        const own = mergedBatches([], batches, startOffset);
+        return { kind: 'update', part: part + 1, value: { ...value, snapshotEpoch, batches: own, fates } };
+      }
     }
     const all = this.#overSnapshot(update, startOffset);
     return {
@@ -162,13 +175,20 @@ export class ShareState {
   }
 
   /** Applies a record, from a change or from the log. An update of another snapshot is ignored. */
-  apply({ kind, value }: ShareStateChange): void {
+  apply({ kind, part = 0, value }: ShareStateChange): void {
     if (kind === 'snapshot') {
       this.#snapshot = value;
       this.#snapshotSize = sizeInBatches(value.batches);
       this.#hasUpdate = false;
+      this.#closed = { parts: 0, size: 0 };
       this.#update = { ...value, batches: [], fates: undefined };
     } else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) {
+      if (part > this.#closed.parts) {
+        const { batches, fates } = this.value;
+        const size = this.#closed.size + sizeInBatches(this.#update.batches) + fateBatches(this.#update);
+        this.#snapshot = { ...this.#snapshot, batches, fates };
+        this.#closed = { parts: part, size };
+      }
       // The record of an update contains no state epoch, because a new one begins with a snapshot.
       this.#update = { ...value, stateEpoch: this.#snapshot.stateEpoch };
       this.#hasUpdate = true;

@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import { decodeRecords, encodeRecords, SHARE_RECORDS } from '@moldau/coordinators';
+import { decodeRecords, encodeRecords, SHARE_RECORDS, ShareState } from '@moldau/coordinators';
 import { sized } from '@moldau/sim-host/test-tier';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -36,6 +36,31 @@ test('retries: many in backoff stop neither new jobs nor cancellations, and the 
   queue.log.push(0);
   expect(queue.drain()).toEqual([6000, 2 * retries]);
   expect(queue.open()).toBe(retries - 2);
+});
+
+test('retries: the end of one among many is a small write, and a compacted log has the whole state', () => {
+  const { retries, bytesMax } = sized({
+    usual: { retries: 12_000, bytesMax: 2_500 },
+    nightly: { retries: 200_000, bytesMax: 6_000 },
+  });
+  const queue = failHalf(new Queue(100, FOLDING), 2 * retries);
+  let bytes = 0;
+  for (let step = 1; step <= 1000; step++) {
+    queue.alter(2 * ((step * 7919) % retries), 'cancel');
+    queue.store();
+    bytes += queue.bytesWritten;
+    if (step % 250 > 0) continue;
+    let replayed: ShareState | undefined;
+    for (const { key, value } of queue.compacted.values()) {
+      const record = present(SHARE_RECORDS.decode(key, value), 'a record');
+      const change = { ...record, value: present(record.value ?? undefined, 'a value') };
+      if (record.kind === 'snapshot') replayed = new ShareState(change.value);
+      else replayed?.apply(change);
+    }
+    const next = new SharePartition(queue.leader.rules, present(replayed, 'a state').value);
+    expect(waitingOf(next).join()).toBe(waitingOf(queue.leader).join());
+  }
+  expect(bytes / 1000).toBeLessThan(bytesMax);
 });
 
 test('retries: below level 18 a full partition still cancels, and it goes on when the level is raised', () => {

@@ -20,6 +20,8 @@ export class Queue {
   /** The key of each record that has one. */
   readonly keys: (number | undefined)[] = [];
   readonly stored = new ShareState(EMPTY);
+  /** What a compaction would leave of the coordinator's log, by key. */
+  readonly compacted = new Map<string, ReturnType<typeof SHARE_RECORDS.encode>>();
   leader: SharePartition;
   wallMs = 1000;
   recordsRead = 0;
@@ -97,8 +99,12 @@ export class Queue {
   store(): void {
     this.leader.touch();
     const changes = present(this.leader.changes(), 'a change');
-    const change = this.stored.change({ ...EMPTY, sequence: ++this.#sequence }, changes);
+    const change = this.stored.change({ ...EMPTY, sequence: ++this.#sequence }, changes, {
+      allowsParts: this.leader.rules.foldsRetries === true,
+    });
     const { key, value } = SHARE_RECORDS.encode({ ...change, key: KEY });
+    this.compacted.delete(key.join());
+    this.compacted.set(key.join(), { key, value });
     this.bytesWritten = value?.length ?? 0;
     this.stored.apply({ ...change, value: present(SHARE_RECORDS.decode(key, value)?.value ?? undefined, 'a value') });
     this.leader.stored(changes);

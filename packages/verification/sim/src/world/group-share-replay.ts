@@ -63,7 +63,7 @@ function replay(records: ReturnType<typeof readBatchRecords>): readonly string[]
     const name = nameOf(record.key);
     const state = states.get(name);
     if (record.value === null) states.delete(name);
-    else if (state !== undefined) state.apply({ kind: record.kind, value: record.value });
+    else if (state !== undefined) state.apply({ ...record, value: record.value });
     else if (record.kind === 'snapshot') states.set(name, new ShareState(record.value));
   }
   return [...states].map(([name, { value }]) => lineOf(name, value)).sort();
