@@ -201,6 +201,7 @@ export class Queues {
       ...view,
       cache,
       members: led?.members.size ?? 0,
+      claimantAgeMs: led?.claims.claimantAgeMs ?? 0,
       isRateLimited: led?.requests.isRateLimited ?? false,
     };
     return await queueCounts(this.#broker, counted, sampleMs ?? readMs);

@@ -2,7 +2,7 @@ import { exponentialBackoffMs, present } from '@moldau/base';
 import type { Definition, Progress } from './schedule-records.ts';
 import type { ScheduleTable } from './schedule-table.ts';
 import type { SkippedTicks } from './schedule-types.ts';
-import { dueTicks } from './ticks.ts';
+import { dueTicks, LATE_MS_MAX } from './ticks.ts';
 
 /** What one round, which is a transaction of the scheduler, writes for one schedule. */
 export interface RoundPart {
@@ -50,6 +50,7 @@ const RETRY = { msMin: 250, msMax: 10_000 };
 export class RoundPlanner {
   readonly #table: ScheduleTable;
   readonly #refusals = new Map<string, Refusal>();
+  #excused = { fromMs: Infinity, untilMs: 0 };
 
   constructor(table: ScheduleTable) {
     this.#table = table;
@@ -95,6 +96,11 @@ export class RoundPlanner {
     return this.#table.removedBefore(this.#table.clockMs - REMOVED_PROGRESS_MS).slice(0, ROUND_SCHEDULES_MAX);
   }
 
+  /** Treats the ticks from this time on as if they had become due now. So they make their jobs, whatever `missed` says. */
+  excuse(fromMs: number): void {
+    this.#excused = { fromMs, untilMs: this.#table.clockMs + LATE_MS_MAX };
+  }
+
   committed({ name }: RoundPart): void {
     this.#refusals.delete(name);
   }
@@ -112,7 +118,9 @@ export class RoundPlanner {
   }
 
   #partOf(name: string, definition: Definition, jobsMax: number): RoundPart {
-    const due = dueTicks(definition, { firstMs: this.#table.nextTickMs(name), nowMs: this.#table.clockMs });
+    const [firstMs, nowMs] = [this.#table.nextTickMs(name), this.#table.clockMs];
+    const isExcused = firstMs >= this.#excused.fromMs && nowMs <= this.#excused.untilMs;
+    const due = dueTicks(isExcused ? { ...definition, missed: 'all' } : definition, { firstMs, nowMs });
     const ticksMs = due.ticksMs.slice(0, jobsMax);
     const before = this.#table.progress(name);
     const progress = {

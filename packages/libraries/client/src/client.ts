@@ -74,6 +74,7 @@ import { ensureQueue, type QueueParts, queuesUnsupported, workerSetup } from './
 import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
 import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
 import { SchedulerElection } from './jobs/schedules/scheduler-election.ts';
+import type { HeldRecords } from './jobs/worker/held-records.ts';
 import { Worker } from './jobs/worker/worker.ts';
 import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions } from './jobs/worker/worker-options.ts';
 import { Shutdown } from './shutdown.ts';
@@ -152,6 +153,7 @@ export class Client {
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #startingWorkers: StartingWorkers;
+  readonly #heldRecords = new Set<HeldRecords>();
   readonly #signal: AbortSignalLike | undefined;
   readonly #isKafka: boolean;
   readonly #clientId: string;
@@ -334,6 +336,7 @@ export class Client {
     const worker = new Worker<unknown, unknown>(this.#source, name, options, {
       readFields: isTyped ? typedFields([topic]) : undefined,
       handler,
+      peers: this.#heldRecords,
       onClosed,
       isKafka: this.#isKafka,
     });
@@ -363,6 +366,7 @@ export class Client {
     const worker: Worker<unknown, unknown> = new Worker(this.#source, queue.topic.name, options, {
       readFields: typedFields([queue.topic]),
       handler,
+      peers: this.#heldRecords,
       onClosed: () => this.#shutdown.workers.delete(worker),
       isKafka: false,
       election: new SchedulerElection(this, { queue: queue.name, topic: queue.topic.name }),

@@ -16,6 +16,7 @@ import { DELIVERY_COUNT_MAX, type SharePartitionKey } from '@moldau/coordinators
 import {
   type ShareAcknowledgement,
   ShareApiService,
+  type ShareClaimant,
   SharePush,
   type ShareRequest,
   type ShareResponse,
@@ -24,7 +25,6 @@ import {
 } from '@moldau/proto';
 import {
   type AcknowledgeType,
-  type Claimant,
   type DeliveredRecords,
   type LedSharePartition,
   type OfferReceiver,
@@ -94,7 +94,7 @@ class ShareSubscription implements RecordsRequest {
   readonly memberId: string;
   readonly led: LedSharePartition;
   readonly offers: SubscriptionOffers | undefined;
-  readonly claimant: Claimant | undefined;
+  readonly claimant: ShareClaimant | undefined;
   credit: number;
   isOpen = true;
   readonly #stream: ShareStream;

@@ -1,7 +1,7 @@
 import { type LeaderEpoch, NO_LEADER_EPOCH, type Offset } from '@moldau/base';
 import { allowsStoredLocks } from '@moldau/metadata';
+import type { ShareClaimant } from '@moldau/proto';
 import type { PartitionLeader } from '../broker-view.ts';
-import type { Claimant } from '../runs/record-state.ts';
 import { CLAIM_MS, type Claim, type ClaimOutcome, LOCK_STORED_AFTER_MS } from '../state/record-locks.ts';
 import type { AcknowledgeType, SharePartition } from '../state/share-partition.ts';
 import { type ShareContext, type ShareOwner, shareNow } from './share-context.ts';
@@ -10,6 +10,9 @@ import { type ShareContext, type ShareOwner, shareNow } from './share-context.ts
 const PASSED_MAX = 10_000;
 /** Time for which a broker that stops delivers nothing. If it still leads then, it may have no successor. */
 const HAND_OVER_MS = 2_000;
+
+/** The highest age of a claimant that counts. Ticks of a longer absence are missed, as no job may block for longer. */
+const AGE_MS_MAX = 60 * 60_000;
 
 type Owner = ShareOwner & { readonly state: SharePartition | undefined };
 
@@ -24,6 +27,8 @@ export class Claims {
   /** Monotonic time at which the wait for claims ends; infinite until this leader can grant them. */
   #waitEndMs: number;
   #hasClaimants = false;
+  /** Monotonic time at which the oldest claimant has started. */
+  #startedMs = Number.POSITIVE_INFINITY;
   #storeAtMs = 0;
   #handOverEndMs = Number.NEGATIVE_INFINITY;
 
@@ -83,7 +88,13 @@ export class Claims {
     return outcome;
   }
 
-  subscribed(memberId: string, claimant: Claimant): void {
+  /** The age of the oldest claimant that has subscribed; 0 without one. */
+  get claimantAgeMs(): number {
+    return Math.min(Math.max(0, Math.floor(this.#context.broker.clock.nowMs() - this.#startedMs)), AGE_MS_MAX);
+  }
+
+  subscribed(memberId: string, claimant: ShareClaimant): void {
+    this.#startedMs = Math.min(this.#startedMs, this.#context.broker.clock.nowMs() - claimant.ageMs);
     this.#hasClaimants = true;
     this.#owner.state?.recordLocks.reconnected(memberId, claimant, shareNow(this.#context));
   }

@@ -23,6 +23,7 @@ export interface InspectedPartition {
 
 interface CountedPartition extends InspectedPartition {
   readonly members: number;
+  readonly claimantAgeMs: number;
   readonly isRateLimited: boolean;
   /** The cache of due times. Only the periodic samples of the charts have one. */
   readonly cache: CountCache | undefined;
@@ -97,6 +98,7 @@ export async function queueCounts(broker: BrokerView, of: CountedPartition, read
     unread,
     oldestMs,
     members,
+    claimantAgeMs: of.claimantAgeMs,
     isRateLimited: of.isRateLimited,
   };
 }

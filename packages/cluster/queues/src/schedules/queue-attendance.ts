@@ -14,25 +14,27 @@ export async function queueAttendance(
   broker: BrokerView,
   { queue: groupId, topic }: { readonly queue: string; readonly topic: TopicImage },
   checkActive: () => void,
-): Promise<Attendance> {
+): Promise<{ readonly attendance: Attendance; readonly workerAgeMs?: number }> {
   const { states, logger } = broker;
   try {
     for (const { topicId, partition } of topic.partitions) {
       checkActive();
       const counts = await states.count({ groupId, topicId, partition }, NO_STATE, { readMs: 0, sampleMs: undefined });
-      if (counts.members > 0 || counts.running > 0) return 'attended';
+      if (counts.members > 0 || counts.running > 0)
+        return { attendance: 'attended', workerAgeMs: counts.claimantAgeMs };
     }
     for (const { topicId, partition, leaderEpoch } of topic.partitions) {
       const key = { groupId, topicId, partition };
       checkActive();
       const stored = await states.read(key, leaderEpoch, []);
       checkActive();
-      if ((await states.count(key, stored, { readMs: READ_MS, sampleMs: undefined })).waiting > 0) return 'waiting';
+      if ((await states.count(key, stored, { readMs: READ_MS, sampleMs: undefined })).waiting > 0)
+        return { attendance: 'waiting' };
     }
-    return 'empty';
+    return { attendance: 'empty' };
   } catch (err) {
     if (!(err instanceof RequestError)) throw err;
     logger.debug('the workers of a queue with schedules were not counted', { groupId, err });
-    return 'attended';
+    return { attendance: 'attended' };
   }
 }

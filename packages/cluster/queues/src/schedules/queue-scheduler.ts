@@ -56,6 +56,8 @@ export class QueueScheduler {
   /** The last error, and the Unix time since which each step has failed. */
   #failure: { readonly reason: string; readonly sinceMs: number } | undefined;
   #attendance: Attendance = 'attended';
+  /** Unix time since which no worker was found. */
+  #unattendedSinceMs = Infinity;
 
   constructor(context: SchedulerContext, queue: string, partition: Partition, leader: PartitionLeader) {
     this.#context = context;
@@ -175,8 +177,18 @@ export class QueueScheduler {
     const named = new Set(this.#planner.due().flatMap((name) => this.table.definition(name)?.topic ?? []));
     const [topic] = [...named].flatMap((each) => queueTopic(broker.image(), { queue, topic: each }) ?? []);
     // Without a topic the round is refused, which tells why.
-    this.#attendance = topic ? await queueAttendance(broker, { queue, topic }, () => this.#checkActive()) : 'attended';
-    if (this.#attendance === 'attended') this.#attendedUntilMs = broker.clock.nowMs() + ATTENDED_MS;
+    const found = topic && (await queueAttendance(broker, { queue, topic }, () => this.#checkActive()));
+    const { clockMs } = this.table;
+    this.#attendance = found?.attendance ?? 'attended';
+    if (this.#attendance !== 'attended') {
+      this.#unattendedSinceMs = Math.min(this.#unattendedSinceMs, clockMs);
+      return;
+    }
+    this.#attendedUntilMs = broker.clock.nowMs() + ATTENDED_MS;
+    // A worker that blocks its event loop loses its connection. Its age tells afterwards that it has run all the time.
+    if (this.#unattendedSinceMs < Infinity)
+      this.#planner.excuse(Math.max(this.#unattendedSinceMs - LATE_MS_MAX, clockMs - (found?.workerAgeMs ?? 0)));
+    this.#unattendedSinceMs = Infinity;
   }
 
   /**

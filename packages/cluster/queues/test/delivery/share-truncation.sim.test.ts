@@ -74,7 +74,7 @@ test.each([17, 18])(
       onReady: () => undefined,
       onClose: () => undefined,
     });
-    const claimant = { id: 'a worker of the lost leader', blockedMsMax: 0 };
+    const claimant = { id: 'a worker of the lost leader', blockedMsMax: 0, ageMs: 0 };
     const subscribe = [ShareSubscribe.create({ groupId: 'g', topicId: world.topicId, claimant })];
     const acknowledgements = cases.map(([claim], correlation) =>
       ShareAcknowledgement.create({ ...claim, correlation, outcome: 'accept', deliveryCount: 1 }),

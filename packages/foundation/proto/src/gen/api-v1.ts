@@ -10381,16 +10381,20 @@ export interface ShareClaimant {
   readonly id: string;
   /** Time in ms for which its work may keep it from renewing; at most an hour. Its locks last this much longer than lock_ms. */
   readonly blockedMsMax: number;
+  /** Time in ms since it has started. It tells a member that was blocked from a new one. */
+  readonly ageMs: number;
 }
 export const ShareClaimant: MessageCodec<ShareClaimant> = messageCodec<ShareClaimant>({
-  empty: () => ({ id: '', blockedMsMax: 0 }),
+  empty: () => ({ id: '', blockedMsMax: 0, ageMs: 0 }),
   write(w, m) {
     if (m.id !== '') w.uint32(10).string(m.id);
     if (m.blockedMsMax !== 0) w.uint32(16).uint32(m.blockedMsMax);
+    if (m.ageMs !== 0) int64Write(w.uint32(24), m.ageMs);
   },
   read(r, end) {
     let id: string = '';
     let blockedMsMax: number = 0;
+    let ageMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -10400,11 +10404,14 @@ export const ShareClaimant: MessageCodec<ShareClaimant> = messageCodec<ShareClai
         case 16:
           blockedMsMax = r.uint32();
           break;
+        case 24:
+          ageMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { id, blockedMsMax };
+    return { id, blockedMsMax, ageMs };
   },
 });
 
@@ -10898,9 +10905,11 @@ export interface QueueCounts {
   readonly members: number;
   /** Whether the rate limit has kept records from a member in the last 10 seconds. */
   readonly isRateLimited: boolean;
+  /** The age of the oldest claimant that has subscribed since the partition had no members, up to an hour; 0 without one. */
+  readonly claimantAgeMs: number;
 }
 export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>({
-  empty: () => ({ waiting: 0, delayed: 0, running: 0, failed: undefined, deleted: undefined, expiring: 0, unread: 0, oldestMs: 0, members: 0, isRateLimited: false }),
+  empty: () => ({ waiting: 0, delayed: 0, running: 0, failed: undefined, deleted: undefined, expiring: 0, unread: 0, oldestMs: 0, members: 0, isRateLimited: false, claimantAgeMs: 0 }),
   write(w, m) {
     if (m.waiting !== 0) int64Write(w.uint32(8), m.waiting);
     if (m.delayed !== 0) int64Write(w.uint32(16), m.delayed);
@@ -10912,6 +10921,7 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
     if (m.oldestMs !== 0) int64Write(w.uint32(64), m.oldestMs);
     if (m.members !== 0) w.uint32(72).int32(m.members);
     if (m.isRateLimited !== false) w.uint32(80).bool(m.isRateLimited);
+    if (m.claimantAgeMs !== 0) int64Write(w.uint32(88), m.claimantAgeMs);
   },
   read(r, end) {
     let waiting: number = 0;
@@ -10924,6 +10934,7 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
     let oldestMs: number = 0;
     let members: number = 0;
     let isRateLimited: boolean = false;
+    let claimantAgeMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -10957,11 +10968,14 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
         case 80:
           isRateLimited = r.bool();
           break;
+        case 88:
+          claimantAgeMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members, isRateLimited };
+    return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members, isRateLimited, claimantAgeMs };
   },
 });
 

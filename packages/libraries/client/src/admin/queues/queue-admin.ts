@@ -51,7 +51,7 @@ export async function describeQueues(
   }).sort((left, right) => (left.groupId < right.groupId ? -1 : 1));
 }
 
-function countsOf({ oldestMs, members, isRateLimited: _, ...counts }: WireCounts): QueueCounts {
+function countsOf({ oldestMs, members, isRateLimited: _, claimantAgeMs: _age, ...counts }: WireCounts): QueueCounts {
   return { ...counts, oldestSeconds: oldestMs / 1000, workers: members };
 }
 

@@ -6,6 +6,7 @@ import {
   type LogFields,
   type Offset,
   randomUuid,
+  sleep,
   type Timer,
 } from '@moldau/base';
 import type { ShareAcknowledgement, SharePush } from '@moldau/proto';
@@ -90,6 +91,8 @@ interface Delivery {
 }
 
 interface HeldEvents {
+  /** The records of all open workers of the client, which share its event loop. */
+  readonly peers: Set<HeldRecords>;
   /** Returns the subscription at the present leader, if there is one. */
   readonly sourceOf: (partition: number) => PushSource | undefined;
   readonly isDeleted: (topicId: string) => boolean;
@@ -112,6 +115,10 @@ export class HeldRecords {
   readonly #latest = new Map<number, Map<Offset, HeldRecord>>();
   #unconfirmed = 0;
   #checkTimer: Timer | undefined;
+  /** Time of the next check. A check that is late tells that the event loop was blocked. */
+  #checkAtMs = Number.POSITIVE_INFINITY;
+  /** Time until which handlers wait for the locks that have grown old in such a block. */
+  #catchUpEndMs = Number.NEGATIVE_INFINITY;
   #retryTimer: Timer | undefined;
   #isClosed = false;
 
@@ -121,6 +128,7 @@ export class HeldRecords {
     this.#ports = ports;
     this.#events = events;
     this.#isOrdered = orderBy !== undefined;
+    events.peers.add(this);
   }
 
   /** Sets the longest attempt, which later subscriptions add to the locks. */
@@ -184,8 +192,8 @@ export class HeldRecords {
   }
 
   /**
-   * Tells whether a handler may be called, or when to ask again. It needs a fresh lock, because it may block the event
-   * loop. After `never` the caller has nothing more to do with the record.
+   * Tells whether a handler may be called, or when to ask again. It may block the event loop, so it needs a fresh lock,
+   * and so do the other jobs of the client. After `never` the caller has nothing more to do with the record.
    */
   startOf(held: HeldRecord): 'now' | 'never' | Promise<void> {
     if (held.outcome !== undefined) return 'never';
@@ -197,6 +205,8 @@ export class HeldRecords {
       else this.settle(held, HANDED_BACK);
       return 'never';
     }
+    for (const peer of this.#events.peers)
+      if (peer.#isCatchingUp(nowMs)) return sleep(this.#ports.timers, CLAIM_RETRY_MS);
     if (isFresh(held.lock, nowMs)) return 'now';
     held.changed ??= deferred();
     return held.changed.promise;
@@ -242,6 +252,7 @@ export class HeldRecords {
   /** Aborts the signals of the jobs, and forgets them. */
   close(): void {
     this.#isClosed = true;
+    this.#events.peers.delete(this);
     this.#checkTimer?.cancel();
     this.#retryTimer?.cancel();
     for (const held of this.#all) {
@@ -341,11 +352,31 @@ export class HeldRecords {
 
   #checkLater(lockMs: number): void {
     const intervalMs = Math.min(lockMs / CHECKS_PER_LOCK, CHECK_MS_MAX);
-    this.#checkTimer ??= this.#ports.timers.after(intervalMs, () => {
+    if (this.#checkTimer !== undefined) return;
+    const { clock, timers } = this.#ports;
+    this.#checkAtMs = clock.nowMs() + intervalMs;
+    this.#checkTimer = timers.after(intervalMs, () => {
+      this.#noticeBlock(clock.nowMs());
+      this.#checkAtMs = Number.POSITIVE_INFINITY;
       this.#checkTimer = undefined;
       for (const held of [...this.#all]) this.#check(held, intervalMs);
       if (this.#all.size > 0) this.#checkLater(lockMs);
     });
+  }
+
+  #noticeBlock(nowMs: number): void {
+    if (nowMs - this.#checkAtMs <= CHECK_MS_MAX) return;
+    this.#checkAtMs = nowMs;
+    this.#catchUpEndMs = nowMs + START_WAIT_MS_MAX;
+  }
+
+  /** Whether the event loop was just blocked, and a renewal or an outcome of that time is not confirmed yet. */
+  #isCatchingUp(nowMs: number): boolean {
+    this.#noticeBlock(nowMs);
+    if (nowMs >= this.#catchUpEndMs) return false;
+    for (const { lock } of this.#all) if (lock.state !== 'gone' && !isFresh(lock, nowMs)) return true;
+    this.#catchUpEndMs = Number.NEGATIVE_INFINITY;
+    return false;
   }
 
   /** Renews a lock after a third of its time, and ends the waits that have taken too long. */

@@ -39,7 +39,7 @@ export interface SharedPartitionsEvents {
 interface Member {
   readonly group: string;
   readonly topic: string;
-  readonly claimant: ShareClaimant;
+  readonly claimant: Omit<ShareClaimant, 'ageMs'>;
 }
 
 /** One partition: idle, or subscribed at its leader. */
@@ -69,6 +69,7 @@ const LAST_PUSHES_MS_MAX = 2_000;
 export class SharedPartitions {
   readonly #source: LeaderSource;
   readonly #of: Member;
+  readonly #startedMs: number;
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
   readonly #events: SharedPartitionsEvents;
@@ -106,6 +107,7 @@ export class SharedPartitions {
   ) {
     this.#source = source;
     this.#of = of;
+    this.#startedMs = source.ports.clock.nowMs();
     this.#membership = membership;
     this.#events = events;
     this.#turns = new BrokerTurns(source.ports.timers, { isKafka: membership !== undefined }, events.onTurn);
@@ -309,7 +311,7 @@ export class SharedPartitions {
         memberId: this.#membership?.memberId ?? '',
         topicId,
         partition,
-        claimant: this.#of.claimant,
+        claimant: { ...this.#of.claimant, ageMs: Math.floor(this.#source.ports.clock.nowMs() - this.#startedMs) },
       },
       { takesRecords: !this.#isDraining },
       {

@@ -133,7 +133,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       readFields,
       setUpQueue,
       election,
+      peers,
     }: {
+      readonly peers: Set<HeldRecords>;
       readonly election?: SchedulerElection;
       readonly setUpQueue?: (signal: AbortSignalLike) => Promise<{ readonly fixed: QueueDeclaration | undefined }>;
       readonly readFields?: FieldsReader<K, V> | undefined;
@@ -177,6 +179,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     });
     this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
     this.#held = new HeldRecords(source.ports, this.#settings, {
+      peers,
       sourceOf: (partition) => this.#partitions.sourceOf(partition),
       isDeleted: (topicId) => this.#partitions.isDeleted(topicId),
       warn: (event, held, fields) => this.#warnThrottled(event, { ...this.#fieldsOf(held), ...fields }),

@@ -320,3 +320,47 @@ test('outage: a job that has ended meanwhile does not run again', async () => {
   await queue.expectAllDone(1);
   expect(starts).toEqual(['job 1']);
 });
+
+test('computing jobs: the outcome of one reaches its broker before the next blocks the process', async () => {
+  const first = await openQueue('heavy');
+  const leader = await first.leader();
+  let second = first;
+  while ((await second.leader()) === leader) second = await openQueue(`${second.declared.name}-other`);
+  const machine = clientMachine(world.world, 'heavy', (client, ports) => {
+    for (const { name: group } of [first.declared, second.declared])
+      client.worker(group, { group, value, timeout: '1m' }, async (job) => {
+        starts.push(`${job.value} ${job.attempt}`);
+        machine.process.stall(55_000);
+        await sleep(ports, 0);
+        ends.push(`${job.value}`);
+      });
+  });
+  machines.push(machine);
+  machine.start();
+  await world.run(2_000);
+  await first.send('first');
+  await untilStarts(1);
+  await world.run(40_000);
+  first.startWorker();
+  await second.send('second');
+  // The connection to the other broker is back sooner.
+  world.world.network.partition(machine.host, leader.host);
+  await world.run(15_700);
+  world.world.network.healAll();
+  await world.run(40_000);
+  expect(starts).toEqual(['first 1', 'second 1']);
+});
+
+test('ticks: none is skipped while a job of another queue blocks the process', async () => {
+  const queue = await openQueue('ticking');
+  const { machine } = queue.startWorker({ timeout: '10m' });
+  await world.run(2_000);
+  machine.process.stall(120_000);
+  await world.run(35_000);
+  const beat = { every: '10s', value: 'tick', missed: 'skip' } as const;
+  await world.asAdmin((client) => client.queue(queue.declared).schedules.set('beat', beat));
+  await world.run(90_000);
+  const [schedule] = await world.asAdmin((client) => client.queue(queue.declared).schedules.list());
+  expect(schedule?.skipped).toBeUndefined();
+  expect(ends.length).toBeGreaterThanOrEqual(8);
+});
