@@ -98,3 +98,27 @@ test('fate: it is known for its window, also if the job has waited beyond the re
   expect(await stateAfter(1, 1, 20, 1)).toBe('cancelled');
   await expect.poll(() => stateAfter(24), WAIT).toBe('unknown');
 });
+
+test('fate: a job that was aborted or deleted is not done', async () => {
+  const declared = defineQueue('skipped', { value });
+  const queue = client.queue(declared);
+  const deleted = await queue.send('a');
+  await queue.cancel((await queue.send('b')).id);
+  const aborted = client.producer({ transactionalId: 'skipped' }).transaction(async (transaction) => {
+    await transaction.send(declared.topic, { value: 'd' });
+    throw new Error('undone');
+  });
+  await expect(aborted).rejects.toThrow('undone');
+  await client.admin().deleteRecords([{ topic: 'skipped', partition: 0, before: 1n }]);
+  for (const id of [deleted.id, '@0:2']) expect(await queue.job(id)).toMatchObject({ state: 'unknown' });
+});
+
+test('headers: a worker on a plain topic gets all of them, like a consumer', async () => {
+  await cluster.createTopic('plain', { partitions: 1 });
+  await client.producer({ value }).send('plain', { value: 'a' }, { at: new Date('2020-01-01') });
+  const names: string[] = [];
+  await using _worker = client.worker('plain', { group: 'plain', from: 'earliest' }, ({ headers }) => {
+    names.push(headers.map(({ name }) => name).join());
+  });
+  await expect.poll(() => names, WAIT).toEqual(['deliver-at']);
+});

@@ -92,7 +92,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #ready: Deferred<void> = deferred();
   readonly #removeSignal: () => void;
   readonly #onClosed: () => void;
-  readonly #needsValues: boolean;
+  readonly #isOfQueue: boolean;
   readonly #finished: Deferred<void> = deferred();
   readonly #held: HeldRecords;
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
@@ -158,7 +158,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#handler = tracedHandler(source.ports.tracing, this.#settings.group, handler);
     this.#onClosed = onClosed;
     this.#election = election;
-    this.#needsValues = setUpQueue !== undefined;
+    this.#isOfQueue = setUpQueue !== undefined;
     this.closed = this.#finished.promise.then(() => {
       if (this.#failure !== undefined) throw this.#failure;
     });
@@ -465,7 +465,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       // A worker of another version may be able to read it.
       return this.#attemptFailed(held, err, 'worker.bad_record');
     }
-    if (this.#needsValues && message.value === null) {
+    if (this.#isOfQueue && message.value === null) {
       const at = { topic: this.#of.topic, partition: held.from.partition };
       const text = `the record at offset ${held.offset} has no value, which a job needs`;
       return this.#giveUp(held, new MoldauError('BAD_RECORD', text, at));
@@ -480,7 +480,11 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       await call.run(() =>
         this.#run(
           held,
-          new AttemptedJob(message, attempt, held.attempt, { group: this.#of.group, record: held.record }),
+          new AttemptedJob(message, attempt, held.attempt, {
+            group: this.#of.group,
+            record: held.record,
+            isOfQueue: this.#isOfQueue,
+          }),
         ),
       );
       this.#held.settle(held, ACCEPTED);
