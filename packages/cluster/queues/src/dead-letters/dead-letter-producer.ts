@@ -24,7 +24,7 @@ import { ApiService, ControllerService, CreateTopicsRequest, NewTopic, ProduceIt
 import { type BatchProducer, cutError, sequenceAfter } from '@moldau/records';
 import type { BrokerView, Partition } from '../broker-view.ts';
 import { produceBatch } from '../produce-batch.ts';
-import type { DeadRecord } from '../state/share-partition.ts';
+import type { DeadRecord, SharePartition } from '../state/share-partition.ts';
 import { type DeadLetter, type LetterBatch, letterBatch, reduceLetters } from './dead-letter.ts';
 import { withContent } from './dead-letter-content.ts';
 
@@ -32,6 +32,10 @@ import { withContent } from './dead-letter-content.ts';
 // is unknown is sent again unchanged, so the dead-letter topic appends it once. The next leader of the share partition is
 // another producer: it repeats a batch that was written but not yet stored in the state.
 
+/** Maximum number of dead letters in one batch, and so of those that a failover can duplicate. */
+const DEAD_LETTERS_MAX = 500;
+/** Maximum number of rejected letters that later ones pass. */
+const REJECTED_MAX = 10_000;
 const WRITE_TIMEOUT_MS = 10_000;
 /** Longest wait for the response to a write. A leader that is cut off never answers. */
 const RESPONSE_MS_MAX = WRITE_TIMEOUT_MS + 5000;
@@ -71,6 +75,8 @@ export class DeadLetterProducer {
   readonly #groupId: string;
   readonly #source: Partition;
   readonly #backoff: Backoff;
+  /** The records whose letters the topic rejects for their content, in the order of their next attempts. */
+  readonly #rejected = new Map<Offset, DeadRecord>();
   #sender: Sender | undefined;
   #reportedMs = Number.NEGATIVE_INFINITY;
   #failsSinceMs: number | undefined;
@@ -82,7 +88,7 @@ export class DeadLetterProducer {
     this.#backoff = new Backoff(context.broker.random, RETRY_MS);
   }
 
-  /** Unix time since which every attempt has failed; undefined after a success. */
+  /** Unix time since which letters wait after a failure; undefined if none does. */
   get failsSinceMs(): number | undefined {
     return this.#failsSinceMs;
   }
@@ -99,6 +105,15 @@ export class DeadLetterProducer {
     return letterErrorKey(this.#source, this.#groupId, offset);
   }
 
+  /** Returns the records for the next attempt. A rejected one is tried alone, and only when no other waits. */
+  next(state: SharePartition): DeadRecord[] {
+    const rejected = this.#rejected;
+    const others = state.deadLetters(DEAD_LETTERS_MAX + rejected.size).filter(({ offset }) => !rejected.has(offset));
+    const [oldest] = rejected.values();
+    const isItsTurn = others.length === 0 || rejected.size >= REJECTED_MAX;
+    return oldest !== undefined && isItsTurn ? [oldest] : others.slice(0, DEAD_LETTERS_MAX);
+  }
+
   /**
    * Makes one attempt to copy some of the records. Returns the offsets of those that need no letter any more. After a
    * failure it waits until the next attempt is due, and returns no offsets.
@@ -113,6 +128,7 @@ export class DeadLetterProducer {
         ...fields,
         records: records.length,
       });
+      this.#rejected.clear();
       this.#failsSinceMs = undefined;
       counters.deadLettersFailed += records.length;
       return records.map(({ offset }) => offset);
@@ -120,7 +136,8 @@ export class DeadLetterProducer {
     try {
       const letters = await this.#attempt(records, config);
       this.#backoff.reset();
-      this.#failsSinceMs = undefined;
+      for (const { offset } of letters) this.#rejected.delete(offset);
+      if (this.#rejected.size === 0) this.#failsSinceMs = undefined;
       counters.deadLetters += letters.length;
       this.#context.failedJobs.lettersWritten(this.#source, this.#groupId);
       for (const { offset } of letters) this.#context.letterErrors.delete(this.#errorKey(offset));
@@ -137,6 +154,12 @@ export class DeadLetterProducer {
       if (broker.clock.nowMs() - this.#reportedMs >= REPORT_EVERY_MS) {
         this.#reportedMs = broker.clock.nowMs();
         broker.logger.warn('dead letters cannot be written now, and wait', { ...fields, reason: error.message });
+      }
+      const [first] = records;
+      // Such an error comes only when the batch is reduced to its first letter.
+      if (first !== undefined && CONTENT_ERRORS.has(error.code)) {
+        this.#rejected.delete(first.offset);
+        this.#rejected.set(first.offset, first);
       }
       await sleep(broker.timers, this.#backoff.next());
       return [];

@@ -5,8 +5,6 @@ import type { Partition, TurnTask } from '../broker-view.ts';
 import type { SharePartition } from '../state/share-partition.ts';
 import { type DeadLetterContext, DeadLetterProducer } from './dead-letter-producer.ts';
 
-/** Maximum number of dead letters in one batch, and so of those that a failover can duplicate. */
-const DEAD_LETTERS_MAX = 500;
 /** Pause after a write of the state that was not confirmed. */
 const RETRY_MS = 2000;
 
@@ -43,7 +41,7 @@ export class DeadLetterWriter {
     return this.#isWriting;
   }
 
-  /** Unix time since which every attempt has failed; undefined after a success. */
+  /** Unix time since which letters wait after a failure; undefined if none does. */
   get failsSinceMs(): number | undefined {
     return this.#producer.failsSinceMs;
   }
@@ -62,7 +60,7 @@ export class DeadLetterWriter {
     const { timers, turn } = this.#context.broker;
     this.#isWriting = true;
     while (!this.#owner.hasEnded) {
-      const dead = state.deadLetters(DEAD_LETTERS_MAX);
+      const dead = this.#producer.next(state);
       if (dead.length === 0) break;
       if ((await this.#confirmState(state)) !== undefined || this.#owner.hasEnded) {
         await sleep(timers, RETRY_MS);
