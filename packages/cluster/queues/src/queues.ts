@@ -102,10 +102,11 @@ export class Queues {
     this.letters = new LetterIndex(broker);
     this.#failedJobs = new FailedJobs(broker);
     this.storage = new QueueStorage(broker, settings.delayedBytesMax, this.#failedJobs);
-    this.deduplication = new JobDeduplication(broker, settings.idBytesMax, (partition, groupId) =>
-      this.#storedFates(partition, groupId),
-    );
     this.search = new JobSearch(broker, settings.idBytesMax / 4);
+    this.deduplication = new JobDeduplication(broker, settings.idBytesMax, {
+      read: (partition, groupId) => this.#storedFates(partition, groupId),
+      search: this.search,
+    });
     this.#context = {
       broker,
       counters: this.#counters,
@@ -277,6 +278,11 @@ export class Queues {
     const [newest] = jobs;
     if (newest?.fate !== 'failed') return jobs;
     return jobs.with(0, { ...newest, ...(await failureOf(this.#context, view.partition, key.groupId, newest.offset)) });
+  }
+
+  /** Whether the ids of the jobs that were cancelled in an open partition are sure to be free. */
+  freesIds(key: SharePartitionKey): boolean {
+    return this.#led.get(coordinatorKey(key))?.state?.fates.keepsCancellations !== false;
   }
 
   async #storedFates(

@@ -89,7 +89,10 @@ async function alter(
   try {
     const result = await share.alterJob(key, access, offset, change);
     access.changed(`${change}Job`, resource, result.outcome === 'changed' ? undefined : 'INVALID_RECORD_STATE');
-    return AlterJobResponse.create({ ...result, freesIds: allowsQueueRecords(requests.image().features) });
+    return AlterJobResponse.create({
+      ...result,
+      freesIds: allowsQueueRecords(requests.image().features) && share.freesIds(key),
+    });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     access.changed(`${change}Job`, resource, error.code);

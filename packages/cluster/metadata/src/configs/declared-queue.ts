@@ -38,6 +38,9 @@ export function isOwnQueueDeleted(image: ClusterImage, topic: string): boolean {
 
 /** Returns the queues that a topic lists. `TopicConfig.queues` caches the result. */
 export function resolveQueues(image: ClusterImage, topic: string): DeclaredQueue[] {
+  const retentionMs = integerValue(topicConfigValue(image, topic, 'retention.ms'));
+  // A fate keeps the record of its job, which only a declaration may do for longer than the retention.
+  const fateMs = retentionMs < 0 ? FATE_MS_DEFAULT : Math.min(FATE_MS_DEFAULT, retentionMs);
   return [...new Set(listValue(topicConfigValue(image, topic, 'queue.groups')))].map((name) => {
     const record = queueRecordsOf(image, topic).find((each) => each.name === name);
     return {
@@ -48,7 +51,7 @@ export function resolveQueues(image: ClusterImage, topic: string): DeclaredQueue
       maxBytes: record?.rules?.maxBytes ?? integerValue(topicConfigValue(image, topic, 'queue.max.bytes')),
       keepsFailed: record?.keepsFailed ?? false,
       failedMax: record?.rules?.maxFailed ?? FAILED_MAX_DEFAULT,
-      fateMs: record?.rules?.fateWindowMs ?? FATE_MS_DEFAULT,
+      fateMs: record?.rules?.fateWindowMs ?? fateMs,
     };
   });
 }

@@ -1,18 +1,27 @@
-import { type Offset, utf8DecodeLossy } from '@moldau/base';
+import { type Offset, utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import { fateAt } from '@moldau/metadata';
 import type { ShareFates } from '@moldau/proto';
 import type { BatchHeader } from '@moldau/records';
-import type { Partition } from '../broker-view.ts';
+import type { BrokerView, Partition } from '../broker-view.ts';
 import { queueStart } from '../state/declared-queues.ts';
 import type { IdWindow } from './id-window.ts';
 import { walkJobs } from './job-records.ts';
+import type { JobSearch } from './job-search.ts';
 
-/** Returns the stored fates of a queue. A cancellation that is not stored could be undone. @throws RequestError */
-export type ReadFates = (partition: Partition, groupId: string) => Promise<ShareFates | undefined>;
+/** Time for which a batch searches. Its producer then sends it again, and the search continues. */
+const SEARCH_MS = 2000;
+
+/** Where a leader learns how earlier jobs have ended. */
+export interface FateSource {
+  /** Returns the stored fates of a queue. A cancellation that is not stored could be undone. @throws RequestError */
+  readonly read: (partition: Partition, groupId: string) => Promise<ShareFates | undefined>;
+  readonly search: JobSearch;
+}
 
 /** A job in the log whose id is sent again, and the only queue that gets it. */
 interface EarlierJob {
   readonly offset: Offset;
+  readonly id: Uint8Array;
   readonly group: string | undefined;
 }
 
@@ -25,7 +34,8 @@ export function* earlierJobs(
   const earlier: EarlierJob[] = [];
   yield* walkJobs(records, header, (job) => {
     const offset = job.isUnchecked ? undefined : window.index.find(window.digest(job))?.offset;
-    if (offset !== undefined) earlier.push({ offset, group: job.group && utf8DecodeLossy(job.group) });
+    if (offset !== undefined)
+      earlier.push({ offset, id: new Uint8Array(job.id), group: job.group && utf8DecodeLossy(job.group) });
   });
   return earlier;
 }
@@ -38,21 +48,29 @@ export function* earlierJobs(
  * @throws RequestError
  */
 export async function cancelledAmong(
+  broker: BrokerView,
   jobs: readonly EarlierJob[],
   partition: Partition,
-  readFates: ReadFates,
+  { read, search }: FateSource,
 ): Promise<Set<Offset>> {
   const { queueGroups } = partition.config;
   const unnamed = queueGroups.includes(partition.topic) ? [partition.topic] : queueGroups;
   const queuesOf = ({ group }: EarlierJob): readonly string[] => (group === undefined ? unnamed : [group]);
   const asked = queueGroups.filter((name) => jobs.some((job) => queuesOf(job).includes(name)));
-  const fates = new Map(
-    await Promise.all(asked.map(async (name) => [name, await readFates(partition, name)] as const)),
-  );
-  const cancelled = jobs.filter((job) =>
-    queuesOf(job).every(
-      (name) => fateAt(fates.get(name), job.offset) === 'cancelled' || job.offset < queueStart(partition, name).offset,
-    ),
-  );
-  return new Set(cancelled.map(({ offset }) => offset));
+  const fates = new Map(await Promise.all(asked.map(async (name) => [name, await read(partition, name)] as const)));
+  const deadlineMs = broker.clock.nowMs() + SEARCH_MS;
+  const isFreeIn = async (name: string, { offset, id }: EarlierJob): Promise<boolean> => {
+    const known = fates.get(name);
+    const fate = fateAt(known, offset);
+    if (fate === 'cancelled' || offset < queueStart(partition, name).offset) return true;
+    if (fate !== 'failed' || (known?.cancelled.at(-1) ?? 0) <= offset) return false;
+    // It may have been resent and then cancelled, and the index has no resent jobs.
+    const query = { id, group: utf8Encode(name), startOffset: offset, deadlineMs };
+    const [newest] = await search.find(broker.ledPartition(partition), query);
+    return fateAt(known, newest?.offset ?? offset) === 'cancelled';
+  };
+  const cancelled = new Set<Offset>();
+  for (const job of jobs)
+    if ((await Promise.all(queuesOf(job).map((name) => isFreeIn(name, job)))).every(Boolean)) cancelled.add(job.offset);
+  return cancelled;
 }

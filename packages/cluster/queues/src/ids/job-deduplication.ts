@@ -3,7 +3,7 @@ import { allowsQueueRecords } from '@moldau/metadata';
 import type { JobIdCheck } from '@moldau/proto';
 import { type BatchHeader, isAppendTime, isTransactional, QUEUE_FULL, type RecordBatches } from '@moldau/records';
 import type { BrokerView, Partition, PartitionLeader, ProduceRejection } from '../broker-view.ts';
-import { cancelledAmong, earlierJobs, type ReadFates } from './cancelled-jobs.ts';
+import { cancelledAmong, earlierJobs, type FateSource } from './cancelled-jobs.ts';
 import type { AcceptedJob } from './id-index.ts';
 import { BrokerIdMemory } from './id-memory.ts';
 import { IdWindow, type SentJob } from './id-window.ts';
@@ -59,16 +59,16 @@ interface Decision {
 export class JobDeduplication {
   readonly #broker: BrokerView;
   readonly #memory: BrokerIdMemory;
-  readonly #readFates: ReadFates;
+  readonly #fates: FateSource;
   readonly #led = new Map<Partition, LedWindow>();
   readonly #batches = new WorkQueues<Partition>();
   #duplicates = 0;
   #refused = 0;
 
-  constructor(broker: BrokerView, bytesMax: number, readFates: ReadFates) {
+  constructor(broker: BrokerView, bytesMax: number, fates: FateSource) {
     this.#broker = broker;
     this.#memory = new BrokerIdMemory(bytesMax);
-    this.#readFates = readFates;
+    this.#fates = fates;
   }
 
   /**
@@ -159,7 +159,7 @@ export class JobDeduplication {
     const header = headerOf(batch);
     const earlier = await batches.read(batch.records.bytes, header, (plain) => earlierJobs(plain, header, window));
     try {
-      return await cancelledAmong(earlier, batch.partition, this.#readFates);
+      return await cancelledAmong(this.#broker, earlier, batch.partition, this.#fates);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       return batches.tryAgain(`it is unknown whether the earlier job with its id was cancelled (${error.message})`);

@@ -12,7 +12,7 @@ interface EarlierStates {
   readonly nextReadMs: number;
 }
 
-/** Keeps the records of jobs that have ended within their queue's fate window, or within the retention if that is shorter. */
+/** Keeps the records of jobs that have ended within their queue's fate window. */
 export class EndedJobs {
   readonly #earlier = new WeakMap<Partition, ReadonlyMap<string, EarlierStates>>();
 
@@ -30,7 +30,7 @@ export class EndedJobs {
       // A leader that writes a state notes the time once in each window. After two, nothing has ended within the last.
       const windows = (wallMs - fates.notedMs) / Math.max(declared.fateMs, config.jobIdWindowMs);
       let states = windows > 2 ? { ripe: jobs, next: jobs, nextReadMs: wallMs } : before?.get(groupId);
-      if (states === undefined || wallMs - states.nextReadMs >= Math.min(declared.fateMs, config.retentionMs))
+      if (states === undefined || wallMs - states.nextReadMs >= declared.fateMs)
         states = { ripe: states?.next, next: jobs, nextReadMs: wallMs };
       after.set(groupId, states);
       const startOffset = windows >= 1 ? fates.notedStart : fates.windowStart;

@@ -4,6 +4,8 @@ import type { ShareFates } from '@moldau/proto';
 
 /** Maximum number of ranges of failed and cancelled jobs: about 400 KB of the stored state. Above it the lowest fifth goes. */
 export const FATE_RANGES_MAX = 50_000;
+/** Number of the highest ranges of cancelled jobs that stay then, because their ids would be taken again. */
+const SPARED_RANGES = 30_000;
 
 interface Ending {
   readonly fate: 'failed' | 'cancelled';
@@ -28,6 +30,11 @@ export class JobFates {
   /** The fates that the next leader will know. */
   get confirmed(): ShareFates | undefined {
     return this.#stored;
+  }
+
+  /** Whether the limit of ranges drops no cancellation. */
+  get keepsCancellations(): boolean {
+    return (this.#stored?.cancelled.length ?? 0) < 2 * SPARED_RANGES;
   }
 
   /** Returns how a finished job has ended. */
@@ -77,11 +84,12 @@ export class JobFates {
     this.#unstored = this.#unstored.filter((ending) => ending.change > change);
     const { failed, cancelled } = this.#stored;
     if (failed.length + cancelled.length <= 2 * FATE_RANGES_MAX) return;
-    const keptFrom =
-      Float64Array.from([...failed, ...cancelled])
-        .sort()
-        .at(-2 * FATE_RANGES_MAX * 0.8) ?? 0;
+    const spared = cancelled.slice(-2 * SPARED_RANGES);
+    const others = Float64Array.from([...failed, ...cancelled.slice(0, -2 * SPARED_RANGES)]).sort();
     // Only a rise drops ranges, also those that were added below it.
-    this.#window = { ...this.#window, knownFrom: Math.max(keptFrom, this.#window.knownFrom + 1) };
+    const knownFrom = Math.max(others.at(spared.length - 2 * FATE_RANGES_MAX * 0.8) ?? 0, this.#window.knownFrom + 1);
+    this.#window = { ...this.#window, knownFrom };
+    for (let at = 0; (spared[at] ?? knownFrom) < knownFrom; at += 2)
+      this.add('cancelled', { first: spared[at] ?? 0, end: spared[at + 1] ?? 0, change });
   }
 }

@@ -44,12 +44,31 @@ describe('fates of jobs', () => {
       fates.add('cancelled', { first, end: first + 1, change: 1 });
     for (const change of [1, 2]) fates.stored(fates.changes(), change);
     expect(fates.confirmed?.cancelled.length).toBe(2 * 40_000);
+    expect(fates.keepsCancellations).toBe(false);
     expect([0, 1, 50_000, 50_001].map((offset) => fates.of(offset))).toEqual([
       'finished',
       'finished',
       'cancelled',
       'done',
     ]);
+  });
+
+  test('keep cancellations through a flood of failures, because their ids must stay free', () => {
+    const coordinator = new ShareState(EMPTY);
+    const fates = new JobFates(undefined);
+    fates.keep({ startOffset: 0, endOffset: 0 }, { windowMs: 1000, wallMs: 0 });
+    for (let first = 0; first <= 2 * FATE_RANGES_MAX; first += 2)
+      fates.add(first === 2 ? 'cancelled' : 'failed', { first, end: first + 1, change: 1 });
+    for (const change of [1, 2, 3]) {
+      coordinator.apply(coordinator.change(EMPTY, { ...EMPTY, fates: fates.changes() }));
+      fates.stored(fates.changes(), change);
+    }
+    expect([0, 2, 3].map((offset) => fateAt(coordinator.value.fates, offset))).toEqual([
+      'finished',
+      'cancelled',
+      'finished',
+    ]);
+    expect(fates.keepsCancellations).toBe(true);
   });
 
   const fates = { knownFrom: 2, windowStart: 1, notedStart: 3, notedMs: 9, failed: [4, 5], cancelled: [6, 9] };

@@ -85,7 +85,7 @@ export async function alterJob(
     !id.startsWith('@') &&
     responses.some((each) => each.outcome === 'changed' && !each.freesIds)
   ) {
-    const reason = `a new job with this id is dropped within idWindow: freeing an id needs ${requiredLevel(18)}`;
+    const reason = `a new job with a cancelled id may be dropped within idWindow, so check duplicate in the result of send: the partition has too many scattered cancellations, or the cluster lacks ${requiredLevel(18)}`;
     source.ports.logger.warn('queue.id_not_freed', { group, id, reason });
   }
   return { outcome, mayHaveStarted: responses.some((each) => each.outcome === outcome && each.mayHaveStarted) };

@@ -27,7 +27,7 @@ export interface QueueRules extends Pick<WorkerOptions, 'orderBy' | 'retries' | 
   readonly maxBytes?: number;
   /** Failed jobs stay until they are resent or discarded. At this number of them, `send` is refused. Default 100,000. */
   readonly maxFailed?: number;
-  /** For how long `queue.job` knows how a job has ended, in ms or as text; default 1 day, from 1 second to 30 days. */
+  /** For how long `queue.job` knows how a job has ended, in ms or as text, from 1 second to 30 days. Default 1 day, or a shorter `retention.ms`. */
   readonly fateWindow?: number | DelayText;
   /** With `latest`, a new queue skips the records that its topic already has. Default `earliest`. */
   readonly from?: 'earliest' | 'latest';
