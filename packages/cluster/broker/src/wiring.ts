@@ -463,6 +463,7 @@ function wireRequests(
       random: ports.random,
       channels: coordinators.channels,
       states: coordinators.shareStateClient,
+      groupCoordinator: (id) => coordinators.groups.find(id),
       transactionCoordinator: (id) => coordinators.transactions.find(id),
       newProducerId: () => producerIds.take(),
     },

@@ -36,6 +36,8 @@ export interface BrokerView
   /** @throws RequestError */
   newProducerId(): Promise<ProducerId>;
   /** @throws RequestError */
+  groupCoordinator(groupId: string): Promise<{ readonly brokerId: NodeId }>;
+  /** @throws RequestError */
   transactionCoordinator(transactionalId: string): Promise<{ readonly brokerId: NodeId }>;
   /** Asks the controller for a change, and waits a limited time until this broker has applied it. @throws RequestError */
   changeMetadata<Request, Response extends { readonly metadataOffset: MetadataOffset }>(

@@ -14,7 +14,7 @@ export { alterConfigs } from './admin/cluster/config-admin.ts';
 export { groupCommitter } from './admin/groups/group-admin.ts';
 export { diagnosisOf } from './admin/monitoring/problem-admin.ts';
 export { findJob } from './admin/queues/job-admin.ts';
-export { storedQueues } from './admin/queues/queue-declarations.ts';
+export { queueRecords } from './admin/queues/queue-declarations.ts';
 export { createAcls, deleteAcls } from './admin/security/acl-admin.ts';
 export { describeProxyTrust } from './admin/security/proxy-trust.ts';
 export { quotaEntityOf, quotaEntityParts } from './admin/security/quota-admin.ts';

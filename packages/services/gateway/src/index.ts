@@ -1,3 +1,4 @@
+export { resentGroupOf } from '@moldau/records';
 export type * from './admin/admin-types.ts';
 export { Gaps } from './admin/views/gaps.ts';
 export { noteUnknownLag } from './admin/views/group-summaries.ts';
@@ -5,9 +6,9 @@ export { declaredQueues, findReaders, type OtherReaders } from './admin/views/le
 export { queueConfigs } from './admin/views/queue-summaries.ts';
 export { plumbingTopics } from './admin/views/topic-configs.ts';
 export { hasRecord, jobIdOfLetter, type Letter, Letters } from './dead-letters/letters.ts';
-export { addresseeOf, discard, openSender, resend } from './dead-letters/resend.ts';
-export { type LetterFilter, readRanges, resentGroupOf } from './dead-letters/resent-ranges.ts';
-export { deleteSettled, keepsFailedJobs } from './dead-letters/settled-letters.ts';
+export { addresseeOf, discard, type LetterSender, openSender, resend } from './dead-letters/resend.ts';
+export { type LetterFilter, readRanges } from './dead-letters/resent-ranges.ts';
+export { clearSettled, queuesOfLetters } from './dead-letters/settled-letters.ts';
 export { Masking, type MaskRule, MaskRuleError } from './decode/masking.ts';
 export { RecordDecoder } from './decode/record-decoder.ts';
 export type { DecodedPart, DecodedRecord, Format } from './decode/shapes.ts';

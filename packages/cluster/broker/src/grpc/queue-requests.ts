@@ -1,7 +1,8 @@
 import { checkCount, outcomeNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
-import { decodeRecords, type ShareStateCoordinator } from '@moldau/coordinators';
+import { decodeRecords, type GroupCoordinator, type ShareStateCoordinator } from '@moldau/coordinators';
 import { ShareApiService, ShareCoordinationService } from '@moldau/proto';
 import { type Queues, READ_MS_MAX } from '@moldau/queues';
+import { resentGroupOf } from '@moldau/records';
 import type { Services } from '../requests/services.ts';
 
 /** Maximum number of groups that one request names. */
@@ -12,6 +13,7 @@ export function queueHandlers(
   { authorizer }: Services,
   share: Queues,
   coordinator: ShareStateCoordinator,
+  groups: GroupCoordinator,
 ): RpcHandler[] {
   return [
     unaryHandler(ShareApiService.describeQueues, async ({ groupIds }, call) => {
@@ -31,6 +33,11 @@ export function queueHandlers(
       return { errorCode, coverage, partitions };
     }),
     unaryHandler(ShareCoordinationService.inspectLetters, (request) => share.letters.inspect(request)),
+    unaryHandler(ShareCoordinationService.readSettledLetters, ({ topic, partition }) => {
+      const found = groups.fetchOffsets(resentGroupOf(topic), [{ topic, topicId: '', partitions: [partition] }]);
+      if (found.error !== undefined) throw new RequestError(found.error, 'this broker cannot read those offsets now');
+      return Promise.resolve({ metadata: found.topics[0]?.partitions[0]?.entry?.metadata ?? '' });
+    }),
     unaryHandler(ShareCoordinationService.takePermits, (request) => share.rates.grant(request)),
     unaryHandler(ShareCoordinationService.countShareRecords, async (request) => {
       const { groupId, topicId, partition } = request;

@@ -120,7 +120,7 @@ export class Listeners {
       ...mirrorGroupHandlers({ requests: services.requests, coordinators, share }, authorizer),
       ...declarationHandlers(services, share),
       ...jobHandlers(services, share),
-      ...queueHandlers(services, share, coordinators.shareStates),
+      ...queueHandlers(services, share, coordinators.shareStates, coordinators.groups),
       ...this.#parts.workReports.handlers(authorizer),
       ...replicaHandlers(services, share, (replica) => this.#parts.client.copyAnew(replica)),
       ...logDirHandlers(this.#parts, authorizer, (name) => upkeep.replace(name)),

@@ -15,7 +15,10 @@ import { tryAgain } from './transaction-starts.ts';
 export function queuesView(
   context: RequestContext,
   controllers: ControllerAccess,
-  rest: Pick<BrokerView, 'compression' | 'random' | 'states' | 'channels' | 'newProducerId' | 'transactionCoordinator'>,
+  rest: Pick<
+    BrokerView,
+    'compression' | 'random' | 'states' | 'channels' | 'newProducerId' | 'groupCoordinator' | 'transactionCoordinator'
+  >,
 ): BrokerView {
   const { nodeId, checksum, clock, logger, timers, turn, image, partition, stopProcess, preparation } = context;
   return {

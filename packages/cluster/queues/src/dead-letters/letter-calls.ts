@@ -1,4 +1,4 @@
-import { type Offset, RequestError, RpcError } from '@moldau/base';
+import { type NodeId, type Offset, RequestError, RpcError, type UnaryMethod } from '@moldau/base';
 import { shareGroupConfig, topicByName } from '@moldau/metadata';
 import {
   type FoundJob,
@@ -6,6 +6,7 @@ import {
   type InspectLettersResponse,
   ShareCoordinationService,
 } from '@moldau/proto';
+import { resentGroupOf, settledCount } from '@moldau/records';
 import type { BrokerView, Partition } from '../broker-view.ts';
 import { type DeadLetterContext, letterErrorKey } from './dead-letter-producer.ts';
 
@@ -13,23 +14,50 @@ const CALL_MS_MAX = 2500;
 
 /** Asks the leader of each partition of a queue's dead-letter topic. @throws RequestError */
 export function inspectLetters(
-  { image, channels }: BrokerView,
+  broker: BrokerView,
   of: Pick<InspectLettersRequest, 'groupId' | 'jobTopic'> & Partial<InspectLettersRequest>,
 ): Promise<InspectLettersResponse[]> {
-  const topic = topicByName(image(), shareGroupConfig(image(), of.groupId).deadLetterTopic);
-  const calls = (topic?.partitions ?? []).map(async ({ topicId, partition, leader }) => {
-    const channel = channels.to(leader);
-    if (channel === undefined)
-      throw new RequestError('LEADER_NOT_AVAILABLE', 'the dead-letter topic has no leader now');
-    try {
-      const request = InspectLettersRequest.create({ ...of, topicId, partition });
-      return await channel.call(ShareCoordinationService.inspectLetters, request, { timeoutMs: CALL_MS_MAX });
-    } catch (cause) {
-      if (!(cause instanceof RpcError || cause instanceof RequestError)) throw cause;
-      throw new RequestError('REQUEST_TIMED_OUT', `the dead letters cannot be read now (${cause.message})`, { cause });
-    }
-  });
+  const topic = topicByName(broker.image(), shareGroupConfig(broker.image(), of.groupId).deadLetterTopic);
+  const calls = (topic?.partitions ?? []).map(({ topicId, partition, leader }) =>
+    ask(
+      broker,
+      leader,
+      ShareCoordinationService.inspectLetters,
+      InspectLettersRequest.create({ ...of, topicId, partition }),
+    ),
+  );
   return Promise.all(calls);
+}
+
+/** Returns how many letters of a queue were resent or discarded, and are still in the partition. @throws RequestError */
+export async function countSettled(
+  broker: BrokerView,
+  { topic, partition, log, history }: Partition,
+  key: string,
+): Promise<number> {
+  const { brokerId } = await broker.groupCoordinator(resentGroupOf(topic));
+  const { metadata } = await ask(broker, brokerId, ShareCoordinationService.readSettledLetters, { topic, partition });
+  return settledCount(metadata, key, {
+    start: history.knownStart(),
+    endOf: (epoch) => log.epochs.endOffsetFor(epoch)?.endOffset,
+  });
+}
+
+async function ask<Request, Response>(
+  { channels }: BrokerView,
+  nodeId: NodeId,
+  method: UnaryMethod<Request, Response>,
+  request: Request,
+): Promise<Response> {
+  const channel = channels.to(nodeId);
+  if (channel === undefined)
+    throw new RequestError('LEADER_NOT_AVAILABLE', 'no broker answers for the dead letters now');
+  try {
+    return await channel.call(method, request, { timeoutMs: CALL_MS_MAX });
+  } catch (cause) {
+    if (!(cause instanceof RpcError || cause instanceof RequestError)) throw cause;
+    throw new RequestError('REQUEST_TIMED_OUT', `the dead letters cannot be read now (${cause.message})`, { cause });
+  }
 }
 
 /** Returns why a job has failed, while its letter is being written and for as long as that stays. @throws RequestError */

@@ -1,9 +1,10 @@
 import { getOrCreate, type Offset, RequestError, WorkQueues } from '@moldau/base';
 import { DELIVERY_COUNT_MAX } from '@moldau/coordinators';
 import type { InspectLettersRequest, InspectLettersResponse } from '@moldau/proto';
-import { cutError, type DeadLetterFacts, deadLetterFacts, readRecords } from '@moldau/records';
+import { cutError, type DeadLetterFacts, deadLetterFacts, readRecords, tallyKey } from '@moldau/records';
 import type { BrokerView, Partition, PartitionLeader } from '../broker-view.ts';
 import { type OffsetRange, READ_BYTES, readBatches } from '../ids/stored-jobs.ts';
+import { countSettled } from './letter-calls.ts';
 
 // Several queues may share a dead-letter topic, so its offsets do not tell how many jobs of one have failed. The leader
 // reads the letters once, and keeps a summary of each read. The summaries take about 400 bytes for each read.
@@ -21,7 +22,7 @@ type Tally = Record<'count' | 'oldestMs' | 'offsetMin' | 'offsetMax', number>;
 
 interface Summary extends OffsetRange {
   readonly bytes: number;
-  /** By {@link queueName}. */
+  /** By {@link tallyKey}. */
   readonly tallies: ReadonlyMap<string, Tally>;
 }
 
@@ -49,7 +50,7 @@ export class LetterIndex {
     const partition = this.#broker.ledPartition(request);
     const deadlineMs = this.#broker.clock.nowMs() + READ_MS_MAX;
     const summaries = await this.#calls.run(partition, () => this.#summarize(partition, deadlineMs));
-    const name = queueName({ group, topic });
+    const name = tallyKey({ group, topic });
     let [count, oldestMs] = [0, 0];
     let letter: DeadLetterFacts | undefined;
     for (const summary of summaries.toReversed()) {
@@ -60,10 +61,12 @@ export class LetterIndex {
       if (letter !== undefined || jobOffset === undefined || jobOffset < tally.offsetMin || jobOffset > tally.offsetMax)
         continue;
       await this.#read(partition, summary, (facts) => {
-        if (queueName(facts) === name && facts.partition === `${jobPartition}` && facts.offset === `${jobOffset}`)
+        if (tallyKey(facts) === name && facts.partition === `${jobPartition}` && facts.offset === `${jobOffset}`)
           letter = facts;
       });
     }
+    if (count > 0 && jobOffset === undefined)
+      count -= Math.min(count, await countSettled(this.#broker, partition, name));
     // Any producer can write a letter.
     const deliveryCount = Math.min(Number(letter?.['delivery.count']) >>> 0, DELIVERY_COUNT_MAX);
     return { count, oldestMs, error: letter && cutError(letter.message ?? ''), deliveryCount };
@@ -105,7 +108,7 @@ export class LetterIndex {
   async #summaryOf(partition: Partition, range: OffsetRange): Promise<Summary> {
     const tallies = new Map<string, Tally>();
     const { end, bytes } = await this.#read(partition, range, (facts, oldestMs) => {
-      const name = queueName(facts);
+      const name = tallyKey(facts);
       if (tallies.size >= QUEUES_MAX && !tallies.has(name)) return;
       const offset = Number(facts.offset) || 0;
       const tally = getOrCreate(tallies, name, () => ({ count: 0, oldestMs, offsetMin: offset, offsetMax: offset }));
@@ -128,8 +131,4 @@ export class LetterIndex {
       }
     });
   }
-}
-
-function queueName({ topic, group }: DeadLetterFacts): string {
-  return `${topic} ${group}`;
 }

@@ -11353,7 +11353,10 @@ export interface AlterJobResponse {
   readonly outcome: JobOutcome;
   /** The record was delivered before, or an earlier leader may have delivered it. */
   readonly mayHaveStarted: boolean;
-  /** Whether the cluster frees the ids of cancelled jobs, which it does from level 18 of `metadata.version` on. */
+  /**
+   * Whether the cluster frees the ids of cancelled jobs, which it does from level 18 of `metadata.version` on.
+   * False also if the partition has so many cancellations that it may forget some.
+   */
   readonly freesIds: boolean;
 }
 export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<AlterJobResponse>({

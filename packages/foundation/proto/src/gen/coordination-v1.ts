@@ -2136,6 +2136,7 @@ export const InspectLettersRequest: MessageCodec<InspectLettersRequest> = messag
 });
 
 export interface InspectLettersResponse {
+  /** Unless the request has an offset, the letters that were resent or discarded are left out. */
   readonly count: number;
   /** Unix time of the oldest letter. */
   readonly oldestMs: number;
@@ -2176,6 +2177,62 @@ export const InspectLettersResponse: MessageCodec<InspectLettersResponse> = mess
       }
     }
     return { count, oldestMs, error, deliveryCount };
+  },
+});
+
+export interface ReadSettledLettersRequest {
+  /** The partition of the dead-letter topic. */
+  readonly topic: string;
+  readonly partition: number;
+}
+export const ReadSettledLettersRequest: MessageCodec<ReadSettledLettersRequest> = messageCodec<ReadSettledLettersRequest>({
+  empty: () => ({ topic: '', partition: 0 }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let partition: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, partition };
+  },
+});
+
+export interface ReadSettledLettersResponse {
+  /** The metadata of the group's offset; empty if there is none. */
+  readonly metadata: string;
+}
+export const ReadSettledLettersResponse: MessageCodec<ReadSettledLettersResponse> = messageCodec<ReadSettledLettersResponse>({
+  empty: () => ({ metadata: '' }),
+  write(w, m) {
+    if (m.metadata !== '') w.uint32(10).string(m.metadata);
+  },
+  read(r, end) {
+    let metadata: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          metadata = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadata };
   },
 });
 
@@ -2913,6 +2970,8 @@ export const ShareCoordinationService: {
   readonly countShareRecords: UnaryMethod<CountShareRecordsRequest, QueueCounts>;
   /** Sent by the leader of a queue's partition to a leader of its dead-letter topic. Changes nothing. */
   readonly inspectLetters: UnaryMethod<InspectLettersRequest, InspectLettersResponse>;
+  /** Sent by that leader to the coordinator of the group `moldau-resent-TOPIC`. Changes nothing. */
+  readonly readSettledLetters: UnaryMethod<ReadSettledLettersRequest, ReadSettledLettersResponse>;
   /** Sent to the leader of the partitions when a queue is declared or deleted. Changes nothing. */
   readonly listQueueEnds: UnaryMethod<ListQueueEndsRequest, ListQueueEndsResponse>;
   /** Passes MirrorQueue on to the coordinator. The broker that calls has authorized the client. */
@@ -2929,6 +2988,7 @@ export const ShareCoordinationService: {
   listShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListShareStates', request: ListShareStatesRequest, response: ListShareStatesResponse },
   countShareRecords: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/CountShareRecords', request: CountShareRecordsRequest, response: QueueCounts },
   inspectLetters: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/InspectLetters', request: InspectLettersRequest, response: InspectLettersResponse },
+  readSettledLetters: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ReadSettledLetters', request: ReadSettledLettersRequest, response: ReadSettledLettersResponse },
   listQueueEnds: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListQueueEnds', request: ListQueueEndsRequest, response: ListQueueEndsResponse },
   mirrorShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/MirrorShareState', request: MirrorQueueRequest, response: MirrorQueueResponse },
   takePermits: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/TakePermits', request: TakePermitsRequest, response: TakePermitsResponse },

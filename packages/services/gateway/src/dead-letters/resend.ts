@@ -1,14 +1,24 @@
 import { type AbortSignalLike, utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import { type Client, MoldauError, type OffsetAndMetadata, type Producer, type ProducerRecord } from '@moldau/client';
 import { abortable, groupCommitter, partsOf } from '@moldau/client/parts';
-import { DELIVER_AFTER, DELIVER_AT, JOB_GROUP, JOB_ID, JOB_RESENT, withDeadLetterFacts } from '@moldau/records';
+import {
+  DELIVER_AFTER,
+  DELIVER_AT,
+  JOB_GROUP,
+  JOB_ID,
+  JOB_RESENT,
+  resentGroupOf,
+  withDeadLetterFacts,
+} from '@moldau/records';
 import { epochEnds, type Position } from '../consume/position.ts';
 import { hasRecord, type Letter, type Letters, type Place } from './letters.ts';
-import { resentGroupOf, withRange, writeRanges } from './resent-ranges.ts';
+import { withRange, writeRanges } from './resent-ranges.ts';
 
 /** Letters and bytes that are sent before the progress is stored. At most these are doubled after a failure. */
 const STEP_LETTERS_MAX = 1_000;
 const STEP_BYTES_MAX = 8 * 1024 * 1024;
+/** A record may fit its topic only when it is compressed. Every consumer reads gzip. */
+const COMPRESSION = 'gzip';
 const COMMIT_TIMEOUT_MS = 15_000;
 /** A cluster with too few brokers for the topic of transactions never begins one. The wait then ends with ABORTED. */
 const BEGIN_MS_MAX = 10_000;
@@ -26,7 +36,7 @@ export interface LetterSender extends AsyncDisposable {
 
 /** Returns a sender without transactions. It has no signal: after Ctrl-C, what was sent must still be stored. */
 function plainSender(client: Client, topic: string): LetterSender {
-  const producer = client.producer();
+  const producer = client.producer({ compression: COMPRESSION });
   return {
     isTransactional: false,
     async step(records, offsets) {
@@ -45,7 +55,7 @@ function plainSender(client: Client, topic: string): LetterSender {
  */
 export async function openSender(client: Client, topic: string, signal: AbortSignalLike): Promise<LetterSender> {
   const id = resentGroupOf(topic);
-  const producer: Producer = client.producer({ transactionalId: id });
+  const producer: Producer = client.producer({ transactionalId: id, compression: COMPRESSION });
   try {
     await abortable(
       producer.transaction(() => undefined, { signal: AbortSignal.timeout(BEGIN_MS_MAX) }),

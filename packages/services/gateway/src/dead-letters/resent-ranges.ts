@@ -1,6 +1,7 @@
 import type { Call } from '@moldau/admin-plans';
 import { type Client, MoldauError, type OffsetAndMetadata, type PartitionName } from '@moldau/client';
 import { Coordinator, fetchCommitted, partsOf } from '@moldau/client/parts';
+import { resentGroupOf, type SettledTally } from '@moldau/records';
 import { z } from 'zod';
 import {
   epochBefore,
@@ -17,6 +18,7 @@ import {
 const FILTER = z.object({ group: z.string().optional(), search: z.string().optional(), filter: z.string().optional() });
 const EPOCH = z.int().min(0).max(LEADER_EPOCH_MAX);
 const EARLIER = z.array(z.object({ offset: z.int().min(0), leaderEpoch: EPOCH }));
+const TALLY = z.object({ start: z.int(), end: z.int(), epoch: z.int(), counts: z.record(z.string(), z.int()) });
 const RANGES = z.array(
   z.object({
     start: z.number(),
@@ -25,6 +27,7 @@ const RANGES = z.array(
     earlier: EARLIER.optional(),
     of: FILTER,
     isDiscarded: z.literal(true).optional(),
+    tally: TALLY.optional(),
   }),
 );
 
@@ -45,6 +48,12 @@ export interface ResentRange {
   readonly of: LetterFilter;
   /** They were discarded instead, also those without their record. Earlier versions take them for sent back. */
   readonly isDiscarded?: true | undefined;
+  /** Of all ranges of the partition; only the first has it. Earlier versions drop it. */
+  readonly tally?: SettledTally | undefined;
+}
+
+export function withTally(ranges: readonly ResentRange[], tally: SettledTally | undefined): ResentRange[] {
+  return ranges.map((range, at) => ({ ...range, tally: at === 0 ? tally : undefined }));
 }
 
 /** Returns the ranges with one more, and without those that it or retention makes needless. */
@@ -79,7 +88,7 @@ export function withRange(ranges: readonly ResentRange[], added: ResentRange, lo
     of: added.of,
     ...(added.isDiscarded && { isDiscarded: added.isDiscarded }),
   };
-  return [...others.filter((range) => range.end > logStart && !isCovered(range)), merged];
+  return withTally([...others.filter((range) => range.end > logStart && !isCovered(range)), merged], ranges[0]?.tally);
 }
 
 /** Returns the ends of the known epochs before this one; undefined if there are none, which takes no room. */
@@ -184,9 +193,4 @@ function parseRanges(topic: string, metadata: string): readonly ResentRange[] {
 
 function forgetHint(topic: string): string {
   return `npx moldau group delete ${resentGroupOf(topic)} forgets what was sent back`;
-}
-
-/** The group that has the ranges. It is also the transactional id of the senders. */
-export function resentGroupOf(topic: string): string {
-  return `moldau-resent-${topic}`;
 }

@@ -1,74 +1,123 @@
 import type { Call } from '@moldau/admin-plans';
 import type { AbortSignalLike } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { partsOf, storedQueues } from '@moldau/client/parts';
-import { deadLetterFacts } from '@moldau/records';
+import { partsOf, queueRecords } from '@moldau/client/parts';
+import { deadLetterFacts, type SettledTally, tallyKey } from '@moldau/records';
 import type { FilterBudget } from '../scan/filter/message-filter.ts';
 import { Letters, type Place } from './letters.ts';
-import { readRanges } from './resent-ranges.ts';
+import type { LetterSender } from './resend.ts';
+import { type ResentRange, readRanges, withTally, writeRanges } from './resent-ranges.ts';
 
 // A letter is settled when it was sent back or discarded. Brokers count each letter of a queue as a failed job until it
-// is deleted, and a log deletes only from its start.
+// is deleted, or is in a `SettledTally`.
 
 interface KeptRecord {
   readonly partition: number;
   readonly offset: bigint;
 }
 
-/** Errors of a cluster that has no declarations, or does not show them to this caller. */
-const UNTOLD = ['UNSUPPORTED_VERSION', 'TOPIC_AUTHORIZATION_FAILED', 'UNKNOWN_TOPIC_OR_PARTITION'];
+/** What the declarations on the topics of some letters say. */
+interface LetterQueues {
+  /** Whether a queue keeps its failed jobs in the dead-letter topic, which then has no retention. */
+  keepsFailed: boolean;
+  /** The topics whose declarations the caller may not read. */
+  readonly hidden: string[];
+  readonly deleted: Record<'topic' | 'group', string>[];
+}
 
-/** Whether a queue of these topics keeps its failed jobs in the dead-letter topic, which then has no retention. */
-export async function keepsFailedJobs(
+/** Asks for each topic alone, so that one that is denied hides no other. @throws MoldauError */
+export async function queuesOfLetters(
   client: Client,
   letterTopic: string,
-  jobTopics: readonly string[],
+  jobTopics: Iterable<string>,
   call: Call,
-): Promise<boolean> {
-  try {
-    const queues = await storedQueues(partsOf(client), jobTopics, call);
-    return queues.some(({ record }) => record.keepsFailed && record.rules?.deadLetterTopic === letterTopic);
-  } catch (error) {
-    // The letters then stay, and the problem `jobs-failed` goes on.
-    if (error instanceof MoldauError && UNTOLD.includes(error.code)) return false;
-    throw error;
+): Promise<LetterQueues> {
+  const found: LetterQueues = { keepsFailed: false, hidden: [], deleted: [] };
+  for (const topic of jobTopics) {
+    try {
+      for (const { record } of await queueRecords(partsOf(client), [topic], call)) {
+        if (record.isDeleted) found.deleted.push({ topic, group: record.name });
+        else found.keepsFailed ||= record.keepsFailed && record.rules?.deadLetterTopic === letterTopic;
+      }
+    } catch (error) {
+      const code = error instanceof MoldauError ? error.code : undefined;
+      if (code === 'UNSUPPORTED_VERSION') break;
+      if (code !== 'TOPIC_AUTHORIZATION_FAILED') throw error;
+      found.hidden.push(topic);
+    }
   }
+  return found;
+}
+
+interface Clearing {
+  readonly topic: string;
+  readonly places: readonly Place[];
+  /** False if the letters are only counted. */
+  readonly deletes: boolean;
+  readonly signal: AbortSignalLike;
+  readonly budget?: FilterBudget;
 }
 
 /**
- * Deletes the settled letters at the start of each partition. Returns the first offset that stays, for each partition in
- * which settled letters may lie behind it.
+ * Deletes the settled letters at the start of each partition, and stores the tally of the others. Returns the records
+ * that keep settled letters from being deleted.
  *
  * @throws MoldauError
  */
-export async function deleteSettled(
+export async function clearSettled(
   client: Client,
-  {
-    topic,
-    places,
-    ...limits
-  }: {
-    readonly topic: string;
-    readonly places: readonly Place[];
-    readonly signal: AbortSignalLike;
-    readonly budget?: FilterBudget;
-  },
+  sender: LetterSender,
+  { topic, places, deletes, ...limits }: Clearing,
   call: Call,
 ): Promise<KeptRecord[]> {
   const resent = await readRanges(client, topic, places, call);
+  const unsettledIn = (parts: readonly Place[]) =>
+    new Letters(client, { ...limits, places: parts, resent, filter: {} });
   const blocked: KeptRecord[] = [];
+  let failure: MoldauError | undefined;
   for (const place of places) {
     const { partition, first } = place;
     const ranges = resent.get(partition) ?? [];
     if (!ranges.some(({ end }) => end > first)) continue;
-    const offset = await settledEnd(
-      new Letters(client, { ...limits, places: [{ ...place, start: first }], resent, filter: {} }),
-      first,
-    );
-    if (offset > first) await deleteBefore(client, { topic, partition, offset }, call);
-    if (ranges.some(({ end }) => end > offset + 1n)) blocked.push({ partition, offset });
+    const offset = deletes ? await settledEnd(unsettledIn([{ ...place, start: first }]), first) : first;
+    if (offset > first) failure ??= await deleteBefore(client, { topic, partition, offset }, call);
+    const start = failure === undefined ? offset : first;
+    const tally = await tallyOf(unsettledIn(coveredParts({ ...place, start }, ranges)), Number(start));
+    if ((tally ?? ranges[0]?.tally) !== undefined)
+      await writeRanges((offsets) => sender.step([], offsets), place, withTally(ranges, tally));
+    if (deletes && tally !== undefined) blocked.push({ partition, offset });
   }
+  if (failure !== undefined) throw failure;
   return blocked;
+}
+
+/** Returns the parts of a place that lie in a range, in order and without overlaps. */
+function coveredParts(place: Place, ranges: readonly ResentRange[]): Place[] {
+  let reached = Number(place.start);
+  return ranges
+    .toSorted((left, right) => left.start - right.start)
+    .map((range) => {
+      const start = Math.max(range.start, reached);
+      reached = Math.max(start, Math.min(range.end, Number(place.end)));
+      return { ...place, start: BigInt(start), end: BigInt(reached) };
+    });
+}
+
+/** Counts the letters that a reading leaves out; undefined if there are none. */
+async function tallyOf(unsettled: Letters, start: number): Promise<SettledTally | undefined> {
+  const counts: Record<string, number> = {};
+  let last: Pick<SettledTally, 'end' | 'epoch'> | undefined;
+  for await (const { letters, messages, end, leaderEpoch } of unsettled.read()) {
+    const kept = new Set(letters.map(({ message }) => message));
+    for (const { headers } of messages.filter((message) => !kept.has(message))) {
+      const facts = deadLetterFacts(headers);
+      if (facts.topic === undefined) continue;
+      const key = tallyKey(facts);
+      counts[key] = (counts[key] ?? 0) + 1;
+      last = { end: Number(end), epoch: leaderEpoch };
+    }
+  }
+  return last && { start, ...last, counts };
 }
 
 /** Returns the offset of the first record that is not a settled letter, or else the end of what was read. */
@@ -84,16 +133,18 @@ async function settledEnd(unsettled: Letters, first: bigint): Promise<bigint> {
   return reached;
 }
 
+/** Returns the error if the letters stay. */
 async function deleteBefore(
   client: Client,
   { offset, ...name }: Pick<Place, 'topic' | 'partition'> & { readonly offset: bigint },
   call: Call,
-): Promise<void> {
+): Promise<MoldauError | undefined> {
   try {
     await client.admin().deleteRecords([{ ...name, before: offset }], { ...call, waitForBucket: false });
+    return undefined;
   } catch (cause) {
     if (!(cause instanceof MoldauError)) throw cause;
-    const message = `the letters that were sent back or discarded still count as failed jobs, because they cannot be deleted (${cause.message}): repeat the command with the right Delete on ${name.topic}`;
-    throw new MoldauError(cause.code, message, { cause });
+    const message = `the letters that were sent back or discarded no longer count as failed jobs, but cannot be deleted (${cause.message}): repeat the command with the right Delete on ${name.topic}`;
+    return new MoldauError(cause.code, message, { cause });
   }
 }

@@ -53,9 +53,18 @@ export async function storedQueues(
   topics: readonly string[],
   options: AdminOptions,
 ): Promise<StoredQueue[]> {
+  return (await queueRecords(source, topics, options)).filter(({ record }) => !record.isDeleted);
+}
+
+/** Like {@link storedQueues}, with the deleted ones. @throws MoldauError */
+export async function queueRecords(
+  source: ClientParts,
+  topics: readonly string[],
+  options: AdminOptions,
+): Promise<StoredQueue[]> {
   const asked = askAnyBroker(source, QueueApiService.describeDeclarations, { topics }, options, QUICK_ATTEMPT_MS);
   const { declarations } = await asked.catch(explainOldCluster);
-  return declarations.flatMap(({ topic, record }) => (record?.isDeleted === false ? { topic, record } : []));
+  return declarations.flatMap(({ topic, record }) => (record === undefined ? [] : { topic, record }));
 }
 
 function rulesOf({ name, topic, from, orderBy, rateLimit, ...same }: QueueDeclaration): QueueRules {

@@ -7,7 +7,7 @@ import { cutError, JOB_ID } from '@moldau/records';
 import { hasRecord, jobIdOfLetter, type Letter, Letters, type Place } from '../../dead-letters/letters.ts';
 import { openSender, resend } from '../../dead-letters/resend.ts';
 import { readRanges, resentEnd } from '../../dead-letters/resent-ranges.ts';
-import { deleteSettled, keepsFailedJobs } from '../../dead-letters/settled-letters.ts';
+import { clearSettled, queuesOfLetters } from '../../dead-letters/settled-letters.ts';
 import type { RecordDecoder } from '../../decode/record-decoder.ts';
 import { PREVIEW } from '../../decode/shapes.ts';
 import { type AdminScope, requireFound } from '../admin-route.ts';
@@ -108,8 +108,9 @@ export async function resendLetters(
     });
     const letters = new Letters(client, { ...log, places, filter: { group }, signal });
     for await (const count of resend(letters, sender, { partitionCounts, declared })) result.sent_count += count;
-    if (await keepsFailedJobs(client, topic, queue.declaredTopics, call))
-      await deleteSettled(client, { topic, places: log.places, budget: log.budget, signal }, call);
+    const { keepsFailed: deletes, hidden } = await queuesOfLetters(client, topic, queue.declaredTopics, call);
+    if (deletes || hidden.length > 0)
+      await clearSettled(client, sender, { topic, places: log.places, deletes, budget: log.budget, signal }, call);
   };
   const failure = await unlessRejected(call, inTime(RESEND_MS_MAX, send)).finally(() => busy.delete(topic));
   if (!(failure instanceof MoldauError)) return { ...result, error: null };

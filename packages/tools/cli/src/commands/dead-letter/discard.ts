@@ -2,7 +2,7 @@ import { counted } from '@moldau/base';
 import { discard, Letters, openSender, readRanges } from '@moldau/gateway';
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { deleteLetters, findLetters, type LetterOptions } from './letters.ts';
+import { clearLetters, findLetters, type LetterOptions } from './letters.ts';
 import { printLetters } from './list.ts';
 
 /** Shows the letters, asks, and deletes them. Letters that arrive meanwhile stay. */
@@ -16,12 +16,15 @@ export async function discardLetters(context: Context, topic: string, options: L
   const what = `this deletes ${counted(count, 'letter')} of ${topic}, and those that were sent back or discarded before. This cannot be undone`;
   if (!(await context.mayChange(what))) return EXIT.done;
   const client = await context.client();
+  // This deletes nothing. It keeps a caller without the right from marking letters, which the next run would delete.
+  const starts = found.selection.places.map(({ partition, first }) => ({ topic, partition, before: first }));
+  await client.admin().deleteRecords(starts, { ...context.call, waitForBucket: false });
   await using sender = await openSender(client, topic, context.call.signal);
   // Somebody else may have sent some back since the list.
   const resent = await readRanges(client, topic, found.selection.places, context.call);
   let discarded = 0;
   for await (const step of discard(new Letters(client, { ...found.selection, resent }), sender)) discarded += step;
   context.note(`discarded ${counted(discarded, 'letter')}`);
-  await deleteLetters(context, topic, found);
+  await clearLetters(context, sender, found, { topic, deletes: true });
   return EXIT.done;
 }

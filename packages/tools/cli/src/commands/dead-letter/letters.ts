@@ -1,5 +1,12 @@
 import { counted } from '@moldau/base';
-import { deleteSettled, FilterFailure, type LetterFilter, Letters, readRanges } from '@moldau/gateway';
+import {
+  clearSettled,
+  FilterFailure,
+  type LetterFilter,
+  type LetterSender,
+  Letters,
+  readRanges,
+} from '@moldau/gateway';
 import { explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
@@ -36,19 +43,17 @@ export async function findLetters(context: Context, topic: string, options: Lett
   }
 }
 
-/** Deletes the letters that were sent back or discarded, and tells the user of those that must stay. */
-export async function deleteLetters(
+/** Ends the count of the letters that were sent back or discarded, and tells the user of those that cannot be deleted. */
+export async function clearLetters(
   context: Context,
-  topic: string,
+  sender: LetterSender,
   { selection: { places, signal } }: Letters,
+  of: { readonly topic: string; readonly deletes: boolean },
 ): Promise<void> {
-  for (const { partition, offset } of await deleteSettled(
-    await context.client(),
-    { topic, places, signal },
-    context.call,
-  ))
+  const kept = await clearSettled(await context.client(), sender, { ...of, places, signal }, context.call);
+  for (const { partition, offset } of kept)
     context.note(
-      `the record at offset ${offset} of partition ${partition} is neither sent back nor discarded: until it is, all later letters stay in ${topic}, and count as failed jobs`,
+      `the record at offset ${offset} of partition ${partition} is neither sent back nor discarded: until it is, no later letter is deleted from ${of.topic}`,
     );
 }
 

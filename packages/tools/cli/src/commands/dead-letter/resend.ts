@@ -5,10 +5,10 @@ import {
   findReaders,
   Gaps,
   hasRecord,
-  keepsFailedJobs,
   Letters,
   type OtherReaders,
   openSender,
+  queuesOfLetters,
   readRanges,
   resend,
 } from '@moldau/gateway';
@@ -16,7 +16,7 @@ import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
-import { deleteLetters, findLetters, type LetterOptions, noteSkipped, shownError } from './letters.ts';
+import { clearLetters, findLetters, type LetterOptions, noteSkipped, shownError } from './letters.ts';
 import { rejectQueueName } from './queue-name.ts';
 
 export interface ResendOptions extends LetterOptions {
@@ -56,6 +56,15 @@ export async function resendLetters(context: Context, topic: string, options: Re
   const found = await findLetters(context, topic, options);
   const { piles, emptyCount, declared } = await preview(context, found, options);
   if (found.origins.size === 0) await rejectQueueName(context, topic);
+  const client = await context.client();
+  const { keepsFailed: deletes, hidden, deleted } = await queuesOfLetters(client, topic, found.origins, context.call);
+  // A client of 0.2 can list a deleted queue again.
+  const gone = deleted.filter((queue) => declared.get(queue.topic)?.includes(queue.group) === false);
+  const orphan = piles.find((pile) => gone.some((queue) => queue.topic === pile.topic && queue.group === pile.group));
+  if (orphan !== undefined && options.to === undefined)
+    throw usageError(
+      `queue ${orphan.group} was deleted, so its jobs would run in other queues or in none: declare it again, discard its letters, or choose with --group or --to`,
+    );
   if (piles.length === 0) await context.show({ kind: KIND, items: [], columns: PILE });
   else await showWithReaders(context, piles);
   noteSkipped(context, found);
@@ -66,12 +75,17 @@ export async function resendLetters(context: Context, topic: string, options: Re
   }
   const code = emptyCount > 0 ? EXIT.someFailed : EXIT.done;
   const total = piles.reduce((sum, { letters }) => sum + letters, 0);
-  const client = await context.client();
-  const deletes = await keepsFailedJobs(client, topic, [...found.origins], context.call);
+  const clears = deletes || hidden.length > 0;
+  if (!deletes && clears)
+    context.note(
+      `the letters stay in ${topic}: deleting those of a queue needs DescribeConfigs on ${hidden.join(', ')}`,
+    );
   if (total === 0) {
     context.note('there are no letters to send back');
     // An earlier run may have ended before it deleted its letters.
-    if (deletes && context.options.dryRun !== true) await deleteLetters(context, topic, found);
+    if (!clears || context.options.dryRun === true) return code;
+    await using cleaner = await openSender(client, topic, context.call.signal);
+    await clearLetters(context, cleaner, found, { topic, deletes });
     return code;
   }
   const targets = [...new Set(piles.map((pile) => pile.topic))];
@@ -94,7 +108,7 @@ export async function resendLetters(context: Context, topic: string, options: Re
     advance({ count: sent, share: Math.min(sent / total, 1) });
   }
   context.note(`sent ${counted(sent, 'letter')} back`);
-  if (deletes) await deleteLetters(context, topic, found);
+  if (clears) await clearLetters(context, sender, found, { topic, deletes });
   return code;
 }
 
