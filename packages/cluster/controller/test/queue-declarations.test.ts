@@ -204,6 +204,11 @@ test('queue declaration: a topic that is made anew keeps failed jobs, also if it
   expect(scene.declare(RULES).declare(RULES, { mode: 'create', isTopicNew: true }).queue?.keepsFailed).toBe(true);
 });
 
+test('queue declaration: a new queue does not inherit the limits of a deleted one', () => {
+  const { group, queue } = new Scene().declare(RULES).delete().declare({});
+  expect([group.rateLimit, queue?.maxBytes]).toEqual([0, 2 ** 30]);
+});
+
 test('queue declaration: after a deletion any client begins at its offsets', () => {
   const scene = new Scene().declare(RULES).delete();
   expect(scene.queue).toBeUndefined();

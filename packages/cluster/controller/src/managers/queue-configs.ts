@@ -17,7 +17,7 @@ import { ConfigChange, type QueueRecord, QueueRules } from '@moldau/proto';
 /** The configs of a queue's topic or group that only a request which names them changes. */
 const OF_QUEUES = /^(queue|share|errors\.deadletterqueue)\./;
 /** The configs that a client of 0.2 writes at each start. It goes on without them only if it is not authorized. */
-const LIMITS = /^(queue|share\.rate)\./;
+export const LIMITS: RegExp = /^(queue|share\.rate)\./;
 
 /** A queue with a stored declaration. */
 interface StoredQueue {

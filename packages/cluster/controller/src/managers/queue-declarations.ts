@@ -29,7 +29,7 @@ import {
 } from '@moldau/proto';
 import { configRecords, withRecords } from './configs.ts';
 import type { Decision } from './decision.ts';
-import { declaredElsewhere, isSameConfig, missingConfigs, requiredConfigs } from './queue-configs.ts';
+import { declaredElsewhere, isSameConfig, LIMITS, missingConfigs, requiredConfigs } from './queue-configs.ts';
 import { GROUP_ID_LENGTH_MAX, queueProblem } from './queues.ts';
 
 /** How many earlier versions of a program are recognized. */
@@ -152,23 +152,20 @@ function recordsOf(image: ClusterImage, record: QueueRecord): MetadataRecord[] {
 /** Returns the changes that list or unlist the queue, remove the configs of the rules that it has lost, and set the others. */
 function configChanges(image: ClusterImage, topic: string, record: QueueRecord): ConfigChange[] {
   const { queueGroups } = topicConfig(image, topic);
-  if (record.isDeleted)
-    return [
-      listing(
-        topic,
-        queueGroups.filter((each) => each !== record.name),
-      ),
-    ];
   const after = withRecords(image, [queueRecord(record)]);
   const required = queueRecordsOf(after, topic).flatMap((each) => requiredConfigs(after, { topic, record: each }));
   const before = queueRecordsOf(image, topic).find(({ name }) => name === record.name);
   // A former dead-letter topic keeps its configs, and with them its failed jobs.
   const lost = (before ? requiredConfigs(image, { topic, record: before }) : [])
     .filter((each) => !each.isMinimum && isOwn(each, topic))
-    .filter((each) => !required.some((other) => isSameConfig(each, other)));
+    .filter((each) => !required.some((other) => isSameConfig(each, other)))
+    .map((each) => ({ ...each, value: undefined }));
+  // The next queue of this name must not inherit the limits. A worker that is left running still needs the other configs.
+  const others = queueGroups.filter((each) => each !== record.name);
+  if (record.isDeleted) return [listing(topic, others), ...lost.filter(({ name }) => LIMITS.test(name))];
   return [
     ...(queueGroups.includes(record.name) ? [] : [listing(topic, [...queueGroups, record.name])]),
-    ...lost.map((each) => ({ ...each, value: undefined })),
+    ...lost,
     ...missingConfigs(after, { topic, record }),
   ];
 }
