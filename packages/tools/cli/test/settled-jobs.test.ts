@@ -90,6 +90,18 @@ test.each(['delete', 'describe-configs'] as const)(
   },
 );
 
+test('settled jobs: one that is resent over the Kafka protocol does not count', async () => {
+  const declared = defineQueue('invoices', { value, retries: 0 });
+  await client.queue(declared).send('job');
+  await failAll(declared, 1);
+  await runCommand(
+    ['-b', `kafka://${cluster.kafka[0]}`, 'dead-letter', 'resend', 'dlq.invoices', '-y'],
+    {},
+    createClient,
+  );
+  await expect.poll(() => failedIn('invoices'), WAIT).toBe(0);
+});
+
 test('settled jobs: cancelling a resent job frees its id', async () => {
   const declared = defineQueue('bookings', { value, retries: 0 });
   const queue = client.queue(declared);

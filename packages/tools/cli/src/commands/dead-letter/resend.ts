@@ -75,8 +75,9 @@ export async function resendLetters(context: Context, topic: string, options: Re
   }
   const code = emptyCount > 0 ? EXIT.someFailed : EXIT.done;
   const total = piles.reduce((sum, { letters }) => sum + letters, 0);
-  const clears = deletes || hidden.length > 0;
-  if (!deletes && clears)
+  // The Kafka protocol shows that a queue is declared, but not whether it counts its failed jobs.
+  const clears = deletes || hidden.length > 0 || piles.some((pile) => declared.get(pile.topic)?.includes(pile.group));
+  if (!deletes && hidden.length > 0)
     context.note(
       `the letters stay in ${topic}: deleting those of a queue needs DescribeConfigs on ${hidden.join(', ')}`,
     );
