@@ -6,8 +6,9 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { defineQueue, defineTopic, type Outbox, string } from '@moldau/client';
-import { RetriableError } from '@moldau/connect';
+import { RetriableError, startWorker } from '@moldau/connect';
 import { freePort } from '@moldau/harness';
+import { startCluster } from '@moldau/testing';
 import pg from 'pg';
 import { expect, test } from 'vitest';
 import { postgresError } from '../../packages/services/connectors/src/sql/drivers/postgres.ts';
@@ -17,6 +18,7 @@ import { TestCluster } from '../support/test-cluster.ts';
 import { sized } from '../support/tier.ts';
 import { until } from '../support/until.ts';
 import { untilReleased } from './change-capture/fixture.ts';
+import { recordingLogger } from './services.ts';
 import { WorkerProcess } from './worker-process.ts';
 
 const BROKERS = ['1', '2', '3'];
@@ -33,6 +35,58 @@ const entries = defineTopic('entries', {
 const audit = defineQueue('audit', { topic: entries, orderBy: 'key' });
 
 export function outboxFaultCases(server: () => DatabaseServer): void {
+  test('PostgresOutboxSource: a partition without a leader or enough replicas holds up only its rows', async () => {
+    const postgres = server();
+    await using cleanup = new AsyncDisposableStack();
+    const cluster = cleanup.adopt(await startCluster({ brokers: 3 }), (each) => each.close());
+    const worker = await startWorker({
+      client: { bootstrap: cluster.bootstrap, logger: recordingLogger() },
+      plugins: [new URL('../../packages/services/connectors/src/index.ts', import.meta.url)],
+      listen: '127.0.0.1:0',
+    });
+    cleanup.defer(() => worker.close());
+    const command = (...argv: string[]) =>
+      moldau([...argv, '--timeout', '60s'], { env: { MOLDAU_CONNECT_URL: worker.url, DATABASE_URL: postgres.url } });
+    const client = cluster.client();
+    await client.admin().createTopics([
+      { name: 'lone', partitions: 3, replicationFactor: 1 },
+      { name: 'strict', partitions: 1, replicationFactor: 3, configs: { 'min.insync.replicas': '3' } },
+      { name: 'well', partitions: 1, replicationFactor: 3 },
+    ]);
+    expect(await command('outbox', 'create')).toMatchObject({ code: 0 });
+    cleanup.defer(async () => {
+      await postgres.sql('DELETE FROM moldau_outbox');
+      await command('outbox', 'delete', '--yes');
+    });
+    const insert = (rows: string) => `INSERT INTO moldau_outbox (topic, partition, value) VALUES ${rows}`;
+    const waiting = () => postgres.sql("SELECT encode(value, 'escape') FROM moldau_outbox ORDER BY position");
+    const untilWaiting = (...values: string[]) =>
+      expect.poll(waiting, { timeout: 45_000, interval: 250 }).toEqual(values.map((value) => [value]));
+    await postgres.sql(insert("('lone', 0, 'a'), ('strict', 0, 'b'), ('well', 0, 'c')"));
+    await untilWaiting();
+
+    const [lone] = await client.admin().describeTopics(['lone']);
+    const broker = Number(lone?.partitions[0]?.leaderId);
+    await cluster.stop(broker);
+    await postgres.sql(`${insert("('lone', 0, 'job'), ('strict', 0, 'event'), ('well', 0, 'd')")};
+      UPDATE moldau_outbox SET headers = '[["__job.id", "MQ=="]]' WHERE value = 'job'`);
+    await untilWaiting('job', 'event');
+    await postgres.sql(insert("('lone', 0, 'later'), ('lone', 1, 'e'), ('lone', NULL, 'f')"));
+    await untilWaiting('job', 'event', 'later');
+    const status = async () => (await command('connect', 'status', '-o', 'json')).out;
+    await until('the status has the cause', async () => (await status()).includes('has no leader'));
+
+    await cluster.start(broker);
+    await untilWaiting();
+    await using consumer = client.consumer({
+      assignments: ['lone', 'strict'].map((topic) => ({ topic, from: 'earliest' as const })),
+      value: string(),
+      until: 'end',
+    });
+    const values = await Array.fromAsync(consumer, ({ value }) => String(value));
+    expect(values.sort().join(' ')).toBe('a b e event f job later');
+  });
+
   test('PostgresOutboxSource: lost server, broker, worker and slot leave each committed event once and in order', {
     timeout: TEST_MS_MAX,
   }, async ({ annotate }) => {

@@ -1,19 +1,20 @@
-import { defineQueue, string } from '@moldau/client';
+import { defineQueue, defineTopic, string } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
+import { moldau } from '../support/command.ts';
 import type { DatabaseServer } from '../support/databases.ts';
 import { NIGHTLY } from '../support/tier.ts';
 import { until } from '../support/until.ts';
 import { READ_MS } from './change-capture/fixture.ts';
 import { outboxFixture, textsOf } from './outbox-fixture.ts';
-import { client, firstRecords, workerUrl } from './shared-worker.ts';
+import { bootstrap, client, firstRecords, workerUrl } from './shared-worker.ts';
 
 const INSERT = 'INSERT INTO moldau_outbox (topic, key, value)';
 const WAITING = "SELECT string_agg(left(encode(value, 'escape'), 8), ' ' ORDER BY position) FROM moldau_outbox";
 
 export function outboxRefusalCases(server: () => DatabaseServer): void {
   describe('outbox with refused rows', () => {
-    const { outbox, cell, untilEmpty, command, create, transact } = outboxFixture(server);
-    const untilWaiting = (values: string) => expect.poll(() => cell(WAITING), { timeout: READ_MS }).toBe(values);
+    const { outbox, cell, untilEmpty, command, create, migrate, transact } = outboxFixture(server);
+    const untilWaiting = (values: string | null) => expect.poll(() => cell(WAITING), { timeout: READ_MS }).toBe(values);
     const reported = (text: string) =>
       expect
         .poll(async () => (await command('connect', 'status', '-o', 'json')).out, { timeout: READ_MS })
@@ -71,6 +72,50 @@ export function outboxRefusalCases(server: () => DatabaseServer): void {
       const jobs: string[] = [];
       await using _worker = client.worker(archive, {}, ({ value }) => jobs.push(value));
       await until('the jobs have run', () => jobs.includes('named') && jobs.includes('plain'));
+    });
+
+    test('a full queue holds up no job of its neighbour, unless an event for both lies between', async () => {
+      const topic = defineTopic('outbox-shared', { value: string(), partitions: 1 });
+      const full = defineQueue('outbox-full', { topic, maxBytes: 1000 });
+      const neighbour = defineQueue('outbox-neighbour', { topic });
+      await Promise.all([create(), client.ensureQueue(neighbour)]);
+      await expect
+        .poll(() => client.queue(full).send('x'.repeat(2000)).catch(String), { timeout: READ_MS })
+        .toContain('queue is full');
+      await transact(async (tx) => {
+        await outbox.sendJob(tx, full, 'refused', { key: 'a' });
+        await outbox.sendJob(tx, neighbour, 'passes', { key: 'a' });
+        await outbox.send(tx, topic, { key: 'a', value: 'both' });
+        await outbox.sendJob(tx, neighbour, 'follows', { key: 'a' });
+      });
+      await untilWaiting('refused both follows');
+    });
+
+    test('a job without an id waits in the table if its queue was deleted meanwhile', async () => {
+      const topic = defineTopic('outbox-retired', { value: string(), partitions: 1 });
+      const retired = defineQueue(topic.name, { topic });
+      await Promise.all([migrate(), client.ensureTopic(topic)]);
+      await transact((tx) => outbox.sendJob(tx, retired, 'job'));
+      await client.ensureQueue(retired);
+      expect(await moldau(['-b', bootstrap, 'queue', 'delete', retired.name, '--yes'])).toMatchObject({ code: 0 });
+      await create();
+      await reported('its queue was deleted');
+      await untilWaiting('job');
+    });
+
+    test('rows without a key keep their order in the partition that they name', async () => {
+      await Promise.all([create(), createTopic('journal')]);
+      await server().sql(`INSERT INTO moldau_outbox (topic, partition, value, headers)
+        VALUES ('journal', 0, 'first', '[1]'), ('journal', 0, 'second', '[]'), ('journal', NULL, 'free', '[]')`);
+      await untilWaiting('first second');
+    });
+
+    test('the largest row that a client of 0.2.0 accepts is published', async () => {
+      await Promise.all([create(), createTopic('tight', { 'max.message.bytes': '2000' })]);
+      // That client counts 61 bytes for the batch, and 48 for the record.
+      await server().sql(`${INSERT} VALUES ('tight', NULL, repeat('a', 2000 - 61 - 48)::bytea)`);
+      await untilWaiting(null);
+      expect(await firstRecords('tight', 1)).toMatchObject([{ headers: [] }]);
     });
 
     test('a deleted topic, a missing partition and many refused rows hold up no others', NIGHTLY, async () => {

@@ -33,6 +33,9 @@ afterAll(async () => {
 /** The REST API of the worker. */
 export const workerUrl: string = worker.url;
 
+/** The brokers of the worker, as the command line takes them. */
+export const bootstrap: string = cluster.bootstrap.join();
+
 /** A client of the cluster of the worker. */
 export const client: Client = cluster.client();
 

@@ -5,9 +5,9 @@ import { string } from '@moldau/client';
 import type { RawConfig } from '@moldau/connect';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
-import { CommandProcess } from '../support/command.ts';
+import { CommandProcess, moldau } from '../support/command.ts';
 import { type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
-import { commandIn, folderOf, installOld, LEVEL_9_COMMIT } from '../support/old-version.ts';
+import { commandIn, folderOf, installOld, LEVEL_9_COMMIT, LEVEL_17_COMMIT } from '../support/old-version.ts';
 import { BY_BOTH, range } from './sql-cases.ts';
 
 const OLD = { file: commandIn(folderOf(LEVEL_9_COMMIT)) };
@@ -43,6 +43,51 @@ export function upgradeCases(server: () => DatabaseServer): void {
     if (missing !== undefined) return skip(`commit ${LEVEL_9_COMMIT} cannot be installed: ${missing}`);
     await moveAndReturn(server());
   });
+
+  test('upgrade: an outbox of 0.2.0 gets past its bad row, can go back, and is deleted', async ({ skip }) => {
+    const { missing } = await installOld(LEVEL_17_COMMIT);
+    if (missing !== undefined) return skip(`commit ${LEVEL_17_COMMIT} cannot be installed: ${missing}`);
+    await moveOutbox(server());
+  });
+}
+
+async function moveOutbox(server: DatabaseServer): Promise<void> {
+  await using cleanup = new AsyncDisposableStack();
+  const old = { file: commandIn(folderOf(LEVEL_17_COMMIT)) };
+  const cluster = cleanup.adopt(await startCluster(), (each) => each.close());
+  const client = cluster.client();
+  await client.admin().createTopics([{ name: 'events', partitions: 1 }]);
+  const run = (argv: string[], version = {}) => cleanup.adopt(new CommandProcess(argv, version), (each) => each.kill());
+  let worker: CommandProcess | undefined;
+  /** Replaces the worker, and returns the options of the outbox commands. */
+  const start = async (version = {}): Promise<string[]> => {
+    await worker?.kill();
+    const options = ['--listen', '127.0.0.1:0', '--session-timeout', '6s'];
+    worker = run(['-b', cluster.bootstrap.join(), 'connect', 'worker', ...options], version);
+    await worker.untilSaid(/^http:\S+\s/m);
+    return ['--database', server.url, '--url', String(/^http:\S+/m.exec(worker.out)), '--timeout', '60s'];
+  };
+  const insert = (key: string, value: string, headers = '[]') =>
+    `INSERT INTO moldau_outbox (topic, key, value, headers) VALUES ('events', '${key}', '${value}', '${headers}')`;
+  const untilWaiting = (count: number) =>
+    expect.poll(() => server.sql('SELECT count(*) FROM moldau_outbox'), PATIENTLY).toEqual([[`${count}`]]);
+
+  await run(['outbox', 'create', ...(await start(old))], old).untilSaid(/^connector /m);
+  await server.sql(insert('a', 'a1'));
+  await untilWaiting(0);
+  await server.sql(insert('a', 'a2', '[1]'), insert('a', 'a3'), insert('b', 'b1'));
+  await start();
+  await untilWaiting(2);
+  await worker?.kill();
+  await server.sql("UPDATE moldau_outbox SET headers = '[]'");
+  await start(old);
+  await untilWaiting(0);
+  const options = await start();
+  expect((await moldau(['outbox', 'create', ...options])).out.match(/none/g)).toHaveLength(4);
+  expect((await moldau(['outbox', 'delete', '--yes', ...options])).out.match(/delete/g)).toHaveLength(4);
+  const assignments = [{ topic: 'events', from: 'earliest' as const }];
+  await using consumer = client.consumer({ assignments, value: string(), until: 'end' });
+  expect(await Array.fromAsync(consumer, ({ value }) => value)).toEqual(['a1', 'b1', 'a2', 'a3']);
 }
 
 async function moveAndReturn(server: DatabaseServer): Promise<void> {

@@ -1,4 +1,5 @@
 // Refusals in any order, which real brokers do not give on demand. The tests with them are in test-e2e/connectors.
+import { hash } from 'node:crypto';
 import { MoldauError } from '@moldau/client';
 import { outboxTable } from '@moldau/client/parts';
 import fc from 'fast-check';
@@ -8,11 +9,9 @@ import { HeldRows } from '../src/outbox/held-rows.ts';
 import type { OutboxEvent } from '../src/outbox/outbox-event.ts';
 import { Publisher } from '../src/outbox/publisher.ts';
 
-const FULL = new MoldauError('QUEUE_FULL', 'queue is full');
-
-function eventOf(id: number, { topic = 't', key = id, hasJobId = false } = {}): OutboxEvent {
+function eventOf(id: number, { topic = 't', key = id, hasJobId = false, queue = '' } = {}): OutboxEvent {
   const facts = { id: `${id}`, position: `${id}`, topic, lane: `${topic} ${key}`, sizeBytes: 1 };
-  return { ...facts, hasJobId, queue: '', defect: undefined, value: null };
+  return { ...facts, hasJobId, queue, defect: undefined, value: null };
 }
 
 /** A table, and a cluster that refuses what `refuses` says. */
@@ -40,7 +39,8 @@ class World {
 
   insert(events: readonly OutboxEvent[]): Promise<void> {
     for (const event of events) this.table.set(event.id, event);
-    return this.#send(this.held.admit(events));
+    const admitted = this.held.admit(events);
+    return this.#send(admitted, this.held.sendable(admitted));
   }
 
   async pass(durationMs: number): Promise<void> {
@@ -52,14 +52,18 @@ class World {
     this.#nowMs = endMs;
   }
 
-  async #send(events: readonly OutboxEvent[]): Promise<void> {
-    const batches = this.#publisher.publish(events);
+  async #send(events: readonly OutboxEvent[], sendable = events): Promise<void> {
+    const batches = this.#publisher.publish(sendable);
     for (let next = await batches.next(); ; next = await batches.next()) {
       if (next.done) return this.held.settle(events, next.value, this.#nowMs);
       const batch = next.value;
       const sent = batch.records.flatMap((record) => events.filter((event) => event === record));
       this.sentCount += sent.length;
-      const errors = new Map(sent.filter(this.refuses).map((event) => [event, FULL]));
+      // A producer moves on to another partition with records that have no key.
+      const full = new MoldauError('QUEUE_FULL', 'queue is full', {
+        partition: hash('sha256', `${this.sentCount}`, 'buffer').readUInt8() % 12,
+      });
+      const errors = new Map(sent.filter(this.refuses).map((event) => [event, full]));
       const areOthersStored = batch.hasJobIds === true;
       if (errors.size === 0 || areOthersStored) this.log.push(...sent.filter((event) => !errors.has(event)));
       if (errors.size === 0) await batch.onCommitted?.();
@@ -69,9 +73,17 @@ class World {
 }
 
 test('outbox: whatever is refused, each key gets its rows once and in order, up to the first bad one', async () => {
-  const row = fc.record({ topic: fc.constantFrom('t', 'u'), key: fc.nat(3), hasJobId: fc.boolean() });
+  const row = fc.record({
+    topic: fc.constantFrom('t', 'u'),
+    key: fc.nat(3),
+    hasJobId: fc.boolean(),
+    queue: fc.constantFrom('', 'p', 'q'),
+  });
   const steps = fc.array(fc.record({ rows: fc.array(row, { maxLength: 6 }), pauseMs: fc.nat(600) }));
-  const byLane = (events: OutboxEvent[]) => events.toSorted((a, b) => a.lane.localeCompare(b.lane));
+  const reaches = (name: string, { queue }: OutboxEvent) => queue === '' || queue === name;
+  const meet = (a: OutboxEvent, b: OutboxEvent) => a.lane === b.lane && (a.queue === '' || reaches(a.queue, b));
+  const byLane = (events: OutboxEvent[]) =>
+    ['p', 'q'].map((name) => events.filter((it) => reaches(name, it)).sort((a, b) => a.lane.localeCompare(b.lane)));
   await fc.assert(
     fc.asyncProperty(steps, fc.array(fc.nat(30)), fc.infiniteStream(fc.boolean()), async (all, bad, moods) => {
       const world = new World();
@@ -86,9 +98,9 @@ test('outbox: whatever is refused, each key gets its rows once and in order, up 
       }
       world.refuses = isBad;
       await world.pass(120_000);
-      const free = inserted.filter(
-        ({ lane }, at) => !inserted.slice(0, at + 1).some((it) => it.lane === lane && isBad(it)),
-      );
+      const stopped: OutboxEvent[] = [];
+      for (const event of inserted) if (isBad(event) || stopped.some((it) => meet(it, event))) stopped.push(event);
+      const free = inserted.filter((event) => !stopped.includes(event));
       expect(byLane(world.log)).toEqual(byLane(free));
       world.refuses = () => false;
       await world.pass(5000);

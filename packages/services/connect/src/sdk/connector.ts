@@ -77,7 +77,7 @@ export interface SourceBatch {
 
 /** What became of a batch that was not committed. */
 export interface BatchRefusal {
-  /** The refused records. Outside a transaction they include those that timed out, which may be stored. */
+  /** The refused records, and those whose partition is down. Outside a transaction the latter may be stored, like those that timed out. */
   readonly errors: ReadonlyMap<ConnectRecord, MoldauError>;
   /** True outside a transaction. False if the other records were aborted, and must be yielded again. */
   readonly areOthersStored: boolean;

@@ -1,6 +1,7 @@
 /** Sends the records of a batch with `onRefused`, and finds out which of them the cluster refuses. */
 
 import { type ClientErrorCode, MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
+import { isOutage, type PartitionOutages } from './partition-outages.ts';
 import type { OutgoingRecord } from './pipeline.ts';
 
 /** Rejections that concern one record. */
@@ -25,12 +26,15 @@ const BAD_DESTINATION: ReadonlySet<ClientErrorCode> = new Set([
 export type RefusedRecords = Map<OutgoingRecord, MoldauError>;
 
 export function isRefusal(error: unknown): error is MoldauError {
-  return error instanceof MoldauError && (BAD_RECORD.has(error.code) || BAD_DESTINATION.has(error.code));
+  return (
+    error instanceof MoldauError && (BAD_RECORD.has(error.code) || BAD_DESTINATION.has(error.code) || isOutage(error))
+  );
 }
 
 /** Commits the records with the offsets. If it returns any record, it has aborted the transaction. */
 export async function commitUnlessRefused(
   producer: Producer,
+  outages: PartitionOutages,
   records: readonly OutgoingRecord[],
   offsets: { readonly topic: string; readonly records: readonly ProducerRecord[] },
 ): Promise<RefusedRecords> {
@@ -38,7 +42,7 @@ export async function commitUnlessRefused(
   try {
     await producer.transaction(async (transaction) => {
       const send = (record: OutgoingRecord): Promise<unknown> =>
-        transaction.send(record.topic, record).catch((error: unknown) => {
+        outages.send(transaction, record).catch((error: unknown) => {
           if (isRefusal(error)) refused.set(record, error);
           throw error;
         });
@@ -57,10 +61,14 @@ export async function commitUnlessRefused(
  * Sends records without a transaction, and returns those that were not acknowledged. A timeout counts too, because a restart
  * of the task would send the acknowledged ones again.
  */
-export async function sendEach(producer: Producer, records: readonly OutgoingRecord[]): Promise<RefusedRecords> {
+export async function sendEach(
+  producer: Producer,
+  outages: PartitionOutages,
+  records: readonly OutgoingRecord[],
+): Promise<RefusedRecords> {
   const refused: RefusedRecords = new Map();
   const send = (record: OutgoingRecord): Promise<unknown> =>
-    producer.send(record.topic, record).catch((error: unknown) => {
+    outages.send(producer, record).catch((error: unknown) => {
       if (!(error instanceof MoldauError)) throw error;
       refused.set(record, error);
     });

@@ -15,6 +15,7 @@ import { workerTopics } from '../storage/topics.ts';
 import { SOURCE_FIELDS } from '../worker/connector-settings.ts';
 import { type Attempt, aborted, awaitEnd } from './attempt.ts';
 import { BatchQueue } from './batch-queue.ts';
+import { isOutage, PartitionOutages } from './partition-outages.ts';
 import type { OutgoingRecord } from './pipeline.ts';
 import { BAD_RECORD, commitUnlessRefused, isRefusal, type RefusedRecords, sendEach } from './refusals.ts';
 import { SourceTopics } from './source-topics.ts';
@@ -41,10 +42,11 @@ export class SourceRun {
   readonly #connector: SourceConnector;
   readonly #settings: ConfigOf<typeof SOURCE_FIELDS>;
   readonly #producer: Producer;
-  /** For jobs with ids. It is created when the first one comes. */
+  /** For jobs with ids, and other records that each have their own outcome. It is created when the first one comes. */
   #jobProducer: Producer | undefined;
   readonly #queue = new BatchQueue<ReadyBatch>(QUEUE_BYTES_MAX);
   readonly #topics: SourceTopics;
+  readonly #outages: PartitionOutages;
 
   constructor(attempt: Attempt, connector: SourceConnector) {
     const { config, transactionalId } = attempt.spec;
@@ -52,6 +54,7 @@ export class SourceRun {
     this.#connector = connector;
     this.#settings = configOf({ config: SOURCE_FIELDS }, config);
     this.#producer = this.#newProducer(transactionalId);
+    this.#outages = new PartitionOutages(attempt);
     this.#topics = new SourceTopics(attempt, {
       createsTopics: connector.createsTopics ?? true,
       groups: this.#settings['topic.creation.groups'],
@@ -201,14 +204,14 @@ export class SourceRun {
     const offsets = { topic: workerTopics(spec.groupId).offsets, records: batch.offsets.map(([, offset]) => offset) };
     const isAtomic = spec.transactionalId !== undefined && batch.hasJobIds !== true;
     const endWait = link.notices.beginWait(`the cluster to commit ${records.length} records`);
-    let refused = await this.#withoutTopic(batch);
+    let refused = new Map([...(await this.#withoutTopic(batch)), ...(await this.#outages.refusals(records))]);
     if (!isAtomic) {
       const others = records.filter((record) => !refused.has(record));
-      refused = new Map([...refused, ...(await sendEach(this.#plainProducer(), others))]);
+      refused = new Map([...refused, ...(await this.#sendEach(others))]);
       this.#countWritten(records.filter((record) => !refused.has(record)));
       if (refused.size === 0) await this.#commit([], offsets.records, new Set());
     } else if (refused.size === 0) {
-      refused = await commitUnlessRefused(this.#producer, records, offsets);
+      refused = await commitUnlessRefused(this.#producer, this.#outages, records, offsets);
       if (refused.size === 0) {
         this.#countWritten(records);
         link.counters.commits++;
@@ -220,6 +223,17 @@ export class SourceRun {
     if (refused.size > 0) return batch.onRefused?.(refused, !isAtomic);
     await batch.onCommitted?.();
     this.#attempt.progressed();
+  }
+
+  async #sendEach(records: readonly OutgoingRecord[]): Promise<RefusedRecords> {
+    const producer = this.#plainProducer();
+    const refused = await sendEach(producer, this.#outages, records);
+    if ([...refused.values()].some(isOutage)) {
+      // The producer would write those records when their partition returns, and the connector sends them too.
+      this.#jobProducer = undefined;
+      await producer.close({ drain: false });
+    }
+    return refused;
   }
 
   /** Prepares the topics of a batch, and returns the records whose topic cannot be used. */
@@ -274,7 +288,6 @@ export class SourceRun {
 
   /** Returns a producer without transactions. */
   #plainProducer(): Producer {
-    if (this.#attempt.spec.transactionalId === undefined) return this.#producer;
     this.#jobProducer ??= this.#newProducer(undefined);
     return this.#jobProducer;
   }

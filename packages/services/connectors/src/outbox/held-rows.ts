@@ -1,13 +1,14 @@
 /**
  * The rows that the cluster has refused, and the later rows of their lanes, in the order of their commits.
  *
- * Only the first held row of a lane has a refusal. Rows with the same cause, such as a full queue, are not all tried again:
+ * Only a row that follows no other has a refusal. Rows with the same cause, such as a full queue, are not all tried again:
  * one is the probe, and its success frees a batch of the others. Every other probe is the oldest row, so that a queue gets
  * its jobs in order. The probes between take turns, so that a corrected row is found.
  */
 
 import { exponentialBackoffMs, getOrCreate, present } from '@moldau/base';
 import type { RowFacts } from './outbox-event.ts';
+import { addTo, StoppedLanes } from './stopped-lanes.ts';
 
 /** Time between two pairs of probes for a cause. */
 const PROBE_BACKOFF = { msMin: 250, msMax: 5000 };
@@ -44,7 +45,7 @@ interface Cause {
 export class HeldRows {
   readonly #limits: HeldLimits;
   readonly #rows = new Map<string, HeldRow>();
-  readonly #countOfLane = new Map<string, number>();
+  readonly #lanes = new StoppedLanes();
   readonly #countOfTopic = new Map<string, number>();
   readonly #causes = new Map<string, Cause>();
   /** The topics that have overflowed, with their number of held rows at that time. */
@@ -84,18 +85,21 @@ export class HeldRows {
     return [...this.#causes.values()].flatMap(({ rows: [row] }) => (row?.refusal ? { ...row, ...row.refusal } : []));
   }
 
-  /** Takes new rows. Returns those to send now, which must then be settled. */
+  /** Returns those of the new rows that must be settled. The others are held already, or passed over. */
   admit<T extends RowFacts>(rows: readonly T[]): T[] {
     const { rowsMax, batchRowsMax } = this.#limits;
-    const free: T[] = [];
-    for (const row of rows) {
-      if (this.#rows.has(row.id) || this.#overflows.has(row.topic)) continue;
-      const count = this.#countOfTopic.get(row.topic) ?? 0;
-      if (this.count >= rowsMax && count >= batchRowsMax) this.#overflows.set(row.topic, count);
-      else if (this.#countOfLane.has(row.lane)) this.#hold(row);
-      else free.push(row);
-    }
-    return free;
+    return rows.filter(({ id, topic }) => {
+      if (this.#rows.has(id) || this.#overflows.has(topic)) return false;
+      const count = this.#countOfTopic.get(topic) ?? 0;
+      if (this.count >= rowsMax && count >= batchRowsMax) this.#overflows.set(topic, count);
+      return !this.#overflows.has(topic);
+    });
+  }
+
+  /** Returns those of the admitted rows that follow no held one. */
+  sendable<T extends RowFacts>(rows: readonly T[]): T[] {
+    const stopped = new StoppedLanes();
+    return rows.filter((row) => stopped.passes(row, { mustWait: this.#lanes.holdsUp(row) }));
   }
 
   /** Returns held rows to send now, which must then be settled. */
@@ -111,7 +115,7 @@ export class HeldRows {
   }
 
   settle(rows: readonly RowFacts[], outcomes: Outcomes, nowMs: number): void {
-    const stoppedLanes = new Set<string>();
+    const stopped = new StoppedLanes();
     for (const facts of rows) {
       const outcome = outcomes.get(facts.id);
       const held = this.#rows.get(facts.id);
@@ -120,29 +124,28 @@ export class HeldRows {
         continue;
       }
       const row = held ?? this.#hold(facts);
-      if (!stoppedLanes.has(row.lane) && outcome !== undefined) this.#refuse(row, outcome, nowMs);
-      stoppedLanes.add(row.lane);
+      if (!stopped.holdsUp(row) && outcome !== undefined) this.#refuse(row, outcome, nowMs);
+      stopped.add(row);
     }
   }
 
   #freeRows(): HeldRow[] {
     const { batchRowsMax, batchBytesMax } = this.#limits;
-    const stoppedLanes = new Set<string>();
+    const stopped = new StoppedLanes();
     const free: HeldRow[] = [];
     let bytes = 0;
     for (const row of this.#rows.values()) {
-      if (row.refusal !== undefined) stoppedLanes.add(row.lane);
-      if (stoppedLanes.has(row.lane)) continue;
+      if (!stopped.passes(row, { mustWait: row.refusal !== undefined })) continue;
       bytes += row.sizeBytes;
       if (free.push(row) >= batchRowsMax || bytes >= batchBytesMax) break;
     }
     return free;
   }
 
-  #hold({ id, position, topic, lane, sizeBytes }: RowFacts): HeldRow {
-    const row = { id, position, topic, lane, sizeBytes, refusal: undefined };
+  #hold({ id, position, topic, lane, queue, sizeBytes }: RowFacts): HeldRow {
+    const row = { id, position, topic, lane, queue, sizeBytes, refusal: undefined };
     this.#rows.set(id, row);
-    addTo(this.#countOfLane, lane, 1);
+    this.#lanes.add(row);
     addTo(this.#countOfTopic, topic, 1);
     return row;
   }
@@ -167,7 +170,7 @@ export class HeldRows {
     const cause = row.refusal && this.#causes.get(row.refusal.cause);
     this.#clearRefusal(row);
     this.#rows.delete(row.id);
-    addTo(this.#countOfLane, row.lane, -1);
+    this.#lanes.add(row, -1);
     addTo(this.#countOfTopic, row.topic, -1);
     this.#mayHaveFree = true;
     if (cause === undefined) return;
@@ -182,10 +185,4 @@ export class HeldRows {
     if (rows.size === 0) this.#causes.delete(row.refusal.cause);
     row.refusal = undefined;
   }
-}
-
-function addTo(counts: Map<string, number>, key: string, change: number): void {
-  const count = (counts.get(key) ?? 0) + change;
-  if (count === 0) counts.delete(key);
-  else counts.set(key, count);
 }

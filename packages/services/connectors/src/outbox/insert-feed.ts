@@ -48,6 +48,9 @@ export class InsertFeed {
   readonly #changes: AsyncIterator<SourceBatch>;
   /** The read that `next` has not returned yet. */
   #reading: Promise<IteratorResult<SourceBatch>> | undefined;
+  #hasRead = false;
+  /** Ends the wait of `next`. With `Promise.race`, the read of an idle database would keep the memory of each wait. */
+  #wake: (() => void) | undefined;
   #stamp = '';
   #startLsn = 0n;
 
@@ -76,15 +79,11 @@ export class InsertFeed {
 
   /** Returns the next batch, or undefined at `endMs` of `performance.now()`. */
   async next(endMs: number): Promise<{ readonly batch: SourceBatch; readonly inserts: Insert[] } | undefined> {
-    this.#reading ??= this.#changes.next();
-    const late = deferred<undefined>();
-    const waitMs = Math.max(0, endMs - performance.now());
-    const timer = waitMs === Infinity ? undefined : setTimeout(() => late.resolve(undefined), waitMs);
-    const read = await Promise.race([this.#reading, late.promise])
-      .finally(() => clearTimeout(timer))
-      .catch((error: Error) => this.#fail(error));
+    this.#reading ??= this.#beginRead();
+    await this.#untilRead(endMs);
     this.#closed.signal.throwIfAborted();
-    if (read === undefined) return undefined;
+    if (!this.#hasRead) return undefined;
+    const read = await this.#reading.catch((error: Error) => this.#fail(error));
     assert(read.done !== true, 'change capture ends only when it is closed');
     this.#reading = undefined;
     await this.#checkStamp();
@@ -102,6 +101,26 @@ export class InsertFeed {
 
   close(): void {
     this.#closed.abort();
+  }
+
+  #beginRead(): Promise<IteratorResult<SourceBatch>> {
+    const reading = this.#changes.next();
+    const end = (): void => {
+      this.#hasRead = true;
+      this.#wake?.();
+    };
+    this.#hasRead = false;
+    reading.then(end, end);
+    return reading;
+  }
+
+  async #untilRead(endMs: number): Promise<void> {
+    if (this.#hasRead) return;
+    const { promise, resolve } = deferred<void>();
+    const timer = endMs === Infinity ? undefined : setTimeout(resolve, Math.max(0, endMs - performance.now()));
+    this.#wake = resolve;
+    await promise;
+    clearTimeout(timer);
   }
 
   async #fail(cause: Error): Promise<never> {

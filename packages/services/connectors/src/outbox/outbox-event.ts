@@ -15,16 +15,16 @@ export interface RowFacts {
   readonly id: string;
   readonly position: string;
   readonly topic: string;
-  /** The rows of a lane keep their order. It stands for topic and key. A row without a key has its own. */
+  /** The rows of a lane keep their order. It stands for topic and key, or else topic and partition. Any other row has its own. */
   readonly lane: string;
+  /** The only queue of the topic that gets it; empty if all do. */
+  readonly queue: string;
   readonly sizeBytes: number;
 }
 
 /** A row of an outbox as a record. */
 export interface OutboxEvent extends ConnectRecord, RowFacts {
   readonly hasJobId: boolean;
-  /** The only queue of the topic that gets it; empty if all do. */
-  readonly queue: string;
   /** Why the row is no valid record. */
   readonly defect: string | undefined;
 }
@@ -34,14 +34,17 @@ export function eventOf(row: readonly Cell[]): OutboxEvent {
   const pairs = HEADERS.safeParse(JSON.parse(String(headers))).data;
   // A handler may have passed on the headers of another event.
   const own = (pairs ?? []).flatMap(([name, text]) => (name === OUTBOX_ID ? [] : { name, value: decoded(text) }));
+  const hasJobId = own.some(({ name }) => name === JOB_ID);
+  // The partition of a job comes from its id, and not from a wish for order.
+  const keylessLane = partition === null || hasJobId ? String(id) : `${topic}:${partition}`;
   return {
     id: String(id),
     position: String(position),
     topic: String(topic),
-    lane: key === null ? String(id) : hash('sha256', `${topic} ${key}`, 'base64'),
+    lane: key === null ? keylessLane : hash('sha256', `${topic} ${key}`, 'base64'),
     sizeBytes: bytesOf(row),
-    hasJobId: own.some(({ name }) => name === JOB_ID),
-    queue: own.find(({ name }) => name === JOB_GROUP)?.value?.toString() ?? '',
+    hasJobId,
+    queue: own.findLast(({ name }) => name === JOB_GROUP)?.value?.toString() ?? '',
     defect: pairs === undefined ? 'Its headers are no list of [NAME, BASE64].' : undefined,
     partition: partition === null ? undefined : Number(partition),
     timestamp: timestamp === null ? undefined : Number(timestamp),
@@ -49,6 +52,12 @@ export function eventOf(row: readonly Cell[]): OutboxEvent {
     value: decoded(value),
     headers: [...own, { name: OUTBOX_ID, value: Buffer.from(String(id)) }],
   };
+}
+
+/** Returns the event without the header that the relay adds; undefined if it has none. */
+export function withoutOutboxId(event: OutboxEvent): OutboxEvent | undefined {
+  const { headers } = event;
+  return headers?.at(-1)?.name === OUTBOX_ID ? { ...event, headers: headers.slice(0, -1) } : undefined;
 }
 
 function decoded(base64: Cell | undefined): Buffer | null {

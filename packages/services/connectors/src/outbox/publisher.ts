@@ -14,9 +14,10 @@ import type { OutboxTable } from '@moldau/client/parts';
 import type { BatchRefusal, JsonObject, SourceBatch, SourceContext } from '@moldau/connect';
 import { z } from 'zod';
 import type { Outcomes, Refusal, RowOutcome } from './held-rows.ts';
-import type { OutboxEvent } from './outbox-event.ts';
+import { type OutboxEvent, withoutOutboxId } from './outbox-event.ts';
 import { arrayOf, type OutboxRows } from './outbox-rows.ts';
 import { roundsOf } from './rounds.ts';
+import { StoppedLanes } from './stopped-lanes.ts';
 
 /** The offset of a round. It has ids and not positions, because a restored database uses positions again. */
 const PUBLISHED = z.object({ ids: z.string() });
@@ -40,7 +41,8 @@ export class Publisher {
   }
 
   /** Publishes each event, unless it or an earlier one of its lane is refused. */
-  async *publish(events: readonly OutboxEvent[]): AsyncGenerator<SourceBatch, Outcomes> {
+  async *publish(given: readonly OutboxEvent[]): AsyncGenerator<SourceBatch, Outcomes> {
+    const events = [...given];
     const outcomes = new Map<string, RowOutcome>();
     for (const { id, defect } of events)
       if (defect !== undefined) outcomes.set(id, { cause: 'defect', reason: defect });
@@ -53,7 +55,10 @@ export class Publisher {
         if (stored.length > 0) yield* this.#commit({ sent: [], listed: stored });
         for (const event of round) {
           const error = refusal.errors.get(event);
-          if (error !== undefined) outcomes.set(event.id, refusalOf(event, error));
+          // A client of 0.2.0 leaves no room for the header.
+          const smaller = error?.code === 'MESSAGE_TOO_LARGE' ? withoutOutboxId(event) : undefined;
+          if (smaller !== undefined) events[events.indexOf(event)] = smaller;
+          else if (error !== undefined) outcomes.set(event.id, refusalOf(event, error));
         }
         // The later rounds may have rows that must wait now.
         break;
@@ -87,13 +92,14 @@ export class Publisher {
 
 /** Returns the events without an outcome that follow no refused one. */
 function sendable(events: readonly OutboxEvent[], outcomes: Outcomes): OutboxEvent[] {
-  const stoppedLanes = new Set<string>();
-  return events.filter(({ id, lane }) => {
-    if (typeof outcomes.get(id) === 'object') stoppedLanes.add(lane);
-    return !outcomes.has(id) && !stoppedLanes.has(lane);
-  });
+  const stopped = new StoppedLanes();
+  return events.filter(
+    (event) => outcomes.get(event.id) !== 'gone' && stopped.passes(event, { mustWait: outcomes.has(event.id) }),
+  );
 }
 
-function refusalOf({ topic, queue }: OutboxEvent, { code, partition, message }: MoldauError): Refusal {
-  return { cause: `${topic} ${partition} ${code} ${queue}`, reason: message };
+function refusalOf(event: OutboxEvent, { code, partition, message }: MoldauError): Refusal {
+  // Without a key each attempt may go to another partition. Its cause must stay the same, or the probes would never slow down.
+  const place = event.key ? partition : event.partition;
+  return { cause: `${event.topic} ${place} ${code} ${event.queue}`, reason: message };
 }

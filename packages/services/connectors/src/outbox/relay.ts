@@ -83,7 +83,7 @@ export class Relay {
       found,
     );
     const events = this.#held.admit(found);
-    this.#held.settle(events, yield* this.#publisher.publish(events), performance.now());
+    this.#held.settle(events, yield* this.#publisher.publish(this.#held.sendable(events)), performance.now());
   }
 
   async *#publishHeld(): AsyncIterable<SourceBatch> {

@@ -1,5 +1,5 @@
 import { getOrCreate } from '@moldau/base';
-import { BATCH_HEADER_BYTES, JOB_ID, partitionOfKey } from '@moldau/records';
+import { BATCH_HEADER_BYTES, JOB_ID, newJobStamp, partitionOfKey } from '@moldau/records';
 import { MoldauError } from '../../core/base/errors.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
 import { DELAY_OPTIONS } from '../../core/producer/producer-options.ts';
@@ -111,7 +111,8 @@ export class Outbox {
   ): Promise<void> {
     this.#context.checkQueue(queue);
     checkOptionNames('outbox.sendJob', options, { ...JOB_OPTIONS, names: JOB_OPTION_NAMES });
-    const record = this.#encode(queue.topic, jobRecord(queue, value, options), options);
+    const stamp = newJobStamp(this.#context.source.ports.random);
+    const record = this.#encode(queue.topic, jobRecord(queue, value, options, stamp), options);
     await this.#write(transaction, { topic: queue.topic.name, limits: this.#limitsOf(queue.topic, queue), record });
   }
 

@@ -13,7 +13,7 @@ export function jobRecord(
   { name, topic }: DeclaredQueue,
   value: unknown,
   { key, id, headers: given }: JobOptions<unknown>,
-  stamp?: string,
+  stamp: string,
 ): ProducerRecord<unknown, unknown> {
   if (value === null || value === undefined)
     throw new MoldauError('BAD_RECORD', `a job of queue ${name} needs a value, not ${value}`, { topic: topic.name });
@@ -24,7 +24,7 @@ export function jobRecord(
   if (id !== undefined) {
     checkJobId(id);
     headers.push({ name: JOB_ID, value: utf8Encode(id) });
-  } else if (stamp !== undefined) headers.push({ name: JOB_STAMP, value: utf8Encode(stamp) });
+  } else headers.push({ name: JOB_STAMP, value: utf8Encode(stamp) });
   return { key, value, headers };
 }
 

@@ -1,0 +1,119 @@
+/**
+ * Turns the wait for a partition that takes no records into a refusal, so that a source can go on with its other records.
+ * A producer would keep trying until its delivery timeout. The cluster is asked only while a send is late, and for a while
+ * after it has shown an outage.
+ */
+
+import { MoldauError, type PartitionDescription, type Producer, partitionOfKey } from '@moldau/client';
+import { deferred } from '@moldau/client/parts';
+import type { Attempt } from './attempt.ts';
+import type { OutgoingRecord } from './pipeline.ts';
+
+/** Time between two looks at the partitions of records that are not acknowledged, and the limit of each look. */
+const LOOK_GAP_MS = 1000;
+/** For this time after an outage was seen, each batch is checked before it is sent. */
+const CAUTION_MS = 60_000;
+
+export class PartitionOutages {
+  readonly #attempt: Attempt;
+  /** The partitions of the topics that had an outage at the last look. */
+  readonly #troubled = new Map<string, readonly PartitionDescription[]>();
+  /** The records on their way, with the function that ends the wait for each. */
+  readonly #pending = new Map<OutgoingRecord, (error: unknown) => void>();
+  #timer: NodeJS.Timeout | undefined;
+  #cautiousUntilMs = 0;
+  /** Chooses the partition for the records of a batch that may go to any. */
+  #turn = 0;
+
+  constructor(attempt: Attempt) {
+    this.#attempt = attempt;
+  }
+
+  /** Begins a batch. Returns the records that must not be sent. */
+  async refusals(records: readonly OutgoingRecord[]): Promise<[OutgoingRecord, MoldauError][]> {
+    this.#troubled.clear();
+    if (performance.now() >= this.#cautiousUntilMs) return [];
+    this.#turn++;
+    await this.#look(records);
+    return records.flatMap((record): [OutgoingRecord, MoldauError][] => {
+      const error = this.#errorOf(this.#placed(record));
+      return error === undefined ? [] : [[record, error]];
+    });
+  }
+
+  /** Sends a record. After a rejection for an outage, the sender still has it. */
+  send(sender: Pick<Producer, 'send'>, record: OutgoingRecord): Promise<unknown> {
+    const placed = this.#placed(record);
+    const { promise, resolve, reject } = deferred<unknown>();
+    this.#pending.set(placed, reject);
+    this.#timer ??= setInterval(() => {
+      this.#giveUpLate().catch((error: unknown) => {
+        for (const end of this.#pending.values()) end(error);
+      });
+    }, LOOK_GAP_MS);
+    sender.send(placed.topic, placed).then(resolve, reject);
+    return promise.finally(() => {
+      this.#pending.delete(placed);
+      if (this.#pending.size > 0) return;
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+    });
+  }
+
+  async #giveUpLate(): Promise<void> {
+    const late = new Map(this.#pending);
+    await this.#look([...late.keys()]);
+    for (const [record, reject] of late) {
+      const error = this.#errorOf(record);
+      if (error !== undefined) reject(error);
+    }
+  }
+
+  async #look(records: readonly OutgoingRecord[]): Promise<void> {
+    const { client, link } = this.#attempt;
+    const lookAt = async (topic: string): Promise<void> => {
+      this.#troubled.delete(topic);
+      try {
+        const [found] = await client.admin().describeTopics([topic], { timeoutMs: LOOK_GAP_MS });
+        if (!found?.partitions.some(isDown)) return;
+        this.#troubled.set(topic, found.partitions);
+        this.#cautiousUntilMs = performance.now() + CAUTION_MS;
+      } catch (error) {
+        if (!(error instanceof MoldauError)) throw error;
+        // The send reports a missing topic, or a cluster that does not answer.
+        link.logger.debug('connect.partitions_unknown', { topic, err: error });
+      }
+    };
+    await Promise.all([...new Set(records.map(({ topic }) => topic))].map(lookAt));
+  }
+
+  #placed(record: OutgoingRecord): OutgoingRecord {
+    if (record.key || record.partition !== undefined) return record;
+    const working = this.#troubled.get(record.topic)?.filter((each) => !isDown(each));
+    return working?.length ? { ...record, partition: working[this.#turn % working.length]?.partition } : record;
+  }
+
+  #errorOf({ topic, partition: given, key }: OutgoingRecord): MoldauError | undefined {
+    const partitions = this.#troubled.get(topic);
+    if (partitions === undefined) return undefined;
+    const own = given ?? (key ? partitionOfKey(key, partitions.length) : undefined);
+    const down = partitions.find((each) => isDown(each) && (own === undefined || each.partition === own));
+    if (down === undefined) return undefined;
+    const { partition, leaderId } = down;
+    const message = `partition ${partition} has ${leaderId < 0 ? 'no leader' : 'too few in-sync replicas'}: see npx moldau why`;
+    return new MoldauError(leaderId < 0 ? 'LEADER_NOT_AVAILABLE' : 'NOT_ENOUGH_REPLICAS', message, {
+      topic,
+      partition,
+    });
+  }
+}
+
+/** Whether this is the error of an outage. A producer never ends a send with these codes. */
+export function isOutage({ code }: MoldauError): boolean {
+  return code === 'LEADER_NOT_AVAILABLE' || code === 'NOT_ENOUGH_REPLICAS';
+}
+
+/** A partition has an ELR only while its ISR is below the minimum. To read the minimum itself would need another right. */
+function isDown({ leaderId, elr }: PartitionDescription): boolean {
+  return leaderId < 0 || elr.length > 0;
+}
