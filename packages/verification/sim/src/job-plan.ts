@@ -160,7 +160,7 @@ function drawPlan(random: SimRandom): Omit<JobPlan, 'evicts'> {
     idShare: oneOf(0, 0.3, 0.7),
     alteredShare: oneOf(0, 0.1, 0.25),
     doomedShare: 0,
-    longShare: 0,
+    longShare: 0.02,
     newTypeShare: 0,
     idWindowMs: oneOf(1_000, 1_000, 2_500, 3_600_000),
     retentionMs: oneOf(300, 1_000, Infinity),

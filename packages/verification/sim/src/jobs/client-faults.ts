@@ -7,7 +7,7 @@ const DOWN_MS_MAX = 500;
 /** Longer than a lock. */
 const STALL_MS_MAX = 3_000;
 
-/** Kills and stalls clients for the time of the faults, and closes workers as a deployment does. */
+/** Kills, stalls and cuts off clients for the time of the faults, and closes workers as a deployment does. */
 export function disturbClients(
   world: World,
   { all, workers }: Readonly<Record<'all' | 'workers', readonly Machine<unknown>[]>>,
@@ -16,13 +16,14 @@ export function disturbClients(
   const endMs = world.nowMs + world.options.faultPhaseMs;
   const strike = (): void => {
     if (world.nowMs >= endMs) return;
-    const kind = pick(random, ['kill', 'kill', 'stall', 'close'] as const);
-    const machine = pick(random, kind === 'close' ? workers : all);
+    const kind = pick(random, ['kill', 'kill', 'stall', 'close', 'cut', 'cut'] as const);
+    const machine = pick(random, kind === 'close' || kind === 'cut' ? workers : all);
     world.scheduler.after(random.between(0, PAUSE_MS_MAX), strike);
     if (!machine?.running || machine.process.paused) return;
     world.ring.add(machine.host, 'info', `fault ${kind}`, {});
     const restart = (): void => world.startLater(machine, random.between(0, DOWN_MS_MAX));
     if (kind === 'stall') machine.process.stall(random.between(0, STALL_MS_MAX));
+    else if (kind === 'cut') cutOff(world, machine.host, Math.min(STALL_MS_MAX, endMs - world.nowMs));
     else if (kind === 'close') machine.stop(restart);
     else {
       machine.kill();
@@ -30,4 +31,12 @@ export function disturbClients(
     }
   };
   world.scheduler.after(random.between(0, PAUSE_MS_MAX), strike);
+}
+
+/** The worker goes on with its jobs, and can neither renew nor claim them. */
+function cutOff({ brokers, network, scheduler }: World, host: string, durationMs: number): void {
+  for (const broker of brokers.values()) {
+    network.partition(host, broker.host);
+    scheduler.after(durationMs, () => network.heal(host, broker.host));
+  }
 }

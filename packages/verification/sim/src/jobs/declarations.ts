@@ -89,3 +89,9 @@ export function setSchedule({ queues }: Declarations, client: Client, schedule: 
   const { name, times, missed, key } = schedule;
   return client.queue(queues[0]).schedules.set(name, { ...times.options, missed, key, value: name });
 }
+
+/** Brokers make ticks also without a worker, and the last audits need topics that stand still. */
+export async function removeSchedules({ plan, queues }: JobContext, client: Client): Promise<true> {
+  for (const { name } of plan.schedules) await client.queue(queues[0]).schedules.remove(name);
+  return true;
+}

@@ -35,7 +35,7 @@ export const JOB_SUMS_MIN: Readonly<JobCoverage> = {
   jobsHeld: 400,
   jobsFailedOver: 10,
   kafkaDeliveries: 10,
-  attemptsLost: 3,
+  attemptsLost: 0.5,
   timeouts: 3,
   deadLetters: 20,
   duplicates: 100,

@@ -23,7 +23,7 @@ export function workerMachine(context: JobContext, host: string): Machine<Client
     const declarations = declarationsOf(context, host);
     const isUp = (): boolean => machine.running && machine.lifeNumber === life && !machine.stopping;
     for (const queue of declarations.queues) {
-      const concurrency = randomInteger(random, plan.longShare > 0 ? 2 : 1, CONCURRENCY_MAX);
+      const concurrency = randomInteger(random, 1, CONCURRENCY_MAX);
       const own = { queue: queue.name, ports, random };
       let [running, roomMs] = [0, world.nowMs];
       const worker = client.worker(queue, { concurrency }, (job) => {

@@ -9,7 +9,9 @@ import { present } from '@moldau/base';
 import type { PointGhost } from '../../ghost/backup-ghost.ts';
 import { JOB_TOPIC, type JobPlan } from '../../job-plan.ts';
 import { disturbClients } from '../../jobs/client-faults.ts';
+import { removeSchedules, setSchedule } from '../../jobs/declarations.ts';
 import { JobWorkload } from '../../jobs/job-workload.ts';
+import { QUEUE_CODES } from '../../jobs/sender.ts';
 import { runErrand } from '../../workloads/backup/errand.ts';
 import { runUntilContent } from '../../world/guarantee.ts';
 import type { Machine } from '../../world/machine.ts';
@@ -86,6 +88,9 @@ export class DeclaredQueues {
     await restartLeaderAndWorker(this.#stage, this.#workload);
     await this.#finish();
     jobs.calm = undefined;
+    await this.#stage.errand('remover', ({ client, insist }) =>
+      insist(() => removeSchedules(this.#workload.context, client), QUEUE_CODES),
+    );
   }
 
   /** Fails over with waiting, running and failing jobs, and lets the target finish them. */
@@ -94,6 +99,10 @@ export class DeclaredQueues {
     const { context, senders, workers } = this.#workload;
     const { jobs } = world.ghost;
     const isForced = random.chance(FORCED_SHARE);
+    for (const schedule of context.plan.schedules)
+      await this.#stage.errand('planner', ({ client, insist }) =>
+        insist(() => setSchedule(context, client, schedule), QUEUE_CODES),
+      );
     this.#resumeLoad();
     await world.runFor(random.between(LAST_LOAD_MS.min, LAST_LOAD_MS.max));
     context.loading = false;

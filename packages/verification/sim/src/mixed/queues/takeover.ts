@@ -5,7 +5,7 @@ import { JOB_TICK } from '@moldau/records';
 import { type GhostJob, isDone, lastingName, placeId, type Takeover } from '../../ghost/job-history.ts';
 import { valueText } from '../../ghost/replica-log.ts';
 import { JOB_TOPIC, LETTER_TOPIC, VERSION_BYTES } from '../../job-plan.ts';
-import { declare, type JobContext } from '../../jobs/declarations.ts';
+import { declare, type JobContext, removeSchedules } from '../../jobs/declarations.ts';
 import { askForFates } from '../../jobs/fates.ts';
 import { QUEUE_CODES } from '../../jobs/sender.ts';
 import type { Errand } from '../../workloads/backup/errand.ts';
@@ -58,6 +58,7 @@ export async function takeOver(context: JobContext, errand: Errand, { way, settl
     for (let count = 0; count < NEW_JOBS; count++) due.push(identify(await queue.send(`new.${count}`), `new.${count}`));
     await insist(() => runDelayedJobs(queue), QUEUE_CODES);
   }
+  await insist(() => removeSchedules(context, client), QUEUE_CODES);
   const stored = await client.admin().queueDeclarations([JOB_TOPIC]);
   for (const [index, { name }] of plan.queues.entries()) {
     const maxBytes = stored.find((each) => each.name === name)?.maxBytes;
