@@ -1,4 +1,5 @@
 import type { Offset } from '@moldau/base';
+import { DUE_AFTER_CRASH } from '../runs/record-state.ts';
 import type { WaitingRecords } from '../runs/waiting-records.ts';
 
 /** A waiting record, and the Unix time since which it is due; 0: since it was sent. */
@@ -41,9 +42,10 @@ export class QueueTally {
       return;
     }
     this.waiting += count;
-    const sinceMs = Math.max(dueMs, passedMs);
+    const sinceMs = Math.max(dueMs === DUE_AFTER_CRASH ? 0 : dueMs, passedMs);
     if (sinceMs === 0) {
-      if (offset < (this.#firstUndelayed?.offset ?? Number.POSITIVE_INFINITY)) this.#firstUndelayed = { offset, dueMs };
+      if (offset < (this.#firstUndelayed?.offset ?? Number.POSITIVE_INFINITY))
+        this.#firstUndelayed = { offset, dueMs: 0 };
     } else if (sinceMs < (this.#earliestDelayed?.dueMs ?? Number.POSITIVE_INFINITY)) {
       this.#earliestDelayed = { offset, dueMs: sinceMs };
     }
