@@ -14,6 +14,8 @@ import { describeConfigs } from './declared-configs.ts';
 const CONCURRENCY = 20;
 /** After a loss, these get the offsets of lost jobs. */
 const NEW_JOBS = 3;
+/** Time for the jobs that wait for their dead letters. No count has them. */
+const LETTERS_MS_MAX = 5_000;
 
 interface Handover {
   readonly way: Takeover['way'];
@@ -74,6 +76,12 @@ export async function takeOver(context: JobContext, errand: Errand, { way, settl
     way === 'forced failover'
       ? []
       : copied.filter((job) => job.hasLetter && !isDone(job) && !jobs.mayBeAltered(job, 'cancel'));
+  const endMs = world.nowMs + LETTERS_MS_MAX;
+  const letters = await insist(async () => {
+    const found = await readLetters(client);
+    const areAll = [...due, ...names(failed)].every((name) => done.includes(name) || found.includes(name));
+    return areAll || world.nowMs > endMs ? found : undefined;
+  });
   jobs.add({
     kind: 'takeover',
     way,
@@ -81,7 +89,7 @@ export async function takeOver(context: JobContext, errand: Errand, { way, settl
     finished: isPlanned ? names(settled.filter(isDone)) : [],
     failed: names(failed),
     done,
-    letters: await readLetters(client),
+    letters,
   });
 }
 
