@@ -260,7 +260,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       endOffset: end,
       deliveryCount,
     }));
-    const { lockMs, deliveriesMax } = led.config;
+    const { lockMs, deliveriesMax, rateLimit } = led.config;
     const deliveryLimit = isAlone ? deliveriesMax : DELIVERY_COUNT_MAX + 1;
     const claimEpoch = to.claimant && led.claims.epochAt((acquired.at(-1)?.end ?? 0) - 1);
     const records = concatBytes(parts.map((batch) => trimmedBatch(batch, acquired, this.#context.checksum)));
@@ -272,6 +272,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       lockMs,
       deliveryLimit,
       mayHandBack: true,
+      isRateLimited: rateLimit > 0,
       claimEpoch,
     };
     this.#stream.send({ pushes: [SharePush.create(push)], results: [] });

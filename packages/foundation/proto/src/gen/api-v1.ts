@@ -10597,9 +10597,11 @@ export interface SharePush {
   readonly mayHandBack: boolean;
   /** With records that can be claimed: the leader epoch in which the last of them was appended. */
   readonly claimEpoch: number | undefined;
+  /** With records: each has used a permit of a rate limit, which is lost if it is handed back. */
+  readonly isRateLimited: boolean;
 }
 export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
-  empty: () => ({ subscription: 0, records: NO_BYTES, acquired: [], lockMs: 0, errorCode: 0, message: '', currentLeader: undefined, deliveryLimit: 0, offer: undefined, mayHandBack: false, claimEpoch: undefined }),
+  empty: () => ({ subscription: 0, records: NO_BYTES, acquired: [], lockMs: 0, errorCode: 0, message: '', currentLeader: undefined, deliveryLimit: 0, offer: undefined, mayHandBack: false, claimEpoch: undefined, isRateLimited: false }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.records.length > 0) w.uint32(18).bytes(m.records);
@@ -10612,6 +10614,7 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
     if (m.offer !== undefined) int64Write(w.uint32(72), m.offer);
     if (m.mayHandBack !== false) w.uint32(80).bool(m.mayHandBack);
     if (m.claimEpoch !== undefined) w.uint32(88).int32(m.claimEpoch);
+    if (m.isRateLimited !== false) w.uint32(96).bool(m.isRateLimited);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -10625,6 +10628,7 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
     let offer: number | undefined = undefined;
     let mayHandBack: boolean = false;
     let claimEpoch: number | undefined = undefined;
+    let isRateLimited: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -10661,11 +10665,14 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
         case 88:
           claimEpoch = r.int32();
           break;
+        case 96:
+          isRateLimited = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, records, acquired, lockMs, errorCode, message, currentLeader, deliveryLimit, offer, mayHandBack, claimEpoch };
+    return { subscription, records, acquired, lockMs, errorCode, message, currentLeader, deliveryLimit, offer, mayHandBack, claimEpoch, isRateLimited };
   },
 });
 

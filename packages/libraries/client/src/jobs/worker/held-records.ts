@@ -69,6 +69,7 @@ export interface HeldRecord extends SharedRecord {
   lock: Lock;
   /** Whether its broker can take it back without counting the delivery. */
   readonly mayHandBack: boolean;
+  readonly isRateLimited: boolean;
   /** Whether the broker gives the record up if the worker crashes. It then runs alone. */
   readonly isLastAttempt: boolean;
   readonly attempt: Attempt;
@@ -84,7 +85,7 @@ export interface HeldRecord extends SharedRecord {
 }
 
 interface Delivery {
-  readonly push: Pick<SharePush, 'lockMs' | 'mayHandBack' | 'claimEpoch'>;
+  readonly push: Pick<SharePush, 'lockMs' | 'mayHandBack' | 'isRateLimited' | 'claimEpoch'>;
   readonly from: PushSource;
   readonly lockedMs: number;
   readonly isLastAttempt: boolean;
@@ -156,7 +157,7 @@ export class HeldRecords {
   add(shared: SharedRecord, { push, from, lockedMs, isLastAttempt }: Delivery): HeldRecord | undefined {
     if (this.#isClosed) return undefined;
     const { offset, deliveryCount, record } = shared;
-    const { lockMs, claimEpoch, mayHandBack } = push;
+    const { lockMs, claimEpoch, mayHandBack, isRateLimited } = push;
     const lock: Lock = { state: 'held', lockMs, claimEpoch, renewedMs: lockedMs, confirmedMs: lockedMs };
     const latest = getOrCreate(this.#latest, from.partition, () => new Map<Offset, HeldRecord>());
     const earlier = latest.get(offset);
@@ -176,6 +177,7 @@ export class HeldRecords {
       from,
       lock,
       mayHandBack,
+      isRateLimited,
       isLastAttempt,
       attempt: new Attempt(this.#ports),
       startedMs: undefined,

@@ -32,6 +32,7 @@ import { ACCEPTED, HANDED_BACK, type HeldRecord, HeldRecords } from './held-reco
 import { ShareMembership } from './share-membership.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
 import { hasTransactions, sharedRecords } from './shared-records.ts';
+import { SurplusJobs } from './surplus-jobs.ts';
 import {
   type RunningJob,
   type WorkerOptions,
@@ -97,6 +98,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #held: HeldRecords;
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
   readonly #waiting: HeldRecord[] = [];
+  readonly #surplus: SurplusJobs;
   /** Last attempts that wait for the running jobs. They come first. */
   readonly #lastAttempts: HeldRecord[] = [];
   /** Number of records whose batches are being decompressed. */
@@ -150,6 +152,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#source = source;
     this.#handlers = new RunningHandlers(source.ports, 'worker');
     this.#closeLimit = new CloseLimit(source.ports.timers, (timeoutMs) => this.#cutOff(timeoutMs));
+    this.#surplus = new SurplusJobs(source.ports.timers, this.#waiting, (held) => this.#held.settle(held, HANDED_BACK));
     this.#throttle = new LogThrottle(source.ports.timers);
     this.#of = { group: this.#settings.group, topic };
     const warnOfFrame = frameWarning(source.ports.logger);
@@ -357,6 +360,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #finish(): void {
     this.#isCutOff = true;
     this.#closeLimit.end();
+    this.#surplus.close();
     this.#held.close();
     this.#partitions.close();
     this.#throttle.close();
@@ -431,6 +435,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
           this.#startJobs();
         });
     }
+    if (this.#running >= this.#settings.concurrency) this.#surplus.watch();
     this.#reportLoad();
     this.#settled.resolve(undefined);
   }

@@ -4,6 +4,7 @@ import { afterEach, beforeAll, expect, test } from 'vitest';
 import {
   type Codec,
   defineQueue,
+  type QueueRules,
   type RunningJob,
   string,
   type Worker,
@@ -31,8 +32,8 @@ type Handler = (job: RunningJob<Uint8Array, string>, ports: Ports) => unknown;
 type Options = Partial<WorkerOptions<Uint8Array, string>> & { readonly isKafka?: boolean };
 
 /** Declares an ordered queue. The key of a job is the first word of its value. */
-async function openQueue(name: string) {
-  const declared = defineQueue(name, { value, orderBy: 'key', replicationFactor: 3 });
+async function openQueue(name: string, more: QueueRules & { readonly partitions?: number } = {}) {
+  const declared = defineQueue(name, { value, orderBy: 'key', replicationFactor: 3, ...more });
   await world.asAdmin(async (client) => {
     await client
       .admin()
@@ -119,6 +120,29 @@ test('failing jobs: a crash beside a last attempt does not end that job', async 
   await queue.expectAllDone(1);
   expect(starts.slice(4)).toEqual(['job 5', 'job 5']);
 });
+
+test.each([
+  { name: 'surplus', rules: {}, early: 11 },
+  { name: 'surplus-rate', rules: { rateLimit: { jobs: 12, per: '1h' } } as const, early: 9 },
+])(
+  'long job: those that arrived with it go to another worker, but lose no permit: $name',
+  async ({ name, rules, early }) => {
+    const queue = await openQueue(name, { partitions: 3, ...rules });
+    const { machine } = queue.startWorker({ concurrency: 1 }, (_, ports) =>
+      sleep(ports, starts.length === 1 ? 4_000 : 0),
+    );
+    await world.run(1_000);
+    // So all brokers push before the worker can tell them that it is full.
+    machine.process.stall(500);
+    await queue.send(...Array.from({ length: 12 }, (_, index) => `${index}`));
+    await untilStarts(1);
+    queue.startWorker();
+    await world.run(2_000);
+    expect(ends).toHaveLength(early);
+    await queue.expectAllDone(12);
+    expect(starts.filter((start) => start.endsWith(' 1'))).toHaveLength(12);
+  },
+);
 
 test('unreadable job: it holds its key, and waits for a worker that can read it', async () => {
   const queue = await openQueue('versions');
