@@ -19,3 +19,8 @@ test.each([
   const rounds = roundsOf(events);
   expect(rounds.map((round) => round.map(({ id }) => id).join(' ')).join(' | ')).toBe(expected);
 });
+
+test('outbox: a large batch has rounds whose ids fit into an offset', () => {
+  const events = Array.from({ length: 2500 }, (_, id) => ({ id, topic: 't', lane: 'a', hasJobId: false }));
+  expect(roundsOf(events)).toEqual([events.slice(0, 1000), events.slice(1000, 2000), events.slice(2000)]);
+});

@@ -88,10 +88,17 @@ export class HeldRows {
   /** Returns those of the new rows that must be settled. The others are held already, or passed over. */
   admit<T extends RowFacts>(rows: readonly T[]): T[] {
     const { rowsMax, batchRowsMax } = this.#limits;
-    return rows.filter(({ id, topic }) => {
+    const followersOfTopic = new Map<string, number>();
+    let total = this.count;
+    return rows.filter((row) => {
+      const { id, topic } = row;
       if (this.#rows.has(id) || this.#overflows.has(topic)) return false;
-      const count = this.#countOfTopic.get(topic) ?? 0;
-      if (this.count >= rowsMax && count >= batchRowsMax) this.#overflows.set(topic, count);
+      const count = (this.#countOfTopic.get(topic) ?? 0) + (followersOfTopic.get(topic) ?? 0);
+      if (total >= rowsMax && count >= batchRowsMax) this.#overflows.set(topic, count);
+      else if (this.#lanes.holdsUp(row)) {
+        addTo(followersOfTopic, topic, 1);
+        total++;
+      }
       return !this.#overflows.has(topic);
     });
   }

@@ -18,8 +18,8 @@ import { postgresCdcSource } from '../postgres-cdc/source.ts';
 import type { Database } from '../sql/database.ts';
 import { PUBLICATION_STAMP, publicationOf, slotOf } from './table.ts';
 
-/** An offset lists the ids of one batch, with 37 bytes for each. */
-export const BATCH_ROWS_MAX = 1000;
+/** Each topic of a batch costs a transaction, so a backlog is read in large batches. Change capture bounds their bytes. */
+const BATCH_ROWS_MAX = 10_000;
 /** Time in which the server notices that the stream of this task has ended. */
 const RELEASE_MS_MAX = 5000;
 

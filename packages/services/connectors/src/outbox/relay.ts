@@ -13,10 +13,11 @@ import { RetriableError, type SourceBatch, type SourceContext } from '@moldau/co
 import { type Database, PAGE_BYTES_MAX } from '../sql/database.ts';
 import { Checkpoint } from './checkpoint.ts';
 import { HeldRows, type Outcomes, type RowOutcome } from './held-rows.ts';
-import { BATCH_ROWS_MAX, type Insert, type InsertFeed } from './insert-feed.ts';
+import type { Insert, InsertFeed } from './insert-feed.ts';
 import type { OutboxEvent } from './outbox-event.ts';
 import { OutboxRows } from './outbox-rows.ts';
 import { Publisher } from './publisher.ts';
+import { ROUND_ROWS_MAX } from './rounds.ts';
 
 /** A held row takes about 500 bytes, and a task has 512 MiB by default. */
 const HELD_ROWS_MAX = 100_000;
@@ -38,7 +39,7 @@ export class Relay {
   readonly #publisher: Publisher;
   readonly #checkpoint = new Checkpoint();
   readonly #held = new HeldRows({
-    batchRowsMax: BATCH_ROWS_MAX,
+    batchRowsMax: ROUND_ROWS_MAX,
     batchBytesMax: PAGE_BYTES_MAX,
     rowsMax: HELD_ROWS_MAX,
   });
