@@ -78,13 +78,13 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   {
     name: 'cli',
     modules:
-      /^cli\/(?!src\/(authority\/|connection\/|input\/(small-file|documents|properties|declaration|quotas|quotable|strimzi)|commands\/|moves\/|partitions\/|http\/http-server))/,
+      /^cli\/(?!src\/(authority\/|connection\/|input\/(small-file|documents|properties|declaration|queue-entry|quotas|quotable|strimzi)|commands\/|moves\/|partitions\/|http\/http-server))/,
   },
   // Without the files that load zod or the gateway, which most commands do not need.
   {
     name: 'cli-commands',
     modules:
-      /^cli\/(?!src\/(authority\/|commands\/(mirror\/|dead-letter\/|connect\/definitions)|partitions\/plan-file|input\/(quotable|strimzi)|http\/http-server))/,
+      /^cli\/(?!src\/(authority\/|commands\/(mirror\/|dead-letter\/|connect\/definitions)|partitions\/plan-file|input\/(queue-entry|quotable|strimzi)|http\/http-server))/,
   },
   { name: 'mirror', modules: /^(mirror\/|cli\/src\/commands\/mirror\/)/ },
   { name: 'streams-shared', modules: /^streams\// },
