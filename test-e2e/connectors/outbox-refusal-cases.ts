@@ -38,6 +38,7 @@ export function outboxRefusalCases(server: () => DatabaseServer): void {
       await untilWaiting('keyless a2-large a3 c1 c2 late a4');
       for (const text of ['position 2 of', 'position 3 of', 'headers are no list', 'topic late does not exist'])
         await reported(text);
+      expect(await command('connect', 'status')).toMatchObject({ code: 3 });
 
       await createTopic('late');
       await server().sql(`DELETE FROM moldau_outbox WHERE value = 'c1'; UPDATE moldau_outbox SET key = 'k' WHERE key IS NULL;
@@ -46,6 +47,7 @@ export function outboxRefusalCases(server: () => DatabaseServer): void {
       const byKey = textsOf(await firstRecords('profiles', 8)).sort((a, b) => a.charCodeAt(0) - b.charCodeAt(0));
       expect(byKey.join(' ')).toBe('a1 a2 a3 a4 b1 b2 c2 keyless');
       await reported('position 6 was left out');
+      await expect.poll(() => command('connect', 'status'), { timeout: READ_MS }).toMatchObject({ code: 0 });
       expect(await counter('restarts')).toBe(0);
     });
 

@@ -91,7 +91,7 @@ class Worker implements ConnectWorker {
       {
         worker: identity.worker,
         own: () =>
-          this.#tasks.all.map(({ connector, task, run, state, trace, note, warnings }) => ({
+          this.#tasks.all.map(({ connector, task, run, state, trace, note, warnings, wait }) => ({
             connector,
             task,
             run,
@@ -99,6 +99,7 @@ class Worker implements ConnectWorker {
             trace,
             note,
             warnings,
+            blocked: (state === 'RUNNING' && wait === 'blocked') || undefined,
             ...identity,
           })),
         onLevel: (name, level) => {

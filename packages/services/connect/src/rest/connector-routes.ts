@@ -211,7 +211,7 @@ function tasksOf({ statuses, membership, plugins }: WorkerParts, name: string, r
     // What a worker says about an earlier run must not pass for the result of a restart or a new configuration.
     const current = last?.run === runOf(record, id) ? last : undefined;
     const state = current?.state ?? (last === undefined ? 'UNASSIGNED' : startingState(record, id));
-    const { trace, note, warnings } = current ?? {};
-    return { id, state, worker_id: last?.address ?? '', version, trace, note, warnings };
+    const { trace, note, warnings, blocked } = current ?? {};
+    return { id, state, worker_id: last?.address ?? '', version, trace, note, warnings, blocked };
   });
 }

@@ -17,6 +17,8 @@ export interface TaskStatus extends TaskId {
   /** See `setNote` and `warn` of a task's context. */
   readonly note?: string | undefined;
   readonly warnings?: readonly string[] | undefined;
+  /** See `setObstacle`. */
+  readonly blocked?: true | undefined;
   /** See `runOf`. */
   readonly run: number;
   /** Id of the worker's process, and the address of its REST API. */

@@ -46,6 +46,7 @@ function taskReport({ task, state, trace, note, wait }: LocalTask): OwnReport['t
   const reason = messages?.map((line) => line.replace(/^(Caused by: )?(Error: )?/, '')).join(': ') ?? note ?? '';
   if (state === 'FAILED') return { id, state: 'failed', reason };
   if (state === 'PAUSED') return { id, state: 'paused', reason };
-  if (state === 'RUNNING' && wait !== 'held-up') return { id, state: 'running', reason: wait === 'idle' ? '' : reason };
+  if (state === 'RUNNING' && wait !== 'held-up' && wait !== 'blocked')
+    return { id, state: 'running', reason: wait === 'idle' ? '' : reason };
   return { id, state: 'waiting', reason: reason || 'it is starting' };
 }

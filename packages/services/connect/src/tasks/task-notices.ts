@@ -12,8 +12,8 @@ const LONG_WAIT_MS = 3_000;
 /** What a task says about itself besides its state. */
 export interface Notices {
   readonly note: string | undefined;
-  /** Whether it has long been waiting: `idle` for work, or `held-up` in its work. */
-  readonly wait: 'idle' | 'held-up' | undefined;
+  /** Whether it has long been waiting: `idle` for work, or `held-up` in its work. `blocked`: it has named an obstacle. */
+  readonly wait: 'idle' | 'held-up' | 'blocked' | undefined;
   /** Whether the last flush of a sink has kept records for later. */
   readonly isCollecting: boolean;
   readonly warnings: readonly string[];
@@ -52,7 +52,7 @@ export class TaskNotices implements Notices {
   }
 
   get wait(): Notices['wait'] {
-    if (this.#obstacle !== undefined) return 'held-up';
+    if (this.#obstacle !== undefined) return 'blocked';
     const waits = this.#longWaits();
     if (waits.length === 0) return undefined;
     return waits.every(({ isIdle }) => isIdle) ? 'idle' : 'held-up';

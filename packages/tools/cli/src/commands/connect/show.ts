@@ -22,6 +22,7 @@ interface Status {
     readonly worker: string;
     readonly trace: string;
     readonly note: string;
+    readonly blocked?: true;
     readonly warnings: readonly string[];
   }[];
 }
@@ -78,7 +79,7 @@ export async function showStatus(context: Context, names: readonly string[], opt
       connector: name,
       ...task,
       warnings: [...warnings, ...task.warnings],
-      healthy: task.state === state && state !== 'FAILED',
+      healthy: task.state === state && state !== 'FAILED' && !('blocked' in task),
     })),
   );
   const code = await context.show({
@@ -113,6 +114,7 @@ export function statusOf(json: unknown): Status {
     trace: textIn(task, 'trace'),
     note: textIn(task, 'note'),
     warnings: warningsIn(task),
+    ...(valueIn(task, 'blocked') === true && { blocked: true as const }),
   }));
   return {
     name: textIn(json, 'name'),
