@@ -84,7 +84,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   {
     name: 'cli-commands',
     modules:
-      /^cli\/(?!src\/(authority\/|commands\/(mirror\/|dead-letter\/|connect\/definitions)|partitions\/plan-file|input\/(queue-entry|quotable|strimzi)|http\/http-server))/,
+      /^cli\/(?!src\/(authority\/|commands\/(mirror\/|dead-letter\/|outbox\/(?!command)|connect\/definitions)|partitions\/plan-file|input\/(queue-entry|quotable|strimzi)|http\/http-server))/,
   },
   { name: 'mirror', modules: /^(mirror\/|cli\/src\/commands\/mirror\/)/ },
   { name: 'streams-shared', modules: /^streams\// },

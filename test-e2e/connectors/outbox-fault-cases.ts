@@ -83,7 +83,8 @@ export function outboxFaultCases(server: () => DatabaseServer): void {
       value: string(),
       until: 'end',
     });
-    const values = await Array.fromAsync(consumer, ({ value }) => String(value));
+    const values: string[] = [];
+    for await (const { value } of consumer) values.push(String(value));
     expect(values.sort().join(' ')).toBe('a b e event f job later');
   });
 

@@ -87,7 +87,9 @@ async function moveOutbox(server: DatabaseServer): Promise<void> {
   expect((await moldau(['outbox', 'delete', '--yes', ...options])).out.match(/delete/g)).toHaveLength(4);
   const assignments = [{ topic: 'events', from: 'earliest' as const }];
   await using consumer = client.consumer({ assignments, value: string(), until: 'end' });
-  expect(await Array.fromAsync(consumer, ({ value }) => value)).toEqual(['a1', 'b1', 'a2', 'a3']);
+  const values: string[] = [];
+  for await (const { value } of consumer) values.push(String(value));
+  expect(values).toEqual(['a1', 'b1', 'a2', 'a3']);
 }
 
 async function moveAndReturn(server: DatabaseServer): Promise<void> {

@@ -74,9 +74,8 @@ import { ensureQueue, type QueueParts, queuesUnsupported, workerSetup } from './
 import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
 import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
 import { SchedulerElection } from './jobs/schedules/scheduler-election.ts';
-import type { HeldRecords } from './jobs/worker/held-records.ts';
 import { Worker } from './jobs/worker/worker.ts';
-import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions } from './jobs/worker/worker-options.ts';
+import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions, WorkerPeers } from './jobs/worker/worker-options.ts';
 import { Shutdown } from './shutdown.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
@@ -153,7 +152,7 @@ export class Client {
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #startingWorkers: StartingWorkers;
-  readonly #heldRecords = new Set<HeldRecords>();
+  readonly #heldRecords: WorkerPeers = new Set();
   readonly #signal: AbortSignalLike | undefined;
   readonly #isKafka: boolean;
   readonly #clientId: string;

@@ -115,7 +115,7 @@ test('fate: a job that was aborted or deleted is not done', async () => {
 
 test('headers: a worker on a plain topic gets all of them, like a consumer', async () => {
   await cluster.createTopic('plain', { partitions: 1 });
-  await client.producer({ value }).send('plain', { value: 'a' }, { at: new Date('2020-01-01') });
+  await client.producer({ value }).send('plain', { value: 'a' }, { at: 1_577_836_800_000 });
   const names: string[] = [];
   await using _worker = client.worker('plain', { group: 'plain', from: 'earliest' }, ({ headers }) => {
     names.push(headers.map(({ name }) => name).join());

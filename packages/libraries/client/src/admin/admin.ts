@@ -890,6 +890,7 @@ export class Admin {
    */
   async describeJob(job: JobName, options: AdminOptions = {}): Promise<JobFate> {
     checkObject('job', job);
+    this.#warn('describeJob', options, CALL_OPTIONS);
     return await describeJob(this.#source, job, callOptions(options));
   }
 

@@ -17,7 +17,7 @@ import { Attempt } from './attempt.ts';
 import { losesRecords } from './share-stream.ts';
 import type { PushSource } from './shared-partitions.ts';
 import type { SharedRecord } from './shared-records.ts';
-import type { WorkerSettings } from './worker-options.ts';
+import type { WorkerPeers, WorkerSettings } from './worker-options.ts';
 
 // A worker holds a record from its delivery until its outcome is confirmed. Its lock has these states:
 //
@@ -92,8 +92,7 @@ interface Delivery {
 }
 
 interface HeldEvents {
-  /** The records of all open workers of the client, which share its event loop. */
-  readonly peers: Set<HeldRecords>;
+  readonly peers: WorkerPeers;
   /** Returns the subscription at the present leader, if there is one. */
   readonly sourceOf: (partition: number) => PushSource | undefined;
   readonly isDeleted: (topicId: string) => boolean;
@@ -208,7 +207,7 @@ export class HeldRecords {
       return 'never';
     }
     for (const peer of this.#events.peers)
-      if (peer.#isCatchingUp(nowMs)) return sleep(this.#ports.timers, CLAIM_RETRY_MS);
+      if (peer.isCatchingUp(nowMs)) return sleep(this.#ports.timers, CLAIM_RETRY_MS);
     if (isFresh(held.lock, nowMs)) return 'now';
     held.changed ??= deferred();
     return held.changed.promise;
@@ -373,7 +372,7 @@ export class HeldRecords {
   }
 
   /** Whether the event loop was just blocked, and a renewal or an outcome of that time is not confirmed yet. */
-  #isCatchingUp(nowMs: number): boolean {
+  isCatchingUp(nowMs: number): boolean {
     this.#noticeBlock(nowMs);
     if (nowMs >= this.#catchUpEndMs) return false;
     for (const { lock } of this.#all) if (lock.state !== 'gone' && !isFresh(lock, nowMs)) return true;

@@ -211,3 +211,6 @@ export function workerBackoffMs({ firstMs, maxMs }: Required<WorkerBackoff>, att
 function invalid(message: string): MoldauError {
   return new MoldauError('INVALID_ARGUMENT', message);
 }
+
+/** The locks of all open workers of a client, which share its event loop. */
+export type WorkerPeers = Set<{ isCatchingUp(nowMs: number): boolean }>;

@@ -36,6 +36,7 @@ import { SurplusJobs } from './surplus-jobs.ts';
 import {
   type RunningJob,
   type WorkerOptions,
+  type WorkerPeers,
   type WorkerSettings,
   warnOfWorkerOptions,
   workerBackoffMs,
@@ -137,7 +138,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       election,
       peers,
     }: {
-      readonly peers: Set<HeldRecords>;
+      readonly peers: WorkerPeers;
       readonly election?: SchedulerElection;
       readonly setUpQueue?: (signal: AbortSignalLike) => Promise<{ readonly fixed: QueueDeclaration | undefined }>;
       readonly readFields?: FieldsReader<K, V> | undefined;

@@ -87,7 +87,7 @@ const HEADERS: Field[] = [
   [
     'headers',
     (headers) => ({ headers }),
-    ({ headers }) => headers.length,
+    ({ headers }) => headers.filter(({ name }) => name !== '__job.stamp').length,
     {
       converted: { undefined: 0, null: 0, zero: 0, nan: 0, empty: 0, object: 1 },
       rejection: /^MoldauError: .*header.*, not /,
