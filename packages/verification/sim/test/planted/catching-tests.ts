@@ -197,6 +197,18 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     failure: /delivered again/,
   },
   {
+    bug: 'key-is-freed-before-its-end-is-stored',
+    file: 'cluster/queues/test/order/key-order.test.ts',
+    name: 'other keys go on between 30,000 jobs of a stuck key',
+    failure: /to deeply equal \[ \+0 \]/,
+  },
+  {
+    bug: 'progress-outside-its-transaction',
+    file: 'cluster/queues/test/schedules/faults.sim.test.ts',
+    name: 'make one job for each tick through faults in rounds',
+    failure: /expected \[ \d{13}, .* to deeply equal/,
+  },
+  {
     bug: 'truncation-not-journaled',
     file: 'cluster/log/test/crash-model.test.ts',
     name: 'loses nothing flushed',
