@@ -13,6 +13,7 @@ import type { RecordData, RecordHeader } from './record.ts';
 
 /** A list of jobs has no more of a value. */
 const HASHED_VALUE_BYTES = 64 * 1024;
+const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 const STAMP = /^[0-9a-f]{16}$/;
 const POSITIONED = /^@(\d{1,9}):(\d{1,15})(:[0-9a-f]{16})?$/;
 const TICK = /^@tick:(\d{1,16}):[0-9a-f]{8}:(.{1,1000})$/s;
@@ -111,7 +112,7 @@ function queueHash({ group, topic }: JobQueue): number {
   return hash;
 }
 
-/** Returns the lowest 32 bits. V8 formats the two halves much faster than a number that is no small integer. */
+/** Returns the lowest 32 bits. Each send needs three of these, and a table is faster than `toString`. */
 function hex(word: number): string {
-  return (word >>> 16).toString(16).padStart(4, '0') + (word & 0xffff).toString(16).padStart(4, '0');
+  return `${HEX[word >>> 24]}${HEX[(word >>> 16) & 0xff]}${HEX[(word >>> 8) & 0xff]}${HEX[word & 0xff]}`;
 }

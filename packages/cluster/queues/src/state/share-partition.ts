@@ -410,9 +410,9 @@ export class SharePartition {
       from = end;
       if (!this.#isAcquiredBy(memberId, first, end)) return { error: 'INVALID_RECORD_STATE' };
       // The member may have got the record again since. The late outcome must not end that attempt, and free its key.
-      const state = deliveryCount > 0 ? this.#runs.at(first)?.state : undefined;
-      if (state !== undefined && deliveryCount < state.deliveryCount && (this.#order ?? state.claimant) !== undefined)
-        return { error: 'INVALID_RECORD_STATE' };
+      for (const { state } of deliveryCount > 0 ? this.#runs.within(first, end) : [])
+        if (deliveryCount < state.deliveryCount && (this.#order ?? state.claimant) !== undefined)
+          return { error: 'INVALID_RECORD_STATE' };
     }
     // A renewal is confirmed without a write.
     const change = acknowledgements.some(({ type }) => type !== 'renew') ? ++this.#change : 0;

@@ -71,3 +71,14 @@ test('broken stream: a silent member keeps its locks, until it returns without c
   state.tick(at(52_000));
   expect(state.locks).toBe(0);
 });
+
+test('late outcome: a range does not end the next attempt of its second record', () => {
+  const state = new SharePartition({ ...RULES, locksMax: 2 }, { startOffset: 0, batches: [] });
+  const acquire = () => state.acquire('m', { first: 0, end: 2, recordsMax: 2, claimant: ANN }, at(0));
+  state.read(0, [{ end: 2, due: 0 }]);
+  acquire();
+  state.acknowledge('m', [{ first: 1, end: 2, type: 'release' }], at(0));
+  acquire();
+  const { error } = state.acknowledge('m', [{ first: 0, end: 2, type: 'accept', deliveryCount: 1 }], at(0));
+  expect([error, state.locks]).toEqual(['INVALID_RECORD_STATE', 2]);
+});

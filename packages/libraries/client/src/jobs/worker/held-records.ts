@@ -294,15 +294,18 @@ export class HeldRecords {
     const claimEpoch = lock.state === 'claimed' ? lock.claimEpoch : undefined;
     if (outcome === RENEWAL) lock.renewedMs = this.#ports.clock.nowMs();
     const sentMs = lock.renewedMs;
-    from.stream
-      .acknowledge({
-        subscription: from.subscription,
-        firstOffset: offset,
-        endOffset: offset + 1,
-        deliveryCount,
-        claimEpoch,
-        ...outcome,
-      })
+    const answer =
+      outcome === ACCEPTED && lock.state === 'held' && lock.claimEpoch !== undefined
+        ? from.stream.accept(from.subscription, offset, deliveryCount)
+        : from.stream.acknowledge({
+            subscription: from.subscription,
+            firstOffset: offset,
+            endOffset: offset + 1,
+            deliveryCount,
+            claimEpoch,
+            ...outcome,
+          });
+    answer
       .then((code) => {
         if (held.lock !== lock || lock.state === 'gone' || outcome !== (held.outcome ?? RENEWAL)) return;
         if (code !== undefined && this.#claimsAfter(held, code, { wasClaim: claimEpoch !== undefined }))

@@ -4,8 +4,11 @@
  * handler here while another worker is idle. When nothing has arrived for a while (`isQuiet`), each broker may push one.
  */
 export function idleShares(idle: number, brokers: number, isQuiet: boolean): readonly number[] {
-  return Array.from({ length: brokers }, (_, index) => {
+  // This runs twice for each job, and a loop is several times faster than Array.from.
+  const shares: number[] = [];
+  for (let index = 0; index < brokers; index++) {
     const share = Math.floor(idle / brokers) + (index < idle % brokers ? 1 : 0);
-    return isQuiet && idle > 0 ? Math.max(share, 1) : share;
-  });
+    shares.push(isQuiet && idle > 0 ? Math.max(share, 1) : share);
+  }
+  return shares;
 }

@@ -3,6 +3,7 @@ import {
   type ErrorCode,
   errorCodeFromNumber,
   NO_ERROR,
+  type Offset,
   type RpcChannel,
   type RpcCloseReason,
   type RpcStream,
@@ -59,7 +60,9 @@ export class ShareStream {
   #subscribe: MemberSubscribe[] = [];
   #unsubscribe: number[] = [];
   #credit: ShareCredit[] = [];
-  #acknowledgements: ShareAcknowledgement[] = [];
+  #acknowledgements: (ShareAcknowledgement & { endOffset: Offset })[] = [];
+  /** The last range of {@link accept}. */
+  #accepted: { readonly range: object | undefined; readonly answer: Promise<ErrorCode | undefined> } | undefined;
   #offer: ShareTake | undefined;
   #take: ShareTake | undefined;
   #isAsked = false;
@@ -155,6 +158,33 @@ export class ShareStream {
     this.#acknowledgements.push({ ...of, correlation });
     this.#flushSoon();
     return new Promise((resolve) => this.#unanswered.set(correlation, resolve));
+  }
+
+  /**
+   * Accepts one record, in one range with the record before it if that is the last to be sent. A broker refuses a range
+   * as a whole, so the caller must be able to claim each record afterwards.
+   */
+  accept(subscription: number, offset: Offset, deliveryCount: number): Promise<ErrorCode | undefined> {
+    const last = this.#acknowledgements.at(-1);
+    const isNext =
+      last?.endOffset === offset && last.subscription === subscription && last.deliveryCount === deliveryCount;
+    if (isNext && last === this.#accepted?.range) {
+      last.endOffset++;
+      return this.#accepted.answer;
+    }
+    const answer = this.acknowledge({
+      subscription,
+      firstOffset: offset,
+      endOffset: offset + 1,
+      deliveryCount,
+      claimEpoch: undefined,
+      outcome: 'accept',
+      delayMs: 0,
+      error: '',
+      isHandedBack: false,
+    });
+    this.#accepted = { range: this.#acknowledgements.at(-1), answer };
+    return answer;
   }
 
   /** Resolves when the broker has handled all earlier requests, or the stream has ended. */

@@ -1,6 +1,6 @@
 import { type Ports, present } from '@moldau/base';
 import { BROKER_IDS, bootstrapKafka, brokerHost, clientMachine, GroupWorld, sleep } from '@moldau/sim';
-import { afterEach, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import {
   type Codec,
   defineQueue,
@@ -10,6 +10,7 @@ import {
   type Worker,
   type WorkerOptions,
 } from '../../../src/index.ts';
+import { ShareStream } from '../../../src/jobs/worker/share-stream.ts';
 
 // With this seed all clocks are right.
 const world = new GroupWorld(54);
@@ -387,4 +388,17 @@ test('ticks: none is skipped while a job of another queue blocks the process', a
   const [schedule] = await world.asAdmin((client) => client.queue(queue.declared).schedules.list());
   expect(schedule?.skipped).toBeUndefined();
   expect(ends.length).toBeGreaterThanOrEqual(8);
+});
+
+test('acceptances: neighbours share a range, and each is claimed alone if that is refused', async () => {
+  const queue = await openQueue('ranges');
+  await queue.send('a', 'b', 'c');
+  const { acknowledge } = ShareStream.prototype;
+  using sent = vi.spyOn(ShareStream.prototype, 'acknowledge').mockImplementationOnce(function (this: ShareStream, of) {
+    return acknowledge.call(this, { ...of, firstOffset: of.firstOffset + 1 }).then(() => 'INVALID_RECORD_STATE');
+  });
+  queue.startWorker({ concurrency: 3 });
+  await queue.expectAllDone(3);
+  expect(sent.mock.calls.map(([of]) => of.claimEpoch !== undefined)).toEqual([false, true, true, true]);
+  expect(ends).toEqual(['a', 'b', 'c']);
 });
