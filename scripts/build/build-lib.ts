@@ -89,8 +89,11 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'mirror', modules: /^(mirror\/|cli\/src\/commands\/mirror\/)/ },
   { name: 'streams-shared', modules: /^streams\// },
   { name: 'connect-shared', modules: /^connect\// },
-  // A driver is loaded when a task needs it, and so is the file that imports one.
-  { name: 'connectors-shared', modules: /^connectors\/(?!src\/(sql\/drivers\/|postgres-cdc\/transaction))/ },
+  // A driver is loaded when a task needs it, and so are the files that import one.
+  {
+    name: 'connectors-shared',
+    modules: /^connectors\/(?!src\/(sql\/drivers\/|postgres-cdc\/(replication-stream|slot|transaction)\.ts))/,
+  },
 ];
 
 /** Peer dependencies that our code does not import itself. Yarn does not install them unless we name them. */

@@ -49,6 +49,10 @@ test.for(['./main.js', './broker-index.js', './topic.js', './client.js'])(
   },
 );
 
+test('built package: the shared code of connectors loads no driver, which needs that code itself', () => {
+  expect(loadedBy('./connectors-shared.js').filter((name) => /postgres|mysql|^pg$/.test(name))).toEqual([]);
+});
+
 /** Returns the file with all files and packages that it imports at once. */
 function loadedBy(entry: string): string[] {
   const loaded = new Set([entry]);
