@@ -92,7 +92,8 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   // A driver is loaded when a task needs it, and so are the files that import one.
   {
     name: 'connectors-shared',
-    modules: /^connectors\/(?!src\/(sql\/drivers\/|postgres-cdc\/(replication-stream|slot|transaction)\.ts))/,
+    modules:
+      /^connectors\/(?!src\/(sql\/drivers\/|outbox\/outbox-database|postgres-cdc\/(replication-stream|slot|transaction)\.ts))/,
   },
 ];
 
