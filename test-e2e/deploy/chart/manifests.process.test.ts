@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { OPERATION_FLAGS } from '../../../packages/tools/cli/src/input/acl-rights.ts';
+import { OPERATION_FLAGS, ROLE_FLAGS } from '../../../packages/tools/cli/src/input/acl-rights.ts';
 import { sampled } from '../../support/tier.ts';
 import { CHART, EXAMPLES, HELM, OIDC, type Release, render, siteRelease } from './render.ts';
 import type { Resources } from './resources.ts';
@@ -273,7 +273,7 @@ test('chart: patches merge maps and named items, and remove null', async () => {
 
 test('chart: the schema has the operations of the command line', () => {
   const schema: unknown = JSON.parse(readFileSync(path.join(CHART, 'values.schema.json'), 'utf8'));
-  expect(fieldsOf(schema, 'operation')).toEqual([{ enum: [...OPERATION_FLAGS.keys()] }]);
+  expect(fieldsOf(schema, 'operation')).toEqual([{ enum: [...OPERATION_FLAGS.keys(), ...ROLE_FLAGS.keys()] }]);
 });
 
 test('chart: the default tag of the image is the version of the package', () => {
