@@ -9,7 +9,7 @@ export const JOB_ID = '__job.id';
 export const JOB_GROUP = '__job.group';
 /** Marks a job that is sent again on purpose, with any value. It keeps its id, and is never dropped as a duplicate. */
 export const JOB_RESENT = '__job.resent';
-/** Random digits that `queue.send` gives a job without an id. They become part of its default id. */
+/** Marks a job of `queue.send`. For a job without an id it has random digits, which become part of its default id. */
 export const JOB_STAMP = '__job.stamp';
 /** In a dead letter and in the job that is resent from it: the default id of the first job, a space, and a hash. */
 export const JOB_FIRST_ID = '__job.first.id';

@@ -24,7 +24,9 @@ export function jobRecord(
   if (id !== undefined) {
     checkJobId(id);
     headers.push({ name: JOB_ID, value: utf8Encode(id) });
-  } else headers.push({ name: JOB_STAMP, value: utf8Encode(stamp) });
+  }
+  // Without either header, a broker could not tell the job of a deleted queue from a record for its neighbours.
+  if (id === undefined || name === topic.name) headers.push({ name: JOB_STAMP, value: utf8Encode(stamp) });
   return { key, value, headers };
 }
 

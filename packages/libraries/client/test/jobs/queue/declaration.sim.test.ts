@@ -119,7 +119,8 @@ test('queue declaration: a deleted queue refuses jobs also if its own topic has 
     await client.queue(own).send('first');
     await client.admin().deleteGroup('host');
     await sleep(ports, 100);
-    expect(await codeOf(client.queue(own).send('late'))).toBe('GROUP_ID_NOT_FOUND');
+    const sends = [{ id: 'a' }, {}].map((options) => codeOf(client.queue(own).send('late', options)));
+    expect(await Promise.all(sends)).toEqual(['GROUP_ID_NOT_FOUND', 'GROUP_ID_NOT_FOUND']);
     await client.producer().send(own.topic, { value: 'plain', headers: { '__job.id': 'a' } });
   }));
 
