@@ -40,7 +40,8 @@ test('lost quorum: groups and queues go on, and a new topic inherits nothing of 
   await commit('late');
 
   await recoverFromBroker1(world);
-  expect(await drain(world, 't')).toEqual(world.acknowledged.slice(3));
+  // While the new leader waits for claims, fresh records pass the older ones.
+  expect((await drain(world, 't')).toSorted()).toEqual(world.acknowledged.slice(3));
   expect(await committed()).toEqual(['late', 't']);
   await createLate('new');
   expect(await committed()).toEqual(['t']);

@@ -43,18 +43,14 @@ export class Claims {
   /** Whether the record must not be delivered yet. A plain group of Kafka's consumers, which cannot claim, does not wait. */
   keepsBack(offset: Offset): boolean {
     if (offset >= this.#leader.epochStart || this.#waitEndMs === Number.NEGATIVE_INFINITY) return false;
-    return this.#hasClaimants || this.#isDeclared;
-  }
-
-  get #isDeclared(): boolean {
-    return this.#owner.partition.config.queueGroups.includes(this.#owner.key.groupId);
+    const { partition, key } = this.#owner;
+    return this.#hasClaimants || partition.config.queueGroups.includes(key.groupId);
   }
 
   /** Returns the offset from which deliveries go on while earlier records are kept back; otherwise 0. */
   passingStart({ endOffset }: SharePartition): Offset {
     const { epochStart } = this.#leader;
-    // A plain share group gets new records in the order of their offsets, as in Kafka.
-    return this.#isDeclared && this.keepsBack(0) && epochStart - endOffset <= PASSED_MAX ? epochStart : 0;
+    return this.keepsBack(0) && epochStart - endOffset <= PASSED_MAX ? epochStart : 0;
   }
 
   /** Returns the epoch by which {@link hasRecord} recognizes this record, and those before it. */
