@@ -264,3 +264,14 @@ test('queue declaration: the format of level 18', () => {
     },
   });
 });
+
+test('queue declarations: a former dead-letter topic is not forgotten while it exists', () => {
+  const scene = new Scene().declare(RULES);
+  const move = (deadLetterTopic: string, rateLimit = 1): void => {
+    scene.create(deadLetterTopic);
+    scene.declare({ deadLetterTopic, rateLimit }, { mode: 'replace' }, ['q', deadLetterTopic]);
+  };
+  for (let rateLimit = 1; rateLimit <= 20; rateLimit++) move('dlq.0', rateLimit);
+  for (let number = 1; number < 16; number++) move(`dlq.${number}`);
+  expect(() => move('dlq.16')).toThrow('at most 16 former dead-letter topics. Delete one, such as dlq.q.');
+});

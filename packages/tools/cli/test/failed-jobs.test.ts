@@ -93,6 +93,22 @@ test('failed jobs: a letter that its topic cannot take waits, and is whole when 
   expect(JSON.stringify(await items('dead-letter list dlq.scans')).includes(scan)).toBe(true);
 });
 
+test('failed jobs: they still count after the queue has got another dead-letter topic', async () => {
+  const declared = defineQueue('moved', { value, retries: 0 });
+  const queue = client.queue(declared);
+  await queue.send('first', { id: 'a' });
+  const worker = client.worker(declared, {}, () => Promise.reject(new Error('closed')));
+  await expect.poll(() => failedIn('moved'), WAIT).toHaveLength(1);
+  await worker.close();
+  await client.ensureQueue(defineQueue('moved', { value, retries: 0, deadLetterTopic: 'dlq.elsewhere' }));
+  for (let recount = 0; recount < 3; recount++) expect(await failedIn('moved')).toHaveLength(1);
+  expect(JSON.stringify(await client.admin().describeProblems())).toContain('dead-letter list dlq.moved,');
+  expect(await queue.job('a')).toMatchObject({ state: 'failed', error: 'Error: closed' });
+  expect(await moldau('dead-letter resend dlq.moved --yes')).toMatchObject({ code: 0 });
+  await expect.poll(() => failedIn('moved'), WAIT).toEqual([]);
+  expect(await items('dead-letter list dlq.moved --all')).toEqual([]);
+});
+
 test('job ids: those of a deleted queue are free in its successor', async () => {
   const declared = defineQueue('twice', { value });
   await client.queue(declared).send('given up', { id: 'a' });

@@ -86,7 +86,7 @@ function declared(
   if (before !== undefined && queue?.isStored) {
     // The configs of a group outlast its topic, so a faster client may have taken the new queue for one of 0.2.
     const current = isTopicNew && !before.keepsFailed ? { ...before, keepsFailed: true } : before;
-    return mode === 'create' ? current : changed(current, rules, mode);
+    return mode === 'create' ? current : changed(image, current, rules, mode);
   }
   const other = topicsOfQueue(image, name).find((each) => !queue || declaredQueue(image, each, name)?.isStored);
   if (other !== undefined) throw declaredElsewhere({ name, topic: other });
@@ -103,7 +103,12 @@ function declared(
   return QueueRecord.create({ name, topicId: topic.topicId, rules, starts, keepsFailed });
 }
 
-function changed(before: QueueRecord, given: QueueRules, mode: DeclareQueueRequest['mode']): QueueRecord {
+function changed(
+  image: ClusterImage,
+  before: QueueRecord,
+  given: QueueRules,
+  mode: DeclareQueueRequest['mode'],
+): QueueRecord {
   const { rules: old = NO_RULES, formerRules } = before;
   if (mode !== 'replace' && old.isFixed) return before;
   if (mode === 'advance' && formerRules.some((former) => includes(former, given))) return before;
@@ -113,7 +118,18 @@ function changed(before: QueueRecord, given: QueueRules, mode: DeclareQueueReque
   };
   if (includes(old, rules) && includes(rules, old)) return before;
   const keepsFailed = before.keepsFailed || rules.maxFailed !== undefined;
-  return { ...before, rules, keepsFailed, formerRules: [old, ...formerRules].slice(0, FORMER_RULES_MAX) };
+  return { ...before, rules, keepsFailed, formerRules: bounded(image, [old, ...formerRules]) };
+}
+
+/** Drops the oldest rules above the limit, but not the last that name a dead-letter topic: it may have failed jobs. @throws RequestError */
+function bounded(image: ClusterImage, former: readonly QueueRules[]): readonly QueueRules[] {
+  if (former.length <= FORMER_RULES_MAX) return former;
+  const topics = former.map(({ deadLetterTopic = '' }) => deadLetterTopic);
+  const spare = topics.findLastIndex((topic, at) => topics.indexOf(topic) < at || !image.topicIds.has(topic));
+  if (spare >= 0) return former.toSpliced(spare, 1);
+  throw invalid(
+    `A queue has at most ${FORMER_RULES_MAX} former dead-letter topics. Delete one, such as ${topics.at(-1)}.`,
+  );
 }
 
 function stated(rules: QueueRules): Partial<QueueRules> {

@@ -1,5 +1,5 @@
 import { counted, gauge, type MetricSample, RequestError, shortened } from '@moldau/base';
-import { declaredQueue, problemOf, shareGroupConfig } from '@moldau/metadata';
+import { declaredQueue, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import type { BrokerView, Partition } from '../broker-view.ts';
 import type { Refusal } from '../retention/queue-refusals.ts';
@@ -20,6 +20,8 @@ interface Count {
   /** The first partition of the queue that this broker leads. The leader of partition 0 reports the count. */
   partition: Partition;
   jobs: number;
+  /** The dead-letter topics that have them. */
+  letterTopics: readonly string[];
   oldestMs: number;
   dueMs: number;
 }
@@ -37,7 +39,7 @@ export class FailedJobs {
 
   /** Returns why the queue takes no new jobs, if it has reached its limit. */
   refusal({ topic, config }: Partition, groupId: string): Refusal | undefined {
-    const jobs = this.#counts.get(`${topic} ${groupId}`)?.jobs ?? 0;
+    const { jobs = 0, letterTopics = [] } = this.#counts.get(`${topic} ${groupId}`) ?? {};
     const queue = jobs === 0 ? undefined : config.queues.find(({ name }) => name === groupId);
     if (queue?.keepsFailed !== true || jobs < queue.failedMax) return undefined;
     return {
@@ -45,7 +47,7 @@ export class FailedJobs {
       takesResent: true,
       summary: `queue ${shortened(groupId)} takes no new jobs`,
       cause: `it keeps ${counted(jobs, 'failed job')}, and its maxFailed is ${queue.failedMax}`,
-      nextStep: this.#advice(groupId),
+      nextStep: advice(letterTopics),
     };
   }
 
@@ -69,14 +71,14 @@ export class FailedJobs {
 
   problems(): ClusterProblem[] {
     const failing = this.#reported().filter(({ jobs }) => jobs > 0);
-    return failing.slice(0, PROBLEMS_MAX).map(({ groupId, partition, jobs, oldestMs }) =>
+    return failing.slice(0, PROBLEMS_MAX).map(({ groupId, partition, jobs, letterTopics, oldestMs }) =>
       problemOf('jobs-failed', {
         subject: { kind: 'queue', name: groupId },
         topics: [{ topic: partition.topic, partitions: [] }],
         sinceMs: oldestMs,
         summary: `queue ${shortened(groupId)} keeps ${counted(jobs, 'failed job')}`,
         cause: 'a job without retries left stays until somebody resends or discards it',
-        nextStep: this.#advice(groupId),
+        nextStep: advice(letterTopics),
       }),
     );
   }
@@ -93,11 +95,6 @@ export class FailedJobs {
     return [...this.#counts.values()].filter(({ partition }) => partition.partition === 0);
   }
 
-  #advice(groupId: string): string {
-    const { deadLetterTopic } = shareGroupConfig(this.#broker.image(), groupId);
-    return `see why with moldau dead-letter list ${deadLetterTopic}, then use dead-letter resend or discard`;
-  }
-
   #ledQueues(nowMs: number): Map<string, Count> {
     const image = this.#broker.image();
     const counts = new Map<string, Count>();
@@ -107,7 +104,14 @@ export class FailedJobs {
       // The failed jobs in a mirror's copy are the concern of its source.
       if (partition?.leader === undefined || partition.config.mirrorState !== 'none') continue;
       if (counts.has(name) || declaredQueue(image, topic, groupId)?.keepsFailed !== true) continue;
-      const count = this.#counts.get(name) ?? { groupId, partition, jobs: 0, oldestMs: 0, dueMs: nowMs };
+      const count = this.#counts.get(name) ?? {
+        groupId,
+        partition,
+        jobs: 0,
+        letterTopics: [],
+        oldestMs: 0,
+        dueMs: nowMs,
+      };
       count.partition = partition;
       counts.set(name, count);
     }
@@ -124,6 +128,7 @@ export class FailedJobs {
       const found = (await inspectLetters(this.#broker, of)).filter((each) => each.count > 0);
       count.jobs = found.reduce((sum, each) => sum + each.count, 0);
       if (count.jobs === 0) return;
+      count.letterTopics = [...new Set(found.map(({ letterTopic }) => letterTopic))];
       count.oldestMs = Math.min(...found.map(({ oldestMs }) => oldestMs));
     } catch (err) {
       if (!(err instanceof RequestError)) throw err;
@@ -133,4 +138,9 @@ export class FailedJobs {
     }
     count.dueMs = Math.min(count.dueMs, clock.nowMs() + RECOUNT_MS.some);
   }
+}
+
+function advice(letterTopics: readonly string[]): string {
+  const commands = letterTopics.map((topic) => `moldau dead-letter list ${topic}`);
+  return `see why with ${commands.join(' and ')}, then use dead-letter resend or discard`;
 }

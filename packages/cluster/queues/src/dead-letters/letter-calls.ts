@@ -1,5 +1,5 @@
 import { type NodeId, type Offset, RequestError, RpcError, type UnaryMethod } from '@moldau/base';
-import { shareGroupConfig, topicByName } from '@moldau/metadata';
+import { queueRecordsOf, shareGroupConfig, topicByName } from '@moldau/metadata';
 import {
   type FoundJob,
   InspectLettersRequest,
@@ -12,19 +12,21 @@ import { type DeadLetterContext, letterErrorKey } from './dead-letter-producer.t
 
 const CALL_MS_MAX = 2500;
 
-/** Asks the leader of each partition of a queue's dead-letter topic. @throws RequestError */
+/** Asks the leader of each partition of a queue's dead-letter topics, the present one first. @throws RequestError */
 export function inspectLetters(
   broker: BrokerView,
   of: Pick<InspectLettersRequest, 'groupId' | 'jobTopic'> & Partial<InspectLettersRequest>,
-): Promise<InspectLettersResponse[]> {
-  const topic = topicByName(broker.image(), shareGroupConfig(broker.image(), of.groupId).deadLetterTopic);
-  const calls = (topic?.partitions ?? []).map(({ topicId, partition, leader }) =>
-    ask(
-      broker,
-      leader,
-      ShareCoordinationService.inspectLetters,
-      InspectLettersRequest.create({ ...of, topicId, partition }),
-    ),
+): Promise<(InspectLettersResponse & { readonly letterTopic: string })[]> {
+  const image = broker.image();
+  const former = queueRecordsOf(image, of.jobTopic).find(({ name }) => name === of.groupId)?.formerRules ?? [];
+  const topics = new Set(
+    [shareGroupConfig(image, of.groupId), ...former].flatMap((each) => each.deadLetterTopic ?? []),
+  );
+  const calls = [...topics].flatMap((letterTopic) =>
+    (topicByName(image, letterTopic)?.partitions ?? []).map(async ({ topicId, partition, leader }) => {
+      const request = InspectLettersRequest.create({ ...of, topicId, partition });
+      return { ...(await ask(broker, leader, ShareCoordinationService.inspectLetters, request)), letterTopic };
+    }),
   );
   return Promise.all(calls);
 }

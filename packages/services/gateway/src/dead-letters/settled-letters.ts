@@ -37,7 +37,10 @@ export async function queuesOfLetters(
     try {
       for (const { record } of await queueRecords(partsOf(client), [topic], call)) {
         if (record.isDeleted) found.deleted.push({ topic, group: record.name });
-        else found.keepsFailed ||= record.keepsFailed && record.rules?.deadLetterTopic === letterTopic;
+        else
+          found.keepsFailed ||=
+            record.keepsFailed &&
+            [record.rules, ...record.formerRules].some((rules) => rules?.deadLetterTopic === letterTopic);
       }
     } catch (error) {
       const code = error instanceof MoldauError ? error.code : undefined;
