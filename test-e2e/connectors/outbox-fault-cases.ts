@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { defineQueue, defineTopic, type Outbox, string } from '@moldau/client';
 import { RetriableError, startWorker } from '@moldau/connect';
 import { freePort } from '@moldau/harness';
-import { startCluster } from '@moldau/testing';
+import { type Cluster, startCluster } from '@moldau/testing';
 import pg from 'pg';
 import { expect, test } from 'vitest';
 import { postgresError } from '../../packages/services/connectors/src/sql/drivers/postgres.ts';
@@ -33,35 +33,20 @@ const entries = defineTopic('entries', {
   configs: { 'min.insync.replicas': '2' },
 });
 const audit = defineQueue('audit', { topic: entries, orderBy: 'key' });
+const insert = (rows: string) => `INSERT INTO moldau_outbox (topic, partition, value) VALUES ${rows}`;
 
 export function outboxFaultCases(server: () => DatabaseServer): void {
   test('PostgresOutboxSource: a partition without a leader or enough replicas holds up only its rows', async () => {
     const postgres = server();
     await using cleanup = new AsyncDisposableStack();
     const cluster = cleanup.adopt(await startCluster({ brokers: 3 }), (each) => each.close());
-    const worker = await startWorker({
-      client: { bootstrap: cluster.bootstrap, logger: recordingLogger() },
-      plugins: [new URL('../../packages/services/connectors/src/index.ts', import.meta.url)],
-      listen: '127.0.0.1:0',
-    });
-    cleanup.defer(() => worker.close());
-    const command = (...argv: string[]) =>
-      moldau([...argv, '--timeout', '60s'], { env: { MOLDAU_CONNECT_URL: worker.url, DATABASE_URL: postgres.url } });
     const client = cluster.client();
     await client.admin().createTopics([
       { name: 'lone', partitions: 3, replicationFactor: 1 },
       { name: 'strict', partitions: 1, replicationFactor: 3, configs: { 'min.insync.replicas': '3' } },
       { name: 'well', partitions: 1, replicationFactor: 3 },
     ]);
-    expect(await command('outbox', 'create')).toMatchObject({ code: 0 });
-    cleanup.defer(async () => {
-      await postgres.sql('DELETE FROM moldau_outbox');
-      await command('outbox', 'delete', '--yes');
-    });
-    const insert = (rows: string) => `INSERT INTO moldau_outbox (topic, partition, value) VALUES ${rows}`;
-    const waiting = () => postgres.sql("SELECT encode(value, 'escape') FROM moldau_outbox ORDER BY position");
-    const untilWaiting = (...values: string[]) =>
-      expect.poll(waiting, { timeout: 45_000, interval: 250 }).toEqual(values.map((value) => [value]));
+    const { command, untilWaiting } = await startOutbox(postgres, cluster, cleanup);
     await postgres.sql(insert("('lone', 0, 'a'), ('strict', 0, 'b'), ('well', 0, 'c')"));
     await untilWaiting();
 
@@ -78,14 +63,51 @@ export function outboxFaultCases(server: () => DatabaseServer): void {
 
     await cluster.start(broker);
     await untilWaiting();
-    await using consumer = client.consumer({
-      assignments: ['lone', 'strict'].map((topic) => ({ topic, from: 'earliest' as const })),
-      value: string(),
-      until: 'end',
-    });
-    const values: string[] = [];
-    for await (const { value } of consumer) values.push(String(value));
+    const values = await valuesOf(cluster, ['lone', 'strict']);
     expect(values.sort().join(' ')).toBe('a b e event f job later');
+  });
+
+  test('PostgresOutboxSource: a partition that fails within a transaction holds up only its rows, also for new tasks', async () => {
+    const postgres = server();
+    await using cleanup = new AsyncDisposableStack();
+    const cluster = cleanup.adopt(await startCluster({ brokers: 5 }), (each) => each.close());
+    const admin = cluster.client().admin();
+    await cluster.createTopic('spread', {
+      assignments: [1, 4, 5].map((broker, partition) => ({ partition, brokerIds: [broker] })),
+    });
+    // The internal topics get no replicas on these brokers.
+    for (const broker of [4, 5]) await cluster.stop(broker);
+    const { worker, untilWaiting } = await startOutbox(postgres, cluster, cleanup);
+    await cluster.start(4);
+
+    // The row for partition 2 keeps the transaction open.
+    await postgres.sql(insert("('spread', 0, 'a1'), ('spread', 1, 'b1'), ('spread', 2, 'c1')"));
+    const ofPartition = async () => {
+      const all = await Promise.all(
+        (await admin.listTransactions()).map((each) => admin.describeTransaction(each.transactionalId)),
+      );
+      return all.find(({ partitions }) => partitions.some(({ partition }) => partition === 1));
+    };
+    await until('partition 1 is in the transaction', async () => (await ofPartition()) !== undefined);
+    await cluster.kill(4);
+    await untilWaiting('b1', 'c1');
+    expect(await ofPartition()).toMatchObject({ state: 'PrepareAbort' });
+
+    const [name] = (await (await fetch(`${worker.url}/connectors`)).json()) as string[];
+    for (const [method, route] of [
+      ['PUT', 'stop'],
+      ['DELETE', 'offsets'],
+      ['PUT', 'resume'],
+    ] as const)
+      expect((await fetch(`${worker.url}/connectors/${name}/${route}`, { method })).ok).toBe(true);
+    await postgres.sql(insert("('spread', 0, 'a2'), ('spread', 1, 'b2')"));
+    await untilWaiting('b1', 'c1', 'b2');
+
+    for (const broker of [4, 5]) await cluster.start(broker);
+    await untilWaiting();
+    const byPartition = async () =>
+      (await valuesOf(cluster, ['spread'])).sort((left, right) => left.charCodeAt(0) - right.charCodeAt(0));
+    await expect.poll(byPartition, { timeout: 10_000 }).toEqual(['a1', 'a2', 'b1', 'b2', 'c1']);
   });
 
   test('PostgresOutboxSource: lost server, broker, worker and slot leave each committed event once and in order', {
@@ -161,6 +183,37 @@ export function outboxFaultCases(server: () => DatabaseServer): void {
     expect(load.rollbacks).toBeGreaterThan(0);
     await annotate(`${[...read.values()].flat().length} events, ${load.rollbacks} rollbacks`);
   });
+}
+
+async function startOutbox(postgres: DatabaseServer, cluster: Cluster, cleanup: AsyncDisposableStack) {
+  const worker = await startWorker({
+    client: { bootstrap: cluster.bootstrap, logger: recordingLogger() },
+    plugins: [new URL('../../packages/services/connectors/src/index.ts', import.meta.url)],
+    listen: '127.0.0.1:0',
+  });
+  cleanup.defer(() => worker.close());
+  const command = (...argv: string[]) =>
+    moldau([...argv, '--timeout', '60s'], { env: { MOLDAU_CONNECT_URL: worker.url, DATABASE_URL: postgres.url } });
+  expect(await command('outbox', 'create')).toMatchObject({ code: 0 });
+  cleanup.defer(async () => {
+    await postgres.sql('DELETE FROM moldau_outbox');
+    await command('outbox', 'delete', '--yes');
+  });
+  const waiting = () => postgres.sql("SELECT encode(value, 'escape') FROM moldau_outbox ORDER BY position");
+  const untilWaiting = (...values: string[]) =>
+    expect.poll(waiting, { timeout: 45_000, interval: 250 }).toEqual(values.map((value) => [value]));
+  return { worker, command, untilWaiting };
+}
+
+async function valuesOf(cluster: Cluster, topics: readonly string[]): Promise<string[]> {
+  await using consumer = cluster.client().consumer({
+    assignments: topics.map((topic) => ({ topic, from: 'earliest' as const })),
+    value: string(),
+    until: 'end',
+  });
+  const values: string[] = [];
+  for await (const { value } of consumer) values.push(String(value));
+  return values;
 }
 
 async function write(

@@ -1,9 +1,15 @@
-import type { Client } from '@moldau/client';
+import type { Logger } from '@moldau/base';
+import { type Client, MoldauError } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
+import type { Connector } from '../sdk/connector.ts';
 import type { ConfigStore } from '../storage/config-store.ts';
-import { transactionalId, withoutZombies } from '../storage/connector-record.ts';
+import { type TaskId, taskKey, transactionalId, withoutZombies } from '../storage/connector-record.ts';
 
 const FENCE_MS_MAX = 10_000;
+/** Each outage that begins within a transaction takes one batch id until it ends. */
+const BATCH_IDS = 8;
+/** A stuck batch id never answers, and delays the start of its task by this time. */
+const ABORT_MS_MAX = 3000;
 
 /**
  * Fences the producers of a connector's earlier tasks, which may have read the same source partitions. Their ids have
@@ -23,15 +29,31 @@ export async function fenceZombies(
 }
 
 /** Aborts the open transaction of an id, and lets its producer begin no other. @throws MoldauError */
-export async function fence(client: Client, id: string): Promise<void> {
+export async function fence(client: Client, id: string, signal?: AbortSignal): Promise<void> {
   const producer = client.producer({ transactionalId: id, deliveryTimeoutMs: FENCE_MS_MAX });
   try {
     // In a cluster without transactions, no task with such an id has ever written.
     await unlessError(
       'UNSUPPORTED_VERSION',
-      producer.transaction(() => undefined),
+      producer.transaction(() => undefined, signal && { signal }),
     );
   } finally {
     await producer.close();
   }
+}
+
+/** Returns the further transactional ids of a task with transactions. They fence nobody, so they need no epoch. */
+export function batchIds(groupId: string, id: TaskId, connector: Connector | undefined): string[] {
+  const length = connector?.type === 'source' && connector.isolatesOutages ? BATCH_IDS : 0;
+  return Array.from({ length }, (_, index) => `${groupId}/${taskKey(id)}/batch-${index}`);
+}
+
+/** Aborts the open transactions of batch ids. A failure is only logged: readers then wait for the transaction's timeout. */
+export async function abortBatches(client: Client, ids: readonly string[], logger: Logger): Promise<void> {
+  const abort = (id: string): Promise<void> =>
+    fence(client, id, AbortSignal.timeout(ABORT_MS_MAX)).catch((error: unknown) => {
+      if (!(error instanceof MoldauError)) throw error;
+      logger.info('connect.batch_id_skipped', { id, reason: error.message });
+    });
+  await Promise.all(ids.map(abort));
 }

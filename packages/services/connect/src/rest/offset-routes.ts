@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MoldauError, type PartitionName } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
-import { fenceZombies } from '../cluster/fencing.ts';
+import { abortBatches, batchIds, fenceZombies } from '../cluster/fencing.ts';
 import type { JsonObject, SourceOffset } from '../sdk/connector.ts';
 import type { ConnectorRecord } from '../storage/connector-record.ts';
 import { findConnector, GROUP_ID, sinkGroup, validate } from '../worker/validation.ts';
@@ -66,6 +66,8 @@ async function changeSource(
   }
   await awaitStop(parts, name, () => Promise.resolve(true));
   await fenceZombies({ client, configs, groupId: settings.groupId }, name);
+  for (let task = 0; record.isExactlyOnce && task < record.taskCount; task++)
+    await abortBatches(client, batchIds(settings.groupId, { connector: name, task }, connector), parts.logger);
   const all = wanted === 'reset' ? (await offsets.read(name)).map((each) => ({ ...each, offset: null })) : wanted;
   await offsets.write(name, all);
 }

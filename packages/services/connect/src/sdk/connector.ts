@@ -100,6 +100,11 @@ export interface SourceConnector<S extends ConfigSchema = ConfigSchema> extends 
   isExactlyOnce?(config: ConfigOf<S>): boolean;
   /** Whether the worker creates a missing topic. Otherwise the task restarts until it exists. Default: true. */
   readonly createsTopics?: boolean;
+  /**
+   * Whether batches with `onRefused` go on after a partition has failed within a transaction. Each of them then costs a second,
+   * small transaction. Default: false, and the task waits for that partition.
+   */
+  readonly isolatesOutages?: boolean;
   /** Returns what is wrong with an offset that an operator sets. */
   checkOffset?(offset: SourceOffset): string | undefined;
   /**

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Logger } from '@moldau/base';
 import type { NodeClientOptions } from '@moldau/client';
-import { fence, fenceZombies } from '../cluster/fencing.ts';
+import { abortBatches, batchIds, fence, fenceZombies } from '../cluster/fencing.ts';
 import type { SourceOffset } from '../sdk/connector.ts';
 import { ConfigError, RetriableError } from '../sdk/errors.ts';
 import { parseConfig } from '../sdk/parse-config.ts';
@@ -13,7 +13,7 @@ import { COMMON_FIELDS } from '../worker/connector-settings.ts';
 import { levelLogger } from '../worker/loggers.ts';
 import { traceOf } from '../worker/secrets.ts';
 import { warningLines } from '../worker/setting-warnings.ts';
-import { validateStored } from '../worker/validation.ts';
+import { findConnector, validateStored } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import type { Counters, TaskSpec } from './messages.ts';
 import type { Notices } from './task-notices.ts';
@@ -149,8 +149,10 @@ export class LocalTasks {
       },
     });
     // A thread that was ended may have left a transaction open, for which readers and other sources would wait.
-    if (trace !== undefined && spec.transactionalId !== undefined)
+    if (trace !== undefined && spec.transactionalId !== undefined) {
       await fence(client, spec.transactionalId).catch((err: unknown) => logger.warn('connect.fencing_failed', { err }));
+      await abortBatches(client, spec.batchIds, logger);
+    }
     return trace;
   }
 
@@ -197,6 +199,7 @@ export class LocalTasks {
       config: resolved,
       secrets,
       transactionalId: record.isExactlyOnce ? transactionalId(groupId, { connector, task }, record.epoch) : undefined,
+      batchIds: record.isExactlyOnce ? batchIds(groupId, { connector, task }, findConnector(plugins, resolved)) : [],
       groupId,
       modules: settings.modules,
       directories: settings.directories,

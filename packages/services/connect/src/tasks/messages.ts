@@ -15,6 +15,8 @@ export interface TaskSpec extends TaskId {
   readonly secrets: readonly string[];
   /** Present if records and offsets are written in transactions. */
   readonly transactionalId: string | undefined;
+  /** Further transactional ids, for batches with `onRefused`. */
+  readonly batchIds: readonly string[];
   readonly groupId: string;
   readonly modules: readonly string[];
   readonly directories: readonly string[];

@@ -14,6 +14,8 @@ const LOOK_GAP_MS = 1000;
 /** For this time after an outage was seen, each batch is checked before it is sent. */
 const CAUTION_MS = 60_000;
 
+type Place = Pick<OutgoingRecord, 'topic' | 'partition' | 'key'>;
+
 export class PartitionOutages {
   readonly #attempt: Attempt;
   /** The partitions of the topics that had an outage at the last look. */
@@ -60,6 +62,35 @@ export class PartitionOutages {
     });
   }
 
+  /** Calls `onStuck` once if a decided transaction of this id has a partition that is down. Returns what ends the watch. */
+  whenStuck(transactionalId: string, onStuck: () => Promise<void>): () => void {
+    let isWatching = true;
+    const look = async (): Promise<void> => {
+      if (!((await this.#isStuck(transactionalId)) && isWatching)) return;
+      stop();
+      await onStuck();
+    };
+    const timer = setInterval(() => {
+      // The transaction itself reports a cluster that does not answer.
+      look().catch((err: unknown) =>
+        this.#attempt.link.logger.debug('connect.transaction_unknown', { transactionalId, err }),
+      );
+    }, LOOK_GAP_MS);
+    const stop = (): void => {
+      isWatching = false;
+      clearInterval(timer);
+    };
+    return stop;
+  }
+
+  async #isStuck(transactionalId: string): Promise<boolean> {
+    const admin = this.#attempt.client.admin();
+    const { state, partitions } = await admin.describeTransaction(transactionalId, { timeoutMs: LOOK_GAP_MS });
+    if (state !== 'PrepareCommit' && state !== 'PrepareAbort') return false;
+    await this.#look(partitions);
+    return partitions.some((partition) => this.#errorOf(partition) !== undefined);
+  }
+
   async #giveUpLate(): Promise<void> {
     const late = new Map(this.#pending);
     await this.#look([...late.keys()]);
@@ -69,17 +100,18 @@ export class PartitionOutages {
     }
   }
 
-  async #look(records: readonly OutgoingRecord[]): Promise<void> {
+  async #look(records: readonly Place[]): Promise<void> {
     const { client, link } = this.#attempt;
     const lookAt = async (topic: string): Promise<void> => {
-      this.#troubled.delete(topic);
       try {
         const [found] = await client.admin().describeTopics([topic], { timeoutMs: LOOK_GAP_MS });
+        this.#troubled.delete(topic);
         if (!found?.partitions.some(isDown)) return;
         this.#troubled.set(topic, found.partitions);
         this.#cautiousUntilMs = performance.now() + CAUTION_MS;
       } catch (error) {
         if (!(error instanceof MoldauError)) throw error;
+        this.#troubled.delete(topic);
         // The send reports a missing topic, or a cluster that does not answer.
         link.logger.debug('connect.partitions_unknown', { topic, err: error });
       }
@@ -93,7 +125,7 @@ export class PartitionOutages {
     return working?.length ? { ...record, partition: working[this.#turn % working.length]?.partition } : record;
   }
 
-  #errorOf({ topic, partition: given, key }: OutgoingRecord): MoldauError | undefined {
+  #errorOf({ topic, partition: given, key }: Place): MoldauError | undefined {
     const partitions = this.#troubled.get(topic);
     if (partitions === undefined) return undefined;
     const own = given ?? (key ? partitionOfKey(key, partitions.length) : undefined);

@@ -1,6 +1,7 @@
 /** Sends the records of a batch with `onRefused`, and finds out which of them the cluster refuses. */
 
 import { type ClientErrorCode, MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
+import type { BatchTransactions } from './batch-transactions.ts';
 import { isOutage, type PartitionOutages } from './partition-outages.ts';
 import type { OutgoingRecord } from './pipeline.ts';
 
@@ -33,22 +34,23 @@ export function isRefusal(error: unknown): error is MoldauError {
 
 /** Commits the records with the offsets. If it returns any record, it has aborted the transaction. */
 export async function commitUnlessRefused(
-  producer: Producer,
+  transactions: BatchTransactions,
   outages: PartitionOutages,
   records: readonly OutgoingRecord[],
-  offsets: { readonly topic: string; readonly records: readonly ProducerRecord[] },
+  offsets: readonly ProducerRecord[],
 ): Promise<RefusedRecords> {
   const refused: RefusedRecords = new Map();
   try {
-    await producer.transaction(async (transaction) => {
+    await transactions.commit((transaction) => {
+      // Those of an attempt with another id say nothing of this one.
+      refused.clear();
       const send = (record: OutgoingRecord): Promise<unknown> =>
         outages.send(transaction, record).catch((error: unknown) => {
           if (isRefusal(error)) refused.set(record, error);
           throw error;
         });
-      await Promise.all(records.map(send));
-      await Promise.all(offsets.records.map((offset) => transaction.send(offsets.topic, offset)));
-    });
+      return Promise.all(records.map(send));
+    }, offsets);
   } catch (error) {
     if (refused.size === 0) throw error;
   }

@@ -5,6 +5,7 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { present, utf8Encode } from '@moldau/base';
 import { MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
+import { abortBatches } from '../cluster/fencing.ts';
 import type { ConnectRecord } from '../data/record.ts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { JsonObject, SourceBatch, SourceConnector } from '../sdk/connector.ts';
@@ -15,6 +16,7 @@ import { workerTopics } from '../storage/topics.ts';
 import { SOURCE_FIELDS } from '../worker/connector-settings.ts';
 import { type Attempt, aborted, awaitEnd } from './attempt.ts';
 import { BatchQueue } from './batch-queue.ts';
+import { BatchTransactions } from './batch-transactions.ts';
 import { isOutage, PartitionOutages } from './partition-outages.ts';
 import type { OutgoingRecord } from './pipeline.ts';
 import { BAD_RECORD, commitUnlessRefused, isRefusal, type RefusedRecords, sendEach } from './refusals.ts';
@@ -47,6 +49,7 @@ export class SourceRun {
   readonly #queue = new BatchQueue<ReadyBatch>(QUEUE_BYTES_MAX);
   readonly #topics: SourceTopics;
   readonly #outages: PartitionOutages;
+  readonly #transactions: BatchTransactions;
 
   constructor(attempt: Attempt, connector: SourceConnector) {
     const { config, transactionalId } = attempt.spec;
@@ -55,6 +58,11 @@ export class SourceRun {
     this.#settings = configOf({ config: SOURCE_FIELDS }, config);
     this.#producer = this.#newProducer(transactionalId);
     this.#outages = new PartitionOutages(attempt);
+    this.#transactions = new BatchTransactions(attempt, {
+      owner: this.#producer,
+      newProducer: (id) => this.#newProducer(id),
+      outages: this.#outages,
+    });
     this.#topics = new SourceTopics(attempt, {
       createsTopics: connector.createsTopics ?? true,
       groups: this.#settings['topic.creation.groups'],
@@ -75,11 +83,12 @@ export class SourceRun {
 
   /** Resolves when the connector has ended or the task stops, and all that was read is committed. */
   async run(): Promise<void> {
-    const { spec, link, context } = this.#attempt;
+    const { spec, link, context, client } = this.#attempt;
     const endWait = link.notices.beginWait('its offsets in the cluster');
     // The first transaction fences the previous owner of the task. Only then are its offsets final.
     if (spec.transactionalId !== undefined)
       await this.#producer.transaction(() => undefined).catch(adviseWithoutTransactions);
+    await abortBatches(client, spec.batchIds, link.logger);
     const offsets = new Map(
       (await link.offsets()).map((each) => [offsetKey(spec.connector, each.partition), each.offset]),
     );
@@ -186,7 +195,7 @@ export class SourceRun {
   async #writeTogether(batches: readonly ReadyBatch[]): Promise<void> {
     const records = batches.flatMap((batch) => batch.records);
     const offsets = [...new Map(batches.flatMap((batch) => batch.offsets)).values()];
-    const endWait = this.#attempt.link.notices.beginWait(`the cluster to commit ${records.length} records`);
+    const endWait = this.#beginCommitWait(records);
     for (const { records: own, partitionCount } of batches)
       for (const topic of new Set(own.map((record) => record.topic))) await this.#topics.prepare(topic, partitionCount);
     const jobs = new Set(batches.flatMap((batch) => (batch.hasJobIds ? batch.records : [])));
@@ -201,17 +210,17 @@ export class SourceRun {
   async #writeAlone(batch: ReadyBatch): Promise<void> {
     const { spec, link } = this.#attempt;
     const { records } = batch;
-    const offsets = { topic: workerTopics(spec.groupId).offsets, records: batch.offsets.map(([, offset]) => offset) };
+    const offsets = batch.offsets.map(([, offset]) => offset);
     const isAtomic = spec.transactionalId !== undefined && batch.hasJobIds !== true;
-    const endWait = link.notices.beginWait(`the cluster to commit ${records.length} records`);
+    const endWait = this.#beginCommitWait(records);
     let refused = new Map([...(await this.#withoutTopic(batch)), ...(await this.#outages.refusals(records))]);
-    if (!isAtomic) {
+    if (!isAtomic || records.length === 0) {
       const others = records.filter((record) => !refused.has(record));
       refused = new Map([...refused, ...(await this.#sendEach(others))]);
       this.#countWritten(records.filter((record) => !refused.has(record)));
-      if (refused.size === 0) await this.#commit([], offsets.records, new Set());
+      if (refused.size === 0) await this.#commit([], offsets, new Set());
     } else if (refused.size === 0) {
-      refused = await commitUnlessRefused(this.#producer, this.#outages, records, offsets);
+      refused = await commitUnlessRefused(this.#transactions, this.#outages, records, offsets);
       if (refused.size === 0) {
         this.#countWritten(records);
         link.counters.commits++;
@@ -223,6 +232,10 @@ export class SourceRun {
     if (refused.size > 0) return batch.onRefused?.(refused, !isAtomic);
     await batch.onCommitted?.();
     this.#attempt.progressed();
+  }
+
+  #beginCommitWait({ length }: readonly OutgoingRecord[]): () => void {
+    return this.#attempt.link.notices.beginWait(`the cluster to commit ${length} records${this.#transactions.advice}`);
   }
 
   async #sendEach(records: readonly OutgoingRecord[]): Promise<RefusedRecords> {

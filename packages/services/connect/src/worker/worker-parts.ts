@@ -16,6 +16,7 @@ export interface WorkerParts {
   readonly levels: LogLevels;
   /** Takes events of all levels. */
   readonly output: Logger;
+  readonly logger: Logger;
   readonly configs: ConfigStore;
   readonly offsets: OffsetStore;
   readonly statuses: StatusStore;

@@ -36,6 +36,7 @@ export const postgresOutboxSource: SourceConnector = defineSource({
   check: (config) => checkSslMode(config, config['database.sslmode']),
   isExactlyOnce: () => true,
   createsTopics: false,
+  isolatesOutages: true,
   checkOffset: ({ offset }) =>
     offset === null ? undefined : 'The offsets of an outbox cannot be set. To leave an event out, delete its row.',
   poll: (context) =>

@@ -1,0 +1,107 @@
+import { utf8Encode } from '@moldau/base';
+import type { Transaction } from '@moldau/client';
+import { pinoLogger } from '@moldau/host';
+import { type Cluster, startCluster } from '@moldau/testing';
+import { expect, test } from 'vitest';
+import { abortBatches, fence } from '../../src/cluster/fencing.ts';
+import { OffsetStore, offsetKey } from '../../src/storage/offset-store.ts';
+import { logRecord } from '../../src/storage/topic-log.ts';
+import { workerTopics } from '../../src/storage/topics.ts';
+import type { Attempt } from '../../src/tasks/attempt.ts';
+import { BatchTransactions } from '../../src/tasks/batch-transactions.ts';
+import { PartitionOutages } from '../../src/tasks/partition-outages.ts';
+import { readAll } from './rig.ts';
+
+const logger = pinoLogger({ level: 'silent' });
+const OWN_ID = 'g/c-0/1';
+const OFFSETS = workerTopics('g').offsets;
+const topics = [{ name: OFFSETS, partitions: 1 }, 'well', { name: 'lone', partitions: 1, replicationFactor: 1 }];
+
+/** Starts like a task. A whole worker offers no way to cause a fault between the records and the commit. */
+async function startTask(cluster: Cluster) {
+  const client = cluster.client();
+  const batchIds: readonly string[] = ['g/c-0/batch-0', 'g/c-0/batch-1'];
+  const spec = { groupId: 'g', connector: 'c', batchIds };
+  const attempt = { client, spec, link: { logger }, context: { signal: new AbortController().signal } } as Attempt;
+  const newProducer = (transactionalId: string) => client.producer({ transactionalId });
+  const owner = newProducer(OWN_ID);
+  await owner.transaction(() => undefined);
+  await abortBatches(client, batchIds, logger);
+  const transactions = new BatchTransactions(attempt, { owner, newProducer, outages: new PartitionOutages(attempt) });
+  const commit = (topic: string, value: string, afterSend?: () => Promise<unknown>) =>
+    transactions.commit(
+      (transaction: Transaction) => transaction.send(topic, { value: utf8Encode(value) }).then(afterSend),
+      [logRecord(offsetKey('c', {}), { value })],
+    );
+  return { transactions, commit };
+}
+
+async function valuesOf(cluster: Cluster, topic: string) {
+  return (await readAll(cluster.client(), topic)).map(({ value }) => value);
+}
+
+async function offsetsOf(cluster: Cluster) {
+  const store = new OffsetStore({ client: cluster.client(), topic: OFFSETS, logger });
+  const [, offsets] = await Promise.all([store.log.follow(), store.read('c').finally(() => store.log.close())]);
+  return offsets;
+}
+
+/** Returns a task whose last commit lacks its marker, and the broker that is stopped. */
+async function withStuckCommit(cluster: Cluster) {
+  const admin = cluster.client().admin();
+  const broker = Number((await admin.describeTopics(['lone']))[0]?.partitions[0]?.leaderId);
+  const task = await startTask(cluster);
+  await task.commit('lone', 'a', () => cluster.stop(broker));
+  expect(await admin.describeTransaction('g/c-0/batch-0')).toMatchObject({ state: 'PrepareCommit' });
+  return { task, broker };
+}
+
+test('batch transactions: a commit that lacks a marker holds up no other batch, and keeps its place', async () => {
+  await using cluster = await startCluster({ brokers: 3, topics });
+  const { task, broker } = await withStuckCommit(cluster);
+  await task.commit('well', 'b');
+  await cluster.start(broker);
+  await task.commit('lone', 'c');
+  expect([await valuesOf(cluster, 'lone'), await valuesOf(cluster, 'well')]).toEqual([['a', 'c'], ['b']]);
+});
+
+test('batch transactions: a new owner sees a stuck commit, and the zombie commits nothing with that id', async () => {
+  await using cluster = await startCluster({ brokers: 3, topics });
+  const { task: zombie, broker } = await withStuckCommit(cluster);
+  const owner = await startTask(cluster);
+  expect(await offsetsOf(cluster)).toEqual([{ partition: {}, offset: { value: 'a' } }]);
+  await owner.commit('well', 'b');
+  await cluster.start(broker);
+  await expect(zombie.commit('well', 'again')).rejects.toMatchObject({ code: 'PRODUCER_FENCED' });
+  expect(await valuesOf(cluster, 'well')).toEqual(['b']);
+  expect(await offsetsOf(cluster)).toEqual([{ partition: {}, offset: { value: 'b' } }]);
+});
+
+test("batch transactions: to fence the task's own id is enough, as a worker of 0.2.0 does", async () => {
+  await using cluster = await startCluster({ topics });
+  const { commit } = await startTask(cluster);
+  await expect(commit('well', 'a', () => fence(cluster.client(), OWN_ID))).rejects.toMatchObject({
+    code: 'PRODUCER_FENCED',
+  });
+  expect([await valuesOf(cluster, 'well'), await offsetsOf(cluster)]).toEqual([[], []]);
+});
+
+test('batch transactions: without the right to batch ids the task uses its own, and names the right', async () => {
+  const settings = {
+    'authorizer.class.name': 'StandardAuthorizer',
+    'allow.everyone.if.no.acl.found': true,
+  };
+  await using cluster = await startCluster({ topics, settings });
+  const right = { operation: 'write', resourceType: 'transactional-id' } as const;
+  await cluster
+    .client()
+    .admin()
+    .createAcls([
+      { ...right, principal: 'User:other', resourceName: '*' },
+      { ...right, principal: 'User:*', resourceName: OWN_ID },
+    ]);
+  const { commit, transactions } = await startTask(cluster);
+  await commit('well', 'a');
+  expect(await valuesOf(cluster, 'well')).toEqual(['a']);
+  expect(transactions.advice).toContain('grant it Write on the prefix g/');
+});
