@@ -9,12 +9,12 @@ import {
   sleep,
   type Timer,
 } from '@moldau/base';
-import type { ShareAcknowledgement, SharePush } from '@moldau/proto';
+import type { SharePush } from '@moldau/proto';
 import { MoldauError } from '../../core/base/errors.ts';
 import { type Deferred, deferred } from '../../core/base/waiting.ts';
 import type { ClientPorts } from '../../core/ports/ports.ts';
 import { Attempt } from './attempt.ts';
-import { losesRecords } from './share-stream.ts';
+import { ACCEPTED, losesRecords, type Outcome } from './share-stream.ts';
 import type { PushSource } from './shared-partitions.ts';
 import type { SharedRecord } from './shared-records.ts';
 import type { WorkerPeers, WorkerSettings } from './worker-options.ts';
@@ -42,9 +42,6 @@ const OUTCOME_WAIT_MS_MAX = 60_000;
 /** Number of outcomes that wait beyond that time. Twice as many would stop the worker. */
 const KEPT_OUTCOMES_MAX = 5_000;
 
-type Outcome = Pick<ShareAcknowledgement, 'outcome' | 'delayMs' | 'error' | 'isHandedBack'>;
-
-export const ACCEPTED: Outcome = { outcome: 'accept', delayMs: 0, error: '', isHandedBack: false };
 export const HANDED_BACK: Outcome = { ...ACCEPTED, outcome: 'release', isHandedBack: true };
 const INTERRUPTED: Outcome = { ...ACCEPTED, outcome: 'release', error: 'the worker could not renew its lock in time' };
 const RENEWAL: Outcome = { ...ACCEPTED, outcome: 'renew' };
@@ -294,8 +291,9 @@ export class HeldRecords {
     const claimEpoch = lock.state === 'claimed' ? lock.claimEpoch : undefined;
     if (outcome === RENEWAL) lock.renewedMs = this.#ports.clock.nowMs();
     const sentMs = lock.renewedMs;
+    // A lock that may have ended would make the broker refuse its neighbours too.
     const answer =
-      outcome === ACCEPTED && lock.state === 'held' && lock.claimEpoch !== undefined
+      outcome === ACCEPTED && lock.claimEpoch !== undefined && isFresh(lock, this.#ports.clock.nowMs())
         ? from.stream.accept(from.subscription, offset, deliveryCount)
         : from.stream.acknowledge({
             subscription: from.subscription,

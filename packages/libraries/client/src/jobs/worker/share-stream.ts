@@ -24,6 +24,10 @@ import { StreamSilence } from '../../core/cluster/stream-silence.ts';
 import type { MemberSubscribe } from '../../core/kafka/kafka-share-stream.ts';
 import type { ClientPorts } from '../../core/ports/ports.ts';
 
+export type Outcome = Pick<ShareAcknowledgement, 'outcome' | 'delayMs' | 'error' | 'isHandedBack'>;
+
+export const ACCEPTED: Outcome = { outcome: 'accept', delayMs: 0, error: '', isHandedBack: false };
+
 /** Callbacks of one subscription. */
 export interface ShareEvents {
   readonly onPush: (push: SharePush) => void;
@@ -178,10 +182,7 @@ export class ShareStream {
       endOffset: offset + 1,
       deliveryCount,
       claimEpoch: undefined,
-      outcome: 'accept',
-      delayMs: 0,
-      error: '',
-      isHandedBack: false,
+      ...ACCEPTED,
     });
     this.#accepted = { range: this.#acknowledgements.at(-1), answer };
     return answer;

@@ -402,3 +402,28 @@ test('acceptances: neighbours share a range, and each is claimed alone if that i
   expect(sent.mock.calls.map(([of]) => of.claimEpoch !== undefined)).toEqual([false, true, true, true]);
   expect(ends).toEqual(['a', 'b', 'c']);
 });
+
+test('acceptances: a job whose lock has ended does not hold up that of its neighbour', async () => {
+  const name = 'late-neighbour';
+  const queue = await openQueue(name);
+  const lock = { type: 'group', name, setting: 'share.record.lock.duration.ms', value: '12000' } as const;
+  await world.asAdmin((client) => client.admin().alterConfigs([lock]));
+  await queue.send('late');
+  let end: Promise<void> | undefined;
+  const { machine } = queue.startWorker({ concurrency: 2 }, (_, ports) => {
+    end ??= sleep(ports, 5_000);
+    return end;
+  });
+  await untilStarts(1);
+  await world.run(3_000);
+  await queue.send('timely');
+  await untilStarts(2);
+  machine.process.stall(10_500);
+  queue.startWorker();
+  await world.world.runUntil(() => ends.includes('timely'), 11_000);
+  await world.run(50);
+  machine.kill();
+  await world.run(3_000);
+  await queue.expectAllDone(3);
+  expect(starts).toEqual(['late 1', 'timely 1', 'late 2']);
+});
