@@ -258,7 +258,7 @@ export function allowsFoldedRetries(features: ReadonlyMap<string, number>): bool
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
-/** Whether a running job may be stored as delayed until its lock ends. An older leader would not let its worker claim it. */
+/** Whether the lock of a running job may be stored. An older leader would not let the worker claim the job. */
 export function allowsStoredLocks(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }

@@ -107,4 +107,4 @@ export { RecordCursor } from './record-cursor.ts';
 export { type WalkedRecord, walkRecords } from './record-walk.ts';
 export { regularRecords } from './regular-records.ts';
 export { SEQUENCE_MODULUS, sequenceAfter } from './sequence.ts';
-export { resentGroupOf, type SettledTally, settledCount, tallyKey } from './settled-tally.ts';
+export { resentGroupOf, type SettledTally, settledCount, tallyKey, topicOfResentGroup } from './settled-tally.ts';

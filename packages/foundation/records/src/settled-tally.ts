@@ -2,6 +2,8 @@
 // behind one that is kept. Whoever settles letters counts those that stay, and brokers subtract them from the failed jobs.
 // The metadata of an offset of `resentGroupOf` is a JSON array, and one of its objects has the count as its field `tally`.
 
+const RESENT_PREFIX = 'moldau-resent-';
+
 /** The settled letters among the offsets `[start, end)` of one partition. */
 export interface SettledTally {
   readonly start: number;
@@ -14,7 +16,12 @@ export interface SettledTally {
 
 /** The group that remembers which letters of a topic are settled. It is also the transactional id of the senders. */
 export function resentGroupOf(topic: string): string {
-  return `moldau-resent-${topic}`;
+  return RESENT_PREFIX + topic;
+}
+
+/** The inverse of {@link resentGroupOf}; undefined for any other group. */
+export function topicOfResentGroup(groupId: string): string | undefined {
+  return groupId.startsWith(RESENT_PREFIX) ? groupId.slice(RESENT_PREFIX.length) : undefined;
 }
 
 /** Names the queue of a letter. */

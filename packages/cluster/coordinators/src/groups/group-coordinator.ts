@@ -16,7 +16,6 @@ import {
   closedGroups,
   closesGroup,
   isLevelTooLow,
-  marksLastingLetters,
   type TopicImage,
   topicById,
   topicByName,
@@ -57,6 +56,7 @@ import type { ModernGroupType } from './modern/modern-records.ts';
 import { TopicPatterns } from './modern/topic-patterns.ts';
 import { offsetsTopic } from './offsets-topic.ts';
 import type { OffsetEntry } from './records.ts';
+import { marksLastingLetters } from './resent-group.ts';
 import { StuckRecords } from './stuck-records.ts';
 
 /** A record key must hold a group id and a topic name. In UTF-8 one UTF-16 unit takes up to three bytes. */

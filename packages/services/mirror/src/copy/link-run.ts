@@ -161,6 +161,7 @@ export class LinkRun {
     if (link.state !== 'active') return [];
     const plan = await compareTopics(clusters, link, existing, call);
     this.#blocked = new Set(plan.blocked.filter(({ why }) => why !== 'too-many').map(({ topic }) => topic));
+    // The guard asks again, but it throws. A link that has changed by now is no problem to report.
     const isDue = changesTopics(plan) && (await this.#mayChange());
     const guarded = isDue && (await guardedCall(clusters.target, { link, mayChange: this.#mayChange }, call));
     const failures = guarded ? await applyTopicPlan(clusters.target, plan, guarded) : [];
