@@ -149,6 +149,8 @@ export class JobHistory {
   calm: Calm | undefined;
   /** Maps the id of a restore point to the jobs that were settled when it was committed. */
   readonly settledAtPoints: Map<string, readonly GhostJob[]> = new Map();
+  /** What the workers of the cluster that has taken over have done so far, by {@link lastingName}. */
+  readonly doneInTakeover: string[] = [];
   /** Pushes of the current event. They become deliveries after it, because it may also have replicated their jobs. */
   readonly #pushes: Push[] = [];
   idWindowMs = 0;

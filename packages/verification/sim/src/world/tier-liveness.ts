@@ -1,6 +1,9 @@
-import { isGroupsTopic, topicConfig } from '@moldau/metadata';
+import { isGroupsTopic, type TopicConfig, topicConfig } from '@moldau/metadata';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
-import type { BucketGhost } from '../ghost/bucket-ghost.ts';
+import { hasExpiredBelow } from '../checkers/tier/disks-keep-their-copies.ts';
+import type { BucketGhost, Eviction } from '../ghost/bucket-ghost.ts';
+import type { PartitionGhost } from '../ghost/partition-ghost.ts';
+import type { Observation } from '../observation.ts';
 import type { World } from './world.ts';
 
 /** Time for rounds, saves and several garbage collections, after the longest back-off. */
@@ -28,7 +31,7 @@ export function dueEnds(deadlineMs: number): DueEnd {
 
 /** Runs until the disks have all records of the topics without a local retention. @throws InvariantViolation */
 export function awaitCopies(world: World): Promise<void> {
-  return awaitNone(world, 'copies', () => [...shortReplicas(world)]);
+  return awaitNone(world, 'copies', () => [...shortReplicas(world.watch.observation, world.wallMs)]);
 }
 
 /** Runs until these objects are deleted or in use. @throws InvariantViolation */
@@ -67,26 +70,40 @@ function* lateUploads({ ghost, watch, nowMs }: World, dueEndOf: DueEnd): Iterabl
   }
 }
 
-function* shortReplicas({ ghost, watch }: World): Iterable<string> {
-  const image = newestImage(watch.observation);
+/** Describes the members of the ISR that lack records, in topics without a local retention. */
+export function* shortReplicas(observation: Observation, wallMs: number): Iterable<string> {
+  const { ghost } = observation;
+  const image = newestImage(observation);
   if (image === undefined) return;
   for (const { key, topicId, state } of partitionsOf(image)) {
     const known = ghost.promised(key);
     const topic = image.topics.get(topicId)?.name ?? '';
-    const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes, queueGroups } = topicConfig(
-      image,
-      topic,
-    );
+    const config = topicConfig(image, topic);
+    const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes } = config;
     if (!known?.tierId || localRetentionMs !== retentionMs || localRetentionBytes !== retentionBytes) continue;
-    // For a tiered queue, retention is also the local one: only the bucket keeps its expired jobs.
-    if (queueGroups.length > 0 && known.hasRetention) continue;
     const start = Math.max(known.legalStart, known.firstOffset);
     for (const brokerId of state.isr) {
       const { startOffset } = ghost.log(brokerId, key);
-      if (startOffset > start)
+      if (startOffset > start && !lacksOnlyExpiredJobs(known, config, { startOffset, wallMs }))
         yield `broker ${brokerId} lacks ${topic}/${state.partition} from ${start} to ${startOffset}`;
     }
   }
+}
+
+/** Only the bucket keeps the expired jobs of a tiered queue. No disk downloads an extent whose first record has expired. */
+function lacksOnlyExpiredJobs(
+  known: PartitionGhost,
+  { queueGroups, retentionMs, retentionBytes }: TopicConfig,
+  { startOffset, wallMs }: Pick<Eviction, 'startOffset' | 'wallMs'>,
+): boolean {
+  if (queueGroups.length === 0) return false;
+  const limits = {
+    ms: retentionMs < 0 ? Infinity : retentionMs,
+    bytes: retentionBytes < 0 ? Infinity : retentionBytes,
+  };
+  const cut = known.uploaded?.extents.find(({ base, end }) => base < startOffset && startOffset < end);
+  const expiredEnd = cut === undefined ? startOffset : cut.base + 1;
+  return hasExpiredBelow({ startOffset: expiredEnd, endOffset: known.committedEnd, wallMs }, known, limits);
 }
 
 async function awaitNone(world: World, kind: keyof BucketGhost['overdue'], complain: () => string[]): Promise<void> {

@@ -60,15 +60,19 @@ export const offsetsInOrder: Invariant = {
   },
 };
 
-/** Returns whether a queue explains all gaps. Those above the high watermark are judged when it passes them. */
+/**
+ * Returns whether a queue explains all gaps. Those above the high watermark are judged when it passes them. A topic without
+ * a queue may have only the gaps that it has inherited.
+ */
 function hasGapsOfQueue(
   { highWatermark }: ReplicaView,
   log: ReplicaLog,
   partition: PartitionGhost | undefined,
   nowMs: number,
 ): boolean {
-  if (partition?.isDispensable === undefined) return false;
-  for (let offset = log.startOffset; offset < highWatermark; offset++)
+  if (partition === undefined) return false;
+  const end = partition.isDispensable === undefined ? log.endOffset : highWatermark;
+  for (let offset = log.startOffset; offset < end; offset++)
     if (log.at(offset) === undefined && !partition.mayLack(offset, nowMs)) return false;
   return true;
 }

@@ -29,9 +29,16 @@ export const disksKeepTheirCopies: Invariant = {
   },
 };
 
-function isAllowed({ startOffset, endOffset, wallMs }: Eviction, known: PartitionGhost): boolean {
-  if (known.mayDeleteBelow(startOffset)) return true;
-  const { ms, bytes } = known.localRetention;
+function isAllowed(eviction: Eviction, known: PartitionGhost): boolean {
+  return known.mayDeleteBelow(eviction.startOffset) || hasExpiredBelow(eviction, known, known.localRetention);
+}
+
+/** Returns whether these limits let go of all records below the start of a log. */
+export function hasExpiredBelow(
+  { startOffset, endOffset, wallMs }: Pick<Eviction, 'startOffset' | 'endOffset' | 'wallMs'>,
+  known: PartitionGhost,
+  { ms, bytes }: PartitionGhost['localRetention'],
+): boolean {
   const last = known.pastWithin({ start: 0, end: startOffset }).at(-1);
   if (last === undefined || (last.batchMs ?? 0) + ms <= wallMs) return true;
   // The size of a record that is not replicated yet is unknown.

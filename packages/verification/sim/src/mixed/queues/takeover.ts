@@ -41,7 +41,7 @@ export async function takeOver(context: JobContext, errand: Errand, { way, settl
       errand,
       settled.filter((job) => isDone(job) || job.hasLetter),
     );
-  const done: string[] = [];
+  const done = jobs.doneInTakeover;
   for (const declared of declare(world, plan, 2).queues) {
     const queue = client.queue(declared);
     const identify = (

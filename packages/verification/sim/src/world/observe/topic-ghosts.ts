@@ -6,6 +6,7 @@ import type { Ghost } from '../../ghost/ghost.ts';
 import { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';
 import type { Observation } from '../../observation.ts';
+import { isUnfinishedInCopy } from './copied-jobs.ts';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
 
@@ -39,18 +40,20 @@ function noteTopics(ghost: Ghost, image: ClusterImage): void {
     const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs } : undefined;
     const flushed = durability === 'flushed';
     const hasRetention = retentionBytes >= 0 || (retentionMs >= 0 && retentionMs < RUN_MS_MAX);
+    const origin = ghost.backup.origins.get(topic.name);
+    const source = origin?.ghost.everKnown.get(partitionKey(origin.topicId, state.partition));
     const known = getOrCreate(ghost.everKnown, key, () => {
       const created = new PartitionGhost({ flushed, hasRetention, compaction });
-      const origin = ghost.backup.origins.get(topic.name);
-      const source = origin?.ghost.everKnown.get(partitionKey(origin.topicId, state.partition));
       created.lostEnd = source?.lostEnd ?? 0;
-      // The copy of a queue's topic inherits the offsets without a record.
-      if (source?.isDispensable !== undefined) created.isDispensable = () => created.hasRetention;
       created.bornMs = state.isRecoveringFromBucket ? Infinity : 0;
       if (state.isRecoveringFromBucket) ghost.backup.unborn.set(key, created);
       else if (!ghost.condemned.has(topic.name)) ghost.partitions.set(key, created);
       return created;
     });
+    if (origin !== undefined && source?.isDispensable !== undefined && config.queueGroups.length > 0) {
+      const copy = { origin, source, known, partition: state.partition };
+      known.isDispensable ??= (record) => known.hasRetention && !isUnfinishedInCopy(copy, record);
+    }
     known.flushed = flushed;
     if (deleteRetentionMs < (known.compaction?.tombstoneMs ?? 0)) known.compaction = { tombstoneMs: deleteRetentionMs };
     known.hasRetention ||= hasRetention;
