@@ -61,6 +61,8 @@ export interface JobPlan {
   readonly dateOffsetMs: number;
   /** All wall clocks leap ahead once by this time, so that ticks are missed as in a long outage. 0: they do not. */
   readonly leapMs: number;
+  /** Whether all power fails once, at a bad moment for a key or a tick. */
+  readonly hasAimedOutage?: boolean;
 }
 
 /** Each seed has one of these, because a new leader must rebuild what queues keep in memory. */
@@ -72,9 +74,10 @@ export function jobOptions(seed: number, only?: readonly FaultKind[]): SimOption
   const { mix, ...usual } = mixedOptions(seed, [], isTiered ? ['tiering'] : []);
   const families = [FAILOVER_KINDS, NODE_FAULT_KINDS, NODE_FAULT_KINDS, ...(isTiered ? [BUCKET_FAULT_KINDS] : [])];
   const kinds = families.flatMap((family) => pick(random, family) ?? []);
+  const hasAimedOutage = only?.includes('power-loss-of-all') ?? random.fork('aimed outage').chance(0.5);
   return {
     ...usual,
-    jobs: { ...drawPlan(random.fork('plan')), evicts: seed % 2 === 0 },
+    jobs: { ...drawPlan(random.fork('plan')), evicts: seed % 2 === 0, hasAimedOutage },
     faultPhaseMs: Math.round(random.between(4_000, 7_000)),
     // Some faults outlast a lock.
     faultMsMax: Math.round(random.between(300, 3_000)),

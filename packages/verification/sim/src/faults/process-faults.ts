@@ -111,7 +111,8 @@ export const powerLossOfAll: Fault = {
   },
 };
 
-function loseAll(world: World, random: SimRandom): void {
+/** Cuts the power of all nodes, and starts each again soon. */
+export function loseAll(world: World, random: SimRandom): void {
   for (const machine of running<Machine<unknown>>(world.machines())) {
     world.crashed(machine.host);
     machine.losePower();

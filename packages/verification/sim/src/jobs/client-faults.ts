@@ -34,7 +34,7 @@ export function disturbClients(
 }
 
 /** The worker goes on with its jobs, and can neither renew nor claim them. */
-function cutOff({ brokers, network, scheduler }: World, host: string, durationMs: number): void {
+export function cutOff({ brokers, network, scheduler }: World, host: string, durationMs: number): void {
   for (const broker of brokers.values()) {
     network.partition(host, broker.host);
     scheduler.after(durationMs, () => network.heal(host, broker.host));

@@ -34,6 +34,8 @@ export interface JobContext extends WorkloadContext, Declarations {
   readonly calls: Map<string, number>;
   /** Hosts that start with the second version. */
   readonly upgraded: Set<string>;
+  /** Called when a handler begins a job that outlasts its lock. */
+  onLongJob?: (at: Readonly<Record<'host' | 'queue', string>>) => void;
 }
 
 export function declarationsOf({ world, plan, upgraded }: JobContext, host: string): Declarations {

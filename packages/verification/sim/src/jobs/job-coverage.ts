@@ -35,7 +35,7 @@ export const JOB_SUMS_MIN: Readonly<JobCoverage> = {
   jobsHeld: 400,
   jobsFailedOver: 10,
   kafkaDeliveries: 10,
-  attemptsLost: 0.5,
+  attemptsLost: 3,
   timeouts: 3,
   deadLetters: 20,
   duplicates: 100,
@@ -94,7 +94,8 @@ export function jobCoverageOf(world: World): JobCoverage {
   };
 }
 
-function holds({ queue, key, offset, deliveries }: GhostJob, later: GhostJob): boolean {
+/** Returns whether the later job had to wait for the first, if their queue is ordered. */
+export function holds({ queue, key, offset, deliveries }: GhostJob, later: GhostJob): boolean {
   const isEarlier = queue === later.queue && key === later.key && offset < later.offset;
   return isEarlier && deliveries.some(({ step }) => step > later.step);
 }

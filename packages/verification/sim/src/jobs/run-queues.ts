@@ -12,6 +12,7 @@ import { runErrand } from '../workloads/backup/errand.ts';
 import { operatorMachine } from '../workloads/operator.ts';
 import { ReassignerWorkload } from '../workloads/reassigner.ts';
 import type { World } from '../world/world.ts';
+import { aimFaults } from './aimed-faults.ts';
 import { disturbClients } from './client-faults.ts';
 import type { JobContext } from './declarations.ts';
 import { JobWorkload } from './job-workload.ts';
@@ -37,6 +38,7 @@ export async function runQueues(world: World, plan: JobPlan): Promise<void> {
   context.topics.set(JOB_TOPIC, plan.partitions);
   if (world.options.reassignEveryMs > 0) new ReassignerWorkload(context).machine.start();
   disturbClients(world, workload);
+  aimFaults(workload);
   await runFaults(context, driver);
   await workload.awaitWhole();
   if (plan.retentionMs < Infinity) await world.runFor(THINNING_MS);

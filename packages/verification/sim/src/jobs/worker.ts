@@ -28,6 +28,7 @@ export function workerMachine(context: JobContext, host: string): Machine<Client
       let [running, roomMs] = [0, world.nowMs];
       const worker = client.worker(queue, { concurrency }, (job) => {
         running++;
+        if (isLong(context, job)) context.onLongJob?.({ host, queue: queue.name });
         return handle(context, own, job).finally(() => {
           if (running-- === concurrency) roomMs = world.nowMs;
         });
@@ -59,10 +60,14 @@ async function handle(
   const attempt = jobs.started(queue, got, job.attempt);
   jobs.identified(lastingName(queue, jobs.at(queue, got) ?? got), job.id);
   const usualMs = random.between(0, loading && random.chance(SLOW.share) ? SLOW.msMax : WORK_MS_MAX);
-  await sleep(ports, loading && value.includes(MARKS.long) ? LONG_MS : usualMs);
+  await sleep(ports, isLong({ loading }, job) ? LONG_MS : usualMs);
   if (signal.aborted) attempt.state = stateAfter(signal.reason);
   else attempt.state = value.includes(MARKS.doomed) || random.chance(plan.failingShare) ? 'failed' : 'done';
   if (attempt.state === 'failed') throw new Error('the handler fails');
+}
+
+function isLong({ loading }: Pick<JobContext, 'loading'>, { value }: QueueJob<string, string>): boolean {
+  return loading && value.includes(MARKS.long);
 }
 
 function stateAfter(reason: unknown): Attempt['state'] {
