@@ -421,6 +421,9 @@ test('acceptances: a job whose lock has ended does not hold up that of its neigh
   machine.process.stall(10_500);
   queue.startWorker();
   await world.world.runUntil(() => ends.includes('timely'), 11_000);
+  // The acceptances leave, and the worker reads no answer.
+  await world.run(0.1);
+  machine.process.pause();
   await world.run(50);
   machine.kill();
   await world.run(3_000);
