@@ -35,6 +35,7 @@ else if (process.argv[2] === 'search') await import('./search/main.ts');
 else if (process.argv[2] === 'shards') await import('./shards/main.ts');
 else if (process.argv[2] === 'storage') await import('./storage/main.ts');
 else if (process.argv[2] === 'streams') await import('./streams/main.ts');
+else if (process.argv[2] === 'tail') await import('./tail/main.ts');
 else if (process.argv.some((word) => /^--against(=|$)/.test(word))) await import('./against/main.ts');
 else await runScript({ usage: BENCH_USAGE, read: benchOptions, run: main });
 

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -21,8 +21,8 @@ interface Bound {
 
 /** Limits for one batch of 64 KiB with acks=all and three replicas. */
 const BATCH_BOUNDS: readonly Bound[] = [
-  // Each copy of the batch counts as 1. The tenth is for small buffers.
-  { what: 'copies', leader: 1.1, follower: 1.1, of: ({ allocatedBytes }) => allocatedBytes / BATCH.length },
+  // The size of the batch counts as 1. The tenth is for small buffers.
+  { what: 'new buffers', leader: 1.1, follower: 1.1, of: ({ allocatedBytes }) => allocatedBytes / BATCH.length },
   // The batch goes to its segment, and a short frame to the journal. Each is written and synced in one operation.
   {
     what: 'writes and syncs of files',
@@ -33,6 +33,17 @@ const BATCH_BOUNDS: readonly Bound[] = [
   // A leader sends the response, and to each follower the batch and then the high watermark. A follower sends its
   // progress.
   { what: 'writes to sockets', leader: 5, follower: 1, of: ({ socketWrites }) => socketWrites },
+  // Beside those writes: reads of sockets, two calls for each wake-up by a thread, and four calls of the counter.
+  ...(existsSync('/proc/self/io')
+    ? [
+        {
+          what: 'system calls that read or write',
+          leader: 20,
+          follower: 15,
+          of: (work: WorkCounts) => work.systemCalls,
+        },
+      ]
+    : []),
 ];
 
 /**

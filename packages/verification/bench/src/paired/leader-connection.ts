@@ -31,6 +31,8 @@ export class LeaderConnection {
   /** Copies of the batch that no request uses. */
   readonly #spare: Uint8Array[] = [];
   #sentBatches = 0;
+  /** The offset of this producer's first record in each partition. */
+  #firstOffset = 0;
 
   private constructor(peer: KafkaPeer, assignment: Assignment, producerId: number) {
     this.#peer = peer;
@@ -48,6 +50,18 @@ export class LeaderConnection {
     return new LeaderConnection(peer, assignment, producerId);
   }
 
+  /** The number of batches that each partition has got. */
+  get batchCount(): number {
+    return Math.floor(this.#sentBatches / this.#assignment.partitions.length);
+  }
+
+  /** Returns a producer that goes on with another batch. All partitions must have equally many batches. @throws DevError */
+  async continueWith(batch: Uint8Array): Promise<LeaderConnection> {
+    const next = await LeaderConnection.over(this.#peer, { ...this.#assignment, batch });
+    next.#firstOffset = this.#firstOffset + this.batchCount * this.#batchRecords;
+    return next;
+  }
+
   /** Sends one request with a batch for each of the next `count` partitions. @throws DevError */
   async produce(count: number): Promise<void> {
     const { topicId, partitions, batch } = this.#assignment;
@@ -57,7 +71,7 @@ export class LeaderConnection {
       const records = this.#spare.pop() ?? new Uint8Array(batch);
       const producer = { producerId: this.#producerId, producerEpoch: 0, baseSequence: sequenceAfter(0, offset) };
       assignProducer(records, producer, nativeChecksum);
-      return { index: partitions[sent % partitions.length] ?? 0, records, offset };
+      return { index: partitions[sent % partitions.length] ?? 0, records, offset: this.#firstOffset + offset };
     });
     const request = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ topicId, partitionData }] };
     const frame = await this.#peer.ask(produce, PRODUCE_VERSION, request);
@@ -70,12 +84,12 @@ export class LeaderConnection {
     }
   }
 
-  /** Reads at least the first `count` batches of each partition. Yields the batches of each response. @throws DevError */
-  async *read(count: number): AsyncGenerator<number> {
+  /** Reads at least the batches `from` to `to` of each partition. Yields the batches of each response. @throws DevError */
+  async *read(from: number, to: number): AsyncGenerator<number> {
     const { topicId, batch } = this.#assignment;
     let partitions = this.#assignment.partitions.map((partition) => ({
       partition,
-      fetchOffset: 0,
+      fetchOffset: from * this.#batchRecords,
       partitionMaxBytes: FETCH_PARTITION_BYTES,
     }));
     while (partitions.length > 0) {
@@ -92,7 +106,7 @@ export class LeaderConnection {
         batches += received;
       }
       yield batches;
-      partitions = partitions.filter(({ fetchOffset }) => fetchOffset < count * this.#batchRecords);
+      partitions = partitions.filter(({ fetchOffset }) => fetchOffset < to * this.#batchRecords);
     }
   }
 }

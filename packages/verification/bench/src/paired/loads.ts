@@ -15,6 +15,8 @@ export interface Load {
   batch(): Promise<Uint8Array>;
   /** Runs once on a new cluster. */
   prepare?(leaders: readonly LeaderConnection[]): Promise<unknown>;
+  /** Runs before each slice. Its processor time counts, but not its duration. */
+  beforeSlice?(leaders: readonly LeaderConnection[]): Promise<unknown>;
   /** Does a fixed amount of work, of a few tenths of a second. */
   slice(leaders: readonly LeaderConnection[], onResponse: OnResponse): Promise<unknown>;
 }
@@ -29,14 +31,19 @@ const FULL_REQUESTS = { requests: 60, batches: PARTITIONS / BROKERS };
 const PACED_REQUESTS = 200;
 /** Batches of each partition that are read. Twice as many are written, which pushes these out of the brokers' memory. */
 const HISTORY_BATCHES = 256;
+/** Batches that each partition gets in 10 s at 50 MB/s. */
+const LAG_BATCHES = 1280;
+const SINGLE_REQUESTS = 60;
+
+export const FULL_BATCHES: Load = fullBatches(
+  `batches of 64 KiB into ${PARTITIONS} partitions, ${IN_FLIGHT} requests in flight to each broker`,
+);
 
 export const LOADS: ReadonlyMap<string, Load> = new Map<string, Load>([
-  [
-    'batches',
-    fullBatches(`batches of 64 KiB into ${PARTITIONS} partitions, ${IN_FLIGHT} requests in flight to each broker`),
-  ],
+  ['batches', FULL_BATCHES],
   ['lz4', fullBatches('the same with LZ4, of about 64 KiB when compressed', 'lz4')],
   ['zstd', fullBatches('the same with zstd', 'zstd')],
+  ['single', { ...fullBatches('batches of 64 KiB, one request in flight'), slice: oneAtATime }],
   [
     'small',
     {
@@ -51,7 +58,23 @@ export const LOADS: ReadonlyMap<string, Load> = new Map<string, Load>([
     {
       ...fullBatches('reading batches of 64 KiB from segments in the page cache'),
       prepare: (leaders) => atFullSpeed(leaders, { ...FULL_REQUESTS, requests: 2 * HISTORY_BATCHES }),
-      slice: (leaders, onResponse) => Promise.all(leaders.map((leader) => readHistory(leader, onResponse))),
+      slice: (leaders, onResponse) =>
+        Promise.all(leaders.map((leader) => read(leader, 0, HISTORY_BATCHES, onResponse))),
+    },
+  ],
+  [
+    'behind',
+    {
+      ...fullBatches('reading each batch once, 500 MB behind a producer: 10 s at 50 MB/s'),
+      prepare: (leaders) => atFullSpeed(leaders, { ...FULL_REQUESTS, requests: LAG_BATCHES }),
+      beforeSlice: (leaders) => atFullSpeed(leaders, FULL_REQUESTS),
+      slice: (leaders, onResponse) =>
+        Promise.all(
+          leaders.map((leader) => {
+            const to = leader.batchCount - LAG_BATCHES;
+            return read(leader, to - FULL_REQUESTS.requests, to, onResponse);
+          }),
+        ),
     },
   ],
   [
@@ -111,9 +134,17 @@ function oneEachMillisecond(leaders: readonly LeaderConnection[], onResponse: On
   );
 }
 
-async function readHistory(leader: LeaderConnection, onResponse: OnResponse): Promise<void> {
+async function oneAtATime(leaders: readonly LeaderConnection[], onResponse: OnResponse): Promise<void> {
+  for (let index = 0; index < SINGLE_REQUESTS; index++) {
+    const sentAtMs = performance.now();
+    await leaders[index % leaders.length]?.produce(1);
+    onResponse(1, sentAtMs);
+  }
+}
+
+async function read(leader: LeaderConnection, from: number, to: number, onResponse: OnResponse): Promise<void> {
   let sentAtMs = performance.now();
-  for await (const batches of leader.read(HISTORY_BATCHES)) {
+  for await (const batches of leader.read(from, to)) {
     onResponse(batches, sentAtMs);
     sentAtMs = performance.now();
   }

@@ -17,6 +17,8 @@ export interface SideOptions {
   readonly tls: boolean;
   readonly load: Load;
   readonly batch: Uint8Array;
+  /** Further settings of the nodes. */
+  readonly settings?: ReadonlyMap<string, string>;
 }
 
 /** What the client saw of some slices. */
@@ -71,7 +73,7 @@ export class Side implements AsyncDisposable {
       entryFile,
       nodeArguments,
       ...security?.cluster,
-      settings: new Map([KEEP_SLOW_FOLLOWERS, ...(security?.cluster.settings ?? [])]),
+      settings: new Map([KEEP_SLOW_FOLLOWERS, ...(options.settings ?? []), ...(security?.cluster.settings ?? [])]),
     });
     return new Side(options, cluster, security);
   }
@@ -102,7 +104,12 @@ export class Side implements AsyncDisposable {
     await load.prepare?.(this.#leaders);
   }
 
+  get leaders(): readonly LeaderConnection[] {
+    return this.#leaders;
+  }
+
   async slice(): Promise<void> {
+    await this.#options.load.beforeSlice?.(this.#leaders);
     const startedMs = performance.now();
     await this.#options.load.slice(this.#leaders, (batches, sentAtMs) => {
       this.#tally.batches += batches;

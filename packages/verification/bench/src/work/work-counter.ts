@@ -17,6 +17,7 @@ const counts: WorkCounts = {
   heapBytes: 0,
   fileWrites: 0,
   fileSyncs: 0,
+  systemCalls: 0,
   socketWrites: 0,
   fullCollections: 0,
 };
@@ -67,7 +68,7 @@ globalThis.Uint8Array = new Proxy(Uint8Array, {
 const file = await open(process.execPath);
 const handles = Object.getPrototypeOf(file) as FileHandle;
 await file.close();
-for (const name of ['write', 'writev']) watch(handles, name, () => counts.fileWrites++);
+for (const name of ['write', 'writev', 'truncate']) watch(handles, name, () => counts.fileWrites++);
 watch(fs, 'writev', () => counts.fileWrites++);
 syncBuiltinESMExports();
 for (const name of ['sync', 'datasync']) watch(handles, name, () => counts.fileSyncs++);
@@ -106,11 +107,18 @@ function heapBytes(): number {
   return collectedBytes + getHeapStatistics().used_heap_size;
 }
 
+function systemCalls(): number {
+  if (!fs.existsSync('/proc/self/io')) return 0;
+  const lines = fs.readFileSync('/proc/self/io', 'utf8').matchAll(/^sysc[rw]: (\d+)$/gm);
+  return [...lines].reduce((sum, [, count]) => sum + Number(count), 0);
+}
+
 if (isMainThread) {
   collections.start();
   createServer((socket) => {
     askers.add(socket);
     counts.heapBytes = heapBytes();
+    counts.systemCalls = systemCalls();
     socket.end(JSON.stringify(counts));
   })
     .listen(counterAddress(process.pid))

@@ -13,6 +13,8 @@ export interface WorkCounts {
   heapBytes: number;
   fileWrites: number;
   fileSyncs: number;
+  /** Calls that read or write anything, of all threads, as Linux counts them. 0 on other systems. */
+  systemCalls: number;
   /** Writes to TCP sockets, and messages to HTTP/2 streams. Node combines all those of one turn into one write. */
   socketWrites: number;
   fullCollections: number;
