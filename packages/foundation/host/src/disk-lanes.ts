@@ -8,6 +8,7 @@
  */
 import { resolve, sep } from 'node:path';
 import { type DiskLane, getOrCreate, Semaphore } from '@moldau/base';
+import { diskError } from './disk-errors.ts';
 import { LaneThreads } from './lane-threads.ts';
 
 /** A queue of tasks for the thread pool. A task uses one thread at a time. */
@@ -111,9 +112,20 @@ function timed<T>(running: Device['running'], task: () => Promise<T>): Promise<T
   const entry = { startedMs: performance.now() };
   const result = task();
   running.add(entry);
-  return result.finally(() => running.delete(entry));
+  const ended = (): boolean => running.delete(entry);
+  result.then(ended, ended);
+  return result;
 }
 
 function newDevice(path: string): Device {
   return { path, lanes: new Map(), running: new Set() };
+}
+
+/** Runs a task in a lane. @throws DiskError */
+export async function run<T>(queue: Lane, path: string, what: string, task: () => Promise<T>): Promise<T> {
+  try {
+    return await queue.run(task);
+  } catch (error) {
+    throw diskError(error, path, what);
+  }
 }

@@ -4,6 +4,7 @@ import type { Semaphore } from '@moldau/base';
 interface DiskTasks {
   running: number;
   readonly waiting: (() => void)[];
+  readonly ended: () => void;
 }
 
 /**
@@ -24,21 +25,18 @@ export class LaneThreads {
 
   /** Returns the queue of one more disk. Callers limit the number of waiting tasks. */
   addDisk(): Pick<Semaphore, 'run'> {
-    const disk: DiskTasks = { running: 0, waiting: [] };
+    const ended = (): void => {
+      if (--disk.running > 0) this.#borrowed--;
+      if (this.#turns.size > 0) this.#startWaiting();
+    };
+    const disk: DiskTasks = { running: 0, waiting: [], ended };
     return { run: (task) => this.#run(disk, task) };
   }
 
-  async #run<T>(disk: DiskTasks, task: () => Promise<T>): Promise<T> {
-    if (disk.waiting.length > 0 || !this.#take(disk)) {
-      this.#turns.add(disk);
-      await new Promise<void>((resolve) => disk.waiting.push(resolve));
-    }
-    try {
-      return await task();
-    } finally {
-      if (--disk.running > 0) this.#borrowed--;
-      this.#startWaiting();
-    }
+  #run<T>(disk: DiskTasks, task: () => Promise<T>): Promise<T> {
+    if (disk.waiting.length === 0 && this.#take(disk)) return start(disk, task);
+    this.#turns.add(disk);
+    return new Promise<void>((resolve) => disk.waiting.push(resolve)).then(() => start(disk, task));
   }
 
   #take(disk: DiskTasks): boolean {
@@ -57,5 +55,17 @@ export class LaneThreads {
       this.#turns.delete(disk);
       if (disk.waiting.length > 0) this.#turns.add(disk);
     }
+  }
+}
+
+/** Returns the task's own promise. Every flush passes here, and each further promise would delay it. */
+function start<T>({ ended }: DiskTasks, task: () => Promise<T>): Promise<T> {
+  try {
+    const result = task();
+    result.then(ended, ended);
+    return result;
+  } catch (error) {
+    ended();
+    return Promise.reject(error);
   }
 }

@@ -1,9 +1,8 @@
 /** The file system of the machine. Its work runs in lanes: see disk-lanes.ts. */
-import { constants, writev } from 'node:fs';
+import type { Stats } from 'node:fs';
 import { type FileHandle, lstat, mkdir, open, readdir, rename, rm, stat, statfs, unlink } from 'node:fs/promises';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
 import {
-  byteLength,
   type Disk,
   type DiskEntry,
   DiskError,
@@ -16,12 +15,16 @@ import {
   type KeyValueStore,
 } from '@moldau/base';
 import type { Level } from 'level';
+import { AlignedMemory } from './aligned-memory.ts';
 import { retryWhileBusy } from './busy-files.ts';
 import { retryWithoutDescriptors } from './descriptors.ts';
-import { diskError, lacksDescriptors } from './disk-errors.ts';
-import { DiskLanes, type HangingDisk, type Lane } from './disk-lanes.ts';
+import { diskError } from './disk-errors.ts';
+import { DiskLanes, type HangingDisk, type Lane, run } from './disk-lanes.ts';
 import { diskSpace } from './disk-space.ts';
+import { BLOCK_BYTES, isExt4OrXfs, takesDirectIo } from './file-systems.ts';
+import { GradualRemoval, STEP_BYTES } from './gradual-removal.ts';
 import { loadLevel, openLevelStore } from './level-store.ts';
+import { NodeFile } from './node-file.ts';
 import { PLATFORM, type Platform } from './platform.ts';
 import { syncDirectory } from './sync-directory.ts';
 
@@ -30,11 +33,24 @@ const DEFAULT_POOL_THREADS = 4;
 
 const FLAGS = { create: 'wx+', existing: 'r+' } as const;
 
+/** A locked directory on ext4 or XFS. */
+interface LockedDirectory {
+  /** Its absolute path with a final separator. */
+  readonly prefix: string;
+  readonly removal: GradualRemoval;
+  readonly aligned: AlignedMemory | undefined;
+}
+
 export class NodeDisk implements Disk {
   readonly #lanes = new DiskLanes(Number(process.env['UV_THREADPOOL_SIZE']) || DEFAULT_POOL_THREADS);
   /** Directory syncs that have not started, by directory. They also cover names that change until they start. */
   readonly #nameSyncs = new Map<string, Promise<void>>();
   readonly #platform: Platform;
+  /** The longest path comes first, because a disk may be mounted within another. */
+  #locked: readonly LockedDirectory[] = [];
+  /** How often each file is open, or being opened. */
+  readonly #openCounts = new Map<string, number>();
+  #aligned: AlignedMemory | undefined;
 
   constructor(platform: Platform = PLATFORM) {
     this.#platform = platform;
@@ -42,8 +58,21 @@ export class NodeDisk implements Disk {
 
   async open(path: string, options: { readonly lane: DiskLane; readonly mode: DiskOpenMode }): Promise<DiskFile> {
     const lane = this.#lanes.laneOf(path, options.lane);
-    const handle = await run(this.#retrying(lane), path, 'open', () => openHandle(path, options.mode));
-    return new NodeFile(path, handle, lane, this.#platform);
+    const absolute = resolve(path);
+    const onClosed = (): void => this.#countOpen(absolute, -1);
+    this.#countOpen(absolute, 1);
+    try {
+      const handle = await run(this.#retrying(lane), path, 'open', () => openHandle(path, options.mode));
+      return new NodeFile(path, handle, {
+        lane,
+        platform: this.#platform,
+        aligned: this.#lockedAt(absolute)?.aligned,
+        onClosed,
+      });
+    } catch (error) {
+      onClosed();
+      throw error;
+    }
   }
 
   async makeDirectory(path: string): Promise<void> {
@@ -74,13 +103,16 @@ export class NodeDisk implements Disk {
     );
   }
 
-  removeFile(path: string): Promise<void> {
-    return run(this.#retrying(this.#lanes.laneOf(path, 'names')), path, 'remove file', () => unlink(path));
+  async removeFile(path: string): Promise<void> {
+    const found = await this.#names(path, 'remove file', () => lstat(path));
+    // A flush that starts a file of the journal needs the lane of names, and must not wait for a large file.
+    const lane = this.#lanes.laneOf(path, found.size > STEP_BYTES ? 'bulk' : 'names');
+    await run(this.#retrying(lane), path, 'remove file', () => this.#unlink(path, found));
   }
 
   removeDirectory(path: string): Promise<void> {
     return run(this.#retrying(this.#lanes.laneOf(path, 'bulk')), path, 'remove directory', async () =>
-      removeTree(path, await lstat(path)),
+      this.#removeTree(path, await lstat(path)),
     );
   }
 
@@ -119,7 +151,16 @@ export class NodeDisk implements Disk {
         const message = 'another process uses this directory: stop it first, or give this one a directory of its own';
         throw new DiskError('ELOCKED', directory, message, { cause: error });
       }
-      return { release: () => this.#names(directory, 'release', () => holder.close()) };
+      const locked = await this.#examine(directory).catch(async (error: unknown) => {
+        await holder.close();
+        throw error;
+      });
+      const release = async (): Promise<void> => {
+        this.#locked = this.#locked.filter((each) => each !== locked);
+        await locked?.removal.close();
+        await this.#names(directory, 'release', () => holder.close());
+      };
+      return { directIoBlockBytes: locked?.aligned && BLOCK_BYTES, release };
     });
   }
 
@@ -152,6 +193,49 @@ export class NodeDisk implements Disk {
     return this.#lanes.hanging(msMin);
   }
 
+  async #examine(directory: string): Promise<LockedDirectory | undefined> {
+    if (!(await isExt4OrXfs(directory, this.#platform))) return undefined;
+    this.#aligned ??= AlignedMemory.create();
+    const isDirect = this.#aligned !== undefined && (await takesDirectIo(resolve(directory, 'lock'), this.#aligned));
+    const locked = {
+      prefix: resolve(directory) + sep,
+      removal: new GradualRemoval(directory, this.#lanes.laneOf(directory, 'bulk')),
+      aligned: isDirect ? this.#aligned : undefined,
+    };
+    this.#locked = [...this.#locked, locked].sort((left, right) => right.prefix.length - left.prefix.length);
+    return locked;
+  }
+
+  #lockedAt(absolute: string): LockedDirectory | undefined {
+    return this.#locked.find(({ prefix }) => absolute.startsWith(prefix));
+  }
+
+  #countOpen(absolute: string, change: number): void {
+    const count = (this.#openCounts.get(absolute) ?? 0) + change;
+    if (count === 0) this.#openCounts.delete(absolute);
+    else this.#openCounts.set(absolute, count);
+  }
+
+  #unlink(path: string, found: Stats): Promise<void> {
+    const absolute = resolve(path);
+    const removal = found.isFile() && found.size > STEP_BYTES ? this.#lockedAt(absolute)?.removal : undefined;
+    return removal?.remove(path, found.size, () => this.#openCounts.has(absolute)) ?? unlink(path);
+  }
+
+  /** Removes one file at a time. Node's recursive `rm` gives each file of a directory a thread. */
+  async #removeTree(path: string, found: Stats): Promise<void> {
+    if (!found.isDirectory()) return await this.#unlink(path, found);
+    for (const name of await readdir(path)) {
+      const child = join(path, name);
+      try {
+        await this.#removeTree(child, await lstat(child));
+      } catch (error) {
+        if (diskError(error, child, 'remove').code !== 'ENOENT') throw error;
+      }
+    }
+    await rm(path, { recursive: true });
+  }
+
   /** Returns a lane that also repeats a task while its file is busy. Other tasks run in between. */
   #retrying(lane: Lane): Lane {
     return opening({ run: (task) => retryWhileBusy(() => lane.run(task), this.#platform) });
@@ -165,13 +249,6 @@ export class NodeDisk implements Disk {
 /** Returns a lane whose tasks wait for a descriptor. Other tasks run in between, and may close files. */
 function opening(lane: Lane): Lane {
   return { run: (task) => retryWithoutDescriptors(() => lane.run(task)) };
-}
-
-/** Removes one file at a time. Node's recursive `rm` gives each file of a directory a thread. */
-async function removeTree(path: string, entry: { isDirectory(): boolean }): Promise<void> {
-  if (!entry.isDirectory()) return await rm(path, { force: true });
-  for (const child of await readdir(path, { withFileTypes: true })) await removeTree(join(path, child.name), child);
-  await rm(path, { recursive: true });
 }
 
 /**
@@ -189,140 +266,6 @@ async function openAnew(level: Level, path: string): Promise<void> {
   }
 }
 
-class NodeFile implements DiskFile {
-  readonly path: string;
-  readonly #handle: FileHandle;
-  readonly #lane: Lane;
-  readonly #platform: Platform;
-  /**
-   * A second handle of the file whose writes are durable when they return: one task on the thread pool instead of two.
-   */
-  #durable: Promise<FileHandle> | undefined;
-  #durableHandle: FileHandle | undefined;
-  /** Number of writes in the thread pool. Their handle does not know them, so {@link close} must wait for them. */
-  #writeCount = 0;
-  #onWritesEnded: (() => void) | undefined;
-  #closing: Promise<void> | undefined;
-
-  constructor(path: string, handle: FileHandle, lane: Lane, platform: Platform) {
-    this.path = path;
-    this.#handle = handle;
-    this.#lane = lane;
-    this.#platform = platform;
-  }
-
-  size(): Promise<number> {
-    return run(this.#lane, this.path, 'size', async () => (await this.#handle.stat()).size);
-  }
-
-  read(position: number, into: Uint8Array): Promise<number> {
-    return run(this.#lane, this.path, 'read', async () => {
-      let count = 0;
-      while (count < into.length) {
-        const { bytesRead } = await this.#handle.read(into, count, into.length - count, position + count);
-        if (bytesRead === 0) break;
-        count += bytesRead;
-      }
-      return count;
-    });
-  }
-
-  write(position: number, parts: readonly Uint8Array[]): Promise<void> {
-    return this.#lane.run(() => this.#writeAll(this.#handle, position, parts));
-  }
-
-  writeDurably(position: number, parts: readonly Uint8Array[]): Promise<void> {
-    const durable = this.#durableHandle;
-    if (durable !== undefined) return this.#lane.run(() => this.#writeAll(durable, position, parts));
-    return run(this.#lane, this.path, 'durable write', async () => {
-      if (!this.#platform.hasDurableWriteFlag || this.#closing !== undefined)
-        return await this.#writeAndSync(position, parts);
-      this.#durable ??= open(this.path, constants.O_WRONLY | constants.O_DSYNC);
-      try {
-        this.#durableHandle = await this.#durable;
-      } catch (error) {
-        if (!lacksDescriptors(error)) throw error;
-        this.#durable = undefined;
-        return await this.#writeAndSync(position, parts);
-      }
-      await this.#writeAll(this.#durableHandle, position, parts);
-    });
-  }
-
-  sync(): Promise<void> {
-    return run(this.#lane, this.path, 'sync', () => this.#handle.datasync());
-  }
-
-  truncate(size: number): Promise<void> {
-    return run(this.#lane, this.path, 'truncate', () => this.#handle.truncate(size));
-  }
-
-  close(): Promise<void> {
-    return run(this.#lane, this.path, 'close', () => {
-      this.#closing ??= this.#closeHandles();
-      return this.#closing;
-    });
-  }
-
-  /** libuv syncs with F_FULLFSYNC on macOS, and with FlushFileBuffers on Windows. Both flush the drive's cache. */
-  async #writeAndSync(position: number, parts: readonly Uint8Array[]): Promise<void> {
-    // Both steps count as one write, so that a close cannot come between them.
-    this.#writeCount++;
-    try {
-      await this.#writeAll(this.#handle, position, parts);
-      await this.#handle.datasync();
-    } finally {
-      if (--this.#writeCount === 0) this.#onWritesEnded?.();
-    }
-  }
-
-  async #closeHandles(): Promise<void> {
-    // A failure to open this handle was reported by the write that needed it.
-    const durable = await this.#durable?.catch(() => undefined);
-    while (this.#writeCount > 0) {
-      await new Promise<void>((resolve) => {
-        this.#onWritesEnded = resolve;
-      });
-    }
-    await Promise.all([durable?.close(), this.#handle.close()]);
-  }
-
-  /**
-   * Uses the descriptor with a callback. `FileHandle.writev` allocates two buffers and several promises for each call, which
-   * takes more time than starting the write.
-   */
-  #writeAll(handle: FileHandle, position: number, parts: readonly Uint8Array[]): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const writeFrom = (at: number, left: readonly Uint8Array[]): void => {
-        const bytes = byteLength(left);
-        if (bytes === 0) resolve();
-        else if (handle.fd < 0) reject(new DiskError('EOTHER', this.path, 'write: the file is closed'));
-        else {
-          writev(handle.fd, left, at, (error, count) => {
-            if (error !== null) reject(diskError(error, this.path, 'write'));
-            else if (count === bytes) resolve();
-            else if (count === 0) reject(new DiskError('EOTHER', this.path, 'write: the system took no bytes'));
-            else writeFrom(at + count, afterBytes(left, count));
-            if (--this.#writeCount === 0) this.#onWritesEnded?.();
-          });
-          this.#writeCount++;
-        }
-      };
-      writeFrom(position, parts);
-    });
-  }
-}
-
-/** Returns the parts that a short write did not write. */
-function afterBytes(parts: readonly Uint8Array[], count: number): Uint8Array[] {
-  let left = count;
-  for (const [index, part] of parts.entries()) {
-    if (left < part.length) return [part.subarray(left), ...parts.slice(index + 1)];
-    left -= part.length;
-  }
-  return [];
-}
-
 async function openHandle(path: string, mode: DiskOpenMode): Promise<FileHandle> {
   if (mode !== 'createOrOpen') return open(path, FLAGS[mode]);
   // Node has no flag for "create, do not truncate, and write at any position": a+ only appends.
@@ -331,13 +274,5 @@ async function openHandle(path: string, mode: DiskOpenMode): Promise<FileHandle>
   } catch (error) {
     if (diskError(error, path, 'open').code !== 'ENOENT') throw error;
     return open(path, FLAGS.create);
-  }
-}
-
-async function run<T>(queue: Lane, path: string, what: string, task: () => Promise<T>): Promise<T> {
-  try {
-    return await queue.run(task);
-  } catch (error) {
-    throw diskError(error, path, what);
   }
 }

@@ -18,6 +18,8 @@ export interface Platform {
   readonly name: string;
   /** Whether a write with O_DSYNC is on the disk when it returns. On macOS it may still be in the drive's cache. */
   readonly hasDurableWriteFlag: boolean;
+  /** Whether statfs names file systems by the numbers of Linux, and files can be opened with O_DIRECT. */
+  readonly hasLinuxFileSystems: boolean;
   /** Whether LevelDB's own sync is enough. On macOS it does not flush the drive, and on Windows it syncs no directory. */
   readonly hasDurableLevelSync: boolean;
   /** How a directory is opened for a sync. Windows flushes only a handle that may write, which POSIX does not grant. */
@@ -55,6 +57,7 @@ type Facts = Omit<Platform, 'name'>;
 /** macOS, and the careful choice for a system that is not known. */
 const POSIX: Facts = {
   hasDurableWriteFlag: false,
+  hasLinuxFileSystems: false,
   hasDurableLevelSync: false,
   directorySyncFlags: 'r',
   syncsParentDirectories: false,
@@ -75,6 +78,7 @@ const POSIX: Facts = {
 const LINUX: Facts = {
   ...POSIX,
   hasDurableWriteFlag: true,
+  hasLinuxFileSystems: true,
   hasDurableLevelSync: true,
   bindsBesideWildcard: false,
   processTable: 'proc',
@@ -82,6 +86,7 @@ const LINUX: Facts = {
 
 const WINDOWS: Facts = {
   hasDurableWriteFlag: false,
+  hasLinuxFileSystems: false,
   hasDurableLevelSync: false,
   directorySyncFlags: 'r+',
   syncsParentDirectories: true,

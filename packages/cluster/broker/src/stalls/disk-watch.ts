@@ -187,7 +187,7 @@ function watchedFile(file: DiskFile, operations: Operations): DiskFile {
     read: (position, into) => operations.watch(file.read(position, into)),
     write: (position, parts) => operations.watch(file.write(position, parts)),
     sync: () => operations.watch(file.sync()),
-    writeDurably: (position, parts) => operations.watch(file.writeDurably(position, parts)),
+    writeDurably: (position, parts, io) => operations.watch(file.writeDurably(position, parts, io)),
     truncate: (size) => operations.watch(file.truncate(size)),
     close: () => operations.watch(file.close()),
   };

@@ -26,6 +26,7 @@ export interface Disk {
   list(path: string): Promise<DiskEntry[]>;
   /** Atomic; replaces an existing target file. Durable after both directories are synced. */
   rename(source: string, target: string): Promise<void>;
+  /** On a disk with much free space, the space of a large file may become free some time later. */
   removeFile(path: string): Promise<void>;
   /** Removes the directory and everything in it. */
   removeDirectory(path: string): Promise<void>;
@@ -74,13 +75,18 @@ export interface DiskFile {
   /**
    * Writes like {@link write} and makes these bytes durable in one step. It does not make earlier writes durable. After
    * a rejection their state is unknown, as with {@link sync}.
+   *
+   * @param io `direct`: the bytes may bypass the page cache. They must be whole blocks of
+   *   {@link DiskLock.directIoBlockBytes} within the size of the file
    */
-  writeDurably(position: number, parts: readonly Uint8Array[]): Promise<void>;
+  writeDurably(position: number, parts: readonly Uint8Array[], io?: 'direct'): Promise<void>;
   truncate(size: number): Promise<void>;
   close(): Promise<void>;
 }
 
 export interface DiskLock {
+  /** The size of a block, if the files of the locked directory take direct I/O. At most 4096. */
+  readonly directIoBlockBytes?: number | undefined;
   release(): Promise<void>;
 }
 

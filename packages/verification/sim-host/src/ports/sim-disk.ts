@@ -70,6 +70,10 @@ export class SimDisk {
   syncsUnderWay = 0;
   /** Total capacity. May change at any time. */
   capacityBytes: number = Infinity;
+  /** Set if the disk takes direct I/O. It may change while no process runs. */
+  directIoBlockBytes: number | undefined;
+  /** Number of writes with direct I/O so far. */
+  directWriteCount = 0;
   readonly #latency: DiskLatency;
   readonly #lives = new Set<Life>();
   readonly #locks = new Map<string, Life>();

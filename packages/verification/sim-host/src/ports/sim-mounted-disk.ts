@@ -1,5 +1,6 @@
 import {
   assert,
+  byteLength,
   type Disk,
   type DiskEntry,
   DiskError,
@@ -72,7 +73,7 @@ export class MountedDisk implements Disk {
   lock(directory: string): Promise<DiskLock> {
     const perform = (): DiskLock => {
       this.#disk.takeLock(directory, this.#life);
-      return { release: () => this.#release(directory) };
+      return { directIoBlockBytes: this.#disk.directIoBlockBytes, release: () => this.#release(directory) };
     };
     return this.submit({ operation: 'lock', path: directory, perform, die: () => undefined });
   }
@@ -201,7 +202,14 @@ class MountedFile implements DiskFile {
     });
   }
 
-  async writeDurably(position: number, parts: readonly Uint8Array[]): Promise<void> {
+  /** Direct I/O is torn and reordered like any write: until its sync, the cache of the device holds it. */
+  async writeDurably(position: number, parts: readonly Uint8Array[], io?: 'direct'): Promise<void> {
+    if (io === 'direct') {
+      const [end, blockBytes = Number.NaN] = [position + byteLength(parts), this.#disk.directIoBlockBytes];
+      const isAllowed = position % blockBytes === 0 && end % blockBytes === 0 && end <= this.#node.image.size;
+      assert(isAllowed, 'direct I/O writes whole blocks within the file', { path: this.path, position, end });
+      this.#disk.directWriteCount++;
+    }
     await this.write(position, parts);
     await this.sync();
   }
