@@ -86,6 +86,13 @@ export interface LogDirectoryConfig {
    * 192 KiB.
    */
   readonly backlogBytesMin: number;
+  /** Whether the journal and the segments without readers bypass the page cache, if the disk allows it. Default true. */
+  readonly usesDirectIo: boolean;
+  /**
+   * A segment uses direct I/O only when it has grown by this much since the last checkpoint. For less, the further
+   * operations on its file would cost more than it saves. Default 512 KiB.
+   */
+  readonly directIoBytesMin: number;
   /** The next checkpoint starts when this many bytes were written to the journal since the last one. Default 32 MiB. */
   readonly checkpointBytes: number;
   /** Maximum time between two checkpoints when there were appends. Default 30 s. */
@@ -127,6 +134,8 @@ export const LOG_DIRECTORY_CONFIG_DEFAULT: LogDirectoryConfig = {
   tailBytesMax: 32 * MIB,
   directBytesMin: 48 * 1024,
   backlogBytesMin: 192 * 1024,
+  usesDirectIo: true,
+  directIoBytesMin: 512 * 1024,
   checkpointBytes: 32 * MIB,
   checkpointMs: 30_000,
   sharedBytesMax: 96 * MIB,

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type LogConfig, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
 import { hosted } from '../src/partition/replica-log.ts';
-import { batchOf, LogWorld, type ReadRecord, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
+import { batchOf, followed, LogWorld, type ReadRecord, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
 
 const TINY = { ...SMALL, tailBytesMax: 2_000, checkpointBytes: 800, journalFileBytesMax: 1_000 };
 
@@ -82,8 +82,10 @@ class Run {
   #incarnation = 0;
   #value = 0;
 
-  constructor(seed: number) {
+  /** @param blockBytes if set, the logs are followers on a disk with direct I/O */
+  constructor(seed: number, blockBytes?: number) {
     this.world = new LogWorld(seed);
+    this.world.disk.directIoBlockBytes = blockBytes;
     // Depending on the seed, all, some or none of the appends go directly to segments. The segments are small or large.
     this.world.config = { ...TINY, directBytesMin: [1, 120, 300, Infinity][seed % 4] ?? 0 };
     // Background writes follow each flush, some flushes, or none.
@@ -95,6 +97,9 @@ class Run {
     this.world.isPooling = sharing !== undefined;
     // In three of seven seeds, checkpoints capture logs ahead.
     if (seed % 7 < 3) this.world.config = { ...this.world.config, sliceLogs: 1 };
+    // A log uses direct I/O only when its last read is two checkpoints ago.
+    if (blockBytes !== undefined)
+      this.world.config = { ...this.world.config, checkpointMs: 2_000, checkpointBytes: 1_500 };
     // With a slow disk, crashes interrupt flushes and checkpoints.
     this.world.disk.slowness = 1 + (seed % 20);
   }
@@ -181,7 +186,11 @@ class Run {
     const values = Array.from({ length: count }, () => `value-${this.#value++}`);
     const baseSequence = model.batches.at(-1)?.nextSequence ?? 0;
     const producer = { producerId: 7, baseSequence };
-    const result = log.appendAsLeader(recordBatches(batchOf(values, producer)), model.epoch);
+    const batch = batchOf(values, producer);
+    const result =
+      this.world.disk.directIoBlockBytes === undefined
+        ? log.appendAsLeader(recordBatches(batch), model.epoch)
+        : { kind: 'appended' as const, ...followed(log, batch, model.epoch) };
     if (result.kind !== 'appended') throw new Error(JSON.stringify(result));
     const { baseOffset, endOffset } = result;
     values.forEach((value, index) => {
@@ -268,6 +277,7 @@ class Run {
       log.beginEpoch(model.epoch);
       this.#checkDuplicates(log, model);
     }
+    if (this.world.disk.directIoBlockBytes !== undefined) await this.world.pass(4_000);
   }
 }
 
@@ -283,6 +293,17 @@ describe('data directory with random crashes', () => {
     });
     await fc.assert(property, { numRuns: 200 });
     expect(sharedStarts).toBeGreaterThan(200);
+  }, 300_000);
+
+  test('does the same with direct I/O', async () => {
+    let segmentWrites = 0;
+    const property = fc.asyncProperty(historyArbitrary, fc.constantFrom(64, 512), async ([seed, steps], blockBytes) => {
+      const run = new Run(seed, blockBytes);
+      await run.perform(steps);
+      if (!run.world.isPooling) segmentWrites += run.world.disk.directWriteCount;
+    });
+    await fc.assert(property, { numRuns: 200 });
+    expect(segmentWrites).toBeGreaterThan(100);
   }, 300_000);
 });
 

@@ -23,7 +23,7 @@ function frameBytes({ sequence, durableEnd, payload }: Written, previousCrc: num
 }
 
 function fileOf(parts: readonly Uint8Array[]): Uint8Array {
-  const header = encodeFileHeader({ firstSequence: 0, previousCrc: 0, salt: SALT, isReused: false }, pureChecksum);
+  const header = encodeFileHeader({ firstSequence: 0, previousCrc: 0, salt: SALT, isPadded: false }, pureChecksum);
   return Uint8Array.from([...header, ...parts.flatMap((part) => [...part])]);
 }
 

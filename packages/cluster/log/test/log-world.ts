@@ -20,6 +20,7 @@ import {
   type LogDirectoryPorts,
   type PartitionLog,
 } from '../src/index.ts';
+import { assignBatches } from '../src/partition/append-checks.ts';
 
 export const TOPIC = 'AAAAAAAAAAAAAAAAAAAAAA';
 const CLUSTER = 'CCCCCCCCCCCCCCCCCCCCCA';
@@ -30,6 +31,7 @@ export const SMALL: LogDirectoryConfig = {
   ...LOG_DIRECTORY_CONFIG_DEFAULT,
   tailBytesMax: 8_000,
   checkpointBytes: 3_000,
+  directIoBytesMin: 150,
   freeBytesMin: 1_000,
   openSegmentsMax: 3,
   stopLogsMax: 0,
@@ -176,6 +178,17 @@ export function appended(log: PartitionLog, bytes: Uint8Array, epoch = log.epoch
   const result = log.appendAsLeader(recordBatches(bytes), epoch);
   if (result.kind !== 'appended') throw new Error(`${result.kind} instead of appended: ${JSON.stringify(result)}`);
   return result.endOffset;
+}
+
+/** Appends a batch as a follower does, and returns its offsets. */
+export function followed(
+  log: PartitionLog,
+  batch: Uint8Array,
+  leaderEpoch = 0,
+): { baseOffset: number; endOffset: number } {
+  const baseOffset = log.endOffset;
+  const batches = assignBatches(batch, splitBatches(batch), { baseOffset, leaderEpoch });
+  return { baseOffset, ...log.appendAsFollower({ bytes: batch, batches }) };
 }
 
 /** Returns the same object with some of its methods replaced. */

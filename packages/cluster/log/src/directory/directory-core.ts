@@ -15,7 +15,7 @@ import type { FrameLog, LinkedWrite } from '../journal/frame-log.ts';
 import { encodeJournalFrame, type JournalFrame, type PartitionFrame } from '../journal/partition-frames.ts';
 import type { LogDirectoryConfig } from '../log-config.ts';
 import type { HostedLog, ObservedLog } from '../partition/hosted-log.ts';
-import type { AppendFrame, LogHost, Rejection } from '../partition/log-host.ts';
+import type { AppendFrame, DirectIoRules, LogHost, Rejection } from '../partition/log-host.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
 import { CHUNK_OVERHEAD_BYTES } from '../partition/tail.ts';
 import type { Chunk } from '../segment/chunk.ts';
@@ -103,6 +103,7 @@ export class DirectoryCore implements LogHost {
   readonly tails: TailCache;
   readonly space: FreeSpace;
   readonly census: LogCensus;
+  readonly directIo: DirectIoRules | undefined;
   readonly reads: Set<Promise<unknown>> = new Set();
   /** Size of all appends so far. */
   appendedBytes = 0;
@@ -149,6 +150,7 @@ export class DirectoryCore implements LogHost {
       readonly path: string;
       readonly config: LogDirectoryConfig;
       readonly observer?: LogObserver;
+      readonly directIoBlockBytes: number | undefined;
     },
     events: LogDirectoryEvents,
   ) {
@@ -161,6 +163,9 @@ export class DirectoryCore implements LogHost {
     this.tails = new TailCache(options.config.tailBytesMax);
     this.space = new FreeSpace(ports, options.path, options.config.freeBytesMin, (error) => this.fail(error));
     this.census = new LogCensus(ports.timers);
+    const { usesDirectIo, directIoBytesMin: bytesMin, checkpointMs } = options.config;
+    const blockBytes = usesDirectIo ? options.directIoBlockBytes : undefined;
+    this.directIo = blockBytes === undefined ? undefined : { blockBytes, bytesMin, unreadMsMin: 2 * checkpointMs };
     this.#events = events;
     this.#segmentWrites = new SegmentWrites({
       config: options.config,
@@ -210,6 +215,7 @@ export class DirectoryCore implements LogHost {
   start(journal: FrameLog, onCheckpointDue: () => void): void {
     this.#journal = journal;
     this.#onCheckpointDue = onCheckpointDue;
+    this.#offerDirectIo();
   }
 
   /** Cancels the timers and prevents new flushes. */
@@ -272,6 +278,11 @@ export class DirectoryCore implements LogHost {
 
   allowPooledFiles(): void {
     this.#isPoolingAllowed = true;
+    this.#offerDirectIo();
+  }
+
+  #offerDirectIo(): void {
+    if (this.#isPoolingAllowed && this.directIo !== undefined) this.#journal?.useDirectIo(this.directIo.blockBytes);
   }
 
   get sharedLogBytesMax(): number {

@@ -142,7 +142,7 @@ export class LogDirectory {
     if (options.mustExist === true) await checkSetUp(ports.disk, options.path);
     await ports.disk.makeDirectory(options.path);
     const lock = await ports.disk.lock(options.path);
-    const core = new DirectoryCore(ports, options, events);
+    const core = new DirectoryCore(ports, { ...options, directIoBlockBytes: lock.directIoBlockBytes }, events);
     try {
       const opened = await openLocked(core, options);
       const directory = new LogDirectory(core, lock, opened);
@@ -657,6 +657,7 @@ async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Pr
     path,
     verdict,
     logCount: logs.size,
+    directIo: core.directIo !== undefined,
     ...(corruption ? { corruption } : {}),
   });
   return { meta, verdict, unreported, recovered, logs };

@@ -88,7 +88,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
   epochs.replaceWith(redo.reset?.epochs ?? redo.epochs);
   const scan = await scanUpToDamage(ports, redo, { segments, stateFiles, epochs }, missing);
   const { damage } = scan;
-  if (damage === undefined && isJournalIntact && !ports.isClean) await segments.truncateTornTail();
+  if (damage === undefined && isJournalIntact && !ports.isClean) await segments.truncateTail('bulk');
   const endOffset = damage?.offset ?? redo.base;
   epochs.truncateTo(endOffset);
   const { lost } = redo;

@@ -4,10 +4,9 @@ import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
  * Maximum number of logs whose appends one flush writes directly to their segments. The logs with the most waiting
- * bytes are chosen. These writes share a disk queue with the journal. Measured with 64 KiB batches in 16 logs: 138 MB/s
- * through the journal, 120-196 MB/s with 4 segments, 93 MB/s with 16.
+ * bytes are chosen. With the journal's own write they fill its disk queue, so a further one would have to wait.
  */
-const SEGMENTS_PER_FLUSH_MAX = 4;
+const SEGMENTS_PER_FLUSH_MAX = 7;
 
 /**
  * Number of flushes in a row with large appends from which the load counts as sustained. Until then, a log that has
@@ -23,8 +22,8 @@ const LASTING_FLUSHES_MIN = 4;
 const BACKGROUND_BYTES_MAX = 1024 * 1024;
 
 /**
- * A new or small log can write to a segment only after a checkpoint has given it one. That checkpoint starts early,
- * when the log has gathered this many times `backlogBytesMin`, so that it has little to write.
+ * A new or small log, or one whose segment is full, needs a checkpoint to give it a segment. That checkpoint starts
+ * early, when the log has gathered this many times `backlogBytesMin`, so that it has little to write.
  */
 const EARLY_CHECKPOINT_FACTOR = 2;
 
@@ -86,7 +85,7 @@ export class SegmentWrites {
     const { backlogBytesMin } = this.#host.config;
     for (const log of logs) {
       if (log.writer.backlogBytes - log.pendingBytes < backlogBytesMin) continue;
-      if (log.segmentCount === 0 || log.isSharing) this.#askForSegment(log);
+      if (log.isSharing || log.writer.isRollDue) this.#askForSegment(log);
       else this.#waiting.add(log);
     }
     if (this.#running === undefined && this.#waiting.size > 0) this.#writeNext();

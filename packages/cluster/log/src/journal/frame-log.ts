@@ -1,4 +1,5 @@
 import { assert, byteLength, DiskError, type DiskFile, pooledBytes } from '@moldau/base';
+import { DirectIo } from '../direct-io.ts';
 import {
   encodeFileHeader,
   encodeFrameHeader,
@@ -85,6 +86,10 @@ export class FrameLog {
   readonly #files: FrameLogFile[];
   readonly #spares: SpareFiles;
   #file: DiskFile | undefined;
+  /** Set if new files use direct I/O. */
+  #blockBytes: number | undefined;
+  /** Set if the current file does. */
+  #directIo: DirectIo | undefined;
   #salt: number;
   #endBytes: number;
   #endCrc: number;
@@ -166,6 +171,11 @@ export class FrameLog {
   /** Total size of the frames and headers on the disk. */
   get sizeBytes(): number {
     return this.#files.reduce((sum, file) => sum + file.sizeBytes, 0) + this.#endBytes;
+  }
+
+  /** Lets the log go on in files that bypass the page cache. Their format needs level 11 of `metadata.version`. */
+  useDirectIo(blockBytes: number): void {
+    this.#blockBytes = blockBytes;
   }
 
   /**
@@ -267,7 +277,7 @@ export class FrameLog {
         // If settle() asks for a flush without frames, start a new file. Its header records that all earlier frames are
         // durable.
         const isNamingDue = frames.length === 0 && this.#namedEnd < this.#writtenEnd;
-        const hasRoom = this.#endBytes < this.#fileBytesMax && !isNamingDue;
+        const hasRoom = this.#endBytes < this.#fileBytesMax && !isNamingDue && !this.#isDirectIoDue;
         const file = (hasRoom ? this.#file : undefined) ?? (await this.#startFile());
         if (frames.length > 0) await this.#writeAll(file, frames);
       } catch (error) {
@@ -277,6 +287,11 @@ export class FrameLog {
       this.#running = undefined;
       group.resolve();
     }
+  }
+
+  /** Whether direct I/O waits for a new file. A file without frames has the name that the next one would get. */
+  get #isDirectIoDue(): boolean {
+    return this.#blockBytes !== undefined && this.#directIo === undefined && this.#endBytes > FILE_HEADER_BYTES;
   }
 
   #fail(error: unknown): void {
@@ -314,7 +329,7 @@ export class FrameLog {
       const { type, sequence } = frame;
       const fields = { previousCrc: this.#endCrc, type, sequence, durableEnd: this.#durableEnd };
       this.#endCrc = encodeFrameHeader(header, fields, frame, this.#salt, this.#ports.checksum);
-      if (parts.length > 0 && parts.length + 1 + frame.parts.length > WRITE_PARTS_MAX) {
+      if (this.#directIo === undefined && parts.length > 0 && parts.length + 1 + frame.parts.length > WRITE_PARTS_MAX) {
         await file.write(this.#endBytes, parts);
         isSplit = true;
         this.#endBytes += bytes;
@@ -329,7 +344,7 @@ export class FrameLog {
       await file.write(this.#endBytes, parts);
       await file.sync();
     } else {
-      await file.writeDurably(this.#endBytes, parts);
+      await (this.#directIo?.append(file, this.#endBytes, parts) ?? file.writeDurably(this.#endBytes, parts));
     }
     this.#endBytes += bytes;
   }
@@ -346,11 +361,13 @@ export class FrameLog {
     const path = `${this.#directory}/${fileName(this.#writtenEnd)}`;
     const salt = random.uint32();
     const spare = this.#spares.take();
-    const header = { firstSequence: this.#writtenEnd, previousCrc: this.#endCrc, salt, isReused: spare !== undefined };
+    if (this.#blockBytes !== undefined) this.#directIo = new DirectIo(this.#blockBytes, this.#fileBytesMax);
+    const isPadded = spare !== undefined || this.#directIo !== undefined;
+    const header = { firstSequence: this.#writtenEnd, previousCrc: this.#endCrc, salt, isPadded };
     if (spare !== undefined) await this.#reuse(spare, path, header);
-    const file = await disk.open(path, { lane: 'journal', mode: header.isReused ? 'existing' : 'create' });
+    const file = await disk.open(path, { lane: 'journal', mode: spare === undefined ? 'create' : 'existing' });
     this.#file = file;
-    if (!header.isReused) await this.#writeHeader(file, header);
+    if (spare === undefined) await this.#writeHeader(file, header);
     await disk.syncDirectory(this.#directory);
     await previous?.close();
     this.#files.push({ path, firstSequence: this.#writtenEnd, sizeBytes: 0 });

@@ -125,7 +125,7 @@ export async function recoverFiles(
     if (nextFile === undefined) return finishLast(ports, options, { file, bytes, scan, intact }, onFrame);
     for (const frame of scan.frames) onFrame(frame);
     await file.close();
-    if (scan.endSequence !== nextFile.firstSequence || (scan.endBytes !== bytes.length && !scan.isReused)) {
+    if (scan.endSequence !== nextFile.firstSequence || (scan.endBytes !== bytes.length && !scan.isPadded)) {
       return lostFrames(path, scan.endBytes, scan.endSequence, nextFile.firstSequence);
     }
     intact.push({ path, firstSequence: expected.firstSequence, sizeBytes: scan.endBytes });

@@ -20,7 +20,7 @@ import { RangeChecksums } from './range-checksums.ts';
  */
 export interface FileScan {
   readonly salt: number;
-  readonly isReused: boolean;
+  readonly isPadded: boolean;
   /** The valid, consecutive frames from the start of the file up to the first missing or invalid one. */
   readonly frames: readonly Frame[];
   /** The end of `frames`, in bytes from the start of the file. */
@@ -70,7 +70,7 @@ export function scanFile(bytes: Uint8Array, expected: ScanExpectation, checksum:
   }
   return {
     salt: header.salt,
-    isReused: header.isReused,
+    isPadded: header.isPadded,
     frames,
     endBytes: position,
     endCrc: crc,

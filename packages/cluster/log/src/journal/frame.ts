@@ -6,7 +6,7 @@ import { batchesCrc32c } from '@moldau/records';
  *
  *     file header, 32 bytes                        frame, 32 bytes + payload
  *      0  u32  magic "MJNL"                         0  u32  crc: CRC-32C of [4, end), started from the file's salt
- *      4  u16  version: 1, or 2 if reused           4  u32  length of the payload
+ *      4  u16  version: 1, or 2 if padded           4  u32  length of the payload
  *      6  u16  zero                                 8  u32  crc of the frame before it (the chain)
  *      8  i64  sequence of the first frame         12  u16  magic 0x4d46
  *     16  u32  crc of the last frame before it     14  u8   type, the owner's
@@ -30,7 +30,7 @@ export const FRAME_PAYLOAD_BYTES_MAX: number = 32 * 1024 * 1024;
 
 const FILE_MAGIC = 0x4d4a4e4c;
 const FILE_VERSION = 1;
-const REUSED_FILE_VERSION = 2;
+const PADDED_FILE_VERSION = 2;
 const FRAME_MAGIC = 0x4d46;
 
 /** Position of a frame in the whole log: 0, 1, 2, ... across files. */
@@ -40,8 +40,8 @@ export interface FileHeader {
   readonly firstSequence: FrameSequence;
   readonly previousCrc: number;
   readonly salt: number;
-  /** Whether the file is reused: its frames overwrite old content, the rest of which follows them. */
-  readonly isReused: boolean;
+  /** Whether other bytes may follow the frames: the old content of a reused file, or the zeros of direct I/O. */
+  readonly isPadded: boolean;
 }
 
 export interface FrameHeader {
@@ -68,7 +68,7 @@ export function encodeFileHeader(header: FileHeader, checksum: Checksum): Uint8A
   const bytes = new Uint8Array(FILE_HEADER_BYTES);
   const view = new DataView(bytes.buffer);
   view.setUint32(0, FILE_MAGIC);
-  view.setUint16(4, header.isReused ? REUSED_FILE_VERSION : FILE_VERSION);
+  view.setUint16(4, header.isPadded ? PADDED_FILE_VERSION : FILE_VERSION);
   setInt64(view, 8, header.firstSequence);
   view.setUint32(16, header.previousCrc);
   view.setUint32(20, header.salt);
@@ -80,10 +80,10 @@ export function encodeFileHeader(header: FileHeader, checksum: Checksum): Uint8A
 export function decodeFileHeader(bytes: Uint8Array, checksum: Checksum): FileHeader | undefined {
   if (bytes.length < FILE_HEADER_BYTES) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const isReused = view.getUint16(4) === REUSED_FILE_VERSION;
-  if (view.getUint32(0) !== FILE_MAGIC || !(isReused || view.getUint16(4) === FILE_VERSION)) return undefined;
+  const isPadded = view.getUint16(4) === PADDED_FILE_VERSION;
+  if (view.getUint32(0) !== FILE_MAGIC || !(isPadded || view.getUint16(4) === FILE_VERSION)) return undefined;
   if (view.getUint32(24) !== checksum.crc32c(bytes.subarray(0, 24))) return undefined;
-  return { firstSequence: getInt64(view, 8), previousCrc: view.getUint32(16), salt: view.getUint32(20), isReused };
+  return { firstSequence: getInt64(view, 8), previousCrc: view.getUint32(16), salt: view.getUint32(20), isPadded };
 }
 
 /**

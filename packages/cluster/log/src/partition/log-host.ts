@@ -13,6 +13,15 @@ export interface Rejection {
   readonly message: string;
 }
 
+/** When segments bypass the page cache. */
+export interface DirectIoRules {
+  readonly blockBytes: number;
+  /** Bytes that a segment must have gained since the last checkpoint. */
+  readonly bytesMin: number;
+  /** Time for which the log must have been a follower without readers. */
+  readonly unreadMsMin: number;
+}
+
 /** The data directory as its logs see it. */
 export interface LogHost {
   readonly path: string;
@@ -28,6 +37,8 @@ export interface LogHost {
   readonly sharedLogBytesMax: number;
   /** Whether `metadata.version` allows lineages in files, and `.parity` files. Until then only the purge offset is stored. */
   readonly storesLineage: boolean;
+  /** Undefined if the directory does not use direct I/O. */
+  readonly directIo: DirectIoRules | undefined;
   /** Whether the disk has too little free space. Appends are rejected until it has more. */
   readonly isFull: boolean;
   /**

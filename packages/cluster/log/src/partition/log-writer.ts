@@ -37,6 +37,7 @@ export type LogWrites = Pick<
   | 'share'
   | 'backlogBytes'
   | 'writeInBackground'
+  | 'isRollDue'
 >;
 
 /** What a {@link LogWriter} needs from its log, in addition to the members that the data directory sees. */
@@ -117,6 +118,10 @@ export class LogWriter {
    * recorded yet. The next direct write or checkpoint records them.
    */
   #unrecorded: Extension | undefined;
+  /** The log's `takenBytes` at its last checkpoint. */
+  #takenAtCheckpoint = 0;
+  /** When {@link expectReaders} was last called, by the age clock. */
+  #expectedReadersMs = Number.NEGATIVE_INFINITY;
 
   constructor(
     log: WrittenLog,
@@ -169,6 +174,7 @@ export class LogWriter {
     this.#isReset = false;
     this.#truncationPoint = undefined;
     this.#takenAtBacklog = log.takenBytes;
+    this.#takenAtCheckpoint = log.takenBytes;
     this.#unrecorded = undefined;
     this.#at.captured = this.#at.end;
     return capture;
@@ -438,6 +444,16 @@ export class LogWriter {
     return this.#log.takenBytes - this.#takenAtBacklog;
   }
 
+  /** Whether the last segment is too full or too old for the appends that wait. Only a checkpoint starts a new one. */
+  get isRollDue(): boolean {
+    return this.#log.segments.isFullFor(this.backlogBytes, this.#writeTask());
+  }
+
+  /** Keeps the next batches in the page cache, because the log is read or is a leader's. */
+  expectReaders(): void {
+    this.#expectedReadersMs = this.#log.ageNowMs;
+  }
+
   /**
    * Writes all appends that no segment has to the last segment, during the journal's next flush. Returns false when the
    * segment cannot take them now.
@@ -517,7 +533,20 @@ export class LogWriter {
   }
 
   #writeTask(): WriteTask {
-    return { limits: this.#log.config, nowMs: this.#log.ageNowMs, hasParities: this.#log.host.storesLineage };
+    const { config: limits, ageNowMs: nowMs, host } = this.#log;
+    return { limits, nowMs, hasParities: host.storesLineage, directIoBlockBytes: this.#directIoBlockBytes(nowMs) };
+  }
+
+  /** Only a busy log that nobody reads bypasses the page cache. Compaction is a reader too. */
+  #directIoBlockBytes(nowMs: number): number | undefined {
+    const {
+      host: { directIo },
+      config,
+      takenBytes,
+    } = this.#log;
+    if (directIo === undefined || config.compaction !== undefined) return undefined;
+    const isBusy = takenBytes - this.#takenAtCheckpoint >= directIo.bytesMin;
+    return isBusy && nowMs - this.#expectedReadersMs >= directIo.unreadMsMin ? directIo.blockBytes : undefined;
   }
 
   #extended(chunks: readonly Chunk[], savedBytes: number): void {

@@ -20,6 +20,7 @@ export interface SegmentFault {
 
 /** Maximum number of invalid ranges that a dump reports. A file of random bytes could have any number of them. */
 const FAULTS_MAX = 100;
+const BLOCK_BYTES = 4096;
 const SEARCH_WINDOW_BYTES = 1024 * 1024;
 
 /**
@@ -48,7 +49,7 @@ export async function dumpSegment(
         await visit({ header, positionBytes, bytes });
         return true;
       });
-      if (scan.fault === undefined) break;
+      if (scan.fault === undefined || (await isPadding(file, { ...range, startBytes: scan.endBytes }))) break;
       const search = { startBytes: scan.endBytes + 1, endBytes: sizeBytes };
       startBytes = faults.length + 1 < FAULTS_MAX ? await nextBatchAt(file, search, checksum) : sizeBytes;
       faults.push({ startBytes: scan.endBytes, endBytes: startBytes, reason: scan.fault });
@@ -62,6 +63,15 @@ export async function dumpSegment(
 interface Range {
   readonly startBytes: number;
   readonly endBytes: number;
+}
+
+/** Whether the rest of a file is the zeros that direct I/O puts after the batches of a segment in use. */
+async function isPadding(file: DiskFile, { startBytes, endBytes }: Range): Promise<boolean> {
+  if (startBytes === 0 || endBytes % BLOCK_BYTES !== 0) return false;
+  const window = new Uint8Array(SEARCH_WINDOW_BYTES);
+  for (let position = startBytes; position < endBytes; position += window.length)
+    if (window.subarray(0, await file.read(position, window)).some((byte) => byte !== 0)) return false;
+  return true;
 }
 
 /** Returns the position of the first valid batch in the range, or the end of the range when there is none. */

@@ -1,6 +1,7 @@
 import { assert, type Checksum, type Disk, type DiskFile, type DiskLane, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
 import { readIfThere, removeIfThere } from '../checked-file.ts';
+import { DirectIo } from '../direct-io.ts';
 import {
   ABORTED_ENTRY_BYTES,
   type AbortedTransaction,
@@ -33,6 +34,8 @@ export interface WriteTask {
   readonly nowMs: number;
   /** Whether `metadata.version` allows `.parity` files. */
   readonly hasParities: boolean;
+  /** Set if a write between two checkpoints is to bypass the page cache. */
+  readonly directIoBlockBytes?: number | undefined;
 }
 
 /** The work of a checkpoint for one log: the segments must hold the log as it was when the checkpoint began. */
@@ -85,6 +88,8 @@ export class SegmentStore {
   #mayEndInGap = false;
   /** The parities from a scan during which this changes may belong to batches that are gone. */
   #truncationCount = 0;
+  /** Set from a write with direct I/O until the next checkpoint. Zeros follow the batches of the last segment meanwhile. */
+  #directIo: DirectIo | undefined;
 
   constructor(
     ports: { readonly disk: Disk; readonly checksum: Checksum },
@@ -161,6 +166,7 @@ export class SegmentStore {
    * Truncates and extends the segments for a checkpoint. Synced when resolved. {@link trim} removes expired segments.
    */
   async apply(task: SegmentTask): Promise<void> {
+    if (this.#directIo !== undefined) await this.truncateTail('checkpoint');
     let namesChanged = false;
     if (task.truncationPoint !== undefined)
       namesChanged = await this.#truncateTo(task.truncationPoint, task.startOffset);
@@ -195,6 +201,12 @@ export class SegmentStore {
     if (last === undefined || last.sizeBytes === 0) return undefined;
     const bytes = chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
     return hasRoom(last, bytes, last.sizeBytes, task) && !this.#needsParities(chunks, task) ? last : undefined;
+  }
+
+  /** Whether this many more bytes need a new segment. */
+  isFullFor(bytes: number, task: WriteTask): boolean {
+    const last = this.#segments.at(-1);
+    return last === undefined || !hasRoom(last, bytes, last.sizeBytes, task);
   }
 
   /** Writes the appends to the segment that {@link segmentWithRoom} has returned. Synced when this resolves. */
@@ -314,13 +326,14 @@ export class SegmentStore {
   }
 
   /**
-   * Truncates the bytes that a crash left after the last batch. They belong to a flush that did not end, so no caller
-   * was told that they are durable.
+   * Truncates the bytes after the last batch. They are the zeros of direct I/O, or belong to a flush that a crash has
+   * interrupted, so no caller was told that they are durable.
    */
-  async truncateTornTail(): Promise<void> {
+  async truncateTail(lane: DiskLane): Promise<void> {
+    this.#directIo = undefined;
     const last = this.#segments.at(-1);
     if (last === undefined) return;
-    await this.use(last, async ({ file }) => {
+    await this.#open.use(last, lane, async ({ file }) => {
       if ((await file.size()) <= last.sizeBytes) return;
       await file.truncate(last.sizeBytes);
       await file.sync();
@@ -604,7 +617,7 @@ export class SegmentStore {
         newestMs = Math.max(newestMs, newestMsOf(chunk.maxTimestamp, task.nowMs));
         taken++;
       }
-      if (isDurable) await open.file.writeDurably(segment.sizeBytes, parts);
+      if (isDurable) await this.#writeDurably(open.file, segment.sizeBytes, parts, task);
       else await open.file.write(segment.sizeBytes, parts);
       segment.sizeBytes = end;
       this.#endOffset = endOffset;
@@ -613,6 +626,12 @@ export class SegmentStore {
     }
     assert(!isDurable || taken === chunks.length, 'a segment with room takes all chunks');
     return chunks.slice(taken);
+  }
+
+  #writeDurably(file: DiskFile, position: number, parts: readonly Uint8Array[], task: WriteTask): Promise<void> {
+    if (task.directIoBlockBytes === undefined) return file.writeDurably(position, parts);
+    this.#directIo ??= new DirectIo(task.directIoBlockBytes, task.limits.segmentBytesMax);
+    return this.#directIo.append(file, position, parts);
   }
 
   #needsParities(chunks: readonly Chunk[], { hasParities }: WriteTask): boolean {

@@ -137,6 +137,12 @@ const TIMES: readonly ConfigDefinition[] = [
     'How often a broker samples traffic, lag and queues, for charts and problems. It keeps 360 steps. Give all brokers the same value.',
   ),
   ofNode(
+    'log.direct.io.enable',
+    BOOLEAN,
+    'true',
+    'Whether the journal, and busy followers that nobody reads, may bypass the page cache. They can on ext4 and XFS; the metric moldau_log_direct_io shows it for each data directory.',
+  ),
+  ofNode(
     'log.scrub.interval.ms',
     long(1000, INT32_MAX),
     '86400000',

@@ -443,6 +443,18 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'segment-not-synced': [
     { file: 'cluster/log/src/segment/segment-store.ts', find: 'chunks, task, true)', replace: 'chunks, task, false)' },
   ],
+  /** A write with direct I/O counts as flushed while it may be in the cache of the device. */
+  'direct-io-not-synced': [
+    { file: 'cluster/log/src/direct-io.ts', find: 'file.writeDurably(', replace: 'file.write(' },
+  ],
+  /** Direct I/O writes the first block of an append without the records that other writes have put there. */
+  'direct-io-forgets-its-block': [
+    {
+      file: 'cluster/log/src/direct-io.ts',
+      find: 'position !== this.#endBytes',
+      replace: "position !== this.#endBytes && !file.path.endsWith('.log')",
+    },
+  ],
   /** A checkpoint names batches in the shared file that were not synced. */
   'shared-file-not-synced': [
     { file: 'cluster/log/src/directory/shared-file.ts', find: 'file.writeDurably(', replace: 'file.write(' },
@@ -496,7 +508,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     {
       file: 'cluster/log/src/journal/frame-log.ts',
       find: 'await file.sync();\n  }\n}',
-      replace: 'if (!header.isReused) await file.sync();\n  }\n}',
+      replace: 'if (!header.isPadded) await file.sync();\n  }\n}',
     },
   ],
   /** A trimmed journal file is written over while a loss of power may still give it its old name back. */

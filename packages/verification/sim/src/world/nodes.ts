@@ -109,6 +109,7 @@ export function bootBroker(
       // In half of the seeds, most appends go straight to their segments.
       ...(options.segmentBytes % 2 === 0 && { directBytesMin: 200 }),
       backlogBytesMin: 800,
+      directIoBytesMin: 300,
       checkpointBytes: options.segmentBytes * 2,
       checkpointMs: 1_500,
       // Logs enter and leave the shared file all the time. In two of three seeds they stay in it over a clean stop.

@@ -336,10 +336,12 @@ export class World {
   ): Machine<Node> {
     const { clockDrift } = this.options;
     const random = this.random.fork(`machine ${host}`);
+    const disk = new SimDisk(random.fork('disk'));
+    if (random.fork('direct I/O').chance(2 / 3)) disk.directIoBlockBytes = 512;
     return new Machine<Node>(this.parts, {
       host,
       clockRate: 1 + random.between(-clockDrift, clockDrift),
-      disk: new SimDisk(random.fork('disk')),
+      disk,
       ...node,
       onCrash: (machine, reason) => this.#onCrash(machine, reason),
     });

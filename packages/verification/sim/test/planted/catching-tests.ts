@@ -227,6 +227,18 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     failure: /'damaged' to be 'crashed-intact'/,
   },
   {
+    bug: 'direct-io-not-synced',
+    file: 'cluster/log/test/crash-model.test.ts',
+    name: 'does the same with direct I/O',
+    failure: /'damaged' to be 'crashed-intact'|to be greater than or equal/,
+  },
+  {
+    bug: 'direct-io-forgets-its-block',
+    file: 'cluster/log/test/crash-model.test.ts',
+    name: 'does the same with direct I/O',
+    failure: /damaged/,
+  },
+  {
     bug: 'shared-file-not-synced',
     file: 'cluster/log/test/shared-file.test.ts',
     name: 'a loss of power after any event',

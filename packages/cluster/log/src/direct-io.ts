@@ -1,0 +1,72 @@
+import { byteLength, type DiskFile } from '@moldau/base';
+
+/** A file is made longer by this many times the write that has reached its end. */
+const AHEAD_FACTOR = 64;
+const AHEAD_BYTES_MAX = 16 * 1024 * 1024;
+/** An append below this size that needs a new block also writes {@link ZEROED_BLOCKS} of zeros. */
+const SMALL_BLOCKS = 4;
+const ZEROED_BLOCKS = 16;
+const ZEROS = new Uint8Array((ZEROED_BLOCKS + 1) * 4096);
+
+/**
+ * Appends to one file with direct I/O, which bypasses the page cache and takes only whole blocks. So each write repeats
+ * the bytes of its first block, as the page cache would, and fills its last one with zeros.
+ *
+ * The file is made longer ahead of the writes, because some versions of Linux do not sync the size of a file that direct
+ * I/O has extended on ext4. For small appends the blocks are allocated ahead too, so that their syncs change no metadata.
+ * Zeros therefore follow the content of the file, whose end must be recorded elsewhere.
+ *
+ * Others may append in between. Once the file has been truncated, this object must not be used again.
+ */
+export class DirectIo {
+  /** The bytes of the block in which the last append ended. */
+  readonly #lastBlock: Uint8Array;
+  readonly #fileBytesMax: number;
+  #endBytes: number | undefined;
+  #allocatedBytes = 0;
+  #fileBytes: number | undefined;
+
+  /** @param fileBytesMax size beyond which nothing is prepared ahead */
+  constructor(blockBytes: number, fileBytesMax: number) {
+    this.#lastBlock = new Uint8Array(blockBytes);
+    this.#fileBytesMax = this.#roundUp(fileBytesMax);
+  }
+
+  /** Writes the parts at the end of the content, one call at a time. Durable when resolved. @throws DiskError */
+  async append(file: DiskFile, position: number, parts: readonly Uint8Array[]): Promise<void> {
+    const blockBytes = this.#lastBlock.length;
+    const before = this.#lastBlock.subarray(0, position % blockBytes);
+    const start = position - before.length;
+    if (position !== this.#endBytes) await file.read(start, before);
+    const end = position + byteLength(parts);
+    const isAllocating = end > this.#allocatedBytes && end - position < SMALL_BLOCKS * blockBytes;
+    const paddedEnd = this.#ahead(end, isAllocating ? ZEROED_BLOCKS * blockBytes : 0);
+    this.#fileBytes ??= await file.size();
+    if (paddedEnd > this.#fileBytes) {
+      this.#fileBytes = this.#ahead(paddedEnd, Math.min(AHEAD_FACTOR * (paddedEnd - start), AHEAD_BYTES_MAX));
+      await file.truncate(this.#fileBytes);
+    }
+    await file.writeDurably(start, [before, ...parts, ZEROS.subarray(0, paddedEnd - end)], 'direct');
+    this.#allocatedBytes = Math.max(this.#allocatedBytes, paddedEnd);
+    this.#endBytes = end;
+    this.#keepLastBlock(position - (end - (end % blockBytes)), parts);
+  }
+
+  /** @param start where the parts begin in the last block; negative if they begin before it */
+  #keepLastBlock(start: number, parts: readonly Uint8Array[]): void {
+    let at = start;
+    for (const part of parts) {
+      if (at >= 0) this.#lastBlock.set(part, at);
+      else if (at + part.length > 0) this.#lastBlock.set(part.subarray(-at));
+      at += part.length;
+    }
+  }
+
+  #ahead(end: number, bytes: number): number {
+    return this.#roundUp(Math.max(end, Math.min(end + bytes, this.#fileBytesMax)));
+  }
+
+  #roundUp(bytes: number): number {
+    return Math.ceil(bytes / this.#lastBlock.length) * this.#lastBlock.length;
+  }
+}

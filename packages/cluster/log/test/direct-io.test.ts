@@ -1,0 +1,155 @@
+import { pureChecksum } from '@moldau/base';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { DirectIo } from '../src/direct-io.ts';
+import { dumpSegment, type LogConfig, type LogDirectoryConfig } from '../src/index.ts';
+import { appended, batchOf, followed, LogWorld, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
+
+const LARGE = 'x'.repeat(1_000);
+
+/** A follower with one segment, on a disk that takes direct I/O. */
+async function follower(config: Partial<LogDirectoryConfig> = {}, topic: Partial<LogConfig> = {}) {
+  const world = new LogWorld('direct');
+  world.disk.directIoBlockBytes = 4096;
+  world.config = {
+    ...SMALL,
+    directBytesMin: LARGE.length,
+    checkpointBytes: 1e6,
+    tailBytesMax: 1e6,
+    sharedLogBytesMax: 0,
+    ...config,
+  };
+  const directory = await world.open();
+  const logConfig = { ...SMALL_LOG, segmentBytesMax: 1e6, ...topic };
+  const log = await world.settle(directory.create({ topicId: TOPIC, partition: 0, incarnation: 1, config: logConfig }));
+  followed(log, batchOf(['first']));
+  await world.settle(directory.checkpoint());
+  /** Flushes a record, and returns the number of its writes with direct I/O. */
+  const flush = async (value = LARGE, append: typeof followed | typeof appended = followed): Promise<number> => {
+    const before = world.disk.directWriteCount;
+    append(log, batchOf([value]));
+    await world.pass(100);
+    expect(log.flushedEnd).toBe(log.endOffset);
+    return world.disk.directWriteCount - before;
+  };
+  const last = (ending: string): { path: string; size: number } => {
+    const path =
+      world.disk
+        .files()
+        .map((file) => file.path)
+        .sort()
+        .findLast((each) => each.endsWith(ending)) ?? '';
+    return { path, size: world.disk.contents(path)?.length ?? 0 };
+  };
+  return { world, directory, log, flush, last };
+}
+
+test('direct I/O: a file has all appends and then zeros, also if others append in between', async () => {
+  const parts = fc.array(fc.uint8Array({ min: 1, minLength: 1, maxLength: 70, size: 'max' }), {
+    minLength: 1,
+    maxLength: 3,
+  });
+  const property = fc.asyncProperty(fc.array(fc.tuple(parts, fc.nat(4))), fc.nat(900), async (appends, bytesMax) => {
+    const world = new LogWorld(bytesMax);
+    world.disk.directIoBlockBytes = 16;
+    const file = await world.settle(world.ports().disk.open('/file', { lane: 'journal', mode: 'create' }));
+    const direct = new DirectIo(16, bytesMax);
+    const content: number[] = [];
+    for (const [bytes, way] of appends) {
+      await world.settle(
+        way === 0 ? file.writeDurably(content.length, bytes) : direct.append(file, content.length, bytes),
+      );
+      content.push(...bytes.flatMap((part) => [...part]));
+      const found = [...(world.disk.contents('/file') ?? [])];
+      expect(found).toEqual([...content, ...Array(found.length - content.length).fill(0)]);
+      expect(found.length).toBeLessThan(Math.max(content.length, bytesMax) + 16);
+    }
+  });
+  await fc.assert(property);
+});
+
+describe('direct I/O of a segment', () => {
+  test('pauses for a minute after a read, and after an append as the leader', async () => {
+    const { world, log, flush } = await follower();
+    expect(await flush()).toBe(1);
+    await readAll(world, log);
+    expect(await flush()).toBe(0);
+    await world.pass(60_000);
+    expect([await flush(), await flush(LARGE, appended), await flush()]).toEqual([1, 0, 0]);
+  });
+
+  test('begins only when the log is busy', async () => {
+    const { flush } = await follower({ directIoBytesMin: 2_500 });
+    expect([await flush(), await flush(), await flush()]).toEqual([0, 0, 1]);
+  });
+
+  test('is not used for a compacted log', async () => {
+    const compaction = { dirtyRatioMin: 0.5, lagMsMin: 0, lagMsMax: Infinity, tombstoneMs: 0 };
+    expect(await (await follower({}, { compaction })).flush()).toBe(0);
+  });
+
+  test.each(['checkpoint', 'crash'])('leaves no zeros after a %s', async (end) => {
+    const { world, directory, log, flush, last } = await follower();
+    await flush();
+    const { sizeBytes } = log;
+    expect(last('.log').size).toBeGreaterThan(sizeBytes);
+    if (end === 'crash') world.crash();
+    await (end === 'crash' ? world.open() : world.settle(directory.checkpoint()));
+    expect(last('.log').size).toBe(sizeBytes);
+  });
+
+  test('does not write a truncated batch again, although the log ends at the same position', async () => {
+    const { world, directory, log, flush } = await follower();
+    await flush();
+    await world.settle(log.truncateTo(1));
+    await flush(LARGE.toUpperCase());
+    await world.settle(directory.checkpoint());
+    expect(await flush()).toBe(1);
+    world.crash();
+    const again = (await world.open()).get(TOPIC, 0) ?? log;
+    expect((await readAll(world, again)).map(({ value }) => value[0])).toEqual(['f', 'X', 'x']);
+  });
+
+  test('shows no fault in a dump, unless its zeros are damaged', async () => {
+    const { world, flush, last } = await follower();
+    await flush();
+    world.kill();
+    const ports = { disk: world.ports().disk, checksum: pureChecksum };
+    const { path, size } = last('.log');
+    const faults = async () => (await world.settle(dumpSegment(ports, path, () => Promise.resolve()))).faults;
+    expect(await faults()).toEqual([]);
+    world.disk.flipBit(path, size - 1, 0);
+    expect(await faults()).toHaveLength(1);
+  });
+});
+
+describe('direct I/O of the journal', () => {
+  test.each([true, false])('waits for the level of its format, and obeys the setting %s', async (usesDirectIo) => {
+    const { directory, flush } = await follower({ usesDirectIo });
+    expect([await flush(), await flush('small')]).toEqual([Number(usesDirectIo), 0]);
+    directory.allowPooledFiles();
+    await flush('small');
+    expect(await flush('small')).toBe(Number(usesDirectIo));
+    expect([...directory.samples()].find(({ name }) => name === 'moldau_log_direct_io')).toMatchObject({
+      value: Number(usesDirectIo),
+    });
+  });
+
+  test.each(['.log', '.frames'])('does not hide damage to flushed records in a %s file', async (ending) => {
+    const { world, directory, log, flush, last } = await follower();
+    directory.allowPooledFiles();
+    await world.pass(100);
+    expect([await flush(), await flush()]).toEqual([2, 2]);
+    const position = ending === '.log' ? log.sizeBytes - 1 : 70;
+    await flush('small');
+    world.crash();
+    world.disk.flipBit(last(ending).path, position, 0);
+    expect((await world.open()).verdict).toBe('damaged');
+  });
+});
+
+test('a busy log with a full segment gets the next one at once, and not after many bytes in the journal', async () => {
+  const { flush, last } = await follower({ backlogBytesMin: 1_000 }, { segmentBytesMax: 3_000 });
+  for (let count = 0; count < 4; count++) await flush();
+  expect(last('.log').path).toMatch(/03\.log$/);
+});
