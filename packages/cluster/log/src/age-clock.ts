@@ -43,3 +43,8 @@ export class AgeClock {
     this.#ageMs = Math.min(this.nowMs(), lastKnownMs);
   }
 }
+
+/** Whether an event is less than `ms` ago. One in the future is not: the clock has gone back, so its age is unknown. */
+export function isWithin(eventMs: number | undefined, nowMs: number, ms: number): boolean {
+  return eventMs !== undefined && eventMs <= nowMs && nowMs - eventMs < ms;
+}

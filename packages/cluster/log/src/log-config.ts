@@ -86,11 +86,14 @@ export interface LogDirectoryConfig {
    * 192 KiB.
    */
   readonly backlogBytesMin: number;
-  /** Whether the journal and the segments without readers bypass the page cache, if the disk allows it. Default true. */
+  /**
+   * Whether the journal and the segments without readers bypass the page cache, and busy logs recycle their segments, if
+   * the disk allows it. Default true.
+   */
   readonly usesDirectIo: boolean;
   /**
-   * A segment uses direct I/O only when it has grown by this much since the last checkpoint. For less, the further
-   * operations on its file would cost more than it saves. Default 512 KiB.
+   * A log counts as busy when it has grown by this much since the last checkpoint. For less, the further operations on
+   * its files would cost more than they save. Default 512 KiB.
    */
   readonly directIoBytesMin: number;
   /** The next checkpoint starts when this many bytes were written to the journal since the last one. Default 32 MiB. */

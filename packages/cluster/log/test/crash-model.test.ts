@@ -137,6 +137,7 @@ class Run {
   }
 
   async #change(step: Extract<Step, { partition: number }>): Promise<void> {
+    if (this.world.isPooling && this.world.disk.directIoBlockBytes !== undefined) this.#directory?.allowLineage();
     const log = this.log(step.partition);
     const model = this.model(step.partition);
     switch (step.kind) {

@@ -1,7 +1,7 @@
 import { pureChecksum } from '@moldau/base';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { DirectIo } from '../src/direct-io.ts';
+import { BlockWriter } from '../src/block-writer.ts';
 import { dumpSegment, type LogConfig, type LogDirectoryConfig } from '../src/index.ts';
 import { appended, batchOf, followed, LogWorld, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
 
@@ -44,7 +44,7 @@ async function follower(config: Partial<LogDirectoryConfig> = {}, topic: Partial
   return { world, directory, log, flush, last };
 }
 
-test('direct I/O: a file has all appends and then zeros, also if others append in between', async () => {
+test('direct I/O: a file has all appends and then zeros', async () => {
   const parts = fc.array(fc.uint8Array({ min: 1, minLength: 1, maxLength: 70, size: 'max' }), {
     minLength: 1,
     maxLength: 3,
@@ -53,16 +53,18 @@ test('direct I/O: a file has all appends and then zeros, also if others append i
     const world = new LogWorld(bytesMax);
     world.disk.directIoBlockBytes = 16;
     const file = await world.settle(world.ports().disk.open('/file', { lane: 'journal', mode: 'create' }));
-    const direct = new DirectIo(16, bytesMax);
+    const direct = new BlockWriter(16, bytesMax);
     const content: number[] = [];
     for (const [bytes, way] of appends) {
       await world.settle(
-        way === 0 ? file.writeDurably(content.length, bytes) : direct.append(file, content.length, bytes),
+        content.length === 0 && way < 3
+          ? file.writeDurably(0, bytes)
+          : direct.append(file, content.length, bytes, way === 0 ? undefined : 'direct'),
       );
       content.push(...bytes.flatMap((part) => [...part]));
       const found = [...(world.disk.contents('/file') ?? [])];
       expect(found).toEqual([...content, ...Array(found.length - content.length).fill(0)]);
-      expect(found.length).toBeLessThan(Math.max(content.length, bytesMax) + 16);
+      expect(found.length).toBeLessThan(Math.max(content.length + 16, bytesMax) + 16);
     }
   });
   await fc.assert(property);
@@ -88,13 +90,13 @@ describe('direct I/O of a segment', () => {
     expect(await (await follower({}, { compaction })).flush()).toBe(0);
   });
 
-  test.each(['checkpoint', 'crash'])('leaves no zeros after a %s', async (end) => {
-    const { world, directory, log, flush, last } = await follower();
+  test.each(['pause', 'crash'])('leaves no zeros after a %s', async (end) => {
+    const { world, log, flush, last } = await follower();
     await flush();
     const { sizeBytes } = log;
     expect(last('.log').size).toBeGreaterThan(sizeBytes);
     if (end === 'crash') world.crash();
-    await (end === 'crash' ? world.open() : world.settle(directory.checkpoint()));
+    await (end === 'crash' ? world.open() : world.pass(120_000));
     expect(last('.log').size).toBe(sizeBytes);
   });
 
@@ -110,15 +112,15 @@ describe('direct I/O of a segment', () => {
     expect((await readAll(world, again)).map(({ value }) => value[0])).toEqual(['f', 'X', 'x']);
   });
 
-  test('shows no fault in a dump, unless its zeros are damaged', async () => {
-    const { world, flush, last } = await follower();
+  test('shows no fault in a dump, unless its last batch is damaged', async () => {
+    const { world, log, flush, last } = await follower();
     await flush();
     world.kill();
     const ports = { disk: world.ports().disk, checksum: pureChecksum };
-    const { path, size } = last('.log');
+    const { path } = last('.log');
     const faults = async () => (await world.settle(dumpSegment(ports, path, () => Promise.resolve()))).faults;
     expect(await faults()).toEqual([]);
-    world.disk.flipBit(path, size - 1, 0);
+    world.disk.flipBit(path, log.sizeBytes - 1, 0);
     expect(await faults()).toHaveLength(1);
   });
 });

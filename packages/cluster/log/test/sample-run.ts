@@ -7,7 +7,7 @@ import { endTransaction, send } from './transactions/transaction-world.ts';
 /**
  * Writes a data directory as a killed process leaves it to the given folder, for `samples/`. It has records in a
  * segment, later records in the journal (or, with a version that supports direct writes, in the segment), and a
- * truncation. Partition 1 is compacted, and partition 2 has transactions. Small logs are in the shared file. Up to the line that creates partition 1, the program runs
+ * truncation. Partition 1 is compacted, partition 2 has transactions, and partition 3 recycles its segments. Small logs are in the shared file. Up to the line that creates partition 1, the program runs
  * with any version: `npm run program -- packages/cluster/log/test/sample-run.ts FOLDER`.
  */
 const [, , folder = 'sample'] = process.argv;
@@ -40,7 +40,18 @@ first.allowCompaction(() => LIMITS);
 await world.pass(1_000);
 await world.settle(first.close({ clean: true }));
 world.kill();
+world.disk.directIoBlockBytes = 64;
 const directory = await world.open();
+directory.allowLineage();
+const config = { ...SMALL_LOG, segmentBytesMax: 3_000 };
+const recycled = await world.settle(directory.create({ topicId: TOPIC, partition: 3, incarnation: 1, config }));
+recycled.beginEpoch(0);
+for (let offset = 0; offset < 16; offset++) {
+  appended(recycled, batchOf([String(offset).padEnd(500)]));
+  recycled.setHighWatermark(offset);
+  if (offset === 14) recycled.advanceStartOffset(10);
+  await world.settle(directory.checkpoint());
+}
 const again = directory.get(TOPIC, 0);
 if (again === undefined) throw new Error('the log is gone');
 again.beginEpoch(1);

@@ -23,8 +23,8 @@ async function load(world: LogWorld, sample: string): Promise<void> {
 }
 
 // Commit 375fce7 wrote `level-1`. The first versions with direct writes to segments, with compaction, with
-// transactions and with the shared file wrote the others.
-test.each(['level-1', 'level-2', 'level-5', 'level-6', 'level-11'])(
+// transactions, with the shared file and with recycled segments wrote the others.
+test.each(['level-1', 'level-2', 'level-5', 'level-6', 'level-11', 'level-18'])(
   'samples: a data directory of %s opens with all records after a kill',
   async (sample) => {
     const world = new LogWorld(sample);
@@ -93,4 +93,15 @@ test('samples: a log of level-11 has its transactions, which begin in the shared
   log.setHighWatermark(log.endOffset);
   expect([hosted(log).segmentCount, log.endOffset, log.lastStableOffset]).toEqual([0, 7, 6]);
   expect(await committed(world, log)).toEqual(['committed']);
+});
+
+test('samples: a log of level-18 has only its own records in a recycled segment, and no spare file', async () => {
+  const world = new LogWorld('recycled');
+  await load(world, 'level-18');
+  const spareCount = (): number => world.disk.files().filter(({ path }) => path.endsWith('.log.spare')).length;
+  expect(spareCount()).toBe(1);
+  const log = (await world.open()).get(TOPIC, 3);
+  if (log === undefined) throw new Error('the log is gone');
+  expect((await readAll(world, log)).map(({ value }) => Number(value))).toEqual([10, 11, 12, 13, 14, 15]);
+  expect(spareCount()).toBe(0);
 });

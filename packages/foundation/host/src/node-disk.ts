@@ -173,6 +173,11 @@ export class NodeDisk implements Disk {
     return { ...diskSpace(space), fileSystem: String(dev) };
   }
 
+  async hasOtherNames(path: string): Promise<boolean> {
+    const found = await this.#names(path, 'count names', () => lstat(path));
+    return found.nlink > 1 || found.isSymbolicLink();
+  }
+
   async identify(path: string): Promise<FileIdentity> {
     const both = async () =>
       [await stat(path, { bigint: true }), await stat(parse(resolve(path)).root, { bigint: true })] as const;

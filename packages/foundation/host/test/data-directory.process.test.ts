@@ -100,7 +100,9 @@ describe.runIf(await isExt4OrXfs(tmpdir(), PLATFORM))('a directory on ext4 or XF
   test('leaves a removed file whole for its reader, and for its other names', async () => {
     for (const link of [fs.linkSync, fs.symlinkSync]) {
       createLarge(`${path}.backup`);
+      expect(await disk.hasOtherNames(`${path}.backup`)).toBe(false);
       link(`${path}.backup`, path);
+      expect(await disk.hasOtherNames(path)).toBe(true);
       await disk.removeFile(path);
       expect([fs.statSync(`${path}.backup`).size, openFlags().length]).toEqual([LARGE_BYTES, 0]);
     }

@@ -176,6 +176,7 @@ function watchedDisk(disk: Disk, operationsOf: (path: string, lane?: DiskLane) =
     lock: (path) => disk.lock(path),
     // A frozen file system still answers these, which would count as progress.
     space: (path) => disk.space(path),
+    hasOtherNames: (path) => disk.hasOtherNames?.(path) ?? Promise.resolve(false),
     identify: (path) => disk.identify?.(path) ?? Promise.resolve(undefined),
   };
 }

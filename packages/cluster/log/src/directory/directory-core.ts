@@ -84,6 +84,9 @@ const LAZY_FLUSH_MS = 100;
  */
 const DIRECT_CHECKPOINT_FACTOR = 8;
 
+/** Segments are recycled while this share of the disk is left for appends. */
+const RECYCLING_FREE_SHARE_MIN = 1 / 4;
+
 /**
  * Time limit for writing the file that tells the next start about a disk failure. A failed disk may not answer at all.
  */
@@ -163,9 +166,12 @@ export class DirectoryCore implements LogHost {
     this.tails = new TailCache(options.config.tailBytesMax);
     this.space = new FreeSpace(ports, options.path, options.config.freeBytesMin, (error) => this.fail(error));
     this.census = new LogCensus(ports.timers);
-    const { usesDirectIo, directIoBytesMin: bytesMin, checkpointMs } = options.config;
+    const { usesDirectIo, directIoBytesMin: busyBytesMin, checkpointMs } = options.config;
     const blockBytes = usesDirectIo ? options.directIoBlockBytes : undefined;
-    this.directIo = blockBytes === undefined ? undefined : { blockBytes, bytesMin, unreadMsMin: 2 * checkpointMs };
+    this.directIo =
+      blockBytes === undefined
+        ? undefined
+        : { blockBytes, busyBytesMin, quietMs: 2 * checkpointMs, recycleMs: 10 * checkpointMs };
     this.#events = events;
     this.#segmentWrites = new SegmentWrites({
       config: options.config,
@@ -236,6 +242,11 @@ export class DirectoryCore implements LogHost {
 
   get isFull(): boolean {
     return this.space.isExhausted();
+  }
+
+  get mayRecycle(): boolean {
+    const { measured, leftBytes } = this.space;
+    return this.storesLineage && measured !== undefined && leftBytes >= measured.totalBytes * RECYCLING_FREE_SHARE_MIN;
   }
 
   ended(): Rejection | undefined {
@@ -334,8 +345,8 @@ export class DirectoryCore implements LogHost {
     this.checkpointLater();
   }
 
-  /** Makes sure that a checkpoint starts within `checkpointMs`. */
   checkpointLater(): void {
+    if (this.#isClosed) return;
     this.#checkpointTimer ??= this.ports.timers.after(this.#checkpointDelayMs(), () => this.#onCheckpointDue());
   }
 

@@ -78,8 +78,10 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
       aborted: [],
       endOffset: base,
       hasParities: false,
+      limits: LOG_CONFIG_DEFAULT,
+      nowMs: ports.host.ageClock.nowMs(),
     };
-    await segments.apply({ ...truncation, limits: LOG_CONFIG_DEFAULT, nowMs: ports.host.ageClock.nowMs() });
+    await segments.apply(truncation);
     await segments.trim(truncation);
   }
   const stateFiles = new StateFiles(ports, directory, names);

@@ -1,5 +1,5 @@
 import { assert, byteLength, DiskError, type DiskFile, pooledBytes } from '@moldau/base';
-import { DirectIo } from '../direct-io.ts';
+import { BlockWriter } from '../block-writer.ts';
 import {
   encodeFileHeader,
   encodeFrameHeader,
@@ -89,7 +89,7 @@ export class FrameLog {
   /** Set if new files use direct I/O. */
   #blockBytes: number | undefined;
   /** Set if the current file does. */
-  #directIo: DirectIo | undefined;
+  #blocks: BlockWriter | undefined;
   #salt: number;
   #endBytes: number;
   #endCrc: number;
@@ -291,7 +291,7 @@ export class FrameLog {
 
   /** Whether direct I/O waits for a new file. A file without frames has the name that the next one would get. */
   get #isDirectIoDue(): boolean {
-    return this.#blockBytes !== undefined && this.#directIo === undefined && this.#endBytes > FILE_HEADER_BYTES;
+    return this.#blockBytes !== undefined && this.#blocks === undefined && this.#endBytes > FILE_HEADER_BYTES;
   }
 
   #fail(error: unknown): void {
@@ -329,7 +329,7 @@ export class FrameLog {
       const { type, sequence } = frame;
       const fields = { previousCrc: this.#endCrc, type, sequence, durableEnd: this.#durableEnd };
       this.#endCrc = encodeFrameHeader(header, fields, frame, this.#salt, this.#ports.checksum);
-      if (this.#directIo === undefined && parts.length > 0 && parts.length + 1 + frame.parts.length > WRITE_PARTS_MAX) {
+      if (this.#blocks === undefined && parts.length > 0 && parts.length + 1 + frame.parts.length > WRITE_PARTS_MAX) {
         await file.write(this.#endBytes, parts);
         isSplit = true;
         this.#endBytes += bytes;
@@ -344,7 +344,7 @@ export class FrameLog {
       await file.write(this.#endBytes, parts);
       await file.sync();
     } else {
-      await (this.#directIo?.append(file, this.#endBytes, parts) ?? file.writeDurably(this.#endBytes, parts));
+      await (this.#blocks?.append(file, this.#endBytes, parts, 'direct') ?? file.writeDurably(this.#endBytes, parts));
     }
     this.#endBytes += bytes;
   }
@@ -361,8 +361,8 @@ export class FrameLog {
     const path = `${this.#directory}/${fileName(this.#writtenEnd)}`;
     const salt = random.uint32();
     const spare = this.#spares.take();
-    if (this.#blockBytes !== undefined) this.#directIo = new DirectIo(this.#blockBytes, this.#fileBytesMax);
-    const isPadded = spare !== undefined || this.#directIo !== undefined;
+    if (this.#blockBytes !== undefined) this.#blocks = new BlockWriter(this.#blockBytes, this.#fileBytesMax);
+    const isPadded = spare !== undefined || this.#blocks !== undefined;
     const header = { firstSequence: this.#writtenEnd, previousCrc: this.#endCrc, salt, isPadded };
     if (spare !== undefined) await this.#reuse(spare, path, header);
     const file = await disk.open(path, { lane: 'journal', mode: spare === undefined ? 'create' : 'existing' });

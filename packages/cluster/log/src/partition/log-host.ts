@@ -13,13 +13,15 @@ export interface Rejection {
   readonly message: string;
 }
 
-/** When segments bypass the page cache. */
+/** When segments bypass the page cache, and for how long they may be recycled. */
 export interface DirectIoRules {
   readonly blockBytes: number;
-  /** Bytes that a segment must have gained since the last checkpoint. */
-  readonly bytesMin: number;
-  /** Time for which the log must have been a follower without readers. */
-  readonly unreadMsMin: number;
+  /** A log is busy if it gets this many bytes between two checkpoints. */
+  readonly busyBytesMin: number;
+  /** Time after which a log no longer counts as busy, or as read. */
+  readonly quietMs: number;
+  /** Time after which a checkpoint removes the deleted records that a recycled file still has. */
+  readonly recycleMs: number;
 }
 
 /** The data directory as its logs see it. */
@@ -39,6 +41,8 @@ export interface LogHost {
   readonly storesLineage: boolean;
   /** Undefined if the directory does not use direct I/O. */
   readonly directIo: DirectIoRules | undefined;
+  /** Whether `metadata.version` allows recycled segments, and the disk has room for them. */
+  readonly mayRecycle: boolean;
   /** Whether the disk has too little free space. Appends are rejected until it has more. */
   readonly isFull: boolean;
   /**
@@ -80,6 +84,8 @@ export interface LogHost {
    * long.
    */
   sharedTooLong(log: HostedLog): void;
+  /** Makes sure that a checkpoint starts within its usual time, also without appends. */
+  checkpointLater(): void;
   /** Reports that retention may have work for the log earlier than it is scheduled. */
   expiryChanged(log: HostedLog): void;
   /**

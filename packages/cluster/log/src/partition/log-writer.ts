@@ -15,6 +15,7 @@ import type { RecentAborts } from './recent-aborts.ts';
 import { type SharedCapture, type SharedPart, sharedUntilMs } from './sharing.ts';
 import type { ReplicaState, StateFiles } from './state-files.ts';
 import { memoryOf, type Tail } from './tail.ts';
+import { WritePolicy } from './write-policy.ts';
 
 /**
  * The producer state is saved to a new file after this many bytes of batches. Recovery reads up to this much of the
@@ -79,6 +80,7 @@ interface LogMemory {
  * finds the new bytes by comparing {@link WrittenLog.takenBytes} with earlier values of it.
  */
 export class LogWriter {
+  readonly policy: WritePolicy = new WritePolicy();
   readonly #log: WrittenLog;
   readonly #at: LogOffsets;
   readonly #tail: Tail;
@@ -118,10 +120,6 @@ export class LogWriter {
    * recorded yet. The next direct write or checkpoint records them.
    */
   #unrecorded: Extension | undefined;
-  /** The log's `takenBytes` at its last checkpoint. */
-  #takenAtCheckpoint = 0;
-  /** When {@link expectReaders} was last called, by the age clock. */
-  #expectedReadersMs = Number.NEGATIVE_INFINITY;
 
   constructor(
     log: WrittenLog,
@@ -174,7 +172,7 @@ export class LogWriter {
     this.#isReset = false;
     this.#truncationPoint = undefined;
     this.#takenAtBacklog = log.takenBytes;
-    this.#takenAtCheckpoint = log.takenBytes;
+    this.policy.checkpointed(log);
     this.#unrecorded = undefined;
     this.#at.captured = this.#at.end;
     return capture;
@@ -194,6 +192,10 @@ export class LogWriter {
     if (capture.wasSharing) this.dropFromMemory(this.#at.written);
     this.#aborts.saved(this.#at.captured, log.memoryStart);
     log.host.changed(log);
+    if (!log.segments.holdsSpareBytes) return;
+    // Only a checkpoint frees these bytes, so they must go on when the appends end.
+    this.markFilesBehind();
+    log.host.checkpointLater();
   }
 
   async #writeFiles(capture: LogCapture): Promise<void> {
@@ -294,6 +296,7 @@ export class LogWriter {
    * @param unlessBelowBytes nothing is done if recovery can rebuild the state from fewer bytes of batches than this
    */
   askForState(unlessBelowBytes = 0): void {
+    this.policy.settle(this.#log);
     const readableFrom = Math.max(this.#at.start, this.#log.segments.segments[0]?.baseOffset ?? this.#at.written);
     if (this.#bytesSinceState < unlessBelowBytes && this.#stateFiles.newestOffset >= readableFrom) return;
     if (this.isStateBehind) this.markStateBehind();
@@ -301,6 +304,7 @@ export class LogWriter {
 
   /** Makes the next checkpoint save the producer state. */
   markStateBehind(): void {
+    this.policy.settle(this.#log);
     this.#takenAtState = Number.NEGATIVE_INFINITY;
     this.markFilesBehind();
   }
@@ -449,11 +453,6 @@ export class LogWriter {
     return this.#log.segments.isFullFor(this.backlogBytes, this.#writeTask());
   }
 
-  /** Keeps the next batches in the page cache, because the log is read or is a leader's. */
-  expectReaders(): void {
-    this.#expectedReadersMs = this.#log.ageNowMs;
-  }
-
   /**
    * Writes all appends that no segment has to the last segment, during the journal's next flush. Returns false when the
    * segment cannot take them now.
@@ -533,20 +532,10 @@ export class LogWriter {
   }
 
   #writeTask(): WriteTask {
-    const { config: limits, ageNowMs: nowMs, host } = this.#log;
-    return { limits, nowMs, hasParities: host.storesLineage, directIoBlockBytes: this.#directIoBlockBytes(nowMs) };
-  }
-
-  /** Only a busy log that nobody reads bypasses the page cache. Compaction is a reader too. */
-  #directIoBlockBytes(nowMs: number): number | undefined {
-    const {
-      host: { directIo },
-      config,
-      takenBytes,
-    } = this.#log;
-    if (directIo === undefined || config.compaction !== undefined) return undefined;
-    const isBusy = takenBytes - this.#takenAtCheckpoint >= directIo.bytesMin;
-    return isBusy && nowMs - this.#expectedReadersMs >= directIo.unreadMsMin ? directIo.blockBytes : undefined;
+    const { config: limits, ageNowMs: nowMs, host, departure } = this.#log;
+    // A move copies the files, and needs them to stay as they are.
+    const blocks = departure === undefined ? this.policy.decide(this.#log, nowMs) : undefined;
+    return { limits, nowMs, hasParities: host.storesLineage, blocks };
   }
 
   #extended(chunks: readonly Chunk[], savedBytes: number): void {

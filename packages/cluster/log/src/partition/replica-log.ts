@@ -353,7 +353,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const own = copyIfOversized(bytes);
     const assigned = assignBatches(own, batches, { baseOffset, leaderEpoch });
     const nextOffset = endOf(assigned, baseOffset);
-    this.writer.expectReaders();
+    this.writer.policy.expectReaders(this.ageNowMs);
     this.#append(own, assigned);
     assert(this.#at.end === nextOffset, 'the log ends after the appended batches');
     return { kind: 'appended', baseOffset, endOffset: nextOffset };
@@ -367,7 +367,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const rejection =
       this.#host.rejection() ?? leaderRejection(records.bytes, [], state) ?? mirroredRejection(records, state);
     if (rejection !== undefined) return rejection;
-    this.writer.expectReaders();
+    this.writer.policy.expectReaders(this.ageNowMs);
     for (const { bytes, batches } of mirroredRuns(records, { leaderEpoch, producers, checksum: this.#host.checksum }))
       this.#append(copyIfOversized(bytes), batches);
     return { kind: 'appended', baseOffset, endOffset: this.#at.end };
@@ -426,7 +426,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
 
   read(from: Offset, limits: ReadLimits): ReadResult | Promise<ReadResult> {
     this.#checkRange(from);
-    this.writer.expectReaders();
+    this.writer.policy.expectReaders(this.ageNowMs);
     if (from < this.memoryStart)
       return limits.withAborted === true ? this.#readWithAborted(from, limits) : this.#readOn(from, limits);
     const result = this.#tail.read(from, limits);

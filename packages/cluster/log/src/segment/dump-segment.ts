@@ -1,6 +1,8 @@
-import type { Checksum, Disk, DiskFile } from '@moldau/base';
+import type { Checksum, Disk, DiskFile, Offset } from '@moldau/base';
 import { BATCH_HEADER_BYTES, BATCH_MAGIC, type BatchHeader, batchBytesAt, batchMagicAt } from '@moldau/records';
+import { BLOCK_BYTES_MAX, END_ZEROS_BYTES } from '../block-writer.ts';
 import { FRAME_PAYLOAD_BYTES_MAX } from '../journal/frame.ts';
+import { segmentOfFile } from './segment.ts';
 import { scanSegment } from './segment-scan.ts';
 
 /** A batch in a segment file. */
@@ -20,13 +22,12 @@ export interface SegmentFault {
 
 /** Maximum number of invalid ranges that a dump reports. A file of random bytes could have any number of them. */
 const FAULTS_MAX = 100;
-const BLOCK_BYTES = 4096;
 const SEARCH_WINDOW_BYTES = 1024 * 1024;
 
 /**
  * Reads the batches of a segment file in order, for `moldau debug dump-log`. It needs no server, lock or index, and
  * changes nothing. After a fault it continues with the next valid batch. A segment that is being written may end in an
- * incomplete batch.
+ * incomplete batch. The old batches of a recycled file are left out: their offsets are below the one in its name.
  *
  * @param options `isMixed`: the file is the shared file of small logs, which has the batches of several logs
  * @returns the size of the file and its faults; a valid file has none
@@ -41,18 +42,26 @@ export async function dumpSegment(
   const { checksum } = ports;
   const file = await ports.disk.open(path, { lane: 'bulk', mode: 'existing' });
   const faults: SegmentFault[] = [];
+  const baseOffset = segmentOfFile(path.replace(/^.*[\\/]|\.damaged$/g, ''))?.baseOffset ?? 0;
   try {
     const sizeBytes = await file.size();
     for (let startBytes = 0; startBytes < sizeBytes; ) {
       const range = { startBytes, endBytes: sizeBytes, isMixed };
+      let oldAt: number | undefined;
       const scan = await scanSegment(file, range, checksum, async (bytes, header, positionBytes) => {
-        await visit({ header, positionBytes, bytes });
-        return true;
+        if (header.baseOffset < baseOffset) oldAt = positionBytes;
+        else await visit({ header, positionBytes, bytes });
+        return oldAt === undefined;
       });
-      if (scan.fault === undefined || (await isPadding(file, { ...range, startBytes: scan.endBytes }))) break;
-      const search = { startBytes: scan.endBytes + 1, endBytes: sizeBytes };
-      startBytes = faults.length + 1 < FAULTS_MAX ? await nextBatchAt(file, search, checksum) : sizeBytes;
-      faults.push({ startBytes: scan.endBytes, endBytes: startBytes, reason: scan.fault });
+      const reason = oldAt === undefined ? scan.fault : 'a batch lies below the base offset of its segment';
+      if (reason === undefined) break;
+      const rest = { startBytes: oldAt ?? scan.endBytes, endBytes: sizeBytes };
+      const isSearched = faults.length + 1 < FAULTS_MAX;
+      startBytes = isSearched
+        ? await nextBatchAt(file, { ...rest, startBytes: rest.startBytes + 1 }, baseOffset, checksum)
+        : sizeBytes;
+      if (isSearched && startBytes === sizeBytes && (await isSpare(file, rest))) break;
+      faults.push({ startBytes: rest.startBytes, endBytes: startBytes, reason });
     }
     return { sizeBytes, faults };
   } finally {
@@ -65,38 +74,51 @@ interface Range {
   readonly endBytes: number;
 }
 
-/** Whether the rest of a file is the zeros that direct I/O puts after the batches of a segment in use. */
-async function isPadding(file: DiskFile, { startBytes, endBytes }: Range): Promise<boolean> {
-  if (startBytes === 0 || endBytes % BLOCK_BYTES !== 0) return false;
-  const window = new Uint8Array(SEARCH_WINDOW_BYTES);
-  for (let position = startBytes; position < endBytes; position += window.length)
-    if (window.subarray(0, await file.read(position, window)).some((byte) => byte !== 0)) return false;
-  return true;
+/** Whether the range is the spare bytes of a segment in use: they begin with zeros, and the file has whole blocks. */
+async function isSpare(file: DiskFile, { startBytes, endBytes }: Range): Promise<boolean> {
+  if (startBytes === 0 || endBytes % BLOCK_BYTES_MAX !== 0) return false;
+  const bytes = new Uint8Array(END_ZEROS_BYTES);
+  return (await file.read(startBytes, bytes)) === bytes.length && bytes.every((byte) => byte === 0);
 }
 
 /** Returns the position of the first valid batch in the range, or the end of the range when there is none. */
-async function nextBatchAt(file: DiskFile, { startBytes, endBytes }: Range, checksum: Checksum): Promise<number> {
+async function nextBatchAt(
+  file: DiskFile,
+  { startBytes, endBytes }: Range,
+  offsetMin: Offset,
+  checksum: Checksum,
+): Promise<number> {
   const window = new Uint8Array(SEARCH_WINDOW_BYTES);
   for (let position = startBytes; position + BATCH_HEADER_BYTES <= endBytes; ) {
     const bytes = window.subarray(0, await file.read(position, window));
     const candidates = bytes.length - BATCH_HEADER_BYTES + 1;
     if (candidates <= 0) break;
-    for (let at = 0; at < candidates; at++) {
+    let at = 0;
+    for (; at < candidates; at++) {
       if (batchMagicAt(bytes, at) !== BATCH_MAGIC) continue;
       const sizeBytes = batchBytesAt(bytes, at);
       const isPlausible = sizeBytes >= BATCH_HEADER_BYTES && sizeBytes <= FRAME_PAYLOAD_BYTES_MAX;
       if (!isPlausible || position + at + sizeBytes > endBytes) continue;
-      if (await isBatch(file, { startBytes: position + at, endBytes: position + at + sizeBytes }, checksum)) {
-        return position + at;
-      }
+      const offset = await baseOffsetAt(
+        file,
+        { startBytes: position + at, endBytes: position + at + sizeBytes },
+        checksum,
+      );
+      if (offset === undefined) continue;
+      if (offset >= offsetMin) return position + at;
+      at += sizeBytes - 1;
     }
-    position += candidates;
+    position += at;
   }
   return endBytes;
 }
 
-async function isBatch(file: DiskFile, range: Range, checksum: Checksum): Promise<boolean> {
-  const windowBytes = range.endBytes - range.startBytes;
-  const { fault } = await scanSegment(file, { ...range, windowBytes }, checksum, () => true);
-  return fault === undefined;
+/** Returns undefined if the range is not a valid batch. */
+async function baseOffsetAt(file: DiskFile, range: Range, checksum: Checksum): Promise<Offset | undefined> {
+  let offset: Offset | undefined;
+  await scanSegment(file, { ...range, windowBytes: range.endBytes - range.startBytes }, checksum, (_, header) => {
+    offset = header.baseOffset;
+    return false;
+  });
+  return offset;
 }

@@ -75,6 +75,10 @@ export class OpenSegments {
     }
   }
 
+  isInUse(path: string): boolean {
+    return (this.#slots.get(path)?.users ?? 0) > 0;
+  }
+
   /** Closes the files of a segment that is being removed, now or when its last user has finished. */
   async forget(path: string): Promise<void> {
     const slot = this.#slots.get(path);

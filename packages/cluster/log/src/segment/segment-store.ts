@@ -1,7 +1,8 @@
 import { assert, type Checksum, type Disk, type DiskFile, type DiskLane, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
+import { isWithin } from '../age-clock.ts';
+import { BlockWriter } from '../block-writer.ts';
 import { readIfThere, removeIfThere } from '../checked-file.ts';
-import { DirectIo } from '../direct-io.ts';
 import {
   ABORTED_ENTRY_BYTES,
   type AbortedTransaction,
@@ -26,6 +27,15 @@ import {
 } from './segment.ts';
 import type { SegmentIndex } from './segment-index.ts';
 import { type ScanRange, scanSegment } from './segment-scan.ts';
+import { SpareSegments } from './spare-segments.ts';
+
+export interface BlockWrites {
+  readonly blockBytes: number;
+  /** Whether the writes bypass the page cache. */
+  readonly isDirect: boolean;
+  /** Time for which an expired segment may be kept and written over; 0 if it may not. */
+  readonly recycleMs: number;
+}
 
 /** The limits of size and age that decide whether a segment takes more appends. */
 export interface WriteTask {
@@ -34,8 +44,8 @@ export interface WriteTask {
   readonly nowMs: number;
   /** Whether `metadata.version` allows `.parity` files. */
   readonly hasParities: boolean;
-  /** Set if a write between two checkpoints is to bypass the page cache. */
-  readonly directIoBlockBytes?: number | undefined;
+  /** Set for a busy log on a disk with direct I/O. */
+  readonly blocks?: BlockWrites | undefined;
 }
 
 /** The work of a checkpoint for one log: the segments must hold the log as it was when the checkpoint began. */
@@ -88,8 +98,11 @@ export class SegmentStore {
   #mayEndInGap = false;
   /** The parities from a scan during which this changes may belong to batches that are gone. */
   #truncationCount = 0;
-  /** Set from a write with direct I/O until the next checkpoint. Zeros follow the batches of the last segment meanwhile. */
-  #directIo: DirectIo | undefined;
+  /** Set while other bytes follow the batches of the last segment: zeros, or the old content of a recycled file. */
+  #blockWriter: BlockWriter | undefined;
+  /** When that old content was deleted. */
+  #recycledMs: number | undefined;
+  #spares: SpareSegments | undefined;
 
   constructor(
     ports: { readonly disk: Disk; readonly checksum: Checksum },
@@ -136,6 +149,11 @@ export class SegmentStore {
     return this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   }
 
+  /** Whether the log has spare files, or bytes after its last batch. */
+  get holdsSpareBytes(): boolean {
+    return this.#blockWriter !== undefined || this.#spares?.isEmpty === false;
+  }
+
   facts(): SegmentFacts[] {
     return this.#segments.map(({ path: _, indexPath: __, abortedPath: ___, ...facts }) => facts);
   }
@@ -166,7 +184,7 @@ export class SegmentStore {
    * Truncates and extends the segments for a checkpoint. Synced when resolved. {@link trim} removes expired segments.
    */
   async apply(task: SegmentTask): Promise<void> {
-    if (this.#directIo !== undefined) await this.truncateTail('checkpoint');
+    if (this.holdsSpareBytes) await this.#freeSpareBytes(task);
     let namesChanged = false;
     if (task.truncationPoint !== undefined)
       namesChanged = await this.#truncateTo(task.truncationPoint, task.startOffset);
@@ -175,6 +193,8 @@ export class SegmentStore {
     if (needsParities) await this.#addLastParities();
     for (let rest = task.chunks; rest.length > 0; ) {
       const count = rest.length;
+      if (this.#blockWriter !== undefined && this.isFullFor(rest[0]?.bytes.length ?? 0, task))
+        await this.truncateTail('checkpoint');
       const { segment, isNew } = this.#segmentToWrite(rest[0], task);
       if (isNew) await this.#create(segment);
       namesChanged ||= isNew;
@@ -188,8 +208,8 @@ export class SegmentStore {
   }
 
   /** Removes the segments that end at or below `startOffset`. Synced when this resolves. */
-  async trim({ startOffset, endOffset }: Pick<SegmentTask, 'startOffset' | 'endOffset'>): Promise<void> {
-    if (await this.#removeBelow(startOffset, endOffset)) await this.#disk.syncDirectory(this.#directory);
+  async trim(task: SegmentTask): Promise<void> {
+    if (await this.#removeExpired(task)) await this.#disk.syncDirectory(this.#directory);
   }
 
   /**
@@ -322,15 +342,17 @@ export class SegmentStore {
   async removeAll(): Promise<void> {
     this.#endOffset = 0;
     for (const segment of this.#segments.splice(0)) await this.#remove(segment);
+    await this.#spares?.remove(() => true);
     await this.#disk.syncDirectory(this.#directory);
   }
 
   /**
-   * Truncates the bytes after the last batch. They are the zeros of direct I/O, or belong to a flush that a crash has
+   * Truncates the bytes after the last batch. They are spare bytes, or belong to a flush that a crash has
    * interrupted, so no caller was told that they are durable.
    */
   async truncateTail(lane: DiskLane): Promise<void> {
-    this.#directIo = undefined;
+    this.#blockWriter = undefined;
+    this.#recycledMs = undefined;
     const last = this.#segments.at(-1);
     if (last === undefined) return;
     await this.#open.use(last, lane, async ({ file }) => {
@@ -563,10 +585,12 @@ export class SegmentStore {
   }
 
   /**
-   * Creates an empty segment file. It truncates the file, since a crash may have brought back a removed one of this
-   * name.
+   * Recycles a spare file, or creates an empty one. It truncates that, since a crash may have brought back a removed
+   * file of this name.
    */
   async #create(segment: Segment): Promise<void> {
+    if (this.#spares !== undefined) this.#recycledMs = await this.#spares.giveTo(segment);
+    if (this.#recycledMs !== undefined) return;
     const file = await this.#disk.open(segment.path, { lane: 'checkpoint', mode: 'createOrOpen' });
     await file.truncate(0);
     await file.close();
@@ -617,8 +641,7 @@ export class SegmentStore {
         newestMs = Math.max(newestMs, newestMsOf(chunk.maxTimestamp, task.nowMs));
         taken++;
       }
-      if (isDurable) await this.#writeDurably(open.file, segment.sizeBytes, parts, task);
-      else await open.file.write(segment.sizeBytes, parts);
+      await this.#writeParts(open.file, segment.sizeBytes, parts, task, isDurable);
       segment.sizeBytes = end;
       this.#endOffset = endOffset;
       segment.maxTimestamp = maxTimestamp;
@@ -628,10 +651,27 @@ export class SegmentStore {
     return chunks.slice(taken);
   }
 
-  #writeDurably(file: DiskFile, position: number, parts: readonly Uint8Array[], task: WriteTask): Promise<void> {
-    if (task.directIoBlockBytes === undefined) return file.writeDurably(position, parts);
-    this.#directIo ??= new DirectIo(task.directIoBlockBytes, task.limits.segmentBytesMax);
-    return this.#directIo.append(file, position, parts);
+  #writeParts(
+    file: DiskFile,
+    position: number,
+    parts: readonly Uint8Array[],
+    { blocks, limits }: WriteTask,
+    isDurable: boolean,
+  ): Promise<void> {
+    if (blocks !== undefined && (blocks.isDirect || this.#recycledMs !== undefined))
+      this.#blockWriter ??= new BlockWriter(blocks.blockBytes, limits.segmentBytesMax);
+    if (this.#blockWriter !== undefined)
+      return this.#blockWriter.append(file, position, parts, blocks?.isDirect ? 'direct' : undefined);
+    return isDurable ? file.writeDurably(position, parts) : file.write(position, parts);
+  }
+
+  /** Frees the spare bytes of a log that has become quiet, and deleted records whose time is over. */
+  async #freeSpareBytes({ blocks, nowMs, truncationPoint }: SegmentTask): Promise<void> {
+    const isDue = (deletedMs: number | undefined): boolean =>
+      deletedMs !== undefined && !isWithin(deletedMs, nowMs, blocks?.recycleMs ?? 0);
+    await this.#spares?.remove(isDue);
+    const endsWriter = blocks === undefined || truncationPoint !== undefined || isDue(this.#recycledMs);
+    if (this.#blockWriter !== undefined && endsWriter) await this.truncateTail('checkpoint');
   }
 
   #needsParities(chunks: readonly Chunk[], { hasParities }: WriteTask): boolean {
@@ -731,12 +771,20 @@ export class SegmentStore {
     });
   }
 
-  async #removeBelow(startOffset: Offset, endOffset: Offset): Promise<boolean> {
+  async #removeExpired({ startOffset, endOffset, blocks, nowMs }: SegmentTask): Promise<boolean> {
+    // A log that has rolled more slowly would not write over a file in time.
+    const recycles = isWithin(this.#segments.at(-2)?.createdMs, nowMs, blocks?.recycleMs ?? 0);
     let removed = false;
     for (let first = this.#segments[0]; first !== undefined; first = this.#segments[0]) {
       const end = this.#segments[1]?.baseOffset ?? endOffset;
       if (end > startOffset) break;
       this.#segments.shift();
+      // The last segment may still have older records than its own.
+      if (recycles && this.#segments.length > 0 && first.generation === 0 && !this.#open.isInUse(first.path)) {
+        await this.#open.forget(first.path);
+        this.#spares ??= new SpareSegments(this.#disk);
+        await this.#spares.offer(first, nowMs);
+      }
       await this.#remove(first);
       removed = true;
     }

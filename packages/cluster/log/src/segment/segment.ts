@@ -2,7 +2,7 @@ import type { Offset } from '@moldau/base';
 
 /** The number of digits in a file name. The padding makes names sort in the order of their offsets. */
 const NAME_DIGITS = 20;
-const NAME_PATTERN = /^(\d{20})(?:\.(\d{1,15}))?\.(?:log|index|aborted|parity|parity\.new)$/;
+const NAME_PATTERN = /^(\d{20})(?:\.(\d{1,15}))?\.(?:log|log\.spare|index|aborted|parity|parity\.new)$/;
 
 /** One file of batches, named after its base offset and its generation. */
 export interface Segment {

@@ -38,6 +38,8 @@ export interface Disk {
   lock(directory: string): Promise<DiskLock>;
   /** Space of the file system that holds this path. */
   space(path: string): Promise<DiskSpace>;
+  /** Whether the file has another hard link, or is a symbolic link. Absent on a disk without links. */
+  hasOtherNames?(path: string): Promise<boolean>;
   /** Absent, or without a result, on a disk whose files cannot be copied. */
   identify?(path: string): Promise<FileIdentity | undefined>;
 }

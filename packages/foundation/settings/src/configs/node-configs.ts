@@ -140,7 +140,7 @@ const TIMES: readonly ConfigDefinition[] = [
     'log.direct.io.enable',
     BOOLEAN,
     'true',
-    'Whether the journal, and busy followers that nobody reads, may bypass the page cache. They can on ext4 and XFS; the metric moldau_log_direct_io shows it for each data directory.',
+    'Whether the journal, and busy followers that nobody reads, may bypass the page cache, and busy logs may recycle expired segment files. They can on ext4 and XFS; the metric moldau_log_direct_io shows it for each data directory.',
   ),
   ofNode(
     'log.scrub.interval.ms',

@@ -12,6 +12,10 @@ type OnResponse = (batches: number, sentAtMs: number) => void;
 export interface Load {
   readonly description: string;
   readonly partitions: number;
+  /** The size of a segment, and the topic's `retention.bytes`. */
+  readonly keptBytes?: number;
+  /** Further settings of the nodes. */
+  readonly settings?: ReadonlyMap<string, string>;
   batch(): Promise<Uint8Array>;
   /** Runs once on a new cluster. */
   prepare?(leaders: readonly LeaderConnection[]): Promise<unknown>;
@@ -33,6 +37,7 @@ const PACED_REQUESTS = 200;
 const HISTORY_BATCHES = 256;
 /** Batches that each partition gets in 10 s at 50 MB/s. */
 const LAG_BATCHES = 1280;
+const SHORT_LOG_BYTES = 64 * KIB * KIB;
 const SINGLE_REQUESTS = 60;
 
 export const FULL_BATCHES: Load = fullBatches(
@@ -43,6 +48,15 @@ export const LOADS: ReadonlyMap<string, Load> = new Map<string, Load>([
   ['batches', FULL_BATCHES],
   ['lz4', fullBatches('the same with LZ4, of about 64 KiB when compressed', 'lz4')],
   ['zstd', fullBatches('the same with zstd', 'zstd')],
+  [
+    'retention',
+    {
+      ...fullBatches('batches of 64 KiB into full logs: retention deletes a segment of 64 MiB for each new one'),
+      keptBytes: SHORT_LOG_BYTES,
+      settings: new Map([['log.retention.check.interval.ms', '200']]),
+      prepare: (leaders) => atFullSpeed(leaders, { ...FULL_REQUESTS, requests: (3 * SHORT_LOG_BYTES) / BATCH_BYTES }),
+    },
+  ],
   ['single', { ...fullBatches('batches of 64 KiB, one request in flight'), slice: oneAtATime }],
   [
     'small',

@@ -17,8 +17,6 @@ export interface SideOptions {
   readonly tls: boolean;
   readonly load: Load;
   readonly batch: Uint8Array;
-  /** Further settings of the nodes. */
-  readonly settings?: ReadonlyMap<string, string>;
 }
 
 /** What the client saw of some slices. */
@@ -31,11 +29,7 @@ export interface Tally {
 const SERVER_ENTRY = 'packages/cluster/server/src/main.ts';
 const TOPIC = 'paired';
 /** A long round must not fill the disk. */
-const KEPT_BYTES = String(256 * 1024 * 1024);
-const TOPIC_CONFIGS = new Map([
-  ['segment.bytes', KEPT_BYTES],
-  ['retention.bytes', KEPT_BYTES],
-]);
+const KEPT_BYTES = 256 * 1024 * 1024;
 
 /** The cluster of one checkout, and its client. It has one controller, since controllers do nothing for a batch. */
 export class Side implements AsyncDisposable {
@@ -73,7 +67,7 @@ export class Side implements AsyncDisposable {
       entryFile,
       nodeArguments,
       ...security?.cluster,
-      settings: new Map([KEEP_SLOW_FOLLOWERS, ...(options.settings ?? []), ...(security?.cluster.settings ?? [])]),
+      settings: new Map([KEEP_SLOW_FOLLOWERS, ...(options.load.settings ?? []), ...(security?.cluster.settings ?? [])]),
     });
     return new Side(options, cluster, security);
   }
@@ -88,7 +82,15 @@ export class Side implements AsyncDisposable {
     const { load, batch } = this.#options;
     const admin = new KafkaAdmin(this.#cluster.kafkaBootstrap, signal);
     await admin.untilReady();
-    await admin.createTopic(TOPIC, load.partitions, TOPIC_CONFIGS);
+    const kept = String(load.keptBytes ?? KEPT_BYTES);
+    await admin.createTopic(
+      TOPIC,
+      load.partitions,
+      new Map([
+        ['segment.bytes', kept],
+        ['retention.bytes', kept],
+      ]),
+    );
     const { topicId, leaders } = await admin.describe(TOPIC);
     const ca = this.#security && readFileSync(this.#security.caFile, 'utf8');
     for (const [index, address] of (this.#security?.listener.bootstrap ?? this.#cluster.kafkaBootstrap).entries()) {

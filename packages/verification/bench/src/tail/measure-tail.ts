@@ -37,9 +37,8 @@ export async function measureTail(options: TailOptions): Promise<Record<string, 
     directory: path.join(data.path, 'cluster'),
     nodeArguments: [],
     tls: false,
-    load: FULL_BATCHES,
+    load: { ...FULL_BATCHES, settings: RETENTION },
     batch,
-    settings: RETENTION,
   });
   await side.prepare(options.signal);
   return { ...(await fullLoad(side, batch.length, options)), ...(await pacedLoad(side, options, data.path)) };

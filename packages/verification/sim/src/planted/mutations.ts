@@ -445,14 +445,18 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** A write with direct I/O counts as flushed while it may be in the cache of the device. */
   'direct-io-not-synced': [
-    { file: 'cluster/log/src/direct-io.ts', find: 'file.writeDurably(', replace: 'file.write(' },
+    { file: 'cluster/log/src/block-writer.ts', find: 'file.writeDurably(', replace: 'file.write(' },
   ],
-  /** Direct I/O writes the first block of an append without the records that other writes have put there. */
+  /** Direct I/O writes its first block without the bytes that other writes have put there. */
   'direct-io-forgets-its-block': [
+    { file: 'cluster/log/src/block-writer.ts', find: 'await file.read(start, before);', replace: '' },
+  ],
+  /** After a crash, the old bytes of a recycled file pass for those of an interrupted write. */
+  'old-bytes-taken-for-records': [
     {
-      file: 'cluster/log/src/direct-io.ts',
-      find: 'position !== this.#endBytes',
-      replace: "position !== this.#endBytes && !file.path.endsWith('.log')",
+      file: 'cluster/log/src/directory/confirm-written.ts',
+      find: 'ports.checksum.crc32c(bytes) !== frame.crc',
+      replace: 'bytes.every((byte) => byte === 0)',
     },
   ],
   /** A checkpoint names batches in the shared file that were not synced. */

@@ -239,6 +239,12 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     failure: /damaged/,
   },
   {
+    bug: 'old-bytes-taken-for-records',
+    file: 'cluster/log/test/recycling.test.ts',
+    name: 'loses nothing, and shows no old record',
+    failure: /'damaged' to be 'crashed-intact'/,
+  },
+  {
     bug: 'shared-file-not-synced',
     file: 'cluster/log/test/shared-file.test.ts',
     name: 'a loss of power after any event',

@@ -6,23 +6,25 @@ const AHEAD_BYTES_MAX = 16 * 1024 * 1024;
 /** An append below this size that needs a new block also writes {@link ZEROED_BLOCKS} of zeros. */
 const SMALL_BLOCKS = 4;
 const ZEROED_BLOCKS = 16;
-const ZEROS = new Uint8Array((ZEROED_BLOCKS + 1) * 4096);
+/** At least this many zeros follow the content. By them, a dump tells the end of a segment in use from damage. */
+export const END_ZEROS_BYTES = 16;
+export const BLOCK_BYTES_MAX = 4096;
+const ZEROS = new Uint8Array((ZEROED_BLOCKS + 2) * BLOCK_BYTES_MAX);
 
 /**
- * Appends to one file with direct I/O, which bypasses the page cache and takes only whole blocks. So each write repeats
- * the bytes of its first block, as the page cache would, and fills its last one with zeros.
+ * Appends to one file in whole blocks. Direct I/O takes nothing else, and in a recycled file the page cache would have to
+ * read a block before it changes a part. So each write repeats the bytes of its first block, and ends with zeros.
  *
  * The file is made longer ahead of the writes, because some versions of Linux do not sync the size of a file that direct
  * I/O has extended on ext4. For small appends the blocks are allocated ahead too, so that their syncs change no metadata.
- * Zeros therefore follow the content of the file, whose end must be recorded elsewhere.
+ * The end of the content must therefore be recorded elsewhere.
  *
- * Others may append in between. Once the file has been truncated, this object must not be used again.
+ * While a file has a writer, nothing else may change it.
  */
-export class DirectIo {
+export class BlockWriter {
   /** The bytes of the block in which the last append ended. */
   readonly #lastBlock: Uint8Array;
   readonly #fileBytesMax: number;
-  #endBytes: number | undefined;
   #allocatedBytes = 0;
   #fileBytes: number | undefined;
 
@@ -33,23 +35,29 @@ export class DirectIo {
   }
 
   /** Writes the parts at the end of the content, one call at a time. Durable when resolved. @throws DiskError */
-  async append(file: DiskFile, position: number, parts: readonly Uint8Array[]): Promise<void> {
+  async append(file: DiskFile, position: number, parts: readonly Uint8Array[], io?: 'direct'): Promise<void> {
     const blockBytes = this.#lastBlock.length;
     const before = this.#lastBlock.subarray(0, position % blockBytes);
     const start = position - before.length;
-    if (position !== this.#endBytes) await file.read(start, before);
+    this.#fileBytes ??= await this.#begin(file, start, before);
     const end = position + byteLength(parts);
-    const isAllocating = end > this.#allocatedBytes && end - position < SMALL_BLOCKS * blockBytes;
-    const paddedEnd = this.#ahead(end, isAllocating ? ZEROED_BLOCKS * blockBytes : 0);
-    this.#fileBytes ??= await file.size();
+    const isAllocating = end + END_ZEROS_BYTES > this.#allocatedBytes && end - position < SMALL_BLOCKS * blockBytes;
+    const paddedEnd = this.#ahead(end + END_ZEROS_BYTES, isAllocating ? ZEROED_BLOCKS * blockBytes : 0);
     if (paddedEnd > this.#fileBytes) {
       this.#fileBytes = this.#ahead(paddedEnd, Math.min(AHEAD_FACTOR * (paddedEnd - start), AHEAD_BYTES_MAX));
       await file.truncate(this.#fileBytes);
     }
-    await file.writeDurably(start, [before, ...parts, ZEROS.subarray(0, paddedEnd - end)], 'direct');
+    await file.writeDurably(start, [before, ...parts, ZEROS.subarray(0, paddedEnd - end)], io);
     this.#allocatedBytes = Math.max(this.#allocatedBytes, paddedEnd);
-    this.#endBytes = end;
     this.#keepLastBlock(position - (end - (end % blockBytes)), parts);
+  }
+
+  /** Reads the bytes before the first append, and returns the size of the file, which is whole blocks from then on. */
+  async #begin(file: DiskFile, start: number, before: Uint8Array): Promise<number> {
+    await file.read(start, before);
+    const fileBytes = this.#roundUp(await file.size());
+    await file.truncate(fileBytes);
+    return fileBytes;
   }
 
   /** @param start where the parts begin in the last block; negative if they begin before it */
