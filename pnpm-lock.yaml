@@ -525,6 +525,9 @@ importers:
         specifier: workspace:*
         version: link:../../foundation/settings
     devDependencies:
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../../verification/sim-host

@@ -182,6 +182,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'settings',
     ],
     npm: [],
+    tests: ['records'],
   },
   'local-cluster': {
     workspace: ['base', 'host', 'server'],

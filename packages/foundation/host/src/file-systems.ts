@@ -30,7 +30,11 @@ export async function takesDirectIo(directory: string, aligned: AlignedMemory): 
   if (pieces === undefined) return false;
   try {
     const handle = await open(path, DIRECT_IO_FLAGS | constants.O_CREAT);
-    await handle.writev(pieces, 0).finally(() => handle.close());
+    try {
+      await handle.writev(pieces, 0);
+    } finally {
+      await handle.close();
+    }
     return true;
   } catch (error) {
     const isRefused = isError(error) && 'code' in error && error.code === 'EINVAL';

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { EventEmitter, once } from 'node:events';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -115,8 +116,9 @@ describe.runIf(await isExt4OrXfs(tmpdir(), PLATFORM))('a directory on ext4 or XF
   });
 
   test('frees a file at once if many wait, or if it is large beside the free space', async () => {
-    const gate = Promise.withResolvers<void>();
-    const removal = new GradualRemoval(directory, { run: (task) => gate.promise.then(task) });
+    const gate = new EventEmitter();
+    const opened = once(gate, 'open');
+    const removal = new GradualRemoval(directory, { run: (task) => opened.then(task) });
     createLarge();
     await removal.remove(path, Number.MAX_SAFE_INTEGER, () => false);
     expect(openFlags()).toEqual([]);
@@ -125,7 +127,7 @@ describe.runIf(await isExt4OrXfs(tmpdir(), PLATFORM))('a directory on ext4 or XF
       await removal.remove(path, STEP_BYTES, () => false);
     }
     expect(openFlags()).toHaveLength(32);
-    gate.resolve();
+    gate.emit('open');
     await removal.close();
   });
 
