@@ -1,4 +1,4 @@
-import { counted, gauge, type MetricSample, RequestError, shortened } from '@moldau/base';
+import { counted, gauge, type MetricSample, shortened } from '@moldau/base';
 import { declaredQueue, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import type { BrokerView, Partition } from '../broker-view.ts';
@@ -14,14 +14,21 @@ const COUNTS_MAX = 64;
 /** Maximum number of problems of one broker. The gauge has all queues. */
 const PROBLEMS_MAX = 100;
 
+/** The failed jobs of a queue in one partition of a dead-letter topic. */
+interface Letters {
+  readonly letterTopic: string;
+  readonly count: number;
+  readonly oldestMs: number;
+}
+
 /** The last count of a queue's failed jobs, in all its partitions. */
 interface Count {
   readonly groupId: string;
   /** The first partition of the queue that this broker leads. The leader of partition 0 reports the count. */
   partition: Partition;
   jobs: number;
-  /** The dead-letter topics that have them. */
-  letterTopics: readonly string[];
+  /** By the partitions that have any. */
+  letters: ReadonlyMap<string, Letters>;
   oldestMs: number;
   dueMs: number;
 }
@@ -39,15 +46,15 @@ export class FailedJobs {
 
   /** Returns why the queue takes no new jobs, if it has reached its limit. */
   refusal({ topic, config }: Partition, groupId: string): Refusal | undefined {
-    const { jobs = 0, letterTopics = [] } = this.#counts.get(`${topic} ${groupId}`) ?? {};
+    const { jobs = 0, letters } = this.#counts.get(`${topic} ${groupId}`) ?? {};
     const queue = jobs === 0 ? undefined : config.queues.find(({ name }) => name === groupId);
-    if (queue?.keepsFailed !== true || jobs < queue.failedMax) return undefined;
+    if (letters === undefined || queue?.keepsFailed !== true || jobs < queue.failedMax) return undefined;
     return {
       groupId,
       takesResent: true,
       summary: `queue ${shortened(groupId)} takes no new jobs`,
       cause: `it keeps ${counted(jobs, 'failed job')}, and its maxFailed is ${queue.failedMax}`,
-      nextStep: advice(letterTopics),
+      nextStep: advice(letters),
     };
   }
 
@@ -71,14 +78,14 @@ export class FailedJobs {
 
   problems(): ClusterProblem[] {
     const failing = this.#reported().filter(({ jobs }) => jobs > 0);
-    return failing.slice(0, PROBLEMS_MAX).map(({ groupId, partition, jobs, letterTopics, oldestMs }) =>
+    return failing.slice(0, PROBLEMS_MAX).map(({ groupId, partition, jobs, letters, oldestMs }) =>
       problemOf('jobs-failed', {
         subject: { kind: 'queue', name: groupId },
         topics: [{ topic: partition.topic, partitions: [] }],
         sinceMs: oldestMs,
         summary: `queue ${shortened(groupId)} keeps ${counted(jobs, 'failed job')}`,
         cause: 'a job without retries left stays until somebody resends or discards it',
-        nextStep: advice(letterTopics),
+        nextStep: advice(letters),
       }),
     );
   }
@@ -108,7 +115,7 @@ export class FailedJobs {
         groupId,
         partition,
         jobs: 0,
-        letterTopics: [],
+        letters: new Map(),
         oldestMs: 0,
         dueMs: nowMs,
       };
@@ -118,29 +125,30 @@ export class FailedJobs {
     return counts;
   }
 
-  /** If the letters cannot be counted, the last count stays in force. */
+  /** If the letters of a partition cannot be counted, its last count stays in force. */
   async #recount(count: Count): Promise<void> {
     const { clock, logger } = this.#broker;
     const of = { groupId: count.groupId, jobTopic: count.partition.topic };
     this.#counting.add(count);
     count.dueMs = clock.nowMs() + RECOUNT_MS.none;
-    try {
-      const found = (await inspectLetters(this.#broker, of)).filter((each) => each.count > 0);
-      count.jobs = found.reduce((sum, each) => sum + each.count, 0);
-      if (count.jobs === 0) return;
-      count.letterTopics = [...new Set(found.map(({ letterTopic }) => letterTopic))];
-      count.oldestMs = Math.min(...found.map(({ oldestMs }) => oldestMs));
-    } catch (err) {
-      if (!(err instanceof RequestError)) throw err;
-      logger.debug('the failed jobs of a queue cannot be counted now', { ...of, err });
-    } finally {
-      this.#counting.delete(count);
-    }
-    count.dueMs = Math.min(count.dueMs, clock.nowMs() + RECOUNT_MS.some);
+    const inspections = await inspectLetters(this.#broker, of);
+    this.#counting.delete(count);
+    const letters = new Map<string, Letters>();
+    for (const { key, letterTopic, found = count.letters.get(key) } of inspections)
+      if (found !== undefined && found.count > 0)
+        letters.set(key, { letterTopic, count: found.count, oldestMs: found.oldestMs });
+    const all = [...letters.values()];
+    count.letters = letters;
+    count.jobs = all.reduce((sum, each) => sum + each.count, 0);
+    if (count.jobs > 0) count.oldestMs = Math.min(...all.map(({ oldestMs }) => oldestMs));
+    const err = inspections.find(({ failure }) => failure !== undefined)?.failure;
+    if (err !== undefined) logger.debug('the failed jobs of a queue cannot be counted now', { ...of, err });
+    if (count.jobs > 0 || err !== undefined) count.dueMs = Math.min(count.dueMs, clock.nowMs() + RECOUNT_MS.some);
   }
 }
 
-function advice(letterTopics: readonly string[]): string {
-  const commands = letterTopics.map((topic) => `moldau dead-letter list ${topic}`);
+function advice(letters: Count['letters']): string {
+  const topics = new Set([...letters.values()].map(({ letterTopic }) => letterTopic));
+  const commands = [...topics].map((topic) => `moldau dead-letter list ${topic}`);
   return `see why with ${commands.join(' and ')}, then use dead-letter resend or discard`;
 }

@@ -12,11 +12,20 @@ import { type DeadLetterContext, letterErrorKey } from './dead-letter-producer.t
 
 const CALL_MS_MAX = 2500;
 
-/** Asks the leader of each partition of a queue's dead-letter topics, the present one first. @throws RequestError */
+/** What one partition of a dead-letter topic has of a queue, or why that is unknown. */
+interface Inspection {
+  readonly letterTopic: string;
+  /** Identifies the partition. */
+  readonly key: string;
+  readonly found?: InspectLettersResponse;
+  readonly failure?: RequestError;
+}
+
+/** Asks the leader of each partition of a queue's dead-letter topics, the present one first. */
 export function inspectLetters(
   broker: BrokerView,
   of: Pick<InspectLettersRequest, 'groupId' | 'jobTopic'> & Partial<InspectLettersRequest>,
-): Promise<(InspectLettersResponse & { readonly letterTopic: string })[]> {
+): Promise<Inspection[]> {
   const image = broker.image();
   const former = queueRecordsOf(image, of.jobTopic).find(({ name }) => name === of.groupId)?.formerRules ?? [];
   const topics = new Set(
@@ -25,7 +34,13 @@ export function inspectLetters(
   const calls = [...topics].flatMap((letterTopic) =>
     (topicByName(image, letterTopic)?.partitions ?? []).map(async ({ topicId, partition, leader }) => {
       const request = InspectLettersRequest.create({ ...of, topicId, partition });
-      return { ...(await ask(broker, leader, ShareCoordinationService.inspectLetters, request)), letterTopic };
+      const place = { letterTopic, key: `${topicId} ${partition}` };
+      try {
+        return { ...place, found: await ask(broker, leader, ShareCoordinationService.inspectLetters, request) };
+      } catch (failure) {
+        if (!(failure instanceof RequestError)) throw failure;
+        return { ...place, failure };
+      }
     }),
   );
   return Promise.all(calls);
@@ -72,6 +87,9 @@ export async function failureOf(
   const error = letterErrors.get(letterErrorKey(source, groupId, offset));
   if (error !== undefined) return { error, deliveryCount: undefined };
   const job = { groupId, jobTopic: source.topic, jobPartition: source.partition, jobOffset: offset };
-  const letter = (await inspectLetters(broker, job)).find((each) => each.error !== undefined);
+  const inspections = await inspectLetters(broker, job);
+  const letter = inspections.find(({ found }) => found?.error !== undefined)?.found;
+  const failure = inspections.find((each) => each.failure !== undefined)?.failure;
+  if (letter === undefined && failure !== undefined) throw failure;
   return { error: letter?.error, deliveryCount: letter?.deliveryCount };
 }

@@ -1,0 +1,54 @@
+import { defineQueue, string } from '@moldau/client';
+import { expect, test } from 'vitest';
+import { type Cluster, startCluster } from '../src/index.ts';
+
+const WAIT = { timeout: 10_000, interval: 250 };
+const queueOf = (name: string, deadLetterTopic: string) =>
+  defineQueue(name, { value: string(), retries: 0, maxFailed: 2, deadLetterTopic });
+
+async function fail(cluster: Cluster, declared: ReturnType<typeof queueOf>, id: string): Promise<void> {
+  const client = cluster.client();
+  await client.ensureQueue(declared);
+  const end = async () =>
+    (await client.admin().listOffsets([{ topic: declared.rules.deadLetterTopic, partition: 0, at: 'latest' }]))[0]
+      ?.offset;
+  const before = await end();
+  await client.queue(declared).send('job', { id });
+  await using _worker = client.worker(declared, {}, () => Promise.reject(new Error(`not ${id}`)));
+  await expect.poll(end, WAIT).not.toBe(before);
+}
+
+function failedJobs(cluster: Cluster): () => Promise<string[]> {
+  const admin = cluster.client().admin();
+  return async () =>
+    (await admin.describeProblems()).flatMap(({ kind, summary }) => (kind === 'jobs-failed' ? summary : [])).sort();
+}
+
+test('former dead-letter topic: while it is down it keeps its last count, and the present one is still counted', async () => {
+  await using cluster = await startCluster({ brokers: 3 });
+  for (const [name, broker] of Object.entries({ mails: 1, 'dlq.new': 1, 'dlq.old': 3 }))
+    await cluster.createTopic(name, { assignments: [{ partition: 0, brokerIds: [broker] }] });
+  await fail(cluster, queueOf('mails', 'dlq.old'), 'a');
+  await expect.poll(failedJobs(cluster), WAIT).toEqual(['queue mails keeps 1 failed job']);
+  await cluster.stop(3);
+  const declared = queueOf('mails', 'dlq.new');
+  await fail(cluster, declared, 'b');
+  const queue = cluster.client().queue(declared);
+  await expect(queue.job('b', { signal: AbortSignal.timeout(5000) })).resolves.toMatchObject({ error: 'Error: not b' });
+  await expect.poll(failedJobs(cluster), WAIT).toEqual(['queue mails keeps 2 failed jobs']);
+  await expect(queue.send('third')).rejects.toMatchObject({ code: 'QUEUE_FULL' });
+  await cluster.client().admin().deleteTopics(['dlq.old']);
+  await expect.poll(failedJobs(cluster), WAIT).toEqual(['queue mails keeps 1 failed job']);
+});
+
+test('former dead-letter topic: the letters of its next queue count only there', async () => {
+  await using cluster = await startCluster();
+  await fail(cluster, queueOf('mails', 'dlq.old'), 'a');
+  const moved = queueOf('mails', 'dlq.new');
+  await cluster.client().ensureQueue(moved);
+  await fail(cluster, queueOf('scans', 'dlq.old'), 'b');
+  await expect
+    .poll(failedJobs(cluster), WAIT)
+    .toEqual(['queue mails keeps 1 failed job', 'queue scans keeps 1 failed job']);
+  expect(await cluster.client().queue(moved).job('a')).toMatchObject({ error: 'Error: not a' });
+});
