@@ -78,10 +78,20 @@ export function outboxFaultCases(server: () => DatabaseServer): void {
     // The internal topics get no replicas on these brokers.
     for (const broker of [4, 5]) await cluster.stop(broker);
     const { worker, untilWaiting } = await startOutbox(postgres, cluster, cleanup);
-    await cluster.start(4);
+    // A task looks at the partitions before its first batch of a topic, so they must be up until then.
+    for (const broker of [4, 5]) await cluster.start(broker);
+    const leaders = async () => (await admin.describeTopics(['spread']))[0]?.partitions.map(({ leaderId }) => leaderId);
+    await expect.poll(leaders, { timeout: 10_000 }).toEqual([1, 4, 5]);
+    // The lock keeps the task busy with this row. An idle task would read the next ones singly, and not as one batch.
+    const writer = cleanup.adopt(new pg.Client(postgres.url), (each) => each.end());
+    await writer.connect();
+    await writer.query(`BEGIN; ${insert("('spread', 0, 'a0')")}; COMMIT; BEGIN; SELECT FROM moldau_outbox FOR UPDATE`);
+    await expect.poll(() => valuesOf(cluster, ['spread']), { timeout: 45_000 }).toEqual(['a0']);
+    await cluster.stop(5);
 
     // The row for partition 2 keeps the transaction open.
     await postgres.sql(insert("('spread', 0, 'a1'), ('spread', 1, 'b1'), ('spread', 2, 'c1')"));
+    await writer.query('COMMIT');
     const ofPartition = async () => {
       const all = await Promise.all(
         (await admin.listTransactions()).map((each) => admin.describeTransaction(each.transactionalId)),
@@ -107,7 +117,56 @@ export function outboxFaultCases(server: () => DatabaseServer): void {
     await untilWaiting();
     const byPartition = async () =>
       (await valuesOf(cluster, ['spread'])).sort((left, right) => left.charCodeAt(0) - right.charCodeAt(0));
-    await expect.poll(byPartition, { timeout: 10_000 }).toEqual(['a1', 'a2', 'b1', 'b2', 'c1']);
+    await expect.poll(byPartition, { timeout: 10_000 }).toEqual(['a0', 'a1', 'a2', 'b1', 'b2', 'c1']);
+  });
+
+  test.for(['gRPC', 'Kafka'])(
+    'PostgresOutboxSource: too few replicas hold up only their rows, and a restart uses up no batch ids, over %s',
+    async (protocol) => {
+      const postgres = server();
+      await using cleanup = new AsyncDisposableStack();
+      const strict = { name: 'strict', partitions: 1, replicationFactor: 3, configs: { 'min.insync.replicas': '3' } };
+      const cluster = cleanup.adopt(await startCluster({ brokers: 3, topics: [strict, 'well'] }), (each) =>
+        each.close(),
+      );
+      const bootstrap = protocol === 'Kafka' ? cluster.kafka.map((address) => `kafka://${address}`) : cluster.bootstrap;
+      const { worker, untilWaiting } = await startOutbox(postgres, { bootstrap }, cleanup);
+      await postgres.sql(insert("('strict', 0, 'a')"));
+      await untilWaiting();
+      await cluster.stop(3);
+      await postgres.sql(insert("('strict', 0, 'b'), ('well', 0, 'c')"));
+      await untilWaiting('b');
+
+      const admin = cluster.client().admin();
+      const stuck = async () => (await admin.listTransactions()).filter(({ state }) => state === 'PrepareAbort').length;
+      const before = await stuck();
+      const connector = `${worker.url}/connectors/outbox-postgres`;
+      await fetch(`${connector}/pause`, { method: 'PUT' });
+      await untilReleased(postgres);
+      await postgres.sql(insert("('well', 0, 'd')"));
+      await fetch(`${connector}/resume`, { method: 'PUT' });
+      await untilWaiting('b');
+      expect(await stuck()).toBe(before);
+      expect(await (await fetch(`${connector}/offsets`)).text()).not.toContain('moldau.owner');
+      expect(await valuesOf(cluster, ['well'])).toEqual(['c', 'd']);
+    },
+  );
+
+  test('PostgresOutboxSource: a zombie that fences its batch ids under load costs no row and no order', async () => {
+    const postgres = server();
+    await using cleanup = new AsyncDisposableStack();
+    const cluster = cleanup.adopt(await startCluster({ topics: ['well'] }), (each) => each.close());
+    const { untilWaiting } = await startOutbox(postgres, cluster, cleanup);
+    const client = cluster.client();
+    const values = Array.from({ length: 100 }, (_, index) => String(index));
+    for (const value of values) {
+      await postgres.sql(insert(`('well', 0, '${value}')`));
+      if (!value.endsWith('9')) continue;
+      await using zombie = client.producer({ transactionalId: 'moldau-connect/outbox-postgres-0/batch-0' });
+      await zombie.transaction(() => undefined);
+      await untilWaiting();
+    }
+    expect(await valuesOf(cluster, ['well'])).toEqual(values);
   });
 
   test('PostgresOutboxSource: lost server, broker, worker and slot leave each committed event once and in order', {
@@ -185,7 +244,11 @@ export function outboxFaultCases(server: () => DatabaseServer): void {
   });
 }
 
-async function startOutbox(postgres: DatabaseServer, cluster: Cluster, cleanup: AsyncDisposableStack) {
+async function startOutbox(
+  postgres: DatabaseServer,
+  cluster: Pick<Cluster, 'bootstrap'>,
+  cleanup: AsyncDisposableStack,
+) {
   const worker = await startWorker({
     client: { bootstrap: cluster.bootstrap, logger: recordingLogger() },
     plugins: [new URL('../../packages/services/connectors/src/index.ts', import.meta.url)],
@@ -197,7 +260,7 @@ async function startOutbox(postgres: DatabaseServer, cluster: Cluster, cleanup: 
   expect(await command('outbox', 'create')).toMatchObject({ code: 0 });
   cleanup.defer(async () => {
     await postgres.sql('DELETE FROM moldau_outbox');
-    await command('outbox', 'delete', '--yes');
+    expect(await command('outbox', 'delete', '--yes')).toMatchObject({ code: 0 });
   });
   const waiting = () => postgres.sql("SELECT encode(value, 'escape') FROM moldau_outbox ORDER BY position");
   const untilWaiting = (...values: string[]) =>

@@ -59,9 +59,10 @@ export class BatchTransactions {
     });
   }
 
-  /** Returns false if the id is stuck or denied. The batch was then never asked to commit. */
+  /** Returns false if the id is stuck or denied, or needs a new producer. The batch was then never asked to commit. */
   async #tryFirstId(send: SendRecords, offsets: readonly ProducerRecord[]): Promise<boolean> {
     const id = present(this.#ids[0], 'a batch id');
+    const isNew = this.#producer === undefined;
     this.#producer ??= this.#parts.newProducer(id);
     const producer = this.#producer;
     const stuck = new AbortController();
@@ -73,7 +74,7 @@ export class BatchTransactions {
     const work = async (transaction: Transaction): Promise<void> => {
       await send(transaction);
       hasSent = true;
-      await this.#sendAsOwner(transaction, offsets);
+      await this.#proveOwner(() => this.#sendOffsets(transaction, offsets));
     };
     try {
       await producer.transaction(work, { signal: stuck.signal }).finally(stopWatching);
@@ -85,6 +86,13 @@ export class BatchTransactions {
         throw new MoldauError('OUTCOME_UNKNOWN', message, { cause: error });
       }
       if (hasSent || !(error instanceof MoldauError)) throw error;
+      if (error.code === 'PRODUCER_FENCED' && !isNew) {
+        // The id has expired while the task was idle, or another worker has fenced it. A zombie must not take it back.
+        await this.#proveOwner();
+        await this.#closeProducer();
+        this.#attempt.link.logger.info('connect.batch_id_renewed', { id });
+        return false;
+      }
       const isDenied = error.code === 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED';
       // After an outage the abort may be stuck. A new producer finds that out before it has records to abort.
       if (isDenied || isOutage(error)) await this.#closeProducer();
@@ -96,13 +104,11 @@ export class BatchTransactions {
     }
   }
 
-  /** Writes the offsets, and then proves that the task is not fenced. @throws MoldauError */
-  async #sendAsOwner(transaction: Transaction, offsets: readonly ProducerRecord[]): Promise<void> {
+  /** Proves that the task is not fenced when `work` has ended. @throws MoldauError */
+  async #proveOwner(work?: () => Promise<unknown>): Promise<void> {
     // A transaction without records never reaches its coordinator. This one deletes an offset that does not exist.
     const noChange = logRecord(offsetKey(this.#attempt.spec.connector, { 'moldau.owner': true }), null);
-    await this.#parts.owner.transaction((proof) =>
-      Promise.all([proof.send(this.#offsetsTopic, noChange), this.#sendOffsets(transaction, offsets)]),
-    );
+    await this.#parts.owner.transaction((proof) => Promise.all([proof.send(this.#offsetsTopic, noChange), work?.()]));
   }
 
   #sendOffsets(transaction: Transaction, offsets: readonly ProducerRecord[]): Promise<unknown> {

@@ -1,7 +1,7 @@
 /**
  * Turns the wait for a partition that takes no records into a refusal, so that a source can go on with its other records.
- * A producer would keep trying until its delivery timeout. The cluster is asked only while a send is late, and for a while
- * after it has shown an outage.
+ * A producer would keep trying until its delivery timeout. The cluster is asked only before the first batch of a topic, while
+ * a send is late, and for a while after it has shown an outage.
  */
 
 import { MoldauError, type PartitionDescription, type Producer, partitionOfKey } from '@moldau/client';
@@ -16,10 +16,19 @@ const CAUTION_MS = 60_000;
 
 type Place = Pick<OutgoingRecord, 'topic' | 'partition' | 'key'>;
 
+interface PartitionState extends Pick<PartitionDescription, 'partition' | 'leaderId'> {
+  readonly isDown: boolean;
+}
+
 export class PartitionOutages {
   readonly #attempt: Attempt;
   /** The partitions of the topics that had an outage at the last look. */
-  readonly #troubled = new Map<string, readonly PartitionDescription[]>();
+  readonly #troubled = new Map<string, readonly PartitionState[]>();
+  /**
+   * The topics that this run has seen. Over Kafka's protocol even a refused send adds its partition to the transaction, so
+   * without a first look each restart during an outage would leave another batch id stuck.
+   */
+  readonly #seen = new Set<string>();
   /** The records on their way, with the function that ends the wait for each. */
   readonly #pending = new Map<OutgoingRecord, (error: unknown) => void>();
   #timer: NodeJS.Timeout | undefined;
@@ -34,7 +43,7 @@ export class PartitionOutages {
   /** Begins a batch. Returns the records that must not be sent. */
   async refusals(records: readonly OutgoingRecord[]): Promise<[OutgoingRecord, MoldauError][]> {
     this.#troubled.clear();
-    if (performance.now() >= this.#cautiousUntilMs) return [];
+    if (performance.now() >= this.#cautiousUntilMs && records.every(({ topic }) => this.#seen.has(topic))) return [];
     this.#turn++;
     await this.#look(records);
     return records.flatMap((record): [OutgoingRecord, MoldauError][] => {
@@ -105,9 +114,13 @@ export class PartitionOutages {
     const lookAt = async (topic: string): Promise<void> => {
       try {
         const [found] = await client.admin().describeTopics([topic], { timeoutMs: LOOK_GAP_MS });
+        this.#seen.add(topic);
+        const described = found?.partitions ?? [];
+        const isrMin = described.some(isInDoubt) ? await this.#isrMin(topic) : 0;
+        const partitions = described.map((each) => stateOf(each, isrMin));
         this.#troubled.delete(topic);
-        if (!found?.partitions.some(isDown)) return;
-        this.#troubled.set(topic, found.partitions);
+        if (!partitions.some(({ isDown }) => isDown)) return;
+        this.#troubled.set(topic, partitions);
         this.#cautiousUntilMs = performance.now() + CAUTION_MS;
       } catch (error) {
         if (!(error instanceof MoldauError)) throw error;
@@ -119,9 +132,24 @@ export class PartitionOutages {
     await Promise.all([...new Set(records.map(({ topic }) => topic))].map(lookAt));
   }
 
+  /** Returns `min.insync.replicas`, or 0 if it cannot be read. That needs DescribeConfigs, which a worker may lack. */
+  async #isrMin(topic: string): Promise<number> {
+    const { client, link } = this.#attempt;
+    try {
+      const [configs] = await client
+        .admin()
+        .describeConfigs([{ type: 'topic', name: topic }], { timeoutMs: LOOK_GAP_MS });
+      return Number(configs?.entries.find(({ name }) => name === 'min.insync.replicas')?.value ?? 0);
+    } catch (error) {
+      if (!(error instanceof MoldauError)) throw error;
+      link.logger.debug('connect.minimum_unknown', { topic, err: error });
+      return 0;
+    }
+  }
+
   #placed(record: OutgoingRecord): OutgoingRecord {
     if (record.key || record.partition !== undefined) return record;
-    const working = this.#troubled.get(record.topic)?.filter((each) => !isDown(each));
+    const working = this.#troubled.get(record.topic)?.filter((each) => !each.isDown);
     return working?.length ? { ...record, partition: working[this.#turn % working.length]?.partition } : record;
   }
 
@@ -129,7 +157,7 @@ export class PartitionOutages {
     const partitions = this.#troubled.get(topic);
     if (partitions === undefined) return undefined;
     const own = given ?? (key ? partitionOfKey(key, partitions.length) : undefined);
-    const down = partitions.find((each) => isDown(each) && (own === undefined || each.partition === own));
+    const down = partitions.find((each) => each.isDown && (own === undefined || each.partition === own));
     if (down === undefined) return undefined;
     const { partition, leaderId } = down;
     const message = `partition ${partition} has ${leaderId < 0 ? 'no leader' : 'too few in-sync replicas'}: see npx moldau why`;
@@ -145,7 +173,17 @@ export function isOutage({ code }: MoldauError): boolean {
   return code === 'LEADER_NOT_AVAILABLE' || code === 'NOT_ENOUGH_REPLICAS';
 }
 
-/** A partition has an ELR only while its ISR is below the minimum. To read the minimum itself would need another right. */
-function isDown({ leaderId, elr }: PartitionDescription): boolean {
-  return leaderId < 0 || elr.length > 0;
+/** A partition has an ELR only while its ISR is below the minimum. */
+function stateOf(described: PartitionDescription, isrMin: number): PartitionState {
+  const { partition, leaderId, isr, elr } = described;
+  return {
+    partition,
+    leaderId,
+    isDown: leaderId < 0 || elr.length > 0 || (isInDoubt(described) && isr.length < isrMin),
+  };
+}
+
+/** Whether only the minimum tells if a partition takes records. Kafka's metadata has no ELR, and a raised minimum adds none. */
+function isInDoubt({ leaderId, replicas, addingReplicas, isr, elr }: PartitionDescription): boolean {
+  return leaderId >= 0 && elr.length === 0 && isr.length < replicas.length - addingReplicas.length;
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { utf8Encode } from '@moldau/base';
 import type { Transaction } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
@@ -33,7 +34,7 @@ async function startTask(cluster: Cluster) {
       (transaction: Transaction) => transaction.send(topic, { value: utf8Encode(value) }).then(afterSend),
       [logRecord(offsetKey('c', {}), { value })],
     );
-  return { transactions, commit };
+  return { transactions, commit, owner };
 }
 
 async function valuesOf(cluster: Cluster, topic: string) {
@@ -104,4 +105,48 @@ test('batch transactions: without the right to batch ids the task uses its own, 
   await commit('well', 'a');
   expect(await valuesOf(cluster, 'well')).toEqual(['a']);
   expect(transactions.advice).toContain('grant it Write on the prefix g/');
+});
+
+test('batch transactions: a batch id that has expired while the task was idle is taken again', async () => {
+  await using cluster = await startCluster({ topics, settings: { 'log.retention.ms': -1 } });
+  const { commit, owner } = await startTask(cluster);
+  await commit('well', 'a');
+  for (let day = 0; day < 8; day++) {
+    await cluster.clock.advance(86_400_000);
+    // The heartbeats of an idle source keep only the task's own id alive.
+    await owner.transaction((heartbeat) => heartbeat.send(OFFSETS, logRecord(offsetKey('c', {}), { day })));
+  }
+  expect(await cluster.client().admin().listTransactions()).toMatchObject([{ transactionalId: OWN_ID }]);
+  await commit('well', 'b');
+  expect(await valuesOf(cluster, 'well')).toEqual(['a', 'b']);
+});
+
+test('batch transactions: the owner takes a fenced batch id back, and a zombie does not', async () => {
+  await using cluster = await startCluster({ topics });
+  const zombie = await startTask(cluster);
+  await zombie.commit('well', 'a');
+  const { commit } = await startTask(cluster);
+  await commit('well', 'b', () =>
+    expect(zombie.commit('well', 'again')).rejects.toMatchObject({ code: 'PRODUCER_FENCED' }),
+  );
+  await abortBatches(cluster.client(), ['g/c-0/batch-0'], logger);
+  await commit('well', 'c');
+  expect(await valuesOf(cluster, 'well')).toEqual(['a', 'b', 'c']);
+});
+
+test('batch transactions: while all ids are stuck a batch waits, and is then written once', async () => {
+  await using cluster = await startCluster({ brokers: 3, topics });
+  const client = cluster.client();
+  const broker = Number((await client.admin().describeTopics(['lone']))[0]?.partitions[0]?.leaderId);
+  const { commit } = await startTask(cluster);
+  await client.producer({ transactionalId: 'g/c-0/batch-1' }).transaction(async (transaction) => {
+    await transaction.send('lone', { value: utf8Encode('a') });
+    await commit('lone', 'b', () => cluster.stop(broker));
+  });
+  const waiting = commit('well', 'c');
+  // In this time the task has left both ids.
+  expect(await Promise.race([waiting, sleep(3500, 'waits')])).toBe('waits');
+  await cluster.start(broker);
+  await waiting;
+  expect([await valuesOf(cluster, 'lone'), await valuesOf(cluster, 'well')]).toEqual([['a', 'b'], ['c']]);
 });
