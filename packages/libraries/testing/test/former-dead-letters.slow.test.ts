@@ -52,3 +52,23 @@ test('former dead-letter topic: the letters of its next queue count only there',
     .toEqual(['queue mails keeps 1 failed job', 'queue scans keeps 1 failed job']);
   expect(await cluster.client().queue(moved).job('a')).toMatchObject({ error: 'Error: not a' });
 });
+
+test('former dead-letter topic: takes no retention, until it is created anew', async () => {
+  await using cluster = await startCluster();
+  const client = cluster.client();
+  for (const topic of ['dlq.old', 'dlq.new']) await client.ensureQueue(queueOf('mails', topic));
+  const shorten = () =>
+    client.admin().alterConfigs([{ type: 'topic', name: 'dlq.old', setting: 'retention.ms', value: '60000' }]);
+  await expect(shorten()).rejects.toMatchObject({ code: 'POLICY_VIOLATION' });
+  await client.admin().deleteTopics(['dlq.old']);
+  await cluster.createTopic('dlq.old');
+  await shorten();
+});
+
+test('former dead-letter topics: at their limit, other rules can still change', async () => {
+  await using cluster = await startCluster();
+  const client = cluster.client();
+  for (let number = 0; number <= 16; number++) await client.ensureQueue(queueOf('mails', `dlq.${number}`));
+  await client.ensureQueue(defineQueue('mails', { value: string(), maxFailed: 5, deadLetterTopic: 'dlq.16' }));
+  await expect(client.ensureQueue(queueOf('mails', 'dlq.17'))).rejects.toThrow('at most 16 former');
+});

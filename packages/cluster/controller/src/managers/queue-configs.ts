@@ -6,6 +6,7 @@ import {
   type ConfigResource,
   declaredQueue,
   groupConfigValue,
+  letterTopicsOf,
   queueRecordsOf,
   topicById,
   topicConfig,
@@ -18,6 +19,8 @@ import { ConfigChange, type QueueRecord, QueueRules } from '@moldau/proto';
 const OF_QUEUES = /^(queue|share|errors\.deadletterqueue)\./;
 /** The configs that a client of 0.2 writes at each start. It goes on without them only if it is not authorized. */
 export const LIMITS: RegExp = /^(queue|share\.rate)\./;
+
+const TAKES_LETTERS = 'errors.deadletterqueue.group.enable';
 
 /** A queue with a stored declaration. */
 interface StoredQueue {
@@ -54,17 +57,21 @@ export function requiredConfigs(image: ClusterImage, { topic, record }: StoredQu
       'queue.max.bytes': name === topic ? rules.maxBytes : undefined,
     }),
   ];
-  if (deadLetterTopic === undefined || !image.topicIds.has(deadLetterTopic)) return required;
-  return [...required, ...letterConfigs(image, { topic, record }, deadLetterTopic)];
+  const letterTopics = letterTopicsOf(record).filter((each) => image.topicIds.has(each));
+  return [...required, ...letterTopics.flatMap((each) => letterConfigs(image, { topic, record }, each))];
 }
 
 function letterConfigs(image: ClusterImage, { topic, record }: StoredQueue, deadLetterTopic: string): Requirement[] {
+  const keeping = record.keepsFailed ? { 'retention.ms': -1, 'retention.bytes': -1, 'cleanup.policy': 'delete' } : {};
+  // A former topic gets no more letters. Without its mark, an operator has released it, or it was created anew.
+  if (deadLetterTopic !== record.rules?.deadLetterTopic)
+    return topicConfigValue(image, deadLetterTopic, TAKES_LETTERS) === 'true'
+      ? requirements('topic', deadLetterTopic, keeping)
+      : [];
   return requirements('topic', deadLetterTopic, {
-    'errors.deadletterqueue.group.enable': 'true',
+    [TAKES_LETTERS]: 'true',
+    ...keeping,
     ...(record.keepsFailed && {
-      'retention.ms': -1,
-      'retention.bytes': -1,
-      'cleanup.policy': 'delete',
       'max.message.bytes': { min: letterBytesMax(topicConfig(image, topic).maxMessageBytes) },
     }),
   });
@@ -156,8 +163,10 @@ export function keptForQueues(image: ClusterImage, resource: ConfigResource, con
       ? topicsOfQueue(image, resourceName).length > 0
       : resourceType === 'topic' && topicConfig(image, resourceName).queues.length > 0;
   const required = queuesUsing(image, resource).flatMap((queue) => requiredConfigs(image, queue));
+  const isOfLetters = required.some((each) => isSameConfig(each, { resourceType, resourceName, name: 'retention.ms' }));
   return configs.filter(
     (name) =>
+      (isOfLetters && name === TAKES_LETTERS) ||
       (isOfQueue && OF_QUEUES.test(name)) ||
       required.some((each) => isSameConfig(each, { resourceType, resourceName, name })),
   );
@@ -201,7 +210,7 @@ export function isSameConfig(left: ConfigName, right: ConfigName): boolean {
 function queuesUsing(image: ClusterImage, { type, name }: ConfigResource): StoredQueue[] {
   return [...image.queues.values()].flat().flatMap((record) => {
     const topic = topicById(image, record.topicId)?.name ?? '';
-    const names = type === 'group' ? [record.name] : type === 'topic' ? [topic, record.rules?.deadLetterTopic] : [];
+    const names = type === 'group' ? [record.name] : type === 'topic' ? [topic, ...letterTopicsOf(record)] : [];
     if (type !== 'cluster' && !names.includes(name)) return [];
     const isOwn = topicConfig(image, topic).mirrorState !== 'mirroring';
     return isOwn && declaredQueue(image, topic, record.name)?.isStored ? { topic, record } : [];

@@ -118,14 +118,16 @@ function changed(
   };
   if (includes(old, rules) && includes(rules, old)) return before;
   const keepsFailed = before.keepsFailed || rules.maxFailed !== undefined;
-  return { ...before, rules, keepsFailed, formerRules: bounded(image, [old, ...formerRules]) };
+  return { ...before, rules, keepsFailed, formerRules: bounded(image, rules, [old, ...formerRules]) };
 }
 
 /** Drops the oldest rules above the limit, but not the last that name a dead-letter topic: it may have failed jobs. @throws RequestError */
-function bounded(image: ClusterImage, former: readonly QueueRules[]): readonly QueueRules[] {
+function bounded(image: ClusterImage, rules: QueueRules, former: readonly QueueRules[]): readonly QueueRules[] {
   if (former.length <= FORMER_RULES_MAX) return former;
   const topics = former.map(({ deadLetterTopic = '' }) => deadLetterTopic);
-  const spare = topics.findLastIndex((topic, at) => topics.indexOf(topic) < at || !image.topicIds.has(topic));
+  const spare = topics.findLastIndex(
+    (topic, at) => topics.indexOf(topic) < at || topic === rules.deadLetterTopic || !image.topicIds.has(topic),
+  );
   if (spare >= 0) return former.toSpliced(spare, 1);
   throw invalid(
     `A queue has at most ${FORMER_RULES_MAX} former dead-letter topics. Delete one, such as ${topics.at(-1)}.`,

@@ -1,5 +1,5 @@
 import { type NodeId, type Offset, RequestError, RpcError, type UnaryMethod } from '@moldau/base';
-import { queueRecordsOf, shareGroupConfig, topicByName } from '@moldau/metadata';
+import { letterTopicsOf, queueRecordsOf, shareGroupConfig, topicByName } from '@moldau/metadata';
 import {
   type FoundJob,
   InspectLettersRequest,
@@ -27,10 +27,8 @@ export function inspectLetters(
   of: Pick<InspectLettersRequest, 'groupId' | 'jobTopic'> & Partial<InspectLettersRequest>,
 ): Promise<Inspection[]> {
   const image = broker.image();
-  const former = queueRecordsOf(image, of.jobTopic).find(({ name }) => name === of.groupId)?.formerRules ?? [];
-  const topics = new Set(
-    [shareGroupConfig(image, of.groupId), ...former].flatMap((each) => each.deadLetterTopic ?? []),
-  );
+  const records = queueRecordsOf(image, of.jobTopic).filter(({ name }) => name === of.groupId);
+  const topics = new Set([shareGroupConfig(image, of.groupId).deadLetterTopic, ...records.flatMap(letterTopicsOf)]);
   const calls = [...topics].flatMap((letterTopic) =>
     (topicByName(image, letterTopic)?.partitions ?? []).map(async ({ topicId, partition, leader }) => {
       const request = InspectLettersRequest.create({ ...of, topicId, partition });

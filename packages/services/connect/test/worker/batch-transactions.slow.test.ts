@@ -43,7 +43,14 @@ async function valuesOf(cluster: Cluster, topic: string) {
 
 async function offsetsOf(cluster: Cluster) {
   const store = new OffsetStore({ client: cluster.client(), topic: OFFSETS, logger });
-  const [, offsets] = await Promise.all([store.log.follow(), store.read('c').finally(() => store.log.close())]);
+  const read = async () => {
+    try {
+      return await store.read('c');
+    } finally {
+      await store.log.close();
+    }
+  };
+  const [, offsets] = await Promise.all([store.log.follow(), read()]);
   return offsets;
 }
 
