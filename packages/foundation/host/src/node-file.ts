@@ -107,7 +107,7 @@ export class NodeFile implements DiskFile {
   async #openAndWrite(syncing: SyncingHandle, position: number, parts: readonly Uint8Array[]): Promise<void> {
     if (!this.#platform.hasDurableWriteFlag || this.#closing !== undefined)
       return await this.#writeAndSync(position, parts);
-    syncing.opening ??= open(this.path, syncing.flags);
+    syncing.opening ??= this.#openSyncing(syncing);
     try {
       syncing.handle = await syncing.opening;
     } catch (error) {
@@ -116,6 +116,18 @@ export class NodeFile implements DiskFile {
       return await this.#writeAndSync(position, parts);
     }
     await this.#writeAll(syncing.handle, position, parts);
+  }
+
+  /** First closes the other such handle if it is idle, because descriptors are limited. */
+  async #openSyncing(syncing: SyncingHandle): Promise<FileHandle> {
+    const other = syncing === this.#direct ? this.#cached : this.#direct;
+    const { handle } = other;
+    if (handle !== undefined && this.#writeCount === 0) {
+      other.handle = undefined;
+      other.opening = undefined;
+      await handle.close();
+    }
+    return await open(this.path, syncing.flags);
   }
 
   /** libuv syncs with F_FULLFSYNC on macOS, and with FlushFileBuffers on Windows. Both flush the drive's cache. */

@@ -68,6 +68,18 @@ describe.runIf(await isExt4OrXfs(tmpdir(), PLATFORM))('a directory on ext4 or XF
     expect(openFlags()).toEqual([]);
   });
 
+  test('keeps one descriptor for durable writes, although they change their way', async () => {
+    const file = await disk.open(path, { lane: 'journal', mode: 'create' });
+    await file.truncate(BLOCK);
+    for (const io of ['direct', undefined, 'direct'] as const) {
+      const bytes = randomBytes(BLOCK);
+      await file.writeDurably(0, [bytes], io);
+      expect([fs.readFileSync(path).equals(bytes), openFlags().length]).toEqual([true, 2]);
+    }
+    await file.close();
+    expect(openFlags()).toEqual([]);
+  });
+
   test('shows each write to a reader that had the block in the page cache', async () => {
     const writer = await disk.open(path, { lane: 'journal', mode: 'create' });
     const reader = await disk.open(path, { lane: 'read', mode: 'existing' });
@@ -79,7 +91,8 @@ describe.runIf(await isExt4OrXfs(tmpdir(), PLATFORM))('a directory on ext4 or XF
       await reader.read(block * BLOCK, found);
       expect(found.equals(bytes)).toBe(true);
     }
-    // A fourth descriptor would show that the memory for direct I/O had run out.
+    // The memory for direct I/O has not run out.
+    expect(openFlags().filter((flags) => (flags & fs.constants.O_DIRECT) !== 0)).toHaveLength(1);
     expect(openFlags()).toHaveLength(3);
     await Promise.all([writer.close(), reader.close()]);
   });
