@@ -1,6 +1,9 @@
-import { pureChecksum } from '@moldau/base';
+import { deferred, present, pureChecksum } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
+import { Compaction, type CompactionHost } from '../src/compaction/compaction.ts';
 import { dumpSegment, NO_PRODUCERS } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
+import { createLog, pairsOf, put } from './compaction/compaction-world.ts';
 import { appended, batchOf, followed, LogWorld, readAll, SMALL, SMALL_LOG, TOPIC, watched } from './log-world.ts';
 
 /** A segment is then five blocks of a real disk. */
@@ -89,6 +92,52 @@ describe('a recycled segment', () => {
     const ports = { disk: world.ports().disk, checksum: pureChecksum };
     const dump = dumpSegment(ports, paths().at(-1) ?? '', async ({ header }) => void offsets.push(header.baseOffset));
     expect([(await world.settle(dump)).faults, offsets]).toEqual([[], [60]]);
+  });
+
+  test('gives no new batches to a compaction that reaches it while it expires', async () => {
+    const world = new LogWorld('compaction');
+    world.disk.directIoBlockBytes = 4096;
+    world.disk.capacityBytes = 1e9;
+    world.config = { ...SMALL, checkpointBytes: 1e8 };
+    const [expiring, reading] = [deferred<boolean>(), deferred<boolean>()];
+    const hasOtherNames = (): Promise<boolean> => {
+      expiring.resolve(true);
+      return reading.promise;
+    };
+    world.watchDisk = (disk) => watched(disk, { hasOtherNames });
+    const directory = await world.open();
+    directory.allowLineage();
+    const log = await createLog(world, directory, { ...SMALL_LOG, segmentBytesMax: 1.3e6 });
+    /** A segment has two batches, and a scan reads them one at a time. */
+    const addSegment = (): Promise<void> => {
+      for (let count = 0; count < 2; count++) put(log, [[String(log.endOffset), 'x'.repeat(6e5)]]);
+      return directory.checkpoint();
+    };
+    for (let count = 0; count < 3; count++) await world.settle(addSegment());
+    const target = { ...hosted(log).openForCompaction(), segmentBytesMax: 1e7 };
+    const host: CompactionHost = {
+      nowMs: () => 0,
+      mapBytesMax: 1e5,
+      hasSpace: () => {
+        log.advanceStartOffset(2);
+        directory.checkpoint().catch((error: unknown) => world.offline.push(error));
+        return expiring.promise;
+      },
+      throttle: async () => {
+        reading.resolve(false);
+        if (log.endOffset === 6) await addSegment();
+      },
+      swap: async (replacements) => {
+        for (const { sources, compacted } of replacements) target.replace(sources, compacted);
+        return true;
+      },
+    };
+    const plan = { dirtyStart: 4, end: 4, dirtyRatio: 0, isOverdue: false, isDue: true, tombstoneMs: 0 };
+    expect(
+      await world.settle(new Compaction(present(world.running, 'the process'), host, target, plan).run()),
+    ).toBeDefined();
+    expect((await pairsOf(world, log)).map((pair) => pair[0]).join('')).toBe('234567');
+    expect(world.offline).toEqual([]);
   });
 
   test('loses nothing, and shows no old record, after a loss of power at any time', async () => {

@@ -253,8 +253,9 @@ export class Compaction {
     from: Offset,
     visit: (batch: Uint8Array, header: BatchHeader) => Promise<boolean>,
   ): Promise<boolean> {
-    if (!this.#log.isCurrent()) return false;
     const { segments } = this.#log;
+    // The file of an expired segment may be about to be recycled, and would then get new batches during the scan.
+    if (!this.#log.isCurrent() || !segments.segments.includes(segment)) return false;
     try {
       return await segments.use(segment, async ({ file, index, buffers }) => {
         const range = segments.rangeFrom(index.positionBelow(from), index, segment);
