@@ -1,4 +1,4 @@
-import { pureChecksum } from '@moldau/base';
+import { present, pureChecksum } from '@moldau/base';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BlockWriter } from '../src/block-writer.ts';
@@ -110,6 +110,76 @@ describe('direct I/O of a segment', () => {
     world.crash();
     const again = (await world.open()).get(TOPIC, 0) ?? log;
     expect((await readAll(world, again)).map(({ value }) => value[0])).toEqual(['f', 'X', 'x']);
+  });
+
+  test.each(['kill', 'crash'] as const)('is intact after a %s at any step of a truncation', async (end) => {
+    for (let steps = 0, isDone = false; !isDone; steps++) {
+      const { world, directory, log } = await follower();
+      for (const value of ['kept', LARGE]) followed(log, batchOf([value]), 1);
+      await world.settle(directory.checkpoint());
+      await world.settle(log.truncateTo(2));
+      followed(log, batchOf([LARGE.toUpperCase()]), 2);
+      await world.pass(100);
+      const last = world.scheduler.eventCount + steps;
+      directory.checkpoint().then(
+        () => {
+          isDone = true;
+        },
+        (error: unknown) => world.offline.push(error),
+      );
+      await world.scheduler.run({ until: () => isDone || world.scheduler.eventCount >= last });
+      world[end]();
+      const opened = await world.open();
+      const values = (await readAll(world, opened.get(TOPIC, 0) ?? log)).map(({ value }) => value[0]);
+      expect([opened.verdict, values, world.offline]).toEqual(['crashed-intact', ['f', 'k', 'X'], []]);
+    }
+  });
+
+  test.each(['checkpoint', 'start'])(
+    'is not used by a %s that truncates, for the sake of older versions',
+    async (by) => {
+      const { world, directory, log, flush } = await follower();
+      await flush();
+      await world.settle(log.truncateTo(1));
+      await flush();
+      if (by === 'start') world.kill();
+      await (by === 'start' ? world.open() : world.settle(directory.checkpoint()));
+      expect(world.disk.directWriteCount).toBe(1);
+    },
+  );
+
+  test('is intact if the write after a truncation was torn between an offset and its epoch', async () => {
+    const { world, directory, log, last } = await follower();
+    followed(log, batchOf(['kept']), 1);
+    const epochAt = log.sizeBytes + 12;
+    followed(log, batchOf([LARGE]), 1);
+    await world.settle(directory.checkpoint());
+    await world.settle(log.truncateTo(2));
+    world.kill();
+    const file = await world.settle(world.ports().disk.open(last('.log').path, { lane: 'bulk', mode: 'existing' }));
+    await world.settle(file.writeDurably(epochAt, [new Uint8Array(512)]));
+    world.kill();
+    const opened = await world.open();
+    expect([opened.verdict, opened.get(TOPIC, 0)?.endOffset]).toEqual(['crashed-intact', 2]);
+  });
+
+  test.each([
+    { name: 'ends in a new epoch', epoch: 1, appends: 0, waitMs: 0 },
+    { name: 'grows meanwhile', epoch: 0, appends: 2, waitMs: 100 },
+    { name: 'loses its zeros meanwhile', epoch: 0, appends: 0, waitMs: 120_000 },
+  ])('shows all batches and no fault in a dump, if it $name', async ({ epoch, appends, waitMs }) => {
+    const { world, log, last } = await follower();
+    followed(log, batchOf([LARGE]), epoch);
+    await world.pass(100);
+    const ports = present(world.running, 'the process');
+    const offsets: number[] = [];
+    const dump = dumpSegment(ports, last('.log').path, async ({ header }) => {
+      if (offsets.push(header.baseOffset) > 1) return;
+      for (let count = 0; count < appends; count++) followed(log, batchOf([LARGE]), epoch);
+      await new Promise<void>((resolve) => ports.timers.after(waitMs, resolve));
+    });
+    const { faults } = await world.settle(dump);
+    expect([faults, offsets.slice(0, 2), offsets.at(-1)]).toEqual([[], [0, 1], offsets.length - 1]);
   });
 
   test('shows no fault in a dump, unless its last batch is damaged', async () => {

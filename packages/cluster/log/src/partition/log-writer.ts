@@ -157,6 +157,9 @@ export class LogWriter {
       states.push({ offset: this.#at.end, producers: this.#producers.encode() });
       this.#takenAtState = log.takenBytes;
     }
+    // Until this checkpoint ends, recovery reads a truncated segment up to its old size. Older versions would take zeros
+    // there for damage.
+    if (this.#truncationPoint !== undefined) this.policy.settle(log);
     const task = {
       startOffset: this.#at.start,
       endOffset: this.#at.end,

@@ -819,6 +819,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
         this.#host.replayed(this, operation.batches.length, operation.endOffset <= (shared?.endOffset ?? -1));
       }
     }
+    // Recovery may have truncated the last segment, which must get no zeros before a checkpoint has recorded that.
+    this.writer.policy.settle(this);
     this.#at.recovered(startOffset, end);
     this.#tally.forget(this.#at.start, this.#at.end);
     this.#epochs.advanceStart(this.#at.start);

@@ -1,9 +1,16 @@
 import type { Checksum, Disk, DiskFile, Offset } from '@moldau/base';
-import { BATCH_HEADER_BYTES, BATCH_MAGIC, type BatchHeader, batchBytesAt, batchMagicAt } from '@moldau/records';
+import {
+  BATCH_HEADER_BYTES,
+  BATCH_MAGIC,
+  type BatchHeader,
+  batchBytesAt,
+  batchEndOffset,
+  batchMagicAt,
+} from '@moldau/records';
 import { BLOCK_BYTES_MAX, END_ZEROS_BYTES } from '../block-writer.ts';
 import { FRAME_PAYLOAD_BYTES_MAX } from '../journal/frame.ts';
 import { segmentOfFile } from './segment.ts';
-import { scanSegment } from './segment-scan.ts';
+import { type ScanRange, scanSegment } from './segment-scan.ts';
 
 /** A batch in a segment file. */
 export interface DumpedBatch {
@@ -48,8 +55,10 @@ export async function dumpSegment(
     for (let startBytes = 0; startBytes < sizeBytes; ) {
       const range = { startBytes, endBytes: sizeBytes, isMixed };
       let oldAt: number | undefined;
+      let lastAt = startBytes;
       const scan = await scanSegment(file, range, checksum, async (bytes, header, positionBytes) => {
-        if (header.baseOffset < baseOffset) oldAt = positionBytes;
+        lastAt = positionBytes;
+        if (batchEndOffset(header) <= baseOffset) oldAt = positionBytes;
         else await visit({ header, positionBytes, bytes });
         return oldAt === undefined;
       });
@@ -61,6 +70,8 @@ export async function dumpSegment(
         ? await nextBatchAt(file, { ...rest, startBytes: rest.startBytes + 1 }, baseOffset, checksum)
         : sizeBytes;
       if (isSearched && startBytes === sizeBytes && (await isSpare(file, rest))) break;
+      if (oldAt === undefined && (await wasEnd(file, { ...range, startBytes: lastAt }, rest.startBytes, checksum)))
+        break;
       faults.push({ startBytes: rest.startBytes, endBytes: startBytes, reason });
     }
     return { sizeBytes, faults };
@@ -81,6 +92,17 @@ async function isSpare(file: DiskFile, { startBytes, endBytes }: Range): Promise
   return (await file.read(startBytes, bytes)) === bytes.length && bytes.every((byte) => byte === 0);
 }
 
+/**
+ * Whether a scan failed only because it had reached the end of a segment in use. The broker has then written a batch
+ * there since, or has truncated the spare bytes.
+ *
+ * @param range begins with the batch before the fault, if there is one
+ */
+async function wasEnd(file: DiskFile, range: ScanRange, faultAt: number, checksum: Checksum): Promise<boolean> {
+  const { endBytes } = await scanSegment(file, range, checksum, (_, __, position) => position < faultAt);
+  return endBytes > faultAt || (await file.size()) === faultAt;
+}
+
 /** Returns the position of the first valid batch in the range, or the end of the range when there is none. */
 async function nextBatchAt(
   file: DiskFile,
@@ -99,13 +121,13 @@ async function nextBatchAt(
       const sizeBytes = batchBytesAt(bytes, at);
       const isPlausible = sizeBytes >= BATCH_HEADER_BYTES && sizeBytes <= FRAME_PAYLOAD_BYTES_MAX;
       if (!isPlausible || position + at + sizeBytes > endBytes) continue;
-      const offset = await baseOffsetAt(
+      const offset = await endOffsetAt(
         file,
         { startBytes: position + at, endBytes: position + at + sizeBytes },
         checksum,
       );
       if (offset === undefined) continue;
-      if (offset >= offsetMin) return position + at;
+      if (offset > offsetMin) return position + at;
       at += sizeBytes - 1;
     }
     position += at;
@@ -114,10 +136,10 @@ async function nextBatchAt(
 }
 
 /** Returns undefined if the range is not a valid batch. */
-async function baseOffsetAt(file: DiskFile, range: Range, checksum: Checksum): Promise<Offset | undefined> {
+async function endOffsetAt(file: DiskFile, range: Range, checksum: Checksum): Promise<Offset | undefined> {
   let offset: Offset | undefined;
   await scanSegment(file, { ...range, windowBytes: range.endBytes - range.startBytes }, checksum, (_, header) => {
-    offset = header.baseOffset;
+    offset = batchEndOffset(header);
     return false;
   });
   return offset;

@@ -44,6 +44,8 @@ export interface ScanRange {
    * No batch may end after this offset: the base offset of the next segment, or the end of the log. Default: unknown.
    */
   readonly endOffset?: Offset;
+  /** The log is truncated to this offset, so a torn write may follow the batch that ends there. Default: it is not. */
+  readonly truncationPoint?: Offset;
   /** Checks the base offsets. Default: they are only compared with each other. */
   readonly parities?: OffsetParities | undefined;
   /** Whether the batches belong to several logs, so that their offsets and epochs have no order. Default: false. */
@@ -139,12 +141,13 @@ class Place {
       return `unexpected base offset ${baseOffset}`;
     if (baseOffset < this.#endOffset) return `offset ${baseOffset} is below the end of the previous batch`;
     if (endOffset > (this.#range.endOffset ?? endOffset)) return `offset ${endOffset} is after the end of the segment`;
+    // Zeros say nothing about this batch. If they lie where a batch must be, the scan fails there.
+    const hasNext = next !== undefined && (next.baseOffset !== 0 || next.leaderEpoch !== 0);
     const isGap = !isFirst && baseOffset > this.#endOffset;
-    if (isGap && next !== undefined && next.baseOffset < endOffset)
-      return `offset ${baseOffset} does not fit the next batch`;
+    if (isGap && hasNext && next.baseOffset < endOffset) return `offset ${baseOffset} does not fit the next batch`;
     if (leaderEpoch < this.#epoch) return `epoch ${leaderEpoch} is lower than that of the previous batch`;
     const isNewEpoch = leaderEpoch > this.#epoch;
-    if (isNewEpoch && next !== undefined && next.leaderEpoch < leaderEpoch)
+    if (isNewEpoch && hasNext && next.leaderEpoch < leaderEpoch && endOffset !== this.#range.truncationPoint)
       return `epoch ${leaderEpoch} is higher than that of the next batch`;
     this.#endOffset = endOffset;
     this.#epoch = leaderEpoch;

@@ -508,7 +508,7 @@ export class SegmentStore {
     let maxTimestamp = open.index.maxTimestampBefore(startBytes);
     let baseBelow: Offset | undefined;
     let position: number | undefined;
-    const range = this.rangeFrom(startBytes, open.index, segment);
+    const range = { ...this.rangeFrom(startBytes, open.index, segment), truncationPoint: offset };
     let intactEnd = range.firstOffset;
     const scan = await scanSegment(open.file, range, this.#checksum, (_, header, at) => {
       if (batchEndOffset(header) <= offset) {
