@@ -4,10 +4,10 @@ import { LOG_DIRECTORY_CONFIG_DEFAULT } from '@moldau/log';
 import { ADMIN_CONNECTIONS_MAX } from './admin/admin-server.ts';
 import type { NodeConfig } from './node-config.ts';
 
-/** An open segment has a descriptor for each of four lanes, and one for durable writes. */
-const SEGMENT_DESCRIPTORS = 5;
+/** An open segment has a descriptor for each of four lanes, and two for durable writes. */
+const SEGMENT_DESCRIPTORS = 6;
 const OPEN_SEGMENTS_MIN = 4;
-/** For each data directory: the journal, the lock, and the files of a checkpoint or a compaction. */
+/** For each data directory: the journal, the lock, the files of a checkpoint or a compaction, and 16 removed ones. */
 const DIRECTORY_DESCRIPTORS = 48;
 /** Node's own, the listening sockets, and the files of the metadata. */
 const PROCESS_DESCRIPTORS = 64;

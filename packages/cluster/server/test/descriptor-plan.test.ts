@@ -15,7 +15,7 @@ test.each([
 ])('descriptor plan: %i descriptors are enough for all connections and %i directories', (limit, directories) => {
   const { connections, openSegmentsMax } = plan(limit, ['broker', 'controller'], directories);
   const { clients, protocol, nodes, controller } = connections;
-  expect(clients + nodes + controller + directories * openSegmentsMax * 5).toBeLessThan(limit - 200);
+  expect(clients + nodes + controller + directories * openSegmentsMax * 6).toBeLessThan(limit - 200);
   expect(Math.min(nodes, controller, clients - protocol)).toBeGreaterThan(30);
   expect(connections.controllerNodes).toBeGreaterThan(15);
 });

@@ -17,7 +17,7 @@ export const STEP_BYTES: number = 4 * 1024 * 1024;
 const PAUSE_FACTOR = 4;
 const PAUSE_MS_MAX = 20;
 /** Beyond these limits a file is freed at once, so that neither descriptors nor space run short. */
-const FILES_MAX = 32;
+const FILES_MAX = 16;
 const FREE_SHARE_MAX = 1 / 4;
 
 /** The removed files of one data directory. */

@@ -139,7 +139,7 @@ describe.runIf(await isExt4OrXfs(tmpdir(), PLATFORM))('a directory on ext4 or XF
       createLarge();
       await removal.remove(path, STEP_BYTES, () => false);
     }
-    expect(openFlags()).toHaveLength(32);
+    expect(openFlags()).toHaveLength(16);
     gate.emit('open');
     await removal.close();
   });

@@ -29,6 +29,11 @@ export function directorySamples(
   return [
     gauge('directory_offline', '1 when the disk of the data directory has failed', core.isOffline ? 1 : 0),
     gauge('direct_io', '1 when the data directory uses direct I/O', core.directIo === undefined ? 0 : 1),
+    gauge(
+      'recycling',
+      '1 while busy logs may recycle their expired segments',
+      core.directIo && core.mayRecycle ? 1 : 0,
+    ),
     gauge('partitions', 'Logs in the data directory', logCount),
     gauge('size_bytes', 'Batches of all logs', sizeBytes),
     gauge('producers', 'Idempotent producers that are known, each counted in every partition', producerCount),
