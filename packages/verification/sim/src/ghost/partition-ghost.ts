@@ -188,6 +188,15 @@ export class PartitionGhost {
     this.giveUpBelow(manifest.start);
   }
 
+  /** Returns the past below `end` of a new partition that is still recovering from the bucket. */
+  downloadedBelow(end: Offset): PartitionGhost {
+    const downloaded = new PartitionGhost(this);
+    const copy = this.uploaded;
+    if (copy !== undefined)
+      downloaded.inherit({ ...copy, manifest: { ...copy.manifest, end: Math.min(end, copy.manifest.end) } });
+    return downloaded;
+  }
+
   pastWithin({ start, end = Infinity }: { readonly start: Offset; readonly end?: Offset }): PastRecord[] {
     return [...this.past.values()].filter(({ offset }) => offset >= start && offset < end);
   }
@@ -212,7 +221,7 @@ export class PartitionGhost {
 
   #isDeletable(startOffset: Offset): boolean {
     if (this.isDispensable !== undefined)
-      return this.pastWithin({ start: this.#movedStart, end: startOffset }).every(this.isDispensable);
+      return this.pastWithin({ start: this.legalStart, end: startOffset }).every(this.isDispensable);
     return this.hasRetention || this.#deletions.some(({ beforeOffset }) => beforeOffset >= startOffset);
   }
 

@@ -1,3 +1,4 @@
+import { TierManifest } from '@moldau/proto';
 import { Ghost } from '../../src/ghost/ghost.ts';
 import { PartitionGhost } from '../../src/ghost/partition-ghost.ts';
 import type { ReplicaView } from '../../src/observation.ts';
@@ -248,6 +249,25 @@ export const PARTITION_STORIES: Readonly<Record<string, readonly Story[]>> = {
         ghost.log(2, KEY).append(last);
         return [2, 3].map((highWatermark) =>
           observation({ ghost, brokers: [1, 2].map((id) => broker(id, [replica(id, { highWatermark })])) }),
+        );
+      },
+    },
+    {
+      complaint: /T:0 offset 2: broker 1 has c of epoch 1, broker 2 has undefined/,
+      // A compacted topic is being restored. Broker 2 lacks a replaced value, and then one whose successor it lacks too.
+      steps: () => {
+        const ghost = new Ghost();
+        const known = new PartitionGhost({ flushed: true, hasRetention: false, compaction: { tombstoneMs: 1 } });
+        ghost.everKnown.set(KEY, known);
+        ghost.backup.unborn.set(KEY, known);
+        const log = ghost.log(1, KEY);
+        for (const [offset, value] of [...'abcd'].entries()) log.append(batch(offset, 1, value, 'key'));
+        const manifest = TierManifest.create({ end: 4 });
+        known.uploaded = { tierId: 'tier', manifest, log, extents: [], objects: new Set(), faults: [] };
+        ghost.log(2, KEY).append(batch(1, 1, 'b', 'key'));
+        const whole = broker(1, [replica(1, { highWatermark: 4 })]);
+        return [2, 3].map((highWatermark) =>
+          observation({ ghost, brokers: [whole, broker(2, [replica(2, { highWatermark })])] }),
         );
       },
     },

@@ -83,6 +83,16 @@ test('copy of a queue: retention passes a job only after the copy has done it', 
   expect(mayStart()).toEqual([true, true, false]);
 });
 
+test('copy of a queue: a job that was lost with the bucket holds back no retention, but a later one does', () => {
+  const { known, jobs } = restoredWith(QUEUE);
+  known.giveUpBelow(3);
+  known.retained(4);
+  expect(known.legalStart).toBe(3);
+  jobs.doneInTakeover.push(lastingName('q', { partition: 0, offset: 3, value: 'v' }));
+  known.retained(4);
+  expect(known.legalStart).toBe(4);
+});
+
 test.each([
   { lacks: 'expired jobs', configs: QUEUE, wallMs: 1_002, isRight: true },
   { lacks: 'a job that has not expired', configs: QUEUE, wallMs: 1_001, isRight: false },

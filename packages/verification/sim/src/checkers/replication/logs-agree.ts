@@ -50,8 +50,12 @@ export const logsAgree: Invariant = {
             for (let offset = Math.max(from, start, partition?.firstOffset ?? 0); offset < end; offset++) {
               const a = partition?.recordAt(leftLog, offset) ?? leftLog.at(offset);
               const b = partition?.recordAt(rightLog, offset) ?? rightLog.at(offset);
-              // Each replica compacts its own log.
-              if ((a === undefined || b === undefined) && ghost.everKnown.get(key)?.mayLack(offset, nowMs)) continue;
+              // Each replica compacts its own log, also while it downloads the log from the bucket.
+              if ((a === undefined) !== (b === undefined)) {
+                const { highWatermark } = a === undefined ? left : right;
+                const known = ghost.backup.unborn.get(key)?.downloadedBelow(highWatermark) ?? ghost.everKnown.get(key);
+                if (known?.mayLack(offset, nowMs)) continue;
+              }
               check(
                 a?.value === b?.value && a?.epoch === b?.epoch,
                 () =>
