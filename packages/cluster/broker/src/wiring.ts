@@ -279,7 +279,13 @@ function wireCoordinators(
 /** What all partitions share. */
 function wirePartitionContext(
   { ports, logger, config: { nodeId }, turn, lease, counters }: Basics,
-  { observer, timeline, proposer, witness }: Parts<'observer' | 'timeline' | 'proposer' | 'witness'>,
+  {
+    observer,
+    timeline,
+    proposer,
+    reports,
+    witness,
+  }: Parts<'observer' | 'timeline' | 'proposer' | 'reports' | 'witness'>,
   later: Later<'client' | 'replicas'>,
 ): Parts<'quotas' | 'partitions'> {
   const dynamicConfig = () => brokerDynamicConfig(observer.image, nodeId);
@@ -318,6 +324,7 @@ function wirePartitionContext(
     },
     isFed: (partition) => later().client.isFed(partition),
     propose: (partition) => proposer.propose(partition),
+    reportDamage: ({ topicId, partition }) => reports.add(topicId, partition, 'damaged'),
     changed: (partition) => later().replicas.changed(partition),
   };
   return { quotas, partitions };
@@ -384,9 +391,9 @@ function wireReplicas(
 
 function wireReplication(
   { ports, logger, config: { nodeId }, clusterId, turn, diskReads, departures }: Basics,
-  parts: Parts<'observer' | 'registration' | 'reports' | 'quotas' | 'partitions' | 'replicas' | 'timeline'>,
+  parts: Parts<'observer' | 'registration' | 'quotas' | 'partitions' | 'replicas' | 'timeline'>,
 ): Parts<'client' | 'server'> {
-  const { observer, registration, reports, quotas, partitions, replicas } = parts;
+  const { observer, registration, quotas, partitions, replicas } = parts;
   const { clock, timers, rpc } = ports;
   const brokerAddress = (id: NodeId) => observer.image.brokers.get(id)?.grpcAddress;
   const client = new ReplicationClient(ports, logger, {
@@ -398,7 +405,7 @@ function wireReplication(
     brokerAddress,
     replicas,
     events: parts.timeline.events,
-    damageCounts: ({ topicId, partition }) => reports.add(topicId, partition, 'damaged'),
+    damageCounts: partitions.reportDamage,
   });
   const server = new ReplicationServer({
     clusterId,

@@ -48,7 +48,7 @@ function sweep(parts: BrokerParts, stalledMs: number): void {
 }
 
 function checkLag(parts: BrokerParts): void {
-  const { directories, partitions, quotas, replicas, reports, timeline } = parts;
+  const { directories, partitions, quotas, replicas, timeline } = parts;
   timeline.events.tick(quotas.waiting());
   // On a full disk, leaders without records resign too.
   const isFull = directories.online.some((directory) => {
@@ -57,10 +57,6 @@ function checkLag(parts: BrokerParts): void {
   });
   for (const partition of isFull ? replicas.led() : partitions.restless) {
     partition.progressed();
-    const { log, leader, topicId, partition: number } = partition;
-    // An unclean election may have chosen a damaged replica, which accepts no appends. An in-sync follower can lead
-    // instead.
-    if (log.damagedAt !== undefined && leader !== undefined && leader.isr.length > 1)
-      reports.add(topicId, number, 'damaged');
+    partition.handOverIfDamaged();
   }
 }

@@ -29,6 +29,8 @@ export interface PartitionContext {
   readonly isDiskStuck: (folder: string) => boolean;
   readonly lagMsMax: () => number;
   readonly paces: FollowerPaces;
+  /** Tells the controller that this replica is damaged. */
+  readonly reportDamage: (partition: Partition) => void;
   /** The only partitions that periodic tasks visit. A partition adds itself, and is removed when it is at rest. */
   readonly restless: Set<Partition>;
   /** Called once when a follower begins to leave ISRs for being slow. */

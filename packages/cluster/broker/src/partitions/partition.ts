@@ -540,6 +540,15 @@ export class Partition implements TurnTask {
     this.#context.turn.settle(this);
   }
 
+  /**
+   * An unclean election may choose a damaged replica, which accepts no appends. The first in-sync follower must take over
+   * at once: if it stopped first, only this replica would be eligible, and none after its restart.
+   */
+  handOverIfDamaged(): void {
+    const { log, leader } = this;
+    if (log.damagedAt !== undefined && leader !== undefined && leader.isr.length > 1) this.#context.reportDamage(this);
+  }
+
   /** Whether {@link tick} has nothing to do until the next turn of this partition. */
   get isAtRest(): boolean {
     const { leader, log } = this;
@@ -670,6 +679,7 @@ export class Partition implements TurnTask {
         this.#context.events.isrChanged(this.topic, this.partition, change);
     }
     leader.commit(this.#state.isr, this.#state.partitionEpoch);
+    this.handOverIfDamaged();
   }
 
   #count(before: readonly NodeId[], after: readonly NodeId[]): void {

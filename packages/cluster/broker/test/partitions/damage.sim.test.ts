@@ -136,8 +136,13 @@ test('damage: a damaged leader hands over as soon as a follower is in sync', asy
   });
   for (const host of ['broker-1', 'broker-2']) world.network.heal('broker-3', host);
   const leads = (id: number): boolean => world.replica(id, topicId)?.serves === true;
+  await world.until(() => world.controller.image.topics.get(topicId)?.partitions[0]?.isr.length !== 1);
+  const joinedMs = world.scheduler.nowMs;
   await world.until(() => leads(1) || leads(2));
+  expect(world.scheduler.nowMs - joinedMs).toBeLessThan(50);
   const leader = leads(1) ? 1 : 2;
+  // The handover does not wait for min.insync.replicas.
+  await world.until(() => world.replica(leader, topicId)?.isr.length === 3);
   expect(await world.producer(leader).produce(topicId, ['x'])).toMatchObject({ errorCode: 0 });
 });
 
