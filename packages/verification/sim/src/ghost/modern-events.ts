@@ -21,6 +21,14 @@ export type ModernEvent =
       /** True time before which the coordinator cannot have removed the member. */
       readonly untilMs: number;
     }
+  /** A member sent a heartbeat. If the response takes partitions away and does not arrive, it may be removed at `untilMs`. */
+  | {
+      readonly kind: 'heartbeat';
+      readonly group: string;
+      readonly memberId: string;
+      readonly partitions: readonly string[];
+      readonly untilMs: number;
+    }
   /** A member received records. `asked` is the number of events at the time of its request. */
   | {
       readonly kind: 'delivered';

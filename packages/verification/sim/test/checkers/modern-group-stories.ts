@@ -17,6 +17,10 @@ function owns(memberId: string, atMs: number, epoch = 1, ...partitions: readonly
   return { kind: 'owns', group: 'g', memberId, epoch, partitions, atMs, untilMs: atMs + 10 };
 }
 
+function heartbeat(memberId: string, untilMs: number, ...partitions: readonly string[]): GroupEvent {
+  return { kind: 'heartbeat', group: 'g', memberId, partitions, untilMs };
+}
+
 function letGo(memberId: string, ...partitions: readonly string[]): GroupEvent {
   return { kind: 'let-go', group: 'g', memberId, partitions };
 }
@@ -53,6 +57,22 @@ export const MODERN_GROUP_STORIES: Readonly<Record<string, readonly Story[]>> = 
           [owns('c', 11, 2, 't/2'), owns('a', 12, 2, 't/1')],
           [owns('b', 13, 2, 't/0', 't/1')],
         ),
+    },
+    {
+      complaint: /g: t\/1 is assigned to b, c still owns it/,
+      // Neither heartbeat is answered, but only the rebalance timeout of `a` has passed.
+      steps: () =>
+        seen(
+          [owns('a', 0, 1, 't/0'), owns('c', 0, 1, 't/1'), heartbeat('a', 5, 't/0'), heartbeat('c', 8, 't/1')],
+          [owns('b', 6, 2, 't/0')],
+          [owns('b', 7, 2, 't/1')],
+        ),
+    },
+    {
+      complaint: /g: t\/0 is assigned to b, a still owns it/,
+      // The heartbeat is answered.
+      steps: () =>
+        seen([owns('a', 0, 1, 't/0'), heartbeat('a', 5, 't/0'), owns('a', 2, 1, 't/0')], [owns('b', 6, 2, 't/0')]),
     },
   ],
   'groups/member-epochs-grow': [

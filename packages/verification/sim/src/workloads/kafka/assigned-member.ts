@@ -108,6 +108,13 @@ export class AssignedMember extends ModernMember {
     const { group, instanceId, rebalanceTimeoutMs } = this.plan;
     const sentMs = this.world.nowMs;
     this.#dutySinceMs ??= sentMs;
+    this.world.ghost.groupSeen({
+      kind: 'heartbeat',
+      group,
+      memberId: this.memberId,
+      partitions: [...this.#owned.keys()],
+      untilMs: sentMs + rebalanceTimeoutMs * (1 - CLOCK_TOLERANCE),
+    });
     const mayBeStale = hasDeposedCoordinator(this.world.watch.observation);
     const owned = [...this.#owned.keys()].sort().join();
     const isJoin = this.epoch === 0;
