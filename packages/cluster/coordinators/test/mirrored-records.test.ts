@@ -42,10 +42,12 @@ test('records of level 18: the state of partition 0 with the number of partition
 });
 
 test('records of level 18: the lock of a running job', () => {
-  const batch = '0000000000000007 0000000000000007 00 0000 01 03080000000000000063';
+  const batch = '0000000000000007 0000000000000007 00 0000 02 03080000000000000063 04080000000000000009';
   const value = `0000 0001 00000002 00000003 0000000000000007 02 ${batch} 00`;
   const record = decodeSample(SHARE_RECORDS, { key: `0000 000171 ${TOPIC_ID} 00000000`, value });
-  expect(record?.value?.batches).toMatchObject([{ first: 7, state: 'available', dueMs: 0, lockEndMs: 99 }]);
+  expect(record?.value?.batches).toMatchObject([
+    { first: 7, state: 'available', dueMs: 0, lockEndMs: 99, lockLeftMs: 9 },
+  ]);
 });
 
 test('records of level 18: a later part of an update', () => {

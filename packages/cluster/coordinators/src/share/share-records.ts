@@ -25,7 +25,7 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 //
 //   value     0 sequence of the write; 1 and 2 the totals of records that were given up and deleted;
 //             3 is 1 if a mirror wrote it (level 17)
-//   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`; 3 `lockEndMs` (level 18)
+//   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`; 3 `lockEndMs` and 4 `lockLeftMs` (level 18)
 //
 // Tags 1 and 2 and the state `delayed` need level 12 of `metadata.version`. From level 17 on, the state 6 is `delayed` with a
 // `waitingList`, which stands before the tags: its length as an unsigned varint, and its bytes.
@@ -39,7 +39,8 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 const KEYS = ['snapshot', 'update', 'update'] as const;
 const PART_KEY = 2;
 const VALUE_VERSION = 0;
-const TAG_COUNT = 4;
+const VALUE_NUMBER_TAGS = 4;
+const BATCH_NUMBER_TAGS = 5;
 const EPOCHS_TAG = 4;
 const RETRIES_TAG = 8;
 const FATES_TAG = 5;
@@ -108,6 +109,7 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
     waitingList,
     retryList,
     lockEndMs,
+    lockLeftMs,
   } of value.batches) {
     writer
       .int64(first)
@@ -115,7 +117,11 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
       .int8(waitingList === undefined ? (STATES.get(state) ?? 0) : DELAYED_WITH_LIST)
       .int16(deliveryCount);
     if (waitingList !== undefined) unsigned(writer, waitingList.length).bytes(waitingList);
-    writeTaggedFields(writer, [dueMs || undefined, passedMs, waitingCount, lockEndMs], [[RETRIES_TAG, retryList]]);
+    writeTaggedFields(
+      writer,
+      [dueMs || undefined, passedMs, waitingCount, lockEndMs, lockLeftMs],
+      [[RETRIES_TAG, retryList]],
+    );
   }
   writeTaggedFields(
     writer,
@@ -166,8 +172,8 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     if (state === undefined) throw new MalformedBytesError(`unknown delivery state ${number}`);
     const deliveryCount = reader.int16();
     const waitingList = number === DELAYED_WITH_LIST ? new Uint8Array(reader.bytes(readUnsigned(reader))) : undefined;
-    const { values, blobs } = readTagged(reader);
-    const [dueMs = 0, passedMs, waitingCount, lockEndMs] = values;
+    const { values, blobs } = readTagged(reader, BATCH_NUMBER_TAGS);
+    const [dueMs = 0, passedMs, waitingCount, lockEndMs, lockLeftMs] = values;
     batches.push({
       first,
       end,
@@ -179,9 +185,10 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
       waitingList,
       retryList: blobs?.get(RETRIES_TAG),
       lockEndMs,
+      lockLeftMs,
     });
   }
-  const { values, blobs } = readTagged(reader);
+  const { values, blobs } = readTagged(reader, VALUE_NUMBER_TAGS);
   const partitions = blobs?.get(PARTITIONS_TAG);
   const epochs = blobs?.get(EPOCHS_TAG);
   const fates = blobs?.get(FATES_TAG);
@@ -216,7 +223,10 @@ function writeTaggedFields(
 }
 
 /** Returns the numbers by their tags, and copies of the other fields. */
-function readTagged(reader: ByteReader): {
+function readTagged(
+  reader: ByteReader,
+  numberTags: number,
+): {
   values: readonly (number | undefined)[];
   blobs: ReadonlyMap<number, Uint8Array> | undefined;
 } {
@@ -225,7 +235,7 @@ function readTagged(reader: ByteReader): {
   for (let count = readUnsigned(reader); count > 0; count--) {
     const tag = readUnsigned(reader);
     const bytes = reader.bytes(readUnsigned(reader));
-    if (tag >= TAG_COUNT) blobs = (blobs ?? new Map()).set(tag, new Uint8Array(bytes));
+    if (tag >= numberTags) blobs = (blobs ?? new Map()).set(tag, new Uint8Array(bytes));
     else if (bytes.length === INT64_BYTES) values[tag] = new ByteReader(bytes).int64();
   }
   return { values, blobs };

@@ -236,9 +236,20 @@ function encodeBatch({
   waitingList,
   retryList,
   lockEndMs,
+  lockLeftMs,
   ...rest
 }: StateBatch): ShareStateBatch {
-  return { firstOffset: first, endOffset: end, passedMs, waitingCount, waitingList, retryList, lockEndMs, ...rest };
+  return {
+    firstOffset: first,
+    endOffset: end,
+    passedMs,
+    waitingCount,
+    waitingList,
+    retryList,
+    lockEndMs,
+    lockLeftMs,
+    ...rest,
+  };
 }
 
 /** Returns undefined when the batches are not in order, overlap, or have a state or a count that cannot be stored. */
@@ -257,11 +268,13 @@ export function decodeRecords({ startOffset, batches, totals, fates }: SentRecor
       passedMs,
       waitingCount,
       lockEndMs,
+      lockLeftMs,
     } = batch;
     // The copy keeps the state from holding on to the whole message.
     const waitingList = batch.waitingList && new Uint8Array(batch.waitingList);
     const retryList = batch.retryList && new Uint8Array(batch.retryList);
     if (!areListsValid(state, batch)) return undefined;
+    if (lockLeftMs !== undefined && (lockEndMs === undefined || lockLeftMs < 0)) return undefined;
     if (lockEndMs !== undefined && state !== 'available') return undefined;
     if (state === 'unspecified' || first < from || end <= first) return undefined;
     if (deliveryCount < 0 || deliveryCount > DELIVERY_COUNT_MAX || (waitingCount ?? 0) < 0) return undefined;
@@ -276,6 +289,7 @@ export function decodeRecords({ startOffset, batches, totals, fates }: SentRecor
       waitingList,
       retryList,
       lockEndMs,
+      lockLeftMs,
     });
     from = end;
   }

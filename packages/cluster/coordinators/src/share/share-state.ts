@@ -215,7 +215,7 @@ export class ShareState {
 export function withoutLocks<State extends Pick<StoredRecords, 'batches'>>(state: State): State {
   const batches = state.batches.flatMap((batch) => {
     if (batch.lockEndMs === undefined) return batch;
-    const unlocked = { ...batch, lockEndMs: undefined };
+    const unlocked = { ...batch, lockEndMs: undefined, lockLeftMs: undefined };
     return isUntouched(unlocked) ? [] : unlocked;
   });
   return { ...state, batches: mergedBatches(batches, [], 0) };
@@ -277,7 +277,8 @@ function fateBatches({ fates }: Pick<StoredRecords, 'fates'>): number {
 
 function isSameState(left: StateBatch, right: StateBatch): boolean {
   // Each delayed batch has its own count.
-  if (left.state !== right.state || left.state === 'delayed' || left.lockEndMs !== right.lockEndMs) return false;
+  if (left.state !== right.state || left.state === 'delayed') return false;
+  if (left.lockEndMs !== right.lockEndMs || left.lockLeftMs !== right.lockLeftMs) return false;
   return left.deliveryCount === right.deliveryCount && left.dueMs === right.dueMs && left.passedMs === right.passedMs;
 }
 

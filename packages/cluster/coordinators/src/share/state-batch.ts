@@ -31,6 +31,8 @@ export interface StateBatch {
   readonly retryList?: Uint8Array | undefined;
   /** Unix time in ms until which a worker may claim these `available` records. The other fields omit that delivery. */
   readonly lockEndMs?: number | undefined;
+  /** Time that was left of that lock when it was stored. A leader whose clock is behind keeps it no longer. */
+  readonly lockLeftMs?: number | undefined;
 }
 
 /** What a leader needs to continue. The batches are in order and do not overlap. */

@@ -30,6 +30,8 @@ export interface RecordState {
   readonly lockEndMs: number;
   /** Unix time until which the next leader keeps acquired records for their claimant; 0: the lock is not stored. */
   readonly storedLockEndMs: number;
+  /** Time that was left of the lock when it was stored. */
+  readonly storedLockLeftMs: number;
   /** Number of the last change that must be stored; 0: none. */
   readonly change: number;
   /**
@@ -63,6 +65,7 @@ export const UNREAD: RecordState = {
   claimant: undefined,
   lockEndMs: 0,
   storedLockEndMs: 0,
+  storedLockLeftMs: 0,
   change: 0,
   // Below the time 0 of a record without a delay.
   passedMs: -1,
@@ -117,6 +120,7 @@ export function joinedEqual(left: RecordState, right: RecordState): RecordState 
     left.isHeld === right.isHeld &&
     left.memberId === right.memberId &&
     left.storedLockEndMs === right.storedLockEndMs &&
+    left.storedLockLeftMs === right.storedLockLeftMs &&
     left.lockEndMs === right.lockEndMs;
   if (!isSame && !(isDone(left) && isDone(right))) return undefined;
   const later = left.change >= right.change ? left : right;
@@ -169,6 +173,7 @@ export function storedState(state: RecordState, foldsDelays: boolean): Omit<Stat
       dueMs,
       passedMs,
       lockEndMs: state.storedLockEndMs || undefined,
+      lockLeftMs: state.storedLockEndMs === 0 ? undefined : state.storedLockLeftMs,
     };
   assert(kind !== 'unread', 'unread records have no changes');
   if (kind !== 'delayed') return { state: kind, deliveryCount, dueMs, passedMs };

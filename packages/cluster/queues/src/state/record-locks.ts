@@ -83,13 +83,15 @@ export class RecordLocks {
 
   /** Takes over the locks that have not ended. The runs must have just been restored from this state. */
   inherit({ batches }: StoredRecords, now: ShareNow): void {
-    for (const { first: from, end, deliveryCount: before, lockEndMs: storedLockEndMs = 0 } of batches) {
+    for (const { first: from, end, deliveryCount: before, lockEndMs: storedLockEndMs = 0, lockLeftMs } of batches) {
       const first = Math.max(from, this.#runs.startOffset);
-      if (storedLockEndMs <= now.wallMs || first >= end) continue;
+      // The end is a time of another broker's clock, which may be far ahead.
+      const leftMs = Math.min(Math.ceil(storedLockEndMs - now.wallMs), lockLeftMs ?? Number.POSITIVE_INFINITY);
+      if (leftMs <= 0 || first >= end) continue;
       const deliveryCount = Math.min(before + 1, DELIVERY_COUNT_MAX);
-      const lockEndMs = now.ms + storedLockEndMs - now.wallMs;
+      const lockEndMs = now.ms + leftMs;
       this.lock({ memberId: UNCLAIMED, claimant: undefined }, { first, end, deliveryCount }, now);
-      this.#runs.update(first, end, (state) => ({ ...state, lockEndMs, storedLockEndMs }));
+      this.#runs.update(first, end, (state) => ({ ...state, lockEndMs, storedLockEndMs, storedLockLeftMs: leftMs }));
     }
   }
 
@@ -169,7 +171,12 @@ export class RecordLocks {
   /** Makes a change of the locks of these records, which must be acquired. */
   storeNow(first: Offset, end: Offset, now: ShareNow): void {
     const change = this.#owner.change();
-    this.#runs.update(first, end, (state) => ({ ...state, storedLockEndMs: endWallMs(state, now), change }));
+    this.#runs.update(first, end, (state) => ({
+      ...state,
+      storedLockEndMs: endWallMs(state, now),
+      storedLockLeftMs: Math.max(0, Math.ceil(state.lockEndMs - now.ms)),
+      change,
+    }));
   }
 
   #awaitClaims(runs: readonly Run<RecordState>[], now: ShareNow): void {

@@ -62,6 +62,16 @@ test('stored lock: it costs a long job one write, and the next leader keeps the 
   expect([...left.unfinished(0)]).toMatchObject([{ kind: 'waiting', deliveryCount: 0, dueMs: 0 }]);
 });
 
+test('stored lock: a leader whose clock is days behind keeps it only for the time that was left', () => {
+  const state = running();
+  state.recordLocks.store({ ms: 600, wallMs: 1_000_000_000 }, 500);
+  const next = successorOf(state);
+  next.tick(at(90_399));
+  expect(next.locks).toBe(1);
+  next.tick(at(90_400));
+  expect(next.locks).toBe(0);
+});
+
 test('broken stream: a silent member keeps its locks, until it returns without claiming them', () => {
   const state = running();
   state.recordLocks.disconnected('old', at(20_000));

@@ -1362,9 +1362,11 @@ export interface ShareStateBatch {
   readonly lockEndMs: number | undefined;
   /** The delivery count and the due time of each record of that list, if some wait for a retry. From level 18 on. */
   readonly retryList: Uint8Array | undefined;
+  /** Time that was left of the lock when it was stored. It bounds the lock if clocks differ. From level 18 on. */
+  readonly lockLeftMs: number | undefined;
 }
 export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<ShareStateBatch>({
-  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined, waitingList: undefined, lockEndMs: undefined, retryList: undefined }),
+  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined, waitingList: undefined, lockEndMs: undefined, retryList: undefined, lockLeftMs: undefined }),
   write(w, m) {
     if (m.firstOffset !== 0) int64Write(w.uint32(8), m.firstOffset);
     if (m.endOffset !== 0) int64Write(w.uint32(16), m.endOffset);
@@ -1376,6 +1378,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     if (m.waitingList !== undefined) w.uint32(66).bytes(m.waitingList);
     if (m.lockEndMs !== undefined) int64Write(w.uint32(72), m.lockEndMs);
     if (m.retryList !== undefined) w.uint32(82).bytes(m.retryList);
+    if (m.lockLeftMs !== undefined) int64Write(w.uint32(88), m.lockLeftMs);
   },
   read(r, end) {
     let firstOffset: number = 0;
@@ -1388,6 +1391,7 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     let waitingList: Uint8Array | undefined = undefined;
     let lockEndMs: number | undefined = undefined;
     let retryList: Uint8Array | undefined = undefined;
+    let lockLeftMs: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1421,11 +1425,14 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
         case 82:
           retryList = r.ownBytes();
           break;
+        case 88:
+          lockLeftMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList, lockEndMs, retryList };
+    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount, waitingList, lockEndMs, retryList, lockLeftMs };
   },
 });
 
