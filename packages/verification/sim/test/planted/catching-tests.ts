@@ -245,6 +245,12 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     failure: /'damaged' to be 'crashed-intact'/,
   },
   {
+    bug: 'cleaner-ignores-bucket',
+    file: 'cluster/log/test/bounds.test.ts',
+    name: 'the time of a tombstone runs only below',
+    failure: /\[\] to deeply equal \[ '1 gone=null' \]/,
+  },
+  {
     bug: 'shared-file-not-synced',
     file: 'cluster/log/test/shared-file.test.ts',
     name: 'a loss of power after any event',
