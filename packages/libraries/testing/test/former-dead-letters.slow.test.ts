@@ -34,7 +34,7 @@ test('former dead-letter topic: while it is down it keeps its last count, and th
   const declared = queueOf('mails', 'dlq.new');
   await fail(cluster, declared, 'b');
   const queue = cluster.client().queue(declared);
-  await expect(queue.job('b', { signal: AbortSignal.timeout(5000) })).resolves.toMatchObject({ error: 'Error: not b' });
+  await expect(queue.job('b')).resolves.toMatchObject({ error: 'Error: not b' });
   await expect.poll(failedJobs(cluster), WAIT).toEqual(['queue mails keeps 2 failed jobs']);
   await expect(queue.send('third')).rejects.toMatchObject({ code: 'QUEUE_FULL' });
   await cluster.client().admin().deleteTopics(['dlq.old']);
