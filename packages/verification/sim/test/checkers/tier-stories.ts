@@ -67,6 +67,17 @@ function eviction(complaint: RegExp, ...limits: readonly Partial<PartitionGhost[
   return { complaint, steps: () => limits.map(step) };
 }
 
+/** The leader evicts one record for the size of unreplicated ones. A follower without those then takes these starts. */
+function followedEviction(...starts: readonly number[]): Observation {
+  return tiered((known, { bucket, everKnown }) => {
+    Object.assign(known.localRetention, { bytes: 300 });
+    everKnown.set(KEY, known);
+    bucket.evictions.push({ key: KEY, directory: '/leader', startOffset: 1, endOffset: 9, wallMs: 0 });
+    for (const startOffset of starts)
+      bucket.evictions.push({ key: KEY, directory: '/follower', startOffset, endOffset: 3, wallMs: 0 });
+  });
+}
+
 /** The bucket is lost, and the leader begins a new copy up to this offset. */
 function repaired(firstCopyEnd: number): Harm {
   return (known, { bucket }) => {
@@ -128,6 +139,7 @@ export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
     eviction(/below 1, which its configs/, { ms: 10 }, {}),
     eviction(/below 1, which its configs/, { ms: 10 }, { ms: 60_000 }),
     eviction(/below 1, which its configs/, { bytes: 200 }, { bytes: 300 }),
+    { complaint: /follower gives up .* below 2/, steps: () => [followedEviction(1), followedEviction(1, 2)] },
     story(/broker 2 lacks t\/0/, (_, { bucket }) => bucket.overdue.copies.push('broker 2 lacks t/0')),
   ],
   'tier/last-values-survive': [

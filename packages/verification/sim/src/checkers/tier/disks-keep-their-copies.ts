@@ -1,3 +1,4 @@
+import { getOrCreate } from '@moldau/base';
 import type { Eviction } from '../../ghost/bucket-ghost.ts';
 import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
@@ -14,12 +15,15 @@ export const disksKeepTheirCopies: Invariant = {
   create() {
     const check = violationReporter(disksKeepTheirCopies.name);
     let next = 0;
+    // A follower takes its leader's start, also before it has the later records whose size justifies that.
+    const firstDirectories = new Map<string, string>();
     return ({ ghost: { bucket, everKnown } }) => {
       for (const eviction of next < bucket.evictions.length ? bucket.evictions.slice(next) : []) {
         const { key, startOffset, directory } = eviction;
         const known = everKnown.get(key);
+        const first = getOrCreate(firstDirectories, `${key} ${startOffset}`, () => directory);
         check(
-          known === undefined || isAllowed(eviction, known),
+          known === undefined || first !== directory || isAllowed(eviction, known),
           () => `${directory} gives up ${key} below ${startOffset}, which its configs tell it to keep`,
         );
       }
