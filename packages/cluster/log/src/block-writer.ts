@@ -6,18 +6,18 @@ const AHEAD_BYTES_MAX = 16 * 1024 * 1024;
 /** An append below this size that needs a new block also writes {@link ZEROED_BLOCKS} of zeros. */
 const SMALL_BLOCKS = 4;
 const ZEROED_BLOCKS = 16;
-/** At least this many zeros follow the content. By them, a dump tells the end of a segment in use from damage. */
+/** At least this many zeros follow the content. By them, a dump tells the end of a segment from a torn write. */
 export const END_ZEROS_BYTES = 16;
-export const BLOCK_BYTES_MAX = 4096;
+const BLOCK_BYTES_MAX = 4096;
 const ZEROS = new Uint8Array((ZEROED_BLOCKS + 2) * BLOCK_BYTES_MAX);
 
 /**
  * Appends to one file in whole blocks. Direct I/O takes nothing else, and in a recycled file the page cache would have to
  * read a block before it changes a part. So each write repeats the bytes of its first block, and ends with zeros.
  *
- * The file is made longer ahead of the writes, because some versions of Linux do not sync the size of a file that direct
- * I/O has extended on ext4. For small appends the blocks are allocated ahead too, so that their syncs change no metadata.
- * The end of the content must therefore be recorded elsewhere.
+ * The file is made longer ahead of the writes. Until commit 91562895f803 of Linux 6.7, ext4 could sync a direct write
+ * before it recorded the new size of the file, so that a power failure lost the append. For small appends the blocks are
+ * allocated ahead too, so that their syncs change no metadata. The end of the content must therefore be recorded elsewhere.
  *
  * While a file has a writer, nothing else may change it.
  */

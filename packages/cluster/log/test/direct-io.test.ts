@@ -166,21 +166,33 @@ describe('direct I/O of a segment', () => {
   test.each([
     { name: 'ends in a new epoch', epoch: 1, appends: 0, waitMs: 0 },
     { name: 'grows meanwhile', epoch: 0, appends: 2, waitMs: 100 },
+    {
+      name: 'outgrows its file meanwhile',
+      epoch: 0,
+      appends: 1,
+      waitMs: 100,
+      value: 'x'.repeat(1e5),
+      segmentBytesMax: 8e3,
+    },
     { name: 'loses its zeros meanwhile', epoch: 0, appends: 0, waitMs: 120_000 },
-  ])('shows all batches and no fault in a dump, if it $name', async ({ epoch, appends, waitMs }) => {
-    const { world, log, last } = await follower();
-    followed(log, batchOf([LARGE]), epoch);
-    await world.pass(100);
-    const ports = present(world.running, 'the process');
-    const offsets: number[] = [];
-    const dump = dumpSegment(ports, last('.log').path, async ({ header }) => {
-      if (offsets.push(header.baseOffset) > 1) return;
-      for (let count = 0; count < appends; count++) followed(log, batchOf([LARGE]), epoch);
-      await new Promise<void>((resolve) => ports.timers.after(waitMs, resolve));
-    });
-    const { faults } = await world.settle(dump);
-    expect([faults, offsets.slice(0, 2), offsets.at(-1)]).toEqual([[], [0, 1], offsets.length - 1]);
-  });
+  ])(
+    'shows all batches and no fault in a dump, if it $name',
+    async ({ epoch, appends, waitMs, value = LARGE, segmentBytesMax = 1e6 }) => {
+      const { world, log, last } = await follower({}, { segmentBytesMax });
+      followed(log, batchOf([LARGE]), epoch);
+      await world.pass(100);
+      const ports = present(world.running, 'the process');
+      const offsets: number[] = [];
+      const dump = dumpSegment(ports, last('.log').path, async ({ header }) => {
+        if (offsets.push(header.baseOffset) > 1) return;
+        log.setConfig({ ...SMALL_LOG, segmentBytesMax: 1e6 });
+        for (let count = 0; count < appends; count++) followed(log, batchOf([value]), epoch);
+        await new Promise<void>((resolve) => ports.timers.after(waitMs, resolve));
+      });
+      const { faults } = await world.settle(dump);
+      expect([faults, offsets.slice(0, 2), offsets.at(-1)]).toEqual([[], [0, 1], offsets.length - 1]);
+    },
+  );
 
   test('shows no fault in a dump, unless its last batch is damaged', async () => {
     const { world, log, flush, last } = await follower();
@@ -192,6 +204,32 @@ describe('direct I/O of a segment', () => {
     expect(await faults()).toEqual([]);
     world.disk.flipBit(path, log.sizeBytes - 1, 0);
     expect(await faults()).toHaveLength(1);
+  });
+
+  test.each([
+    ['the checkpoint', ['damage'], 'damaged'],
+    ['the journal', ['damage'], 'damaged'],
+    ['a damaged journal', ['zeros'], 'damaged'],
+    ['nothing', [], 'crashed-intact'],
+  ])('has a dump agree with recovery on a zeroed end that %s records as durable', async (by, kinds, verdict) => {
+    const { world, directory, log, flush, last } = await follower();
+    await flush();
+    const startBytes = log.sizeBytes;
+    followed(log, batchOf([LARGE]));
+    await world.scheduler.run({ until: () => log.flushedEnd === log.endOffset });
+    if (by === 'the checkpoint') await world.settle(directory.checkpoint());
+    else if (by !== 'nothing') await flush('small');
+    world.kill();
+    if (by === 'a damaged journal') world.disk.flipBit(last('.frames').path, 70, 0);
+    const ports = world.ports();
+    const { path, size } = last('.log');
+    expect(size % 4096).toBe(0);
+    const file = await world.settle(ports.disk.open(path, { lane: 'bulk', mode: 'existing' }));
+    await world.settle(file.writeDurably(startBytes, [new Uint8Array(size - startBytes)]));
+    const { faults } = await world.settle(dumpSegment(ports, path, () => Promise.resolve()));
+    expect(faults).toMatchObject(kinds.map((kind) => ({ kind, startBytes })));
+    world.kill();
+    expect((await world.open()).verdict).toBe(verdict);
   });
 });
 

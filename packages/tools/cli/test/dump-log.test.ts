@@ -82,6 +82,13 @@ test('dump-log: skips a damaged batch and continues with the next valid one', as
   ]);
 });
 
+test('dump-log: a zeroed end is exit code 1 if no data directory shows that it is unused', async () => {
+  const first = batch(5, ['a']);
+  const { code, errors } = await dump(await segment([first, new Uint8Array(4096 - first.length)]));
+  expect(code).toBe(1);
+  expect(errors[0]?.hint).toContain('within its data directory');
+});
+
 test('dump-log: offsets out of order are a fault in a segment, but not in the shared file', async () => {
   const parts = [batch(5, ['a']), batch(0, ['b'])];
   expect(await dump(await segment(parts))).toMatchObject({ code: 1 });

@@ -1,5 +1,5 @@
 import { readdir, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { MalformedBytesError } from '@moldau/base';
 import { NodeDisk, NodeTimers, nativeChecksum, nodeCompression, systemClock } from '@moldau/host';
 import { type DumpedBatch, dumpSegment, isSharedFileName, type SegmentFault } from '@moldau/log';
@@ -38,9 +38,12 @@ const ERRORS_MAX = 100;
 
 const SEGMENT_HINT =
   'a segment is log/<topic id>-<partition>-<incarnation>/<offset>.log in the data directory of a broker; small partitions are in log/shared-<number>';
-const TORN_HINT =
-  'the last bytes of a segment in use may be incomplete; a broker truncates or refetches them when it starts';
-const DAMAGE_HINT = 'a broker that reads this reports the replica as damaged and fetches it again from the leader';
+const FAULT_HINTS: Readonly<Record<SegmentFault['kind'], string>> = {
+  damage: 'a broker that reads this reports the replica as damaged and fetches it again from the leader',
+  zeros:
+    'these zeros are lost records, or the unused end of a segment in use; to tell which, dump the segment within its data directory, whose checkpoint and journal must be intact',
+  end: 'the last bytes of a segment in use may be incomplete; a broker truncates or refetches them when it starts',
+};
 
 /** Reads a segment file or a replica's folder without a server: the batches or their records, and the damaged places. */
 export async function dumpLog(
@@ -61,7 +64,7 @@ export async function dumpLog(
       await dump.add(header, positionBytes, bytes);
       advance({ count: ++batches, share: (index + positionBytes / sizeBytes) / files.length });
     };
-    const { faults } = await dumpSegment(ports, file, visit, { isMixed: isSharedFileName(basename(file)) });
+    const { faults } = await dumpSegment(ports, resolve(file), visit, { isMixed: isSharedFileName(basename(file)) });
     errors.push(...faults.map((fault) => faultError(file, fault, sizeBytes)));
   }
   return await dump.end([...dump.errors(), ...errors]);
@@ -84,9 +87,9 @@ async function filesAt(file: string): Promise<string[]> {
   }
 }
 
-function faultError(file: string, { startBytes, endBytes, reason }: SegmentFault, sizeBytes: number): JsonError {
+function faultError(file: string, { startBytes, endBytes, reason, kind }: SegmentFault, sizeBytes: number): JsonError {
   const isAll = startBytes === 0 && endBytes === sizeBytes;
-  const hint = isAll ? SEGMENT_HINT : endBytes === sizeBytes ? TORN_HINT : DAMAGE_HINT;
+  const hint = isAll && kind !== 'damage' ? SEGMENT_HINT : FAULT_HINTS[kind];
   const message = `bytes ${startBytes} to ${endBytes} of ${sizeBytes} are not a valid batch: ${reason}`;
   return { name: file, code: 'CORRUPT_MESSAGE', message, hint };
 }

@@ -1,4 +1,4 @@
-import type { Checksum, Disk, DiskFile, Offset } from '@moldau/base';
+import type { Checksum, DiskFile, Offset } from '@moldau/base';
 import {
   BATCH_HEADER_BYTES,
   BATCH_MAGIC,
@@ -7,10 +7,12 @@ import {
   batchEndOffset,
   batchMagicAt,
 } from '@moldau/records';
-import { BLOCK_BYTES_MAX, END_ZEROS_BYTES } from '../block-writer.ts';
+import { END_ZEROS_BYTES } from '../block-writer.ts';
+import type { FilePorts } from '../checked-file.ts';
 import { FRAME_PAYLOAD_BYTES_MAX } from '../journal/frame.ts';
-import { segmentOfFile } from './segment.ts';
-import { type ScanRange, scanSegment } from './segment-scan.ts';
+import { segmentOfFile } from '../segment/segment.ts';
+import { type ScanRange, scanSegment } from '../segment/segment-scan.ts';
+import { durableSizeOf } from './durable-size.ts';
 
 /** A batch in a segment file. */
 export interface DumpedBatch {
@@ -25,6 +27,12 @@ export interface SegmentFault {
   readonly startBytes: number;
   readonly endBytes: number;
   readonly reason: string;
+  /**
+   * - `damage`: valid batches follow, or the data directory records these bytes as durable
+   * - `zeros`: the rest of the file begins with zeros, and no data directory tells whether batches belong there
+   * - `end`: any other rest of the file, which may be a torn write
+   */
+  readonly kind: 'damage' | 'zeros' | 'end';
 }
 
 /** Maximum number of invalid ranges that a dump reports. A file of random bytes could have any number of them. */
@@ -36,12 +44,13 @@ const SEARCH_WINDOW_BYTES = 1024 * 1024;
  * changes nothing. After a fault it continues with the next valid batch. A segment that is being written may end in an
  * incomplete batch. The old batches of a recycled file are left out: their offsets are below the one in its name.
  *
+ * @param path absolute, so that the data directory around the file is found
  * @param options `isMixed`: the file is the shared file of small logs, which has the batches of several logs
  * @returns the size of the file and its faults; a valid file has none
  * @throws DiskError
  */
 export async function dumpSegment(
-  ports: { readonly disk: Disk; readonly checksum: Checksum },
+  ports: FilePorts,
   path: string,
   visit: (batch: DumpedBatch) => Promise<void>,
   { isMixed = false }: { readonly isMixed?: boolean } = {},
@@ -69,10 +78,11 @@ export async function dumpSegment(
       startBytes = isSearched
         ? await nextBatchAt(file, { ...rest, startBytes: rest.startBytes + 1 }, baseOffset, checksum)
         : sizeBytes;
-      if (isSearched && startBytes === sizeBytes && (await isSpare(file, rest))) break;
+      const kind = isSearched && startBytes === sizeBytes ? await kindOfRest(ports, file, rest.startBytes) : 'damage';
+      if (kind === 'spare') break;
       if (oldAt === undefined && (await wasEnd(file, { ...range, startBytes: lastAt }, rest.startBytes, checksum)))
         break;
-      faults.push({ startBytes: rest.startBytes, endBytes: startBytes, reason });
+      faults.push({ startBytes: rest.startBytes, endBytes: startBytes, reason, kind });
     }
     return { sizeBytes, faults };
   } finally {
@@ -85,11 +95,18 @@ interface Range {
   readonly endBytes: number;
 }
 
-/** Whether the range is the spare bytes of a segment in use: they begin with zeros, and the file has whole blocks. */
-async function isSpare(file: DiskFile, { startBytes, endBytes }: Range): Promise<boolean> {
-  if (startBytes === 0 || endBytes % BLOCK_BYTES_MAX !== 0) return false;
+/** Judges the bytes after the last batch. The spare bytes of a segment in use begin with zeros, but so may damage. */
+async function kindOfRest(
+  ports: FilePorts,
+  file: DiskFile,
+  startBytes: number,
+): Promise<SegmentFault['kind'] | 'spare'> {
   const bytes = new Uint8Array(END_ZEROS_BYTES);
-  return (await file.read(startBytes, bytes)) === bytes.length && bytes.every((byte) => byte === 0);
+  const isZeros = (await file.read(startBytes, bytes)) === bytes.length && bytes.every((byte) => byte === 0);
+  const durableBytes = await durableSizeOf(ports, file.path);
+  if (startBytes < (durableBytes ?? 0)) return 'damage';
+  if (!isZeros) return 'end';
+  return durableBytes === undefined ? 'zeros' : 'spare';
 }
 
 /**
@@ -99,7 +116,8 @@ async function isSpare(file: DiskFile, { startBytes, endBytes }: Range): Promise
  * @param range begins with the batch before the fault, if there is one
  */
 async function wasEnd(file: DiskFile, range: ScanRange, faultAt: number, checksum: Checksum): Promise<boolean> {
-  const { endBytes } = await scanSegment(file, range, checksum, (_, __, position) => position < faultAt);
+  const grown = { ...range, endBytes: await file.size() };
+  const { endBytes } = await scanSegment(file, grown, checksum, (_, __, position) => position < faultAt);
   return endBytes > faultAt || (await file.size()) === faultAt;
 }
 
