@@ -8,13 +8,11 @@ const PIECE_BYTES = 256 * 1024;
 const PIECES = 64;
 
 export class AlignedMemory {
-  readonly #buffer: ArrayBuffer;
   readonly #bytes: Uint8Array;
   /** The positions of the free pieces. The one that was used last is taken first, since the processor has it cached. */
   readonly #free = Array.from({ length: PIECES }, (_, index) => index * PIECE_BYTES);
 
   private constructor(buffer: ArrayBuffer) {
-    this.#buffer = buffer;
     this.#bytes = new Uint8Array(buffer);
   }
 
@@ -35,7 +33,7 @@ export class AlignedMemory {
         if (at === end) {
           at = present(this.#free.pop(), 'a free piece');
           end = at + Math.min(PIECE_BYTES, bytes - pieces.length * PIECE_BYTES);
-          pieces.push(new Uint8Array(this.#buffer, at, end - at));
+          pieces.push(this.#bytes.subarray(at, end));
         }
         const count = Math.min(part.length - from, end - at);
         this.#bytes.set(count === part.length ? part : part.subarray(from, from + count), at);

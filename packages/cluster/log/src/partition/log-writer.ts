@@ -196,7 +196,7 @@ export class LogWriter {
     this.#aborts.saved(this.#at.captured, log.memoryStart);
     log.host.changed(log);
     if (!log.segments.holdsSpareBytes) return;
-    // Only a checkpoint frees these bytes, so they must go on when the appends end.
+    // Only a checkpoint frees these bytes, so ask for another one, even if no append follows.
     this.markFilesBehind();
     log.host.checkpointLater();
   }

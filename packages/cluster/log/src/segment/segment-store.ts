@@ -1,4 +1,13 @@
-import { assert, type Checksum, type Disk, type DiskFile, type DiskLane, isMissing, type Offset } from '@moldau/base';
+import {
+  assert,
+  type Checksum,
+  type Disk,
+  type DiskFile,
+  type DiskLane,
+  isMissing,
+  type Offset,
+  present,
+} from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
 import { isWithin } from '../age-clock.ts';
 import { BlockWriter } from '../block-writer.ts';
@@ -193,10 +202,10 @@ export class SegmentStore {
     if (needsParities) await this.#addLastParities();
     for (let rest = task.chunks; rest.length > 0; ) {
       const count = rest.length;
-      if (this.#blockWriter !== undefined && this.isFullFor(rest[0]?.bytes.length ?? 0, task))
-        await this.truncateTail('checkpoint');
-      const { segment, isNew } = this.#segmentToWrite(rest[0], task);
-      if (isNew) await this.#create(segment);
+      const first = present(rest[0], 'a chunk to write');
+      const isNew = this.isFullFor(first.bytes.length, task);
+      if (isNew) await this.#roll(first.baseOffset, task.nowMs);
+      const segment = present(this.#segments.at(-1), 'a segment with room');
       namesChanged ||= isNew;
       rest = await this.#open.use(segment, 'checkpoint', (open) =>
         this.#write(open, segment, rest, task, needsParities),
@@ -563,13 +572,9 @@ export class SegmentStore {
     return true;
   }
 
-  #segmentToWrite(chunk: Chunk | undefined, task: SegmentTask): { readonly segment: Segment; readonly isNew: boolean } {
-    assert(chunk !== undefined, 'a chunk is left to write');
-    const active = this.#segments.at(-1);
-    if (active !== undefined && hasRoom(active, chunk.bytes.length, active.sizeBytes, task))
-      return { segment: active, isNew: false };
-    const { baseOffset } = chunk;
-    const { nowMs } = task;
+  /** Ends the last segment, and starts the next. */
+  async #roll(baseOffset: Offset, nowMs: number): Promise<void> {
+    if (this.#blockWriter !== undefined) await this.truncateTail('checkpoint');
     const facts = {
       baseOffset,
       generation: 0,
@@ -581,7 +586,7 @@ export class SegmentStore {
     };
     const segment = segmentAt(this.#directory, facts);
     this.#segments.push(segment);
-    return { segment, isNew: true };
+    await this.#create(segment);
   }
 
   /**
@@ -606,6 +611,7 @@ export class SegmentStore {
   ): Promise<readonly Chunk[]> {
     const startBytes = segment.sizeBytes;
     const rest = await this.#append(open, segment, chunks, task);
+    // A block writer syncs only its own bytes, and not the truncation that has emptied a new segment.
     await open.file.sync();
     if (needsParities)
       await this.#parities.addChunks(segment, open.index, chunks.slice(0, chunks.length - rest.length), startBytes);
