@@ -280,7 +280,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
     type: long(0),
     defaultValue: '60000',
     scopes: TOPIC_AND_CLUSTER,
-    doc: 'Without effect: a file is deleted when no reader uses it.',
+    doc: 'Without effect: a file is deleted when no reader uses it. A busy log may instead recycle an expired segment, whose records then stay on the disk for about six more minutes; log.direct.io.enable=false prevents that.',
   },
   {
     name: 'index.interval.bytes',
