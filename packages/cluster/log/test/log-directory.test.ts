@@ -1,4 +1,4 @@
-import { type DiskFile, type DiskLane, present } from '@moldau/base';
+import { DiskError, type DiskFile, type DiskLane, type DiskLockOptions, present } from '@moldau/base';
 import { recordBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { TailCache } from '../src/directory/tail-cache.ts';
@@ -13,6 +13,32 @@ function values(count: number, from = 0): string[] {
 }
 
 describe('data directory', () => {
+  test('a failure to free a removed file takes the directory offline, or fails its opening', async () => {
+    const world = new LogWorld(1);
+    const error = new DiskError('EIO', PATH, 'sick');
+    let asked: DiskLockOptions | undefined;
+    world.watchDisk = (disk) =>
+      watched(disk, {
+        lock: (path, options) => {
+          asked = options;
+          return disk.lock(path, options);
+        },
+      });
+    const directory = await world.open();
+    asked?.onRemovalFailed?.(error);
+    expect([directory.isOffline, world.offline]).toEqual([true, [error]]);
+    world.kill();
+    const { watchDisk } = world;
+    world.watchDisk = (disk) =>
+      watched(watchDisk(disk), {
+        space: (path) => {
+          asked?.onRemovalFailed?.(error);
+          return disk.space(path);
+        },
+      });
+    await expect(world.open()).rejects.toBe(error);
+  });
+
   test('an empty directory is set up, and is clean after a clean stop', async () => {
     const world = new LogWorld(1);
     const first = await world.open();

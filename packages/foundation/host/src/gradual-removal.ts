@@ -24,25 +24,25 @@ const FREE_SHARE_MAX = 1 / 4;
 export class GradualRemoval {
   readonly #directory: string;
   readonly #lane: Lane;
+  readonly #onFailed: (error: DiskError) => void;
   #queue: Promise<void> = Promise.resolve();
   #fileCount = 0;
   #bytes = 0;
   #isClosed = false;
-  #failure: DiskError | undefined;
 
-  constructor(directory: string, lane: Lane) {
+  constructor(directory: string, lane: Lane, onFailed: (error: DiskError) => void) {
     this.#directory = directory;
     this.#lane = lane;
+    this.#onFailed = onFailed;
   }
 
   /**
    * Removes a file. Call it in a lane.
    *
    * @param isOpen whether this process uses the file, which must then keep its content
-   * @throws an error of the system; DiskError if an earlier file could not be freed
+   * @throws an error of the system
    */
   async remove(path: string, bytes: number, isOpen: () => boolean): Promise<void> {
-    if (this.#failure !== undefined) throw this.#failure;
     const { freeBytes } = diskSpace(await statfs(this.#directory));
     if (this.#fileCount >= FILES_MAX || this.#bytes + bytes > freeBytes * FREE_SHARE_MAX) return await unlink(path);
     // A file that cannot be opened for writing may still be removed. Otherwise the removal reports the error.
@@ -61,8 +61,10 @@ export class GradualRemoval {
     this.#bytes += bytes;
     this.#queue = this.#queue
       .then(() => this.#free(handle, bytes))
-      .catch((error: unknown) => {
-        this.#failure = diskError(error, path, 'free the space of a removed file');
+      .catch((error: unknown) => this.#onFailed(diskError(error, path, 'free the space of a removed file')))
+      .finally(() => {
+        this.#fileCount--;
+        this.#bytes -= bytes;
       });
   }
 
@@ -81,8 +83,6 @@ export class GradualRemoval {
       }
     } finally {
       await this.#lane.run(() => handle.close());
-      this.#fileCount--;
-      this.#bytes -= bytes;
     }
   }
 }

@@ -9,6 +9,7 @@ import {
   type DiskFile,
   type DiskLane,
   type DiskLock,
+  type DiskLockOptions,
   type DiskOpenMode,
   type DiskSpace,
   type FileIdentity,
@@ -37,7 +38,7 @@ const FLAGS = { create: 'wx+', existing: 'r+' } as const;
 interface LockedDirectory {
   /** Its absolute path with a final separator. */
   readonly prefix: string;
-  readonly removal: GradualRemoval;
+  readonly removal: GradualRemoval | undefined;
   readonly aligned: AlignedMemory | undefined;
 }
 
@@ -137,7 +138,7 @@ export class NodeDisk implements Disk {
    * An open LevelDB holds a system lock on its files, which ends with the process, however that ends. A file with a
    * process id would survive a kill, and process ids are reused.
    */
-  lock(directory: string): Promise<DiskLock> {
+  lock(directory: string, options: DiskLockOptions = {}): Promise<DiskLock> {
     return this.#names(directory, 'lock', async () => {
       this.#lanes.addDirectory(directory, (await stat(directory)).dev);
       const path = resolve(directory, 'lock');
@@ -151,13 +152,13 @@ export class NodeDisk implements Disk {
         const message = 'another process uses this directory: stop it first, or give this one a directory of its own';
         throw new DiskError('ELOCKED', directory, message, { cause: error });
       }
-      const locked = await this.#examine(directory).catch(async (error: unknown) => {
+      const locked = await this.#examine(directory, options).catch(async (error: unknown) => {
         await holder.close();
         throw error;
       });
       const release = async (): Promise<void> => {
         this.#locked = this.#locked.filter((each) => each !== locked);
-        await locked?.removal.close();
+        await locked?.removal?.close();
         await this.#names(directory, 'release', () => holder.close());
       };
       return { directIoBlockBytes: locked?.aligned && BLOCK_BYTES, release };
@@ -198,17 +199,23 @@ export class NodeDisk implements Disk {
     return this.#lanes.hanging(msMin);
   }
 
-  async #examine(directory: string): Promise<LockedDirectory | undefined> {
+  async #examine(directory: string, options: DiskLockOptions): Promise<LockedDirectory | undefined> {
     if (!(await isExt4OrXfs(directory, this.#platform))) return undefined;
-    this.#aligned ??= AlignedMemory.create();
-    const isDirect = this.#aligned !== undefined && (await takesDirectIo(resolve(directory, 'lock'), this.#aligned));
+    const { usesDirectIo, onRemovalFailed } = options;
     const locked = {
       prefix: resolve(directory) + sep,
-      removal: new GradualRemoval(directory, this.#lanes.laneOf(directory, 'bulk')),
-      aligned: isDirect ? this.#aligned : undefined,
+      removal: onRemovalFailed && new GradualRemoval(directory, this.#lanes.laneOf(directory, 'bulk'), onRemovalFailed),
+      aligned: usesDirectIo ? await this.#alignedFor(directory) : undefined,
     };
     this.#locked = [...this.#locked, locked].sort((left, right) => right.prefix.length - left.prefix.length);
     return locked;
+  }
+
+  /** Returns undefined if the directory takes no direct I/O. */
+  async #alignedFor(directory: string): Promise<AlignedMemory | undefined> {
+    this.#aligned ??= AlignedMemory.create();
+    const isDirect = this.#aligned !== undefined && (await takesDirectIo(resolve(directory, 'lock'), this.#aligned));
+    return isDirect ? this.#aligned : undefined;
   }
 
   #lockedAt(absolute: string): LockedDirectory | undefined {

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { DiskLock } from '@moldau/base';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { Lane } from '../src/disk-lanes.ts';
 import { isExt4OrXfs } from '../src/file-systems.ts';
 import { GradualRemoval, STEP_BYTES } from '../src/gradual-removal.ts';
 import { NodeDisk } from '../src/node-disk.ts';
@@ -16,16 +17,19 @@ const disk = new NodeDisk();
 let directory = '';
 let path = '';
 let lock: DiskLock;
+const failures: string[] = [];
+const onRemovalFailed = ({ message }: Error): void => void failures.push(message);
 
 beforeEach(async () => {
   directory = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'moldau-disk-')));
   path = join(directory, 'file');
-  lock = await disk.lock(directory);
+  lock = await disk.lock(directory, { usesDirectIo: true, onRemovalFailed });
 });
 
 afterEach(async () => {
   await lock.release();
   fs.rmSync(directory, { recursive: true });
+  expect(failures.splice(0)).toEqual([]);
 });
 
 /** Returns the flags of this process's descriptors of the file, also if it is removed. */
@@ -45,7 +49,9 @@ function createLarge(name = path): void {
 
 test('a directory on another system offers no direct I/O', async () => {
   fs.mkdirSync(path);
-  const other = await new NodeDisk(platformOf({ platform: 'darwin', arch: 'arm64' })).lock(path);
+  const other = await new NodeDisk(platformOf({ platform: 'darwin', arch: 'arm64' })).lock(path, {
+    usesDirectIo: true,
+  });
   await other.release();
   expect(other.directIoBlockBytes).toBeUndefined();
 });
@@ -131,7 +137,7 @@ describe.runIf(await isExt4OrXfs(tmpdir(), PLATFORM))('a directory on ext4 or XF
   test('frees a file at once if many wait, or if it is large beside the free space', async () => {
     const gate = new EventEmitter();
     const opened = once(gate, 'open');
-    const removal = new GradualRemoval(directory, { run: (task) => opened.then(task) });
+    const removal = new GradualRemoval(directory, { run: (task) => opened.then(task) }, onRemovalFailed);
     createLarge();
     await removal.remove(path, Number.MAX_SAFE_INTEGER, () => false);
     expect(openFlags()).toEqual([]);
@@ -144,15 +150,31 @@ describe.runIf(await isExt4OrXfs(tmpdir(), PLATFORM))('a directory on ext4 or XF
     await removal.close();
   });
 
-  test('reports a failure to free a file with the next removal', async () => {
-    const removal = new GradualRemoval(directory, {
-      run: (task) => task().then(() => Promise.reject(new Error('sick'))),
-    });
+  test('reports each failure to free a file, without a further call', async () => {
+    const sick: Lane = { run: (task) => task().then(() => Promise.reject(new Error('sick'))) };
+    const removal = new GradualRemoval(directory, sick, onRemovalFailed);
+    for (let count = 0; count < 20; count++) {
+      createLarge();
+      await removal.remove(path, LARGE_BYTES, () => false);
+      await expect.poll(() => failures.length, { interval: 2, timeout: 10_000 }).toBe(1);
+      expect(failures.pop()).toContain('free the space of a removed file: sick');
+    }
+    expect(openFlags()).toEqual([]);
+  });
+
+  test('frees a file at once if nobody would learn of a later failure', async () => {
+    await lock.release();
+    lock = await disk.lock(directory);
     createLarge();
-    await removal.remove(path, LARGE_BYTES, () => false);
-    await removal.close();
-    await expect(removal.remove(path, LARGE_BYTES, () => false)).rejects.toThrow(
-      'free the space of a removed file: sick',
-    );
+    await disk.removeFile(path);
+    expect(openFlags()).toEqual([]);
+  });
+
+  test('gets no test write unless it is to use direct I/O', async () => {
+    await lock.release();
+    fs.mkdirSync(join(directory, 'lock', 'direct-io-test'));
+    await expect(disk.lock(directory, { usesDirectIo: true })).rejects.toThrow('direct-io-test');
+    lock = await disk.lock(directory, { usesDirectIo: false });
+    expect(lock.directIoBlockBytes).toBeUndefined();
   });
 });

@@ -173,7 +173,7 @@ function watchedDisk(disk: Disk, operationsOf: (path: string, lane?: DiskLane) =
     removeFile: (path) => watch(path, disk.removeFile(path)),
     removeDirectory: (path) => watch(path, disk.removeDirectory(path)),
     syncDirectory: (path) => watch(path, disk.syncDirectory(path)),
-    lock: (path) => disk.lock(path),
+    lock: (path, options) => disk.lock(path, options),
     // A frozen file system still answers these, which would count as progress.
     space: (path) => disk.space(path),
     hasOtherNames: (path) => disk.hasOtherNames?.(path) ?? Promise.resolve(false),

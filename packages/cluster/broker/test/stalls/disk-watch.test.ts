@@ -1,5 +1,5 @@
 import { type Deferred, deferred, type Logger, type Ports } from '@moldau/base';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { DiskWatch } from '../../src/stalls/disk-watch.ts';
 
 /** Starts a read at each of 50 ticks, and returns the stall at the end. */
@@ -17,6 +17,12 @@ async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
   }
   return worst.stalledMs;
 }
+
+test('disk watch: a lock keeps its options', async () => {
+  const disk = { lock: vi.fn() };
+  await new DiskWatch({ disk } as unknown as Ports, {} as Logger, []).disk.lock('/data', { usesDirectIo: true });
+  expect(disk.lock).toHaveBeenCalledWith('/data', { usesDirectIo: true });
+});
 
 test('disk watch: a queue of reads that moves is no stall', async () => {
   expect(await stalledMs((read) => Math.min(read, 15))).toBe(0);

@@ -166,8 +166,8 @@ export class DirectoryCore implements LogHost {
     this.tails = new TailCache(options.config.tailBytesMax);
     this.space = new FreeSpace(ports, options.path, options.config.freeBytesMin, (error) => this.fail(error));
     this.census = new LogCensus(ports.timers);
-    const { usesDirectIo, directIoBytesMin: busyBytesMin, checkpointMs } = options.config;
-    const blockBytes = usesDirectIo ? options.directIoBlockBytes : undefined;
+    const { directIoBytesMin: busyBytesMin, checkpointMs } = options.config;
+    const blockBytes = options.directIoBlockBytes;
     this.directIo =
       blockBytes === undefined
         ? undefined

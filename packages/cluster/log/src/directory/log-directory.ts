@@ -141,12 +141,23 @@ export class LogDirectory {
   ): Promise<LogDirectory> {
     if (options.mustExist === true) await checkSetUp(ports.disk, options.path);
     await ports.disk.makeDirectory(options.path);
-    const lock = await ports.disk.lock(options.path);
+    const opening: { isDone: boolean; failure?: DiskError } = { isDone: false };
+    const lock = await ports.disk.lock(options.path, {
+      usesDirectIo: options.config.usesDirectIo,
+      onRemovalFailed: (err) => {
+        // A directory that is closed or offline ignores further failures, so this one is logged here.
+        core.logger.error('the space of a removed file cannot be freed', { path: options.path, err });
+        if (opening.isDone) core.fail(err);
+        else opening.failure = err;
+      },
+    });
     const core = new DirectoryCore(ports, { ...options, directIoBlockBytes: lock.directIoBlockBytes }, events);
     try {
       const opened = await openLocked(core, options);
       const directory = new LogDirectory(core, lock, opened);
       await directory.#start(opened.recovered);
+      if (opening.failure !== undefined) throw opening.failure;
+      opening.isDone = true;
       const { path, directoryId, verdict } = directory;
       core.observer?.opened({ path, directoryId, verdict, logs: () => opened.logs.values() });
       return directory;

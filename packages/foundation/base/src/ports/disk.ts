@@ -26,7 +26,7 @@ export interface Disk {
   list(path: string): Promise<DiskEntry[]>;
   /** Atomic; replaces an existing target file. Durable after both directories are synced. */
   rename(source: string, target: string): Promise<void>;
-  /** On a disk with much free space, the space of a large file may become free some time later. */
+  /** The space of a large file may become free later: see {@link DiskLockOptions.onRemovalFailed}. */
   removeFile(path: string): Promise<void>;
   /** Removes the directory and everything in it. */
   removeDirectory(path: string): Promise<void>;
@@ -35,7 +35,7 @@ export interface Disk {
    * Locks the directory for this process. The lock ends with {@link DiskLock.release} or with the process, however that
    * ends. Fails with DiskError ELOCKED while another process holds it.
    */
-  lock(directory: string): Promise<DiskLock>;
+  lock(directory: string, options?: DiskLockOptions): Promise<DiskLock>;
   /** Space of the file system that holds this path. */
   space(path: string): Promise<DiskSpace>;
   /** Whether the file has another hard link, or is a symbolic link. Absent on a disk without links. */
@@ -86,8 +86,18 @@ export interface DiskFile {
   close(): Promise<void>;
 }
 
+export interface DiskLockOptions {
+  /** Whether to use direct I/O if a test write shows that the directory takes it. Default: false. */
+  readonly usesDirectIo?: boolean;
+  /**
+   * Lets the disk free the space of large files after their removal has resolved, and gets each failure of that, at the
+   * latest during {@link DiskLock.release}. Default: a removal frees the space itself.
+   */
+  readonly onRemovalFailed?: (error: DiskError) => void;
+}
+
 export interface DiskLock {
-  /** The size of a block, if the files of the locked directory take direct I/O. At most 4096. */
+  /** The size of a block, if the files of the locked directory use direct I/O. At most 4096. */
   readonly directIoBlockBytes?: number | undefined;
   release(): Promise<void>;
 }

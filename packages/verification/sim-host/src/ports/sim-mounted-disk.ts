@@ -7,6 +7,7 @@ import {
   type DiskFile,
   type DiskLane,
   type DiskLock,
+  type DiskLockOptions,
   type DiskOpenMode,
   type DiskSpace,
 } from '@moldau/base';
@@ -70,10 +71,11 @@ export class MountedDisk implements Disk {
     return this.submit({ operation: 'syncDirectory', path, perform: () => this.#disk.tree.syncDirectory(path) });
   }
 
-  lock(directory: string): Promise<DiskLock> {
+  lock(directory: string, { usesDirectIo }: DiskLockOptions = {}): Promise<DiskLock> {
     const perform = (): DiskLock => {
       this.#disk.takeLock(directory, this.#life);
-      return { directIoBlockBytes: this.#disk.directIoBlockBytes, release: () => this.#release(directory) };
+      const directIoBlockBytes = usesDirectIo ? this.#disk.directIoBlockBytes : undefined;
+      return { directIoBlockBytes, release: () => this.#release(directory) };
     };
     return this.submit({ operation: 'lock', path: directory, perform, die: () => undefined });
   }
