@@ -48,12 +48,18 @@ export function batchIds(groupId: string, id: TaskId, connector: Connector | und
   return Array.from({ length }, (_, index) => `${groupId}/${taskKey(id)}/batch-${index}`);
 }
 
-/** Aborts the open transactions of batch ids. A failure is only logged: readers then wait for the transaction's timeout. */
-export async function abortBatches(client: Client, ids: readonly string[], logger: Logger): Promise<void> {
+/**
+ * Aborts the open transactions of batch ids, and returns the ids that the cluster denies. A failure is only logged: readers
+ * then wait for the transaction's timeout.
+ */
+export async function abortBatches(client: Client, ids: readonly string[], logger: Logger): Promise<string[]> {
+  const denied: string[] = [];
   const abort = (id: string): Promise<void> =>
     fence(client, id, AbortSignal.timeout(ABORT_MS_MAX)).catch((error: unknown) => {
       if (!(error instanceof MoldauError)) throw error;
+      if (error.code === 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED') denied.push(id);
       logger.info('connect.batch_id_skipped', { id, reason: error.message });
     });
   await Promise.all(ids.map(abort));
+  return denied;
 }

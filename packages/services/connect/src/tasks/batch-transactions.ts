@@ -7,13 +7,18 @@
  * is aborted, or the new owner waits for its outcome.
  */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '@moldau/base';
 import { MoldauError, type Producer, type ProducerRecord, type Transaction } from '@moldau/client';
+import { abortBatches } from '../cluster/fencing.ts';
 import { offsetKey } from '../storage/offset-store.ts';
 import { logRecord } from '../storage/topic-log.ts';
 import { workerTopics } from '../storage/topics.ts';
 import type { Attempt } from './attempt.ts';
 import { isOutage, type PartitionOutages } from './partition-outages.ts';
+
+/** Time after which the task's own id may be stuck. It is below the time after which a wait gets its note. */
+const FENCE_LATE_MS = 1000;
 
 interface Parts {
   /** The producer with the task's own id. */
@@ -45,6 +50,23 @@ export class BatchTransactions {
     const denied = this.#attempt.spec.batchIds.find((id) => !this.#ids.includes(id));
     if (denied === undefined) return '';
     return `. A partition that is down can hold up all records, because the worker may not use the transactional id ${denied}: grant it Write on the prefix ${this.#attempt.spec.groupId}/, and restart the task`;
+  }
+
+  /** Fences the previous owner of the task, and aborts its batches. Only then are its offsets final. @throws MoldauError */
+  async takeOver(): Promise<void> {
+    const fencing = this.#parts.owner.transaction(() => undefined);
+    // If denied batch ids have left the task's own id stuck, this wait needs the advice.
+    if (await Promise.race([fencing, sleep(FENCE_LATE_MS, true, { ref: false })])) await this.#abortBatches();
+    await fencing;
+    await this.#abortBatches();
+  }
+
+  async #abortBatches(): Promise<void> {
+    const { client, link } = this.#attempt;
+    for (const id of await abortBatches(client, this.#ids, link.logger)) {
+      link.logger.warn('connect.batch_id_denied', { id });
+      this.#ids.splice(this.#ids.indexOf(id), 1);
+    }
   }
 
   /** Commits records with their offsets. @throws the error of `send`; MoldauError */

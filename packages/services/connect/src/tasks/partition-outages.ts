@@ -29,6 +29,8 @@ export class PartitionOutages {
    * without a first look each restart during an outage would leave another batch id stuck.
    */
   readonly #seen = new Set<string>();
+  /** By topic: the partitions that had a leader and too few replicas at the last look. */
+  readonly #short = new Map<string, ReadonlySet<number>>();
   /** The records on their way, with the function that ends the wait for each. */
   readonly #pending = new Map<OutgoingRecord, (error: unknown) => void>();
   #timer: NodeJS.Timeout | undefined;
@@ -45,7 +47,7 @@ export class PartitionOutages {
     this.#troubled.clear();
     if (performance.now() >= this.#cautiousUntilMs && records.every(({ topic }) => this.#seen.has(topic))) return [];
     this.#turn++;
-    await this.#look(records);
+    await this.#look(records, { areLate: false });
     return records.flatMap((record): [OutgoingRecord, MoldauError][] => {
       const error = this.#errorOf(this.#placed(record));
       return error === undefined ? [] : [[record, error]];
@@ -96,20 +98,20 @@ export class PartitionOutages {
     const admin = this.#attempt.client.admin();
     const { state, partitions } = await admin.describeTransaction(transactionalId, { timeoutMs: LOOK_GAP_MS });
     if (state !== 'PrepareCommit' && state !== 'PrepareAbort') return false;
-    await this.#look(partitions);
+    await this.#look(partitions, { areLate: true });
     return partitions.some((partition) => this.#errorOf(partition) !== undefined);
   }
 
   async #giveUpLate(): Promise<void> {
     const late = new Map(this.#pending);
-    await this.#look([...late.keys()]);
+    await this.#look([...late.keys()], { areLate: true });
     for (const [record, reject] of late) {
       const error = this.#errorOf(record);
       if (error !== undefined) reject(error);
     }
   }
 
-  async #look(records: readonly Place[]): Promise<void> {
+  async #look(records: readonly Place[], { areLate }: { readonly areLate: boolean }): Promise<void> {
     const { client, link } = this.#attempt;
     const lookAt = async (topic: string): Promise<void> => {
       try {
@@ -117,7 +119,16 @@ export class PartitionOutages {
         this.#seen.add(topic);
         const described = found?.partitions ?? [];
         const isrMin = described.some(isInDoubt) ? await this.#isrMin(topic) : 0;
-        const partitions = described.map((each) => stateOf(each, isrMin));
+        const late = areLate ? records.filter((each) => each.topic === topic) : [];
+        const waiting = new Set(late.map((each) => partitionOf(each, described.length)));
+        // Replicas that are being added do not raise the minimum. If they are unknown, a shortage needs a second sign.
+        const mayBeGrowing = ({ partition, offlineReplicas }: PartitionDescription): boolean =>
+          found?.reassignmentsUnknown === true &&
+          offlineReplicas.length === 0 &&
+          !(waiting.has(partition) || waiting.has(undefined) || this.#short.get(topic)?.has(partition));
+        const partitions = described.map((each) => stateOf(each, mayBeGrowing(each) ? 0 : isrMin));
+        const short = partitions.filter(({ isDown, leaderId }) => isDown && leaderId >= 0);
+        this.#short.set(topic, new Set(short.map(({ partition }) => partition)));
         this.#troubled.delete(topic);
         if (!partitions.some(({ isDown }) => isDown)) return;
         this.#troubled.set(topic, partitions);
@@ -153,10 +164,11 @@ export class PartitionOutages {
     return working?.length ? { ...record, partition: working[this.#turn % working.length]?.partition } : record;
   }
 
-  #errorOf({ topic, partition: given, key }: Place): MoldauError | undefined {
+  #errorOf(place: Place): MoldauError | undefined {
+    const { topic } = place;
     const partitions = this.#troubled.get(topic);
     if (partitions === undefined) return undefined;
-    const own = given ?? (key ? partitionOfKey(key, partitions.length) : undefined);
+    const own = partitionOf(place, partitions.length);
     const down = partitions.find((each) => each.isDown && (own === undefined || each.partition === own));
     if (down === undefined) return undefined;
     const { partition, leaderId } = down;
@@ -171,6 +183,11 @@ export class PartitionOutages {
 /** Whether this is the error of an outage. A producer never ends a send with these codes. */
 export function isOutage({ code }: MoldauError): boolean {
   return code === 'LEADER_NOT_AVAILABLE' || code === 'NOT_ENOUGH_REPLICAS';
+}
+
+/** Returns undefined for a record that may go to any partition. */
+function partitionOf({ partition, key }: Place, partitionCount: number): number | undefined {
+  return partition ?? (key ? partitionOfKey(key, partitionCount) : undefined);
 }
 
 /** A partition has an ELR only while its ISR is below the minimum. */

@@ -5,7 +5,6 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { present, utf8Encode } from '@moldau/base';
 import { MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
-import { abortBatches } from '../cluster/fencing.ts';
 import type { ConnectRecord } from '../data/record.ts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { JsonObject, SourceBatch, SourceConnector } from '../sdk/connector.ts';
@@ -83,12 +82,9 @@ export class SourceRun {
 
   /** Resolves when the connector has ended or the task stops, and all that was read is committed. */
   async run(): Promise<void> {
-    const { spec, link, context, client } = this.#attempt;
-    const endWait = link.notices.beginWait('its offsets in the cluster');
-    // The first transaction fences the previous owner of the task. Only then are its offsets final.
-    if (spec.transactionalId !== undefined)
-      await this.#producer.transaction(() => undefined).catch(adviseWithoutTransactions);
-    await abortBatches(client, spec.batchIds, link.logger);
+    const { spec, link, context } = this.#attempt;
+    const endWait = this.#beginWait('its offsets in the cluster');
+    if (spec.transactionalId !== undefined) await this.#transactions.takeOver().catch(adviseWithoutTransactions);
     const offsets = new Map(
       (await link.offsets()).map((each) => [offsetKey(spec.connector, each.partition), each.offset]),
     );
@@ -235,7 +231,11 @@ export class SourceRun {
   }
 
   #beginCommitWait({ length }: readonly OutgoingRecord[]): () => void {
-    return this.#attempt.link.notices.beginWait(`the cluster to commit ${length} records${this.#transactions.advice}`);
+    return this.#beginWait(`the cluster to commit ${length} records`);
+  }
+
+  #beginWait(what: string): () => void {
+    return this.#attempt.link.notices.beginWait(() => what + this.#transactions.advice);
   }
 
   async #sendEach(records: readonly OutgoingRecord[]): Promise<RefusedRecords> {

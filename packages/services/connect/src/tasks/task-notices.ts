@@ -21,7 +21,8 @@ export interface Notices {
 }
 
 interface Wait {
-  readonly what: string;
+  /** A function gives a text that may change during the wait. */
+  readonly what: string | (() => string);
   readonly sinceMs: number;
   readonly isIdle: boolean;
 }
@@ -45,9 +46,8 @@ export class TaskNotices implements Notices {
 
   /** The note of the connector, and what the worker has long been waiting for. */
   get note(): string | undefined {
-    const text = [this.#note, this.#obstacle, ...this.#longWaits().map(({ what }) => `waiting for ${what}`)]
-      .filter(Boolean)
-      .join('; ');
+    const waits = this.#longWaits().map(({ what }) => `waiting for ${typeof what === 'string' ? what : what()}`);
+    const text = [this.#note, this.#obstacle, ...waits].filter(Boolean).join('; ');
     return text === '' ? undefined : this.#shown(text);
   }
 
@@ -76,7 +76,7 @@ export class TaskNotices implements Notices {
   }
 
   /** Begins a wait, which the note names if it takes long. Returns the function that ends it. */
-  beginWait(what: string, { isIdle = false }: { readonly isIdle?: boolean } = {}): () => void {
+  beginWait(what: Wait['what'], { isIdle = false }: { readonly isIdle?: boolean } = {}): () => void {
     const wait = { what, isIdle, sinceMs: performance.now() };
     this.#waits.add(wait);
     return () => this.#waits.delete(wait);

@@ -11,7 +11,7 @@ import { workerTopics } from '../../src/storage/topics.ts';
 import type { Attempt } from '../../src/tasks/attempt.ts';
 import { BatchTransactions } from '../../src/tasks/batch-transactions.ts';
 import { PartitionOutages } from '../../src/tasks/partition-outages.ts';
-import { readAll } from './rig.ts';
+import { readAll, TestWorker } from './rig.ts';
 
 const logger = pinoLogger({ level: 'silent' });
 const OWN_ID = 'g/c-0/1';
@@ -26,9 +26,8 @@ async function startTask(cluster: Cluster) {
   const attempt = { client, spec, link: { logger }, context: { signal: new AbortController().signal } } as Attempt;
   const newProducer = (transactionalId: string) => client.producer({ transactionalId });
   const owner = newProducer(OWN_ID);
-  await owner.transaction(() => undefined);
-  await abortBatches(client, batchIds, logger);
   const transactions = new BatchTransactions(attempt, { owner, newProducer, outages: new PartitionOutages(attempt) });
+  await transactions.takeOver();
   const commit = (topic: string, value: string, afterSend?: () => Promise<unknown>) =>
     transactions.commit(
       (transaction: Transaction) => transaction.send(topic, { value: utf8Encode(value) }).then(afterSend),
@@ -94,11 +93,35 @@ test("batch transactions: to fence the task's own id is enough, as a worker of 0
   expect([await valuesOf(cluster, 'well'), await offsetsOf(cluster)]).toEqual([[], []]);
 });
 
+const settings = { 'authorizer.class.name': 'StandardAuthorizer', 'allow.everyone.if.no.acl.found': true };
+
+test('batch transactions: a task that restarts while its own id is stuck names the missing right', async () => {
+  await using cluster = await startCluster({ brokers: 3, topics, settings });
+  const admin = cluster.client().admin();
+  const right = { principal: 'User:other', operation: 'write', resourceType: 'transactional-id' } as const;
+  await admin.createAcls([{ ...right, patternType: 'prefixed', resourceName: 'moldau-connect/c-0/batch-' }]);
+  const plugins = [new URL('./isolating-plugin.ts', import.meta.url)];
+  await using rig = await TestWorker.start(cluster.bootstrap, { plugins });
+  await rig.put('c', { 'connector.class': 'Numbers', topic: 'well' });
+  await rig.offsets('c', { next: 10 });
+  const own = (await admin.listTransactions()).find(({ transactionalId }) => transactionalId.includes('/c-0/'));
+  const broker = Number((await admin.describeTopics(['lone']))[0]?.partitions[0]?.leaderId);
+  await cluster
+    .client()
+    .producer({ transactionalId: String(own?.transactionalId) })
+    .transaction(async (transaction) => {
+      await transaction.send('lone', { value: utf8Encode('a') });
+      await cluster.stop(broker);
+    });
+  await rig.call('POST', '/connectors/c/tasks/0/restart');
+  await expect
+    .poll(async () => (await rig.get('/connectors/c/tasks/0/status')).note, { timeout: 30_000 })
+    .toMatch(/^waiting for its offsets.*grant it Write on the prefix moldau-connect/);
+  await cluster.start(broker);
+  await rig.tasks('c', 'RUNNING');
+});
+
 test('batch transactions: without the right to batch ids the task uses its own, and names the right', async () => {
-  const settings = {
-    'authorizer.class.name': 'StandardAuthorizer',
-    'allow.everyone.if.no.acl.found': true,
-  };
   await using cluster = await startCluster({ topics, settings });
   const right = { operation: 'write', resourceType: 'transactional-id' } as const;
   await cluster
