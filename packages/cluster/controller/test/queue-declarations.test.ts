@@ -1,4 +1,4 @@
-import { errorCodeFromNumber, present } from '@moldau/base';
+import { errorCodeFromNumber, letterTopicsOf, present } from '@moldau/base';
 import {
   type ClusterImage,
   declaredQueue,
@@ -274,4 +274,16 @@ test('queue declarations: a former dead-letter topic is not forgotten while it e
   for (let rateLimit = 1; rateLimit <= 20; rateLimit++) move('dlq.0', rateLimit);
   for (let number = 1; number < 16; number++) move(`dlq.${number}`);
   expect(() => move('dlq.16')).toThrow('at most 16 former dead-letter topics. Delete one, such as dlq.q.');
+});
+
+test.each([
+  ['its first declaration', []],
+  ['a later declaration', [{ deliveries: 3 }]],
+])('queue declarations: a queue of 0.2 remembers the dead-letter topic that %s replaces', (_, earlier) => {
+  const scene = new Scene();
+  scene.create('dlq.old', { 'errors.deadletterqueue.group.enable': 'true' });
+  expect(scene.alter('group q errors.deadletterqueue.topic.name dlq.old')).toBe('ok');
+  expect(scene.alter('topic q queue.groups q')).toBe('ok');
+  for (const rules of [...earlier, RULES]) scene.declare(rules, { mode: 'update' });
+  expect(queueRecordsOf(scene.image, 'q').flatMap(letterTopicsOf)).toEqual(['dlq.q', 'dlq.old']);
 });

@@ -59,6 +59,7 @@ export {
 } from './json/parse-json.ts';
 export { bigintsAsText, deeplyStringifiable, isStringifiable, stringifiable } from './json/stringifiable.ts';
 export { classOf, kindOf, numberOrKind } from './kind-of.ts';
+export { letterTopicsOf } from './letter-topics.ts';
 export { LogThrottle } from './log-throttle.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
 export { nearestName } from './nearest-name.ts';

@@ -72,3 +72,18 @@ test('former dead-letter topics: at their limit, other rules can still change', 
   await client.ensureQueue(defineQueue('mails', { value: string(), maxFailed: 5, deadLetterTopic: 'dlq.16' }));
   await expect(client.ensureQueue(queueOf('mails', 'dlq.17'))).rejects.toThrow('at most 16 former');
 });
+
+test('former dead-letter topic: a queue of 0.2 keeps the failed jobs from before its first declaration', async () => {
+  await using cluster = await startCluster();
+  const client = cluster.client();
+  await cluster.createTopic('mails', { configs: { 'queue.groups': 'mails' } });
+  await client.producer({ value: string() }).send('mails', { value: 'job' });
+  {
+    const options = { group: 'mails', from: 'earliest', retries: 0, deadLetterTopic: 'dlq.old' } as const;
+    await using _worker = client.worker('mails', options, () => Promise.reject(new Error('no')));
+    const ends = () => client.admin().listOffsets([{ topic: 'dlq.old', partition: 0, at: 'latest' }]);
+    await expect.poll(ends, WAIT).toMatchObject([{ offset: 1n }]);
+  }
+  await client.ensureQueue(queueOf('mails', 'dlq.new'));
+  await expect.poll(failedJobs(cluster), WAIT).toEqual(['queue mails keeps 1 failed job']);
+});

@@ -1,6 +1,7 @@
 import {
   checkCount,
   enforce,
+  letterTopicsOf,
   RequestError,
   type RpcHandler,
   requiredLevel,
@@ -44,8 +45,15 @@ export function declarationHandlers(services: Services, share: Queues): RpcHandl
         throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', message);
       }
       const ends = isListed || copy !== undefined ? [] : await share.states.queueEnds(topic);
-      const alterableTopics = [topic.name, rules?.deadLetterTopic ?? share.configOf(name).deadLetterTopic].filter(
-        (each) => access.allows('alterTopicConfigs', each),
+      // A queue that begins to keep its failed jobs also changes the retention of its former dead-letter topics.
+      const records = queueRecordsOf(image, topic.name).filter((each) => each.name === name);
+      const letterTopics = [
+        rules?.deadLetterTopic,
+        share.configOf(name).deadLetterTopic,
+        ...records.flatMap(letterTopicsOf),
+      ];
+      const alterableTopics = [...new Set([topic.name, ...letterTopics.flatMap((each) => each || [])])].filter((each) =>
+        access.allows('alterTopicConfigs', each),
       );
       const request = { declaration, topicId: topic.topicId, ends, alterableTopics };
       const resource = `queue ${shortened(name)} of topic ${topic.name}`;

@@ -1,12 +1,11 @@
 /** The configs that follow from the declarations of queues, and the rules that keep other requests from undoing them. */
-import { letterBytesMax, RequestError } from '@moldau/base';
+import { letterBytesMax, letterTopicsOf, RequestError } from '@moldau/base';
 import {
   allowsQueueRecords,
   type ClusterImage,
   type ConfigResource,
   declaredQueue,
   groupConfigValue,
-  letterTopicsOf,
   queueRecordsOf,
   topicById,
   topicConfig,

@@ -100,7 +100,9 @@ function declared(
       return { ...end, offset };
     });
   const keepsFailed = isNew || rules.maxFailed !== undefined;
-  return QueueRecord.create({ name, topicId: topic.topicId, rules, starts, keepsFailed });
+  const deadLetterTopic = isNew ? undefined : replacedLetterTopic(image, name, rules);
+  const formerRules = deadLetterTopic === undefined ? [] : [{ ...NO_RULES, deadLetterTopic }];
+  return QueueRecord.create({ name, topicId: topic.topicId, rules, formerRules, starts, keepsFailed });
 }
 
 function changed(
@@ -118,7 +120,14 @@ function changed(
   };
   if (includes(old, rules) && includes(rules, old)) return before;
   const keepsFailed = before.keepsFailed || rules.maxFailed !== undefined;
-  return { ...before, rules, keepsFailed, formerRules: bounded(image, rules, [old, ...formerRules]) };
+  const former = { ...old, deadLetterTopic: old.deadLetterTopic ?? replacedLetterTopic(image, before.name, rules) };
+  return { ...before, rules, keepsFailed, formerRules: bounded(image, rules, [former, ...formerRules]) };
+}
+
+/** Returns the dead-letter topic in the configs of a group, if these rules name another. It may have failed jobs. */
+function replacedLetterTopic(image: ClusterImage, group: string, rules: QueueRules): string | undefined {
+  const configured = shareGroupConfig(image, group).deadLetterTopic;
+  return configured === '' || configured === (rules.deadLetterTopic ?? configured) ? undefined : configured;
 }
 
 /** Drops the oldest rules above the limit, but not the last that name a dead-letter topic: it may have failed jobs. @throws RequestError */

@@ -62,8 +62,3 @@ export function topicsOfQueue(image: ClusterImage, queue: string): string[] {
     .filter(({ type, values }) => type === 'topic' && listValue(values.get('queue.groups') ?? '').includes(queue))
     .map(({ name }) => name);
 }
-
-/** Returns the topics that may have failed jobs of a queue: its dead-letter topic, and then its former ones. */
-export function letterTopicsOf({ rules, formerRules }: QueueRecord): string[] {
-  return [...new Set([rules, ...formerRules].flatMap((each) => each?.deadLetterTopic ?? []))];
-}

@@ -1,5 +1,5 @@
-import { type NodeId, type Offset, RequestError, RpcError, type UnaryMethod } from '@moldau/base';
-import { letterTopicsOf, queueRecordsOf, shareGroupConfig, topicByName } from '@moldau/metadata';
+import { letterTopicsOf, type NodeId, type Offset, RequestError, RpcError, type UnaryMethod } from '@moldau/base';
+import { queueRecordsOf, shareGroupConfig, topicByName } from '@moldau/metadata';
 import {
   type FoundJob,
   InspectLettersRequest,

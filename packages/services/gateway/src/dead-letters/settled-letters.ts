@@ -1,5 +1,5 @@
 import type { Call } from '@moldau/admin-plans';
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, letterTopicsOf } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { partsOf, queueRecords } from '@moldau/client/parts';
 import { deadLetterFacts, type SettledTally, tallyKey } from '@moldau/records';
@@ -37,10 +37,7 @@ export async function queuesOfLetters(
     try {
       for (const { record } of await queueRecords(partsOf(client), [topic], call)) {
         if (record.isDeleted) found.deleted.push({ topic, group: record.name });
-        else
-          found.keepsFailed ||=
-            record.keepsFailed &&
-            [record.rules, ...record.formerRules].some((rules) => rules?.deadLetterTopic === letterTopic);
+        else found.keepsFailed ||= record.keepsFailed && letterTopicsOf(record).includes(letterTopic);
       }
     } catch (error) {
       const code = error instanceof MoldauError ? error.code : undefined;

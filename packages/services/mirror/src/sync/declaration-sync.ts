@@ -1,5 +1,5 @@
 /** Copies the stored declarations of queues. They move with their topic. All calls throw MoldauError. */
-import { groupBy } from '@moldau/base';
+import { groupBy, letterTopicsOf } from '@moldau/base';
 import { MIRROR_GUARD, partsOf } from '@moldau/client/parts';
 import {
   DeclareQueueRequest,
@@ -10,7 +10,7 @@ import {
   type QueueRecord,
   type TopicDeclarations,
 } from '@moldau/proto';
-import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { type Call, type Clusters, failureOf, hasCode, mapConcurrently } from '../cluster/call.ts';
 import { hasQueueRecords } from '../cluster/level.ts';
 import { copiesQueue, selectsTopic, unmoved } from '../cluster/link-scope.ts';
 import { sourcePositions, targetPositions } from '../cluster/position-calls.ts';
@@ -87,10 +87,11 @@ export async function compareDeclarations(
   const found = await sourceDeclarations(clusters, unmoved(link, originals), call);
   const declared = selected(link, originals, found);
   if (found.size === 0) return { declared, differences: [] };
+  const uncopied = await uncopiedLetterTopics(clusters, link, declared, call);
   const ofLetters = naming(
-    declared.filter(({ topic, record }) => !selectsTopic(link, record.rules?.deadLetterTopic ?? topic)),
+    declared.filter(({ record }) => letterTopicsOf(record).some((topic) => uncopied.has(topic))),
     'these declared queues are copied without their failed jobs',
-    'add their dead-letter topics to --topics',
+    `add their dead-letter topics to --topics: ${someNames([...uncopied].sort())}`,
   );
   if (!(await hasQueueRecords(clusters.target, call)))
     return { declared, differences: [...ofLetters, ...naming(declared, TOO_OLD, TOO_OLD_REMEDY)] };
@@ -102,6 +103,30 @@ export async function compareDeclarations(
     'a copier that is newer than 0.2.0 mends that within seconds; see moldau mirror status',
   );
   return { declared, differences: [...ofLetters, ...ofChanges] };
+}
+
+/** Returns the dead-letter topics that the link leaves out, but no former one that the source has deleted. */
+async function uncopiedLetterTopics(
+  { source }: Clusters,
+  link: MirrorLink,
+  declared: readonly Declaration[],
+  call: Call,
+): Promise<ReadonlySet<string>> {
+  const inUse = new Set(declared.map(({ record }) => record.rules?.deadLetterTopic));
+  const uncopied = new Set(
+    declared.flatMap(({ record }) => letterTopicsOf(record)).filter((topic) => !selectsTopic(link, topic)),
+  );
+  const former = [...uncopied].filter((topic) => !inUse.has(topic));
+  await mapConcurrently(former, async (topic) => {
+    try {
+      await source.admin().describeTopics([topic], call);
+    } catch (error) {
+      if (hasCode(error, 'UNKNOWN_TOPIC_OR_PARTITION')) uncopied.delete(topic);
+      // A topic that the mirror may not see can still have failed jobs.
+      else if (!hasCode(error, 'TOPIC_AUTHORIZATION_FAILED')) throw error;
+    }
+  });
+  return uncopied;
 }
 
 function naming(some: readonly Declaration[], what: string, remedy: string): MirrorDifference[] {

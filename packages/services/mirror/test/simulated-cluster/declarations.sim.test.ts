@@ -136,3 +136,17 @@ test('declarations: a rate limit holds through a failover', () =>
     await west.send('t', values('job', 5));
     expect(await work(world, west)).toHaveLength(2);
   }));
+
+test('declarations: a check warns of an uncopied former dead-letter topic, until that is deleted', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { client, admin } = world.east;
+    await begin(world);
+    for (const deadLetterTopic of ['dlq.old', 'dlq.new'])
+      await client.ensureQueue(defineQueue('q', { topic, deadLetterTopic }));
+    await world.sleep(1_000);
+    expect(await differences(world, ['t', 'dlq.new'])).toContain('without their failed jobs: q');
+    expect(await differences(world, ['t', 'dlq.new', 'dlq.old'])).not.toContain('failed jobs');
+    await admin.deleteTopics(['dlq.old']);
+    await world.sleep(1_000);
+    expect(await differences(world, ['t', 'dlq.new'])).not.toContain('failed jobs');
+  }));
