@@ -87,6 +87,8 @@ export interface PartitionLeader {
   readonly epochStart: Offset;
   /** Whether the high watermark has reached that offset. */
   readonly reachedEpochStart: boolean;
+  /** Monotonic time at which this leadership began. */
+  readonly startedMs: number;
 }
 
 /** A consumer that a partition tells of its changes. */

@@ -321,7 +321,7 @@ export class Queues {
     const startOffset = stored.startOffset < 0 ? firstOffset : stored.startOffset;
     const open = this.#led.get(coordinatorKey(key))?.state;
     const state = open ?? new SharePartition(shareRules(this.#context, config), { ...stored, startOffset });
-    if (open === undefined) state.recordLocks.inherit(stored, shareNow(this.#context));
+    if (open === undefined) state.recordLocks.inherit(stored, shareNow(this.#context), partition.leader.startedMs);
     state.logStartsAt(logStart);
     return {
       partition,

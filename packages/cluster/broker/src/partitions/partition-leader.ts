@@ -116,13 +116,13 @@ const COPIES_MIN = 2;
 export class PartitionLeader {
   readonly leaderEpoch: LeaderEpoch;
   readonly epochStart: Offset;
+  readonly startedMs: number;
   readonly #nodeId: NodeId;
   readonly #followers = new Map<NodeId, Follower>();
   readonly #paces: FollowerPaces;
   readonly #domainOf: DomainOf;
   readonly #demotionOf: (brokerId: NodeId) => DemotionScope;
   readonly #straggler = new Straggler();
-  readonly #startedMs: number;
   #replicas: readonly NodeId[];
   #isr: readonly NodeId[];
   #partitionEpoch: PartitionEpoch;
@@ -145,7 +145,7 @@ export class PartitionLeader {
     this.#paces = start.paces;
     this.#domainOf = start.domainOf;
     this.#demotionOf = start.demotionOf;
-    this.#startedMs = start.nowMs;
+    this.startedMs = start.nowMs;
     this.#replicas = start.replicas;
     this.#isr = start.isr;
     this.#partitionEpoch = start.partitionEpoch;
@@ -427,7 +427,7 @@ export class PartitionLeader {
     const isDemoted = this.#demotionOf(brokerId) !== 'none';
     const limitMs = this.#paces.limitMs(brokerId, isDemoted);
     if (this.#straggler.waitedMs(nowMs) < limitMs || nowMs < this.#restUntilMs) return undefined;
-    if (follower.brokerEpoch === undefined && nowMs - this.#startedMs < SUBSCRIBE_MS_MAX) return undefined;
+    if (follower.brokerEpoch === undefined && nowMs - this.startedMs < SUBSCRIBE_MS_MAX) return undefined;
     // Another running replica that is outside may have left for the same reason, also under an earlier leader.
     const isOutside = (id: NodeId): boolean =>
       !this.#isr.includes(id) &&

@@ -31,7 +31,7 @@ export interface StateBatch {
   readonly retryList?: Uint8Array | undefined;
   /** Unix time in ms until which a worker may claim these `available` records. The other fields omit that delivery. */
   readonly lockEndMs?: number | undefined;
-  /** Time that was left of that lock when it was stored. A leader whose clock is behind keeps it no longer. */
+  /** Time that was left of that lock when it was stored. The next leader counts it down, because wall clocks differ. */
   readonly lockLeftMs?: number | undefined;
 }
 

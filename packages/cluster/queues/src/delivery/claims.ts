@@ -108,7 +108,7 @@ export class Claims {
     const now = shareNow(this.#context);
     if (this.#leader.reachedEpochStart) this.#waitEndMs = Math.min(this.#waitEndMs + of.stalledMs, now.ms + CLAIM_MS);
     if (Number.isFinite(this.#waitEndMs) && this.#waitEndMs <= now.ms && !of.isDeciding) this.endWait();
-    if (now.ms < this.#storeAtMs || !this.#hasClaimants || !this.#storesLocks) return;
+    if (now.ms < this.#storeAtMs || !this.#storesLocks) return;
     this.#storeAtMs = now.ms + LOCK_STORED_AFTER_MS;
     if (state.recordLocks.store(now, LOCK_STORED_AFTER_MS)) this.#context.broker.turn.send(this.#owner);
   }

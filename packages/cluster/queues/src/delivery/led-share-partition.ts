@@ -414,7 +414,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#state = new SharePartition(this.#rules, stored, (memberId, count) =>
       this.#requests.locksChanged(memberId, count),
     );
-    this.#state.recordLocks.inherit(stored, shareNow(this.#context));
+    this.#state.recordLocks.inherit(stored, shareNow(this.#context), this.#leader.startedMs);
     this.#deleted = this.#state.totals.deleted;
     this.#keepFates(this.#state);
     this.#state.logStartsAt(this.partition.history.startOffset ?? 0);

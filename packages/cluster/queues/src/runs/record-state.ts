@@ -28,7 +28,7 @@ export interface RecordState {
   readonly claimant: Claimant | undefined;
   /** Monotonic time at which the lock ends; 0 without a lock. */
   readonly lockEndMs: number;
-  /** Unix time until which the next leader keeps acquired records for their claimant; 0: the lock is not stored. */
+  /** Unix time at which the stored lock ends; 0: the lock is not stored. */
   readonly storedLockEndMs: number;
   /** Time that was left of the lock when it was stored. */
   readonly storedLockLeftMs: number;

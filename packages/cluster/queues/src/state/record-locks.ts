@@ -19,6 +19,8 @@ export const LOCK_STORED_AFTER_MS = 500;
  * after 20 s of silence at the earliest.
  */
 const SILENT_MS = 15_000;
+/** Interval at which the rest of an unclaimed lock is stored. So each leader that outlasts its wait for claims shortens it. */
+const COUNTDOWN_MS = CLAIM_MS / 2;
 
 /** The holder of an earlier leader's lock. No member can have this id. */
 export const UNCLAIMED = '';
@@ -81,17 +83,29 @@ export class RecordLocks {
     this.#owner.onLocks(memberId, end - first);
   }
 
-  /** Takes over the locks that have not ended. The runs must have just been restored from this state. */
-  inherit({ batches }: StoredRecords, now: ShareNow): void {
-    for (const { first: from, end, deliveryCount: before, lockEndMs: storedLockEndMs = 0, lockLeftMs } of batches) {
+  /**
+   * Takes over the locks that have not ended. The runs must have just been restored from this state.
+   *
+   * @param ledSinceMs monotonic time at which this leadership began
+   */
+  inherit({ batches }: StoredRecords, now: ShareNow, ledSinceMs: number): void {
+    for (const { first: from, end, deliveryCount: before, lockEndMs: storedLockEndMs, lockLeftMs } of batches) {
       const first = Math.max(from, this.#runs.startOffset);
-      // The end is a time of another broker's clock, which may be far ahead.
-      const leftMs = Math.min(Math.ceil(storedLockEndMs - now.wallMs), lockLeftMs ?? Number.POSITIVE_INFINITY);
-      if (leftMs <= 0 || first >= end) continue;
+      if (storedLockEndMs === undefined || first >= end) continue;
+      const leftByWallMs = Math.ceil(storedLockEndMs - now.wallMs);
+      const storedLockLeftMs = lockLeftMs ?? leftByWallMs;
+      // Time counts only if both clocks show it: wall clocks differ, and the lock may be younger than this leadership.
+      const passedMs = Math.max(0, Math.min(storedLockLeftMs - leftByWallMs, now.ms - ledSinceMs));
+      const lockEndMs = now.ms + storedLockLeftMs - passedMs;
+      if (lockEndMs <= now.ms) {
+        // Unless its end is stored, the next leader takes the lock over again.
+        const change = this.#owner.change();
+        this.#runs.update(first, end, (state) => ({ ...state, change }));
+        continue;
+      }
       const deliveryCount = Math.min(before + 1, DELIVERY_COUNT_MAX);
-      const lockEndMs = now.ms + leftMs;
       this.lock({ memberId: UNCLAIMED, claimant: undefined }, { first, end, deliveryCount }, now);
-      this.#runs.update(first, end, (state) => ({ ...state, lockEndMs, storedLockEndMs, storedLockLeftMs: leftMs }));
+      this.#runs.update(first, end, (state) => ({ ...state, lockEndMs, storedLockEndMs, storedLockLeftMs }));
     }
   }
 
@@ -158,11 +172,13 @@ export class RecordLocks {
     this.#awaitClaims(earlier, now);
   }
 
-  /** Makes changes of the claimants' locks that are not stored as they are. Returns whether there are any. */
+  /** Makes changes of the claimable locks whose stored end or rest is outdated. Returns whether there are any. */
   store(now: ShareNow, ageMsMin: number): boolean {
     const outdated = this.#all().filter(({ state }) => {
+      const passedMs = state.storedLockLeftMs - (state.lockEndMs - now.ms);
+      if (state.memberId === UNCLAIMED) return passedMs >= COUNTDOWN_MS;
       if (state.claimant === undefined || this.#ageMs(state, now) < ageMsMin) return false;
-      return Math.abs(endWallMs(state, now) - state.storedLockEndMs) >= LOCK_STORED_AFTER_MS;
+      return passedMs >= SILENT_MS || Math.abs(endWallMs(state, now) - state.storedLockEndMs) >= LOCK_STORED_AFTER_MS;
     });
     for (const { first, end } of outdated) this.storeNow(first, end, now);
     return outdated.length > 0;

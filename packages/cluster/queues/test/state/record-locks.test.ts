@@ -15,10 +15,10 @@ function running(): SharePartition {
   return state;
 }
 
-function successorOf(state: SharePartition): SharePartition {
+function successorOf(state: SharePartition, now = at(1_000), ledSinceMs = 600): SharePartition {
   const stored = present(state.changes(), 'the lock');
   const next = new SharePartition(RULES, stored);
-  next.recordLocks.inherit(stored, at(1_000));
+  next.recordLocks.inherit(stored, now, ledSinceMs);
   return next;
 }
 
@@ -70,6 +70,39 @@ test('stored lock: a leader whose clock is days behind keeps it only for the tim
   expect(next.locks).toBe(1);
   next.tick(at(90_400));
   expect(next.locks).toBe(0);
+});
+
+test('stored lock: a leader whose clock is days ahead keeps it for the time that was left', () => {
+  const state = running();
+  state.recordLocks.store(at(600), 500);
+  const next = successorOf(state, { ms: 1_000, wallMs: 1_000_000_000 });
+  next.tick(at(89_999));
+  expect(next.locks).toBe(1);
+  next.tick(at(90_000));
+  expect(next.locks).toBe(0);
+});
+
+test.each([0, 1e9, -1e4])('stored lock: it ends under a new leader every 2 s, with clocks %d ms apart', (apartMs) => {
+  let state = running();
+  state.recordLocks.store(at(600), 500);
+  state.recordLocks.store(at(30_000), 500);
+  let leaders = 0;
+  while (state.locks > 0 && leaders < 100) {
+    leaders++;
+    const wallMs = at(28_000).wallMs + leaders * (2_000 + apartMs);
+    state = successorOf(state, { ms: 0, wallMs }, 0);
+    const end = { ms: 2_000, wallMs: wallMs + 2_000 };
+    state.recordLocks.store(end, 500);
+    state.tick(end);
+  }
+  expect(leaders).toBe(30);
+});
+
+test('stored lock: it ends while nobody reads the queue, and does not return with the next leader', () => {
+  const state = running();
+  state.recordLocks.store(at(600), 500);
+  const late = successorOf(state, at(90_000));
+  expect([late.locks, successorOf(late, at(91_000), 91_000).locks]).toEqual([0, 0]);
 });
 
 test('broken stream: a silent member keeps its locks, until it returns without claiming them', () => {
