@@ -1,4 +1,13 @@
-import { closeSync, openSync, readdirSync, readFileSync, readSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  truncateSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import path from 'node:path';
 import { string } from '@moldau/client';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -91,6 +100,12 @@ describe('one damaged replica of three', () => {
     expect(await cluster.read(topic)).toEqual(values);
     await cluster.local.stop(String(victim));
     expect(await soundOnDisk(topic, victim)).toBe(true);
+    // A file that has lost whole batches has no invalid byte.
+    const [first = ''] = await segmentsOf(topic, victim);
+    const bytes = readFileSync(first);
+    truncateSync(first);
+    expect(await soundOnDisk(topic, victim)).toBe(false);
+    writeFileSync(first, bytes);
     await start(victim);
     await cluster.untilInSync(topic, ALL);
   });

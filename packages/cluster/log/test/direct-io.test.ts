@@ -2,7 +2,7 @@ import { present, pureChecksum } from '@moldau/base';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BlockWriter } from '../src/block-writer.ts';
-import { dumpSegment, type LogConfig, type LogDirectoryConfig } from '../src/index.ts';
+import { dumpSegment, durableSizesOf, type LogConfig, type LogDirectoryConfig } from '../src/index.ts';
 import { appended, batchOf, followed, LogWorld, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
 
 const LARGE = 'x'.repeat(1_000);
@@ -204,6 +204,17 @@ describe('direct I/O of a segment', () => {
     expect(await faults()).toEqual([]);
     world.disk.flipBit(path, log.sizeBytes - 1, 0);
     expect(await faults()).toHaveLength(1);
+  });
+
+  test('has a durable size for a dump, until a truncation reaches it', async () => {
+    const { world, directory, log, flush, last } = await follower();
+    await flush();
+    await world.settle(directory.checkpoint());
+    const [, folder = '', name] = /(.*)\/(.*)/.exec(last('.log').path) ?? [];
+    const sizes = () => world.settle(durableSizesOf(present(world.running, 'the process'), folder));
+    expect(await sizes()).toEqual(new Map([[name, log.sizeBytes]]));
+    await world.settle(log.truncateTo(1));
+    expect(await sizes()).toEqual(new Map());
   });
 
   test.each([

@@ -16,20 +16,38 @@ import { segmentName } from '../segment/segment.ts';
 const ATTEMPTS_MAX = 3;
 
 /**
- * Returns how many bytes of a segment recovery would need, by the checkpoint and the journal of its data directory. Takes
- * no lock, and changes nothing. Returns undefined if they are missing or damaged, or do not know the replica.
+ * Returns how many bytes of each segment file recovery would need, by the checkpoint and the journal of the data
+ * directory. Takes no lock, and changes nothing. Returns undefined if they are missing or damaged, or do not know the
+ * replica. Segments that a truncation may have shortened since the checkpoint are left out.
  *
+ * @param folder the absolute path of a replica
  * @throws DiskError
  */
-export async function durableSizeOf(ports: FilePorts, path: string): Promise<number | undefined> {
-  const [, directory = '', replica = '', name] = /^(.*)[\\/](.+)[\\/]([\d.]+)\.log$/.exec(path) ?? [];
+export async function durableSizesOf(
+  ports: FilePorts,
+  folder: string,
+): Promise<ReadonlyMap<string, number> | undefined> {
+  const [directory, replica] = splitPath(folder);
   if (parseReplicaDirectoryName(replica) === undefined) return undefined;
   let redo: Redo | undefined;
   for (let count = 0; redo === undefined && count < ATTEMPTS_MAX; count++) redo = await readRedo(ports, directory);
   const log = [...(redo?.logs.values() ?? [])].find((each) => replicaDirectoryName(each.name) === replica);
   if (log === undefined) return undefined;
   const segments = log.reset === undefined ? log.segments : [];
-  return segments.find((each) => segmentName(each) === name)?.sizeBytes ?? 0;
+  const whole = segments.filter((_, index) => (segments[index + 1]?.baseOffset ?? log.segmentsEnd) <= log.base);
+  return new Map(whole.map((segment) => [`${segmentName(segment)}.log`, segment.sizeBytes]));
+}
+
+/** The same for one file. @throws DiskError */
+export async function durableSizeOf(ports: FilePorts, path: string): Promise<number | undefined> {
+  const [folder, name] = splitPath(path);
+  const sizes = name.endsWith('.log') ? await durableSizesOf(ports, folder) : undefined;
+  return sizes && (sizes.get(name) ?? 0);
+}
+
+function splitPath(path: string): [folder: string, name: string] {
+  const [, folder = '', name = ''] = /^(.*)[\\/](.*)$/.exec(path) ?? [];
+  return [folder, name];
 }
 
 async function readRedo(ports: FilePorts, directory: string): Promise<Redo | undefined> {
