@@ -1265,6 +1265,18 @@ importers:
         specifier: 'catalog:'
         version: 1.66.1
     devDependencies:
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../../cluster/broker
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../../cluster/metadata
+      '@moldau/object-storage':
+        specifier: workspace:*
+        version: link:../../cluster/object-storage
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../sim-host

@@ -210,6 +210,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'harness',
     ],
     npm: ['@grpc/grpc-js', 'playwright-core'],
+    tests: ['broker', 'metadata', 'object-storage'],
   },
   cli: {
     workspace: [

@@ -2,6 +2,7 @@
  * npm run bench: measures a cluster of three brokers and the limits of this machine in the same run. It is a benchmark,
  * not a test: it does not fail because something is slow.
  */
+
 import { mkdirSync, mkdtempSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { arch, availableParallelism, cpus } from 'node:os';
 import path from 'node:path';
@@ -13,11 +14,15 @@ import { measureLatency, measureThroughput } from './cluster-bench.ts';
 import type { Figure } from './raw/figures.ts';
 import { measureDisk } from './raw/raw-disk.ts';
 import { measureNetwork } from './raw/raw-network.ts';
+import { STOP_SIGNALS } from './stop-signal.ts';
 
 /** Maximum duration of each measurement of the machine's limits. They are stable at once. */
 const RAW_MS_MAX = 2_000;
 /** Type of tmpfs in the result of statfs on Linux. */
 const TMPFS_TYPE = 0x01021994;
+
+// A benchmark without a handler of its own must still exit, because only that ends the servers that it has started.
+for (const name of STOP_SIGNALS) process.on(name, () => process.listenerCount(name) === 1 && process.exit(1));
 
 // These benchmarks have their own options.
 if (process.argv[2] === 'connections') await import('./connections/main.ts');
@@ -29,6 +34,7 @@ else if (process.argv[2] === 'faults') await import('./faults/main.ts');
 else if (process.argv[2] === 'full-load') await import('./full-load/main.ts');
 else if (process.argv[2] === 'growth') await import('./growth/main.ts');
 else if (process.argv[2] === 'jobs') await import('./jobs/main.ts');
+else if (process.argv[2] === 'page') await import('./page/main.ts');
 else if (process.argv[2] === 'paired') await import('./paired/main.ts');
 else if (process.argv[2] === 'partitions') await import('./partitions/main.ts');
 else if (process.argv[2] === 'search') await import('./search/main.ts');

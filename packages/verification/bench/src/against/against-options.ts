@@ -56,7 +56,7 @@ Kafka, and a Markdown table. Kafka and Moldau are measured with the same client,
   --security         measure Moldau (flushed) without TLS, with TLS also between its nodes, and with TLS + SCRAM; rivals have no TLS
   --validation       measure Moldau (flushed) with and without the validation of batches
   --list             print only the names of the rows
-  --rows NAME,...    rows to measure, default all; "main" stands for those of the performance page
+  --rows NAME,...    rows to measure, default all; "main" stands for the most important ones
   --rounds N         measurements of each row, default ${ROUNDS}
   --seconds N        duration of each measurement, default ${SECONDS}
   --warm-up N        limit in seconds of the warm-up for each row, default ${WARM_UP_SECONDS}

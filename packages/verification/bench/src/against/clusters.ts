@@ -50,6 +50,7 @@ export class Clusters {
       const startedAtMs = performance.now();
       await cluster.untilReady();
       const started = { cluster, directory, readyMs: performance.now() - startedAtMs };
+      await cluster.checkSettings?.();
       this.#running.set(contestant, started);
       return started;
     } catch (error) {

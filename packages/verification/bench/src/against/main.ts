@@ -1,9 +1,12 @@
 /** npm run bench -- --against kafka,nats: compares Moldau with other systems, in one run on this machine. */
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import path from 'node:path';
 import { KAFKA_VERSION, runScript } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
+import { stopSignal } from '../stop-signal.ts';
+import { printTable } from '../table.ts';
 import { AGAINST_USAGE, type AgainstOptions, againstOptions } from './against-options.ts';
 import type { Contestant } from './contestants/contestant.ts';
 import { floor } from './contestants/floor.ts';
@@ -12,8 +15,9 @@ import { moldau, type Variant } from './contestants/moldau.ts';
 import { SECURITIES } from './contestants/moldau-security.ts';
 import { nats } from './contestants/nats.ts';
 import { htmlPage } from './report/html.ts';
-import { markdownText } from './report/markdown.ts';
+import { mainTable, markdownText } from './report/markdown.ts';
 import { tableText } from './report/table.ts';
+import { setupText } from './report/wording.ts';
 import type { Measured, Results } from './results.ts';
 import { NATS_VERSION, Rivals } from './rivals.ts';
 import { ROW_GROUPS, ROWS, THROUGHPUT } from './rows/rows.ts';
@@ -29,10 +33,7 @@ async function main(options: AgainstOptions): Promise<number> {
   }
   if (process.platform !== 'linux')
     throw new DevError('this benchmark needs Linux, because it reads memory and processor time from /proc');
-  const stop = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    process.on(signal, () => stop.abort(new DevError(`stopped by ${signal}`)));
-  }
+  const signal = stopSignal();
   const setup = setupOf(options);
   let results: Results = { ...setup, isComplete: false, figures: [], warmUps: [] };
   // A file that cannot be written must fail now, not after the first warm-up.
@@ -42,10 +43,10 @@ async function main(options: AgainstOptions): Promise<number> {
   try {
     const measured = await measureAll({
       ...options,
-      contestants: contestantsOf(options, new Rivals(stop.signal)),
+      contestants: contestantsOf(options, new Rivals(signal)),
       firstLoad: THROUGHPUT,
       data,
-      signal: stop.signal,
+      signal,
       onMeasured: (line, soFar) => {
         results = { ...results, ...soFar };
         writeFiles(options, results);
@@ -57,7 +58,8 @@ async function main(options: AgainstOptions): Promise<number> {
     return 0;
   } finally {
     rmSync(data, { recursive: true });
-    process.stdout.write(`\n${tableText(results)}\n${markdownText(results)}`);
+    process.stdout.write(`\n${tableText(results)}\n${setupText(results)}\n`);
+    await printTable(mainTable(results));
   }
 }
 

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Client, string } from '@moldau/client';
-import { summarize } from '../against/statistics.ts';
+import { FigureTable } from '../figure-table.ts';
+import { printTable } from '../table.ts';
 import { ACCOUNTS, type Bank, OPENING_SUM } from './bank.ts';
 import { DrillCluster, type DrillOptions } from './drill-cluster.ts';
 
@@ -36,13 +37,9 @@ export async function measureRestore(drill: DrillOptions, options: BackupOptions
   const loss = await loseCluster(drill, options);
   const runs: Run[] = [];
   for (let run = 0; run < options.runs; run++) runs.push(await restore(drill, loss));
-  for (const name of Object.keys(runs[0]?.figures ?? {})) {
-    const values = runs.map(({ figures }) => Number(figures[name]?.toFixed(2)));
-    const all = new Set(values).size > 1 ? `  (${values.join(', ')})` : '';
-    process.stdout.write(
-      `${name.padEnd(56)}${String(Number(summarize(values)?.median.toFixed(2))).padStart(10)}${all}\n`,
-    );
-  }
+  const table = new FigureTable();
+  for (const { figures } of runs) table.add('median (range)', figures);
+  await printTable(table.table());
   const isRight = runs.every((run) => run.isRight);
   process.stdout.write(
     `${isRight ? 'right' : 'WRONG'}: the sum, whole transfers, and all that came before the point\n`,
@@ -91,10 +88,10 @@ async function restore(drill: DrillOptions, { bank, storeId, destroyedMs }: Loss
     isRight: sum === OPENING_SUM && half === 0 && lostFromMs >= point.timeMs,
     figures: {
       'restore point, MB': point.bytes / 1e6,
-      [`sum of all ${ACCOUNTS}, at first ${OPENING_SUM}`]: sum,
+      [`error in the sum of all ${ACCOUNTS}`]: sum - OPENING_SUM,
       'whole transfers': transfers,
       'half transfers': half,
-      'records lost, s': Math.max(0, destroyedMs - lostFromMs) / 1000,
+      'time before the disaster whose records are lost, s': Math.max(0, destroyedMs - lostFromMs) / 1000,
       'start of the empty cluster, s': (askedMs - launchedMs) / 1000,
       'from the request until the restore is done, s': (restoredMs - askedMs) / 1000,
       'from the request until it serves, s': (servedMs - askedMs) / 1000,

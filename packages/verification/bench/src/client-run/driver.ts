@@ -1,6 +1,6 @@
 /**
- * Driver for a client library. It uses the library as its documentation shows, with acks=all and defaults for
- * everything that the load does not set.
+ * Driver for a client library. It uses the library as its documentation shows, with acks=all, no commits of
+ * offsets, and defaults for everything that the load does not set.
  */
 export interface ClientDriver {
   producer(): Promise<DrivenProducer>;

@@ -16,9 +16,10 @@ interface KafkaJs {
       connect(): Promise<void>;
       subscribe(options: object): Promise<void>;
       run(
-        options:
+        options: { autoCommit: boolean } & (
           | { eachBatch(of: { batch: { messages: readonly { value: Buffer }[] } }): Promise<void> }
-          | { eachMessage(of: { message: { value: Buffer } }): Promise<void> },
+          | { eachMessage(of: { message: { value: Buffer } }): Promise<void> }
+        ),
       ): Promise<void>;
       disconnect(): Promise<void>;
     };
@@ -49,6 +50,7 @@ export function kafkaJsDriver(options: { readonly address: string; readonly fold
       await consumer.subscribe({ topic, fromBeginning: true });
       if (way === 'messages') {
         await consumer.run({
+          autoCommit: false,
           eachMessage: ({ message }) => {
             onValue(message.value);
             return Promise.resolve();
@@ -56,6 +58,7 @@ export function kafkaJsDriver(options: { readonly address: string; readonly fold
         });
       } else {
         await consumer.run({
+          autoCommit: false,
           eachBatch: ({ batch }) => {
             for (const { value } of batch.messages) onValue(value);
             return Promise.resolve();

@@ -1,9 +1,8 @@
-import { type Consumer, createClient } from '@moldau/client';
+import type { Client, Consumer } from '@moldau/client';
 import { type ClientDriver, FETCH_BYTES_MAX, groupName } from './driver.ts';
 
-export function moldauDriver({ address }: { readonly address: string }): Promise<ClientDriver> {
-  const client = createClient({ bootstrap: [`kafka://${address}`] });
-  return Promise.resolve({
+export function moldauDriver(client: Client): ClientDriver {
+  return {
     producer: () => {
       const producer = client.producer();
       return Promise.resolve({
@@ -22,7 +21,7 @@ export function moldauDriver({ address }: { readonly address: string }): Promise
         },
       });
     },
-  });
+  };
 }
 
 async function readBatches(consumer: Consumer, onValue: (value: Uint8Array) => void): Promise<void> {

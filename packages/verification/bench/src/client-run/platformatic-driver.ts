@@ -32,10 +32,12 @@ export async function platformaticDriver(options: {
   const base = { clientId: 'bench', bootstrapBrokers: [options.address] };
   return {
     producer: () => {
-      const producer = new Producer({ ...base, acks: -1 });
+      const producer = new Producer(base);
       return Promise.resolve({
         send: (topic, values) =>
           producer.send({
+            // The constructor accepts `acks` too, but ignores it.
+            acks: -1,
             messages: values.map((value) => ({
               topic,
               value: Buffer.from(value.buffer, value.byteOffset, value.length),

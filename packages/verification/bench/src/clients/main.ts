@@ -1,14 +1,17 @@
 /** npm run bench -- clients: compares clients for JavaScript at one broker. */
+
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createClient } from '@moldau/client';
 import { ensureNpm, runScript, runTool } from '@moldau/harness';
-import { DevError, LocalCluster } from '@moldau/local-cluster';
+import { LocalCluster } from '@moldau/local-cluster';
 import { LoneKafka } from '../against/contestants/lone-kafka.ts';
 import { MEASURES, type Measure } from '../client-run/measures.ts';
 import { recordValue } from '../client-run/record-value.ts';
 import { FigureTable } from '../figure-table.ts';
+import { stopSignal } from '../stop-signal.ts';
+import { printTable } from '../table.ts';
 import { CLIENTS_USAGE, type ClientsOptions, clientsOptions } from './clients-options.ts';
 
 const CLIENTS = ['moldau', 'kafkajs', '@platformatic/kafka'] as const;
@@ -24,18 +27,15 @@ const RUN_MS_MAX = 60_000;
 await runScript({ usage: CLIENTS_USAGE, read: (argv) => clientsOptions(argv.slice(1)), run: main });
 
 async function main(options: ClientsOptions): Promise<number> {
-  const stop = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    process.on(signal, () => stop.abort(new DevError(`stopped by ${signal}`)));
-  }
-  const folder = await ensureNpm({ name: 'clients', packages: PACKAGES, signal: stop.signal });
+  const signal = stopSignal();
+  const folder = await ensureNpm({ name: 'clients', packages: PACKAGES, signal });
   mkdirSync(options.data, { recursive: true });
   const data = mkdtempSync(path.join(options.data, '.moldau-bench-'));
   try {
-    const broker = await startBroker(options, path.join(data, 'broker'), stop.signal);
+    const broker = await startBroker(options, path.join(data, 'broker'), signal);
     try {
-      const measured = await measureAll(options, { address: broker.address, folder, signal: stop.signal });
-      process.stdout.write(`\n${measured.text('moldau')}`);
+      const measured = await measureAll(options, { address: broker.address, folder, signal });
+      await printTable(measured.table({ baseline: 'moldau' }));
     } finally {
       await broker.close();
     }
@@ -63,7 +63,7 @@ async function measureAll(
 ): Promise<FigureTable> {
   const measured = new FigureTable();
   let runs = 0;
-  const run = async (client: string, measure: Measure): Promise<Record<string, number>> => {
+  const run = async (client: string, measure: Measure | 'settings'): Promise<Record<string, number>> => {
     const topic = await newTopic(address, `${measure}-${runs++}`);
     const order = { client, measure, address, folder, topic, filled: FILLED, durationMs: seconds * 1_000 };
     const said = await runTool({
@@ -75,6 +75,7 @@ async function measureAll(
     return JSON.parse(said) as Record<string, number>;
   };
   await fill(address);
+  for (const client of CLIENTS) await run(client, 'settings');
   for (const measure of WARM_UP) for (const client of CLIENTS) await run(client, measure);
   for (let round = 0; round < rounds; round++) {
     for (const measure of MEASURES) {

@@ -8,7 +8,8 @@ from confluent_kafka import Producer
 
 bootstrap, topic = sys.argv[1:3]
 partitions, interval_ms, value_bytes = map(int, sys.argv[3:])
-producer = Producer({"bootstrap.servers": bootstrap, "log_level": 0})
+# acks=all is the default. librdkafka refuses a setting that it does not know.
+producer = Producer({"bootstrap.servers": bootstrap, "acks": "all", "log_level": 0})
 
 
 def now_ms():

@@ -76,6 +76,7 @@ export class Trial {
       const recent = { startMs: nowMs() - CALM_MS, endMs: nowMs() };
       return senders.every((sender) => outMs(this.#acknowledged, sender, recent) === 0);
     });
+    await this.#cluster.checkSettings(this.#topic);
   }
 
   async suffer({ name, seconds }: { readonly name: string; readonly seconds: number }): Promise<void> {

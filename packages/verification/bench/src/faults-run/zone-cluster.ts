@@ -6,6 +6,7 @@ import { present, uuidFromBytes } from '@moldau/base';
 import { type Client, createClient, MoldauError } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { DevError } from '@moldau/local-cluster';
+import { KafkaAdmin } from '../against/clients/kafka-admin.ts';
 import { format, SHORT_RUN_OPTIONS } from '../against/contestants/kafka.ts';
 import { NodeProcess } from '../against/contestants/node-process.ts';
 import { controllerIn, NODES, ZONES } from '../faults/faults.ts';
@@ -15,6 +16,7 @@ import { diskOf, hostOf, NEVER, namespaceOf } from './site.ts';
 const MOLDAU = path.join(import.meta.dirname, '../../../../../scripts/moldau.mjs');
 /** The load is light, and Java's second compiler would take the processors from both systems. */
 const JAVA = ['java', '-Xmx512m', ...SHORT_RUN_OPTIONS, '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn'];
+const IN_SYNC_REPLICAS_MIN = 2;
 const POLL_MS = 250;
 const PATIENCE_MS = 150_000;
 
@@ -45,6 +47,12 @@ export class ZoneCluster {
   /** Returns a new client with the system's own protocol. It has no connection that an earlier fault has stalled. */
   connect(zones: readonly number[] = ZONES): Client {
     return connectOver(this.#setup.system === 'kafka' ? 'kafka://' : 'grpc', zones);
+  }
+
+  /** @throws DevError if the topic does not have the stated settings */
+  checkSettings(topic: string): Promise<void> {
+    const stated = { 'min.insync.replicas': IN_SYNC_REPLICAS_MIN, 'unclean.leader.election.enable': false };
+    return new KafkaAdmin(ZONES.map(kafkaAddress), NEVER).checkSettings('topic', topic, stated);
   }
 
   /** Keeps all nodes running until the condition holds. A failed request counts as no. @throws DevError after a deadline */
@@ -115,7 +123,7 @@ export class ZoneCluster {
       `controller.quorum.voters=${ZONES.map(controllerIn)
         .map((id) => `${id}@${controllerAddress(id)}`)
         .join()}`,
-      'min.insync.replicas=2',
+      `min.insync.replicas=${IN_SYNC_REPLICAS_MIN}`,
       isKafka ? 'controller.listener.names=CONTROLLER' : 'insecure.listeners=true',
     ];
     if (!ZONES.includes(node)) {

@@ -1,4 +1,5 @@
 /** npm run bench -- faults: measures for how long partitions take no records while one part of a cluster is sick. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import path from 'node:path';
@@ -7,8 +8,9 @@ import { KAFKA_VERSION, runScript } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { installKafka } from '../against/rivals.ts';
 import { installLibrdkafka } from '../partitions/librdkafka.ts';
+import { printTable } from '../table.ts';
 import { FAULTS_USAGE, type FaultsOptions, faultsOptions } from './faults-options.ts';
-import { isSound, type TrialResult, tableText, trialText } from './report.ts';
+import { faultsTable, isSound, type TrialResult, trialText } from './report.ts';
 import { missingRequirement } from './requirements.ts';
 import type { Outcome, Step, System } from './steps.ts';
 import { SystemProcess } from './system-process.ts';
@@ -56,7 +58,10 @@ async function measure(
     // A run that ends early still shows what it has.
     const version = systems.includes('kafka') ? ` Kafka is ${KAFKA_VERSION}.` : '';
     const title = `Median seconds without prompt acknowledgements, in a fault of ${seconds} s.${version}`;
-    if (results.length > 0) process.stdout.write(`\n${title}\n\n${tableText(results)}`);
+    if (results.length > 0) {
+      process.stdout.write(`\n${title}\n`);
+      await printTable(faultsTable(results));
+    }
   }
   const unsound = results.filter((result) => !isSound(result)).map(({ fault, system }) => `${fault} of ${system}`);
   if (unsound.length > 0) throw new DevError(`these trials lost records or could not be made: ${unsound.join(', ')}`);

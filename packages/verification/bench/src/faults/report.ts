@@ -1,5 +1,6 @@
 import { groupBy } from '@moldau/base';
 import { summarize } from '../against/statistics.ts';
+import type { Table } from '../table.ts';
 import { type Outcome, SENDERS, type Sender, type System } from './steps.ts';
 
 export interface TrialResult {
@@ -8,8 +9,8 @@ export interface TrialResult {
   readonly outcome: Outcome;
 }
 
-/** Returns a table in Markdown, with the median of each fault, system and sender. */
-export function tableText(results: readonly TrialResult[]): string {
+/** Returns the median of each fault, system and sender. */
+export function faultsTable(results: readonly TrialResult[]): Table {
   const systems = [...new Set(results.map(({ system }) => system))];
   const columns = systems.flatMap((system) => SENDERS[system].map((sender) => ({ system, sender })));
   const head = ['fault', ...columns.map(({ system, sender }) => `${system}, ${sender}`)];
@@ -22,10 +23,7 @@ export function tableText(results: readonly TrialResult[]): string {
       ),
     ),
   ]);
-  const widths = head.map((name, index) => Math.max(name.length, ...rows.map((row) => row[index]?.length ?? 0)));
-  return [head, widths.map((width) => '-'.repeat(width)), ...rows]
-    .map((row) => `| ${row.map((text, index) => text.padEnd(widths[index] ?? 0)).join(' | ')} |\n`)
-    .join('');
+  return { head, rows };
 }
 
 export function trialText({ system, outcome }: TrialResult): string {

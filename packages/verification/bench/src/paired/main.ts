@@ -1,7 +1,9 @@
 /** npm run bench -- paired: compares what a batch costs the servers of two checkouts. */
+
 import { mkdirSync } from 'node:fs';
 import { runScript } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
+import { stopSignal } from '../stop-signal.ts';
 import { PAIRED_USAGE, type PairedOptions, pairedOptions } from './paired-options.ts';
 import { type Round, runRound } from './round.ts';
 import { tableOf } from './table.ts';
@@ -10,8 +12,7 @@ await runScript({ usage: PAIRED_USAGE, read: (argv) => pairedOptions(argv.slice(
 
 async function main(options: PairedOptions): Promise<number> {
   if (process.platform !== 'linux') throw new DevError('this benchmark reads /proc, so it needs Linux');
-  const stop = new AbortController();
-  for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stop.abort(new DevError(`interrupted by ${name}`)));
+  const signal = stopSignal();
   mkdirSync(options.data, { recursive: true });
   const batch = await options.load.batch();
   const { a, b } = options.checkouts;
@@ -19,7 +20,7 @@ async function main(options: PairedOptions): Promise<number> {
   const rounds: Round[] = [];
   try {
     while (rounds.length < options.rounds) {
-      const round = await runRound({ ...options, batch, swapped: rounds.length % 2 === 1, signal: stop.signal });
+      const round = await runRound({ ...options, batch, swapped: rounds.length % 2 === 1, signal });
       rounds.push(round);
       process.stderr.write(`${tableOf([round])[1]}   round ${rounds.length} of ${options.rounds}\n`);
     }

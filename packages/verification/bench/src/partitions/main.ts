@@ -1,8 +1,11 @@
 /** npm run bench -- partitions: measures what many partitions cost a cluster of real processes. */
+
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { runScript } from '@moldau/harness';
 import { LocalCluster } from '@moldau/local-cluster';
+import { FigureTable } from '../figure-table.ts';
+import { printTable } from '../table.ts';
 import { measurePartitions } from './measure-partitions.ts';
 import { PARTITIONS_USAGE, type PartitionsOptions, partitionsOptions } from './partitions-options.ts';
 
@@ -15,9 +18,12 @@ async function main(options: PartitionsOptions): Promise<number> {
     const cluster = await LocalCluster.start({ data, brokers: 3, controllers: 3, port: 0, restart: false });
     try {
       await cluster.untilReady();
+      const table = new FigureTable();
       await measurePartitions(cluster, options, (name, value, unit) => {
-        process.stdout.write(`${name.padEnd(70)} ${value.toFixed(unit === '' ? 0 : 2).padStart(10)} ${unit}\n`);
+        process.stderr.write(`${name}: ${value.toFixed(2)} ${unit}\n`);
+        table.add(`${options.partitions} partitions`, { [`${name}, ${unit}`]: value });
       });
+      await printTable(table.table());
     } finally {
       await cluster.close();
     }

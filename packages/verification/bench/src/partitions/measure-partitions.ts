@@ -61,7 +61,7 @@ async function measureRunning(run: Run, partitions: number): Promise<void> {
   await measureLoad(run, few);
   const bytesBefore = brokerBytes(cluster);
   const all = [...few];
-  await timed(run, `create ${partitions} partitions`, async () => {
+  await timed(run, 'creating the partitions', async () => {
     for (const target of await createPartitions(newClient, 'many', partitions - few.length)) all.push(target);
   });
   await timed(run, 'the first record into each', () => sendToEach(all));
@@ -105,7 +105,7 @@ async function measureLoad({ cluster, seconds, report }: Run, targets: readonly 
   await sendSteadily(targets, Math.min(seconds, WARM_UP_SECONDS_MAX));
   const before = processorSeconds(cluster);
   const latencies = await sendSteadily(targets, seconds);
-  const name = `${RECORDS_PER_SECOND} records/s over ${targets.length} partitions`;
+  const name = `${RECORDS_PER_SECOND} records/s over ${targets.length === FEW_PARTITIONS ? FEW_PARTITIONS : 'all'} partitions`;
   report(`${name}: all nodes`, (100 * (processorSeconds(cluster) - before)) / seconds, '% of a core');
   for (const share of [0.5, 0.99]) report(`${name}: p${share * 100}`, percentile(latencies, share), 'ms');
 }
@@ -136,7 +136,7 @@ async function measureFailover(run: Run, all: readonly Target[]): Promise<void> 
   const killedMs = performance.now();
   await cluster.kill(`broker-${VICTIM}`);
   await Promise.all(survivors.map((survivor) => until('new leaders', POLL_MS, () => hasElected(survivor))));
-  report(`kill -9: ${led.length} partitions have a new leader`, (performance.now() - killedMs) / 1000, 's');
+  report('kill -9 of a broker: its partitions have a new leader', (performance.now() - killedMs) / 1000, 's');
   await sendToEach(led);
   report('kill -9: each of them has acknowledged a record', (performance.now() - killedMs) / 1000, 's');
 

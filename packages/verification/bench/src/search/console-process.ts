@@ -2,10 +2,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { present } from '@moldau/base';
-import { killOnExit } from '@moldau/harness';
+import { killOnExit, runTool } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 
 const COMMAND = fileURLToPath(new URL('../../../../tools/cli/src/main.ts', import.meta.url));
+const LAUNCHER = fileURLToPath(new URL('../../../../../scripts/moldau.mjs', import.meta.url));
+const BUILD_MS_MAX = 300_000;
 
 /** `moldau console` in a process of its own, so that its memory can be measured. */
 export interface ConsoleProcess extends AsyncDisposable {
@@ -15,6 +17,9 @@ export interface ConsoleProcess extends AsyncDisposable {
 
 /** @throws DevError */
 export async function startConsoleProcess(bootstrap: readonly string[]): Promise<ConsoleProcess> {
+  // The launcher builds the console's pages if they are missing, or older than their sources.
+  const { signal } = new AbortController();
+  await runTool({ program: process.execPath, argv: [LAUNCHER, 'console', '--help'], deadlineMs: BUILD_MS_MAX, signal });
   const argv = [COMMAND, '-b', bootstrap.join(','), 'console', '--listen', '127.0.0.1:0'];
   const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'pipe'] });
   killOnExit(child);

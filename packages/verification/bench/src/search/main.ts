@@ -1,26 +1,19 @@
 /** npm run bench -- search: measures searches over a large topic, from the page of the console. */
+
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createClient } from '@moldau/client';
 import { runScript } from '@moldau/harness';
 import { LocalCluster } from '@moldau/local-cluster';
 import { chromium } from 'playwright-core';
+import { FigureTable } from '../figure-table.ts';
+import { printTable } from '../table.ts';
 import { startConsoleProcess } from './console-process.ts';
 import { measureSearch, type SearchMeasurement } from './measure-search.ts';
 import { fillTopic, searchesOf } from './orders.ts';
 import { SEARCH_USAGE, type SearchOptions, searchOptions } from './search-options.ts';
 
 const MIB = 1024 * 1024;
-const COLUMNS = [
-  'seconds',
-  'records/s',
-  'events',
-  'gap ms',
-  'console MiB',
-  'browser MiB',
-  'other p50 ms',
-  'other max ms',
-];
 
 await runScript({ usage: SEARCH_USAGE, read: (argv) => searchOptions(argv.slice(1)), run: main });
 
@@ -35,10 +28,10 @@ async function main(options: SearchOptions): Promise<number> {
     await fillTopic(client, options);
     await using server = await startConsoleProcess(cluster.bootstrap);
     await using browser = await chromium.launch({ executablePath: options.chromium });
-    writeRow('filter', COLUMNS);
+    const table = new FigureTable();
     for (const search of searchesOf(options.records))
-      writeRow(search.name, cellsOf(await measureSearch(browser, server, search), options.records));
-    process.stdout.write('gap: the longest time between events; MiB: peaks; other: another request meanwhile\n');
+      table.add(search.name, figuresOf(await measureSearch(browser, server, search), options.records));
+    await printTable(table.table());
   } finally {
     await cluster.close();
     rmSync(data, { recursive: true });
@@ -46,20 +39,16 @@ async function main(options: SearchOptions): Promise<number> {
   return 0;
 }
 
-function cellsOf(measured: SearchMeasurement, records: number): string[] {
+function figuresOf(measured: SearchMeasurement, records: number): Record<string, number> {
   const { seconds, events, gapMsMax, serverBytesMax, browserBytesMax, latencyMs } = measured;
-  const whole = [
-    records / seconds,
-    events,
-    gapMsMax,
-    serverBytesMax / MIB,
-    browserBytesMax / MIB,
-    latencyMs.p50,
-    latencyMs.max,
-  ];
-  return [seconds.toFixed(1), ...whole.map((value) => value.toFixed(0))];
-}
-
-function writeRow(name: string, cells: readonly string[]): void {
-  process.stdout.write(`${name.padEnd(22)}${cells.map((cell) => cell.padStart(14)).join('')}\n`);
+  return {
+    seconds,
+    'records/s': records / seconds,
+    'events of progress': events,
+    'longest time between events, ms': gapMsMax,
+    'peak memory of the console, MiB': serverBytesMax / MIB,
+    'peak memory of the browser, MiB': browserBytesMax / MIB,
+    'another request meanwhile, p50, ms': latencyMs.p50,
+    'the slowest of those, ms': latencyMs.max,
+  };
 }

@@ -1,12 +1,15 @@
 /** npm run bench -- shards: measures how the throughput of a machine grows with its shards and cores. */
+
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { counted, present } from '@moldau/base';
+import { counted } from '@moldau/base';
 import { runScript } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
-import { type Summary, summarize } from '../against/statistics.ts';
+import { summarize } from '../against/statistics.ts';
+import { FigureTable } from '../figure-table.ts';
 import { allowedCores } from '../storage/separate-cores.ts';
-import { type Measurement, startPinnedUnit } from './pinned-unit.ts';
+import { printTable } from '../table.ts';
+import { startPinnedUnit } from './pinned-unit.ts';
 import { SHARDS_USAGE, type ShardsOptions, shardsOptions } from './shards-options.ts';
 
 /** Share of their cores below which the shards have mostly waited for something else. */
@@ -31,52 +34,31 @@ async function main(options: ShardsOptions): Promise<number> {
 async function compare(cores: readonly number[], options: ShardsOptions): Promise<void> {
   await using alone = await startPinnedUnit(cores.slice(0, 1), options);
   await using several = await startPinnedUnit(cores, options);
-  const [few, many]: [Measurement[], Measurement[]] = [[], []];
   const sides = [
-    { unit: alone, shards: 1, rounds: few },
-    { unit: several, shards: cores.length, rounds: many },
+    { unit: alone, shards: 1, usedCores: [] as number[] },
+    { unit: several, shards: cores.length, usedCores: [] as number[] },
   ];
+  const table = new FigureTable();
   for (const { unit } of sides) await unit.measure(options.warmUpSeconds);
   for (let round = 1; round <= options.rounds; round++) {
-    for (const { unit, shards, rounds } of round % 2 === 1 ? sides : sides.toReversed()) {
-      const measured = await unit.measure(options.seconds);
-      rounds.push(measured);
-      print(`round ${round}`, shards, measured);
+    for (const { unit, shards, usedCores } of round % 2 === 1 ? sides : sides.toReversed()) {
+      const { megabytesPerSecond, serverCores, clientCores } = await unit.measure(options.seconds);
+      const figures = {
+        'producing, MB/s': megabytesPerSecond,
+        'processor time of the shards, s/GB': (1000 * serverCores) / megabytesPerSecond,
+        'cores that the shards used': serverCores,
+        'cores that the client used': clientCores,
+      };
+      usedCores.push(serverCores);
+      table.add(counted(shards, 'shard'), figures);
+      process.stderr.write(`round ${round}, ${counted(shards, 'shard')}: ${JSON.stringify(figures)}\n`);
     }
   }
-  for (const { shards, rounds } of sides) {
-    const median = (field: keyof Measurement): number => summaryOf(rounds.map((each) => each[field])).median;
-    const serverCores = median('serverCores');
-    print('median', shards, {
-      megabytesPerSecond: median('megabytesPerSecond'),
-      serverCores,
-      clientCores: median('clientCores'),
-    });
-    if (serverCores < shards * BUSY_SHARE_MIN)
-      process.stdout.write(
-        '          the server left its cores partly unused: the disk, the client or another program limited it\n',
-      );
-  }
-  const { median, lowest, highest } = summaryOf(
-    many.map((each, round) => each.megabytesPerSecond / present(few[round], 'both ran each round').megabytesPerSecond),
-  );
-  process.stdout.write(
-    `${cores.length} shards to 1: ${median.toFixed(2)}x, the median of rounds from ${lowest.toFixed(2)}x to ${highest.toFixed(2)}x\n`,
-  );
-}
-
-function summaryOf(values: readonly number[]): Summary {
-  return present(summarize(values), 'a run has a round');
-}
-
-function print(label: string, shards: number, { megabytesPerSecond, serverCores, clientCores }: Measurement): void {
-  const clientPercent = (100 * clientCores) / (clientCores + serverCores);
-  const columns = [
-    label.padEnd(8),
-    counted(shards, 'shard').padEnd(9),
-    `${megabytesPerSecond.toFixed(1).padStart(7)} MB/s`,
-    `server ${serverCores.toFixed(2)} cores, ${((1000 * serverCores) / megabytesPerSecond).toFixed(2)} s/GB`,
-    `client ${clientCores.toFixed(2)} cores, ${clientPercent.toFixed(0)} % of both`,
-  ];
-  process.stdout.write(`${columns.join('  ')}\n`);
+  const notes = sides
+    .filter(({ shards, usedCores }) => (summarize(usedCores)?.median ?? 0) < shards * BUSY_SHARE_MIN)
+    .map(
+      ({ shards }) =>
+        `${counted(shards, 'shard')} left processor time unused, and waited for the disk, the client or another program.`,
+    );
+  await printTable({ ...table.table({ baseline: counted(1, 'shard'), isPaired: true }), notes });
 }

@@ -1,8 +1,10 @@
 /** npm run bench -- storage: compares tiered topics with others, on SeaweedFS and with Kafka's client. */
+
 import { parseArgs } from 'node:util';
 import { createClient } from '@moldau/client';
 import { runScript, wholeNumber } from '@moldau/harness';
 import { DevUsageError, LocalCluster } from '@moldau/local-cluster';
+import { printTable } from '../table.ts';
 import { benchBucket } from './bench-bucket.ts';
 import { StorageBench, type StorageOptions } from './storage-bench.ts';
 
@@ -10,6 +12,7 @@ const USAGE = `Usage: npm run bench -- storage [options]
 
 Starts three brokers and SeaweedFS. With Kafka's client it compares a tiered topic with another one: the speed of
 reading history, the producers' latency meanwhile, and the speed of producing. It also replaces a broker by an empty one.
+In the rows with "separate cores", Moldau has half of the cores to itself.
 Needs Java, Maven, micromamba and taskset, and space for four times the history and for 1 GB for each second of a measurement.
 
   --megabytes N    history of the tiered topic, default 1000; the other one has at most 1000
@@ -30,7 +33,7 @@ async function main(options: StorageOptions): Promise<number> {
   stack.defer(() => cluster.killAll());
   await cluster.untilReady();
   await using client = createClient({ bootstrap: cluster.bootstrap, clientId: 'bench' });
-  await new StorageBench(cluster, client.admin(), { ...options, data, storePid }, signal).run();
+  await printTable(await new StorageBench(cluster, client.admin(), { ...options, data, storePid }, signal).run());
   return 0;
 }
 

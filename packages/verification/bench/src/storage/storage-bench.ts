@@ -1,13 +1,14 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { getOrCreate, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import type { Admin, PartitionStorage } from '@moldau/client';
 import { DevError, HOST, type LocalCluster } from '@moldau/local-cluster';
 import { KafkaClient } from '../against/clients/kafka-client.ts';
 import { BATCH_BYTES, type FillLoad, LEAD_IN_MS, PARTITIONS, RECORD_BYTES } from '../against/clients/load-client.ts';
 import { compilerPercent, Meter, megabytesPerSecond, perGigabyte } from '../against/meter.ts';
 import { Rivals } from '../against/rivals.ts';
-import { summarize } from '../against/statistics.ts';
+import { FigureTable, prefixed } from '../figure-table.ts';
+import type { Table } from '../table.ts';
 import { separateCores } from './separate-cores.ts';
 
 export interface StorageOptions {
@@ -39,6 +40,7 @@ export class StorageBench {
   readonly #clients: Readonly<Record<Kind, KafkaClient>>;
   /** Measures latency in a process of its own, while the other reads. */
   readonly #bystander: KafkaClient;
+  readonly #table = new FigureTable();
 
   constructor(cluster: LocalCluster, admin: Admin, options: Setup, signal: AbortSignal) {
     this.#cluster = cluster;
@@ -53,8 +55,7 @@ export class StorageBench {
     this.#bystander = new KafkaClient({ ...local, rivals: new Rivals(signal) });
   }
 
-  async run(): Promise<void> {
-    print('', [...KINDS, 'ratio', 'lowest', 'highest']);
+  async run(): Promise<Table> {
     for (const kind of KINDS) await this.#clients[kind].fill(this.#history(kind));
     await this.#untilAll((each) => each.localStartOffset === each.endOffset);
     await this.#compareWarm((kind) => this.#read(kind));
@@ -63,6 +64,7 @@ export class StorageBench {
     await this.#compare(() => this.#replaceBroker(), ['tiered']);
     await this.#clients.tiered.deleteTopics();
     await this.#compareWarm((kind) => this.#produce(kind));
+    return this.#table.table({ baseline: 'local', isPaired: true });
   }
 
   /** On shared cores the store takes processor time from the brokers, which one on other machines does not. */
@@ -70,34 +72,19 @@ export class StorageBench {
     const { warmUpSeconds, storePid } = this.#options;
     for (const endMs = performance.now() + warmUpSeconds * 1000; performance.now() < endMs; )
       for (const kind of KINDS) await measure(kind);
-    print('All share the cores:', []);
     await this.#compare(measure);
     using _ = separateCores(this.#nodePids(), [storePid, ...(await this.#clientPids())]);
-    print('Moldau has half of the cores to itself:', []);
-    await this.#compare(measure);
+    await this.#compare(async (kind) => prefixed('separate cores', await measure(kind)));
   }
 
-  /** The kinds take turns. A ratio is that of neighbouring runs, because the machine's speed drifts. */
+  /** The kinds take turns. */
   async #compare(measure: Measure, kinds: readonly Kind[] = KINDS): Promise<void> {
-    const rows = new Map<string, Record<Kind, number[]>>();
-    for (let run = 0; run < this.#options.runs; run++)
-      for (const kind of kinds)
-        for (const [name, value] of Object.entries(await measure(kind)))
-          getOrCreate(rows, name, () => ({ local: [], tiered: [] }))[kind].push(value);
-    for (const [name, { local, tiered }] of rows) {
-      const ratios = summarize(tiered.flatMap((value, run) => (local[run] ? value / local[run] : [])));
-      const range = ratios ?? summarize([...local, ...tiered]);
-      const cells = [
-        summarize(local)?.median,
-        summarize(tiered)?.median,
-        ratios?.median,
-        range?.lowest,
-        range?.highest,
-      ];
-      print(
-        name,
-        cells.map((value) => value?.toFixed(2) ?? ''),
-      );
+    for (let run = 1; run <= this.#options.runs; run++) {
+      for (const kind of kinds) {
+        const figures = await measure(kind);
+        process.stderr.write(`run ${run}, ${kind}: ${JSON.stringify(figures)}\n`);
+        this.#table.add(kind, figures);
+      }
     }
   }
 
@@ -106,14 +93,14 @@ export class StorageBench {
     const meter = await this.#meter();
     const [p99Ms] = await Promise.all([this.#p99Ms(), this.#clients[kind].read(this.#history(kind), 1, meter)]);
     const downloaded = (await this.#downloadedBytes()) - before;
-    return {
-      'reading history, MB/s': megabytesPerSecond(meter.total()),
-      '  p99 of a producer meanwhile, ms': p99Ms,
+    return prefixed('reading history', {
+      'MB/s': megabytesPerSecond(meter.total()),
+      'p99 of a producer meanwhile, ms': p99Ms,
       ...processorTime(meter, kind),
       ...(kind === 'tiered' && {
-        '  downloads, MB/s (if less, the caches served)': downloaded / 1000 / (LEAD_IN_MS + meter.durationMs),
+        'downloads, MB/s (if less, the caches served)': downloaded / 1000 / (LEAD_IN_MS + meter.durationMs),
       }),
-    };
+    });
   }
 
   async #produce(kind: Kind): Promise<Figures> {
@@ -122,9 +109,9 @@ export class StorageBench {
     await this.#clients[kind].produce(load, meter);
     const endedMs = performance.now();
     await this.#untilAll((each) => each.uploadedEndOffset === each.endOffset);
-    const lag = kind === 'tiered' && { '  until the rest is uploaded, s': (performance.now() - endedMs) / 1000 };
+    const lag = kind === 'tiered' && { 'until the rest is uploaded, s': (performance.now() - endedMs) / 1000 };
     await this.#clients[kind].deleteTopics();
-    return { 'producing, MB/s': megabytesPerSecond(meter.total()), ...processorTime(meter, kind), ...lag };
+    return prefixed('producing', { 'MB/s': megabytesPerSecond(meter.total()), ...processorTime(meter, kind), ...lag });
   }
 
   async #replaceBroker(): Promise<Figures> {
@@ -138,7 +125,7 @@ export class StorageBench {
     await this.#clients.tiered.untilInSync('tiered');
     return {
       [`an empty broker is in sync with ${this.#options.megabytes} MB, s`]: (performance.now() - startedMs) / 1000,
-      '  of that, until it is ready, s': (readyMs - startedMs) / 1000,
+      'of that, until it is ready, s': (readyMs - startedMs) / 1000,
     };
   }
 
@@ -186,12 +173,8 @@ export class StorageBench {
 function processorTime(meter: Meter, kind: Kind): Figures {
   const sample = meter.total();
   return {
-    "  Java's compiler, % of the processor time": compilerPercent(sample),
-    '  processor s for each GB: Moldau': perGigabyte(sample.serverSeconds, sample),
-    ...(kind === 'tiered' && { '  processor s for each GB: SeaweedFS': perGigabyte(sample.waitingSeconds, sample) }),
+    "Java's compiler, % of the processor time": compilerPercent(sample),
+    'processor time of Moldau, s/GB': perGigabyte(sample.serverSeconds, sample),
+    ...(kind === 'tiered' && { 'processor time of SeaweedFS, s/GB': perGigabyte(sample.waitingSeconds, sample) }),
   };
-}
-
-function print(name: string, cells: readonly string[]): void {
-  process.stdout.write(`${name.padEnd(50)}${cells.map((cell) => cell.padStart(10)).join('')}\n`);
 }

@@ -1,4 +1,5 @@
 /** npm run bench -- streams: compares `@moldau/streams` with Kafka Streams on the same topics. */
+
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -6,8 +7,10 @@ import { fileURLToPath } from 'node:url';
 import { type Admin, type Client, createClient, string } from '@moldau/client';
 import { ensureJars, KAFKA_VERSION, runScript } from '@moldau/harness';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
-import { numberText } from '../against/report/numbers.ts';
-import { summarize } from '../against/statistics.ts';
+import { FigureTable } from '../figure-table.ts';
+import { checkSettings } from '../stated-settings.ts';
+import { stopSignal } from '../stop-signal.ts';
+import { printTable } from '../table.ts';
 import { ApplicationProcess } from './application-process.ts';
 import { type Load, STREAMS_USAGE, type StreamsOptions, streamsOptions } from './streams-options.ts';
 
@@ -22,9 +25,7 @@ const VALUE_BYTES = 100;
 const POLL_MS = 25;
 /** The processes of a load are killed after this time. */
 const LOAD_MS_MAX = 1_800_000;
-const FIGURES = ['records/s', 'CPU s per million', 'resident MiB'] as const;
-
-type Figures = Readonly<Record<(typeof FIGURES)[number], number>>;
+const RIVAL = `Kafka Streams ${KAFKA_VERSION}`;
 
 interface Bench extends StreamsOptions {
   readonly admin: Admin;
@@ -36,11 +37,8 @@ interface Bench extends StreamsOptions {
 await runScript({ usage: STREAMS_USAGE, read: (argv) => streamsOptions(argv.slice(1)), run: main });
 
 async function main(options: StreamsOptions): Promise<number> {
-  const stop = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    process.on(signal, () => stop.abort(new DevError(`stopped by ${signal}`)));
-  }
-  const classPath = await ensureJars({ name: 'kafka-streams', packages: JARS, signal: stop.signal });
+  const signal = stopSignal();
+  const classPath = await ensureJars({ name: 'kafka-streams', packages: JARS, signal });
   mkdirSync(options.data, { recursive: true });
   const data = mkdtempSync(path.join(options.data, '.moldau-bench-'));
   const nodes = { brokers: 1, controllers: 1, port: 0, restart: false };
@@ -50,10 +48,10 @@ async function main(options: StreamsOptions): Promise<number> {
     await using client = createClient({ bootstrap: cluster.bootstrap, clientId: 'bench' });
     await fill(client, options.records);
     const [address = ''] = cluster.kafkaBootstrap;
-    const bench = { ...options, data, admin: client.admin(), address, classPath, signal: stop.signal };
-    const lines = [row(['', '@moldau/streams', `Kafka Streams ${KAFKA_VERSION}`, 'ratio'])];
-    for (const load of options.loads) lines.push(...(await compare(load, bench)));
-    process.stdout.write(`\n${lines.join('\n')}\n`);
+    const bench = { ...options, data, admin: client.admin(), address, classPath, signal };
+    const table = new FigureTable();
+    for (const load of options.loads) await compare(load, bench, table);
+    await printTable(table.table({ baseline: RIVAL }));
   } finally {
     await cluster.killAll();
     rmSync(data, { recursive: true, maxRetries: 20, retryDelay: 100 });
@@ -79,8 +77,7 @@ async function fill(client: Client, records: number): Promise<void> {
   await producer.flush();
 }
 
-/** Returns the lines of the table for one load. */
-async function compare(load: Load, bench: Bench): Promise<string[]> {
+async function compare(load: Load, bench: Bench, table: FigureTable): Promise<void> {
   const signal = AbortSignal.any([bench.signal, AbortSignal.timeout(LOAD_MS_MAX)]);
   const argv = [load, bench.address, path.join(bench.data, 'state')];
   using ours = new ApplicationProcess([process.execPath, ...process.execArgv, OUR_PROGRAM, ...argv], signal);
@@ -88,33 +85,26 @@ async function compare(load: Load, bench: Bench): Promise<string[]> {
     ['java', ...JAVA_OPTIONS, '-cp', bench.classPath, JAVA_PROGRAM, ...argv],
     signal,
   );
-  const moldau = { name: 'moldau', application: ours, passes: [] as Figures[] };
-  const kafka = { name: 'kafka', application: theirs, passes: [] as Figures[] };
+  const moldau = { name: 'moldau', application: ours, title: '@moldau/streams' };
+  const kafka = { name: 'kafka', application: theirs, title: RIVAL };
   for (let round = 1 - bench.warmUps; round <= bench.rounds; round++) {
-    for (const { name, application, passes } of round % 2 === 0 ? [moldau, kafka] : [kafka, moldau]) {
+    for (const { name, application, title } of round % 2 !== 0 ? [moldau, kafka] : [kafka, moldau]) {
       const id = `${load}-${name}-${round + bench.warmUps}`;
-      const figures = await pass(application, { id, outputsMin: load === 'count' ? KEYS : bench.records }, bench);
-      const measured = FIGURES.map((figure) => `${numberText(figures[figure])} ${figure}`).join(', ');
-      process.stderr.write(`${load}, ${round < 1 ? 'warm-up' : `round ${round}`}, ${name}: ${measured}\n`);
-      if (round >= 1) passes.push(figures);
+      const figures = await pass(application, { id, load }, bench);
+      process.stderr.write(
+        `${load}, ${round < 1 ? 'warm-up' : `round ${round}`}, ${name}: ${JSON.stringify(figures)}\n`,
+      );
+      if (round >= 1) table.add(title, figures);
     }
   }
-  return FIGURES.map((figure) => {
-    const [one, other] = [moldau, kafka].map(({ passes }) => summarize(passes.map((each) => each[figure])));
-    if (one === undefined || other === undefined) throw new Error('no pass was measured');
-    const cells = [one, other].map(
-      ({ median, lowest, highest }) => `${numberText(median)} (${numberText(lowest)} to ${numberText(highest)})`,
-    );
-    return row([`${load}, ${figure}`, ...cells, (one.median / other.median).toFixed(2)]);
-  });
 }
 
 /** Measures a new application from its first record to the commit of its last one. */
 async function pass(
   application: ApplicationProcess,
-  { id, outputsMin }: { readonly id: string; readonly outputsMin: number },
+  { id, load }: { readonly id: string; readonly load: Load },
   { admin, records }: Bench,
-): Promise<Figures> {
+): Promise<Record<string, number>> {
   const output = `${id}-out`;
   await admin.createTopics([{ name: output, partitions: PARTITIONS }]);
   await application.begin(id);
@@ -128,26 +118,24 @@ async function pass(
     residentBytes = Math.max(residentBytes, ...usage.residentBytes);
   }
   const seconds = (performance.now() - startMs) / 1_000;
+  // With exactly-once processing each thread has a transactional producer, and without it none.
+  const producers = (await admin.listTransactions()).filter((each) => each.transactionalId.startsWith(`${id}-`));
+  const threads = 'the number of exactly-once threads';
+  checkSettings(id, { stated: { [threads]: 1 }, actual: { [threads]: producers.length } });
   await application.end();
   const specs = Array.from({ length: PARTITIONS }, (_, partition) => ({ topic: output, partition }));
   const ends = await admin.listOffsets(specs.map((spec) => ({ ...spec, at: 'latest' })));
   const written = sum(ends.map(({ offset }) => offset));
-  if (written < Math.min(outputsMin, records)) throw new DevError(`${id} has written only ${written} records`);
+  if (written < Math.min(load === 'count' ? KEYS : records, records))
+    throw new DevError(`${id} has written only ${written} records`);
   await admin.deleteTopics([output]);
   return {
-    'records/s': records / seconds,
-    'CPU s per million': ((usage.processorSeconds - before.processorSeconds) * 1e6) / records,
-    'resident MiB': residentBytes / 2 ** 20,
+    [`${load}: records/s`]: records / seconds,
+    [`${load}: processor s per million`]: ((usage.processorSeconds - before.processorSeconds) * 1e6) / records,
+    [`${load}: resident MiB`]: residentBytes / 2 ** 20,
   };
 }
 
 function sum(offsets: readonly bigint[]): number {
   return Number(offsets.reduce((total, offset) => total + offset, 0n));
-}
-
-function row(cells: readonly string[]): string {
-  return cells
-    .map((cell) => cell.padEnd(30))
-    .join('')
-    .trimEnd();
 }

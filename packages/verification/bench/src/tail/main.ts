@@ -1,10 +1,13 @@
 /** npm run bench -- tail: shows how much of the slowest responses is due to the machine, and how much to the brokers. */
+
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { runScript, wholeNumber } from '@moldau/harness';
-import { DevError, DevUsageError } from '@moldau/local-cluster';
+import { DevUsageError } from '@moldau/local-cluster';
 import { FigureTable } from '../figure-table.ts';
+import { stopSignal } from '../stop-signal.ts';
+import { printTable } from '../table.ts';
 import { measureTail } from './measure-tail.ts';
 
 const USAGE = `Usage: npm run bench -- tail CHECKOUT... [options]
@@ -47,19 +50,15 @@ function read(argv: string[]): Options {
 }
 
 async function main({ checkouts, rounds, seconds, data }: Options): Promise<number> {
-  const stop = new AbortController();
-  for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stop.abort(new DevError(`interrupted by ${name}`)));
+  const signal = stopSignal();
   mkdirSync(data, { recursive: true });
   const table = new FigureTable();
   for (let round = 0; round < rounds; round++) {
     for (const checkout of round % 2 === 0 ? checkouts : checkouts.toReversed()) {
       const report = (line: string): boolean => process.stderr.write(`${checkout}, round ${round + 1}: ${line}\n`);
-      table.add(
-        checkout,
-        await measureTail({ checkout: path.resolve(checkout), seconds, data, report, signal: stop.signal }),
-      );
+      table.add(checkout, await measureTail({ checkout: path.resolve(checkout), seconds, data, report, signal }));
     }
   }
-  process.stdout.write(table.text(checkouts[0] ?? ''));
+  await printTable(table.table({ baseline: checkouts[0] }));
   return 0;
 }

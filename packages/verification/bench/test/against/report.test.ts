@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { htmlPage } from '../../src/against/report/html.ts';
-import { markdownText } from '../../src/against/report/markdown.ts';
+import { mainTable, markdownText } from '../../src/against/report/markdown.ts';
 import { numberText } from '../../src/against/report/numbers.ts';
 import { tableText } from '../../src/against/report/table.ts';
 import type { Entry, FigureResult, Results } from '../../src/against/results.ts';
@@ -122,11 +122,17 @@ test.each([tableText, htmlPage, markdownText])('reports: %o says that a warm-up 
   expect(report(UNSTEADY)).toContain('NOT steady at the limit of 24 s: throughput rises by 9 %');
 });
 
+test('main table: a missing figure is a failure, and a warm-up at its limit a note', () => {
+  expect(mainTable({ ...results(moldau, kafka, nats), warmUps: UNSTEADY.warmUps })).toMatchObject({
+    failures: [`throughput, NATS, flushed: ${reason}.`],
+    notes: ['Kafka, replicated: the warm-up ended before the load was steady, for `throughput`.'],
+  });
+});
+
 test('Markdown: has medians with ranges, missing rounds, and the ratios to Kafka and the floor', () => {
-  expect(markdownText(UNSTEADY).split('\n').slice(2, 7)).toEqual([
-    '| median (range) | Moldau, flushed | Kafka, replicated | floor | Moldau, flushed to Kafka, replicated | goal |',
-    '|---|---|---|---|---|---|',
-    '| producing, MB/s | 20.0 (10.0 to 30.0) | 10.0 (8.00 to 12.0) | 40.0 (1 of 3 rounds) | 2.00x; 0.500x the floor | ≥ 2.5x; ≥ 0.8x the floor |',
+  expect(markdownText(UNSTEADY).replaceAll(/ +/g, ' ').split('\n').slice(2, 7).toSpliced(1, 1)).toEqual([
+    '| | Moldau, flushed | Kafka, replicated | ratio to Kafka, replicated | floor | ratio to floor | goal |',
+    '| producing, MB/s | 20 (10 to 30) | 10 (8 to 12) | 2 | 40 (1 of 3 rounds) | 0.5 | ≥ 2.5x; ≥ 0.8x the floor |',
     '',
     '- The run is not complete.',
   ]);

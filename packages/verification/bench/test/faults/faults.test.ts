@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { castAround, controllerIn, FAULTS, ZONES } from '../../src/faults/faults.ts';
 import { faultsOptions } from '../../src/faults/faults-options.ts';
-import { isSound, type TrialResult, tableText } from '../../src/faults/report.ts';
+import { faultsTable, isSound, type TrialResult } from '../../src/faults/report.ts';
 import { missingRequirement } from '../../src/faults/requirements.ts';
 import { type Acknowledgement, lostOf, outMs, PARTITIONS } from '../../src/faults-run/acknowledgements.ts';
 
@@ -79,7 +79,7 @@ const measured = (fault: string, probe: number, lost = 0): TrialResult => ({
 const failed = (fault: string): TrialResult => ({ fault, system: 'kafka', outcome: { kind: 'failed', reason: '' } });
 
 test('table of faults: a cell has the median, and tells of missing runs', () => {
-  const text = tableText([
+  const { head, rows } = faultsTable([
     measured('a', 45),
     measured('a', 2),
     measured('a', 3),
@@ -87,7 +87,7 @@ test('table of faults: a cell has the median, and tells of missing runs', () => 
     failed('b'),
     failed('c'),
   ]);
-  expect(text.replaceAll(/ +/g, ' ').trim().split('\n').toSpliced(1, 1)).toEqual([
+  expect([head, ...rows].map((row) => `| ${row.join(' | ')} |`)).toEqual([
     '| fault | kafka, probe | kafka, kafka:// | kafka, librdkafka |',
     '| a | 3.0 | 1.0 | 2.0 |',
     '| b | 4.0 (1 of 2 runs) | 1.0 (1 of 2 runs) | 2.0 (1 of 2 runs) |',

@@ -15,10 +15,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -67,6 +69,17 @@ public class KafkaLoad {
     }
     if (load.containsKey("configFile")) client.load(new StringReader(Files.readString(path("configFile"))));
     topic = load.getProperty("topic");
+    checkSettings();
+  }
+
+  /** Kafka's client ignores a setting that it does not know, and the loads rely on its default of acks=all. */
+  private void checkSettings() {
+    for (String name : client.stringPropertyNames()) {
+      if (ProducerConfig.configNames().contains(name) || ConsumerConfig.configNames().contains(name)) continue;
+      throw new IllegalArgumentException("Kafka's client does not know the setting " + name);
+    }
+    Object acks = ProducerConfig.configDef().defaultValues().get("acks");
+    if (!"all".equals(acks)) throw new IllegalStateException("the default of acks is " + acks + ", not all");
   }
 
   private void run() throws Exception {

@@ -1,13 +1,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { createTopics, decodeResponse, deleteTopics, metadata, produce } from '@moldau/kafka-protocol';
+import { createTopics, decodeResponse, deleteTopics, describeConfigs, metadata, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 import { KafkaPeer } from '../../connections/kafka-peer.ts';
+import { checkSettings, type Settings } from '../../stated-settings.ts';
 import { BROKERS, READY_DEADLINE_MS, READY_POLL_MS } from '../contestants/contestant.ts';
 
 const CREATE_TOPICS_VERSION = 5;
 const DELETE_TOPICS_VERSION = 5;
+const DESCRIBE_CONFIGS_VERSION = 4;
 const METADATA_VERSION = 12;
 const PRODUCE_VERSION = 9;
+const RESOURCE_TYPES = { topic: 2, broker: 4 };
 const RESPONSE_DEADLINE_MS = 60_000;
 /** UNKNOWN_TOPIC_OR_PARTITION: the broker has not received the metadata of the topic yet. */
 const UNKNOWN_TOPIC = 3;
@@ -37,6 +40,7 @@ export class KafkaAdmin {
   async createTopic(name: string, partitions: number, configs: ReadonlyMap<string, string>): Promise<void> {
     await this.requestTopic(name, partitions, configs);
     await this.untilInSync(name);
+    await this.checkSettings('topic', name, Object.fromEntries(configs));
   }
 
   /** Creates a topic. Resolves when the broker has confirmed it. @throws DevError */
@@ -56,6 +60,18 @@ export class KafkaAdmin {
       throw new DevError(`topic ${name} was not created: ${created?.errorMessage ?? `error ${created?.errorCode}`}`);
     }
     this.#created.push(name);
+  }
+
+  /** Asks the first broker for its own settings, or for those of a topic. @throws DevError if they differ */
+  async checkSettings(type: keyof typeof RESOURCE_TYPES, name: string, stated: Settings): Promise<void> {
+    const resources = [{ resourceType: RESOURCE_TYPES[type], resourceName: name, configurationKeys: null }];
+    const response = await sendAdminRequest(this.#bootstrap[0] ?? '', this.#signal, (peer) =>
+      peer.ask(describeConfigs, DESCRIBE_CONFIGS_VERSION, { resources }),
+    );
+    const [result] = decodeResponse(describeConfigs, DESCRIBE_CONFIGS_VERSION, response).results;
+    if (result?.errorCode !== 0) throw new DevError(`${type} ${name} was not described: error ${result?.errorCode}`);
+    const actual = Object.fromEntries(result.configs.map((config) => [config.name, config.value]));
+    checkSettings(`${type} ${name}`, { stated, actual });
   }
 
   /** Deletes the topics that it has created. @throws DevError */

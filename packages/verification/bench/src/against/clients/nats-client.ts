@@ -72,7 +72,10 @@ export class NatsClient extends PartialClient {
     const clients = Math.ceil((recordsPerSecond * PUBLISHERS_PER_1000_RECORDS) / 1000);
     const load = async (ms: number): Promise<string> => {
       const rate = ['--throughput', String(recordsPerSecond), '--duration', `${ms}ms`, '--clients', String(clients)];
-      return await this.#bench(['pub', 'sync', SUBJECT, ...this.#stream(), ...rate], ms);
+      return await this.#bench(
+        ['pub', 'sync', SUBJECT, ...this.#stream(), ...rate, '--size', String(RECORD_BYTES)],
+        ms,
+      );
     };
     await load(LEAD_IN_MS);
     window.onProgress({ bytes: 0, elapsedMs: 0 });

@@ -25,6 +25,8 @@ export interface Cluster {
   pids(): number[];
   /** Resolves when every broker serves clients and lists the others. @throws DevError after a deadline */
   untilReady(): Promise<void>;
+  /** Asks a ready cluster for its settings. @throws DevError if they are not the stated ones */
+  checkSettings?(): Promise<void>;
   /** Kills one broker with SIGKILL and starts it again on the same files. Resolves when its process runs. */
   restartBroker(): Promise<void>;
   /** Kills every process with SIGKILL, because the files are not needed afterwards. */

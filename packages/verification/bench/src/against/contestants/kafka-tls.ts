@@ -7,6 +7,12 @@ import { BROKERS } from './contestant.ts';
 /** Each broker has two more listeners. */
 export const TLS_PORTS: number = 2 * BROKERS;
 
+/** The settings that put TLS between the nodes. */
+export const TLS_SETTINGS = {
+  'listener.security.protocol.map': 'CONTROLLER:SSL,REPLICATION:SSL,LOAD:SSL,PLAINTEXT:PLAINTEXT',
+  'inter.broker.listener.name': 'REPLICATION',
+} as const;
+
 /** The differences from a Kafka without TLS. */
 export interface KafkaTls {
   /** Properties of every node. */
@@ -27,9 +33,7 @@ export async function setUpKafkaTls(directory: string, ports: readonly number[])
   const shared = [...nodeSettings].filter(([name]) => /^(ssl|authorizer)\./.test(name));
   return {
     properties: [
-      ...shared.map(([name, value]) => `${name}=${value}`),
-      'listener.security.protocol.map=CONTROLLER:SSL,REPLICATION:SSL,LOAD:SSL,PLAINTEXT:PLAINTEXT',
-      'inter.broker.listener.name=REPLICATION',
+      ...[...shared, ...Object.entries(TLS_SETTINGS)].map(([name, value]) => `${name}=${value}`),
       'listener.name.load.ssl.client.auth=none',
       'allow.everyone.if.no.acl.found=true',
       // Until a controller has read the ACLs, it serves only super users.

@@ -4,17 +4,24 @@ import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
 import { runTool } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
+import type { Settings } from '../../stated-settings.ts';
 import { KafkaAdmin } from '../clients/kafka-admin.ts';
 import { KafkaClient } from '../clients/kafka-client.ts';
 import { KEEP_COMPILER_THREADS } from '../process-usage.ts';
 import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, type Contestant } from './contestant.ts';
-import { type KafkaTls, setUpKafkaTls, TLS_PORTS } from './kafka-tls.ts';
+import { type KafkaTls, setUpKafkaTls, TLS_PORTS, TLS_SETTINGS } from './kafka-tls.ts';
 import { NodeProcess } from './node-process.ts';
 
 const CONTROLLERS = 3;
 const FIRST_CONTROLLER_ID = 11;
 const FORMAT_DEADLINE_MS = 60_000;
+/** Kafka's defaults: no sync unless a topic asks for it, and batches are stored as they come. */
+const STATED = {
+  'log.flush.interval.messages': String(2n ** 63n - 1n),
+  'log.flush.interval.ms': null,
+  'compression.type': 'producer',
+};
 /** Java options for a tool that ends before optimized code would pay. */
 export const SHORT_RUN_OPTIONS: readonly string[] = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
 /** Java options of Kafka's own start script. */
@@ -66,6 +73,7 @@ export function kafka(variant: KafkaVariant, rivals: Rivals): Contestant {
         processes,
         new KafkaAdmin(bootstrap, signal),
         new KafkaClient({ bootstrap, listener: tls?.listener, rivals, directory, topicConfigs, signal }),
+        { ...STATED, ...(tls && TLS_SETTINGS) },
       );
     },
   };
@@ -137,10 +145,12 @@ class KafkaCluster implements Cluster {
   readonly client: KafkaClient;
   readonly #processes: readonly NodeProcess[];
   readonly #admin: KafkaAdmin;
+  readonly #stated: Settings;
 
-  constructor(processes: readonly NodeProcess[], admin: KafkaAdmin, client: KafkaClient) {
+  constructor(processes: readonly NodeProcess[], admin: KafkaAdmin, client: KafkaClient, stated: Settings) {
     this.#processes = processes;
     this.#admin = admin;
+    this.#stated = stated;
     this.client = client;
   }
 
@@ -154,6 +164,10 @@ class KafkaCluster implements Cluster {
 
   untilReady(): Promise<void> {
     return this.#admin.untilReady();
+  }
+
+  checkSettings(): Promise<void> {
+    return this.#admin.checkSettings('broker', '1', this.#stated);
   }
 
   async restartBroker(): Promise<void> {

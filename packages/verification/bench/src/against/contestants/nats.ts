@@ -2,12 +2,15 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { DevError, findFreePorts } from '@moldau/local-cluster';
+import { checkSettings, type Settings } from '../../stated-settings.ts';
 import { NatsClient } from '../clients/nats-client.ts';
 import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, type Contestant, READY_DEADLINE_MS, READY_POLL_MS } from './contestant.ts';
 import { NodeProcess } from './node-process.ts';
 
 const RESPONSE_DEADLINE_MS = 2_000;
+/** The name under which a server reports `sync_interval: always`. */
+const SYNC_ALWAYS = 'sync_always';
 
 /** Three servers with JetStream that sync each write. The default is every two minutes. */
 export function nats(rivals: Rivals): Contestant {
@@ -83,6 +86,14 @@ class NatsCluster implements Cluster {
         if (performance.now() > deadlineMs) throw new DevError(`a NATS server was not ready in time: ${missing}`);
         await delay(READY_POLL_MS);
       }
+    }
+  }
+
+  async checkSettings(): Promise<void> {
+    for (const port of this.#addresses.monitorPorts) {
+      const response = await fetch(`http://127.0.0.1:${port}/jsz`, { signal: AbortSignal.timeout(READY_DEADLINE_MS) });
+      const { config } = (await response.json()) as { config: Settings };
+      checkSettings('NATS', { stated: { [SYNC_ALWAYS]: true }, actual: config });
     }
   }
 

@@ -1,44 +1,56 @@
-import { baselineOf, type Comparison, compare, type FigureResult, type Results } from '../results.ts';
-import { numberText, ratioText } from './numbers.ts';
+import { groupBy } from '@moldau/base';
+import { rangeText } from '../../figure-table.ts';
+import { markdownOf, type Table } from '../../table.ts';
+import { compare, type FigureResult, type Results } from '../results.ts';
 import { cautionsOf, goalText, setupText } from './wording.ts';
 
-/** Returns the main figures as one table for the performance page, followed by all that limits them. */
+/** Returns the setup and the main figures, followed by all that limits them. */
 export function markdownText(results: Results): string {
+  const { head, rows } = mainTable(results);
+  return `${setupText(results)}\n\n${markdownOf({ head, rows, notes: cautionsOf(results) })}`;
+}
+
+/** Returns the main figures. After each other system comes the ratio of the first contestant, Moldau, to it. */
+export function mainTable(results: Results): Table {
   const figures = results.figures.filter(({ isDetail }) => !isDetail);
-  const contestants = [...new Set(figures.flatMap(({ entries }) => entries.map(({ contestant }) => contestant)))];
-  const baseline = figures[0] && baselineOf(figures[0]);
-  const ratioHeads = baseline ? [`${contestants[0]} to ${baseline.contestant}`, 'goal'] : [];
-  const heads = ['median (range)', ...contestants, ...ratioHeads];
-  const rows = figures.map((figure) => {
-    const entries = compare(figure);
-    const cells = contestants.map((name) => entries.find(({ contestant }) => contestant === name));
-    return [
-      `${figure.title}, ${figure.unit}`,
-      ...cells.map((entry) => (entry ? cellOf(entry, results.rounds) : '')),
-      ...(baseline && entries[0] ? ratioCells(figure, entries[0]) : []),
-    ];
-  });
-  const table = [lineOf(heads), `|${'---|'.repeat(heads.length)}\n`, ...rows.map(lineOf)].join('');
-  const cautions = cautionsOf(results).map((caution) => `- ${caution}\n`);
-  return `${setupText(results)}\n\n${table}${cautions.length > 0 ? '\n' : ''}${cautions.join('')}`;
-}
-
-function cellOf({ summary, values }: Comparison, rounds: number): string {
-  if (!summary) return 'not measured';
-  const notes = [
-    ...(values.length > 1 ? [`${numberText(summary.lowest)} to ${numberText(summary.highest)}`] : []),
-    ...(values.length < rounds ? [`${values.length} of ${rounds} rounds`] : []),
+  const contestants = [
+    ...new Map(figures.flatMap(({ entries }) => entries.map((each) => [each.contestant, each.system]))),
   ];
-  return `${numberText(summary.median)}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
+  const columns = (cells: (name: string) => string[]): string[] =>
+    contestants.flatMap(([name, system]) => cells(name).slice(0, system === 'moldau' ? 1 : 2));
+  const unsteady = results.warmUps.filter(({ stillChanging }) => stillChanging !== undefined);
+  return {
+    head: ['', ...columns((name) => [name, `ratio to ${name}`]), 'goal'],
+    rows: figures.map((figure) => [
+      `${figure.title}, ${figure.unit}`,
+      ...columns((name) => cellsOf(figure, name, results.rounds)),
+      goalsOf(figure),
+    ]),
+    notes: [...groupBy(unsteady, ({ contestant }) => contestant)].map(
+      ([name, own]) =>
+        `${name}: the warm-up ended before the load was steady, for ${own.map(({ row }) => `\`${row}\``).join(', ')}.`,
+    ),
+    failures: cautionsOf({ ...results, warmUps: [] }),
+  };
 }
 
-function ratioCells(figure: FigureResult, { ratio, goal, floorRatio }: Comparison): string[] {
-  const own = [ratioText(ratio), goal === undefined ? '' : goalText(figure, figure.goal)];
-  if (figure.floorGoal === undefined || floorRatio === undefined) return own;
-  const toFloor = [ratioText(floorRatio), goalText(figure, figure.floorGoal)];
-  return own.map((text, index) => `${text}${text && '; '}${toFloor[index]} the floor`);
+/** Returns the contestant's figure, and the ratio to it. */
+function cellsOf(figure: FigureResult, name: string, rounds: number): string[] {
+  const entries = compare(figure);
+  const entry = entries.find(({ contestant }) => contestant === name);
+  if (!entry?.summary) return [entry ? 'not measured' : '', ''];
+  const { values, summary } = entry;
+  const first = entries[0]?.summary;
+  return [
+    `${rangeText(values)}${values.length < rounds ? ` (${values.length} of ${rounds} rounds)` : ''}`,
+    first && summary.median > 0 ? rangeText([first.median / summary.median]) : '',
+  ];
 }
 
-function lineOf(cells: readonly string[]): string {
-  return `| ${cells.join(' | ')} |\n`;
+function goalsOf(figure: FigureResult): string {
+  const [{ goal, floorRatio } = {}] = compare(figure);
+  return [
+    ...(goal === undefined ? [] : [goalText(figure, figure.goal)]),
+    ...(floorRatio && figure.floorGoal ? [`${goalText(figure, figure.floorGoal)} the floor`] : []),
+  ].join('; ');
 }

@@ -5,12 +5,16 @@
  * Arguments: partitions, bytes a minute in each, minutes, `local.retention.bytes`, and a divisor of the load and of all sizes.
  * A further argument of 1 switches backups on.
  */
+
 import { pureChecksum, storageSecret } from '@moldau/base';
 import { BrokerWorld } from '@moldau/broker/test-support';
+import { METADATA_VERSION_DEFAULT } from '@moldau/metadata';
+import { TIER_LIMITS_DEFAULT } from '@moldau/object-storage';
 import { AlterConfigsRequest, ApiService, ConfigChange } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { SimObjectStore, SimRandom } from '@moldau/sim-host';
-import { TIER_LIMITS_DEFAULT } from '../src/formats/limits.ts';
+import { FigureTable, prefixed } from '../src/figure-table.ts';
+import { printTable } from '../src/table.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -34,7 +38,7 @@ world.storageOf = ({ timers, crypto }) => ({
   tuning: Object.fromEntries(sizes.map(([name, size]) => [name, size / divisor])),
 });
 await world.open(0);
-world.controller.setMetadataVersion(17);
+world.controller.setMetadataVersion(METADATA_VERSION_DEFAULT);
 for (const id of BROKERS) await world.startBroker(id);
 await world.run(1000);
 const leaders = Array.from({ length: partitions }, (_, partition) => [1 + (partition % BROKERS.length)]);
@@ -49,9 +53,11 @@ await world.settle(
 );
 await world.run(10_000);
 const producers = BROKERS.map((id) => world.producer(id));
+const table = new FigureTable();
 
 await load(2);
-await report('an hour', 60 / minutes, () => load(minutes));
+const hourlyDollars = await report('an hour', 60 / minutes, () => load(minutes));
+table.add('', { '30 days: price, $': 30 * 24 * hourlyDollars });
 await report('a change of day and four garbage collections, without load', 1, async () => {
   for (let garbageCollections = 0; garbageCollections < 4; garbageCollections++) {
     for (const id of BROKERS) world.node(id).process.wallOffsetMs += 6 * HOUR_MS;
@@ -62,6 +68,7 @@ for (const [partition, [id = 0]] of leaders.entries()) {
   const end = world.broker(id).replica(topicId, partition)?.history.uploadedEnd();
   if (end !== minutes + 2) throw new Error(`partition ${partition} is uploaded up to ${end}`);
 }
+await printTable(table.table());
 
 async function load(count: number): Promise<void> {
   for (let step = 0; step < count * STEPS_PER_MINUTE; step++) {
@@ -75,12 +82,14 @@ async function load(count: number): Promise<void> {
   }
 }
 
-async function report(what: string, factor: number, run: () => Promise<void>): Promise<void> {
+/** Adds the requests of the run to the table, and returns their price. */
+async function report(what: string, factor: number, run: () => Promise<void>): Promise<number> {
   const before = { ...bucket.requests, bytes: bucket.bytes.put };
   await run();
   const count = (kind: (typeof KINDS)[number]): number => Math.round((bucket.requests[kind] - before[kind]) * factor);
   const dollars = KINDS.reduce((sum, kind) => sum + (count(kind) * PRICES[kind]) / 1e6, 0);
   const megabytes = ((bucket.bytes.put - before.bytes) * factor * divisor) / 1e6;
-  const counts = KINDS.map((kind) => `${kind} ${count(kind)}`).join(', ');
-  process.stdout.write(`${what}: ${counts}; $${dollars.toFixed(5)}; ${megabytes.toFixed(1)} MB put\n`);
+  const counts = Object.fromEntries(KINDS.map((kind) => [`${kind}s`, count(kind)]));
+  table.add('', prefixed(what, { ...counts, 'MB put': megabytes, 'price, $': dollars }));
+  return dollars;
 }
