@@ -1,5 +1,5 @@
 import { counted } from '@moldau/base';
-import type { OffsetSpec, PartitionName, TopicDescription } from '@moldau/client';
+import type { Isolation, OffsetSpec, PartitionName, TopicDescription } from '@moldau/client';
 import { CliError, EXIT } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import type { StartOffset } from '../input/start-offset.ts';
@@ -23,6 +23,7 @@ interface OffsetRange extends PartitionName {
 /**
  * Returns the partitions, each with its requested offset and its current start and end.
  *
+ * @param isolation by default a partition ends at its first open transaction
  * @throws MoldauError, and CliError for unknown partitions and offsets out of range
  */
 export async function placesOf(
@@ -30,6 +31,7 @@ export async function placesOf(
   topics: readonly string[],
   wanted: readonly number[] | undefined,
   start: StartOffset,
+  isolation?: Isolation,
 ): Promise<readonly Place[]> {
   const admin = await context.admin();
   const described = await admin.describeTopics(topics, context.call);
@@ -37,6 +39,7 @@ export async function placesOf(
   return await placesAt(
     context,
     partitions.map((each) => ({ ...each, start })),
+    isolation,
   );
 }
 
@@ -44,11 +47,12 @@ export async function placesOf(
 export async function placesAt(
   context: Context,
   wanted: readonly (PartitionName & { readonly start: StartOffset })[],
+  isolation?: Isolation,
 ): Promise<readonly Place[]> {
   const admin = await context.admin();
   const ask = async (at: (start: StartOffset) => OffsetSpec['at']): Promise<readonly bigint[]> => {
     const specs = wanted.map(({ topic, partition, start }) => ({ topic, partition, at: at(start) }));
-    return (await admin.listOffsets(specs, context.call)).map(({ offset }) => offset);
+    return (await admin.listOffsets(specs, { ...context.call, isolation })).map(({ offset }) => offset);
   };
   const [firsts, ends] = await Promise.all([ask(() => 'earliest'), ask(() => 'latest')]);
   const times = wanted.some(({ start }) => start.kind === 'time')

@@ -54,7 +54,8 @@ export async function placesOfGroup(
   options: ConsumeOptions & { readonly group: string },
 ): Promise<readonly Place[]> {
   resetOf(options);
-  const places = await placesOf(context, topics, undefined, parseStartOffset(options.offset, Date.now()));
+  const start = parseStartOffset(options.offset, Date.now());
+  const places = await placesOf(context, topics, undefined, start, options.isolation);
   const offsets = await (await context.admin()).listGroupOffsets(options.group, context.call);
   const committed = new Map(offsets.map((each) => [keyOf(each), each.offset]));
   context.note(`--dry-run: this reads from the offsets of ${options.group}, and neither joins nor commits`);

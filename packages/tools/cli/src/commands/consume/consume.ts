@@ -34,7 +34,7 @@ export async function consume(context: Context, topics: readonly string[], optio
   const printer = recordPrinter(context, format);
   const places =
     group === undefined
-      ? await placesOf(context, topics, options.partitions, start)
+      ? await placesOf(context, topics, options.partitions, start, options.isolation)
       : await placesOfGroup(context, topics, { ...options, group });
   const total = Math.min(count ?? Infinity, untilEnd ? offsetCount(places) : Infinity);
   let exitCode: number = EXIT.done;
