@@ -745,7 +745,10 @@ test('feature levels: level 18 of metadata.version marks the saved topics whose 
     { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 17 } } },
   ]);
   const request = { name: 'metadata.version', level: 18, validateOnly: false };
-  const after = apply(image, updateFeatures(image, request, [{ nodeId: 11, features }]).records);
+  const { records } = updateFeatures(image, request, [{ nodeId: 11, features }]);
+  const value = { resourceType: 'topic', resourceName: names[0], name: 'mirror.original.deleted', value: 'true' };
+  expect(records).toContainEqual({ record: { kind: 'config', value } });
+  const after = apply(image, records);
   expect(names.map((name) => isOrphanedSave(after, name))).toEqual([true, false, false]);
 });
 

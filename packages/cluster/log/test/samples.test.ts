@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix, relative, sep } from 'node:path';
 import { expect, test } from 'vitest';
+import { newCopyName, parseReplicaDirectoryName } from '../src/directory/replica-directory.ts';
 import { hosted } from '../src/partition/replica-log.ts';
 import { pairsOf } from './compaction/compaction-world.ts';
 import { LogWorld, PATH, readAll, TOPIC } from './log-world.ts';
@@ -104,4 +105,9 @@ test('samples: a log of level-18 has only its own records in a recycled segment,
   if (log === undefined) throw new Error('the log is gone');
   expect((await readAll(world, log)).map(({ value }) => Number(value))).toEqual([10, 11, 12, 13, 14, 15]);
   expect(spareCount()).toBe(0);
+});
+
+test('samples: the directory of a new copy keeps its name of version 0.3', () => {
+  const name = { topicId: 'AQEBAQEBAQEBAQEBAQEBAQ', partition: 3, incarnation: 7 };
+  expect(parseReplicaDirectoryName('AQEBAQEBAQEBAQEBAQEBAQ-1073741827-7')).toEqual(newCopyName(name));
 });

@@ -1,6 +1,6 @@
 import { Client, string } from '@moldau/client';
 import { queueRecord, queueRecordsOf } from '@moldau/metadata';
-import { QueueRecord, QueueRules, TopicTemplate } from '@moldau/proto';
+import { KeptShareState, QueueRecord, QueueRules, TopicTemplate } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { numbered, type TieredWorld } from '../support/tiered-world.ts';
 import { ForkWorld, HOUR_MS } from './forks/fork-world.ts';
@@ -121,4 +121,12 @@ test('declared queues: the stored template of a deleted topic stays readable', (
   expect(TopicTemplate.decode(Buffer.from('0a01743a0d0a01712a060805100618023001', 'hex')).queues).toMatchObject([
     { name: 'q', keepsFailed: true, starts: [{ offset: 5, historyEnd: 6, leaderEpoch: 2 }] },
   ]);
+});
+
+test('declared queues: the stored fates and permits of a deleted topic stay readable', () => {
+  const sample = '0a0171 620a 0802 2a020405 32020609 6a0d 0a0161 1002 1a0408051003 2009';
+  expect(KeptShareState.decode(Buffer.from(sample.replaceAll(' ', ''), 'hex'))).toMatchObject({
+    fates: { knownFrom: 2, failed: [4, 5], cancelled: [6, 9] },
+    rateWindow: { writer: 'a', sequence: 2, uses: [{ atMs: 5, count: 3 }], expiresMs: 9 },
+  });
 });
