@@ -1304,6 +1304,9 @@ importers:
       '@moldau/shapes':
         specifier: workspace:*
         version: link:../../foundation/shapes
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../../libraries/streams
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -1311,6 +1314,9 @@ importers:
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../sim-host
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../../libraries/testing
 
   packages/verification/harness:
     dependencies:

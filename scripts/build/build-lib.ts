@@ -129,6 +129,8 @@ const COMMAND = {
   'clock-offset/main': 'packages/verification/chaos/src/clock-offset/main.ts',
   'disk-delay/main': 'packages/verification/chaos/src/disk-delay/main.ts',
   'processor/main': 'packages/verification/chaos/src/processor/main.ts',
+  'queue-worker/main': 'packages/verification/chaos/src/queue-worker/main.ts',
+  'stream-instance/main': 'packages/verification/chaos/src/stream-instance/main.ts',
   'shipped/main': 'packages/services/connectors/src/shipped/main.ts',
   'example-plugin': 'packages/tools/example/src/example-plugin.ts',
 };

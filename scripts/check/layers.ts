@@ -193,7 +193,10 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: ['picocolors'],
   },
   harness: { workspace: ['client', 'local-cluster'], npm: [] },
-  chaos: { workspace: ['base', 'client', 'local-cluster', 'history', 'host', 'harness', 'shapes'], npm: ['zod'] },
+  chaos: {
+    workspace: ['base', 'client', 'local-cluster', 'history', 'host', 'harness', 'shapes', 'streams'],
+    npm: ['zod'],
+  },
   bench: {
     workspace: [
       'base',
@@ -418,7 +421,9 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'history-file': ['scenarios'],
     report: ['history-file', 'scenarios'],
     links: [],
-    workloads: ['history-file', 'report', 'scenarios'],
+    'own-cluster': ['scenarios'],
+    'queue-worker': ['scenarios', 'workloads'],
+    workloads: ['history-file', 'own-cluster', 'report', 'scenarios'],
     nodes: [],
     faults: ['links', 'nodes', 'scenarios'],
     failover: ['faults', 'nodes', 'report', 'workloads'],

@@ -39,6 +39,8 @@ export interface LocalClusterOptions extends ClusterOptions {
   readonly entryFile?: string;
 }
 
+type Program = Pick<LocalClusterOptions, 'nodeArguments' | 'entryFile'>;
+
 /** Long enough for the cluster to notice that the node is gone. */
 const RESTART_MS = 300;
 /** Limit of the delay, which grows while a node keeps dying. */
@@ -60,12 +62,14 @@ export class LocalCluster {
   readonly #events: ClusterEvents;
   readonly #restarts = new Map<string, { timer: NodeJS.Timeout; failures: number }>();
   readonly #startedAtMs = new Map<string, number>();
+  #program: Program;
   #closing = false;
 
   private constructor(identity: ClusterIdentity, options: LocalClusterOptions, events: ClusterEvents) {
     this.identity = identity;
     this.plan = planNodes(identity, options);
     this.#options = options;
+    this.#program = options;
     this.#events = events;
     for (const plan of this.plan) {
       this.#nodes.set(
@@ -120,7 +124,8 @@ export class LocalCluster {
     if (node.pid !== undefined) throw new DevError(`${node.plan.name} is already running (pid ${node.pid})`);
     this.#cancelRestart(node.plan.name);
     this.#startedAtMs.set(node.plan.name, performance.now());
-    const { settings = [], settingsOf, nodeArguments = [], entryFile = SERVER_ENTRY_FILE } = this.#options;
+    const { settings = [], settingsOf } = this.#options;
+    const { nodeArguments = [], entryFile = SERVER_ENTRY_FILE } = this.#program;
     node.start(
       nodeProperties(node.plan, {
         identity: this.identity,
@@ -129,6 +134,11 @@ export class LocalCluster {
       }),
       [...nodeArguments, entryFile],
     );
+  }
+
+  /** Replaces what the nodes run from their next start on, as for an upgrade. */
+  useProgram(program: Program): void {
+    this.#program = program;
   }
 
   /** Returns the command that starts a node from another shell. */

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, statSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -9,11 +9,13 @@ import { HistoryReader } from './history-file/history-reader.ts';
 import { HistoryWriter } from './history-file/history-writer.ts';
 import { onNamedCluster } from './named-cluster.ts';
 import type { Nodes } from './nodes/nodes.ts';
+import { oldServerFile } from './own-cluster/old-version.ts';
+import type { CommandLine } from './own-cluster/own-cluster.ts';
 import { FigureCounter } from './report/figures.ts';
 import { reportPage } from './report/page.ts';
 import { judge, type Verdict } from './report/verdict.ts';
 import { runScenario } from './run-scenario.ts';
-import { checkOwnNodes } from './scenarios/read-scenario.ts';
+import { checkOwnNodes, readScenario } from './scenarios/read-scenario.ts';
 import type { Scenario } from './scenarios/scenario.ts';
 import { onOwnCluster, type TargetCluster } from './target-cluster.ts';
 
@@ -27,6 +29,10 @@ export interface ChaosOptions {
   readonly security?: ClientSecurity | undefined;
   /** Nodes of the existing cluster. Without them the run does only what a client can do. */
   readonly nodes?: Nodes | undefined;
+  /** Needed for a locked cluster, backups, a mirror and commands. */
+  readonly commandLine?: CommandLine | undefined;
+  /** Folder of the installation on which a scenario with an upgrade begins. */
+  readonly upgradeFrom?: string | undefined;
   /** Directory for the history and the report. It is created if missing. */
   readonly directory: string;
   /** Aborts the run. */
@@ -50,10 +56,15 @@ const HISTORY_FILE = 'history.jsonl';
  * @throws DevError, and MoldauError, which includes ABORTED
  */
 export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
-  const { scenario, bootstrap, security = {}, nodes, directory, signal, note } = options;
+  const { scenario, bootstrap, security = {}, nodes, commandLine, directory, signal, note } = options;
+  // Options may have changed the scenario, and the verdict would reject it only after the run.
+  readScenario(JSON.stringify(scenario), scenario.name);
   if ((security.tls || security.sasl) && scenario.workloads.some((each) => 'client' in each && each.client === 'kafka'))
     throw new DevUsageError('workloads with the client kafka cannot use TLS or a login: give them the client moldau');
   if (!bootstrap) checkOwnNodes(scenario);
+  if (scenario.sampleMs > 0 && !existsSync('/proc/self/fd'))
+    throw new DevUsageError(`${scenario.name}: sampleMs needs Linux`);
+  const oldFile = oldServerFile(scenario, options.upgradeFrom);
   mkdirSync(directory, { recursive: true });
   const historyFile = path.join(directory, HISTORY_FILE);
   const progress = new Progress(scenario, note);
@@ -67,7 +78,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   const data = mkdtempSync(path.join(tmpdir(), 'moldau-chaos-'));
   let isWell = false;
   try {
-    await onOwnCluster(scenario, { data, note }, work);
+    await onOwnCluster(scenario, { data, note, commandLine, oldFile }, work);
     history.close();
     const outcome = checkChaos(historyFile);
     isWell = outcome.verdict.checks.every(({ result }) => result === 'kept' || result === 'told');
@@ -84,28 +95,33 @@ export function checkChaos(historyFile: string): ChaosOutcome {
   if (!statSync(historyFile, { throwIfNoEntry: false })?.isFile()) {
     throw new DevUsageError(`there is no file ${historyFile}`);
   }
-  const verdict = judge(new HistoryReader(historyFile));
+  const verdict = judge(new HistoryReader(historyFile), (load) => new HistoryReader(historyFile, load));
   const { dir, name } = path.parse(historyFile);
   const reportFile = path.join(dir, `${name}.html`);
   writeFileSync(reportFile, reportPage(verdict));
   return { verdict, historyFile, reportFile };
 }
 
-/** Reports each fault when it is over. */
+/** Reports each fault when it is over, and the first violation of each check that does not wait for the end. */
 class Progress {
+  readonly #violated = new Set<string>();
   readonly #counter = new FigureCounter();
   /** Empty if the number of faults depends on their duration. */
   readonly #ofTotal: string;
   readonly #note: (line: string) => void;
 
-  constructor({ cycles, durationMs, faults }: Scenario, note: (line: string) => void) {
-    this.#ofTotal = durationMs > 0 ? '' : `/${cycles * faults.length}`;
+  constructor({ cycles, durationMs, opening, faults }: Scenario, note: (line: string) => void) {
+    this.#ofTotal = durationMs > 0 ? '' : `/${opening.length + cycles * faults.length}`;
     this.#note = note;
   }
 
   add(entry: Entry): void {
     this.#counter.add(entry);
     if (entry.kind === 'stuck') this.#note(entry.message);
+    if (entry.kind === 'observed' && entry.result === 'violated' && !this.#violated.has(entry.name)) {
+      this.#violated.add(entry.name);
+      this.#note(`violated: ${entry.name}: ${entry.detail}`);
+    }
     if (entry.kind !== 'fault' || entry.phase !== 'over') return;
     const { faults } = this.#counter.figures();
     const last = faults.at(-1);

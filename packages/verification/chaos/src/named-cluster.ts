@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { createClient, MoldauError } from '@moldau/client';
 import { DevError, DevUsageError } from '@moldau/local-cluster';
 import type { Nodes } from './nodes/nodes.ts';
-import { type FaultSpec, faultName, losesZone, type Scenario, stallsDisk } from './scenarios/scenario.ts';
+import { allFaults, type FaultSpec, faultName, losesZone, type Scenario, stallsDisk } from './scenarios/scenario.ts';
 import type { TargetCluster } from './target-cluster.ts';
 
 type Access = Pick<TargetCluster, 'bootstrap' | 'security' | 'nodes'>;
@@ -14,26 +14,36 @@ const WAIT_MS = 10_000;
 /**
  * Replaces the faults that cannot be caused with this access by waiting times. `left` names them.
  *
- * @throws DevUsageError for a hanging or slow disk
+ * @throws DevUsageError for what only the run's own cluster can have
  */
 export function fromOutside(
   scenario: Scenario,
   nodes?: Nodes,
 ): { readonly scenario: Scenario; readonly left: readonly string[] } {
-  const stall = scenario.faults.find(stallsDisk);
-  if (stall !== undefined) {
+  const [own] = [
+    ...allFaults(scenario)
+      .filter((fault) => stallsDisk(fault) || fault.kind === 'upgrade' || fault.kind === 'command')
+      .map(({ kind }) => `the fault ${kind}`),
+    ...scenario.workloads
+      .filter(({ kind }) => ['stream', 'queue', 'mirror'].includes(kind))
+      .map(({ kind }) => `the workload ${kind}`),
+    ...(scenario.sampleMs > 0 ? ['sampleMs'] : []),
+    ...(scenario.cluster.backups ? ['cluster.backups'] : []),
+  ];
+  if (own !== undefined) {
     throw new DevUsageError(
-      `${scenario.name}: an existing cluster cannot have the fault ${stall.kind}, because the run must start the nodes for it`,
-      { hint: 'leave out -b, --profile, --compose and --kubernetes, or remove the fault from the scenario' },
+      `${scenario.name}: an existing cluster cannot have ${own}, because the run must start the nodes for it`,
+      { hint: 'leave out -b, --profile, --compose and --kubernetes, or remove it from the scenario' },
     );
   }
   const left = new Set<string>();
-  const faults = scenario.faults.map((fault): FaultSpec => {
-    if (fault.kind === 'wait' || fault.kind === 'reassign' || (nodes && canCause(fault, nodes))) return fault;
+  const possible = (fault: FaultSpec): FaultSpec => {
+    if (['wait', 'reassign', 'deploy'].includes(fault.kind) || (nodes && canCause(fault, nodes))) return fault;
     left.add(faultName(fault));
     return { kind: 'wait', forMs: WAIT_MS };
-  });
-  return { scenario: { ...scenario, faults }, left: [...left] };
+  };
+  const [opening, faults] = [scenario.opening.map(possible), scenario.faults.map(possible)];
+  return { scenario: { ...scenario, opening, faults }, left: [...left] };
 }
 
 function canCause(fault: FaultSpec, { all, wipe, disconnect }: Nodes): boolean {
@@ -53,7 +63,7 @@ export async function onNamedCluster(
   await rejectOtherCluster(access);
   const topicPrefix = `chaos-${randomBytes(4).toString('hex')}`;
   try {
-    await work({ ...access, topicPrefix, cluster: undefined, links: undefined });
+    await work({ ...access, topicPrefix, own: undefined, links: undefined });
   } finally {
     await removeTraces(access, topicPrefix, note);
   }

@@ -5,27 +5,33 @@ import { javaArguments, KAFKA_PROCESSOR } from './workloads/kafka/java-command.t
 import type { ProcessorCommand } from './workloads/pipeline/processor-process.ts';
 import type { WorkloadContext } from './workloads/workload.ts';
 
-/** TypeScript in a checkout, JavaScript in a built package. */
-const PROCESSOR = path.join(import.meta.dirname, 'processor', `main${path.extname(import.meta.filename)}`);
-
 export interface ProcessorTopics {
   readonly input: string;
   readonly output: string;
 }
 
 /**
- * Returns the command of a processor; its last argument, the transactional id, must be added.
+ * Returns the command of a processor; its last argument, the transactional id or the state directory, must be added.
  *
  * @throws DevError if Kafka's clients cannot be installed, or the cluster has no Kafka listeners
  */
 export async function processorCommand(
-  kind: PipelineSpec['client'],
+  { kind, client, properties }: PipelineSpec,
   { input, output }: ProcessorTopics,
   context: WorkloadContext,
 ): Promise<ProcessorCommand> {
-  if (kind === 'kafka') {
-    return { program: 'java', argv: await javaArguments(KAFKA_PROCESSOR, [input, output], context) };
-  }
-  const { bootstrap, security } = context;
-  return { program: process.execPath, argv: [PROCESSOR, bootstrap.join(','), input, output], security };
+  if (kind === 'stream') return nodeProgram('stream-instance', [input, output], context);
+  if (client === 'moldau') return nodeProgram('processor', [input, output], context);
+  return { program: 'java', argv: await javaArguments(KAFKA_PROCESSOR, [input, output], { ...context, properties }) };
+}
+
+/** Returns the command of the program in this folder. Its first argument is the list of brokers. */
+export function nodeProgram(
+  folder: 'processor' | 'stream-instance' | 'queue-worker',
+  argv: readonly string[],
+  { bootstrap, security }: WorkloadContext,
+): ProcessorCommand {
+  // TypeScript in a checkout, JavaScript in a built package.
+  const file = path.join(import.meta.dirname, folder, `main${path.extname(import.meta.filename)}`);
+  return { program: process.execPath, argv: [file, bootstrap.join(','), ...argv], security };
 }

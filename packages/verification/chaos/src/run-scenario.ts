@@ -1,4 +1,5 @@
-import { assert } from '@moldau/base';
+import { setMaxListeners } from 'node:events';
+import { assert, present } from '@moldau/base';
 import { type Client, createClient, MoldauError } from '@moldau/client';
 import { demotionsSince, ensureTopic, partitionsOf } from '@moldau/harness';
 import { pinoLogger } from '@moldau/host';
@@ -9,26 +10,46 @@ import { inSync, victimsOf } from './faults/victims.ts';
 import { FORMAT } from './history-file/entry.ts';
 import type { HistoryWriter } from './history-file/history-writer.ts';
 import { watchLeaders } from './leader-watch.ts';
-import { type FaultSpec, faultName, type Scenario } from './scenarios/scenario.ts';
+import { moldauCommand, runMoldau } from './own-cluster/own-cluster.ts';
+import { ownParts, sample } from './sampler.ts';
+import { type FaultSpec, faultName, restartsNodes, type Scenario } from './scenarios/scenario.ts';
+import { schedule } from './scenarios/schedule.ts';
 import type { TargetCluster } from './target-cluster.ts';
-import { pause, StuckError, until } from './waiting.ts';
+import { pause, repeat, StuckError, until } from './waiting.ts';
 import { startWorkload, topicConfigs, topicsOf } from './workloads/start-workload.ts';
-import type { Workload } from './workloads/workload.ts';
+import { offsetSum } from './workloads/topic-reader.ts';
+import type { Measured, Workload } from './workloads/workload.ts';
 
 export interface RunContext extends TargetCluster {
   readonly history: HistoryWriter;
   readonly signal: AbortSignal;
 }
 
+/** A longer output of a command is only counted. */
+const OUTPUT_LINES_MAX = 2;
+
 /** Runs the workloads and faults on a ready cluster, and records what the clients saw. @throws MoldauError ABORTED */
 export async function runScenario(scenario: Scenario, context: RunContext): Promise<void> {
-  const { bootstrap, security, topicPrefix, history, signal } = context;
-  const connect = (clientId: string): Client =>
+  // Ends the loops and processes that a failure has left running.
+  const ended = new AbortController();
+  const signal = AbortSignal.any([context.signal, ended.signal]);
+  // Each client, reader and process listens.
+  setMaxListeners(0, signal);
+  const connect = (clientId: string, security = context.security): Client =>
     // Clients log the faults that they deal with. Only errors matter here.
-    createClient({ bootstrap, ...security, clientId, logger: pinoLogger({ level: 'error' }) });
+    createClient({ bootstrap: context.bootstrap, ...security, clientId, logger: pinoLogger({ level: 'error' }) });
   await using client = connect('chaos');
   // Has its own connections, so that observation does not wait behind the load.
-  await using observer = connect('chaos-observer');
+  await using observer = connect('chaos-observer', context.own?.logins?.admin.security);
+  try {
+    await runWith(scenario, { ...context, signal, client, observer });
+  } finally {
+    ended.abort();
+  }
+}
+
+async function runWith(scenario: Scenario, context: RunContext & Pick<Run, 'client' | 'observer'>): Promise<void> {
+  const { bootstrap, security, topicPrefix, history, signal, own, client, observer } = context;
   const topics = scenario.workloads.map(({ kind }, index) => `${topicPrefix}-${kind}-${index + 1}`);
   const startedAt = Date.now();
   history.write({ kind: 'run', format: FORMAT, scenario, startedAt, topics });
@@ -40,50 +61,83 @@ export async function runScenario(scenario: Scenario, context: RunContext): Prom
     const { partitions, replicationFactor } = spec;
     const first = topics[load] ?? '';
     for (const name of topicsOf(spec, first)) {
-      await ensureTopic(client, { name, partitions, replicationFactor, configs: topicConfigs(spec) });
+      await ensureTopic(observer, { name, partitions, replicationFactor, configs: topicConfigs(spec) });
       created.push(name);
     }
     loaded.set(load, first);
   }
-  const watch = await watchLeaders(observer, loaded, history);
+  const stopWatch = await watchLeaders(observer, loaded, { history, signal, durationMs: scenario.durationMs });
   const workloads = await Promise.all(
     scenario.workloads.map((spec, load) =>
-      startWorkload(spec, { client, bootstrap, security, history, load, topic: topics[load] ?? '', signal }),
+      startWorkload(spec, { client, bootstrap, security, own, history, load, topic: topics[load] ?? '', signal }),
     ),
   );
-  const run: Run = { ...context, observer, topics: created, workloads };
+  const run: Run = { ...context, scenario, topics: created, workloads };
+  const stopSamples =
+    scenario.sampleMs === 0 ? undefined : repeat(() => sample(partsOf(run), history), scenario.sampleMs, signal);
   try {
     // The first records of a new load are slow, and their gaps belong to no fault.
     await untilAllPartitionsAck(run, 'the start');
     for (const { gaps } of workloads) gaps?.reset();
-    const endMs = performance.now() + scenario.durationMs;
-    for (let cycle = 1; cycle <= scenario.cycles || performance.now() < endMs; cycle++) {
-      for (const fault of scenario.faults) {
-        await pause(scenario.quietMs, signal);
-        await doFault(fault, run);
-      }
+    for (const { fault, afterMs } of schedule(scenario, () => performance.now())) {
+      await pause(afterMs, signal);
+      await doFault(fault, run);
     }
   } catch (error) {
     writeStuck(error, history);
   }
-  await finish(workloads, history);
-  await watch.close();
-  for (const workload of workloads) await workload.readBack();
+  await stopSamples?.();
+  // A step that does not end is recorded as stuck, and the others are still judged.
+  const settle = (step: Promise<void>): Promise<void> => step.catch((error: unknown) => writeStuck(error, history));
+  await Promise.all(workloads.map((workload) => settle(workload.finish())));
+  await stopWatch();
+  await Promise.all(workloads.map((workload) => settle(workload.readBack())));
+  await settle(inspect(run, loaded));
   history.write({ kind: 'demotions', ...(await demotionsSince(observer, startedAt)) });
   history.write({ kind: 'end', atMs: history.atMs });
 }
 
-/** Finishes all workloads. One that does not finish is recorded as stuck, and the others are still judged. */
-async function finish(workloads: readonly Workload[], history: HistoryWriter): Promise<void> {
-  await Promise.all(
-    workloads.map(async (workload) => {
-      try {
-        await workload.finish();
-      } catch (error) {
-        writeStuck(error, history);
-      }
-    }),
+/** Records the nodes that have died, whether the backup is sound, and how much retention has deleted. */
+async function inspect(run: Run, topics: ReadonlyMap<number, string>): Promise<void> {
+  const { scenario, own, history, client } = run;
+  for (const { state, plan } of [...(own?.cluster.nodes ?? []), ...(own?.standby?.nodes ?? [])]) {
+    if (state === 'died') history.observe('nodes', 'violated', `the node in ${plan.directory} has ended by itself`);
+  }
+  if (scenario.cluster.backups) for (const line of ['backup create', 'backup verify']) await moldau(line, run);
+  for (const [load, topic] of topics) {
+    const spec = scenario.workloads[load];
+    if (spec === undefined || spec.kind === 'admin' || spec.kind === 'compaction' || spec.retentionMs === 0) continue;
+    const [start, end] = [await offsetSum({ client, topic }, 'earliest'), await offsetSum({ client, topic }, 'latest')];
+    history.observe(`${spec.kind} ${load + 1}, retention`, 'told', `${start} of ${end} offsets deleted`);
+  }
+}
+
+/** Runs a command as the administrator. If it fails, that is a violation, and the run goes on. */
+async function moldau(line: string, run: Run): Promise<void> {
+  const own = present(run.own, 'commands need a cluster that the run started');
+  const name = `moldau ${line.split(' ', 3).join(' ')}`;
+  try {
+    const lines = (await runMoldau(moldauCommand(own, line.split(' '), own.cluster), run.signal)).split('\n');
+    const output = lines.length > OUTPUT_LINES_MAX ? `${lines.length} lines` : lines.join(': ').replaceAll(/ +/g, ' ');
+    run.history.observe(name, 'kept', output);
+  } catch (error) {
+    if (!(error instanceof DevError)) throw error;
+    run.history.observe(name, 'violated', error.message);
+  }
+}
+
+function partsOf({ scenario, own, workloads }: Run): Measured[] {
+  const programs = workloads.flatMap(({ programs = [], sender }, load) =>
+    [...programs, ...(sender ? [sender] : [])].map(({ name, pid, directory }) => ({
+      name: `${scenario.workloads[load]?.kind} ${load + 1} ${name}`,
+      pid,
+      directory,
+    })),
   );
+  return [
+    ...ownParts(present(own, 'samples need a cluster that the run started'), scenario.cluster.backups),
+    ...programs,
+  ];
 }
 
 /**
@@ -97,13 +151,15 @@ function writeStuck(error: unknown, history: HistoryWriter): void {
 }
 
 interface Run extends RunContext {
+  readonly scenario: Scenario;
+  readonly client: Client;
   readonly observer: Client;
   readonly topics: readonly string[];
   readonly workloads: readonly Workload[];
 }
 
 async function doFault(fault: FaultSpec, run: Run): Promise<void> {
-  const { nodes, cluster, links, history, signal, observer, topics } = run;
+  const { nodes, own, links, history, signal, observer, topics } = run;
   const name = faultName(fault);
   const write = (phase: 'begins' | 'repairs' | 'over', detail: string): void =>
     history.write({ kind: 'fault', atMs: history.atMs, phase, name, detail });
@@ -113,11 +169,15 @@ async function doFault(fault: FaultSpec, run: Run): Promise<void> {
       return nodes;
     },
     get cluster() {
-      assert(cluster !== undefined, 'this fault needs a cluster that the run started', { fault: name });
-      return cluster;
+      assert(own !== undefined, 'this fault needs a cluster that the run started', { fault: name });
+      return own.cluster;
     },
     client: observer,
     links,
+    spared: restartsNodes(fault) ? run.scenario.cluster.spared : [],
+    useThisVersion: () => present(own, 'an upgrade needs a cluster that the run started').useThisVersion(),
+    moldau: (line) => moldau(line, run),
+    programsOf: (load) => run.workloads[load]?.programs ?? [],
     topics,
     victims: async (victim) => await victimsOf(context, victim, await partitionsOf(observer, topics[0] ?? '')),
     begins: (detail) => write('begins', detail),
@@ -125,7 +185,7 @@ async function doFault(fault: FaultSpec, run: Run): Promise<void> {
     untilHeard: () => untilAllPartitionsAck(run, name),
     untilInSync: () =>
       until(
-        async () => (await Promise.all(topics.map((topic) => partitionsOf(observer, topic)))).flat().every(inSync),
+        async () => (await observer.admin().describeTopics(topics)).every(({ partitions }) => partitions.every(inSync)),
         () => `all replicas to be in sync after ${name}`,
         signal,
       ),

@@ -1,13 +1,16 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { present } from '@moldau/base';
 import type { ClientSecurity } from '@moldau/client';
-import { LocalCluster, type NodePlan } from '@moldau/local-cluster';
+import { LocalCluster, type NodePlan, withLocalBucket } from '@moldau/local-cluster';
 import { mountSmallDisk, type SmallDisk } from './faults/small-disk.ts';
 import { Links } from './links/links.ts';
 import { localNodes, zoneOf } from './nodes/local-nodes.ts';
 import { logDirectory, secondLogDirectory } from './nodes/log-directories.ts';
 import type { Nodes } from './nodes/nodes.ts';
-import { type FaultSpec, losesZone, type Scenario, stallsDisk } from './scenarios/scenario.ts';
+import { createLogins } from './own-cluster/lock.ts';
+import type { CommandLine, OwnCluster } from './own-cluster/own-cluster.ts';
+import { allFaults, type FaultSpec, losesZone, type Scenario, stallsDisk } from './scenarios/scenario.ts';
 
 /** The cluster on which a scenario runs. */
 export interface TargetCluster {
@@ -19,7 +22,7 @@ export interface TargetCluster {
   /** Undefined if the run does only what a client can do. */
   readonly nodes: Nodes | undefined;
   /** The run's own cluster. Undefined for an existing one. */
-  readonly cluster: LocalCluster | undefined;
+  readonly own: OwnCluster | undefined;
   /** Present if the scenario has link faults. */
   readonly links: Links | undefined;
 }
@@ -27,20 +30,50 @@ export interface TargetCluster {
 /** Makes the scrubber find damage in unread records within the run instead of within a day. */
 const SCRUB_OFTEN: readonly [string, string] = ['log.scrub.interval.ms', '5000'];
 
+const TOPIC_PREFIX = 'chaos';
+
+interface OwnOptions {
+  readonly data: string;
+  readonly note: (line: string) => void;
+  readonly commandLine: CommandLine | undefined;
+  /** The file that the nodes run until the upgrade. */
+  readonly oldFile: string | undefined;
+}
+
 /** Starts a cluster in this directory, and stops it after the work is done. @throws DevError */
 export async function onOwnCluster(
   scenario: Scenario,
-  { data, note }: { readonly data: string; readonly note: (line: string) => void },
+  { data, note, commandLine, oldFile }: OwnOptions,
   work: (target: TargetCluster) => Promise<void>,
 ): Promise<void> {
-  const { brokers, controllers, settings } = scenario.cluster;
-  const has = (...kinds: readonly FaultSpec['kind'][]): boolean =>
-    scenario.faults.some(({ kind }) => kinds.includes(kind));
+  const { brokers, controllers, settings, locked, zones, backups } = scenario.cluster;
+  const faults = allFaults(scenario);
+  const has = (...kinds: readonly FaultSpec['kind'][]): boolean => faults.some(({ kind }) => kinds.includes(kind));
+  const authority = locked
+    ? await present(commandLine, 'a locked cluster is run by the command line').createAuthority(
+        path.join(data, 'security'),
+      )
+    : undefined;
+  const thisVersion = {
+    nodeArguments: [
+      ...(has('clock-jump') ? [importOf('clock-offset')] : []),
+      ...(faults.some(stallsDisk) ? [importOf('disk-delay')] : []),
+    ],
+  };
+  let isOld = oldFile !== undefined;
+  const useThisVersion = (): void => {
+    isOld = false;
+    cluster?.useProgram(thisVersion);
+  };
+  // The controllers of version 0.2 reject a rack.
+  const hasRack = ({ role }: NodePlan): boolean =>
+    role === 'broker' ? zones || faults.some(losesZone) || has('distant-zones') : zones && !isOld;
+  let standby: LocalCluster | undefined;
   const disks: SmallDisk[] = [];
   let cluster: LocalCluster | undefined;
   let links: Links | undefined;
   try {
-    for (const node of nodesToFill(scenario.faults)) {
+    for (const node of nodesToFill(faults)) {
       disks.push(await mountSmallDisk(logDirectory({ directory: path.join(data, node) })));
     }
     links = has('cut', 'slow', 'distant-zones') ? await Links.open(brokers + controllers) : undefined;
@@ -51,19 +84,19 @@ export async function onOwnCluster(
         controllers,
         port: 0,
         restart: false,
-        settings: new Map([...(has('flip-bits') ? [SCRUB_OFTEN] : []), ...Object.entries(settings)]),
+        settings: new Map([
+          ...(has('flip-bits') ? [SCRUB_OFTEN] : []),
+          ...(authority?.nodeSettings ?? []),
+          ...(backups ? withLocalBucket(data, new Map([['backup.enable', 'true']])) : []),
+          ...Object.entries(settings),
+        ]),
         settingsOf: (node, plan) =>
           new Map([
             ...(links?.settingsOf(node, plan) ?? []),
-            ...((scenario.faults.some(losesZone) || has('distant-zones')) && node.role === 'broker'
-              ? [['broker.rack', zoneOf(node)] as const]
-              : []),
+            ...(hasRack(node) ? [['broker.rack', zoneOf(node)] as const] : []),
             ...(has('missing-directory') && node.role === 'broker' ? [twoDirectories(node)] : []),
           ]),
-        nodeArguments: [
-          ...(has('clock-jump') ? [importOf('clock-offset')] : []),
-          ...(scenario.faults.some(stallsDisk) ? [importOf('disk-delay')] : []),
-        ],
+        ...(oldFile === undefined ? thisVersion : { entryFile: oldFile }),
       },
       {
         onError: (node, message) => note(`  ${node}: ${message}`),
@@ -71,17 +104,32 @@ export async function onOwnCluster(
       },
     );
     await cluster.untilReady();
+    if (scenario.workloads.some(({ kind }) => kind === 'mirror')) {
+      standby = await LocalCluster.start(
+        {
+          data: path.join(data, 'standby'),
+          brokers: 1,
+          controllers: 1,
+          port: 0,
+          restart: false,
+          settings: new Map(Object.entries(settings)),
+        },
+        { onError: (node, message) => note(`  standby ${node}: ${message}`) },
+      );
+      await standby.untilReady();
+    }
+    const logins = authority && (await createLogins(authority, cluster.bootstrap, TOPIC_PREFIX));
     note(`cluster: kafka ${cluster.kafkaBootstrap.join(',')} grpc ${cluster.bootstrap.join(',')}`);
     await work({
       bootstrap: cluster.bootstrap,
-      security: {},
-      topicPrefix: 'chaos',
+      security: logins?.user.security ?? {},
+      topicPrefix: TOPIC_PREFIX,
       nodes: localNodes(cluster),
-      cluster,
+      own: { cluster, data, logins, standby, commandLine, useThisVersion },
       links,
     });
   } finally {
-    await cluster?.close();
+    await Promise.all([cluster?.close(), standby?.close()]);
     links?.close();
     for (const disk of disks) await disk.unmount();
   }

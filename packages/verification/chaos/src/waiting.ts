@@ -31,6 +31,30 @@ export async function pause(ms: number, signal?: AbortSignal): Promise<void> {
     await delay(ms, undefined, { ...(signal && { signal }) });
   } catch (error) {
     if (signal?.aborted !== true) throw error;
-    throw new MoldauError('ABORTED', 'the run was interrupted');
+    throw interruption();
   }
+}
+
+export function interruption(): MoldauError {
+  return new MoldauError('ABORTED', 'the run was interrupted');
+}
+
+/**
+ * Does the work again and again with a pause, until the signal aborts or the returned function is called. That waits
+ * for the current round. Any failure of the work is a bug, and ends the process.
+ */
+export function repeat(work: () => Promise<unknown>, pauseMs: number, signal: AbortSignal): () => Promise<void> {
+  const stopped = new AbortController();
+  const ended = AbortSignal.any([signal, stopped.signal]);
+  const running = (async () => {
+    try {
+      for (; ; await pause(pauseMs, ended)) await work();
+    } catch (error) {
+      if (!(ended.aborted && error instanceof MoldauError && error.code === 'ABORTED')) throw error;
+    }
+  })();
+  return async () => {
+    stopped.abort();
+    await running;
+  };
 }

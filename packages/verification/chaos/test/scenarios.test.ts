@@ -2,8 +2,11 @@ import { readFile } from 'node:fs/promises';
 import { platformOf } from '@moldau/host/platform';
 import { expect, test } from 'vitest';
 import { runChaos } from '../src/chaos.ts';
+import { fromOutside } from '../src/named-cluster.ts';
+import { oldServerFile } from '../src/own-cluster/old-version.ts';
 import { builtInScenarios, findScenario } from '../src/scenarios/find-scenario.ts';
 import { checkOwnNodes, readScenario } from '../src/scenarios/read-scenario.ts';
+import { schedule } from '../src/scenarios/schedule.ts';
 
 const read = (scenario: object) => readScenario(JSON.stringify({ name: 'x', ...scenario }), 'x.json');
 const find = (name: string) => findScenario(name, '.', (file) => readFile(file, 'utf8'));
@@ -19,7 +22,7 @@ test('scenarios: missing fields have defaults', () => {
   expect(read({ workloads: produce, faults: [{ kind: 'kill', node: 'broker-2' }] })).toEqual({
     name: 'x',
     about: '',
-    cluster: { brokers: 3, controllers: 3, settings: {} },
+    cluster: { brokers: 3, controllers: 3, locked: false, zones: false, backups: false, spared: [], settings: {} },
     workloads: [
       {
         kind: 'produce',
@@ -29,11 +32,20 @@ test('scenarios: missing fields have defaults', () => {
         recordsPerSecond: 1000,
         keys: 64,
         segmentBytes: 0,
+        retentionMs: 0,
+        measuresGaps: true,
+        configs: {},
+        properties: {},
+        valueBytes: 100,
+        sendEveryMs: 2,
       },
     ],
     cycles: 1,
     durationMs: 0,
     quietMs: 500,
+    everyMs: 0,
+    sampleMs: 0,
+    opening: [],
     faults: [{ kind: 'kill', node: 'broker-2', downMs: 500 }],
     goals: {},
   });
@@ -57,7 +69,7 @@ test.each([
   [{ workloads: produce, cycles: '2' }, 'cycles must be a whole number from 1 to 10000, not "2"'],
   [
     { workloads: [{ kind: 'nope' }] },
-    'workloads[0]: kind must be one of produce, group, compaction, pipeline, bank, admin, not "nope"',
+    'workloads[0]: kind must be one of produce, group, compaction, pipeline, bank, admin, stream, queue, mirror, not "nope"',
   ],
   [{ workloads: produce, faults: {} }, 'faults must be a list of at most 100, not {}'],
   [{ workloads: produce, faults: [{ kind: 'kill' }] }, 'faults[0]: node is missing'],
@@ -86,6 +98,15 @@ test.each([
   ],
   [{ workloads: produce, cluster: { brokers: 2 } }, 'replicationFactor is 3, but there are only 2 brokers'],
   [{ workloads: produce, cluster: { controllers: 2 } }, 'controllers must be 1, 3 or 5'],
+  [{ workloads: produce, faults: [{ kind: 'upgrade' }] }, 'only once, in opening'],
+  [{ workloads: produce, opening: [{ kind: 'disk-hang', node: 'any' }, { kind: 'upgrade' }] }, 'after the upgrade'],
+  [{ workloads: produce, faults: [{ kind: 'deploy', workload: 1 }] }, 'at least two processors or workers'],
+  [{ workloads: produce, faults: [{ kind: 'command', run: 'dev up' }] }, 'a command that begins with one of'],
+  [{ workloads: [{ kind: 'produce', properties: { acks: '1' } }] }, 'only for the client kafka'],
+  [
+    { workloads: produce, cluster: { spared: ['broker-1'] }, faults: [{ kind: 'kill', node: 'all-brokers' }] },
+    'would restart a spared node',
+  ],
   [{ workloads: produce, name: '<b>' }, 'name must have 1 to 60 letters'],
 ])('scenarios: %j is rejected with a message that names the place', (scenario, message) => {
   expect(() => read(scenario)).toThrow(message);
@@ -111,4 +132,26 @@ test('scenarios: a freeze of a local node is rejected on Windows', () => {
   };
   expect(check('win32')).toThrow('a freeze needs SIGSTOP');
   expect(check('darwin')).not.toThrow();
+});
+
+test('scenarios: an upgrade needs an old installation and the run’s own cluster', async () => {
+  const long = await find('long-run');
+  expect(() => oldServerFile(long, undefined)).toThrow('begins on an old version');
+  expect(() => oldServerFile(long, import.meta.dirname)).toThrow('has none of');
+  expect(() => oldServerFile(read({ workloads: produce }), '.')).toThrow('needs a scenario with an upgrade');
+  expect(() => fromOutside(long)).toThrow('an existing cluster cannot have');
+});
+
+test('schedule: the opening happens once, and the faults keep their interval until the duration is over', () => {
+  const faults = [{ kind: 'wait' }, { kind: 'rolling-restart' }];
+  const times = { everyMs: 60, quietMs: 5, durationMs: 270 };
+  const begun: string[] = [];
+  let nowMs = 0;
+  const scenario = read({ workloads: produce, opening: [{ kind: 'upgrade' }], faults, ...times });
+  for (const { fault, afterMs } of schedule(scenario, () => nowMs)) {
+    nowMs += afterMs;
+    begun.push(`${nowMs} ${fault.kind}`);
+    nowMs += fault.kind === 'upgrade' ? 100 : 10;
+  }
+  expect(begun).toEqual(['60 upgrade', '165 wait', '225 rolling-restart', '285 wait']);
 });

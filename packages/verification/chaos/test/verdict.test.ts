@@ -103,6 +103,12 @@ describe('verdict', () => {
     expect(judge(history).checks.map(({ name, result }) => `${name}: ${result}`)).toContain(check);
   });
 
+  test('a silent workload without measuresGaps does not lengthen a gap', () => {
+    const workloads = [{ kind: 'produce' }, { kind: 'bank', measuresGaps: false }];
+    const { figures } = judge([run({ workloads }), { ...leaders, load: 1 }, ...HISTORY.slice(1)]);
+    expect(figures.faults[0]?.gapMs).toBe(80);
+  });
+
   test('a fault without an end has the open gap', () => {
     const stuck: Entry = { kind: 'stuck', atMs: 900, message: 'in vain' };
     const { figures } = judge([...HISTORY.slice(0, 4), stuck, found(0), end]);

@@ -6,5 +6,6 @@ export { killOnExit } from './kill-on-exit.ts';
 export { withLock } from './lock.ts';
 export { html, Markup } from './markup.ts';
 export { freePort } from './ports.ts';
+export { processorSeconds, residentBytes } from './proc-files.ts';
 export { runScript, type Script, wholeNumber } from './script.ts';
 export { runTool } from './tool.ts';

@@ -15,4 +15,4 @@ export {
   type ViolationKind,
 } from './check-history.ts';
 export { checkTopics, type TopicChange, type TopicVerdict, type TopicViolationKind } from './check-topics.ts';
-export type { Finding } from './findings.ts';
+export { type Finding, Findings } from './findings.ts';

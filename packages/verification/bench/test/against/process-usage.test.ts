@@ -1,6 +1,7 @@
+import { processorSeconds, residentBytes } from '@moldau/harness';
 import { needsSystem } from '@moldau/sim-host/test-platform';
 import { expect, test } from 'vitest';
-import { processorSeconds, residentBytes, usageOf } from '../../src/against/process-usage.ts';
+import { usageOf } from '../../src/against/process-usage.ts';
 
 test('process usage: processor time includes user and kernel mode, for any name of the program', () => {
   expect(processorSeconds('42 (a (b) c) S 1 42 42 0 -1 4194560 100 0 0 0 1234 66 0 0 20 0 11 0')).toBe(13);

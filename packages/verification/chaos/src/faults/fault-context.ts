@@ -4,6 +4,14 @@ import type { Links } from '../links/links.ts';
 import type { Nodes } from '../nodes/nodes.ts';
 import type { Victim } from '../scenarios/scenario.ts';
 
+/** A process of a workload. */
+interface Program {
+  readonly name: string;
+  start(): void;
+  stop(): Promise<void>;
+  kill(): Promise<void>;
+}
+
 /** The cluster of a fault, and the callbacks for its progress. */
 export interface FaultContext {
   readonly nodes: Nodes;
@@ -14,6 +22,13 @@ export interface FaultContext {
   readonly links: Links | undefined;
   /** Topics of all workloads. */
   readonly topics: readonly string[];
+  /** Names of the nodes that this fault must leave alone. */
+  readonly spared: readonly string[];
+  /** Makes nodes run this version from their next start on. */
+  useThisVersion(): void;
+  /** Runs a command as the administrator, and records its result. */
+  moldau(line: string): Promise<void>;
+  programsOf(load: number): readonly Program[];
   /** Returns the names of the nodes that the victim currently stands for. */
   victims(victim: Victim): Promise<readonly string[]>;
   /** Marks the start of the fault, from which its gap is measured. Call it just before the fault is injected. */

@@ -8,6 +8,7 @@ import { freeze } from './freeze.ts';
 import { kill } from './kill.ts';
 import { disturbLinks } from './links.ts';
 import { missingDirectory, wipeDisk } from './lost-disks.ts';
+import { command, deploy } from './operate.ts';
 import { reassign } from './reassign.ts';
 import { restart, rollingRestart } from './restart.ts';
 import { stallDisk } from './stall-disk.ts';
@@ -26,7 +27,14 @@ export async function inject(fault: FaultSpec, context: FaultContext): Promise<v
     case 'restart':
       return await restart(fault, context);
     case 'rolling-restart':
-      return await rollingRestart(context);
+      return await rollingRestart('clean restart', context);
+    case 'upgrade':
+      context.useThisVersion();
+      return await rollingRestart('upgrade', context);
+    case 'command':
+      return await command(fault, context);
+    case 'deploy':
+      return await deploy(fault, context);
     case 'freeze':
       return await freeze(fault, context);
     case 'cut':
@@ -35,7 +43,7 @@ export async function inject(fault: FaultSpec, context: FaultContext): Promise<v
     case 'distant-zones':
       return await distantZones(fault, context);
     case 'reassign':
-      return await reassign(context);
+      return await reassign(fault, context);
     case 'flip-bits':
       return await flipBits(fault, context);
     case 'wipe-disk':

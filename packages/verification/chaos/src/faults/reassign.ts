@@ -3,10 +3,18 @@ import { DevError } from '@moldau/local-cluster';
 import type { FaultContext } from './fault-context.ts';
 
 /** Moves each partition of all workloads by one broker. Over time, every broker has held every replica. */
-export async function reassign(context: FaultContext): Promise<void> {
+export async function reassign(
+  { withinZones }: { readonly withinZones: boolean },
+  context: FaultContext,
+): Promise<void> {
   const { client, topics } = context;
   const admin = client.admin();
-  const brokers = (await admin.describeCluster()).brokers.map(({ brokerId }) => brokerId);
+  const { brokers } = await admin.describeCluster();
+  const next = (id: number): number => {
+    const zone = brokers.find(({ brokerId }) => brokerId === id)?.rack;
+    const ring = brokers.filter(({ rack }) => !withinZones || rack === zone).map(({ brokerId }) => brokerId);
+    return ring[(ring.indexOf(id) + 1) % ring.length] ?? id;
+  };
   const moves = (await admin.describeTopics(topics)).flatMap(({ name, partitions }) =>
     partitions.map(({ partition, replicas }): PartitionMove => {
       if (replicas.length >= brokers.length) {
@@ -14,17 +22,13 @@ export async function reassign(context: FaultContext): Promise<void> {
           hint: 'give the scenario more brokers, or its workloads a lower replicationFactor',
         });
       }
-      return { topic: name, partition, replicas: replicas.map((id) => next(brokers, id)) };
+      return { topic: name, partition, replicas: replicas.map(next) };
     }),
   );
-  context.begins(`move of ${moves.length} partitions to the next brokers`);
+  context.begins(`move of ${moves.length} partitions to the next brokers${withinZones ? ' of their zones' : ''}`);
   await admin.alterPartitionReassignments(moves);
   await context.until(
     async () => (await admin.listPartitionReassignments(topics)).length === 0,
     () => 'the reassignments to complete',
   );
-}
-
-function next(brokers: readonly number[], id: number): number {
-  return brokers[(brokers.indexOf(id) + 1) % brokers.length] ?? id;
 }

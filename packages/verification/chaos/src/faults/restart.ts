@@ -12,9 +12,9 @@ export async function restart({ node }: RestartSpec, context: FaultContext): Pro
 }
 
 /** Restarts each node in turn, as in an upgrade: controllers first, and each node as soon as the controllers allow it. */
-export async function rollingRestart(context: FaultContext): Promise<void> {
-  const { all } = context.nodes;
-  context.begins(`clean restart of ${all.map(({ name }) => name).join(', ')}, one after the other`);
+export async function rollingRestart(what: 'clean restart' | 'upgrade', context: FaultContext): Promise<void> {
+  const all = context.nodes.all.filter(({ name }) => !context.spared.includes(name));
+  context.begins(`${what} of ${all.map(({ name }) => name).join(', ')}, one after the other`);
   for (const { name, id } of all) {
     await untilMayStop(id, context);
     await restartNode(name, context);

@@ -1,25 +1,37 @@
-import { assert } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { activeController, type PartitionFacts } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import type { ClusterNode, Nodes } from '../nodes/nodes.ts';
 import type { Victim } from '../scenarios/scenario.ts';
 
-/** Returns the names of the nodes that the victim currently stands for. @throws DevError for an unknown node */
+/**
+ * Returns the names of the nodes that the victim currently stands for. Another node or zone stands in for a spared one.
+ *
+ * @throws DevError if there is no such node
+ */
 export async function victimsOf(
-  { nodes: { all }, client }: { readonly nodes: Nodes; readonly client: Client },
+  {
+    nodes,
+    client,
+    spared = [],
+  }: { readonly nodes: Nodes; readonly client: Client; readonly spared?: readonly string[] },
   victim: Victim,
   partitions: readonly PartitionFacts[],
 ): Promise<readonly string[]> {
+  const all = nodes.all.filter(({ name }) => !spared.includes(name));
   const brokers = all.filter(({ role }) => role === 'broker');
   const ledBy = ({ id }: ClusterNode): number => partitions.filter(({ leader }) => leader === id).length;
   const byLed = brokers.toSorted((one, other) => ledBy(one) - ledBy(other));
   switch (victim) {
-    case 'controller':
-      return [(await activeAmong(all, client)).name];
+    case 'controller': {
+      const active = await activeAmong(nodes.all, client);
+      return only(all.includes(active) ? active : all.find(({ role }) => role === 'controller'));
+    }
     case 'zone': {
-      const { zone } = await activeAmong(all, client);
-      return all.filter((node) => node.zone === zone).map(({ name }) => name);
+      const zones = [await activeAmong(nodes.all, client), ...all].map(({ zone }) =>
+        nodes.all.filter((node) => node.zone === zone).map(({ name }) => name),
+      );
+      return zones.find((names) => !names.some((name) => spared.includes(name))) ?? only(undefined);
     }
     case 'all-brokers':
       return brokers.map(({ name }) => name);
@@ -42,10 +54,10 @@ async function activeAmong(nodes: readonly ClusterNode[], client: Client): Promi
 }
 
 function only(node: ClusterNode | undefined): readonly string[] {
-  assert(node !== undefined, 'a victim must be a node of the cluster');
+  if (node === undefined) throw new DevError('the fault has no node: all that it could hit are spared');
   return [node.name];
 }
 
-export function inSync({ isr, replicas }: PartitionFacts): boolean {
+export function inSync({ isr, replicas }: Pick<PartitionFacts, 'isr' | 'replicas'>): boolean {
   return isr.length === replicas.length;
 }

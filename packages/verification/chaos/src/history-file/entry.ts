@@ -7,10 +7,15 @@
  *   fault    a fault begins, is being repaired, or is over
  *   error    a client reported an error to its program
  *   stuck    the cluster did not recover in time, and the run ended early
- *   found    a record of the final read
+ *   found    a record of the log, read at the end or after half of its retention
  *   assigned, polled, committed
  *            a group member got a partition, a record, or the confirmation of a commit
- *   output   an output of a pipeline, from the final read; killed: one of its processors was killed
+ *   output   the same for what a workload makes of its records: the output of a pipeline, the copy of a mirror, a dead
+ *            letter, or a record of a compacted topic before its compaction
+ *   killed   a processor of a pipeline was killed
+ *   attempt  a worker ran a job
+ *   sample   what a process or a directory uses
+ *   observed the result of a check that needs the cluster, such as a command
  *   visible  number of outputs that a reader got since the last entry
  *   sum      a reader of a bank added up all accounts
  *   transactions
@@ -119,6 +124,33 @@ interface CommittedEntry extends Omit<AssignedEntry, 'kind'> {
 /** A visible output. `key` and `sequence` are those of its input. */
 interface OutputEntry extends Omit<FoundEntry, 'kind'> {
   readonly kind: 'output';
+  /** The count of its key in the state of a stream application. */
+  readonly count?: number | undefined;
+}
+
+interface AttemptEntry extends Happened, Pick<FoundEntry, 'load' | 'key' | 'sequence'> {
+  readonly kind: 'attempt';
+  /** By the monotonic clock of the machine. The entries of two workers may be out of order. */
+  readonly startedMs: number;
+  /** Time since the job was sent. */
+  readonly waitedMs: number;
+  readonly isDone: boolean;
+}
+
+export interface SampleEntry extends Happened {
+  readonly kind: 'sample';
+  readonly name: string;
+  /** Absent while none runs. Its memory is the resident one, and its processor time counts from its start. */
+  readonly process?: Readonly<Record<'pid' | 'memoryBytes' | 'descriptors' | 'processorSeconds', number>> | undefined;
+  readonly diskBytes?: number | undefined;
+}
+
+export interface ObservedEntry extends Happened {
+  readonly kind: 'observed';
+  /** Entries with the same name form one check. */
+  readonly name: string;
+  readonly result: 'kept' | 'violated' | 'told';
+  readonly detail: string;
 }
 
 export interface VisibleEntry extends Happened {
@@ -186,6 +218,9 @@ export type Entry =
   | PolledEntry
   | CommittedEntry
   | OutputEntry
+  | AttemptEntry
+  | SampleEntry
+  | ObservedEntry
   | VisibleEntry
   | KilledEntry
   | SumEntry
@@ -235,7 +270,23 @@ const ENTRY: z.ZodType<Entry> = z.discriminatedUnion('kind', [
   ofKind('assigned', MEMBERSHIP),
   ofKind('polled', { ...RECORD, member: text }),
   ofKind('committed', { ...MEMBERSHIP, offset: count }),
-  ofKind('output', RECORD),
+  ofKind('output', { ...RECORD, count: count.optional() }),
+  ofKind('attempt', {
+    atMs,
+    load,
+    key: text,
+    sequence: count,
+    startedMs: z.number(),
+    waitedMs: z.number(),
+    isDone: z.boolean(),
+  }),
+  ofKind('sample', {
+    atMs,
+    name: text,
+    process: z.object({ pid: count, memoryBytes: count, descriptors: count, processorSeconds: z.number() }).optional(),
+    diskBytes: count.optional(),
+  }),
+  ofKind('observed', { atMs, name: text, result: z.enum(['kept', 'violated', 'told']), detail: text }),
   ofKind('visible', { atMs, load, counts: byPartition }),
   ofKind('killed', { atMs, load, processor: text }),
   ofKind('sum', { atMs, load, reader: text, sum: z.number(), transfers: count, half: count }),

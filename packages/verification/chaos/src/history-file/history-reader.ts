@@ -6,13 +6,17 @@ const CHUNK_BYTES = 1024 * 1024;
 /** Longer than any line of a history. */
 const LINE_BYTES_MAX = 1024 * 1024;
 const LINE_END = 0x0a;
+const LOAD = /"load":(\d+)/;
 
 /** Iterates over a history file. Each iteration reads the file again, because a history may not fit into memory. */
 export class HistoryReader implements Iterable<Entry> {
   readonly #file: string;
+  readonly #load: number | undefined;
 
-  constructor(file: string) {
+  /** With `load`, the lines of other workloads need not be parsed, which takes most of the time of a verdict. */
+  constructor(file: string, load?: number) {
     this.#file = file;
+    this.#load = load;
   }
 
   /** @throws DevUsageError that names the invalid line */
@@ -20,7 +24,11 @@ export class HistoryReader implements Iterable<Entry> {
     const descriptor = openSync(this.#file, 'r');
     try {
       let number = 0;
-      for (const line of lines(descriptor, this.#file)) yield parseEntry(line, `${this.#file}:${++number}`);
+      for (const line of lines(descriptor, this.#file)) {
+        number++;
+        const load = this.#load === undefined ? undefined : LOAD.exec(line)?.[1];
+        if (load === undefined || Number(load) === this.#load) yield parseEntry(line, `${this.#file}:${number}`);
+      }
     } finally {
       closeSync(descriptor);
     }

@@ -1,8 +1,9 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
-import type { Entry } from './entry.ts';
+import type { Entry, ObservedEntry } from './entry.ts';
 
 /** Size of the buffer that is written at once. */
 const BUFFER_CHARS = 64 * 1024;
+const DETAIL_CHARS_MAX = 400;
 
 /**
  * Writes a run's history. Writes are synchronous, so that a full disk ends the run at once and nothing piles up in
@@ -31,6 +32,10 @@ export class HistoryWriter {
     this.#text += `${JSON.stringify(entry)}\n`;
     if (this.#text.length >= BUFFER_CHARS) this.#flush();
     this.#onEntry(entry);
+  }
+
+  observe(name: string, result: ObservedEntry['result'], detail: string): void {
+    this.write({ kind: 'observed', atMs: this.atMs, name, result, detail: detail.slice(0, DETAIL_CHARS_MAX) });
   }
 
   close(): void {

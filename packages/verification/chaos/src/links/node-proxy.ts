@@ -49,7 +49,7 @@ export class NodeProxy {
   }
 
   #listen(): void {
-    this.#server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (socket) => {
+    this.#server = createServer({ allowHalfOpen: true, pauseOnConnect: true, noDelay: true }, (socket) => {
       // Without the owner of the connection the run cannot continue, and fails with this error.
       this.#connected(socket).catch((error: unknown) => this.#server?.emit('error', error));
     });
@@ -62,7 +62,7 @@ export class NodeProxy {
     socket.on('error', () => undefined);
     socket.once('close', () => this.#sockets.delete(socket));
     const link = await this.#linkOf(socket.remotePort ?? 0);
-    const upstream = createConnection({ host: HOST, port: this.#target, allowHalfOpen: true });
+    const upstream = createConnection({ host: HOST, port: this.#target, allowHalfOpen: true, noDelay: true });
     upstream.on('error', () => undefined);
     const lanes = [new Lane(socket, upstream, link), new Lane(upstream, socket, link)];
     const end = (): void => {

@@ -44,13 +44,13 @@ async function work(client: Client): Promise<void> {
     heartbeatIntervalMs: HEARTBEAT_MS,
   });
   await consumer.run<string, string>(
-    async ({ key, partition, offset, headers }, transaction) => {
+    async ({ key, value, headers }, transaction) => {
       if (transaction !== current) transactions++;
       current = transaction;
       const name = new TextEncoder().encode(`${transactionalId} ${process.pid} ${transactions}`);
       await transaction.send(output, {
         key,
-        value: `from ${partition}:${offset}`,
+        value,
         headers: [...headers, { name: 'transaction', value: name }],
       });
     },

@@ -4,7 +4,7 @@ import type { FaultFigures, Figures, LeaderChange } from './figures.ts';
 
 const WIDTH = 960;
 const LEFT = 64;
-const RIGHT = 12;
+const RIGHT = 22;
 const PLOT_HEIGHT = 130;
 const TOP = 22;
 const BOTTOM = 22;
@@ -175,13 +175,21 @@ function endsOf(
 
 function timeAxis(figures: Figures, height: number): Markup {
   const x = timeScale(figures);
-  const step = niceStep(figures.durationMs / 1000 / TIME_TICKS);
-  const count = Math.floor(figures.durationMs / 1000 / step) + 1;
-  const ticks = Array.from({ length: count }, (_, index) => index * step).map(
-    (second) =>
-      html`<text class="axis" x="${oneDecimal(x(second * 1000))}" y="${height - 6}" text-anchor="middle">${second} s</text>`,
+  const ticks = timeTicks(figures.durationMs, TIME_TICKS).map(
+    ({ atMs, text }) =>
+      html`<text class="axis" x="${oneDecimal(x(atMs))}" y="${height - 6}" text-anchor="middle">${text}</text>`,
   );
   return html`${ticks}`;
+}
+
+/** Returns round times, in minutes if the run has one for each step. */
+export function timeTicks(durationMs: number, stepsMax: number): { readonly atMs: number; readonly text: string }[] {
+  const [unit, unitMs] = durationMs >= stepsMax * 60_000 ? ['min', 60_000] : ['s', 1000];
+  const step = niceStep(durationMs / unitMs / stepsMax);
+  return Array.from({ length: Math.floor(durationMs / unitMs / step) + 1 }, (_, index) => ({
+    atMs: index * step * unitMs,
+    text: `${index * step} ${unit}`,
+  }));
 }
 
 function timeScale({ durationMs }: Figures): Scale {
@@ -205,7 +213,7 @@ function leaderSpans(
 }
 
 /** Returns the smallest 1, 2 or 5 times a power of ten that is not below `least`. */
-function niceStep(least: number): number {
+export function niceStep(least: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(least, 1)));
   return [1, 2, 5, 10].map((factor) => factor * power).find((step) => step >= least) ?? 10 * power;
 }
@@ -215,6 +223,6 @@ function seconds(ms: number): string {
 }
 
 /** Formats a coordinate with one decimal, because a screen does not show more. */
-function oneDecimal(value: number): string {
+export function oneDecimal(value: number): string {
   return value.toFixed(1);
 }

@@ -1,4 +1,5 @@
 import type { Entry, ErrorEntry, FaultEntry, LeadersEntry, SentEntry, VisibleEntry } from '../history-file/entry.ts';
+import type { WorkloadSpec } from '../scenarios/scenario.ts';
 import { AckGaps } from './ack-gaps.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 
@@ -63,6 +64,7 @@ export class FigureCounter {
   readonly #leaders: LeaderChange[] = [];
   readonly #killsMs: number[] = [];
   readonly #errorCodes = new Map<string, number>();
+  #workloads: readonly WorkloadSpec[] = [];
   #slots: Writable<Slot>[] = [];
   #slotMs = SLOT_MS;
   #durationMs = 0;
@@ -70,8 +72,10 @@ export class FigureCounter {
 
   add(entry: Entry): void {
     // After the last of these entries, until the end, the run only reads everything back.
-    if ('atMs' in entry && entry.kind !== 'end') this.#durationMs = Math.max(this.#durationMs, entry.atMs);
+    if ('atMs' in entry && entry.kind !== 'end' && entry.kind !== 'observed')
+      this.#durationMs = Math.max(this.#durationMs, entry.atMs);
     if (entry.kind === 'sent') this.#sent(entry);
+    else if (entry.kind === 'run') this.#workloads = entry.scenario.workloads;
     else if (entry.kind === 'fault') this.#fault(entry);
     else if (entry.kind === 'leaders') this.#led(entry);
     else if (entry.kind === 'visible') this.#visible(entry);
@@ -109,7 +113,9 @@ export class FigureCounter {
 
   /** The first entry of a workload also shows its number of partitions. */
   #led({ atMs, load, leaders }: LeadersEntry): void {
-    if (!this.#gaps.has(load)) this.#gaps.set(load, new AckGaps(leaders.length, atMs));
+    const spec = this.#workloads[load];
+    if (spec?.kind !== 'admin' && spec?.measuresGaps && !this.#gaps.has(load))
+      this.#gaps.set(load, new AckGaps(leaders.length, atMs));
     if (this.#leaders.length < LEADER_CHANGES_MAX) this.#leaders.push({ atMs, load, leaders });
   }
 

@@ -1,11 +1,16 @@
 /** The report of a run: a single page without external resources. */
 import { html, Markup } from '@moldau/harness';
 import { latencyChart, leadersChart, throughputChart } from './charts.ts';
-import type { FaultFigures } from './figures.ts';
+import { curveChart } from './curve-chart.ts';
+import { type Curve, QUANTITIES, RULE } from './curves.ts';
+import type { FaultFigures, Figures } from './figures.ts';
 import type { Check, Verdict } from './verdict.ts';
 
 /** More rows would make the page slow. The history has all faults. */
 const FAULTS_SHOWN_MAX = 500;
+
+/** With more checks, the figures without a goal are folded away. */
+const CHECKS_SHOWN_MAX = 40;
 
 const STYLE = new Markup(`
 :root { color-scheme: light dark; --text: #1c2026; --soft: #5b6470; --ground: #fff; --line: #d9dde3; --first: #0b62c4;
@@ -17,6 +22,8 @@ body { margin: 0 auto; max-width: 62rem; padding: 1rem; background: var(--ground
 h1 { font-size: 1.5rem; margin: 0 0 .25rem; } h2 { font-size: 1.1rem; margin: 2rem 0 .5rem; } p { margin: .25rem 0; }
 .soft { color: var(--soft); } .violated, .missed { color: var(--bad); font-weight: 600; } .kept { color: var(--good); font-weight: 600; }
 .scroll, .chart { overflow-x: auto; } .chart { margin: .75rem 0; } .chart svg { display: block; width: 100%; min-width: 44rem; }
+.curves { display: grid; grid-template-columns: repeat(auto-fill, minmax(18rem, 1fr)); gap: .5rem; } h3 { font-size: 1rem; }
+summary { cursor: pointer; margin: .5rem 0; color: var(--soft); }
 table { border-collapse: collapse; width: 100%; } th, td { border-bottom: 1px solid var(--line); padding: .35rem .75rem .35rem 0;
   text-align: left; vertical-align: top; } td.number, th.number { text-align: right; white-space: nowrap; width: 1%; }
 th { color: var(--soft); font-weight: 500; } td.what { min-width: 14rem; }
@@ -30,7 +37,7 @@ svg .fault-number { fill: var(--bad); } svg .inside { fill: var(--ink); } svg .n
 .broker5 { fill: #d5a6e8; } .broker6 { fill: #ffab91; } .broker7 { fill: #b7d67a; } .broker8 { fill: #a9b8ff; }
 `);
 
-export function reportPage({ run, figures, checks }: Verdict): string {
+export function reportPage({ run, figures, curves, checks }: Verdict): string {
   const { name, about, cluster } = run.scenario;
   const isKept = checks.every(({ result }) => result !== 'violated');
   const p50 = figures.latency.percentile(0.5)?.toFixed(1) ?? '-';
@@ -46,11 +53,13 @@ export function reportPage({ run, figures, checks }: Verdict): string {
 ${cluster.controllers} controllers. ${figures.latency.count.toLocaleString('en')} records acknowledged, ${rate.toFixed(0)} per second;
 latency p50 ${p50} ms, p99 ${p99} ms.</p>
 <h2>Verdict</h2>
-<div class="scroll"><table><tr><th>Check</th><th>Result</th><th>Detail</th></tr>${checks.map(checkRow)}</table></div>
+${checkTables(checks)}
 <h2>Timeline</h2>
 <p class="soft">Red: a fault, until its repair. Lighter: until all replicas were in sync again. The numbers refer to the table below.</p>
 ${figures.killsMs.length > 0 ? html`<p class="soft">Dotted: a processor of a pipeline was killed.</p>` : ''}
-${throughputChart(figures)}${latencyChart(figures)}${run.topics.map((topic, load) => leadersChart(figures, load, topic))}
+${throughputChart(figures)}${latencyChart(figures)}${curveCharts(curves, figures)}
+<h2>Leaders</h2>
+${run.topics.map((topic, load) => leadersChart(figures, load, topic))}
 <h2>Faults</h2>
 <p class="soft">A gap is the longest time without an acknowledgement on any partition.</p>
 <div class="scroll"><table><tr><th class="number">#</th><th class="number">At</th><th>Fault</th><th class="number">Gap</th>
@@ -59,6 +68,24 @@ ${figures.faults.length > FAULTS_SHOWN_MAX ? html`<p class="soft">${figures.faul
 </body>
 </html>
 `.text;
+}
+
+function checkTables(checks: readonly Check[]): Markup {
+  const table = (rows: readonly Check[]): Markup =>
+    html`<div class="scroll"><table><tr><th>Check</th><th>Result</th><th>Detail</th></tr>${rows.map(checkRow)}</table></div>`;
+  if (checks.length <= CHECKS_SHOWN_MAX) return table(checks);
+  const told = checks.filter(({ result }) => result === 'told');
+  return html`${table(checks.filter(({ result }) => result !== 'told'))}<details><summary>${told.length} figures without a goal, such as errors and gaps</summary>${table(told)}</details>`;
+}
+
+/** Latency has its own chart. */
+function curveCharts(curves: readonly Curve[], figures: Figures): Markup {
+  if (curves.length === 0) return html``;
+  const sections = (['memory', 'descriptors', 'disk'] as const).map((quantity) => {
+    const charts = curves.filter((curve) => curve.quantity === quantity).map((curve) => curveChart(curve, figures));
+    return html`<h3>${quantity} (${QUANTITIES[quantity].unit})</h3><div class="curves">${charts}</div>`;
+  });
+  return html`<h2>Resources</h2><p class="soft">${RULE} Red marks are faults, and a gap in a line is a restart.</p>${sections}`;
 }
 
 function checkRow({ name, result, detail, findings }: Check): Markup {

@@ -7,6 +7,7 @@ import {
   checkHistory,
   checkTopics,
   type Finding,
+  Findings,
   type GroupEvent,
   type GroupVerdict,
   type HistoryVerdict,
@@ -18,14 +19,20 @@ import { DevUsageError } from '@moldau/local-cluster';
 import type {
   Entry,
   FoundEntry,
+  ObservedEntry,
   PolledEntry,
   RunEntry,
+  SampleEntry,
   SentEntry,
   SumEntry,
   TransactionsEntry,
 } from '../history-file/entry.ts';
+import { JOB_DELAY_MS } from '../scenarios/content.ts';
 import { type Goals, sumOfAccounts, type WorkloadSpec } from '../scenarios/scenario.ts';
+import { checkCounts } from './check-counts.ts';
+import { checkJobs } from './check-jobs.ts';
 import { checkSums } from './check-sums.ts';
+import { type Curve, coresUsed, curvesOf, trendOf } from './curves.ts';
 import { type FaultFigures, FigureCounter, type Figures } from './figures.ts';
 
 /** One check of a run. */
@@ -42,21 +49,28 @@ export interface Check {
 export interface Verdict {
   readonly run: RunEntry;
   readonly figures: Figures;
+  readonly curves: readonly Curve[];
   readonly checks: readonly Check[];
 }
 
 /**
- * Judges a run by its history, which is read several times. @throws DevUsageError if the history has no start or no end
+ * Judges a run by its history, which is read several times. `ofLoad` may leave out the entries of other workloads.
+ *
+ * @throws DevUsageError if the history has no start or no end
  */
-export function judge(history: Iterable<Entry>): Verdict {
+export function judge(history: Iterable<Entry>, ofLoad: (load: number) => Iterable<Entry> = () => history): Verdict {
   const counter = new FigureCounter();
   let run: RunEntry | undefined;
-  let stuck = '';
+  const stuck: string[] = [];
+  const samples: SampleEntry[] = [];
+  const observed = new Observations();
   let demotions: Demotions = { count: 0, examples: [], doubt: 'the history does not count them' };
   let isComplete = false;
   for (const entry of history) {
     if (entry.kind === 'run') run = entry;
-    if (entry.kind === 'stuck') stuck = entry.message;
+    if (entry.kind === 'stuck') stuck.push(entry.message);
+    if (entry.kind === 'sample') samples.push(entry);
+    if (entry.kind === 'observed') observed.add(entry);
     if (entry.kind === 'demotions') demotions = entry;
     isComplete = entry.kind === 'end';
     counter.add(entry);
@@ -66,30 +80,106 @@ export function judge(history: Iterable<Entry>): Verdict {
     throw new DevUsageError('the history has no end: the run was interrupted, so missing records prove nothing');
   const figures = counter.figures();
   const { workloads, goals } = run.scenario;
+  const curves = curvesOf(samples, figures);
   return {
     run,
     figures,
+    curves,
     checks: [
-      ...workloads.flatMap((workload, load) => checkWorkload(workload, load, history)),
-      ...(stuck === '' ? [] : [{ name: 'recovery', result: 'violated' as const, detail: stuck, findings: [] }]),
+      ...workloads.flatMap((workload, load) => checkWorkload(workload, load, ofLoad(load), figures)),
+      ...observed.checks(),
+      ...(stuck.length === 0
+        ? []
+        : [{ name: 'recovery', result: 'violated' as const, detail: stuck.join('; '), findings: [] }]),
       checkErrors(figures, goals),
       ...checkDemotions(demotions, goals),
+      ...curves.map((curve) => checkCurve(curve, figures)),
+      ...(samples.length === 0
+        ? []
+        : [
+            {
+              name: 'processor',
+              result: 'told' as const,
+              detail: `${coresUsed(samples).toFixed(2)} cores`,
+              findings: [],
+            },
+          ]),
       ...checkGaps(figures.faults, goals),
     ],
   };
 }
 
-function checkWorkload(spec: WorkloadSpec, load: number, history: Iterable<Entry>): readonly Check[] {
+/** Joins the observations of each name into one check, which any violation fails. */
+class Observations {
+  readonly #byName = new Map<string, { last: ObservedEntry; count: number; findings: Findings<'failed'> }>();
+
+  add(last: ObservedEntry): void {
+    const { count = 0, findings = new Findings({ failed: 0 }) } = this.#byName.get(last.name) ?? {};
+    if (last.result === 'violated') findings.add('failed', `at ${(last.atMs / 1000).toFixed(1)} s: ${last.detail}`);
+    this.#byName.set(last.name, { last, count: count + 1, findings });
+  }
+
+  checks(): Check[] {
+    return [...this.#byName].map(
+      ([
+        name,
+        {
+          last,
+          count,
+          findings: { counts, violations },
+        },
+      ]) =>
+        counts.failed > 0
+          ? { name, result: 'violated', detail: `${counts.failed} failed`, findings: violations }
+          : {
+              name,
+              result: last.result,
+              detail: count > 1 ? `${count} times, last: ${last.detail}` : last.detail,
+              findings: [],
+            },
+    );
+  }
+}
+
+function checkCurve(curve: Curve, { durationMs }: Figures): Check {
+  const { trend, detail } = trendOf(curve, durationMs);
+  const result = trend === 'levels off' ? 'kept' : trend === 'grows' ? 'missed' : 'told';
+  return { name: `${curve.quantity}, ${curve.name}`, result, detail: `${trend}: ${detail}`, findings: [] };
+}
+
+function checkWorkload(
+  spec: WorkloadSpec,
+  load: number,
+  history: Iterable<Entry>,
+  { faults }: Figures,
+): readonly Check[] {
   const { kind } = spec;
   const name = `${kind} ${load + 1}`;
   const own = map(history, (entry) => ('load' in entry && entry.load === load ? entry : undefined));
   const sent = map(own, (entry) => (entry.kind === 'sent' ? sentValue(entry) : undefined));
   const found = map(own, (entry) => (entry.kind === 'found' ? recordOf(entry) : undefined));
+  const outputs = map(own, (entry) => (entry.kind === 'output' ? recordOf(entry) : undefined));
   switch (kind) {
     case 'produce':
       return [checkRecords(name, checkHistory(sent, found))];
     case 'compaction':
-      return [checkValues(name, checkCompaction(sent, found))];
+      return [
+        checkValues(name, checkCompaction(sent, found)),
+        ...(spec.retentionMs > 0 ? [checkRecords(`${name}, records`, checkHistory(sent, outputs))] : []),
+      ];
+    case 'mirror':
+      return [
+        checkRecords(`${name}, records`, checkHistory(sent, found)),
+        checkRecords(`${name}, copies`, checkHistory(sent, outputs)),
+      ];
+    case 'queue':
+      return [checkRecords(`${name}, records`, checkHistory(sent, found)), checkQueue(`${name}, jobs`, own, faults)];
+    case 'stream':
+      return [
+        checkRecords(`${name}, inputs`, checkHistory(sent, found)),
+        checkOutputs(`${name}, outputs`, own),
+        checkState(`${name}, state`, own),
+      ];
     case 'group':
       return [
         checkRecords(`${name}, records`, checkHistory(sent, found)),
@@ -107,6 +197,25 @@ function checkWorkload(spec: WorkloadSpec, load: number, history: Iterable<Entry
     default:
       return unreachable(kind);
   }
+}
+
+function checkQueue(name: string, own: Iterable<Entry>, faults: readonly FaultFigures[]): Check {
+  const jumps = faults.filter((fault) => fault.name.startsWith('clock-jump'));
+  const { findings, totals } = checkJobs(own, (atMs) =>
+    jumps.some(({ beginsMs, overMs = atMs }) => atMs >= beginsMs && atMs <= overMs + JOB_DELAY_MS),
+  );
+  const { done, again, delayed, retried, letters, lettersAgain } = totals;
+  const detail = `${countsText(findings.counts)}; ${done} done (${delayed} delayed, ${retried} retried), ${again} of them again; ${letters} dead letters, ${lettersAgain} of them again`;
+  return promise(name, { detail, count: done, violations: findings.violations });
+}
+
+function checkState(name: string, own: Iterable<Entry>): Check {
+  const { keys, findings } = checkCounts(own);
+  return promise(name, {
+    detail: `${countsText(findings.counts)}; ${keys} keys`,
+    count: keys,
+    violations: findings.violations,
+  });
 }
 
 function checkValues(name: string, { keys, acknowledged, read, counts, violations }: CompactionVerdict): Check {
@@ -130,7 +239,7 @@ function checkOutputs(name: string, own: Iterable<Entry>): Check {
   const { acknowledged, read, counts, violations } = checkHistory(inputs, outputs);
   const kills = count(own, 'killed');
   return promise(name, {
-    detail: `${countsText(counts)}; ${read} outputs for ${acknowledged} inputs; ${transactionsText(own)}; ${kills} processors killed`,
+    detail: `${countsText(counts)}; ${read} outputs for ${acknowledged} inputs; ${transactionsText(own)}${kills > 0 ? `; ${kills} processors killed` : ''}`,
     count: read,
     violations,
   });

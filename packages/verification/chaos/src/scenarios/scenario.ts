@@ -5,12 +5,18 @@ export interface Scenario {
   readonly about: string;
   readonly cluster: ClusterSpec;
   readonly workloads: readonly WorkloadSpec[];
+  /** Faults that happen once, before all others. */
+  readonly opening: readonly FaultSpec[];
   /** Number of times that the list of faults is repeated. */
   readonly cycles: number;
-  /** Further cycles follow until the faults have gone on for this time, in ms. */
+  /** Further faults follow until they have gone on for this time, in ms. */
   readonly durationMs: number;
   /** Undisturbed time before each fault in ms, so that a gap belongs to its fault. */
   readonly quietMs: number;
+  /** Least time from the start of one fault to that of the next, in ms. */
+  readonly everyMs: number;
+  /** Time between two samples of memory, descriptors and disk use, in ms. 0: none. */
+  readonly sampleMs: number;
   readonly faults: readonly FaultSpec[];
   readonly goals: Goals;
 }
@@ -18,6 +24,14 @@ export interface Scenario {
 interface ClusterSpec {
   readonly brokers: number;
   readonly controllers: number;
+  /** Whether it has TLS, logins and ACLs. */
+  readonly locked: boolean;
+  /** Whether its nodes are in three zones, even if no fault needs that. */
+  readonly zones: boolean;
+  /** Whether it has a bucket, and makes restore points. */
+  readonly backups: boolean;
+  /** Nodes that only an upgrade restarts, so that a leak in them would show. */
+  readonly spared: readonly string[];
   /** Settings of every node. */
   readonly settings: Readonly<Record<string, string>>;
 }
@@ -28,13 +42,24 @@ interface TopicSpec {
   readonly recordsPerSecond: number;
   /** Size at which a segment is closed. 0: the cluster's default. */
   readonly segmentBytes: number;
+  /** Age from which records may be deleted or compacted. Each is read at half of it. 0: all are read at the end. */
+  readonly retentionMs: number;
+  /** Whether its gaps count for those of a fault. A slow load has gaps without any fault. */
+  readonly measuresGaps: boolean;
+  /** Further configs of the topics. */
+  readonly configs: Readonly<Record<string, string>>;
 }
 
 /** Numbered records for a set of keys, at a steady rate. */
 export interface LoadSpec extends TopicSpec {
   /** Clients to use: Moldau's, or Kafka's own Java clients. */
   readonly client: 'moldau' | 'kafka';
+  /** Further properties of Kafka's clients. */
+  readonly properties: Readonly<Record<string, string>>;
   readonly keys: number;
+  readonly valueBytes: number;
+  /** The records of this time are sent together. */
+  readonly sendEveryMs: number;
 }
 
 export type WorkloadSpec =
@@ -42,6 +67,9 @@ export type WorkloadSpec =
   | (LoadSpec & { readonly kind: 'produce' })
   /** Produces to a compacted topic. Every fifth value of a key is a tombstone. */
   | (LoadSpec & { readonly kind: 'compaction' })
+  /** Produces, and a mirror copies the topic to a second cluster. */
+  | (LoadSpec & { readonly kind: 'mirror' })
+  | QueueSpec
   | GroupSpec
   | PipelineSpec
   | BankSpec
@@ -55,11 +83,19 @@ export interface GroupSpec extends LoadSpec {
 
 /** Produces inputs, and processors write one output for each of them with exactly-once delivery. */
 export interface PipelineSpec extends LoadSpec {
-  readonly kind: 'pipeline';
+  /** The processors of a `stream` are the instances of a stream application, which counts the records of each key. */
+  readonly kind: 'pipeline' | 'stream';
   /** Number of processors. Each is a separate process. */
   readonly processors: number;
   /** Mean time between two kills (kill -9) of a random processor in ms. 0: none. */
   readonly killEveryMs: number;
+}
+
+/** Sends the records as jobs of an ordered queue. */
+export interface QueueSpec extends Omit<LoadSpec, 'client' | 'properties'> {
+  readonly kind: 'queue';
+  /** Number of workers. Each is a separate process. */
+  readonly workers: number;
 }
 
 /** Transfers between accounts, each in one transaction. Readers compute the sum of all accounts. */
@@ -96,6 +132,12 @@ export type FaultSpec =
   | { readonly kind: 'restart'; readonly node: Victim }
   /** The same for all nodes, one after another. */
   | { readonly kind: 'rolling-restart' }
+  /** A rolling restart from the old version to this one. */
+  | { readonly kind: 'upgrade' }
+  /** Runs `moldau` with the words of `run`, and after `forMs` with those of `undo`. */
+  | { readonly kind: 'command'; readonly run: string; readonly undo?: string | undefined; readonly forMs: number }
+  /** Ends each process of a workload (from 1) but the first, and starts it again after `downMs`. */
+  | { readonly kind: 'deploy'; readonly workload: number; readonly by: 'stop' | 'kill'; readonly downMs: number }
   /** SIGSTOP, and SIGCONT after `forMs`, or later if the cluster has not recovered by then. */
   | { readonly kind: 'freeze'; readonly node: Victim; readonly forMs: number }
   /** Cuts the links between the node and its peers. */
@@ -110,8 +152,8 @@ export type FaultSpec =
     }
   /** Delays traffic between all nodes of different zones by `delayMs` in each direction. */
   | { readonly kind: 'distant-zones'; readonly forMs: number; readonly delayMs: number }
-  /** Moves every partition of the workloads by one broker. */
-  | { readonly kind: 'reassign' }
+  /** Moves every partition of the workloads by one broker; with `withinZones` each replica stays in its zone. */
+  | { readonly kind: 'reassign'; readonly withinZones: boolean }
   /** Flips one bit in each of `files` closed segments of a running broker. */
   | { readonly kind: 'flip-bits'; readonly node: BrokerVictim; readonly files: number }
   /** kill -9, and a start with an empty disk. */
@@ -155,8 +197,19 @@ export function sumOfAccounts({ tellers, accounts }: BankSpec): number {
 }
 
 /** Returns the name of a fault in reports, for example `kill leader`. */
-export function faultName(fault: { readonly kind: string; readonly node?: string }): string {
-  return fault.node === undefined ? fault.kind : `${fault.kind} ${fault.node}`;
+export function faultName(fault: FaultSpec): string {
+  if (fault.kind === 'command') return fault.run.split(' ', 2).join(' ');
+  if (fault.kind === 'deploy') return `deploy ${fault.workload} by ${fault.by}`;
+  return 'node' in fault ? `${fault.kind} ${fault.node}` : fault.kind;
+}
+
+export function allFaults({ opening, faults }: Scenario): readonly FaultSpec[] {
+  return [...opening, ...faults];
+}
+
+/** Whether the fault ends the processes of its nodes, and so must avoid the spared ones. */
+export function restartsNodes({ kind }: FaultSpec): boolean {
+  return ['kill', 'restart', 'rolling-restart', 'wipe-disk', 'missing-directory', 'disk-full'].includes(kind);
 }
 
 export function losesZone(fault: FaultSpec): boolean {

@@ -16,7 +16,7 @@ export async function group(spec: GroupSpec, context: WorkloadContext): Promise<
   const names = Array.from({ length: spec.members }, (_, index) => `member-${index + 1}`);
   const members = names.map((name) => new GroupMember(name, context, onRead));
   return {
-    gaps: produced.gaps,
+    ...produced,
     finish: async () => {
       await produced.finish();
       const partitions = Array.from({ length: spec.partitions }, (_, partition) => partition);
@@ -35,6 +35,5 @@ export async function group(spec: GroupSpec, context: WorkloadContext): Promise<
         await Promise.all(members.map((member) => member.close()));
       }
     },
-    readBack: () => produced.readBack(),
   };
 }

@@ -1,4 +1,4 @@
-import { type Client, string } from '@moldau/client';
+import { string } from '@moldau/client';
 import { tenths } from '../history-file/history-writer.ts';
 import { AckGaps } from '../report/ack-gaps.ts';
 import type { LoadSpec } from '../scenarios/scenario.ts';
@@ -6,15 +6,25 @@ import { KafkaProducer } from './kafka/kafka-producer.ts';
 import type { LoadProducer } from './load-producer.ts';
 import { readBack } from './read-back.ts';
 import { type LoadOptions, type Settled, SteadyLoad } from './steady-load.ts';
+import { recordAs, TopicReader } from './topic-reader.ts';
 import type { Workload, WorkloadContext } from './workload.ts';
 
-/** Sends numbered records, and reads them back at the end. */
+interface ProduceOptions extends Pick<LoadOptions, 'tombstoneEvery'> {
+  /** Default: a producer of the workload's client. */
+  readonly producer?: LoadProducer;
+}
+
+/** Sends numbered records, and reads them back. With tombstones, the topic is a compacted one. */
 export async function produce(
-  { partitions, recordsPerSecond, keys, client: kind }: LoadSpec,
-  { client, history, load, topic, signal }: WorkloadContext,
-  options: Pick<LoadOptions, 'tombstoneEvery'> = {},
+  spec: LoadSpec,
+  context: WorkloadContext,
+  options: ProduceOptions = {},
 ): Promise<Workload> {
-  const producer = await openProducer(kind, { client, topic, signal });
+  const { partitions, retentionMs, properties } = spec;
+  const { client, history, load, topic, signal } = context;
+  const sender = spec.client === 'kafka' ? await KafkaProducer.open({ ...context, properties }) : undefined;
+  const producer = options.producer ?? sender ?? client.producer({ key: string(), value: string() });
+  const content = { ...spec, ...options };
   const gaps = new AckGaps(partitions, performance.now());
   const onSettled = ({ key, sequence, outcome, isTombstone, tookMs, error }: Settled): void => {
     const { atMs } = history;
@@ -33,25 +43,25 @@ export async function produce(
     });
     if (error) history.write({ kind: 'error', atMs, load, code: error.code, message: error.message });
   };
-  const steady = new SteadyLoad(producer, { topic, recordsPerSecond, keys, gaps, onSettled, signal, ...options });
+  const steady = new SteadyLoad(producer, { ...content, topic, gaps, onSettled, signal });
+  const running = { gaps, sender, finish: () => steady.finish() };
+  const onFound = recordAs('found', content, context);
+  if (options.tombstoneEvery === undefined) {
+    const reader = new TopicReader(context, retentionMs, onFound);
+    return { ...running, readBack: () => reader.finish() };
+  }
+  const uncompacted =
+    retentionMs === 0 ? undefined : new TopicReader(context, retentionMs, recordAs('output', content, context));
   return {
-    gaps,
-    finish: () => steady.finish(),
-    readBack: () =>
-      readBack(
+    ...running,
+    readBack: async () => {
+      await uncompacted?.finish();
+      await readBack(
         client,
         topic,
-        ({ partition, offset, key, sequence }) =>
-          history.write({ kind: 'found', load, partition, offset: Number(offset), key, sequence }),
+        (record, message) => onFound({ load, ...record, offset: Number(record.offset) }, message),
         { signal },
-      ),
+      );
+    },
   };
-}
-
-async function openProducer(
-  kind: LoadSpec['client'],
-  { client, topic, signal }: { readonly client: Client; readonly topic: string; readonly signal: AbortSignal },
-): Promise<LoadProducer> {
-  if (kind === 'kafka') return await KafkaProducer.open(client, topic, signal);
-  return client.producer({ key: string(), value: string() });
 }

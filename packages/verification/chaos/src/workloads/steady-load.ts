@@ -1,18 +1,17 @@
 import { type Message, MoldauError } from '@moldau/client';
 import type { SentRecord } from '@moldau/history';
 import type { AckGaps } from '../report/ack-gaps.ts';
+import { type ContentOptions, contentOf } from '../scenarios/content.ts';
 import type { LoadProducer } from './load-producer.ts';
 
 /** The timer sends some records per tick. After a late tick it catches up, within a limit. */
 const TICK_MS = 2;
-const CATCH_UP_TICKS_MAX = 50;
+const CATCH_UP_MS_MAX = 100;
 /**
  * Seconds of outstanding records above which the load waits, as an application would. The limit is high enough that one
  * silent partition does not stop the others.
  */
 const WAITING_S_MAX = 20;
-/** Payload that gives a record the size of a small event. */
-const FILLER = '.'.repeat(100);
 
 /** Outcome of a record. */
 export interface Settled extends SentRecord {
@@ -23,13 +22,13 @@ export interface Settled extends SentRecord {
   readonly error: MoldauError | undefined;
 }
 
-export interface LoadOptions {
+export interface LoadOptions extends ContentOptions {
   readonly topic: string;
   readonly recordsPerSecond: number;
   readonly keys: number;
   readonly gaps: AckGaps;
-  /** One round through the keys in this many sends tombstones. Default: none. */
-  readonly tombstoneEvery?: number;
+  /** The records of this time are sent together. Default 2. */
+  readonly sendEveryMs?: number;
   readonly onSettled: (record: Settled) => void;
   /** Stops the load without waiting for outstanding records. */
   readonly signal?: AbortSignal;
@@ -48,7 +47,7 @@ export class SteadyLoad {
   constructor(producer: LoadProducer, options: LoadOptions) {
     this.#producer = producer;
     this.#options = options;
-    this.#timer = setInterval(() => this.#tick(), TICK_MS);
+    this.#timer = setInterval(() => this.#tick(), options.sendEveryMs ?? TICK_MS);
   }
 
   /** Stops the load, and resolves when the outcome of every record is known. */
@@ -59,13 +58,13 @@ export class SteadyLoad {
   }
 
   #tick(): void {
-    const { recordsPerSecond, signal } = this.#options;
+    const { recordsPerSecond, signal, sendEveryMs = TICK_MS } = this.#options;
     if (signal?.aborted) {
       clearInterval(this.#timer);
       return;
     }
     const wanted = ((performance.now() - this.#startedAtMs) / 1000) * recordsPerSecond;
-    this.#due = Math.max(this.#due, wanted - (recordsPerSecond * TICK_MS * CATCH_UP_TICKS_MAX) / 1000);
+    this.#due = Math.max(this.#due, wanted - (recordsPerSecond * (sendEveryMs + CATCH_UP_MS_MAX)) / 1000);
     while (this.#due < wanted && this.#sent - this.#settled < recordsPerSecond * WAITING_S_MAX) {
       this.#due++;
       this.#send(this.#sent++);
@@ -73,16 +72,17 @@ export class SteadyLoad {
   }
 
   #send(number: number): void {
-    const { topic, keys, tombstoneEvery, gaps, onSettled } = this.#options;
+    const { topic, keys, gaps, onSettled } = this.#options;
     const key = `key-${number % keys}`;
     const sequence = Math.floor(number / keys);
-    const isTombstone = tombstoneEvery !== undefined && sequence % tombstoneEvery === tombstoneEvery - 1;
+    const value = contentOf({ key, sequence }, this.#options);
+    const isTombstone = value === null;
     const sentAtMs = performance.now();
     const settle = (outcome: SentRecord['outcome'], error?: MoldauError): void => {
       this.#settled++;
       onSettled({ key, sequence, outcome, isTombstone, tookMs: performance.now() - sentAtMs, error });
     };
-    const record = { key, value: isTombstone ? null : FILLER, headers: { sequence: String(sequence) } };
+    const record = { key, value, headers: { sequence: String(sequence) } };
     this.#producer.send(topic, record).then(
       ({ partition, offset }) => {
         gaps.acknowledged(partition, performance.now());

@@ -1,4 +1,4 @@
-import { composeNodes, kubernetesNodes, losesZone, type Nodes, type Scenario } from '@moldau/chaos';
+import { allFaults, composeNodes, kubernetesNodes, losesZone, type Nodes, type Scenario } from '@moldau/chaos';
 import { usageError } from '../../cli-error.ts';
 
 export interface ChaosTargetOptions {
@@ -23,7 +23,7 @@ const RELEASE = /^([a-z\d][a-z\d-]*)\/([a-z\d][a-z\d.-]*)$/;
 /** Returns undefined if the options name no target. @throws CliError, DevError */
 export async function findChaosTarget(
   { compose, kubernetes, kubeContext }: ChaosTargetOptions,
-  { faults }: Scenario,
+  scenario: Scenario,
   signal: AbortSignal,
 ): Promise<ChaosTarget | undefined> {
   if (compose !== undefined && kubernetes !== undefined)
@@ -41,6 +41,6 @@ export async function findChaosTarget(
   if (!kubeContext)
     throw usageError('--kubernetes needs --kube-context: the current one is never used', 'kubectl config get-contexts');
   const release = { context: kubeContext, namespace, name };
-  const nodes = await kubernetesNodes(release, { withZones: faults.some(losesZone), signal });
+  const nodes = await kubernetesNodes(release, { withZones: allFaults(scenario).some(losesZone), signal });
   return { name, title: `the release ${kubernetes} in the context ${kubeContext}`, nodes };
 }

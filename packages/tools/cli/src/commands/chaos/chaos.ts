@@ -1,9 +1,11 @@
 import path from 'node:path';
 import { savedText } from '@moldau/base';
 import {
+  allFaults,
   builtInScenarios,
   type ChaosOutcome,
   type Check,
+  type CommandLine,
   checkChaos,
   findScenario,
   fromOutside,
@@ -12,13 +14,18 @@ import {
 } from '@moldau/chaos';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import { COMMAND_ENTRY_FILE } from '../../entry-file.ts';
 import { asJsonText } from '../../input/documents.ts';
+import { durationMs } from '../../input/duration.ts';
 import { readSmallText } from '../../input/small-file.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 import { type ChaosTarget, type ChaosTargetOptions, findChaosTarget } from './chaos-target.ts';
 
 export interface ChaosRunOptions extends ChaosTargetOptions {
   readonly cycles?: number;
+  readonly duration?: string;
+  readonly every?: string;
+  readonly upgradeFrom?: string;
   readonly out?: string;
 }
 
@@ -29,6 +36,20 @@ const CHECKS: ListingSpec<Check> = {
     { header: 'RESULT', value: ({ result }) => result },
     { header: 'DETAIL', value: ({ detail }) => detail },
   ],
+};
+
+const COMMAND_LINE: CommandLine = {
+  entryFile: COMMAND_ENTRY_FILE,
+  createAuthority: async (directory) => {
+    const { initAuthority, lockedNodeSettings } = await import('../../authority/index.ts');
+    await initAuthority({ directory });
+    return {
+      nodeSettings: lockedNodeSettings(path.join(directory, 'nodes/localhost')),
+      caFile: path.join(directory, 'ca.pem'),
+      adminKeyFile: path.join(directory, 'users/admin/keystore.pem'),
+      adminPropertiesFile: path.join(directory, 'users/admin/client.properties'),
+    };
+  },
 };
 
 /** Lists the built-in scenarios. */
@@ -48,7 +69,12 @@ export async function runScenario(context: Context, name: string, options: Chaos
   const found = await findScenario(name, context.io.directory, async (file) =>
     asJsonText(await readSmallText(file, savedText), file),
   );
-  const wanted = { ...found, ...(options.cycles !== undefined && { cycles: options.cycles, durationMs: 0 }) };
+  const wanted = {
+    ...found,
+    ...(options.cycles !== undefined && { cycles: options.cycles, durationMs: 0 }),
+    ...(options.duration !== undefined && { durationMs: durationMs(options.duration) }),
+    ...(options.every !== undefined && { everyMs: durationMs(options.every) }),
+  };
   // Only flags count: the cluster of the environment or of the current profile may be in real use, and must get no load.
   const { bootstrapServer, profile, commandConfig } = context.options;
   const isNamed = (bootstrapServer ?? profile) !== undefined;
@@ -64,6 +90,8 @@ export async function runScenario(context: Context, name: string, options: Chaos
     bootstrap,
     security,
     nodes: target?.nodes,
+    commandLine: COMMAND_LINE,
+    upgradeFrom: options.upgradeFrom && path.resolve(context.io.directory, options.upgradeFrom),
     directory,
     signal,
     note: (line) => context.note(line),
@@ -98,8 +126,8 @@ async function confirmedFor(
   return scenario;
 }
 
-function harmOf({ faults }: Scenario, { title, nodes }: ChaosTarget): string {
-  const kinds = new Set(faults.map(({ kind }) => kind));
+function harmOf(scenario: Scenario, { title, nodes }: ChaosTarget): string {
+  const kinds = new Set(allFaults(scenario).map(({ kind }) => kind));
   const harm = `It causes the faults ${[...kinds].join(', ')} among the ${nodes.all.length} nodes of ${title}`;
   return kinds.has('wipe-disk')
     ? `${harm}. wipe-disk deletes the replicas of all topics on a broker, which cannot be undone`

@@ -4,7 +4,7 @@ import { tenths } from '../../history-file/history-writer.ts';
 import { AckGaps } from '../../report/ack-gaps.ts';
 import { type BankSpec, sumOfAccounts } from '../../scenarios/scenario.ts';
 import { until } from '../../waiting.ts';
-import { readBack } from '../read-back.ts';
+import { TopicReader } from '../topic-reader.ts';
 import type { Workload, WorkloadContext } from '../workload.ts';
 import { Ledger } from './ledger.ts';
 import { postingOf, SumReader } from './sum-reader.ts';
@@ -52,6 +52,11 @@ export function bank(spec: BankSpec, context: WorkloadContext): Workload {
     const onSum = (state: Ledger['state']): void => writeSum(`reader-${index + 1}`, state);
     return new SumReader(client, { topic, sum, signal }, { onSum, onError: writeError });
   });
+  const ledger = new Ledger(sum);
+  const last = new TopicReader(context, spec.retentionMs, (record, message) => {
+    history.write({ kind: 'found', ...record });
+    ledger.add(postingOf(message));
+  });
   let gapMs = 0;
   return {
     gaps,
@@ -70,16 +75,7 @@ export function bank(spec: BankSpec, context: WorkloadContext): Workload {
       }
     },
     readBack: async () => {
-      const ledger = new Ledger(sum);
-      await readBack(
-        client,
-        topic,
-        ({ partition, offset, key, sequence }, message) => {
-          history.write({ kind: 'found', load, partition, offset: Number(offset), key, sequence });
-          ledger.add(postingOf(message));
-        },
-        { signal },
-      );
+      await last.finish();
       writeSum('last reader', ledger.state);
       history.write({ kind: 'transactions', load, committed, aborted, gapMs: Math.round(gapMs) });
     },

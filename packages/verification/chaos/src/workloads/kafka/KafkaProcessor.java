@@ -1,8 +1,13 @@
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -43,14 +48,14 @@ public class KafkaProcessor {
     }
   }
 
-  private static void work(String bootstrap, String input, String output, String transactionalId) {
+  private static void work(String bootstrap, String input, String output, String transactionalId) throws IOException {
     Map<String, Object> ofProducer = Map.of("bootstrap.servers", bootstrap, "client.id", transactionalId,
         "transactional.id", transactionalId, "transaction.timeout.ms", 15_000);
     Map<String, Object> ofConsumer = Map.of("bootstrap.servers", bootstrap, "client.id", transactionalId,
         "group.id", input + "-group", "isolation.level", "read_committed", "enable.auto.commit", false,
         "auto.offset.reset", "earliest", "session.timeout.ms", 6_000, "heartbeat.interval.ms", 1_000);
-    try (var producer = new KafkaProducer<>(ofProducer, new StringSerializer(), new StringSerializer());
-        var consumer = new KafkaConsumer<>(ofConsumer, new StringDeserializer(), new StringDeserializer())) {
+    try (var producer = new KafkaProducer<>(withGiven(ofProducer), new StringSerializer(), new StringSerializer());
+        var consumer = new KafkaConsumer<>(withGiven(ofConsumer), new StringDeserializer(), new StringDeserializer())) {
       producer.initTransactions();
       consumer.subscribe(List.of(input));
       while (!isOver) {
@@ -60,7 +65,7 @@ public class KafkaProcessor {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
         producer.beginTransaction();
         for (var record : records) {
-          var result = new ProducerRecord<>(output, record.key(), "from " + record.partition() + ":" + record.offset());
+          var result = new ProducerRecord<>(output, record.key(), record.value());
           record.headers().forEach(result.headers()::add);
           result.headers().add("transaction", name);
           producer.send(result);
@@ -70,5 +75,17 @@ public class KafkaProcessor {
         producer.commitTransaction();
       }
     }
+  }
+
+  /** Adds the properties that java-command.ts passes. */
+  private static Properties withGiven(Map<String, Object> own) throws IOException {
+    var all = new Properties();
+    all.putAll(own);
+    var login = System.getProperty("login");
+    if (login != null) all.load(new StringReader(Files.readString(Path.of(login))));
+    for (var name : System.getProperties().stringPropertyNames()) {
+      if (name.startsWith("client.")) all.put(name.substring("client.".length()), System.getProperty(name));
+    }
+    return all;
   }
 }

@@ -1,7 +1,12 @@
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Properties;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -16,7 +21,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public class KafkaSender {
   public static void main(String[] args) throws Exception {
     Map<String, Object> settings = Map.of("bootstrap.servers", args[0], "client.id", "chaos");
-    try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    try (var producer = new KafkaProducer<>(withGiven(settings), new StringSerializer(), new StringSerializer());
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       for (String line; (line = input.readLine()) != null; ) {
         String[] parts = line.split("\t", -1);
@@ -26,5 +31,17 @@ public class KafkaSender {
             + (error == null ? metadata.partition() + " " + metadata.offset() : error.toString().replace('\n', ' '))));
       }
     }
+  }
+
+  /** Adds the properties that java-command.ts passes. */
+  private static Properties withGiven(Map<String, Object> own) throws IOException {
+    var all = new Properties();
+    all.putAll(own);
+    var login = System.getProperty("login");
+    if (login != null) all.load(new StringReader(Files.readString(Path.of(login))));
+    for (var name : System.getProperties().stringPropertyNames()) {
+      if (name.startsWith("client.")) all.put(name.substring("client.".length()), System.getProperty(name));
+    }
+    return all;
   }
 }

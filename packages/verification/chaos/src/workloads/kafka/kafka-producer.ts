@@ -2,10 +2,10 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { type Client, MoldauError, type RecordMetadata } from '@moldau/client';
+import { MoldauError, type RecordMetadata } from '@moldau/client';
 import { killOnExit } from '@moldau/harness';
 import type { LoadProducer, LoadRecord } from '../load-producer.ts';
-import { javaArguments, KAFKA_SENDER } from './java-command.ts';
+import { type JavaContext, javaArguments, KAFKA_SENDER } from './java-command.ts';
 
 /** Number, partition and offset. After an error, the number is followed by its text. */
 const ACKNOWLEDGED = /^(\d+) (\d+) (-?\d+)$/;
@@ -19,6 +19,7 @@ interface PendingSend {
 
 /** Kafka's own Java producer in a separate process, as most programs use it. */
 export class KafkaProducer implements LoadProducer {
+  readonly name = 'sender';
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #waiting = new Map<number, PendingSend>();
   #sent = 0;
@@ -38,8 +39,9 @@ export class KafkaProducer implements LoadProducer {
   }
 
   /** @throws DevError if its jars cannot be installed, or the cluster has no Kafka listeners */
-  static async open(client: Client, topic: string, signal: AbortSignal): Promise<KafkaProducer> {
-    const argv = await javaArguments(KAFKA_SENDER, [topic], { client, signal });
+  static async open(context: JavaContext): Promise<KafkaProducer> {
+    const { topic, signal } = context;
+    const argv = await javaArguments(KAFKA_SENDER, [topic], context);
     // Has its own process group, because Ctrl-C goes to this process, which then stops everything in order.
     const child = spawn('java', argv, {
       detached: true,
@@ -49,6 +51,10 @@ export class KafkaProducer implements LoadProducer {
     });
     killOnExit(child);
     return new KafkaProducer(child);
+  }
+
+  get pid(): number | undefined {
+    return this.#hasEnded ? undefined : this.#child.pid;
   }
 
   send(_topic: string, { key, value, headers }: LoadRecord): Promise<Pick<RecordMetadata, 'partition' | 'offset'>> {

@@ -73,6 +73,8 @@ export class OutputWatch {
         if (!(error instanceof MoldauError)) throw error;
         if (error.code === 'ABORTED') break;
         this.#events.onError(error);
+        // The missing records will never come, so the workload ends as stuck.
+        if (error.code === 'OFFSET_OUT_OF_RANGE') break;
       }
     }
     clearInterval(this.#timer);

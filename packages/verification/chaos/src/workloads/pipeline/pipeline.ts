@@ -1,11 +1,14 @@
+import path from 'node:path';
+import { present } from '@moldau/base';
 import { processorCommand } from '../../processor-command.ts';
 import type { PipelineSpec } from '../../scenarios/scenario.ts';
 import { until } from '../../waiting.ts';
 import { produce } from '../produce.ts';
+import { startProgram } from '../programs.ts';
 import { readBack } from '../read-back.ts';
+import { checkContent, offsetSum, TopicReader } from '../topic-reader.ts';
 import type { Workload, WorkloadContext } from '../workload.ts';
 import { OutputWatch } from './output-watch.ts';
-import { ProcessorProcess } from './processor-process.ts';
 import { RandomKills } from './random-kills.ts';
 import { TransactionCounter } from './transaction-counter.ts';
 
@@ -19,10 +22,15 @@ export async function pipeline(spec: PipelineSpec, context: WorkloadContext): Pr
   const output = outputTopic(input);
   const onError = (code: string, message: string): void =>
     history.write({ kind: 'error', atMs: history.atMs, load, code, message });
-  const command = await processorCommand(spec.client, { input, output }, context);
+  const command = await processorCommand(spec, { input, output }, context);
   const processors = Array.from({ length: spec.processors }, (_, index) => {
     const name = `processor-${index + 1}`;
-    return new ProcessorProcess(name, { ...command, argv: [...command.argv, `${input}-${name}`] }, onError);
+    const id = `${input}-${name}`;
+    const directory =
+      spec.kind === 'stream'
+        ? path.join(present(context.own, 'a stream needs the run’s own cluster').data, id)
+        : undefined;
+    return startProgram(name, { ...command, directory, argv: [...command.argv, directory ?? id] }, context);
   });
   const watch = new OutputWatch(
     client,
@@ -35,7 +43,6 @@ export async function pipeline(spec: PipelineSpec, context: WorkloadContext): Pr
   const stopAll = async (): Promise<void> => {
     await Promise.all(processors.map((processor) => processor.stop()));
   };
-  for (const processor of processors) processor.start();
   const kills = new RandomKills(processors, {
     everyMs: spec.killEveryMs,
     hasOutputsSince: (sinceMs) => watch.gaps.silentSince(sinceMs).length === 0,
@@ -47,14 +54,25 @@ export async function pipeline(spec: PipelineSpec, context: WorkloadContext): Pr
   };
   signal.addEventListener('abort', () => void killAll(), { once: true });
   const produced = await produce(spec, context);
+  // Aborted transactions are counted at the end, which needs the whole log.
+  const counter = spec.kind === 'pipeline' && spec.retentionMs === 0 ? new TransactionCounter() : undefined;
+  const outputs = new TopicReader({ ...context, topic: output }, spec.retentionMs, (record, message) => {
+    const [, count, value = message.value] = (spec.kind === 'stream' && /^(\d+) (.*)$/.exec(message.value ?? '')) || [];
+    history.write({ kind: 'output', ...record, ...(count !== undefined && { count: Number(count) }) });
+    checkContent({ ...record, value }, spec, history);
+    counter?.committed(message);
+  });
   let gapMs = 0;
   return {
+    sender: produced.sender,
+    programs: processors,
     gaps: watch.gaps,
     finish: async () => {
       await produced.finish();
       await kills.stop();
       try {
-        const inputs = await countRecords(spec, context);
+        // Inputs are produced without transactions, so each offset is a record.
+        const inputs = await offsetSum(context, 'latest');
         await until(
           () => watch.count >= inputs,
           () => `${inputs - watch.count} of ${inputs} outputs of ${input}`,
@@ -66,17 +84,8 @@ export async function pipeline(spec: PipelineSpec, context: WorkloadContext): Pr
       }
     },
     readBack: async () => {
-      await produced.readBack();
-      const counter = new TransactionCounter();
-      await readBack(
-        client,
-        output,
-        ({ partition, offset, key, sequence }, message) => {
-          history.write({ kind: 'output', load, partition, offset: Number(offset), key, sequence });
-          counter.committed(message);
-        },
-        { signal },
-      );
+      await Promise.all([produced.readBack(), outputs.finish()]);
+      if (counter === undefined) return;
       await readBack(client, output, (_, message) => counter.written(message), {
         signal,
         isolation: 'read-uncommitted',
@@ -84,12 +93,4 @@ export async function pipeline(spec: PipelineSpec, context: WorkloadContext): Pr
       history.write({ kind: 'transactions', load, ...counter.counts, gapMs: Math.round(gapMs) });
     },
   };
-}
-
-/** Inputs are produced without transactions, so each offset is a record. */
-async function countRecords({ partitions }: PipelineSpec, { client, topic }: WorkloadContext): Promise<number> {
-  const ends = await client
-    .admin()
-    .listOffsets(Array.from({ length: partitions }, (_, partition) => ({ topic, partition, at: 'latest' })));
-  return ends.reduce((sum, { offset }) => sum + Number(offset), 0);
 }

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { closeSync, openSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { present } from '@moldau/base';
 import type { ClientSecurity } from '@moldau/client';
@@ -13,9 +14,16 @@ export interface ProcessorCommand {
   readonly argv: readonly string[];
   /** For a program of Node, which asks for it. */
   readonly security?: ClientSecurity;
+  readonly env?: Readonly<Record<string, string>>;
+  /** Where it keeps its state. */
+  readonly directory?: string | undefined;
+  /** Gets its standard error. Default: that of this process. */
+  readonly logFile?: string | undefined;
+  /** Gets the lines of its standard output, which otherwise are errors. */
+  readonly onReport?: (line: string) => void;
 }
 
-/** One processor of a pipeline as a child process, which can be killed and started again. */
+/** A processor, worker or copier as a child process, which can be killed and started again. */
 export class ProcessorProcess {
   readonly name: string;
   readonly #command: ProcessorCommand;
@@ -30,18 +38,30 @@ export class ProcessorProcess {
     this.#onError = onError;
   }
 
+  get pid(): number | undefined {
+    return this.#child?.pid;
+  }
+
+  get directory(): string | undefined {
+    return this.#command.directory;
+  }
+
   start(): void {
-    const { program, argv, security } = this.#command;
+    const { program, argv, security, env, logFile, onReport } = this.#command;
+    const log = logFile === undefined ? 'inherit' : openSync(logFile, 'a');
     // Has its own process group, because Ctrl-C goes to this process, which then stops everything in order.
     const child = spawn(program, argv, {
       detached: true,
-      stdio: ['ignore', 'pipe', 'inherit', security ? 'ipc' : 'ignore'],
+      stdio: ['ignore', 'pipe', log, security ? 'ipc' : 'ignore'],
       serialization: 'advanced',
+      env: { ...process.env, ...env },
     });
+    if (log !== 'inherit') closeSync(log);
     if (security) shareSecurity(child, security);
     killOnExit(child);
     this.#child = child;
     createInterface({ input: present(child.stdout ?? undefined, 'the output is a pipe') }).on('line', (line) => {
+      if (onReport) return onReport(line);
       const [code = ''] = line.split(' ', 1);
       this.#onError(code, `${this.name}: ${line.slice(code.length + 1)}`);
     });
