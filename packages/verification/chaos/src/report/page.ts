@@ -40,6 +40,7 @@ svg .fault-number { fill: var(--bad); } svg .inside { fill: var(--ink); } svg .n
 export function reportPage({ run, figures, curves, checks }: Verdict): string {
   const { name, about, cluster } = run.scenario;
   const isKept = checks.every(({ result }) => result !== 'violated');
+  const missed = checks.filter(({ result }) => result === 'missed').map((check) => check.name);
   const p50 = figures.latency.percentile(0.5)?.toFixed(1) ?? '-';
   const p99 = figures.latency.percentile(0.99)?.toFixed(1) ?? '-';
   const rate = (figures.latency.count / Math.max(figures.durationMs, 1)) * 1000;
@@ -48,6 +49,7 @@ export function reportPage({ run, figures, curves, checks }: Verdict): string {
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${name}: Moldau under faults</title><style>${STYLE}</style></head>
 <body>
 <h1>${name}: <span class="${isKept ? 'kept' : 'violated'}">${isKept ? 'all guarantees kept' : 'a guarantee was violated'}</span></h1>
+${missed.length > 0 ? html`<p class="missed">Missed: ${missed.join('; ')}</p>` : ''}
 <p>${about}</p>
 <p class="soft">${new Date(run.startedAt).toISOString()}, ${(figures.durationMs / 1000).toFixed(0)} s, ${cluster.brokers} brokers,
 ${cluster.controllers} controllers. ${figures.latency.count.toLocaleString('en')} records acknowledged, ${rate.toFixed(0)} per second;
@@ -75,7 +77,7 @@ function checkTables(checks: readonly Check[]): Markup {
     html`<div class="scroll"><table><tr><th>Check</th><th>Result</th><th>Detail</th></tr>${rows.map(checkRow)}</table></div>`;
   if (checks.length <= CHECKS_SHOWN_MAX) return table(checks);
   const told = checks.filter(({ result }) => result === 'told');
-  return html`${table(checks.filter(({ result }) => result !== 'told'))}<details><summary>${told.length} figures without a goal, such as errors and gaps</summary>${table(told)}</details>`;
+  return html`${table(checks.filter(({ result }) => result !== 'told'))}<details><summary>${told.length} figures without a goal, such as gaps</summary>${table(told)}</details>`;
 }
 
 /** Latency has its own chart. */
