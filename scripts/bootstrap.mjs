@@ -78,7 +78,7 @@ const COMMANDS = {
 
 /** Options of NODE_OPTIONS with the same meaning for every Node. Other options often load a hook of another tool. */
 const NODE_OPTIONS_KEPT =
-  /^--(max-old-space-size|max-semi-space-size|stack-trace-limit|inspect|trace-|report-|heap|cpu-prof|use-|dns-result-order|no-deprecation|no-warnings|enable-source-maps)/;
+  /^--(max-old-space-size|max-semi-space-size|v8-pool-size|stack-trace-limit|inspect|trace-|report-|heap|cpu-prof|use-|dns-result-order|no-deprecation|no-warnings|enable-source-maps)/;
 
 /** Options that a package manager passes to its scripts, and that would make npx or pnpm install something else. */
 const CALLER_OPTIONS = /^npm_config_(force|global|location|package|call|omit|include|production)$/i;

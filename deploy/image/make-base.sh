@@ -29,7 +29,7 @@ add "$node" /usr/local/bin/node
 librt=$(dirname "$(ldd "$node" | grep -o '/[^ ]*/libc\.so\.6')")/librt.so.1
 add "$librt" "$librt"
 # What the build and the scripts of the image call, and enough to look around. `kubectl cp` needs tar.
-for name in sh tini-static cat chmod chown cmp cp dirname env find ls mkdir rm sleep tar; do
+for name in sh tini-static cat chmod chown cmp cp dirname env find ls mkdir nproc rm sleep tar; do
   program=$(command -v "$name") || { echo "make-base.sh: $name is not on PATH" >&2; exit 1; }
   add "$program" "/bin/$name"
 done

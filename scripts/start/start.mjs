@@ -12,12 +12,14 @@ const windows = process.platform === 'win32';
  * are kept.
  */
 export function servingEnvironment(env) {
+  // V8's four background threads would take the event loop's core in a full garbage collection. 0 leaves one core free.
+  const threads = os.availableParallelism?.() <= 4 && '--v8-pool-size=0';
   return {
     ...env,
     // With the default pool, four busy threads can delay a flush for seconds.
     UV_THREADPOOL_SIZE: env.UV_THREADPOOL_SIZE ?? '64',
     // For many buffers V8 grows the space for new objects up to 64 MiB. A broker then uses 80 MB more and is slower.
-    NODE_OPTIONS: ['--max-semi-space-size=4', env.NODE_OPTIONS].filter(Boolean).join(' '),
+    NODE_OPTIONS: ['--max-semi-space-size=4', threads, env.NODE_OPTIONS].filter(Boolean).join(' '),
   };
 }
 

@@ -1,6 +1,7 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, existsSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -10,6 +11,7 @@ import { root } from '../check/check.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 const { NODE_PACKAGE } = await import(new URL('../start/pinned-node.mjs', import.meta.url).href);
+const SERVING_OPTIONS = `--max-semi-space-size=4${availableParallelism() <= 4 ? ' --v8-pool-size=0' : ''}`;
 
 beforeEach((context) => needsSystem(context, 'POSIX', 'the tests send signals, and their installer starts with #!'));
 
@@ -161,7 +163,7 @@ describe.each(sampled(INSTALLERS, 1))('bootstrap with %s on PATH', (installer) =
     expect(first).toMatchObject({ code: 0, output: expect.stringContaining('"args":["dev","up","--port","5"]') });
     expect(first.output).toContain('installed in');
     const second = await runToEnd(tree, 'moldau', 'a b', '');
-    expect(second.output).toBe('{"args":["a b",""],"options":"--max-semi-space-size=4","pinned":"no"}\nup\n');
+    expect(second.output).toBe(`{"args":["a b",""],"options":"${SERVING_OPTIONS}","pinned":"no"}\nup\n`);
     expect(installs(tree)).toHaveLength(1);
   });
 
@@ -248,7 +250,7 @@ describe.each(sampled(INSTALLERS, 1))('bootstrap with %s on PATH', (installer) =
     for (const start of ['first', 'second']) {
       await using run = new Run(tree, ['moldau', start], oldHost(tree));
       expect(await run.exitCode()).toBe(0);
-      expect(run.output).toContain(`{"args":["${start}"],"options":"--max-semi-space-size=4","pinned":"yes"}\nup\n`);
+      expect(run.output).toContain(`{"args":["${start}"],"options":"${SERVING_OPTIONS}","pinned":"yes"}\nup\n`);
     }
     expect(installs(tree)).toHaveLength(1);
   });
@@ -446,7 +448,7 @@ test('bootstrap: removes hooks of other tools from NODE_OPTIONS and keeps limits
     NODE_OPTIONS: '--max-old-space-size=512 --no-experimental-require-module',
   });
   await run.exitCode();
-  expect(run.output).toContain('"options":"--max-semi-space-size=4 --max-old-space-size=512"');
+  expect(run.output).toContain(`"options":"${SERVING_OPTIONS} --max-old-space-size=512"`);
   expect(run.output).toContain('ignored --no-experimental-require-module');
 });
 

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
 import { assert } from '@moldau/base';
 import { PLATFORM, type Platform } from '@moldau/host/platform';
@@ -29,6 +29,8 @@ const THREAD_POOL_SIZE = '64';
  * V8 would use up to 64 MiB for new objects when many buffers arrive. A node would then take 80 MB more, and more time.
  */
 const YOUNG_GENERATION = '--max-semi-space-size=4';
+/** V8's four background threads would take the event loop's core in a full garbage collection. 0 leaves one core free. */
+const V8_THREADS = availableParallelism() <= 4 ? '--v8-pool-size=0' : '';
 /** Node's default directory for its compile cache. */
 const COMPILE_CACHE = path.join(tmpdir(), 'node-compile-cache');
 
@@ -147,6 +149,6 @@ function nodeEnvironment(): NodeJS.ProcessEnv {
     UV_THREADPOOL_SIZE: THREAD_POOL_SIZE,
     ...Object.fromEntries(own),
     // The user's own options come last, so that they take precedence.
-    NODE_OPTIONS: [YOUNG_GENERATION, process.env['NODE_OPTIONS']].filter(Boolean).join(' '),
+    NODE_OPTIONS: [YOUNG_GENERATION, V8_THREADS, process.env['NODE_OPTIONS']].filter(Boolean).join(' '),
   };
 }
