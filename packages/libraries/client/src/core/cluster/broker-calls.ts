@@ -58,7 +58,7 @@ const EXTRA_REQUESTS_MAX = 4;
 const HINTS: Readonly<Record<Bootstrap['protocol'], string>> = {
   grpc: 'check that the cluster runs and that these are gRPC listeners of its brokers; for a Kafka listener write kafka://HOST:PORT',
   kafka:
-    'check that the cluster runs and that these are Kafka listeners of its brokers; for a gRPC listener leave out kafka://',
+    'check that the cluster runs and that these are Kafka listeners of its brokers; a gRPC listener does not answer an address with kafka://',
 };
 
 /**
