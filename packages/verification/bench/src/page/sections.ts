@@ -62,7 +62,7 @@ export const SECTIONS: readonly Section[] = [
     name: 'storage',
     runs: { '': 'storage --seconds 4 --runs 3 --warm-up 40' },
     quick: '--megabytes 50 --seconds 1 --runs 1 --warm-up 0',
-    omit: /^separate cores|Java's compiler|downloads/,
+    omit: /^separate cores|Java's compiler/,
   },
   {
     name: 'bucket',
