@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
 import { findFreePorts } from '@moldau/local-cluster';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ownerOf } from '../src/links/connection-owner.ts';
+import { ConnectionOwners } from '../src/links/connection-owner.ts';
 import { FREE, Link } from '../src/links/link.ts';
 import { NodeProxy } from '../src/links/node-proxy.ts';
 
@@ -83,11 +83,14 @@ test('links: the proxy of an ended node refuses connections', async () => {
   await expect(connect()).rejects.toMatchObject({ code: 'ECONNREFUSED' });
 });
 
-test('links: the process that owns a connection is found by its port', async () => {
+test('links: the process that owns a connection is found by its port, with one search for all that wait', async () => {
   const socket = await connect();
   const ports = { from: socket.localPort ?? 0, to: port };
-  expect(await ownerOf(ports, [process.pid])).toBe(process.pid);
-  expect(await ownerOf(ports, [])).toBeUndefined();
-  expect(await ownerOf({ from: 1, to: port }, [process.pid])).toBeUndefined();
+  let searches = 0;
+  const owners = new ConnectionOwners(() => (++searches === 1 ? [process.pid] : []));
+  const found = await Promise.all([{ from: 1, to: port }, ports].map((each) => owners.ownerOf(each)));
+  expect(found).toEqual([undefined, process.pid]);
+  expect(await owners.ownerOf(ports)).toBeUndefined();
+  expect(searches).toBe(2);
   socket.destroy();
 });

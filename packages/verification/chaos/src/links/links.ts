@@ -5,7 +5,7 @@
  */
 import { existsSync } from 'node:fs';
 import { DevError, findFreePorts, HOST, type NodePlan, type NodeProcess } from '@moldau/local-cluster';
-import { ownerOf } from './connection-owner.ts';
+import { ConnectionOwners } from './connection-owner.ts';
 import { Link, type LinkState } from './link.ts';
 import { NodeProxy } from './node-proxy.ts';
 
@@ -16,6 +16,7 @@ export class Links {
   readonly #ports: readonly number[];
   readonly #proxies = new Map<string, NodeProxy>();
   readonly #nodes = new Map<string, NodeProcess>();
+  readonly #owners = new ConnectionOwners(() => [...this.#nodes.values()].flatMap(({ pid }) => pid ?? []));
   /** Links by the sorted names of both ends. */
   readonly #links = new Map<string, Link>();
 
@@ -66,7 +67,7 @@ export class Links {
 
   async #linkOf(node: string, ports: { readonly from: number; readonly to: number }): Promise<Link> {
     const pids = new Map([...this.#nodes].flatMap(([name, { pid }]) => (pid === undefined ? [] : [[pid, name]])));
-    const owner = await ownerOf(ports, [...pids.keys()]);
+    const owner = await this.#owners.ownerOf(ports);
     return this.#between(node, (owner !== undefined && pids.get(owner)) || CLIENTS);
   }
 

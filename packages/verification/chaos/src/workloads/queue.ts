@@ -1,3 +1,4 @@
+import { MoldauError } from '@moldau/client';
 import { nodeProgram } from '../processor-command.ts';
 import { AckGaps } from '../report/ack-gaps.ts';
 import { JOB_DELAY_MS, jobKindOf } from '../scenarios/content.ts';
@@ -54,8 +55,14 @@ export async function queue(spec: QueueSpec, context: WorkloadContext): Promise<
     finish: async () => {
       await produced.finish();
       const isEmpty = async (): Promise<boolean> => {
-        const { waiting, delayed, running } = await jobs.counts();
-        return waiting + delayed + running === 0;
+        try {
+          const { waiting, delayed, running } = await jobs.counts();
+          return waiting + delayed + running === 0;
+        } catch (error) {
+          if (!(error instanceof MoldauError && error.code === 'LEADER_NOT_AVAILABLE')) throw error;
+          history.write({ kind: 'error', atMs: history.atMs, load, code: error.code, message: error.message });
+          return false;
+        }
       };
       try {
         await until(isEmpty, () => `the last jobs of ${topic}`, signal, COUNT_MS);
