@@ -39,7 +39,7 @@ test('partition outages: a growing topic takes records over kafka://, also if re
   await outages.send(producer, record);
 
   // Lagging replicas have the same metadata, and show themselves by a send that gets no answer.
-  const unanswered = outages.send({ send: () => new Promise(() => undefined) }, record);
+  const unanswered = outages.send({ send: () => new Promise<never>(() => undefined) }, record);
   await expect(unanswered).rejects.toMatchObject({ code: 'NOT_ENOUGH_REPLICAS' });
   expect(await outages.refusals([record])).toHaveLength(1);
 });

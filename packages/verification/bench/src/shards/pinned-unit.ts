@@ -18,7 +18,7 @@ const RETAINED_BYTES = String(64 * 1024 * 1024);
 /** A shard has one port for gRPC, and the next for Kafka clients. */
 const PORT_STEP = 2;
 
-export interface Measurement {
+interface Measurement {
   /** Values of the acknowledged records. */
   readonly megabytesPerSecond: number;
   /** Processor seconds per second of all shards and their supervisor. */
