@@ -25,5 +25,7 @@ test('long run: all workloads outlast the upgrade and the first faults', {
   for (const check of ['stream 4, state', 'queue 5, jobs', 'mirror 6, copies', 'pipeline 7, outputs', 'backup verify'])
     expect(out).toMatch(RegExp(`${check} +kept`));
   expect(out).toMatch(/metadata-version raise +kept +BEFORE LEVEL: 17 18/);
-  expect(out).toMatch(/memory, broker-2 +told +too short to tell/);
+  expect(out.match(/^pause, .* kept /gm)).toHaveLength(13);
+  for (const quantity of ['memory', 'heap', 'external'])
+    expect(out).toMatch(RegExp(`${quantity}, broker-2 +told +too short to tell.*; peak`));
 });

@@ -9,10 +9,12 @@ import { HistoryReader } from './history-file/history-reader.ts';
 import { HistoryWriter } from './history-file/history-writer.ts';
 import { onNamedCluster } from './named-cluster.ts';
 import type { Nodes } from './nodes/nodes.ts';
+import { copyLogs } from './own-cluster/logs.ts';
 import { oldServerFile } from './own-cluster/old-version.ts';
 import type { CommandLine } from './own-cluster/own-cluster.ts';
 import { FigureCounter } from './report/figures.ts';
 import { reportPage } from './report/page.ts';
+import { pausesOfFault } from './report/pauses.ts';
 import { judge, type Verdict } from './report/verdict.ts';
 import { runScenario } from './run-scenario.ts';
 import { checkOwnNodes, readScenario } from './scenarios/read-scenario.ts';
@@ -69,7 +71,8 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   const historyFile = path.join(directory, HISTORY_FILE);
   const progress = new Progress(scenario, note);
   const history = new HistoryWriter(historyFile, (entry) => progress.add(entry));
-  const work = (target: TargetCluster): Promise<void> => runScenario(scenario, { ...target, history, signal });
+  const work = (target: TargetCluster): Promise<void> =>
+    runScenario(scenario, { ...target, history, signal }).finally(() => history.flush());
   if (bootstrap) {
     await onNamedCluster({ bootstrap, security, nodes }, note, work);
     history.close();
@@ -84,6 +87,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
     isWell = outcome.verdict.checks.every(({ result }) => result === 'kept' || result === 'told');
     return outcome;
   } finally {
+    if (scenario.durationMs > 0) copyLogs({ data, to: path.join(directory, 'logs') });
     // Data of a failed run is kept for analysis.
     if (isWell || signal.aborted) await rm(data, { recursive: true });
     else note(`logs and data of the nodes: ${data}`);
@@ -123,12 +127,14 @@ class Progress {
       this.#note(`violated: ${entry.name}: ${entry.detail}`);
     }
     if (entry.kind !== 'fault' || entry.phase !== 'over') return;
-    const { faults } = this.#counter.figures();
+    const { faults, pauses } = this.#counter.figures();
     const last = faults.at(-1);
     if (!last) return;
     const afterwards = last.repairsMs === undefined ? '' : `, ${last.repairGapMs.toFixed(0)} ms during the repair`;
+    // The pause of a lone producer is its gap.
+    const paused = pauses.length > 1 ? `; pauses: ${pausesOfFault(pauses, faults.length - 1)}` : '';
     this.#note(
-      `${faults.length}${this.#ofTotal}  ${last.detail}: longest gap ${last.gapMs.toFixed(0)} ms${afterwards}`,
+      `${faults.length}${this.#ofTotal}  ${last.detail}: longest gap ${last.gapMs.toFixed(0)} ms${afterwards}${paused}`,
     );
   }
 }

@@ -5,7 +5,7 @@ export { kubernetesNodes } from './nodes/kubernetes-nodes.ts';
 export type { ClusterNode, Nodes } from './nodes/nodes.ts';
 export type { CommandLine } from './own-cluster/own-cluster.ts';
 export { AckGaps } from './report/ack-gaps.ts';
-export type { Check, Verdict } from './report/verdict.ts';
+export { type Check, failedChecks, type Verdict } from './report/verdict.ts';
 export { builtInScenarios, findScenario } from './scenarios/find-scenario.ts';
 export { allFaults, losesZone, type Scenario } from './scenarios/scenario.ts';
 export { Ledger } from './workloads/bank/ledger.ts';

@@ -28,7 +28,9 @@ export function fromOutside(
       .filter(({ kind }) => ['stream', 'queue', 'mirror'].includes(kind))
       .map(({ kind }) => `the workload ${kind}`),
     ...(scenario.sampleMs > 0 ? ['sampleMs'] : []),
-    ...(scenario.cluster.backups ? ['cluster.backups'] : []),
+    ...(['backups', 'locked', 'zones'] as const)
+      .filter((field) => scenario.cluster[field])
+      .map((field) => `cluster.${field}`),
   ];
   if (own !== undefined) {
     throw new DevUsageError(

@@ -12,10 +12,10 @@ import type { HistoryWriter } from './history-file/history-writer.ts';
 import { watchLeaders } from './leader-watch.ts';
 import { moldauCommand, runMoldau } from './own-cluster/own-cluster.ts';
 import { ownParts, sample } from './sampler.ts';
-import { type FaultSpec, faultName, restartsNodes, type Scenario } from './scenarios/scenario.ts';
+import { type FaultSpec, faultName, pauseGoalMs, restartsNodes, type Scenario } from './scenarios/scenario.ts';
 import { schedule } from './scenarios/schedule.ts';
 import type { TargetCluster } from './target-cluster.ts';
-import { pause, repeat, StuckError, until } from './waiting.ts';
+import { PATIENCE_MS, pause, repeat, StuckError, until } from './waiting.ts';
 import { startWorkload, topicConfigs, topicsOf } from './workloads/start-workload.ts';
 import { offsetSum } from './workloads/topic-reader.ts';
 import type { Measured, Workload } from './workloads/workload.ts';
@@ -79,6 +79,7 @@ async function runWith(scenario: Scenario, context: RunContext & Pick<Run, 'clie
     // The first records of a new load are slow, and their gaps belong to no fault.
     await untilAllPartitionsAck(run, 'the start');
     for (const { gaps } of workloads) gaps?.reset();
+    history.write({ kind: 'steady', atMs: history.atMs, phase: 'begins' });
     for (const { fault, afterMs } of schedule(scenario, () => performance.now())) {
       await pause(afterMs, signal);
       await doFault(fault, run);
@@ -86,6 +87,7 @@ async function runWith(scenario: Scenario, context: RunContext & Pick<Run, 'clie
   } catch (error) {
     writeStuck(error, history);
   }
+  history.write({ kind: 'steady', atMs: history.atMs, phase: 'ends' });
   await stopSamples?.();
   // A step that does not end is recorded as stuck, and the others are still judged.
   const settle = (step: Promise<void>): Promise<void> => step.catch((error: unknown) => writeStuck(error, history));
@@ -141,11 +143,15 @@ function partsOf({ scenario, own, workloads }: Run): Measured[] {
 }
 
 /**
- * Records that the cluster did not do what it must, as reported by a timeout, the supervisor or a client. Throws any
- * other error.
+ * Records that the cluster did not do what it must, as reported by a timeout, the supervisor, a client or the
+ * system. Throws any other error.
  */
 function writeStuck(error: unknown, history: HistoryWriter): void {
-  const isTold = error instanceof StuckError || error instanceof DevError || error instanceof MoldauError;
+  const isTold =
+    error instanceof StuckError ||
+    error instanceof DevError ||
+    error instanceof MoldauError ||
+    (error instanceof Error && 'syscall' in error);
   if (!isTold || (error instanceof MoldauError && error.code === 'ABORTED')) throw error;
   history.write({ kind: 'stuck', atMs: history.atMs, message: error.message });
 }
@@ -163,6 +169,7 @@ async function doFault(fault: FaultSpec, run: Run): Promise<void> {
   const name = faultName(fault);
   const write = (phase: 'begins' | 'repairs' | 'over', detail: string): void =>
     history.write({ kind: 'fault', atMs: history.atMs, phase, name, detail });
+  let hasBegun = false;
   const context: FaultContext = {
     get nodes() {
       assert(nodes !== undefined, 'a fault of nodes needs access to them', { fault: name });
@@ -180,7 +187,10 @@ async function doFault(fault: FaultSpec, run: Run): Promise<void> {
     programsOf: (load) => run.workloads[load]?.programs ?? [],
     topics,
     victims: async (victim) => await victimsOf(context, victim, await partitionsOf(observer, topics[0] ?? '')),
-    begins: (detail) => write('begins', detail),
+    begins: (detail) => {
+      hasBegun = true;
+      write('begins', detail);
+    },
     repairs: (detail) => write('repairs', detail),
     untilHeard: () => untilAllPartitionsAck(run, name),
     untilInSync: () =>
@@ -192,14 +202,21 @@ async function doFault(fault: FaultSpec, run: Run): Promise<void> {
     until: (condition, what) => until(condition, what, signal),
     pause: (ms) => pause(ms, signal),
   };
-  await inject(fault, context);
+  try {
+    await inject(fault, context);
+  } catch (error) {
+    // The run has failed, but one that lasts a given time still has much to show if its cluster recovers without the
+    // fault. Later faults rely on the opening, and a user's cluster gets no more of them.
+    if (own === undefined || run.scenario.durationMs === 0 || run.scenario.opening.includes(fault)) throw error;
+    writeStuck(error, history);
+  }
   await context.untilHeard();
   await context.untilInSync();
-  write('over', '');
+  if (hasBegun) write('over', '');
 }
 
 /** Resolves when each partition of each workload has got a record after this call. @throws StuckError */
-async function untilAllPartitionsAck({ workloads, signal }: Run, event: string): Promise<void> {
+async function untilAllPartitionsAck({ scenario, workloads, signal }: Run, event: string): Promise<void> {
   const sinceMs = performance.now();
   const silent = (): string[] =>
     workloads.flatMap(({ gaps }, load) =>
@@ -209,5 +226,6 @@ async function untilAllPartitionsAck({ workloads, signal }: Run, event: string):
     () => silent().length === 0,
     () => `records on partitions ${silent().join(', ')} after ${event}`,
     signal,
+    { patienceMs: Math.max(PATIENCE_MS, ...scenario.workloads.map((spec) => pauseGoalMs(spec) ?? 0)) },
   );
 }

@@ -120,6 +120,7 @@ export async function onOwnCluster(
     }
     const logins = authority && (await createLogins(authority, cluster.bootstrap, TOPIC_PREFIX));
     note(`cluster: kafka ${cluster.kafkaBootstrap.join(',')} grpc ${cluster.bootstrap.join(',')}`);
+    if (scenario.durationMs > 0) note(`logs and data of the nodes, while they run: ${data}`);
     await work({
       bootstrap: cluster.bootstrap,
       security: logins?.user.security ?? {},

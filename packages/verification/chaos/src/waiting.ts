@@ -8,19 +8,19 @@ export class StuckError extends Error {
 
 const POLL_MS = 20;
 /** Nothing takes this long unless it is broken. */
-const PATIENCE_MS = 60_000;
+export const PATIENCE_MS = 60_000;
 
-/** @throws StuckError after a minute, or MoldauError ABORTED */
+/** @throws StuckError after `patienceMs`, or MoldauError ABORTED */
 export async function until(
   condition: () => boolean | Promise<boolean>,
   what: () => string,
   signal?: AbortSignal,
-  pollMs: number = POLL_MS,
+  { pollMs = POLL_MS, patienceMs = PATIENCE_MS }: { readonly pollMs?: number; readonly patienceMs?: number } = {},
 ): Promise<void> {
-  const deadlineMs = performance.now() + PATIENCE_MS;
+  const deadlineMs = performance.now() + patienceMs;
   while (!(await condition())) {
     if (performance.now() > deadlineMs)
-      throw new StuckError(`timed out after ${PATIENCE_MS / 1000} s waiting for ${what()}`);
+      throw new StuckError(`timed out after ${patienceMs / 1000} s waiting for ${what()}`);
     await pause(pollMs, signal);
   }
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { createClient } from '@moldau/client';
 import { LocalCluster } from '@moldau/local-cluster';
 import { NIGHTLY, sampled } from '@moldau/sim-host/test-tier';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { checkChaos, runChaos } from '../src/chaos.ts';
 import { fromOutside } from '../src/named-cluster.ts';
 import type { Check } from '../src/report/verdict.ts';
@@ -181,6 +181,37 @@ test(
     expect(broken(checkChaos(file).verdict.checks).map(({ name }) => name)).toEqual(['produce 1']);
     truncateSync(file, 5000);
     expect(() => checkChaos(file)).toThrow('has no end');
+  },
+  TIMEOUT_MS,
+);
+
+test(
+  'chaos run: one with a duration outlasts a failed fault, samples heaps, and keeps the logs',
+  async () => {
+    vi.stubEnv('TMPDIR', directory);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const { checks } = await run(
+      scenario({
+        cluster: { brokers: 1, controllers: 1, spared: ['broker-1'] },
+        workloads: [{ kind: 'produce', ...load, replicationFactor: 1 }],
+        durationMs: 1,
+        sampleMs: 1000,
+        faults: [
+          { kind: 'kill', node: 'leader' },
+          { kind: 'wait', forMs: 2000 },
+        ],
+      }),
+    );
+    expect(broken(checks)).toMatchObject([{ name: 'recovery', detail: expect.stringContaining('are spared') }]);
+    expect(checks.map(({ name }) => name)).toEqual(
+      expect.arrayContaining([
+        'gap p50, wait',
+        'pause, produce 1 writing',
+        'heap, broker-1',
+        'external, controller-11',
+      ]),
+    );
+    expect(readFileSync(path.join(directory, 'logs/broker-1/node.log'), 'utf8')).not.toBe('');
   },
   TIMEOUT_MS,
 );

@@ -9,6 +9,7 @@ import { NodeProxy } from '../src/links/node-proxy.ts';
 /** A node that echoes its input. */
 let node: Server;
 let link: Link;
+let lookup: Promise<Link>;
 let proxy: NodeProxy;
 let port = 0;
 
@@ -18,8 +19,9 @@ beforeEach(async () => {
   node.listen({ host: '127.0.0.1', port: target });
   await once(node, 'listening');
   link = new Link();
+  lookup = Promise.resolve(link);
   port = front;
-  proxy = new NodeProxy({ port: front, target }, () => Promise.resolve(link));
+  proxy = new NodeProxy({ port: front, target }, () => lookup);
   proxy.nodeStarted();
   while (!(await isOpen())) await new Promise((resolve) => setImmediate(resolve));
 });
@@ -62,6 +64,27 @@ test('links: data on a cut link arrives after the link is restored', async () =>
   expect(await heard).toBe('two');
   socket.destroy();
 });
+
+test.each(['cut', 'unknown'])(
+  'links: a connection that is given up while its link is %s never reaches the node',
+  async (state) => {
+    let received = '';
+    node.on('connection', (socket) =>
+      socket.on('data', (chunk) => {
+        received += chunk;
+      }),
+    );
+    if (state === 'cut') link.set({ isCut: true, delayMs: 0 });
+    else lookup = new Promise((resolve) => link.watch(() => resolve(link)));
+    const [waiting, abandoned] = [await connect(), await connect()];
+    waiting.write('waiting');
+    await once(abandoned.end('abandoned'), 'close');
+    link.set(FREE);
+    expect(await echoed(waiting)).toBe('waiting');
+    expect(received).toBe('waiting');
+    waiting.destroy();
+  },
+);
 
 test('links: a slow link delays data in each direction', async () => {
   link.set({ isCut: false, delayMs: 50 });

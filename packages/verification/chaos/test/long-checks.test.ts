@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../src/history-file/entry.ts';
 import { reportPage } from '../src/report/page.ts';
-import { judge } from '../src/report/verdict.ts';
+import { failedChecks, judge } from '../src/report/verdict.ts';
 import { readScenario } from '../src/scenarios/read-scenario.ts';
 
 /** As jobs, these are plain, delayed, flaky, doomed and plain. */
@@ -14,9 +14,9 @@ const output = (sequence: number, others = {}): Entry => ({
   ...others,
 });
 
-function verdictOf(kind: string, entries: readonly Entry[]) {
+function verdictOf(kind: string, entries: readonly Entry[], others = {}) {
   const workloads = [{ kind, retentionMs: 1000 }, { kind: 'produce' }];
-  const scenario = readScenario(JSON.stringify({ name: 'x', workloads }), 'x');
+  const scenario = readScenario(JSON.stringify({ name: 'x', workloads, ...others }), 'x');
   const log = [0, 1].flatMap((load) =>
     ALL.flatMap((sequence): Entry[] => [
       { kind: 'sent', atMs: 0, outcome: 'acknowledged', tookMs: 1, ...record(sequence), load },
@@ -126,6 +126,37 @@ describe('curves', () => {
     const { trends, verdict } = judged(leak);
     expect(trends).toEqual(Array(5).fill('missed, grows'));
     expect(reportPage(verdict)).toMatch(/aria-label="memory of node".*grows: 145, then 175 MiB/);
+  });
+
+  const heapRun = (valueAt: (minute: number) => number, others = {}) => {
+    const process = { pid: 1, memoryBytes: 0, descriptors: 0, processorSeconds: 0 };
+    const entries = Array.from({ length: 90 }, (_, minute): Entry[] => {
+      const fault = { kind: 'fault', atMs: minute * 60_000, name: 'wait', detail: '' } as const;
+      const bytes = valueAt(minute) * MIB;
+      return [
+        { ...fault, phase: 'begins' },
+        { kind: 'sample', atMs: fault.atMs, name: 'node', process, heapBytes: bytes, diskBytes: bytes },
+        { ...fault, atMs: fault.atMs + 1000, phase: 'over' },
+      ];
+    });
+    const faults = Array(26).fill({ kind: 'wait' });
+    return failedChecks(verdictOf('produce', entries.flat(), { faults, goals: { required: true }, ...others }));
+  };
+
+  test('a leak fails a run whose goals are required, and its peak is named', () => {
+    expect(heapRun(leak).map(({ name }) => name)).toEqual(['heap, node', 'disk, node']);
+    expect(heapRun(leak)[0]?.detail).toContain('peak 189 MiB at 5340 s (fault 90, wait)');
+    expect(heapRun(leak, { goals: {} })).toEqual([]);
+  });
+
+  test('a level that follows the cycle of faults does not grow, whatever its phase', () => {
+    for (let phase = 0; phase < 26; phase++)
+      expect(heapRun((minute) => ((minute + phase) % 26 < 12 ? 200 : 100))).toEqual([]);
+  });
+
+  test('a heap that returns to its level does not grow', () => {
+    const failed = heapRun((minute) => (minute < 60 || minute % 10 === 0 ? 100 : 200));
+    expect(failed.map(({ name }) => name)).toEqual(['disk, node']);
   });
 
   test('a short run tells nothing', () => {

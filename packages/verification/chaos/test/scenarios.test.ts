@@ -155,3 +155,7 @@ test('schedule: the opening happens once, and the faults keep their interval unt
   }
   expect(begun).toEqual(['60 upgrade', '165 wait', '225 rolling-restart', '285 wait']);
 });
+
+test.each(['locked', 'zones', 'backups'])('scenarios: an existing cluster cannot have cluster.%s', (field) => {
+  expect(() => fromOutside(read({ workloads: produce, cluster: { [field]: true } }))).toThrow(`cluster.${field}`);
+});

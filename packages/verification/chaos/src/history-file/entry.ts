@@ -4,9 +4,10 @@
  *   run      first line: the scenario, and the topic of each workload
  *   sent     a producer learned the outcome of a record
  *   leaders  the leaders of a workload's partitions, after each change
+ *   steady   all workloads have begun to work, or are about to be ended; pauses count in between
  *   fault    a fault begins, is being repaired, or is over
  *   error    a client reported an error to its program
- *   stuck    the cluster did not recover in time, and the run ended early
+ *   stuck    the cluster did not recover in time
  *   found    a record of the log, read at the end or after half of its retention
  *   assigned, polled, committed
  *            a group member got a partition, a record, or the confirmation of a commit
@@ -90,6 +91,11 @@ export interface ErrorEntry extends Happened {
   readonly message: string;
 }
 
+interface SteadyEntry extends Happened {
+  readonly kind: 'steady';
+  readonly phase: 'begins' | 'ends';
+}
+
 interface StuckEntry extends Happened {
   readonly kind: 'stuck';
   readonly message: string;
@@ -113,6 +119,8 @@ interface AssignedEntry {
 
 export interface PolledEntry extends Omit<FoundEntry, 'kind'> {
   readonly kind: 'polled';
+  /** Absent in older histories. */
+  readonly atMs?: number | undefined;
   readonly member: string;
 }
 
@@ -130,6 +138,8 @@ interface OutputEntry extends Omit<FoundEntry, 'kind'> {
 
 interface AttemptEntry extends Happened, Pick<FoundEntry, 'load' | 'key' | 'sequence'> {
   readonly kind: 'attempt';
+  /** Absent in older histories. */
+  readonly partition?: number | undefined;
   /** By the monotonic clock of the machine. The entries of two workers may be out of order. */
   readonly startedMs: number;
   /** Time since the job was sent. */
@@ -142,6 +152,11 @@ export interface SampleEntry extends Happened {
   readonly name: string;
   /** Absent while none runs. Its memory is the resident one, and its processor time counts from its start. */
   readonly process?: Readonly<Record<'pid' | 'memoryBytes' | 'descriptors' | 'processorSeconds', number>> | undefined;
+  /** JavaScript's heap in use, and the buffers outside of it. Only of nodes and the runner. */
+  readonly heapBytes?: number | undefined;
+  readonly externalBytes?: number | undefined;
+  /** Why a running node did not tell these two. */
+  readonly metricsError?: string | undefined;
   readonly diskBytes?: number | undefined;
 }
 
@@ -212,6 +227,7 @@ export type Entry =
   | LeadersEntry
   | FaultEntry
   | ErrorEntry
+  | SteadyEntry
   | StuckEntry
   | FoundEntry
   | AssignedEntry
@@ -265,10 +281,11 @@ const ENTRY: z.ZodType<Entry> = z.discriminatedUnion('kind', [
   ofKind('leaders', { atMs, load, leaders: byPartition }),
   ofKind('fault', { atMs, phase: z.enum(['begins', 'repairs', 'over']), name: text, detail: text }),
   ofKind('error', { atMs, load, code: text, message: text }),
+  ofKind('steady', { atMs, phase: z.enum(['begins', 'ends']) }),
   ofKind('stuck', { atMs, message: text }),
   ofKind('found', RECORD),
   ofKind('assigned', MEMBERSHIP),
-  ofKind('polled', { ...RECORD, member: text }),
+  ofKind('polled', { ...RECORD, atMs: atMs.optional(), member: text }),
   ofKind('committed', { ...MEMBERSHIP, offset: count }),
   ofKind('output', { ...RECORD, count: count.optional() }),
   ofKind('attempt', {
@@ -276,6 +293,7 @@ const ENTRY: z.ZodType<Entry> = z.discriminatedUnion('kind', [
     load,
     key: text,
     sequence: count,
+    partition: count.optional(),
     startedMs: z.number(),
     waitedMs: z.number(),
     isDone: z.boolean(),
@@ -284,6 +302,9 @@ const ENTRY: z.ZodType<Entry> = z.discriminatedUnion('kind', [
     atMs,
     name: text,
     process: z.object({ pid: count, memoryBytes: count, descriptors: count, processorSeconds: z.number() }).optional(),
+    heapBytes: count.optional(),
+    externalBytes: count.optional(),
+    metricsError: text.optional(),
     diskBytes: count.optional(),
   }),
   ofKind('observed', { atMs, name: text, result: z.enum(['kept', 'violated', 'told']), detail: text }),

@@ -30,7 +30,7 @@ export class HistoryWriter {
     // Events before this entry, such as the start of the cluster, are not part of the run.
     if (entry.kind === 'run') this.#startedAtMs = performance.now();
     this.#text += `${JSON.stringify(entry)}\n`;
-    if (this.#text.length >= BUFFER_CHARS) this.#flush();
+    if (this.#text.length >= BUFFER_CHARS) this.flush();
     this.#onEntry(entry);
   }
 
@@ -39,11 +39,11 @@ export class HistoryWriter {
   }
 
   close(): void {
-    this.#flush();
+    this.flush();
     closeSync(this.#descriptor);
   }
 
-  #flush(): void {
+  flush(): void {
     const bytes = Buffer.from(this.#text);
     this.#text = '';
     for (let at = 0; at < bytes.length; ) at += writeSync(this.#descriptor, bytes, at);

@@ -1,5 +1,6 @@
 import { readdirSync, readlinkSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { isGone } from '../gone.ts';
 
 const TABLE = '/proc/self/net/tcp';
 /** Columns of the table: local address, remote address, and the socket's inode. */
@@ -57,9 +58,7 @@ function unlessGone(read: () => string[]): string[] {
   try {
     return read();
   } catch (error) {
-    // The file was closed meanwhile, or the process is ending.
-    if (error instanceof Error && 'code' in error && ['ENOENT', 'ESRCH', 'EACCES'].includes(String(error.code)))
-      return [];
+    if (isGone(error)) return [];
     throw error;
   }
 }

@@ -1,4 +1,5 @@
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
+import { admit } from './admission.ts';
 import { Lane } from './lane.ts';
 import type { Link } from './link.ts';
 
@@ -61,7 +62,8 @@ export class NodeProxy {
     // A reset is also reported by 'close', which ends both sides.
     socket.on('error', () => undefined);
     socket.once('close', () => this.#sockets.delete(socket));
-    const link = await this.#linkOf(socket.remotePort ?? 0);
+    const link = await admit(socket, this.#linkOf(socket.remotePort ?? 0));
+    if (link === undefined) return;
     const upstream = createConnection({ host: HOST, port: this.#target, allowHalfOpen: true, noDelay: true });
     upstream.on('error', () => undefined);
     const lanes = [new Lane(socket, upstream, link), new Lane(upstream, socket, link)];
@@ -78,6 +80,5 @@ export class NodeProxy {
     });
     socket.once('close', end);
     upstream.once('close', end);
-    if (socket.destroyed) end();
   }
 }

@@ -28,5 +28,5 @@ export async function untilPasses(what: string, check: () => Promise<unknown>, s
       return false;
     }
   };
-  await until(passes, () => `${what}: ${reason}`, signal, CHECK_MS);
+  await until(passes, () => `${what}: ${reason}`, signal, { pollMs: CHECK_MS });
 }

@@ -1,19 +1,18 @@
 import { html, type Markup } from '@moldau/harness';
 import { niceStep, oneDecimal, timeTicks } from './charts.ts';
-import { type Curve, trendOf } from './curves.ts';
+import type { Curve } from './curves.ts';
 import type { Figures } from './figures.ts';
 
 const WIDTH = 320;
 const LEFT = 40;
 const RIGHT = 302;
-const TOP = 40;
-const BOTTOM = 120;
+const TOP = 55;
+const BOTTOM = 135;
 const TIME_TICKS = 5;
 
 /** A small chart of one curve, from 0 up. The line has a gap at each restart. */
 export function curveChart(curve: Curve, { durationMs, faults }: Figures): Markup {
-  const { quantity, name, points } = curve;
-  const { trend, detail } = trendOf(curve, durationMs);
+  const { quantity, name, points, trend, detail, peak } = curve;
   const highest = points.reduce((most, { value }) => Math.max(most, value), 1);
   const step = niceStep(highest / 4);
   const steps = Math.ceil(highest / step);
@@ -34,6 +33,6 @@ export function curveChart(curve: Curve, { durationMs, faults }: Figures): Marku
     ({ atMs, value, pid }, index) => `${index > 0 && points[index - 1]?.pid === pid ? 'L' : 'M'}${x(atMs)} ${y(value)}`,
   );
   const colour = trend === 'grows' ? 'second' : 'first';
-  return html`<svg viewBox="0 0 ${WIDTH} ${BOTTOM + 28}" role="img" aria-label="${quantity} of ${name}"><text class="title" y="13">${name}</text><text class="${colour}" y="28">${trend}: ${detail}</text>${grid}${marks}${times}<path class="${colour}" d="${line.join('')}"/></svg>
+  return html`<svg viewBox="0 0 ${WIDTH} ${BOTTOM + 28}" role="img" aria-label="${quantity} of ${name}"><text class="title" y="13">${name}</text><text class="${colour}" y="28">${trend}: ${detail}</text><text y="43">${peak}</text>${grid}${marks}${times}<path class="${colour}" d="${line.join('')}"/></svg>
 `;
 }

@@ -2,6 +2,7 @@ import type { Entry, ErrorEntry, FaultEntry, LeadersEntry, SentEntry, VisibleEnt
 import type { WorkloadSpec } from '../scenarios/scenario.ts';
 import { AckGaps } from './ack-gaps.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
+import { PauseCounter, type SidePauses } from './pauses.ts';
 
 /** The figures of the producers in one interval of the run. */
 export interface Slot {
@@ -37,6 +38,7 @@ export interface Figures {
   readonly slots: readonly Slot[];
   readonly latency: LatencyHistogram;
   readonly faults: readonly FaultFigures[];
+  readonly pauses: readonly SidePauses[];
   readonly leaders: readonly LeaderChange[];
   /** Times at which processors of pipelines were killed. */
   readonly killsMs: readonly number[];
@@ -59,6 +61,7 @@ type Writable<T> = { -readonly [K in keyof T]: T[K] };
 export class FigureCounter {
   /** Gaps by workload. */
   readonly #gaps = new Map<number, AckGaps>();
+  readonly #pauses = new PauseCounter();
   readonly #latency = new LatencyHistogram();
   readonly #faults: Writable<FaultFigures>[] = [];
   readonly #leaders: LeaderChange[] = [];
@@ -71,9 +74,10 @@ export class FigureCounter {
   #errors = 0;
 
   add(entry: Entry): void {
+    this.#pauses.add(entry);
     // After the last of these entries, until the end, the run only reads everything back.
     if ('atMs' in entry && entry.kind !== 'end' && entry.kind !== 'observed')
-      this.#durationMs = Math.max(this.#durationMs, entry.atMs);
+      this.#durationMs = Math.max(this.#durationMs, entry.atMs ?? 0);
     if (entry.kind === 'sent') this.#sent(entry);
     else if (entry.kind === 'run') this.#workloads = entry.scenario.workloads;
     else if (entry.kind === 'fault') this.#fault(entry);
@@ -91,6 +95,7 @@ export class FigureCounter {
       slots: this.#slots,
       latency: this.#latency,
       faults: this.#faults,
+      pauses: this.#pauses.sides(),
       leaders: this.#leaders,
       killsMs: this.#killsMs,
       errors: this.#errors,
@@ -131,8 +136,8 @@ export class FigureCounter {
       const none = { repairsMs: undefined, overMs: undefined, gapMs: 0, repairGapMs: 0 };
       this.#faults.push({ name, detail, beginsMs: atMs, ...none });
     } else if (last) {
-      if (last.repairsMs === undefined) last.gapMs = gapMs;
-      else last.repairGapMs = gapMs;
+      if (last.repairsMs === undefined) last.gapMs = Math.max(last.gapMs, gapMs);
+      else last.repairGapMs = Math.max(last.repairGapMs, gapMs);
       if (phase === 'repairs') last.repairsMs = atMs;
       else last.overMs = atMs;
     }
@@ -173,6 +178,15 @@ export class FigureCounter {
       return [slot];
     });
   }
+}
+
+/** Returns a time with the fault of this index, such as `at 240 s (fault 4, kill leader)`. */
+export function momentText(
+  { atMs, fault }: { readonly atMs: number; readonly fault: number },
+  faults: readonly FaultFigures[],
+): string {
+  const name = faults[fault]?.name;
+  return `at ${(atMs / 1000).toFixed(0)} s (${name === undefined ? 'before any fault' : `fault ${fault + 1}, ${name}`})`;
 }
 
 function emptySlot(): Writable<Slot> {

@@ -4,6 +4,7 @@ import { latencyChart, leadersChart, throughputChart } from './charts.ts';
 import { curveChart } from './curve-chart.ts';
 import { type Curve, QUANTITIES, RULE } from './curves.ts';
 import type { FaultFigures, Figures } from './figures.ts';
+import { pausesOfFault } from './pauses.ts';
 import type { Check, Verdict } from './verdict.ts';
 
 /** More rows would make the page slow. The history has all faults. */
@@ -49,7 +50,7 @@ export function reportPage({ run, figures, curves, checks }: Verdict): string {
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${name}: Moldau under faults</title><style>${STYLE}</style></head>
 <body>
 <h1>${name}: <span class="${isKept ? 'kept' : 'violated'}">${isKept ? 'all guarantees kept' : 'a guarantee was violated'}</span></h1>
-${missed.length > 0 ? html`<p class="missed">Missed: ${missed.join('; ')}</p>` : ''}
+${missed.length > 0 ? html`<p class="missed">${run.scenario.goals.required ? 'The run failed, because it missed' : 'Missed'}: ${missed.join('; ')}</p>` : ''}
 <p>${about}</p>
 <p class="soft">${new Date(run.startedAt).toISOString()}, ${(figures.durationMs / 1000).toFixed(0)} s, ${cluster.brokers} brokers,
 ${cluster.controllers} controllers. ${figures.latency.count.toLocaleString('en')} records acknowledged, ${rate.toFixed(0)} per second;
@@ -65,7 +66,7 @@ ${run.topics.map((topic, load) => leadersChart(figures, load, topic))}
 <h2>Faults</h2>
 <p class="soft">A gap is the longest time without an acknowledgement on any partition.</p>
 <div class="scroll"><table><tr><th class="number">#</th><th class="number">At</th><th>Fault</th><th class="number">Gap</th>
-<th class="number">Gap during repair</th></tr>${figures.faults.slice(0, FAULTS_SHOWN_MAX).map(faultRow)}</table></div>
+<th class="number">Gap during repair</th><th>Longest pauses</th></tr>${figures.faults.slice(0, FAULTS_SHOWN_MAX).map((fault, index) => faultRow(fault, index, figures))}</table></div>
 ${figures.faults.length > FAULTS_SHOWN_MAX ? html`<p class="soft">${figures.faults.length - FAULTS_SHOWN_MAX} more faults are in the history.</p>` : ''}
 </body>
 </html>
@@ -83,7 +84,7 @@ function checkTables(checks: readonly Check[]): Markup {
 /** Latency has its own chart. */
 function curveCharts(curves: readonly Curve[], figures: Figures): Markup {
   if (curves.length === 0) return html``;
-  const sections = (['memory', 'descriptors', 'disk'] as const).map((quantity) => {
+  const sections = (['memory', 'heap', 'external', 'descriptors', 'disk'] as const).map((quantity) => {
     const charts = curves.filter((curve) => curve.quantity === quantity).map((curve) => curveChart(curve, figures));
     return html`<h3>${quantity} (${QUANTITIES[quantity].unit})</h3><div class="curves">${charts}</div>`;
   });
@@ -96,9 +97,13 @@ function checkRow({ name, result, detail, findings }: Check): Markup {
 `;
 }
 
-function faultRow({ detail, beginsMs, repairsMs, gapMs, repairGapMs }: FaultFigures, index: number): Markup {
+function faultRow(
+  { detail, beginsMs, repairsMs, gapMs, repairGapMs }: FaultFigures,
+  index: number,
+  { pauses }: Figures,
+): Markup {
   const afterwards = repairsMs === undefined ? '-' : `${repairGapMs.toFixed(0)} ms`;
   return html`<tr><td class="number">${index + 1}</td><td class="number">${(beginsMs / 1000).toFixed(1)} s</td><td class="what">${detail}</td>
-<td class="number">${gapMs.toFixed(0)} ms</td><td class="number">${afterwards}</td></tr>
+<td class="number">${gapMs.toFixed(0)} ms</td><td class="number">${afterwards}</td><td class="what">${pausesOfFault(pauses, index)}</td></tr>
 `;
 }

@@ -28,12 +28,13 @@ import type {
   TransactionsEntry,
 } from '../history-file/entry.ts';
 import { JOB_DELAY_MS } from '../scenarios/content.ts';
-import { type Goals, sumOfAccounts, type WorkloadSpec } from '../scenarios/scenario.ts';
+import { type Goals, pauseGoalMs, sumOfAccounts, type WorkloadSpec } from '../scenarios/scenario.ts';
 import { checkCounts } from './check-counts.ts';
 import { checkJobs } from './check-jobs.ts';
 import { checkSums } from './check-sums.ts';
-import { type Curve, coresUsed, curvesOf, trendOf } from './curves.ts';
-import { type FaultFigures, FigureCounter, type Figures } from './figures.ts';
+import { type Curve, coresUsed, curvesOf } from './curves.ts';
+import { type FaultFigures, FigureCounter, type Figures, momentText } from './figures.ts';
+import { longestPauses, type SidePauses } from './pauses.ts';
 
 /** One check of a run. */
 export interface Check {
@@ -80,7 +81,7 @@ export function judge(history: Iterable<Entry>, ofLoad: (load: number) => Iterab
     throw new DevUsageError('the history has no end: the run was interrupted, so missing records prove nothing');
   const figures = counter.figures();
   const { workloads, goals } = run.scenario;
-  const curves = curvesOf(samples, figures);
+  const curves = curvesOf(samples, figures, run.scenario);
   return {
     run,
     figures,
@@ -93,7 +94,8 @@ export function judge(history: Iterable<Entry>, ofLoad: (load: number) => Iterab
         : [{ name: 'recovery', result: 'violated' as const, detail: stuck.join('; '), findings: [] }]),
       checkErrors(figures, goals),
       ...checkDemotions(demotions, goals),
-      ...curves.map((curve) => checkCurve(curve, figures)),
+      ...figures.pauses.map((side) => checkPauses(side, figures, pauseGoalMs(workloads[side.load]))),
+      ...curves.map(checkCurve),
       ...(samples.length === 0
         ? []
         : [
@@ -107,6 +109,11 @@ export function judge(history: Iterable<Entry>, ofLoad: (load: number) => Iterab
       ...checkGaps(figures.faults, goals),
     ],
   };
+}
+
+/** Returns the checks that fail the run. */
+export function failedChecks({ run, checks }: Verdict): Check[] {
+  return checks.filter(({ result }) => result === 'violated' || (result === 'missed' && run.scenario.goals.required));
 }
 
 /** Joins the observations of each name into one check, which any violation fails. */
@@ -141,10 +148,18 @@ class Observations {
   }
 }
 
-function checkCurve(curve: Curve, { durationMs }: Figures): Check {
-  const { trend, detail } = trendOf(curve, durationMs);
+function checkPauses({ name, byFault }: SidePauses, { faults }: Figures, goalMs: number | undefined): Check {
+  const longest = longestPauses(byFault.values());
+  const texts = longest.map(
+    ({ forMs, fromMs, fault, isOpen }) =>
+      `${wholeMs(forMs)} ms${isOpen ? ' and not over' : ''} ${momentText({ atMs: fromMs, fault }, faults)}`,
+  );
+  return { name: `pause, ${name}`, ...against(texts.join('; '), longest[0]?.forMs ?? 0, goalMs, ' ms'), findings: [] };
+}
+
+function checkCurve({ quantity, name, trend, detail, peak }: Curve): Check {
   const result = trend === 'levels off' ? 'kept' : trend === 'grows' ? 'missed' : 'told';
-  return { name: `${curve.quantity}, ${curve.name}`, result, detail: `${trend}: ${detail}`, findings: [] };
+  return { name: `${quantity}, ${name}`, result, detail: `${trend}: ${detail}; ${peak}`, findings: [] };
 }
 
 function checkWorkload(

@@ -43,6 +43,7 @@ const TOPIC = {
   segmentBytes: wholeNumber(0, 2 ** 30).default(0),
   retentionMs: wholeNumber(0, DAY_MS).default(0),
   measuresGaps: z.boolean().default(true),
+  pauseMsMax: GOAL_MS,
   configs: record(z.string()).default({}),
 };
 const RECORDS = {
@@ -164,7 +165,13 @@ export const SCENARIO: z.ZodType<Scenario> = z.strictObject({
   opening: list(FAULT, FAULTS_MAX).default([]),
   faults: list(FAULT, FAULTS_MAX).default([]),
   goals: z
-    .strictObject({ gapMsP50: GOAL_MS, gapMsP99: GOAL_MS, errors: GOAL_COUNT, demotions: GOAL_COUNT })
+    .strictObject({
+      gapMsP50: GOAL_MS,
+      gapMsP99: GOAL_MS,
+      errors: GOAL_COUNT,
+      demotions: GOAL_COUNT,
+      required: z.boolean().optional(),
+    })
     .default({}),
 });
 

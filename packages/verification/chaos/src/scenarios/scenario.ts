@@ -46,6 +46,8 @@ interface TopicSpec {
   readonly retentionMs: number;
   /** Whether its gaps count for those of a fault. A slow load has gaps without any fault. */
   readonly measuresGaps: boolean;
+  /** Goal for the longest time in which a partition is not written, or not read or processed. */
+  readonly pauseMsMax?: number | undefined;
   /** Further configs of the topics. */
   readonly configs: Readonly<Record<string, string>>;
 }
@@ -186,6 +188,8 @@ export interface Goals {
   readonly errors?: number | undefined;
   /** Number of times that a broker was demoted as sick. */
   readonly demotions?: number | undefined;
+  /** Whether a missed goal or a growing curve fails the run. Default false. */
+  readonly required?: boolean | undefined;
 }
 
 /** Balance of each account before the first transfer. */
@@ -194,6 +198,10 @@ const OPENING_BALANCE = 1000;
 /** Returns the sum of all accounts, which no transfer changes. */
 export function sumOfAccounts({ tellers, accounts }: BankSpec): number {
   return tellers * accounts * OPENING_BALANCE;
+}
+
+export function pauseGoalMs(spec: WorkloadSpec | undefined): number | undefined {
+  return spec?.kind === 'admin' ? undefined : spec?.pauseMsMax;
 }
 
 /** Returns the name of a fault in reports, for example `kill leader`. */

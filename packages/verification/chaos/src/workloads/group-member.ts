@@ -96,7 +96,7 @@ export class GroupMember {
     const { partition, offset, key } = message;
     const sequence = sequenceOf(message);
     const record = { load, member: this.#name, partition, offset: Number(offset), key: key ?? '', sequence };
-    history.write({ kind: 'polled', ...record });
+    history.write({ kind: 'polled', atMs: history.atMs, ...record });
     this.#positions.set(partition, offset + 1n);
     this.#onRead(partition, offset + 1n);
   }

@@ -23,7 +23,7 @@ export async function queue(spec: QueueSpec, context: WorkloadContext): Promise<
   const onReport = (line: string): void => {
     const { value, partition, ...attempt }: AttemptReport = JSON.parse(line);
     gaps.acknowledged(partition, performance.now());
-    history.write({ kind: 'attempt', atMs: history.atMs, load, ...attempt });
+    history.write({ kind: 'attempt', atMs: history.atMs, load, partition, ...attempt });
     checkContent({ ...attempt, load, value }, spec, history);
   };
   const command = { ...nodeProgram('queue-worker', [topic, String(spec.partitions)], context), onReport };
@@ -65,7 +65,7 @@ export async function queue(spec: QueueSpec, context: WorkloadContext): Promise<
         }
       };
       try {
-        await until(isEmpty, () => `the last jobs of ${topic}`, signal, COUNT_MS);
+        await until(isEmpty, () => `the last jobs of ${topic}`, signal, { pollMs: COUNT_MS });
       } finally {
         await Promise.all(workers.map((worker) => worker.stop()));
       }

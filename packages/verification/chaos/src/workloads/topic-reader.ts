@@ -40,7 +40,7 @@ export class TopicReader {
     const { topic, signal } = this.#context;
     await this.#stop?.();
     const readRest = () => this.#attempt(async () => await this.#read(await offsetsOf(this.#context, 'latest')));
-    await until(readRest, () => `the last records of ${topic}`, signal, RETRY_MS);
+    await until(readRest, () => `the last records of ${topic}`, signal, { pollMs: RETRY_MS });
   }
 
   async #follow(lagMs: number): Promise<void> {

@@ -39,4 +39,6 @@ export interface Measured {
   readonly name: string;
   readonly pid: number | undefined;
   readonly directory?: string | undefined;
+  /** Where a node serves its metrics. */
+  readonly adminPort?: number | undefined;
 }

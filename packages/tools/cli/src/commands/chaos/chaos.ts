@@ -7,6 +7,7 @@ import {
   type Check,
   type CommandLine,
   checkChaos,
+  failedChecks,
   findScenario,
   fromOutside,
   runChaos,
@@ -144,11 +145,12 @@ async function showOutcome(context: Context, { verdict, historyFile, reportFile 
   context.note(`history: ${historyFile}`);
   context.note(`report:  ${reportFile}`);
   await context.show({ ...CHECKS, items: checks });
-  const violated = checks.filter(({ result }) => result === 'violated');
-  for (const { name, findings } of violated) {
+  const failed = failedChecks(verdict);
+  for (const { name, result, detail, findings } of failed) {
+    if (result === 'missed') context.note(`${name}: missed a required goal: ${detail}`);
     for (const { kind, message } of findings) context.note(`${name}: ${kind}: ${message}`);
   }
-  return violated.length === 0 ? EXIT.done : EXIT.someFailed;
+  return failed.length === 0 ? EXIT.done : EXIT.someFailed;
 }
 
 /** Returns a new folder for a run, within the data directory of the local cluster, which ignores it. */

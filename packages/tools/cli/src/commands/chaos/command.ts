@@ -15,7 +15,7 @@ export function addChaos(program: CliCommand): void {
   chaos
     .command('run <scenario>')
     .description(
-      'run a scenario from the list or a file on a new cluster (with -b or --profile on that one), then check the history; exit code 1: a guarantee was broken',
+      'run a scenario from the list or a file on a new cluster (with -b or --profile on that one), then check the history; exit code 1: a guarantee was broken, or a required goal missed',
     )
     .option('--cycles <count>', 'number of times the faults are repeated', integer(1))
     .option(
