@@ -27,6 +27,8 @@ export interface RunContext extends TargetCluster {
 
 /** A longer output of a command is only counted. */
 const OUTPUT_LINES_MAX = 2;
+/** A broker that was demoted several times stays out of the ISRs for up to a minute after it has healed. */
+const IN_SYNC_MS_MAX = 60_000 + PATIENCE_MS;
 
 /** Runs the workloads and faults on a ready cluster, and records what the clients saw. @throws MoldauError ABORTED */
 export async function runScenario(scenario: Scenario, context: RunContext): Promise<void> {
@@ -198,6 +200,7 @@ async function doFault(fault: FaultSpec, run: Run): Promise<void> {
         async () => (await observer.admin().describeTopics(topics)).every(({ partitions }) => partitions.every(inSync)),
         () => `all replicas to be in sync after ${name}`,
         signal,
+        { patienceMs: IN_SYNC_MS_MAX },
       ),
     until: (condition, what) => until(condition, what, signal),
     pause: (ms) => pause(ms, signal),

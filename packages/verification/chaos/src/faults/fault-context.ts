@@ -35,7 +35,10 @@ export interface FaultContext {
   begins(detail: string): void;
   /** Marks the start of the repair. Its gap is measured separately. */
   repairs(detail: string): void;
-  /** Resolves when each partition has acknowledged a record after this call. @throws StuckError */
+  /**
+   * Resolves when each partition has acknowledged a record after this call. At the start of a fault that proves little,
+   * because earlier records are still on their way. @throws StuckError
+   */
   untilHeard(): Promise<void>;
   /** Resolves when all replicas of all workloads are in sync. @throws StuckError */
   untilInSync(): Promise<void>;

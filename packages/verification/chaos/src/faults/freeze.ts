@@ -10,8 +10,9 @@ export async function freeze({ node, forMs }: FreezeSpec, context: FaultContext)
   const names = await context.victims(node);
   context.begins(`${names.join(', ')} frozen`);
   await whileEach(names, { cause: nodes.freeze, revert: nodes.thaw }, async () => {
+    await context.pause(forMs);
     // With all brokers frozen, no partition is acknowledged before they continue.
-    await Promise.all([context.pause(forMs), node === 'all-brokers' ? undefined : context.untilHeard()]);
+    if (node !== 'all-brokers') await context.untilHeard();
     context.repairs(`${names.join(', ')} running again`);
   });
 }

@@ -18,7 +18,8 @@ export async function disturbLinks(fault: LinkSpec, context: FaultContext): Prom
     await disturb();
     // Clients that are cut off get no acknowledgement before the link is restored.
     const isHeard = peers !== 'clients' && peers !== 'all' && node !== 'all-brokers';
-    await Promise.all([context.pause(forMs), isHeard ? context.untilHeard() : undefined]);
+    await context.pause(forMs);
+    if (isHeard) await context.untilHeard();
     context.repairs(`${names.join(', ')} reachable again`);
   } finally {
     await restore();
