@@ -53,7 +53,8 @@ export async function mark(
   { manifests, entries }: ClusterManifest,
   visit: (at: Pointer) => void,
 ): Promise<void> {
-  const walker = new Walker(new BlobCache(ports, bucket, { ...TIER_LIMITS_DEFAULT, cacheBytes: CACHE_BYTES }), visit);
+  using blobs = new BlobCache(ports, bucket, { ...TIER_LIMITS_DEFAULT, cacheBytes: CACHE_BYTES });
+  const walker = new Walker(blobs, visit);
   await walker.walk(manifests);
   const restored = [...entriesOf(RESTORE_ENTRIES, entries).values()].flatMap(({ point }) => point ?? []);
   const points = new Map([...pointsOf(entries).reverse(), ...restored].map((point) => [point.parts[0]?.id, point]));

@@ -1,9 +1,19 @@
-import { concatBytes, getOrCreate, type Ports, RecentlyUsed, release, Semaphore, type Timer } from '@moldau/base';
+import {
+  concatBytes,
+  getOrCreate,
+  type ObjectRange,
+  type Ports,
+  RecentlyUsed,
+  release,
+  Semaphore,
+  type Timer,
+} from '@moldau/base';
 import type { MessageCodec } from '@moldau/proto';
 import type { BlobKind, Bucket } from '../formats/bucket.ts';
 import type { TierLimits } from '../formats/limits.ts';
 import { nameOf, objectKey, type Pointer } from '../formats/object-key.ts';
 import { readEitherWay } from '../formats/second-copy.ts';
+import { BlockBudget } from './block-budget.ts';
 import type { DownloadPace } from './download-pace.ts';
 import { type Loan, Loans } from './loans.ts';
 
@@ -54,6 +64,7 @@ export class BlobCache {
   readonly #downloads = new Semaphore(DOWNLOADS_MAX);
   readonly #held = new Map<string, Loan & { readonly timer: Timer }>();
   readonly #loans = new Loans();
+  readonly #budget: BlockBudget;
   /** The calls of {@link hold} that are waiting for room in the cache, or for the download of their extent. */
   readonly #holding = new Map<string, Promise<Uint8Array>>();
   readonly #waiting: { readonly bytes: number; readonly admit: () => void }[] = [];
@@ -65,6 +76,7 @@ export class BlobCache {
     this.limits = limits;
     this.#ports = ports;
     this.#bucket = bucket;
+    this.#budget = new BlockBudget({ blockBytes: limits.blockBytes, bytesMax: limits.cacheBytes * SHARES.recent });
     this.#nodes = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.nodes });
     this.#recent = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.recent }, (plain) =>
       this.#loans.drop(plain),
@@ -75,9 +87,21 @@ export class BlobCache {
     return this.#peek(at) !== undefined;
   }
 
-  /** @throws DamagedBlob, MissingSecret, ObjectStoreError */
+  /**
+   * Returns bytes that stay valid, so only Node's collector frees them.
+   *
+   * @throws DamagedBlob, MissingSecret, ObjectStoreError
+   */
   async get(at: Pointer, kind: BlobKind): Promise<Uint8Array> {
-    return (await this.#borrow(at, kind)).plain;
+    return (await this.borrow(at, kind)).plain;
+  }
+
+  /** Like {@link get}, but the cache may free the bytes once the loan has ended. */
+  async borrow(at: Pointer, kind: BlobKind): Promise<Loan> {
+    const cache = kind === 'extent' ? this.#recent : this.#nodes;
+    const load = (): Promise<Uint8Array> => readEitherWay(at, (each) => this.#download(each, kind));
+    const plain = this.#peek(at) ?? (await this.#load(cache, nameOf(at), load));
+    return this.#loans.lend(plain) ?? this.borrow(at, kind);
   }
 
   /**
@@ -145,23 +169,23 @@ export class BlobCache {
     for (const cache of [this.#nodes, this.#recent, this.#decoded]) cache.evictUnused();
   }
 
-  /** Cancels the timers. Consumers that are waiting for room get no answer. */
+  /** Cancels the timers, and frees the blocks and extents that nobody reads. Consumers that are waiting for room get no answer. */
   close(): void {
     this.#isClosed = true;
     this.#waiting.length = 0;
     for (const { timer } of this.#held.values()) timer.cancel();
+    // The first call marks all entries as unused.
+    this.#recent.evictUnused();
+    this.#recent.evictUnused();
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
   }
 
   #peek(at: Pointer): Uint8Array | undefined {
     const name = nameOf(at);
     return this.#nodes.get(name) ?? this.#held.get(name)?.plain ?? this.#recent.get(name);
-  }
-
-  async #borrow(at: Pointer, kind: BlobKind): Promise<Loan> {
-    const cache = kind === 'extent' ? this.#recent : this.#nodes;
-    const load = (): Promise<Uint8Array> => readEitherWay(at, (each) => this.#download(each, kind));
-    const plain = this.#peek(at) ?? (await this.#load(cache, nameOf(at), load));
-    return this.#loans.lend(plain) ?? this.#borrow(at, kind);
   }
 
   async #hold(at: Pointer, pace?: DownloadPace): Promise<Uint8Array> {
@@ -171,7 +195,7 @@ export class BlobCache {
     });
     await pace?.take(at.bytes);
     try {
-      const { plain, end } = await this.#borrow(at, 'extent');
+      const { plain, end } = await this.borrow(at, 'extent');
       if (this.#isClosed) return plain;
       const timer = this.#ports.timers.after(this.limits.holdMs, () => this.release(at));
       this.#held.set(nameOf(at), { plain, end, timer });
@@ -194,26 +218,51 @@ export class BlobCache {
 
   async #download(at: Pointer, kind: BlobKind): Promise<Uint8Array> {
     const key = objectKey(at);
-    const get = (position: number, bytes: number): Promise<Uint8Array> =>
-      this.#downloads.run(() => this.#bucket.get(key, { position, bytes }));
     const { position, bytes } = at;
-    const { blockBytes } = this.limits;
-    if (!at.isPack || bytes >= blockBytes)
-      return this.#bucket.open(kind, await get(position, bytes), { key, position });
-    const first = position - (position % blockBytes);
-    const starts = position + bytes > first + blockBytes ? [first, first + blockBytes] : [first];
-    const parts = starts.map(async (start) => {
-      const name = `${key}#${start}`;
-      const block = this.#recent.get(name) ?? (await this.#load(this.#recent, name, () => get(start, blockBytes)));
-      return block.subarray(Math.max(position - start, 0), position + bytes - start);
-    });
+    const starts = this.#chooseBlocks(at);
+    if (starts.length === 0)
+      return this.#bucket.open(kind, await this.#get(key, { position, bytes }), { key, position });
     try {
-      return await this.#bucket.open(kind, concatBytes(await Promise.all(parts)), { key, position });
+      const blocks = await Promise.all(starts.map(async (start) => ({ start, ...(await this.#block(key, start)) })));
+      const sealed = concatBytes(
+        blocks.map(({ start, plain }) => plain.subarray(Math.max(position - start, 0), position + bytes - start)),
+      );
+      for (const { end } of blocks) end();
+      return await this.#bucket.open(kind, sealed, { key, position });
     } catch (error) {
       // Drop the cached blocks, since the next download may be intact.
-      for (const start of starts) this.#recent.delete(`${key}#${start}`);
+      for (const start of starts) this.#recent.delete(blockName(key, start));
       throw error;
     }
+  }
+
+  /** Returns the positions of the blocks from which the blob is read; none if it is downloaded alone. */
+  #chooseBlocks(at: Pointer): number[] {
+    const { position, bytes } = at;
+    const { blockBytes } = this.limits;
+    if (!at.isPack || bytes >= blockBytes) return [];
+    const first = position - (position % blockBytes);
+    const starts = position + bytes > first + blockBytes ? [first, first + blockBytes] : [first];
+    const missing = starts
+      .map((start) => blockName(objectKey(at), start))
+      .filter((name) => this.#recent.get(name) === undefined && !this.#loading.has(name));
+    return this.#budget.spend({ bytes, missingBlocks: missing.length }) ? starts : [];
+  }
+
+  async #block(key: string, position: number): Promise<Loan> {
+    const [name, bytes] = [blockName(key, position), this.limits.blockBytes];
+    const load = async (): Promise<Uint8Array> => {
+      const loaded = await this.#get(key, { position, bytes });
+      // The last block of a pack costs less than was paid for it.
+      this.#budget.add(bytes - loaded.length);
+      return loaded;
+    };
+    const block = this.#recent.get(name) ?? (await this.#load(this.#recent, name, load));
+    return this.#loans.lend(block) ?? this.#block(key, position);
+  }
+
+  #get(key: string, range: ObjectRange): Promise<Uint8Array> {
+    return this.#downloads.run(() => this.#bucket.get(key, range));
   }
 
   #load(cache: RecentlyUsed<string, Uint8Array>, name: string, load: () => Promise<Uint8Array>): Promise<Uint8Array> {
@@ -223,4 +272,8 @@ export class BlobCache {
       return bytes;
     });
   }
+}
+
+function blockName(key: string, position: number): string {
+  return `${key}#${position}`;
 }

@@ -14,7 +14,7 @@ export async function evictedTimes(remote: RemoteLog, end: Offset): Promise<Part
   for (const entry of await remote.entriesSplitAt([manifest.start, end])) {
     if (entry.base >= end || entry.maxTimestamp <= maxTimestamp) continue;
     try {
-      const batches = entry.end > end ? splitBatches(await remote.batches(entry)) : undefined;
+      const batches = entry.end > end ? await remote.withBatches(entry, splitBatches) : undefined;
       const below = batches?.filter(({ header }) => header.baseOffset < end).map(({ header }) => header) ?? [entry];
       maxTimestamp = below.reduce((max, each) => Math.max(max, each.maxTimestamp), maxTimestamp);
     } catch (error) {

@@ -40,6 +40,10 @@ export class Probe {
     return undefined;
   }
 
+  [Symbol.dispose](): void {
+    this.blobs.close();
+  }
+
   async #try(at: Pointer, kind: BlobKind): Promise<string | undefined> {
     try {
       await this.blobs.check(at, kind);

@@ -92,7 +92,7 @@ export class RemoteLog {
   async aborted(range: { readonly from: Offset; readonly to: Offset }): Promise<AbortedTransaction[]> {
     const found: AbortedTransaction[] = [];
     for await (const entry of this.extents(range.from, ({ abortedFrom = Infinity }) => abortedFrom < range.to))
-      addTouching(indexOf(await this.batches(entry)).aborted, range, found);
+      addTouching((await this.withBatches(entry, indexOf)).aborted, range, found);
     return found;
   }
 
@@ -100,12 +100,8 @@ export class RemoteLog {
   async offsetForTimestamp(timestampMs: number, from: Offset): Promise<FoundByTimestamp | undefined> {
     const fromOffset = Math.max(from, this.manifest.start);
     for await (const entry of this.extents(fromOffset, ({ maxTimestamp }) => maxTimestamp >= timestampMs)) {
-      const extent = await this.batches(entry);
-      for (const { header, position } of splitBatches(extent)) {
-        if (batchEndOffset(header) <= fromOffset) continue;
-        const found = foundInBatch(extent.subarray(position), header, { timestampMs, fromOffset });
-        if (found !== undefined) return found;
-      }
+      const found = await this.withBatches(entry, (extent) => foundInExtent(extent, { timestampMs, fromOffset }));
+      if (found !== undefined) return found;
     }
     return undefined;
   }
@@ -116,7 +112,7 @@ export class RemoteLog {
     const max = Math.max(-1, ...later.map(({ maxTimestamp }) => maxTimestamp));
     if (first === undefined || first.maxTimestamp <= max) return max;
     if (first.base >= this.manifest.start) return first.maxTimestamp;
-    return splitBatches(await this.batches(first))
+    return (await this.withBatches(first, splitBatches))
       .filter(({ header }) => header.recordCount > 0 && batchEndOffset(header) > this.manifest.start)
       .reduce((highest, { header }) => Math.max(highest, header.maxTimestamp), max);
   }
@@ -204,6 +200,17 @@ export class RemoteLog {
     return this.blobs.decoded(TierPage, await this.#blob(page, 'page')).entries;
   }
 
+  /** Lends the batches of an extent to `read`. They may be freed afterwards, so its result must have no view of them. */
+  async withBatches<T>(extent: TreeEntry, read: (batches: Uint8Array) => T): Promise<T> {
+    const { plain, end } = await fromBucket(extent, (at) => this.blobs.borrow(at, 'extent'));
+    try {
+      return read(within(extent, plain));
+    } finally {
+      end();
+    }
+  }
+
+  /** Returns batches that the caller may keep. Only Node's collector frees them, so prefer {@link withBatches}. */
   async batches(extent: TreeEntry): Promise<Uint8Array> {
     return within(extent, await this.#blob(extent, 'extent'));
   }
@@ -244,6 +251,18 @@ async function fromBucket<T>(
 function within({ bytes, end }: TreeEntry, blob: Uint8Array): Uint8Array {
   if (blob.length === bytes) return blob;
   return blob.subarray(0, splitBatches(blob).find(({ header }) => batchEndOffset(header) > end)?.position);
+}
+
+function foundInExtent(
+  extent: Uint8Array,
+  search: { readonly timestampMs: number; readonly fromOffset: Offset },
+): FoundByTimestamp | undefined {
+  for (const { header, position } of splitBatches(extent)) {
+    if (batchEndOffset(header) <= search.fromOffset) continue;
+    const found = foundInBatch(extent.subarray(position), header, search);
+    if (found !== undefined) return found;
+  }
+  return undefined;
 }
 
 /** Ignores a failed read-ahead. If the failure lasts, the reader's own download of that extent fails and reports it. */

@@ -52,9 +52,10 @@ export async function verifyManifests(
       verified.next = found && { index: found.index, offset: found.range.end };
       if (found === undefined) return;
       const { index, remote, range } = found;
-      const read = range instanceof DamagedRange ? range : await remote.batches(range).catch(damageOf);
+      const read =
+        range instanceof DamagedRange ? range : await remote.withBatches(range, ({ length }) => length).catch(damageOf);
       if (read instanceof DamagedRange) verified.damages.push({ index, damage: read });
-      else [verified.bytes, verified.extents] = [verified.bytes + read.length, verified.extents + 1];
+      else [verified.bytes, verified.extents] = [verified.bytes + read, verified.extents + 1];
     } while (goesOn() && verified.damages.length < VERIFY_DAMAGES_MAX);
   };
   try {

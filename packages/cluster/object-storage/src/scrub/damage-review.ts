@@ -41,7 +41,7 @@ export async function review(
   reads: ScrubReads,
   { suspects, wantsCopies }: { readonly suspects: readonly TierSuspect[]; readonly wantsCopies: boolean },
 ): Promise<Review> {
-  const probe = reads.newProbe();
+  using probe = reads.newProbe();
   const ofManifests = new Map<TierSuspect, DamagedRange | undefined>();
   for (const suspect of suspects) {
     const found = await lookAt(

@@ -34,7 +34,7 @@ export async function scrubStep(
   from: ScrubCursor,
   task: StepTask,
 ): Promise<ScrubCursor | undefined> {
-  const probe = reads.newProbe();
+  using probe = reads.newProbe();
   const points = [...coordinator.state.entriesOf(POINT_ENTRIES).values()].sort(
     (left, right) => right.sequence - left.sequence,
   );

@@ -110,7 +110,8 @@ export class Scrub implements CoordinatorTask {
     if (current.length > NEW_POINT_SUSPECTS_MAX)
       this.#reviewMs = Math.min(this.#reviewMs, this.#nowMs + this.#tuning.roundMs);
     const suspects = current.slice(0, NEW_POINT_SUSPECTS_MAX).map(([, each]) => each);
-    return damagedTopics(image, await lossesIn(this.#reads.newProbe(), manifests, suspects));
+    using probe = this.#reads.newProbe();
+    return damagedTopics(image, await lossesIn(probe, manifests, suspects));
   }
 
   /**
@@ -128,7 +129,7 @@ export class Scrub implements CoordinatorTask {
    * @throws ObjectStoreError
    */
   async areSound(parts: readonly Pointer[]): Promise<boolean> {
-    const probe = this.#reads?.newProbe();
+    using probe = this.#reads?.newProbe();
     for (const at of parts) if (probe === undefined || (await probe.faultOf(at, 'point')) !== undefined) return false;
     return true;
   }

@@ -78,7 +78,7 @@ export class Evictions {
   async readBack(): Promise<void> {
     const { ports, bucket, limits, failures } = this.#context;
     if (this.#queue.size === 0 || ports.clock.nowMs() < this.#retryMs) return;
-    const probe = new Probe(ports, bucket, limits);
+    using probe = new Probe(ports, bucket, limits);
     const budget = { bytes: COMMIT_ROUNDS * limits.roundBytes };
     const left = [...this.#queue].reverse();
     const lane = async (): Promise<void> => {

@@ -55,11 +55,8 @@ export class Repairs {
     const left = leds.filter((led) => this.#isDue(led, nowMs)).reverse();
     if (left.length === 0) return;
     const out = await newWriter(this.#context);
-    const shared = {
-      out,
-      probe: new Probe(ports, bucket, limits),
-      budget: { bytes: COMMIT_ROUNDS * limits.roundBytes },
-    };
+    using probe = new Probe(ports, bucket, limits);
+    const shared = { out, probe, budget: { bytes: COMMIT_ROUNDS * limits.roundBytes } };
     const results = new Map<LedManifest, Result>();
     const work = async (led: LedManifest): Promise<PartitionManifest> => {
       const { manifest, suspects: noted, unrepaired, partition } = led;

@@ -57,7 +57,8 @@ export async function survey(
   const deadlineMs = context.clock.nowMs() + CHECKING_MS_MAX;
   const { roundBytes } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
   const isSmall = manifests.reduce((sum, { bytes }) => sum + bytes, 0) <= roundBytes;
-  const [blobs, queue] = [emptyCache(context), new Semaphore(SURVEYS_MAX)];
+  using blobs = emptyCache(context);
+  const queue = new Semaphore(SURVEYS_MAX);
   const task = {
     config: retention,
     wallMs: context.clock.wallMs(),

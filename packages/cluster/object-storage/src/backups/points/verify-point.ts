@@ -30,9 +30,10 @@ export async function verifyPoint(
   const partitions = [...image.topics.values()].flatMap(({ name: topic, tierId }) =>
     (manifests.get(tierId) ?? []).map((manifest, partition) => ({ topic, partition, manifest })),
   );
+  using blobs = emptyCache(context);
   const endMs = context.clock.nowMs() + VERIFY_STEP_MS;
   const { next, bytes, extents, damages } = await verifyManifests(
-    emptyCache(context),
+    blobs,
     partitions.map(({ manifest }) => manifest),
     { index: Number(index), offset: Number(offset) },
     () => context.clock.nowMs() < endMs,

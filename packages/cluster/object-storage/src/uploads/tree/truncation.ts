@@ -173,7 +173,7 @@ export async function truncationMeetsDamage(
     const extents: TreeEntry[] = [];
     for await (const entry of remote.extents(remote.manifest.start, ({ base }) => base < end)) extents.push(entry);
     for (let at = 0; at < extents.length; at += CHECK_LANES)
-      await Promise.all(extents.slice(at, at + CHECK_LANES).map((entry) => remote.batches(entry)));
+      await Promise.all(extents.slice(at, at + CHECK_LANES).map((entry) => remote.withBatches(entry, () => undefined)));
     return false;
   } catch (error) {
     if (error instanceof DamagedRange) return true;
@@ -227,7 +227,7 @@ async function truncationEnd(remote: RemoteLog): Promise<Offset> {
   const { manifest } = remote;
   const { end = manifest.end, timeMs = Infinity } = manifest.truncation ?? {};
   for await (const entry of remote.extents(manifest.start, ({ maxTimestamp }) => maxTimestamp > timeMs)) {
-    for (const { header } of splitBatches(await remote.batches(entry))) {
+    for (const { header } of await remote.withBatches(entry, splitBatches)) {
       const isLater = header.recordCount > 0 && header.maxTimestamp > timeMs;
       if (isLater && batchEndOffset(header) > manifest.start) return Math.min(header.baseOffset, end);
     }
