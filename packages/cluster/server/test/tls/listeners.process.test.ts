@@ -295,6 +295,23 @@ describe('unauthenticated connections', () => {
     expect(log()).toContain('has not authenticated within 300 ms');
   });
 
+  test('a gRPC connection that is ready but has no call is closed without a report', async () => {
+    const { grpc, log, metric } = await serve({ 'connection.authentication.timeout.ms': '1000' });
+    const unused = [as('ann'), as('node')].map((client) => connectHttp2(`https://${grpc.address}`, client));
+    await Promise.all(unused.map((each) => new Promise((closed) => each.on('error', closed).on('close', closed))));
+    expect(log()).not.toContain('refused');
+    expect(metric('moldau_tls_refused_connections_total')).toBe(0);
+  });
+
+  test.each([
+    ['fails', () => Promise.reject(new RpcError({ code: 'unauthenticated', message: 'wrong password' }))],
+    ['stalls', () => new Promise<never>(() => undefined)],
+  ])('a gRPC connection whose login %s is reported', async (_, authenticate) => {
+    const { call, log } = await serve({ 'connection.authentication.timeout.ms': '1000' }, { authenticate });
+    await call(as('ann'));
+    await expect.poll(log, PATIENCE).toContain('has not authenticated within 1000 ms');
+  });
+
   test('their number is limited, and authenticated ones do not count', async () => {
     const { grpc, call, caller, log } = await serve({ 'max.unauthenticated.connections.per.ip': '1' });
     expect([await call(as('ann')), await call(as('ann'))]).toEqual(['User:CN=ann', 'User:CN=ann']);

@@ -75,8 +75,15 @@ export class Admission {
 
   onSession(session: ServerHttp2Session): void {
     const connection = this.#connections.get(connectionKey(session.socket));
-    if (connection !== undefined) connection.narrowSession = session;
-    else if (!this.#hasTls) widen(session);
+    if (connection === undefined) {
+      if (!this.#hasTls) widen(session);
+      return;
+    }
+    connection.narrowSession = session;
+    // A login comes with a call. But a channel goes on dialling after its call has failed, so healthy
+    // clients and nodes have connections without one. The settings are the first frame of a client.
+    session.once('remoteSettings', () => connection.arrival.setUnused(true));
+    session.once('stream', () => connection.arrival.setUnused(false));
   }
 
   /** Returns the caller of a connection of a node, which needs no login. Undefined for any other connection. */

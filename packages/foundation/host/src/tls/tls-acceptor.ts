@@ -48,6 +48,8 @@ export interface Arrival {
   readonly rejection: string | undefined;
   /** Ends the limits of unauthenticated connections for this one. */
   readonly authenticated: () => void;
+  /** Says whether the connection is ready, but has had no reason to log in. The time limit then closes it without a report. */
+  readonly setUnused: (isUnused: boolean) => void;
   /** Passes the socket to the server's own handling of connections. */
   readonly handOver: () => void;
 }
@@ -105,7 +107,14 @@ export class TlsAcceptor {
       return;
     }
     const key = connectionKey(raw);
-    const timer = runningDeadline(timeoutMs, () => reject(`the client has not authenticated within ${timeoutMs} ms`));
+    let isUnused = false;
+    const setUnused = (value: boolean): void => {
+      isUnused = value;
+    };
+    const timer = runningDeadline(timeoutMs, () => {
+      if (isUnused) leave();
+      else reject(`the client has not authenticated within ${timeoutMs} ms`);
+    });
     const release = (): void => {
       if (this.#unauthenticated.get(key)?.raw !== raw) return;
       this.#unauthenticated.delete(key);
@@ -114,7 +123,7 @@ export class TlsAcceptor {
     };
     const arrive: Unauthenticated['arrive'] = (outcome) => {
       if (outcome.rejection !== undefined) this.#options.onRefused({ peer, reason: outcome.rejection });
-      onArrival({ ...outcome, authenticated: release });
+      onArrival({ ...outcome, authenticated: release, setUnused });
     };
     // The system can use the port of a lost connection again before Node has reported the loss.
     const lost = this.#unauthenticated.get(key);
