@@ -18,7 +18,7 @@ export type { StrayFolder } from './directory/strays.ts';
 export type { DirectoryVerdict } from './directory/verdict.ts';
 export { WorkRate } from './directory/work-rate.ts';
 export { type DumpedBatch, dumpSegment, type SegmentFault } from './dump/dump-segment.ts';
-export { durableSizesOf } from './dump/durable-size.ts';
+export { shortSegments } from './dump/durable-size.ts';
 export { type EpochEntry, EpochHistory } from './epoch-history.ts';
 export { FRAME_PAYLOAD_BYTES_MAX, type Frame, type FrameSequence } from './journal/frame.ts';
 export { FrameLog, type FrameLogOpening } from './journal/frame-log.ts';

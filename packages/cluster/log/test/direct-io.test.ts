@@ -2,8 +2,9 @@ import { present, pureChecksum } from '@moldau/base';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BlockWriter } from '../src/block-writer.ts';
-import { dumpSegment, durableSizesOf, type LogConfig, type LogDirectoryConfig } from '../src/index.ts';
-import { appended, batchOf, followed, LogWorld, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
+import { durableSizesOf } from '../src/dump/durable-size.ts';
+import { dumpSegment, type LogConfig, type LogDirectoryConfig, shortSegments } from '../src/index.ts';
+import { appended, batchOf, followed, LogWorld, readAll, SMALL, SMALL_LOG, TOPIC, watched } from './log-world.ts';
 
 const LARGE = 'x'.repeat(1_000);
 
@@ -193,6 +194,39 @@ describe('direct I/O of a segment', () => {
       expect([faults, offsets.slice(0, 2), offsets.at(-1)]).toEqual([[], [0, 1], offsets.length - 1]);
     },
   );
+
+  test('shows no fault in a dump, if its zeros become durable batches before the dump reads the journal', async () => {
+    const { world, directory, log, flush, last } = await follower();
+    await flush();
+    const { disk, checksum } = present(world.running, 'the process');
+    const open: typeof disk.open = async (path, options) => {
+      if (path.includes('checkpoint') && log.endOffset === 2) {
+        followed(log, batchOf([LARGE]));
+        await directory.checkpoint();
+      }
+      return await disk.open(path, options);
+    };
+    const dump = dumpSegment({ disk: watched(disk, { open }), checksum }, last('.log').path, () => Promise.resolve());
+    expect([(await world.settle(dump)).faults, log.flushedEnd]).toEqual([[], 3]);
+  });
+
+  test('is not short for a dump, if a truncation follows the read of the journal', async () => {
+    const { world, directory, log, flush, last } = await follower();
+    await flush();
+    await world.settle(directory.checkpoint());
+    const [{ disk, checksum }, segment, { sizeBytes }] = [
+      present(world.running, 'the process'),
+      last('.log').path,
+      log,
+    ];
+    const open: typeof disk.open = async (path, options) => {
+      if (path === segment) await log.truncateTo(1).then(() => directory.checkpoint());
+      return await disk.open(path, options);
+    };
+    const short = await world.settle(shortSegments({ disk: watched(disk, { open }), checksum }, [segment]));
+    expect(last('.log').size).toBeLessThan(sizeBytes);
+    expect(short).toEqual(new Map());
+  });
 
   test('shows no fault in a dump, unless its last batch is damaged', async () => {
     const { world, log, flush, last } = await follower();

@@ -45,6 +45,33 @@ export async function durableSizeOf(ports: FilePorts, path: string): Promise<num
   return sizes && (sizes.get(name) ?? 0);
 }
 
+interface Shortfall {
+  readonly sizeBytes: number;
+  readonly durableBytes: number;
+}
+
+/**
+ * Returns the files that are shorter than their data directory records, by path. A file that has lost whole batches at
+ * its end has no invalid bytes, so only its size shows the loss.
+ *
+ * @param paths the absolute paths of segments of one replica
+ * @throws DiskError
+ */
+export async function shortSegments(ports: FilePorts, paths: readonly string[]): Promise<Map<string, Shortfall>> {
+  const sizes = await durableSizesOf(ports, splitPath(paths[0] ?? '')[0]);
+  const short = new Map<string, Shortfall>();
+  for (const path of paths) {
+    const durableBytes = sizes?.get(splitPath(path)[1]);
+    if (durableBytes === undefined) continue;
+    const file = await ports.disk.open(path, { lane: 'bulk', mode: 'existing' });
+    const sizeBytes = await file.size().finally(() => file.close());
+    if (sizeBytes >= durableBytes) continue;
+    // A running broker may have truncated the log since the journal was read.
+    if (sizeBytes < ((await durableSizeOf(ports, path)) ?? durableBytes)) short.set(path, { sizeBytes, durableBytes });
+  }
+  return short;
+}
+
 function splitPath(path: string): [folder: string, name: string] {
   const [, folder = '', name = ''] = /^(.*)[\\/](.*)$/.exec(path) ?? [];
   return [folder, name];

@@ -1,8 +1,8 @@
 import { readdir, stat } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
-import { MalformedBytesError } from '@moldau/base';
+import { basename, join, resolve } from 'node:path';
+import { MalformedBytesError, type Ports } from '@moldau/base';
 import { NodeDisk, NodeTimers, nativeChecksum, nodeCompression, systemClock } from '@moldau/host';
-import { type DumpedBatch, dumpSegment, durableSizesOf, isSharedFileName, type SegmentFault } from '@moldau/log';
+import { type DumpedBatch, dumpSegment, isSharedFileName, type SegmentFault, shortSegments } from '@moldau/log';
 import { type BatchHeader, decompressedRecords, isControl, isTransactional, readRecords } from '@moldau/records';
 import { CliError, EXIT } from '../../cli-error.ts';
 import type { Context, OpenListing } from '../../context.ts';
@@ -57,7 +57,7 @@ export async function dumpLog(
   const advance = context.progress('batch', { isDrawn: context.io.stdout.isTTY !== true });
   const ports = { disk: new NodeDisk(), checksum: nativeChecksum };
   let batches = 0;
-  const errors = await shortFileErrors(files, await durableSizesOf(ports, dirname(resolve(files[0] ?? path))));
+  const errors = await shortFileErrors(ports, files);
   for (const [index, file] of files.entries()) {
     const sizeBytes = (await stat(file)).size;
     const visit = async ({ header, positionBytes, bytes }: DumpedBatch): Promise<void> => {
@@ -87,19 +87,18 @@ async function filesAt(file: string): Promise<string[]> {
   }
 }
 
-/** A file that has lost whole batches at its end has no invalid bytes, so only its size shows the loss. */
 async function shortFileErrors(
+  ports: Pick<Ports, 'disk' | 'checksum'>,
   files: readonly string[],
-  sizes: ReadonlyMap<string, number> | undefined,
 ): Promise<JsonError[]> {
-  const errors: JsonError[] = [];
-  for (const file of files) {
-    const { size } = await stat(file);
-    const durableBytes = sizes?.get(basename(file)) ?? 0;
-    const message = `the file has ${size} bytes, but its data directory records ${durableBytes} as durable`;
-    if (size < durableBytes) errors.push({ name: file, code: 'CORRUPT_MESSAGE', message, hint: FAULT_HINTS.damage });
-  }
-  return errors;
+  const paths = files.map((file) => resolve(file));
+  const short = await shortSegments(ports, paths);
+  return files.flatMap((file) => {
+    const found = short.get(resolve(file));
+    if (found === undefined) return [];
+    const message = `the file has ${found.sizeBytes} bytes, but its data directory records ${found.durableBytes} as durable`;
+    return { name: file, code: 'CORRUPT_MESSAGE', message, hint: FAULT_HINTS.damage };
+  });
 }
 
 function faultError(file: string, { startBytes, endBytes, reason, kind }: SegmentFault, sizeBytes: number): JsonError {
