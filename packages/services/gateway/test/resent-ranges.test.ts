@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { resentEnd, truncated, withRange } from '../src/dead-letters/resent-ranges.ts';
+import { parseRanges, resentEnd, truncated, withRange } from '../src/dead-letters/resent-ranges.ts';
 
 test('dead-letter: the memory of earlier runs does not grow without need', () => {
   const [ann, all] = [{ search: 'ann' }, {}];
@@ -18,6 +18,13 @@ test('dead-letter: joined ranges have the epoch of their last letter', () => {
   ]);
   expect(withRange(ranges, { start: 5, end: 5, of: {} }, 0)).toEqual(ranges);
   expect(withRange(ranges, { start: 5, end: 7, epoch: 3, of: {} }, 0)).toEqual([
+    { start: 0, end: 7, epoch: 3, earlier: [{ offset: 5, leaderEpoch: 2 }], of: {} },
+  ]);
+});
+
+test('dead-letter: ranges with the ends of earlier epochs are read as version 0.3 stores them', () => {
+  const stored = '[{"start":0,"end":7,"epoch":3,"earlier":[{"offset":5,"leaderEpoch":2}],"of":{}}]';
+  expect(parseRanges('t', stored)).toEqual([
     { start: 0, end: 7, epoch: 3, earlier: [{ offset: 5, leaderEpoch: 2 }], of: {} },
   ]);
 });

@@ -182,7 +182,8 @@ export async function writeRanges(
   }
 }
 
-function parseRanges(topic: string, metadata: string): readonly ResentRange[] {
+/** Reads the stored form of the ranges. @throws MoldauError */
+export function parseRanges(topic: string, metadata: string): readonly ResentRange[] {
   try {
     return RANGES.parse(JSON.parse(metadata));
   } catch {

@@ -30,7 +30,7 @@ import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 
 const MARKED: Entry<MarkedOffsets> = { kind: 'offsets', codec: MarkedOffsets };
 /** The mark alone allows no deletion: a failback also marks the offsets of groups that the new source never had. */
-const KNOWN: Entry<MirroredGroups> = { kind: 'groups', codec: MirroredGroups };
+export const KNOWN: Entry<MirroredGroups> = { kind: 'groups', codec: MirroredGroups };
 /** Time for which one round waits for the transactions of a group. */
 const STABLE_MS_MAX = 3_000;
 const FOREIGN_REMEDY =

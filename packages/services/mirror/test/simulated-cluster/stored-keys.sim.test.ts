@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { cleanSet, epochSet, gapSet, leaderSet, savedSet } from '../../src/history/history-entries.ts';
 import { decidedLink } from '../../src/link/adoption.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
+import { KNOWN } from '../../src/sync/group-sync.ts';
 import { jumpOf } from '../../src/sync/schema-ids.ts';
 import { deliveredGrants, withheldAmong } from '../../src/sync/withheld-rights.ts';
 import { CALL, MirrorWorld } from './mirror-world.ts';
@@ -16,6 +17,7 @@ const SAMPLE = {
   'gaps/id/1/dr': '08011002',
   'decided.9/dr': 'ea020174',
   'schema-ids._schemas/dr': '08c0843d1001',
+  'groups/dr': '0a01670a0168',
   'delivered-acls/dr': '0a0161',
   'withheld-acls/dr': '0a0162',
   'withheld-users/dr': '0a0162',
@@ -39,6 +41,7 @@ test('mirror store: the records of level 18 are found under their stored keys', 
     expect(store.members(savedSet(name, at))).toMatchObject([{ savedTopic: 's' }]);
     expect(store.members(gapSet(name, at))).toEqual([{ partition: 1, offset: 2 }]);
     expect(store.get(decidedLink(MirrorTarget.create({ term: 9 })), name)?.wholeTopics).toEqual(['t']);
+    expect(store.get(KNOWN, name)).toEqual({ groupIds: ['g', 'h'] });
     expect(await jumpOf({ target: client, store, name }, { registry: '_schemas', known: 5 }, CALL)).toBe(1_000_000);
 
     const round = { link: MirrorLink.create({ name }), store, copies: [], mayChange: () => Promise.resolve(false) };
