@@ -23,6 +23,8 @@ const REDIAL_MS = 50;
  * doubles with each replacement in a row: otherwise a slow peer would never finish a handshake.
  */
 const UNCONFIRMED = { msMin: 2000, msMax: 8000 } as const;
+/** Time between two rounds of probes, while the peer confirms nothing. Each failed dial would start a round otherwise. */
+const PROBE_ROUNDS = { msMin: REDIAL_MS, msMax: 10_000 } as const;
 
 export interface PeerLinkOptions {
   readonly clientId: string;
@@ -45,6 +47,8 @@ export class PeerLink {
   #unconfirmedSinceMs: number | undefined;
   #isConfirmed = false;
   #replacements = 0;
+  #probeRounds = 0;
+  #probedAtMs = 0;
   usedAtMs: number;
   droppedCount = 0;
 
@@ -78,6 +82,16 @@ export class PeerLink {
     else this.droppedCount += 1;
   }
 
+  /** Returns whether a round of probes is due, and counts it if so. */
+  beginProbes(): boolean {
+    const nowMs = this.#clock.nowMs();
+    if (this.#probeRounds > 0 && nowMs - this.#probedAtMs < exponentialBackoffMs(PROBE_ROUNDS, this.#probeRounds))
+      return false;
+    this.#probeRounds++;
+    this.#probedAtMs = nowMs;
+    return true;
+  }
+
   close(): void {
     this.#forgetStream();
     this.#channel.close();
@@ -95,6 +109,7 @@ export class PeerLink {
         this.#unconfirmedSinceMs = undefined;
         this.#isConfirmed = true;
         this.#replacements = 0;
+        this.#probeRounds = 0;
       },
       onReady: () => {
         if (this.#stream === stream) this.#sendWaiting(stream);

@@ -117,7 +117,7 @@ export class PeerLinks {
     this.#ports.logger.debug('quorum stream lost', { address, code: reason.code, message: reason.message });
     if (reason.code !== 'broken' && reason.code !== 'refused') return;
     // A refused redial is another sign of the same loss.
-    if (this.#probing.has(address)) return;
+    if (this.#probing.has(address) || this.#links.get(address)?.beginProbes() !== true) return;
     this.#probing.add(address);
     this.#probe(address)
       .catch((error: unknown) => this.#ports.stopProcess(error))

@@ -1,5 +1,5 @@
 import { present, RequestError, utf8Encode } from '@moldau/base';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { QuorumDirectoryError } from '../../src/quorum/quorum-directory-error.ts';
 import { address, host, QuorumWorld } from './quorum-world.ts';
 
@@ -85,6 +85,28 @@ describe('leadership', () => {
       });
     },
   );
+
+  test('the probes of a voter that cannot be reached become rare, and are prompt again after its return', async () => {
+    const world = new QuorumWorld({ seed: 'probes' });
+    const join = vi.spyOn(world.network, 'join');
+    await world.run(async () => {
+      await world.startAll();
+      const probes = join.mock.results.map(({ value }) => vi.spyOn(value, 'probe'));
+      const probesWithin = async (ms: number): Promise<number> => {
+        for (const each of probes) each.mockClear();
+        await world.pause(ms);
+        return probes.flatMap((each) => each.mock.calls).length;
+      };
+      const followerId = ((await world.leaderReady()).nodeId % 3) + 1;
+      world.kill(followerId);
+      await world.pause(15_000);
+      expect(await probesWithin(20_000)).toBeLessThanOrEqual(4);
+      await world.start(followerId);
+      await world.pause(1000);
+      world.kill(followerId);
+      expect(await probesWithin(200)).toBeGreaterThanOrEqual(2);
+    });
+  });
 
   test('an isolated leader steps down, and the outcome of its proposals is unknown', async () => {
     const world = await formed();
