@@ -69,6 +69,7 @@ import type { RequestContext } from './requests/request-context.ts';
 import { SchemaValidation } from './requests/schema-validation.ts';
 import type { Services } from './requests/services.ts';
 import { TransactionStarts } from './requests/transaction-starts.ts';
+import { Isolation } from './stalls/isolation.ts';
 import { Witness } from './stalls/witness.ts';
 import { Turn } from './turn.ts';
 
@@ -90,7 +91,18 @@ type Later<Names extends keyof WiredBroker> = () => Parts<Names>;
 
 /** What nearly every part needs: the resources that `start` has opened, and the parts that depend on no other. */
 type Basics = OpenedBroker &
-  Parts<'ports' | 'logger' | 'config' | 'lease' | 'counters' | 'diskReads' | 'turn' | 'departures' | 'recurring'>;
+  Parts<
+    | 'ports'
+    | 'logger'
+    | 'config'
+    | 'lease'
+    | 'isolation'
+    | 'counters'
+    | 'diskReads'
+    | 'turn'
+    | 'departures'
+    | 'recurring'
+  >;
 
 /** Creates all parts. None of them runs yet. */
 export function wireBroker(ports: Ports, logger: Logger, config: BrokerConfig, opened: OpenedBroker): WiredBroker {
@@ -125,6 +137,7 @@ function createBasics(ports: Ports, logger: Logger, config: BrokerConfig, opened
     logger,
     config,
     lease: new Lease(),
+    isolation: new Isolation(),
     counters: new BrokerCounters(),
     diskReads: new DirectoryReads(),
     turn: new Turn(ports.timers, ports.stopProcess),
@@ -212,6 +225,8 @@ function wireControllerLink(
     disks: basics.disks,
     onlinePaths: () => basics.directories.online.map(({ path }) => path),
     metadata: observer,
+    isRenewalLate: () => lease.isRenewalLate(clock.nowMs()),
+    patienceMs,
     changed: () => registration.statusChanged(),
   });
   const space = new SpaceReporter(basics.directories, (directory) => later().cordons.isCordoned(directory));
@@ -278,7 +293,7 @@ function wireCoordinators(
 
 /** What all partitions share. */
 function wirePartitionContext(
-  { ports, logger, config: { nodeId }, turn, lease, counters }: Basics,
+  { ports, logger, config: { nodeId }, turn, lease, isolation, counters }: Basics,
   {
     observer,
     timeline,
@@ -295,6 +310,7 @@ function wirePartitionContext(
     clock: ports.clock,
     turn,
     lease,
+    isolation,
     counters,
     events: timeline.events,
     broker: (id) => {
@@ -429,7 +445,7 @@ function wireReplication(
 
 /** The parts that serve the requests of clients. */
 function wireRequests(
-  { ports, logger, config, link, turn, diskReads }: Basics,
+  { ports, logger, config, link, turn, diskReads, isolation }: Basics,
   parts: Parts<'observer' | 'timeline' | 'coordinators' | 'producerIds' | 'replicas'>,
   later: Later<'activation'>,
 ): Parts<'clientQuotas' | 'requests' | 'share'> {
@@ -458,6 +474,7 @@ function wireRequests(
     starts: new TransactionStarts(),
     image: () => observer.image,
     isCurrent: () => later().activation.isActive,
+    isolation,
     partition: (topicId, partition) => replicas.get(topicId, partition),
     transactionPartitions: coordinators.transactionPartitions,
     stopProcess,

@@ -59,7 +59,7 @@ function handlersOf(context: KafkaContext): KafkaHandler[] {
     deleteRecordsHandler(context),
     offsetForLeaderEpochHandler(context),
     findCoordinatorHandler(context),
-    ...groupHandlers(context.groups),
+    ...groupHandlers(context.groups, context.requests),
     ...transactionHandlers(context),
     writeTxnMarkersHandler(context),
     describeAclsHandler(context),

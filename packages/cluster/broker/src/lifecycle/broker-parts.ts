@@ -30,6 +30,7 @@ import type { StrayReplicas } from '../partitions/strays/stray-replicas.ts';
 import type { Departures } from '../requests/departures.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { DiskWatch } from '../stalls/disk-watch.ts';
+import type { Isolation } from '../stalls/isolation.ts';
 import type { Witness } from '../stalls/witness.ts';
 import type { QuorumRecovery } from './quorum-recovery.ts';
 
@@ -54,6 +55,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly logger: Logger;
   readonly config: BrokerConfig;
   readonly lease: Lease;
+  readonly isolation: Isolation;
   readonly counters: BrokerCounters;
   readonly observer: MetadataObserver;
   readonly registration: Registration;

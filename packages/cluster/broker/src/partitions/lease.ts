@@ -6,6 +6,7 @@ import type { MetadataOffset } from '@moldau/base';
  */
 export class Lease {
   #endMs = Number.NEGATIVE_INFINITY;
+  #halfOverMs = Number.POSITIVE_INFINITY;
   #fenced = true;
   #unfencedMs = Number.NEGATIVE_INFINITY;
   #isDemoted = false;
@@ -14,6 +15,7 @@ export class Lease {
   /** Renews the lease after a response. `fenced` is the state that the controller had when it answered. */
   renewed(echo: { readonly sentMs: number; readonly sessionTimeoutMs: number; readonly fenced: boolean }): void {
     this.#endMs = Math.max(this.#endMs, echo.sentMs + echo.sessionTimeoutMs);
+    this.#halfOverMs = this.#endMs - echo.sessionTimeoutMs / 2;
     // Metadata may show the unfencing before the response to an earlier heartbeat arrives. That response is outdated.
     if (echo.fenced && echo.sentMs > this.#unfencedMs) this.#fenced = true;
   }
@@ -49,6 +51,11 @@ export class Lease {
   /** Whether the broker is unfenced and its lease runs. Otherwise its metadata may be outdated. */
   isInTouch(nowMs: number): boolean {
     return !this.#fenced && !this.over(nowMs);
+  }
+
+  /** Whether half of the last lease has passed. False before the first one. */
+  isRenewalLate(nowMs: number): boolean {
+    return nowMs >= this.#halfOverMs;
   }
 
   over(nowMs: number): boolean {

@@ -1,5 +1,6 @@
 import type { Clock, NodeId, PartitionId } from '@moldau/base';
 import type { DemotionScope, DomainOf, ZoneOf } from '@moldau/metadata';
+import type { Isolation } from '../stalls/isolation.ts';
 import type { Turn } from '../turn.ts';
 import type { BrokerCounters } from './counters.ts';
 import type { FollowerPaces } from './follower-paces.ts';
@@ -13,6 +14,7 @@ export interface PartitionContext {
   readonly clock: Clock;
   readonly turn: Turn;
   readonly lease: Lease;
+  readonly isolation: Isolation;
   readonly counters: BrokerCounters;
   /** Records events on the timeline. */
   readonly events: { isrChanged(topic: string, partition: PartitionId, change: IsrChange): void };

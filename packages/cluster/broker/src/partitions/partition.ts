@@ -361,8 +361,7 @@ export class Partition implements TurnTask {
     this.#role = IDLE;
     this.history.setTold(undefined);
     if (this.history.isTiered) this.history.setManifest(undefined);
-    this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_LEADER_OR_FOLLOWER'));
-    this.deletions.drain((wait) => wait.failed('NOT_LEADER_OR_FOLLOWER'));
+    this.#rejectWaiting();
     for (const reader of [...(this.#followers ?? []), ...(this.#consumers ?? [])]) reader.leadershipEnded();
     this.#followers = undefined;
     this.#consumers = undefined;
@@ -531,6 +530,11 @@ export class Partition implements TurnTask {
     this.#context.restless.add(this);
   }
 
+  /** Lets the consumers that wait for records see it if this replica no longer serves them. */
+  peersFellSilent(): void {
+    if (!this.servesReads('any replica')) tellMoved(this.#consumers);
+  }
+
   removeConsumer(reader: PartitionReader): void {
     this.#consumers?.delete(reader);
   }
@@ -564,7 +568,7 @@ export class Partition implements TurnTask {
     const leader = this.leader;
     if (leader === undefined) return;
     // Clients of the Kafka protocol look for the new leader only when they get an answer.
-    if (this.#isDeposed) this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_LEADER_OR_FOLLOWER'));
+    if (!this.servesAsLeader()) this.#rejectWaiting();
     leader.tick(nowMs, stalledMs);
     const slow = leader.removeSlow(this.#context.broker, this.#state.addingReplicas, nowMs);
     if (slow !== undefined) this.#context.propose(this);
@@ -638,6 +642,11 @@ export class Partition implements TurnTask {
     return Math.min(held, this.#subscriberHolds.heldFrom(readers, this.#context.clock.nowMs()));
   }
 
+  #rejectWaiting(): void {
+    this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_LEADER_OR_FOLLOWER'));
+    this.deletions.drain((wait) => wait.failed('NOT_LEADER_OR_FOLLOWER'));
+  }
+
   #acknowledge(highWatermark: Offset): void {
     this.acks.reached(highWatermark, (wait) => {
       wait.answerTo.produced(wait, this, this.servesAsLeader() ? undefined : 'NOT_LEADER_OR_FOLLOWER');
@@ -665,6 +674,8 @@ export class Partition implements TurnTask {
    */
   #servesAsFollower(): boolean {
     if (this.#role.kind !== 'follower' || this.#context.lease.fenced || !this.isInSync) return false;
+    const { isolation } = this.#context;
+    if (isolation.isSilent(this.#role.leader) || isolation.doubtsLeader(this.#state)) return false;
     return this.#context.isFed(this) && this.newCopy === undefined && this.log.damagedAt === undefined;
   }
 
@@ -692,9 +703,10 @@ export class Partition implements TurnTask {
     return this.#state.replicas.map((replica) => replica.brokerId);
   }
 
-  /** Whether this leader knows, before its metadata shows it, that the controller has moved its leadership. */
+  /** Whether this leader must assume, before its metadata shows it, that the controller has moved its leadership. */
   get #isDeposed(): boolean {
-    return this.#context.lease.fenced || (this.isr.length > 1 && this.#context.missesDemotion());
+    const { lease, isolation, missesDemotion } = this.#context;
+    return lease.fenced || (this.isr.length > 1 && missesDemotion()) || isolation.hasSilentSuccessor(this.#state);
   }
 
   get #isClosed(): boolean {

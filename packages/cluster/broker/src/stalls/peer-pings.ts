@@ -1,4 +1,5 @@
 import {
+  isUnsent,
   type NodeId,
   type Ports,
   RequestError,
@@ -7,7 +8,7 @@ import {
   type RpcHandler,
   unaryHandler,
 } from '@moldau/base';
-import { type ClusterImage, isActive, longWaitMs, StallMeter } from '@moldau/metadata';
+import { type ClusterImage, isActive, longWaitMs, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
 import { type PeerStall, type PingMessage, ReplicationService } from '@moldau/proto';
 
 /** Larger than a jumbo frame, and small enough for the first window of a TCP connection. */
@@ -22,6 +23,10 @@ const ROUTINE_MS = 1_000;
 interface Peer {
   readonly meter: StallMeter;
   channel: RpcChannel;
+  /** Whether a ping has got through the handshake of this channel. */
+  isConnected: boolean;
+  /** Whether the last ping found that no process listens. */
+  isGone: boolean;
   isOpen: boolean;
   /** Whether a ping was sent since the last answer. */
   isAwaited: boolean;
@@ -29,10 +34,15 @@ interface Peer {
   sinceSentMs: number;
 }
 
-/** What the active controller asks for. */
-interface Tests {
+/** What the active controller has asked for, and the state of this broker. */
+export interface PingTests {
+  /** 0 if the controller wants no pings. */
   readonly stallLimitMs: number;
   readonly suspectIds: readonly NodeId[];
+  /** Whether the lease is about to end, or has ended. The broker must then know which peers it reaches. */
+  readonly isRenewalLate: boolean;
+  /** Time that this broker adds to its waits, because it is overloaded. */
+  readonly patienceMs: number;
 }
 
 /**
@@ -58,11 +68,11 @@ export class PeerPings {
   }
 
   /** Called periodically. Returns the peers that have stalled. */
-  tick(brokers: ClusterImage['brokers'], tests: Tests, elapsedMs: number): PeerStall[] {
+  tick(brokers: ClusterImage['brokers'], tests: PingTests, elapsedMs: number): PeerStall[] {
     this.#follow(brokers);
     const stalls: PeerStall[] = [];
     for (const [brokerId, peer] of this.#peers) {
-      peer.meter.tick(peer.isAwaited, { elapsedMs, limitMs: tests.stallLimitMs });
+      peer.meter.tick(peer.isAwaited, { elapsedMs, limitMs: limitMs(tests) });
       peer.sinceSentMs += elapsedMs;
       const { stalledMs } = peer.meter;
       if (stalledMs > 0) stalls.push({ brokerId, stalledMs });
@@ -72,18 +82,29 @@ export class PeerPings {
     return stalls;
   }
 
+  /** Returns the peers that may be running, but have not answered for the limit. */
+  silentIds(tests: PingTests): NodeId[] {
+    return [...this.#peers]
+      .filter(([, { meter, isGone }]) => !isGone && meter.waitedMs >= answerMsMax(tests))
+      .map(([id]) => id);
+  }
+
   /** Sends the pings that are due. */
-  begin({ stallLimitMs, suspectIds }: Tests): void {
-    const intervalMs = Math.max(INTERVAL_MS_MIN, INTERVAL_MS_PER_BROKER * this.#peers.size);
-    const isSuspect = suspectIds.includes(this.#message.brokerId);
-    const routineId = this.#routineMs >= ROUTINE_MS ? this.#nextRoutineId() : undefined;
+  begin(tests: PingTests): void {
+    const { stallLimitMs, suspectIds, isRenewalLate } = tests;
+    const intervalMs = Math.max(
+      isRenewalLate ? ROUTINE_MS : INTERVAL_MS_MIN,
+      INTERVAL_MS_PER_BROKER * this.#peers.size,
+    );
+    const pingsAll = isRenewalLate || suspectIds.includes(this.#message.brokerId);
+    const routineId = stallLimitMs > 0 && this.#routineMs >= ROUTINE_MS ? this.#nextRoutineId() : undefined;
     for (const [brokerId, peer] of this.#peers) {
       if (peer.isOpen || peer.sinceSentMs < intervalMs) continue;
       // A ping that has failed at once becomes a long wait too, so connections that keep breaking add up.
       const isDue = peer.isAwaited
-        ? peer.meter.waitedMs >= longWaitMs(stallLimitMs)
-        : isSuspect || suspectIds.includes(brokerId) || brokerId === routineId;
-      if (isDue) this.#ping(brokerId, peer, stallLimitMs).catch(this.#ports.stopProcess);
+        ? peer.meter.waitedMs >= longWaitMs(limitMs(tests))
+        : pingsAll || suspectIds.includes(brokerId) || brokerId === routineId;
+      if (isDue) this.#ping(brokerId, peer, answerMsMax(tests)).catch(this.#ports.stopProcess);
     }
   }
 
@@ -102,7 +123,13 @@ export class PeerPings {
     }
     for (const [brokerId, broker] of brokers) {
       if (brokerId === this.#message.brokerId || !isActive(broker) || this.#peers.has(brokerId)) continue;
-      const idle = { isOpen: false, isAwaited: false, sinceSentMs: Number.POSITIVE_INFINITY };
+      const idle = {
+        isConnected: false,
+        isGone: false,
+        isOpen: false,
+        isAwaited: false,
+        sinceSentMs: Number.POSITIVE_INFINITY,
+      };
       this.#peers.set(brokerId, { meter: new StallMeter(), channel: this.#connect(broker.grpcAddress), ...idle });
     }
   }
@@ -121,20 +148,40 @@ export class PeerPings {
   async #ping(brokerId: NodeId, peer: Peer, timeoutMs: number): Promise<void> {
     Object.assign(peer, { isOpen: true, isAwaited: true, sinceSentMs: 0 });
     let answeredBy: NodeId | undefined;
+    let failure: RpcError | undefined;
     try {
       answeredBy = (await peer.channel.call(ReplicationService.ping, this.#message, { timeoutMs })).brokerId;
     } catch (error) {
       // The meter counts the wait until a ping is answered.
       if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
+      if (error instanceof RpcError) failure = error;
     }
     if (this.#peers.get(brokerId) !== peer) return;
-    Object.assign(peer, { isOpen: false, isAwaited: answeredBy !== brokerId });
-    if (answeredBy === brokerId) {
+    // A broker of an older version answers that it knows no pings.
+    const isAnswered = answeredBy === brokerId || failure?.code === 'unimplemented';
+    Object.assign(peer, { isOpen: false, isAwaited: !isAnswered, isGone: failure?.code === 'refused' });
+    if (isAnswered) {
+      peer.isConnected = true;
       peer.meter.progressed();
+      return;
+    }
+    // The handshake may have used up the time, and a new one would do so again. The channel has its own limit for it.
+    if (failure?.code === 'deadline' && !peer.isConnected) {
+      peer.isConnected = !isUnsent(failure);
       return;
     }
     // TCP notices late that a link is back, and the name may lead to another address by now.
     peer.channel.close();
     peer.channel = this.#connect(peer.channel.address);
+    peer.isConnected = false;
   }
+}
+
+function limitMs({ stallLimitMs }: PingTests): number {
+  return stallLimitMs || REPORTED_STALL_MS;
+}
+
+/** The controller's limit includes the overload that it knew of. An overload that ends the lease may be newer. */
+function answerMsMax(tests: PingTests): number {
+  return limitMs(tests) + (tests.isRenewalLate ? tests.patienceMs : 0);
 }

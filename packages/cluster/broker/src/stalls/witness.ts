@@ -1,8 +1,8 @@
 import type { MetadataOffset, NodeId, Ports, RpcHandler } from '@moldau/base';
 import { type ClusterImage, longWaitMs, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
-import type { HeartbeatResponse, Stalls } from '@moldau/proto';
+import type { HeartbeatResponse, PeerStall, Stalls } from '@moldau/proto';
 import type { DiskWatch } from './disk-watch.ts';
-import { PeerPings } from './peer-pings.ts';
+import { PeerPings, type PingTests } from './peer-pings.ts';
 
 /** Keeps a heartbeat within one small packet, which arrives also where large ones are lost. */
 const PEERS_MAX = 32;
@@ -22,6 +22,8 @@ interface WitnessContext {
   readonly disks: DiskWatch;
   readonly onlinePaths: () => readonly string[];
   readonly metadata: { readonly image: ClusterImage; readonly lag: number };
+  readonly isRenewalLate: () => boolean;
+  readonly patienceMs: () => number;
   /** Sends a heartbeat at once. */
   readonly changed: () => void;
 }
@@ -69,6 +71,11 @@ export class Witness {
     return (this.#stalls?.diskMs ?? 0) > stuckMs && this.#context.disks.stalledMs(folder) > stuckMs;
   }
 
+  /** Returns the peers that may be running, but answer no pings. */
+  silentIds(): NodeId[] {
+    return this.#pings.silentIds(this.#pingTests());
+  }
+
   handler(): RpcHandler {
     return this.#pings.handler();
   }
@@ -77,8 +84,7 @@ export class Witness {
   told(tests: Tests): void {
     if (this.#isClosed) return;
     this.#tests = tests;
-    if (tests.stallLimitMs === 0) this.#pings.close();
-    else this.#pings.begin(tests);
+    this.#pings.begin(this.#pingTests());
   }
 
   /** A follower keeps acknowledgements of this leader waiting. */
@@ -94,9 +100,10 @@ export class Witness {
       else this.#awaited.delete(brokerId);
     }
     const { stallLimitMs } = this.#tests;
+    const peers = this.#pings.tick(this.#context.metadata.image.brokers, this.#pingTests(), elapsedMs);
     // Without demotions, a disk that stalls is still reported as a problem.
     if (stallLimitMs === 0) this.#context.disks.tick([], { elapsedMs, limitMs: REPORTED_STALL_MS, tests: 'none' });
-    this.#stalls = stallLimitMs === 0 ? undefined : this.#measure({ elapsedMs, limitMs: stallLimitMs });
+    this.#stalls = stallLimitMs === 0 ? undefined : this.#measure(peers, { elapsedMs, limitMs: stallLimitMs });
     const coarse = this.#stalls === undefined ? '' : coarseText(this.#stalls, stallLimitMs * STEP_SHARE);
     if (coarse === this.#announced) return;
     this.#announced = coarse;
@@ -108,14 +115,22 @@ export class Witness {
     this.#pings.close();
   }
 
-  #measure(tick: { readonly elapsedMs: number; readonly limitMs: number }): Stalls | undefined {
+  #pingTests(): PingTests {
+    const { stallLimitMs, suspectIds } = this.#tests;
+    const { isRenewalLate, patienceMs } = this.#context;
+    return { stallLimitMs, suspectIds, isRenewalLate: isRenewalLate(), patienceMs: patienceMs() };
+  }
+
+  #measure(
+    peers: readonly PeerStall[],
+    tick: { readonly elapsedMs: number; readonly limitMs: number },
+  ): Stalls | undefined {
     const { disks, metadata, onlinePaths } = this.#context;
-    const { offset, brokers } = metadata.image;
+    const { offset } = metadata.image;
     if (offset > this.#appliedOffset) this.#metadata.progressed();
     this.#appliedOffset = offset;
     this.#metadata.tick(metadata.lag > 0, tick);
     const disk = disks.tick(onlinePaths(), { ...tick, tests: this.#tests.testsDisks ? 'all' : 'stalled' });
-    const peers = this.#pings.tick(brokers, this.#tests, tick.elapsedMs);
     const metadataMs = this.#metadata.stalledMs;
     if (disk.stalledMs + metadataMs + peers.length + this.#awaited.size === 0) return undefined;
     return {

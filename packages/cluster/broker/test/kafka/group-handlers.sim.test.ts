@@ -30,6 +30,7 @@ import { Authorizer } from '../../src/access/authorization/authorizer.ts';
 import { ClientQuotaManager } from '../../src/access/quotas/client-quota-manager.ts';
 import { groupHandlers } from '../../src/kafka/handlers/group-handlers.ts';
 import { ClientGroups } from '../../src/requests/client-groups.ts';
+import { Isolation } from '../../src/stalls/isolation.ts';
 import { GroupWorld } from '../support/group-world.ts';
 
 const SIZE_BYTES = 4;
@@ -44,7 +45,8 @@ class TestClient {
     this.#world = world;
     const audit = new AuditLog(world.client.clock, world.client.logger);
     const open = new Authorizer(undefined, { audit, image: () => EMPTY_IMAGE, metadataState: () => 'current' });
-    this.#handlers = groupHandlers((caller) => new ClientGroups(world.broker(1).groups, open.admit(caller)));
+    const view = { image: () => world.controller.image, isolation: new Isolation() };
+    this.#handlers = groupHandlers((caller) => new ClientGroups(world.broker(1).groups, open.admit(caller)), view);
     this.#table = new ApiTable(this.#handlers.map(({ api }) => api));
   }
 

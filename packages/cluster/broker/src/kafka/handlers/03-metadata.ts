@@ -86,6 +86,19 @@ function departedNodes(
   });
 }
 
+/**
+ * Leaves out the brokers on this side of a cut, unless they still lead one of these partitions. Clients ask a listed
+ * broker to which they are connected, and so would never ask one that knows the new leaders. A client that has asked for
+ * no topic gets all brokers, because it may need such a partition next.
+ */
+function withoutCutOff({ isolation }: RequestContext, nodes: KafkaNode[], topics: readonly Topic[]): KafkaNode[] {
+  if (!isolation.isCutOff || topics.length === 0) return nodes;
+  const leaderIds = new Set(topics.flatMap(({ partitions }) => partitions.map(({ leaderId }) => leaderId)));
+  const kept = nodes.filter(({ nodeId }) => isolation.isSilent(nodeId) || leaderIds.has(nodeId));
+  // The other side may lack this listener.
+  return kept.length > 0 ? kept : nodes;
+}
+
 function wantedTopics({ topics }: MetadataRequest, apiVersion: number): Wanted {
   // In version 0 an empty list means all topics; it has no null.
   if (topics === null || (apiVersion === 0 && topics.length === 0)) return { kind: 'all' };
@@ -100,9 +113,9 @@ function wantedTopics({ topics }: MetadataRequest, apiVersion: number): Wanted {
 
 function describe(context: KafkaContext, request: MetadataRequest, asking: Asking): MetadataResponse {
   const image = context.requests.image();
-  const brokers = liveKafkaNodes(image, asking.listener);
   const { nodeId } = context.requests;
   const topics = describeTopics(context.requests, asking, request);
+  const brokers = withoutCutOff(context.requests, liveKafkaNodes(image, asking.listener), topics);
   return {
     brokers: [...brokers, ...departedNodes(context, topics, asking.listener)],
     clusterId: image.clusterId,
@@ -126,7 +139,7 @@ function describeTopics(
     name: topic.name,
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
-    partitions: topic.partitions.map((state) => partitionFacts(image, state)),
+    partitions: topic.partitions.map((state) => partitionFacts(image, state, requests.isolation)),
     topicAuthorizedOperations: withOperations ? topicOperations(access, topic.name) : OPERATIONS_NOT_REQUESTED,
     ...(wantsLeaderZones && { preferredZones: preferredZones(image, topic.name), drainedZones: drainedZones(image) }),
   });

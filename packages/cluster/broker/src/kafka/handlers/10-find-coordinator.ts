@@ -1,5 +1,6 @@
 import { type ErrorCode, outcomeNumber, RequestError } from '@moldau/base';
 import { findCoordinator } from '@moldau/kafka-protocol';
+import { CUT_OFF_MESSAGE, doubtsCoordinator } from '../../requests/cut-off-coordinators.ts';
 import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -26,7 +27,7 @@ interface Found {
 }
 
 async function coordinatorOf(
-  { groups, transactions }: KafkaContext,
+  { groups, transactions, requests }: KafkaContext,
   key: string,
   { keyType, call }: { readonly keyType: number; readonly call: KafkaCall },
 ): Promise<Found> {
@@ -35,6 +36,11 @@ async function coordinatorOf(
   const coordinator = keyType === TRANSACTION ? transactions(call) : groups(call);
   try {
     const broker = await coordinator.find(key);
+    if (doubtsCoordinator(requests, keyType === GROUP ? 'group' : 'transaction', key)) {
+      // After an error code alone, Java's clients ask again on the same connection.
+      call.disconnect(CUT_OFF_MESSAGE);
+      return errorResult(key, 'COORDINATOR_NOT_AVAILABLE', CUT_OFF_MESSAGE);
+    }
     const node = kafkaNode(broker, call.listener);
     if (node === undefined) {
       return errorResult(

@@ -1,5 +1,7 @@
 import { outcomeNumber } from '@moldau/base';
+import { rejectedJoin } from '@moldau/coordinators';
 import { joinGroup } from '@moldau/kafka-protocol';
+import { type CutOffView, whileCoordinator } from '../../requests/cut-off-coordinators.ts';
 import type { GroupsOf } from '../../requests/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { clientHost } from './client-host.ts';
@@ -11,10 +13,10 @@ const NULLABLE_FROM = 7;
 /** First version in which the group leader can be told to skip the assignment. */
 const SKIPS_FROM = 9;
 
-export function joinGroupHandler(groups: GroupsOf): KafkaHandler {
+export function joinGroupHandler(groups: GroupsOf, view: CutOffView): KafkaHandler {
   return kafkaHandler(joinGroup, async (request, call) => {
     const { groupId, memberId, groupInstanceId, sessionTimeoutMs, rebalanceTimeoutMs, protocolType } = request;
-    const response = await groups(call).join(groupId, {
+    const pending = groups(call).join(groupId, {
       memberId,
       instanceId: groupInstanceId,
       clientId: call.clientId,
@@ -27,6 +29,7 @@ export function joinGroupHandler(groups: GroupsOf): KafkaHandler {
       canRetryWithId: call.apiVersion >= RETRIES_WITH_ID_FROM,
       canSkipAssignment: call.apiVersion >= SKIPS_FROM,
     });
+    const response = (await whileCoordinator(view, groupId, pending)) ?? rejectedJoin('NOT_COORDINATOR', memberId);
     return {
       errorCode: outcomeNumber(response.error),
       generationId: response.generation,

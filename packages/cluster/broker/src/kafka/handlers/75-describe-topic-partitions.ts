@@ -1,6 +1,6 @@
 import { errorNumber, topicNameProblem } from '@moldau/base';
 import { describeTopicPartitions, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
-import { type ClusterImage, isInternalTopic, type TopicImage, topicByName } from '@moldau/metadata';
+import { isInternalTopic, type TopicImage, topicByName } from '@moldau/metadata';
 import type { Access } from '../../access/authorization/access.ts';
 import { checkCurrent, unknownTopic } from '../../requests/leadership.ts';
 import type { RequestContext } from '../../requests/request-context.ts';
@@ -43,7 +43,7 @@ function page(requests: RequestContext, access: Access, { topics, responsePartit
     if (room === 0) return { topics: described, nextCursor: { topicName: name, partitionIndex: start } };
     const end = Math.min(topic.partitions.length, start + room);
     described.push({
-      ...describe(image, topic, { start, end }),
+      ...describe(requests, topic, { start, end }),
       topicAuthorizedOperations: topicOperations(access, name),
     });
     room -= Math.max(0, end - start);
@@ -54,14 +54,18 @@ function page(requests: RequestContext, access: Access, { topics, responsePartit
   return { topics: described };
 }
 
-function describe(image: ClusterImage, topic: TopicImage, of: { readonly start: number; readonly end: number }): Topic {
+function describe(
+  { image, isolation }: RequestContext,
+  topic: TopicImage,
+  of: { readonly start: number; readonly end: number },
+): Topic {
   return {
     errorCode: 0,
     name: topic.name,
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
     partitions: topic.partitions.slice(of.start, of.end).map((state) => ({
-      ...partitionFacts(image, state),
+      ...partitionFacts(image(), state, isolation),
       eligibleLeaderReplicas: state.elr,
       lastKnownElr: [],
     })),

@@ -1,3 +1,4 @@
+import type { CutOffView } from '../../requests/cut-off-coordinators.ts';
 import type { GroupsOf } from '../../requests/services.ts';
 import type { KafkaHandler } from '../kafka-handler.ts';
 import { offsetCommitHandler } from './08-offset-commit.ts';
@@ -17,14 +18,14 @@ import { shareGroupHeartbeatHandler } from './76-share-group-heartbeat.ts';
 import { shareGroupDescribeHandler } from './77-share-group-describe.ts';
 
 /** Handlers of all APIs about consumer groups. */
-export function groupHandlers(groups: GroupsOf): readonly KafkaHandler[] {
+export function groupHandlers(groups: GroupsOf, view: CutOffView): readonly KafkaHandler[] {
   return [
     offsetCommitHandler(groups),
     offsetFetchHandler(groups),
-    joinGroupHandler(groups),
+    joinGroupHandler(groups, view),
     heartbeatHandler(groups),
     leaveGroupHandler(groups),
-    syncGroupHandler(groups),
+    syncGroupHandler(groups, view),
     describeGroupsHandler(groups),
     listGroupsHandler(groups),
     txnOffsetCommitHandler(groups),

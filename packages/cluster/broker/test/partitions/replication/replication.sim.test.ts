@@ -220,16 +220,15 @@ test('lease: a leader cut off from the controller and its followers stops answer
   await producer.produce(topicId, ['a']);
   for (const host of ['controller', 'broker-2', 'broker-3']) world.network.partition('broker-1', host);
   await world.until(() => world.replica(2, topicId)?.serves === true);
-  // The keepalive of the replication streams ends them 30 s after the cut.
-  await world.until(() => world.replica(1, topicId)?.serves === false, 30_000);
+  await world.until(() => world.replica(1, topicId)?.serves === false, 2000);
   expect(world.replica(1, topicId)?.role).toBe('leader');
   expect((await producer.produce(topicId, ['b'])).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
   expect((await world.listOffset(1, topicId, -1)).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
 });
 
 test.each([
-  ['its followers have left it', ['controller']],
-  ['its lease has ended', ['controller', 'broker-2', 'broker-3']],
+  ['its followers have left it', []],
+  ['its lease has ended', ['broker-2', 'broker-3']],
 ])('lease: a deposed leader gives no final error to a client of its successor when %s', async (seed, hosts) => {
   const [world, topicId] = await cluster(seed);
   const produce = async (broker: number, baseSequence: number): Promise<number> => {
@@ -247,8 +246,11 @@ test.each([
   expect(await produce(1, 2)).toBe(errorNumber('OUT_OF_ORDER_SEQUENCE_NUMBER'));
   expect(await deleteBefore(2)).toBe(errorNumber('OFFSET_OUT_OF_RANGE'));
 
+  world.network.partition('broker-1', 'controller');
+  if (hosts.length === 0) world.controller.moveLeader(topicId, 0, 2);
+  else await world.until(() => world.broker(1).inspect().leaseOver);
+  // The followers are cut off last, so the pings have not found them silent yet.
   for (const host of hosts) world.network.partition('broker-1', host);
-  if (hosts.length === 1) world.controller.moveLeader(topicId, 0, 2);
   await world.until(() => world.replica(2, topicId)?.serves === true);
   expect(await produce(2, 1)).toBe(0);
   const notLeader = errorNumber('NOT_LEADER_OR_FOLLOWER');

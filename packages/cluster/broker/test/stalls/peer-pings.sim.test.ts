@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { PeerPings } from '../../src/stalls/peer-pings.ts';
+import { BrokerWorld } from '../support/broker-world.ts';
+
+const TESTS = { stallLimitMs: 2000, suspectIds: [1], isRenewalLate: false, patienceMs: 0 };
+const TICK_MS = 100;
+
+/** Pings broker 1 from the client's machine for 20 s. Returns the peers that are silent then. */
+async function silentAfterPings(world: BrokerWorld, grpcAddress: string): Promise<number[]> {
+  const brokers = new Map([...world.controller.image.brokers].map(([id, each]) => [id, { ...each, grpcAddress }]));
+  const pings = new PeerPings(world.client, 2);
+  for (let ms = 0; ms < 20_000; ms += TICK_MS) {
+    pings.tick(brokers, TESTS, TICK_MS);
+    await world.run(TICK_MS);
+  }
+  return pings.silentIds(TESTS);
+}
+
+// The first handshake ends shortly before the deadline, and the second after it.
+test.each([500, 800])('pings: a slow handshake is not repeated for ever (%i ms each way)', async (ms) => {
+  const world = new BrokerWorld('handshake');
+  await world.open(1);
+  world.network.setQuality('client', 'broker-1', { startMs: ms, endMs: ms + 1 });
+  expect(await silentAfterPings(world, 'broker-1:19100')).toEqual([]);
+});
+
+test('pings: a peer that does not know them is not silent', async () => {
+  const world = new BrokerWorld('older');
+  await world.open(1);
+  // Like an older broker, a controller lacks the method.
+  expect(await silentAfterPings(world, world.controller.address)).toEqual([]);
+});
