@@ -3,6 +3,7 @@ import {
   getOrCreate,
   isIpAddress,
   type KnownOptions,
+  RecentlyUsed,
   utf8Encode,
   warnOfUnknownOptions,
 } from '@moldau/base';
@@ -132,6 +133,8 @@ export const CLIENT_OPTIONS: KnownOptions<keyof ClientOptions> = {
 };
 
 const ATTEMPT_TIMEOUT_MS = 10_000;
+/** Number of queues whose warnings are remembered. Those of a forgotten one are logged again. */
+const WARNED_QUEUES_MAX = 1_000;
 
 /**
  * Connection of one program to a cluster. Its producers, consumers and admin share metadata and settings. It connects
@@ -144,6 +147,7 @@ export class Client {
   readonly #metadata: ClusterMetadata;
   readonly #source: ClientParts;
   readonly #open = new Set<Closable>();
+  readonly #setupWarnings: QueueParts['setupWarnings'] = new RecentlyUsed({ entriesMax: WARNED_QUEUES_MAX });
   readonly #queues = new Map<DeclaredQueue, Queue<unknown, unknown>>();
   readonly #scheduleStores = new Map<string, ScheduleStore>();
   readonly #outboxes = new Map<string, Outbox>();
@@ -449,7 +453,16 @@ export class Client {
     if (!isDeclaredQueue(queue)) throw new MoldauError('INVALID_ARGUMENT', 'a queue must be the result of defineQueue');
     if (this.#isKafka) throw queuesUnsupported(queue);
     warnOfDefinition(this.#ports.logger, queue.topic);
-    return { source: this.#source, admin: this.#admin, registrations: this.#registrations };
+    return this.#queueParts;
+  }
+
+  get #queueParts(): QueueParts {
+    return {
+      source: this.#source,
+      admin: this.#admin,
+      registrations: this.#registrations,
+      setupWarnings: this.#setupWarnings,
+    };
   }
 
   /**
@@ -493,7 +506,7 @@ export class Client {
     checkOptionNames('client.outbox', options, { names: { table: true } });
     const table = outboxTable(options.table);
     const checkQueue = (queue: DeclaredQueue): void => void this.#partsFor(queue);
-    const context = { source: this.#source, admin: this.#admin, registrations: this.#registrations, checkQueue };
+    const context = { ...this.#queueParts, checkQueue };
     return getOrCreate(this.#outboxes, table.sql, () => new Outbox(context, table));
   }
 

@@ -47,8 +47,9 @@ export function settingsInForce(found: {
   readonly stored: QueueDeclaration | undefined;
 }): Configs {
   const { ofGroup, ofTopic, stored } = found;
+  // Brokers do not list a config of queues that is at its default, so a missing one must not hide the stored rule.
   const pick = (configs: Configs, names: readonly string[]) =>
-    Object.fromEntries(names.map((each) => [each, configs[each] || undefined]));
+    configsOf(Object.fromEntries(names.map((each) => [each, configs[each] || undefined])));
   return configsOf({
     ...pick(ofTopic, ['queue.id.window.ms', 'queue.max.bytes']),
     ...(stored && queueSettings(stored)),

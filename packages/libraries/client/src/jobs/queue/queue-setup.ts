@@ -1,4 +1,4 @@
-import { type AbortSignalLike, getOrCreate, letterBytesMax, requiredLevel } from '@moldau/base';
+import { type AbortSignalLike, getOrCreate, letterBytesMax, type RecentlyUsed, requiredLevel } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import type { AdminOptions } from '../../admin/calls/admin-options.ts';
 import type { ConfigTarget, TopicDescription } from '../../admin/calls/admin-types.ts';
@@ -32,6 +32,8 @@ export interface QueueParts {
   readonly source: ClientParts;
   readonly admin: Admin;
   readonly registrations: Registrations | undefined;
+  /** The warnings of each queue's last setup, as JSON. A client that both sends and works logs each of them once. */
+  readonly setupWarnings: RecentlyUsed<string, ReadonlySet<string>>;
 }
 
 /** The result of a setup. */
@@ -51,6 +53,8 @@ interface FoundQueue {
   /** Whether the cluster stores declarations. */
   readonly isStorable: boolean;
   readonly stored: QueueDeclaration | undefined;
+  /** The declarations that the stored one has replaced. */
+  readonly former: readonly QueueDeclaration[];
   readonly keepsFailed: boolean;
   /** Whether a setup has ended before. */
   readonly exists: boolean;
@@ -59,6 +63,8 @@ interface FoundQueue {
 /** Default time for all attempts of a setup. It covers the election of a controller and of leaders. */
 const SETUP_TIMEOUT_MS = 60_000;
 const FORCE = 'call client.ensureQueue with force: true';
+/** The rules that workers apply, also if the cluster does not store them. */
+const OF_WORKERS = ['retries', 'timeout'];
 
 /** Makes the cluster agree with the declaration of a queue, and logs the differences that stay. */
 class QueueSetup {
@@ -69,6 +75,7 @@ class QueueSetup {
   readonly #signal: AbortSignalLike;
   readonly #group: ConfigTarget;
   readonly #topic: ConfigTarget;
+  readonly #warnings = new Set<string>();
   #created = false;
   #isTopicNew = false;
   /** Whether the controller has confirmed the order, which a broker may not show yet. */
@@ -121,6 +128,7 @@ class QueueSetup {
         includes(await describe(this.#group), configsOf({ ...GETS_ALL_JOBS, [ORDER]: orderBy })),
     );
     this.#report({ before, after });
+    this.#parts.setupWarnings.set(name, this.#warnings);
     return {
       created: this.#created || this.#isTopicNew,
       orderBy,
@@ -143,6 +151,7 @@ class QueueSetup {
       ofGroup,
       isStorable: all !== undefined,
       stored: own && declarationOf(own),
+      former: own?.record.formerRules.map((rules) => declarationOf({ ...own, record: { ...own.record, rules } })) ?? [],
       keepsFailed: own?.record.keepsFailed ?? false,
       exists: isDeclared && listsQueue(ofTopic, name) && includes(ofGroup, GETS_ALL_JOBS) && !this.#isTopicNew,
     };
@@ -228,8 +237,8 @@ class QueueSetup {
     const [wanted, old, now] = [queueSettings(declaration), settingsInForce(before), settingsInForce(after)];
     for (const setting of Object.keys({ ...wanted, ...old, ...now })) {
       const [declared, from, actual] = [wanted[setting], old[setting], now[setting]];
-      if (before.exists && from !== undefined && from !== actual)
-        this.#warn('queue.changed', { setting, from, to: actual });
+      const wasKnown = before.stored?.deliveries !== undefined || from !== undefined || !OF_WORKERS.includes(setting);
+      if (before.exists && wasKnown && from !== actual) this.#warn('queue.changed', { setting, from, to: actual });
       const reason = declared === actual ? undefined : this.#reasonOf(setting, declared, after);
       if (reason !== undefined) this.#warn('queue.differs', { setting, declared, actual, reason });
     }
@@ -238,9 +247,13 @@ class QueueSetup {
   }
 
   /** Returns why a setting differs from the declaration; undefined if that is no matter. */
-  #reasonOf(setting: string, declared: string | undefined, { stored, isStorable }: FoundQueue): string | undefined {
-    const { name, topic, rules } = this.#queue;
-    const isOfWorkers = ['retries', 'timeout'].includes(setting);
+  #reasonOf(
+    setting: string,
+    declared: string | undefined,
+    { stored, former, isStorable }: FoundQueue,
+  ): string | undefined {
+    const { name, topic, rules, declaration } = this.#queue;
+    const isOfWorkers = OF_WORKERS.includes(setting);
     if (stored?.isFixed) {
       if (declared === undefined || (setting === 'retries' && rules.retries === undefined)) return undefined;
       return isOfWorkers
@@ -258,11 +271,17 @@ class QueueSetup {
     if (this.#denial !== undefined && isStorable && stored === undefined) return this.#denial.message;
     if (isOfWorkers && stored?.deliveries === undefined) return undefined;
     if (!isStorable && ['maxFailed', 'fateWindow'].includes(setting)) return `the rule needs ${requiredLevel(18)}`;
-    if (this.#mode === 'create') return 'a sender changes no queue: start a worker, or call client.ensureQueue';
+    const isReplaced = former.some((each) => includes(queueSettings(each), queueSettings(declaration)));
+    if (this.#mode === 'create' && !isReplaced)
+      return 'a sender changes no queue: the rule applies once a worker of this version starts, or with client.ensureQueue';
     return this.#denial?.message ?? keptReason(stored);
   }
 
   #warn(event: string, fields: Readonly<Record<string, string | number | undefined>>): void {
+    const warning = JSON.stringify([event, fields]);
+    this.#warnings.add(warning);
+    const isStart = this.#mode === 'create' || this.#mode === 'advance';
+    if (isStart && this.#parts.setupWarnings.get(this.#queue.name)?.has(warning)) return;
     this.#parts.source.ports.logger.warn(event, { queue: this.#queue.name, ...fields });
   }
 }

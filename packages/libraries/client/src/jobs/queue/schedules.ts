@@ -128,7 +128,7 @@ export class QueueSchedules<Key, Value> extends Schedules {
 
   /**
    * Creates or changes a schedule. The same options again change nothing, so every instance may call it at each start.
-   * With other times, the schedule begins anew at its next tick.
+   * With other times, the schedule begins anew at its next tick. The last call wins, and logs `schedule.changed`.
    *
    * @throws MoldauError INVALID_ARGUMENT, BAD_RECORD, MESSAGE_TOO_LARGE, POLICY_VIOLATION above 10,000 schedules, and like
    * `queue.send`

@@ -1,4 +1,4 @@
-import { bytesEqual, present, type Timer } from '@moldau/base';
+import { bytesEqual, crc32c, present, type Timer } from '@moldau/base';
 import { type Definition, definitionRecord, isSameTiming, SCHEDULES_MAX, ScheduleTable } from '@moldau/schedules';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { MoldauError } from '../../core/base/errors.ts';
@@ -47,8 +47,17 @@ export class ScheduleStore {
       const record = definitionRecord(name, { ...definition, sinceMs: keptStartMs(table, name, definition) });
       const stored = before && definitionRecord(name, before).value;
       if (stored && record.value && bytesEqual(stored, record.value)) return false;
-      if (!table.has(name)) this.#reserve(table, name);
+      const isNew = !table.has(name);
+      if (isNew) this.#reserve(table, name);
       await store.writeAndRead(record).finally(() => this.#creating.delete(name));
+      // The last `set` wins, also that of an old version of the program which has restarted.
+      if (!isNew)
+        this.#client.ports.logger.warn('schedule.changed', {
+          queue: this.#queue,
+          schedule: name,
+          from: before ? summaryOf(before) : 'a damaged definition',
+          to: summaryOf(definition),
+        });
       return true;
     });
   }
@@ -117,6 +126,15 @@ export class ScheduleStore {
     await this.#log.store.readToEnd();
     return this.#log;
   }
+}
+
+/** Returns a definition for the log. Key and value may be private, so it has only their checksums. */
+function summaryOf({ timing, missed, key, value }: Definition): string {
+  const times = 'cron' in timing ? `cron ${timing.cron} in ${timing.timeZone}` : `every ${timing.everyMs} ms`;
+  const checksums = Object.entries({ key, value }).flatMap(([part, bytes]) =>
+    bytes === null ? [] : `${part} #${crc32c(bytes).toString(16)}`,
+  );
+  return [times, `missed ${missed}`, ...checksums].join(', ');
 }
 
 /** Returns the time from which a schedule goes on, so that it keeps its due ticks; undefined if it begins anew. */

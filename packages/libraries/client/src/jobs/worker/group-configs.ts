@@ -1,6 +1,7 @@
 import { type AbortSignalLike, requiredLevel } from '@moldau/base';
 import { Admin } from '../../admin/admin.ts';
 import type { ConfigTarget } from '../../admin/calls/admin-types.ts';
+import { storedQueues } from '../../admin/queues/queue-declarations.ts';
 import { createTopicIfMissing } from '../../admin/setup/internal-topics.ts';
 import { MoldauError, unlessError } from '../../core/base/errors.ts';
 import { abortable, delay } from '../../core/base/waiting.ts';
@@ -121,6 +122,21 @@ export class GroupConfigs {
       if (!this.#signal.aborted)
         this.#source.ports.logger.warn('worker.delivery_limit_unknown', { group: this.#group.name, reason, err });
       return DELIVERIES_DEFAULT;
+    }
+  }
+
+  /**
+   * Returns the attempts that the stored declaration of the queue allows; 0 if the cluster shows none. Without an answer
+   * it returns Infinity, which leaves the decision to the next attempt or to the delivery limit. Does not throw MoldauError.
+   */
+  async declaredAttempts(topic: string): Promise<number> {
+    try {
+      const all = await storedQueues(this.#source, [topic], { timeoutMs: LIMIT_READ_MS_MAX, signal: this.#signal });
+      return all.find(({ record }) => record.name === this.#group.name)?.record.rules?.deliveries ?? 0;
+    } catch (err) {
+      if (!(err instanceof MoldauError)) throw err;
+      this.#source.ports.logger.debug('worker.declaration_unknown', { group: this.#group.name, err });
+      return this.#isRefusal(err) ? 0 : Infinity;
     }
   }
 

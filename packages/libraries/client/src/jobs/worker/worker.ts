@@ -120,6 +120,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #isCutOff = false;
   /** Whether the first record of a transaction is still to be checked against the isolation of the group. */
   #checksIsolation: boolean;
+  /** The read of the declaration that is under way. Unreadable jobs share it. */
+  #declaredAttempts: Promise<number> | undefined;
   #failure: MoldauError | undefined;
 
   /**
@@ -469,8 +471,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       const read = typeof held.record === 'string' ? undefined : this.#readFields?.(at, held.record);
       message = this.#decode(held, read instanceof Promise ? await read : read);
     } catch (err) {
-      // A worker of another version may be able to read it.
-      return this.#attemptFailed(held, err, 'worker.bad_record');
+      return this.#attemptFailed(held, err, 'worker.bad_record', await this.#attemptsOfUnreadable(held));
     }
     if (this.#isOfQueue && message.value === null) {
       const at = { topic: this.#of.topic, partition: held.from.partition };
@@ -500,17 +501,29 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         // The program has closed a producer or another client before this worker had ended.
         this.#warnThrottled('worker.job_interrupted', { ...this.#fieldsOf(held), err });
         this.#handBack(held);
-      } else this.#attemptFailed(held, err, 'worker.handler_failed');
+      } else this.#attemptFailed(held, err, 'worker.handler_failed', this.#settings.attemptsMax);
     }
   }
 
-  #attemptFailed(held: HeldRecord, err: unknown, event: string): void {
-    const { attemptsMax, backoff } = this.#settings;
+  /**
+   * Returns the attempts of a job that this worker cannot read. The job may be of a newer version, which has declared more
+   * retries since this worker started. So the worker reads the declaration before it gives the job up.
+   */
+  async #attemptsOfUnreadable({ deliveryCount }: HeldRecord): Promise<number> {
+    const { attemptsMax } = this.#settings;
+    if (!this.#isOfQueue || deliveryCount < attemptsMax) return attemptsMax;
+    this.#declaredAttempts ??= this.#groupStart.configs.declaredAttempts(this.#of.topic).finally(() => {
+      this.#declaredAttempts = undefined;
+    });
+    return Math.max(attemptsMax, await this.#declaredAttempts);
+  }
+
+  #attemptFailed(held: HeldRecord, err: unknown, event: string, attemptsMax: number): void {
     if (held.deliveryCount >= attemptsMax) {
       this.#giveUp(held, err);
       return;
     }
-    const delayMs = workerBackoffMs(backoff, held.deliveryCount);
+    const delayMs = workerBackoffMs(this.#settings.backoff, held.deliveryCount);
     const error = cutError(errorText(err));
     if (!this.#held.settle(held, { outcome: 'release', delayMs, error, isHandedBack: false })) return;
     this.#warnThrottled(event, { ...this.#fieldsOf(held), delayMs, err });

@@ -1,7 +1,7 @@
 import type { LogFields, Logger, Ports } from '@moldau/base';
 import { bootstrapBrokers, bootstrapKafka, GroupWorld, sleep } from '@moldau/sim';
 import { beforeAll, expect, test } from 'vitest';
-import { Client, type DeclaredQueue, defineQueue, defineTopic, string } from '../../../src/index.ts';
+import { Client, type DeclaredQueue, defineQueue, defineTopic, json, string } from '../../../src/index.ts';
 import { codeOf } from '../../support/outcomes.ts';
 
 const world = new GroupWorld(54);
@@ -77,11 +77,70 @@ test('queue declaration: the old version of a program obeys the new one, and say
     expect(new Set(sent.map(({ partition }) => partition)).size).toBe(1);
     expect(await work(ports, old, warnings)).toHaveLength(6);
     expect(warnings.filter(({ setting }) => setting === 'queue.max.bytes')).toMatchObject([
-      { event: 'queue.differs', actual: '2000000', reason: expect.stringContaining('a sender') },
+      { event: 'queue.differs', actual: '2000000', reason: expect.stringContaining('to go back') },
       { event: 'queue.differs', actual: '2000000', reason: expect.stringContaining('to go back') },
     ]);
     await client.ensureQueue(old, { force: true });
     expect(await client.admin().queueDeclarations(['versions'])).toEqual([old.declaration]);
+  }));
+
+test('queue declaration: a job that the old version cannot read gets the retries of the new one', () =>
+  world.asAdmin(async (client, ports) => {
+    const backoff = { firstMs: 1000, maxMs: 1000 };
+    await using old = connect(ports);
+    await old.worker(defineQueue('overlap', { value: json(), retries: 1, backoff }), {}, () => {
+      throw new Error('down');
+    }).ready;
+    const next = defineQueue('overlap', { value, retries: 7 });
+    const queue = client.queue(next);
+    const fateOf = async (id: string) => {
+      await queue.send(id, { id });
+      await sleep(ports, 15_000);
+      return await queue.job(id);
+    };
+    expect(await fateOf('early')).toMatchObject({ state: 'failed', attempts: 2 });
+    await client.ensureQueue(next);
+    expect(await fateOf('unreadable')).toMatchObject({ state: 'failed', attempts: 8 });
+    expect(await fateOf('"readable"')).toMatchObject({ state: 'failed', attempts: 2 });
+  }));
+
+test('queue declaration: an added rule is logged as a change, and a default value is no difference', () =>
+  world.asAdmin(async (_, ports) => {
+    const warnings: LogFields[] = [];
+    await using client = connect(ports, warnings);
+    const rules = { rateLimit: { jobs: 10, per: '1s' }, idWindow: '1h', maxBytes: 2 ** 30, orderBy: 'key' } as const;
+    await client.ensureQueue(defineQueue('defaults', { value, ...rules }));
+    await client.ensureQueue(defineQueue('added', { value }));
+    expect(warnings).toEqual([]);
+    await client.ensureQueue(defineQueue('added', { value, ...rules }));
+    expect(warnings).toMatchObject(
+      ['key', '10', '1000', '3600000', '1073741824'].map((to) => ({ event: 'queue.changed', to })),
+    );
+  }));
+
+test('queue declaration: an old version logs each difference once, and each schedule that it turns back', () =>
+  world.asAdmin(async (_, ports) => {
+    const start = async (retries: number, every: number, text: string): Promise<LogFields[]> => {
+      const warnings: LogFields[] = [];
+      await using client = connect(ports, warnings);
+      const declared = defineQueue('restarted', { value, retries });
+      await client.queue(declared).schedules.set('pulse', { every, value: text });
+      await client.worker(declared, {}, () => undefined).ready;
+      return warnings;
+    };
+    expect(await start(1, 5000, 'old')).toEqual([]);
+    expect((await start(2, 3000, 'new'))[0]).toMatchObject({ reason: expect.stringContaining('a sender') });
+    expect(await start(2, 3000, 'new')).toEqual([]);
+    const [ofValue] = await start(2, 3000, 'newer');
+    expect(ofValue?.['from']).not.toBe(ofValue?.['to']);
+    expect(await start(1, 5000, 'old')).toMatchObject([
+      { event: 'queue.differs', setting: 'retries', reason: expect.stringContaining('to go back') },
+      {
+        event: 'schedule.changed',
+        from: ofValue?.['to'],
+        to: expect.stringMatching(/^every 5000 ms, missed once, value #\w+$/),
+      },
+    ]);
   }));
 
 test('queue declaration: ensureQueue puts an earlier limit back', () =>
