@@ -69,6 +69,14 @@ test('dead-letter: failed jobs are listed, previewed, and sent back once, by fil
   expect([count, done.length]).toEqual([3, 2]);
 });
 
+test('dead-letter: unreadable jobs with one cause are one row of the preview', async () => {
+  await using worker = client.worker(defineQueue('unread', { value: json(), retries: 0 }), {}, () => undefined);
+  await worker.ready;
+  for (const value of 'xxyy') await client.producer({ value: string() }).send('unread', { value });
+  await expect.poll(() => items('list', 'dlq.unread'), { timeout: 10_000 }).toHaveLength(4);
+  expect(await items('resend', 'dlq.unread', '--dry-run')).toMatchObject([{ letters: 2 }, { letters: 2 }]);
+});
+
 test('dead-letter: a job with an id is sent back within the window of ids', async () => {
   await cluster.createTopic('unique', { partitions: 1, configs: { 'queue.groups': 'unique' } });
   const ran: bigint[] = [];

@@ -45,6 +45,12 @@ test('queue: jobs are listed in pages, cancelled and run, on a topic of another 
   }
 });
 
+test('queue: describe shows the stored declaration', async () => {
+  await client.ensureQueue(defineQueue('ruled', { value, retries: 0, timeout: '90s', maxFailed: 7 }));
+  expect((await moldau('describe ruled')).out).toMatch(/RETRIES +TIMEOUT +ID-WINDOW\n.* 0 +90s +-\n/);
+  expect(await items('describe ruled')).toMatchObject([{ declaration: { deliveries: 1, maxFailed: 7 } }]);
+});
+
 test('queue: a running job is not cancelled, and one that was tried may have started', async () => {
   const busy = defineQueue('busy', { value, orderBy: 'key' });
   const [started, end] = [deferred<void>(), deferred<void>()];

@@ -49,6 +49,8 @@ const PILE: readonly Column<Pile>[] = [
 
 /** Errors that the preview tells apart. Many errors name their record, so that each letter has its own. */
 const ERRORS_SHOWN_MAX = 20;
+/** How the client names a record that it cannot read. Without that, the letters of one cause have one error. */
+const RECORD_PLACE = /(?<=\bthe (?:record|key|value)) at offset \d+(?: of [\w.-]+\/\d+)?/g;
 
 /** Shows the letters by error, asks, and sends them as new records. Letters that arrive meanwhile stay. */
 export async function resendLetters(context: Context, topic: string, options: ResendOptions): Promise<number> {
@@ -159,7 +161,12 @@ async function preview(context: Context, found: Letters, { to }: ResendOptions) 
       const queues = declared.get(topic) ?? (await declaredQueues(admin, topic, context.call));
       declared.set(topic, queues);
       const addressee = addresseeOf(letter, topic, queues);
-      const own = { topic, group: facts.group ?? '', addressee, error: shownError(facts.message ?? '') };
+      const own = {
+        topic,
+        group: facts.group ?? '',
+        addressee,
+        error: shownError(facts.message?.replace(RECORD_PLACE, '') ?? ''),
+      };
       const isShown = piles.size < ERRORS_SHOWN_MAX || piles.has(JSON.stringify(own));
       const of = isShown ? own : { ...own, error: '(other errors)' };
       const pile = piles.get(JSON.stringify(of)) ?? {

@@ -18,7 +18,7 @@ export function addQueue(program: CliCommand): void {
     .runs(READS, async (context) => (await load()).listQueues(context));
   queue
     .command('describe <queue>')
-    .description('show the order, pause and rate limit of a queue, and count the jobs of each partition')
+    .description('show the pause and the stored options of a queue, and count the jobs of each partition')
     .runs(READS, async (context, name: string) => (await load()).describeQueue(context, name));
   addJobs(queue);
   for (const [verb, description] of [

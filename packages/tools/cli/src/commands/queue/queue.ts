@@ -7,8 +7,8 @@ import {
   purgeQueue,
   topicsOf,
 } from '@moldau/admin-plans';
-import type { QueueDescription } from '@moldau/client';
-import { silentLeaders } from '@moldau/client/parts';
+import type { QueueDeclaration, QueueDescription } from '@moldau/client';
+import { silentLeaders, unlessWithheld } from '@moldau/client/parts';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
 import { partialList } from '../../output/partial-list.ts';
@@ -33,6 +33,11 @@ const FACTS: readonly Column<Row>[] = [
   { header: 'WORKERS', value: (row) => row.counts?.workers ?? '?', right: true },
   ...QUEUE.map(({ header, value }) => ({ header, value: (row: Row) => value({ queue: row.counts }), right: true })),
 ];
+const RULES = [
+  ruleColumn('RETRIES', ({ deliveries }) => deliveries && deliveries - 1),
+  ruleColumn('TIMEOUT', ({ timeoutMs }) => timeoutMs && intervalCell(timeoutMs)),
+  ruleColumn('ID-WINDOW', ({ idWindowMs }) => idWindowMs && intervalCell(idWindowMs)),
+];
 
 export async function listQueues(context: Context): Promise<number> {
   const { queues, errors } = await countJobs(context, 'all');
@@ -47,15 +52,20 @@ export async function listQueues(context: Context): Promise<number> {
 export async function describeQueue(context: Context, name: string): Promise<number> {
   const { queues, errors } = await countJobs(context, [name]);
   if (queues.length === 0 && errors.length === 0) throw noQueue(name);
+  const topics = queues.flatMap(({ declaredTopics }) => declaredTopics);
+  const admin = await context.admin();
+  const stored = topics.length === 0 ? [] : await unlessWithheld(admin.queueDeclarations(topics, context.call));
+  const declaration = stored?.find((each) => each.name === name) ?? null;
   return await context.show({
     kind: 'QueuePartitionList',
     items: queues.flatMap((queue) =>
-      queue.partitions.map(({ counts, ...place }) => ({ ...rowOf({ ...queue, counts }), ...place })),
+      queue.partitions.map(({ counts, ...place }) => ({ ...rowOf({ ...queue, counts }), ...place, declaration })),
     ),
     columns: [
       { header: 'TOPIC', value: (row) => row.topic },
       { header: 'PARTITION', value: (row) => row.partition, right: true },
       ...FACTS,
+      ...RULES,
     ],
     errors,
   });
@@ -108,6 +118,13 @@ async function countJobs(context: Context, names: readonly string[] | 'all') {
   if (silent.length > 0) options.onPartial?.(silentLeaders(silent));
   for (const queue of queues) noteLosses(context, queue);
   return { queues, errors };
+}
+
+function ruleColumn(
+  header: string,
+  cell: (declaration: QueueDeclaration) => string | number | undefined,
+): Column<{ readonly declaration: QueueDeclaration | null }> {
+  return { header, value: ({ declaration }) => (declaration === null ? '?' : (cell(declaration) ?? '')), right: true };
 }
 
 function rowOf({ groupId, declaredTopics, isPaused, isOrderedByKey, rateLimit, counts }: QueueDescription) {
