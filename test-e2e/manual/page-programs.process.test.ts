@@ -123,6 +123,25 @@ test('schedules.md: the schedule makes jobs, and is listed and removed', async (
   page.assertAllRun();
 });
 
+test('deploy-workers.md: a version is deployed and rolled back, and no job fails', async () => {
+  await using page = guide('deploy-workers', ['notices.ts', 'deploy.ts', 'work.ts']);
+  await page.run('VERSION=1 node deploy.ts');
+  const first = await page.start('VERSION=1 node work.ts');
+  await page.run('VERSION=2 node deploy.ts');
+  await first.stop();
+  const second = await page.start('VERSION=2 node work.ts');
+  await page.run('VERSION=3 node deploy.ts');
+  await second.says(/version 2: to ann and bob/);
+  await page.retry('queue describe');
+  await page.run('schedule list', { columns: ['LAST'] });
+  await page.run('VERSION=2 node deploy.ts');
+  expect(await page.shell('moldau queue schedule list notices')).not.toMatch(/digest|bob/);
+  await page.run('queue jobs');
+  await page.shell('VERSION=1 node deploy.ts');
+  expect(await page.shell('moldau queue describe notices')).toMatch(/ no +- +- .* 0 +\S+ +4 +30s +-\n/);
+  page.assertAllRun();
+});
+
 test('testing.md: its tests pass', async () => {
   await using page = guide('testing', ['orders-test.ts', 'faults-test.ts']);
   await page.run('orders-test.ts');
