@@ -77,9 +77,13 @@ export class Transport {
       const origins = this.#urls.map((url) => url.origin).join(', ');
       // The next call begins with another instance.
       this.#urls = [...this.#urls.slice(1), ...this.#urls.slice(0, 1)];
-      throw new RegistryError('timed-out', `the schema registry at ${origins} did not answer in ${timeoutMs} ms`, {
-        cause,
-      });
+      throw new RegistryError(
+        'timed-out',
+        `the schema registry at ${origins} did not answer in ${Math.ceil(timeoutMs)} ms`,
+        {
+          cause,
+        },
+      );
     }
   }
 

@@ -117,6 +117,32 @@ describe('a client with a standby', () => {
     }),
   );
 
+  test('leaves its groups in the old cluster, long before their sessions end', () =>
+    MirrorWorld.run({}, async (world) => {
+      await mirror(world);
+      const { client } = await follower(world);
+      const members = [
+        { group: 'classic', groupProtocol: 'classic' },
+        { group: 'modern', groupProtocol: 'consumer' },
+        { group: 'static', groupProtocol: 'classic', instanceId: 'a' },
+        { group: 'modern-static', groupProtocol: 'consumer', instanceId: 'a' },
+      ] as const;
+      const failures: unknown[] = [];
+      for (const member of members)
+        client
+          .consumer({ ...member, topics: ['t'] })
+          .run(() => undefined)
+          .catch((error: unknown) => failures.push(error));
+      const sizes = ({ admin }: Site) =>
+        Promise.all(members.map(async ({ group }) => (await admin.describeGroup(group)).members.length));
+      await world.east.send('t', ['a']);
+      await world.sleep(7_000);
+      await world.east.send('t', ['uncommitted']);
+      await world.failOver(false);
+      await world.sleep(7_000);
+      expect([await sizes(world.east), await sizes(world.west), failures]).toEqual([[0, 0, 0, 0], [1, 1, 1, 1], []]);
+    }));
+
   test('sends and runs the jobs of a declared queue across a planned failover', () =>
     MirrorWorld.run({}, async (world) => {
       await mirror(world);

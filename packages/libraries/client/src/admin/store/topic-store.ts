@@ -208,7 +208,7 @@ export class TopicStore {
       if (!(await this.until(() => isRead() || this.#advanceCount > countMax, waitMs))) break;
       if (isRead()) return;
     }
-    const message = `the topic ${topic} was not read to its end within ${timeoutMs} ms: the cluster does not respond, or a transaction is still open`;
+    const message = `the topic ${topic} was not read to its end within ${Math.ceil(timeoutMs)} ms: the cluster does not respond, or a transaction is still open`;
     throw new MoldauError('TIMED_OUT', message, { topic });
   }
 

@@ -72,7 +72,7 @@ export function within<T>(
 
 /** Waits for work that the caller can do without. Returns whether it has ended in time. */
 export async function endsWithin(timers: Timers, work: Promise<unknown>, timeoutMs: number): Promise<boolean> {
-  const late = new MoldauError('TIMED_OUT', `not ended within ${timeoutMs} ms`);
+  const late = new MoldauError('TIMED_OUT', `not ended within ${Math.ceil(timeoutMs)} ms`);
   try {
     await withTimeout(timers, work, { timeoutMs, late: () => late });
     return true;

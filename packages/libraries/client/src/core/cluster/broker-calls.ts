@@ -375,7 +375,7 @@ export class BrokerCalls {
     const before = earlier === undefined ? '' : `; earlier ${earlier.message}`;
     const hint = this.#misdirection?.message ?? HINTS[this.protocol];
     const detail = this.#misdirection && last.message.includes(hint) ? '' : ` (${last.message}${before})`;
-    return new MoldauError(last.code, `none of ${asked} answered within ${timeoutMs} ms: ${hint}${detail}`, {
+    return new MoldauError(last.code, `none of ${asked} answered within ${Math.ceil(timeoutMs)} ms: ${hint}${detail}`, {
       attempts: last.attempts,
       cause: last,
       isAddressInDoubt: [last, earlier].some(doubtsAddress),

@@ -42,7 +42,8 @@ export async function searchJobs(
   const deadlineMs = ports.clock.nowMs() + timeoutMs;
   const limits = () => ({ timeoutMs: Math.ceil(deadlineMs - ports.clock.nowMs()), signal });
   // The job may be in a partition that was added since the last look.
-  const late = () => new MoldauError('TIMED_OUT', `no metadata of topic ${topic} within ${timeoutMs} ms`, { topic });
+  const late = () =>
+    new MoldauError('TIMED_OUT', `no metadata of topic ${topic} within ${Math.ceil(timeoutMs)} ms`, { topic });
   const known = metadata.topic(topic);
   if (known !== undefined && !('partition' in form && form.partition < known.partitionCount)) {
     const refreshed = metadata.patiently(() => metadata.refresh(), limits());

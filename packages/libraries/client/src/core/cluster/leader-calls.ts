@@ -72,7 +72,7 @@ export async function askLeaders<Query extends PartitionQuery, Result extends Le
         silentLeader(
           source,
           open.find((query) => !found.has(query)),
-          `no ${how.what} within ${how.timeoutMs} ms`,
+          `no ${how.what} within ${Math.ceil(how.timeoutMs)} ms`,
         ),
     });
     if (failure === undefined) return found;

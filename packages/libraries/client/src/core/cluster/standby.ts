@@ -1,6 +1,6 @@
-import { type AbortSignalLike, type Offset, present, type Timer } from '@moldau/base';
+import { type AbortSignalLike, type Offset, present, type Timer, type UnaryMethod } from '@moldau/base';
 import type { DescribeTakeoversResponse } from '@moldau/proto';
-import { type ClientErrorCode, MoldauError } from '../base/errors.ts';
+import { type ClientErrorCode, errorFromCall, MoldauError } from '../base/errors.ts';
 import type { PartitionName } from '../base/partition-name.ts';
 import { backoffMs, delay, LinkedAbortController, within } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
@@ -16,6 +16,9 @@ const REJECTED_PAUSE_MS = 10_000;
 /** Longest wait for the old cluster's responses to batches in flight. Without a response their outcome is unknown. */
 const LEAVE_MS_MAX = 1_000;
 const LEAVE_POLL_MS = 10;
+/** Time after a move in which the other clients have moved too. */
+const ALL_MOVED_MS = 2 * ASK_EVERY_MS + LEAVE_MS_MAX;
+const OLD_CLUSTER_CALL_MS = 2_000;
 
 type Side = Failover['to'];
 
@@ -34,7 +37,7 @@ interface MoveChain {
 
 interface StandbyParts extends Readonly<Record<Side, readonly string[]>> {
   readonly ports: ClientPorts;
-  /** Only for the questions. A move closes the other connections of the client. */
+  /** Only for the questions and for the old cluster. A move closes the other connections of the client. */
   readonly connections: Connections;
   readonly bootstrapClusterId: string | undefined;
   /** Directs all further calls of the client to this cluster. */
@@ -115,6 +118,28 @@ export class Standby {
       const waitMs = backoffMs(random, attempts);
       if (!this.#startFailure.retriable || clock.nowMs() + waitMs >= deadlineMs) throw this.#startFailure;
       await delay(timers, waitMs, signal);
+    }
+  }
+
+  /**
+   * Sends one request to a broker of the cluster that the client has just left, once the other clients have left it too.
+   *
+   * @throws MoldauError, also if the client closes or moves again before
+   */
+  async askOldCluster<Request, Response>(
+    address: string,
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+  ): Promise<Response> {
+    const { ports, connections } = this.#parts;
+    const signal = new LinkedAbortController(this.#aborter, this.#stay);
+    try {
+      await delay(ports.timers, ALL_MOVED_MS, signal);
+      return await connections.channel(address).call(method, request, { timeoutMs: OLD_CLUSTER_CALL_MS, signal });
+    } catch (error) {
+      throw errorFromCall(error);
+    } finally {
+      signal.unlink();
     }
   }
 

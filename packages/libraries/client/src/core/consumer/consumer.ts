@@ -183,7 +183,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       standby: source.standby,
       onMoved: ({ fromClusterId, toClusterId }, pointOf) => {
         for (const reader of this.#readers.all) options.history?.(reader)?.failedOver();
-        if (this.#membership !== undefined) this.#membership.failedOver();
+        if (this.#membership !== undefined)
+          this.#membership.failedOver({ isSameCluster: fromClusterId === toClusterId });
         // Within one cluster, the leader epochs show what a log has lost.
         else if (fromClusterId !== toClusterId) this.#readers.failedOver(pointOf);
         arrived();

@@ -276,7 +276,7 @@ export class ProduceStream {
     const nowMs = this.#ports.clock.nowMs();
     for (const { sentMs, timeoutMs } of this.#pending.values()) {
       if (nowMs - Math.max(sentMs, this.#throttledUntilMs) < timeoutMs) continue;
-      this.close({ code: 'deadline', message: `no response from ${this.#address} within ${timeoutMs} ms` });
+      this.close({ code: 'deadline', message: `no response from ${this.#address} within ${Math.ceil(timeoutMs)} ms` });
       return;
     }
     this.#watch();

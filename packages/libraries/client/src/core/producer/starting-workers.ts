@@ -48,7 +48,7 @@ export class StartingWorkers {
     const waitMs = Math.min(timeoutMs, WORKER_START_MS_MAX);
     const late = (): MoldauError => {
       const [worker] = this.#byTopic.get(topic) ?? [];
-      const message = `${notSent(worker?.group)} was not ready within ${waitMs} ms, and could miss it: ${worker?.reason()}`;
+      const message = `${notSent(worker?.group)} was not ready within ${Math.ceil(waitMs)} ms, and could miss it: ${worker?.reason()}`;
       return new MoldauError('TIMED_OUT', message, { topic });
     };
     return within(this.#timers, this.#allReady(topic), { timeoutMs: waitMs, signal, late });

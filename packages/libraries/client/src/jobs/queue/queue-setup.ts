@@ -319,7 +319,8 @@ export async function ensureQueue(
   const aborter = new LinkedAbortController(signal);
   const setup = new QueueSetup(parts, queue, mode, aborter);
   let reason = `queue ${queue.name} cannot be set up: the brokers have not answered`;
-  const late = (): void => aborter.abort(new MoldauError('TIMED_OUT', `${reason} (tried for ${timeoutMs} ms)`));
+  const late = (): void =>
+    aborter.abort(new MoldauError('TIMED_OUT', `${reason} (tried for ${Math.ceil(timeoutMs)} ms)`));
   const timer = timers.after(timeoutMs, late);
   try {
     for (let attempts = 1; ; attempts++) {

@@ -173,7 +173,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     const { admin, source } = this.#context;
     const { timeoutMs, signal } = callOptions(options);
     const late = (): MoldauError =>
-      new MoldauError('TIMED_OUT', `queue ${this.#declared.name} was not set up within ${timeoutMs} ms`);
+      new MoldauError('TIMED_OUT', `queue ${this.#declared.name} was not set up within ${Math.ceil(timeoutMs)} ms`);
     const checked = this.#presence.check();
     const error = checked && (await within(source.ports.timers, checked, { timeoutMs, signal, late }));
     if (error !== undefined) throw error;

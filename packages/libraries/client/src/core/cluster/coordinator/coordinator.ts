@@ -41,6 +41,8 @@ export class Coordinator {
   #found: FindCoordinatorResponse | undefined;
   /** The stay in the cluster in which the coordinator was found. */
   #foundIn: AbortSignalLike | undefined;
+  /** Address of the last response. It outlasts `#found`, which each commit that a closed source rejects clears. */
+  #answeredAt: string | undefined;
   #unansweredCalls = 0;
   /** Address of the last attempt that has ended, if it got no response. */
   #unansweredAt: string | undefined;
@@ -98,6 +100,7 @@ export class Coordinator {
       throw errorFromCall(error);
     }
     this.#unansweredAt = undefined;
+    this.#answeredAt = address;
     const code = errorCodeFromNumber(codeOf(response) ?? NO_ERROR);
     // A broker that is cut off from the controllers would name the same former coordinator again and again.
     if (code === 'NOT_COORDINATOR' && this.#found?.grpcAddress === address) this.#source.calls.passOn();
@@ -169,6 +172,13 @@ export class Coordinator {
     const number = codeOf(response) ?? NO_ERROR;
     if (number === NO_ERROR || !isRetriable(errorCodeFromNumber(number))) return response;
     return await this.askUntil(method, request, codeOf, { timeoutMs: deadlineMs - clock.nowMs(), signal });
+  }
+
+  /** Must be called when the client moves. Returns the address of the coordinator in the old cluster, if it has answered. */
+  failedOver(): string | undefined {
+    const address = this.#answeredAt;
+    this.#answeredAt = undefined;
+    return address;
   }
 
   /** Returns the id of the coordinating broker. @throws MoldauError */

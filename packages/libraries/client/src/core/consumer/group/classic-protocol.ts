@@ -60,6 +60,12 @@ export class ClassicProtocol implements MemberProtocol {
     }
   }
 
+  async leaveOldCluster(address: string): Promise<void> {
+    const { groupId, instanceId } = this.#parts.settings;
+    const members = [{ memberId: this.member.memberId, instanceId, hasEnded: false }];
+    await this.#parts.source.standby?.askOldCluster(address, ApiService.leaveGroup, { groupId, members });
+  }
+
   /** The leader starts a new assignment, and a member with other topics joins again. */
   topicsChanged(): readonly MemberEffect[] {
     const { topics } = this.#parts;

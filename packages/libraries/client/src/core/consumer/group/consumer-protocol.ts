@@ -41,6 +41,13 @@ export class ConsumerProtocol implements MemberProtocol {
     return [];
   }
 
+  async leaveOldCluster(address: string): Promise<void> {
+    const { groupId, instanceId } = this.#parts.settings;
+    const { memberId } = this.member;
+    const request = ConsumerGroupHeartbeatRequest.create({ groupId, memberId, instanceId, memberEpoch: LEAVE_EPOCH });
+    await this.#parts.source.standby?.askOldCluster(address, ApiService.consumerGroupHeartbeat, request);
+  }
+
   topicsChanged(): readonly MemberEffect[] {
     const { topics, source } = this.#parts;
     return topics.fingerprint(topics.names) === this.#reported ? [] : this.member.report(source.ports.clock.nowMs());

@@ -181,8 +181,28 @@ export class GroupMembership {
   }
 
   /** Loses all partitions, and joins the group in the cluster that has taken over. That has no member to remove. */
-  failedOver(): void {
-    if (this.#protocol.hasJoined) this.#run(this.#member.stall(this.#nowMs()).filter(({ kind }) => kind !== 'leave'));
+  failedOver({ isSameCluster }: { readonly isSameCluster: boolean }): void {
+    const address = this.#coordinator.failedOver();
+    if (!this.#protocol.hasJoined) return;
+    const { memberId, state } = this.#member;
+    if (!isSameCluster && address !== undefined && memberId !== '' && state !== 'out')
+      this.#runInBackground(this.#leaveOldCluster(address));
+    this.#run(this.#member.stall(this.#nowMs()).filter(({ kind }) => kind !== 'leave'));
+  }
+
+  /**
+   * A mirror copies no offsets into a group with members. The request is late on purpose: members that have not moved yet
+   * would get the partitions, and repeat their uncommitted records.
+   */
+  async #leaveOldCluster(address: string): Promise<void> {
+    const { groupId } = this.#settings;
+    try {
+      await this.#protocol.leaveOldCluster(address);
+    } catch (error) {
+      if (!(error instanceof MoldauError)) throw error;
+      // The coordinator removes the member at the session timeout.
+      this.#source.ports.logger.debug('consumer.leave_unanswered', { group: groupId, code: error.code });
+    }
   }
 
   handedOut(): void {

@@ -40,6 +40,8 @@ export interface MemberProtocol {
   readonly hasJoined: boolean;
   /** Sends the request, and returns the effects of its response. @throws MoldauError */
   send(request: MemberRequest): Promise<readonly MemberEffect[]>;
+  /** Removes this member, also a static one, from the cluster that the client has just left. @throws MoldauError */
+  leaveOldCluster(address: string): Promise<void>;
   /** Must be called while the member is stable, when topics may have changed. */
   topicsChanged(): readonly MemberEffect[];
 }
