@@ -5,7 +5,7 @@ import { type Addresses, startOnFreePorts, useAddresses } from './page-clusters.
 import { PageRun } from './page-run.ts';
 
 /** The target reports this difference only until its own backups have tiered the copy. */
-const TIERING = [/^configs: orders: remote\.storage\.enable/, /^moldau mirror check shows/];
+const TIERING = [/^configs: orders: remote\.storage\.enable/];
 
 interface Mirrored {
   readonly copier: Running;

@@ -1,4 +1,4 @@
-export type { Call, Clusters } from './cluster/call.ts';
+export { type Call, type Clusters, isUnanswered } from './cluster/call.ts';
 export type { Registries } from './cluster/registries.ts';
 export { someNames } from './cluster/some-names.ts';
 export type { RecoveryPoint } from './compare/recovery-points.ts';

@@ -54,3 +54,44 @@ test('mirror create: the target is probed once', async () => {
   expect(await create('once')).toMatchObject({ code: 0 });
   expect(spy.mock.calls.filter(([[topic]]) => topic?.name === '__mirrors-probe')).toHaveLength(1);
 });
+
+test('mirror commands: a source that is gone is named, and not the target', async () => {
+  const gone = await startCluster();
+  const source = ['--source', gone.kafka.join()];
+  await mirror('create', 'gone', '--topics', 'gone', ...source).finally(() => gone.close());
+  const topics = ['--topics', 'x'];
+  const lines = [
+    ['failover'],
+    ['check'],
+    ['edit', ...topics],
+    ['repair', ...topics],
+    ['failback', ...source],
+    ['create', ...topics, ...source],
+  ];
+  const said = await Promise.all(
+    lines.map(([verb = '', ...rest]) => mirror(verb, 'gone', ...rest, '-y', '--timeout', '5s')),
+  );
+  for (const each of said)
+    expect(each).toMatchObject({
+      code: 5,
+      err: expect.stringMatching(/the source does not answer.*check that the source runs/s),
+    });
+  expect(said[0]?.err).toContain('add --force');
+});
+
+test('mirror commands: an old source says that it is closed, and then that it is the standby', async () => {
+  const onEast = (...argv: string[]) => runCommand(['-b', east.bootstrap.join(), ...argv], {}, createClient);
+  await onEast('topic', 'create', 'closed');
+  await create('closed');
+  await mirror('failover', 'closed', '--force', '-y');
+  expect((await mirror('status', 'closed')).err).toMatch(/^this cluster took over at /);
+  for (const line of ['mirror list', 'mirror status closed', 'why', 'why mirror closed', 'why topic closed']) {
+    const { out, err } = await onEast(...line.split(' '));
+    expect(out + err, line).toMatch(/read-only here since .* moldau mirror failback closed here/);
+  }
+  expect(await onEast('mirror', 'failback', 'closed', '--source', west.kafka.join(), '-y')).toMatchObject({
+    code: 0,
+    out: '',
+    err: expect.stringContaining('this cluster is now the standby'),
+  });
+});

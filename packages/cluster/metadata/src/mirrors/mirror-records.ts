@@ -78,6 +78,26 @@ export function checkMirrorGuard({ mirrors }: ClusterImage, guard: MirrorGuard |
   throw new RequestError('POLICY_VIOLATION', message);
 }
 
+/** Says that the peer has taken topics over from this cluster; undefined if it has not, or if a failback has begun since. */
+export function closedSourceText({
+  name,
+  peerClusterId,
+  target,
+  fence,
+}: MirrorRecord): { readonly summary: string; readonly nextStep: string } | undefined {
+  if (fence === undefined || (target?.term ?? 0) > fence.generation) return undefined;
+  if (fence.state === 'final')
+    return {
+      summary: `cluster ${peerClusterId} has taken over by a failover of mirror ${name}, whose topics are read-only here since ${new Date(fence.storedMs).toISOString()}`,
+      nextStep: `to make this cluster its standby, run moldau mirror failback ${name} here, with that cluster as --source`,
+    };
+  if (fence.state !== 'open' || fence.movedTopics.length === 0) return undefined;
+  return {
+    summary: `cluster ${peerClusterId} has taken over some topics of mirror ${name}, which are read-only here`,
+    nextStep: `see moldau mirror status ${name} there`,
+  };
+}
+
 /** Time without progress after which a transition is a problem. A copier takes over well within it. */
 const STALLED_MS = 30_000;
 

@@ -13,6 +13,9 @@ export const VOTER_SILENT_MS = 5_000;
 /** A reader that has not run for this time beyond its normal wait is no longer used. It outlasts a weekend. */
 export const ABANDONED_MS: number = 3 * 86_400_000;
 
+/** The task that a copier reports as waiting while its source does not answer. No topic can have this name. */
+export const MIRROR_SOURCE_TASK = 'the source';
+
 /** The kinds, causes before their effects. The first group stops data. */
 const ERRORS = [
   'no-active-controller',
@@ -83,6 +86,7 @@ const WARNINGS = [
   'internal-topic-unsafe',
   'queue-holding',
   'jobs-failed',
+  'source-closed',
   'group-unused',
   'broker-replaced',
   'zone-drained',

@@ -20,7 +20,7 @@ import type { Authorizer } from '../broker-view.ts';
 import type { Silence } from '../timeline/node-queries.ts';
 import { Subject } from '../timeline/subject.ts';
 import { demotedProblems } from './demotion-rules.ts';
-import { unfinishedFailovers } from './failover-rules.ts';
+import { closedSources, unfinishedFailovers } from './failover-rules.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';
 import { withoutEffects } from './one-cause.ts';
 import { OwnFindings, type WatchedParts } from './own-findings.ts';
@@ -176,7 +176,8 @@ export class BrokerProblems {
         ),
       ),
     ];
-    const allNotes = [...controllers.notes, ...notes];
+    const closed = closedSources(broker.image(), (topic) => subject.includesTopic(topic));
+    const allNotes = [...controllers.notes, ...closed, ...notes];
     const ownNotes = selectProblems({ problems: allNotes, reports: [] }, subject, about).slice(0, NOTES_MAX);
     return { problems: selected.slice(0, PROBLEMS_MAX), notes: ownNotes, unchecked, checked };
   }

@@ -4,10 +4,13 @@
  */
 
 import { counted, durationText, lagTrend, type SeriesSet, shortened, TREND_STEPS } from '@moldau/base';
-import { problemOf } from '@moldau/metadata';
+import { MIRROR_SOURCE_TASK, problemOf } from '@moldau/metadata';
 import type { ClusterProblem, MergedReport, ReportedTask, WorkReport } from '@moldau/proto';
 import { growthOf, type Values } from './growth.ts';
 import { letterTopicWord } from './letter-topic-word.ts';
+
+/** It outlasts an election in a mirror's source. The normal wait is too long for an operator who must decide on a failover. */
+const SOURCE_SILENT_MS = 5_000;
 
 export interface WorkFacts extends Pick<MergedReport, 'kind' | 'isSilent' | 'heardMs'> {
   readonly work: WorkReport;
@@ -62,6 +65,15 @@ export function stoppedWorkProblems({ kind, work, isSilent, heardMs, wallMs, nor
     const summary = `${title} has stopped reporting to the brokers`;
     return [problemOf('worker-silent', { subject, summary, cause, nextStep, sinceMs: heardMs, isSinceExact: true })];
   }
+  const source = inState('waiting').find(({ id }) => kind === 'mirror' && id === MIRROR_SOURCE_TASK);
+  if (source !== undefined && Number.isFinite(normalMs) && wallMs - source.sinceMs >= SOURCE_SILENT_MS)
+    return [
+      problemOf('task-waiting', {
+        ...about([source], 'is waiting'),
+        summary: `${title} is waiting for its source, and copies nothing`,
+        nextStep: `check the source and the network to it. If it is gone, run \`moldau mirror failover ${shortened(name)} --force\``,
+      }),
+    ];
   const waiting = inState('waiting').filter(({ sinceMs }) => wallMs - sinceMs >= normalMs);
   const nextStep = 'check what it waits for; it continues by itself when that is available';
   return waiting.length === 0 ? [] : [problemOf('task-waiting', { ...about(waiting, 'is waiting'), nextStep })];

@@ -27,6 +27,11 @@ export function hasCode(error: unknown, code: ClientErrorCode): error is MoldauE
   return error instanceof MoldauError && error.code === code;
 }
 
+/** Whether a call has failed for lack of a response. */
+export function isUnanswered(error: unknown): error is MoldauError {
+  return hasCode(error, 'UNREACHABLE') || hasCode(error, 'TIMED_OUT');
+}
+
 /** Returns the failure of a call. @throws the error itself if it is a bug, or if the signal has aborted */
 export function failureOf(error: unknown, signal: AbortSignalLike | undefined): MoldauError {
   if (error instanceof MoldauError && signal?.aborted !== true) return error;
@@ -41,7 +46,7 @@ export async function withDeadline<T>(
 ): Promise<T> {
   const aborter = new LinkedAbortController(signal);
   const late = (): void =>
-    aborter.abort(new MoldauError('TIMED_OUT', `the cluster did not answer within ${timeoutMs} ms`));
+    aborter.abort(new MoldauError('TIMED_OUT', `the cluster did not answer within ${Math.ceil(timeoutMs)} ms`));
   const timer = partsOf(client).ports.timers.after(timeoutMs, late);
   try {
     return await abortable(work(aborter), aborter);

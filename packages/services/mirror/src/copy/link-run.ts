@@ -3,7 +3,7 @@ import { MoldauError } from '@moldau/client';
 import { delay, LinkedAbortController, partitionKey, partsOf } from '@moldau/client/parts';
 import type { MirrorLink, MirrorProblem, MirrorProgress } from '@moldau/proto';
 import { BatchReader } from '../cluster/batch-reader.ts';
-import { type Call, type Clusters, failureOf, hasCode } from '../cluster/call.ts';
+import { type Call, type Clusters, failureOf, hasCode, isUnanswered } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
 import { unmoved } from '../cluster/link-scope.ts';
@@ -17,6 +17,7 @@ import {
   setConfigs,
   targetTopics,
 } from '../cluster/topics.ts';
+import { SILENT } from '../compare/judgement.ts';
 import { PartitionLag } from '../compare/partition-lag.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { guardedCall } from '../sync/guarded-call.ts';
@@ -64,6 +65,8 @@ export class LinkRun {
   readonly #copies = new Map<string, TopicCopy>();
   /** The current problems, by the task that found them. */
   readonly #problems = new Map<string, readonly MirrorProblem[]>();
+  /** The tasks whose last round got no response. */
+  readonly #unanswered = new Set<string>();
   readonly #tasks = new Set<Promise<void>>();
   #blocked: ReadonlySet<string> = new Set();
   #partitionCount = 0;
@@ -135,8 +138,12 @@ export class LinkRun {
 
   async #attempt(task: string, work: () => Promise<readonly MirrorProblem[]>): Promise<readonly MirrorProblem[]> {
     try {
-      return await work();
+      const problems = await work();
+      this.#unanswered.delete(task);
+      return problems;
     } catch (error) {
+      if (isUnanswered(error)) this.#unanswered.add(task);
+      else this.#unanswered.delete(task);
       return [{ topic: '', message: `${task}: ${failureOf(error, this.#aborter).message}` }];
     }
   }
@@ -315,15 +322,17 @@ export class LinkRun {
       }
     }
     const silence = ofSource.ends.size === 0 ? ofSource.failure : undefined;
-    this.#setProblems(
-      'source',
-      silence ? [{ topic: '', message: `the source does not answer: ${silence.message}` }] : [],
-    );
+    const isSourceSilent = isUnanswered(silence);
+    this.#setProblems('source', silence ? [{ topic: '', message: `${SILENT}: ${silence.message}` }] : []);
     this.#setProblems(
       'copies',
-      copies.flatMap((copy) => copy.problems(this.#storesHistory)),
+      copies.flatMap((copy) => copy.problems({ hasRepairs: this.#storesHistory, isSourceSilent })),
     );
-    const problems = [...this.#problems].flatMap(([task, found]) => (task === 'lag' ? [] : found));
+    // A silent source comes first, and stands for all the calls that it has not answered.
+    const tasks = [...new Set(['source', ...this.#problems.keys()])].filter(
+      (task) => task !== 'lag' && !(isSourceSilent && this.#unanswered.has(task)),
+    );
+    const problems = tasks.flatMap((task) => this.#problems.get(task) ?? []);
     this.#state.progress = {
       ...this.#state.watch.findings,
       reportedMs: this.#ports.clock.wallMs(),

@@ -1,6 +1,8 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { OwnReport } from '@moldau/client';
-import type { MirrorLink, MirrorProgress } from '@moldau/proto';
+import { MIRROR_SOURCE_TASK } from '@moldau/metadata';
+import type { MirrorLink, MirrorProblem, MirrorProgress } from '@moldau/proto';
+import { SILENT } from '../compare/judgement.ts';
 import { reportedPartitions } from '../compare/reported-partitions.ts';
 import { totalLag } from '../operations/status.ts';
 import type { CopierState } from './link-run.ts';
@@ -14,7 +16,7 @@ export function mirrorReport(link: MirrorLink, { progress, copiedRecords }: Copi
   const problems = progress === undefined ? [] : [...progress.problems, ...progress.lateWrites];
   const lag = progress && totalLag(reportedPartitions(progress, nowMs));
   const isKnown = lag?.isLagKnown && progress?.unlistedTopics.length === 0;
-  const reasons = new Map(problems.slice(0, REPORTED_PROBLEMS_MAX).map((it) => [it.topic || 'copier', it.message]));
+  const reasons = new Map(problems.slice(0, REPORTED_PROBLEMS_MAX).map((it) => [taskOf(it), it.message]));
   const waiting = [...reasons].map(([id, reason]) => ({ id, state: 'waiting' as const, reason }));
   const isActive = link.state === 'active';
   return {
@@ -27,6 +29,10 @@ export function mirrorReport(link: MirrorLink, { progress, copiedRecords }: Copi
     lag: isKnown || lag?.lagRecords ? lag?.lagRecords : undefined,
     lagSeconds: lag && Math.floor(lag.lagSeconds),
   };
+}
+
+function taskOf({ topic, message }: MirrorProblem): string {
+  return topic || (message.startsWith(SILENT) ? MIRROR_SOURCE_TASK : 'copier');
 }
 
 /** A lag that is unknown has no sample, so that it cannot be taken for 0. */

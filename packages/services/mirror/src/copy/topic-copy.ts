@@ -44,14 +44,19 @@ export class TopicCopy implements CopiedTopic {
     return this.unnoted ?? configOf(this.topic, 'mirror.error');
   }
 
-  problems(hasRepairs: boolean): MirrorProblem[] {
+  /** While the source is silent every partition fails, so those failures are left out. */
+  problems({
+    hasRepairs,
+    isSourceSilent,
+  }: Readonly<Record<'hasRepairs' | 'isSourceSilent', boolean>>): MirrorProblem[] {
     const { topic } = this;
     const findings = [
       ...copyFindings(this.#of, topic, this.error),
       ...gapFindings(this.#of.name, topic, [...this.#gaps.values()]),
     ];
     const unsaved = unsavedFindings([...this.#unsaved].map((partition) => ({ partition })));
-    const failure = this.copying?.copiers.flatMap(({ problem }) => problem ?? []).slice(0, 1) ?? [];
+    const copiers = isSourceSilent ? [] : (this.copying?.copiers ?? []);
+    const failure = copiers.flatMap(({ problem }) => problem ?? []).slice(0, 1);
     const level = findings.length === 0 || hasRepairs ? [] : [REPAIR_NEEDS_LEVEL];
     return [...findings.map(findingText), ...level, ...unsaved.map(findingText), ...failure].map((message) => ({
       topic: topic.name,

@@ -7,6 +7,7 @@ import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { configOf, isCompacted, partitionsOf, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { saveOldCopies } from '../failback/emptied-partitions.ts';
+import { handledTailWarnings } from '../failback/handled-tails.ts';
 import { finishRecreations, recreateTopic } from '../failback/recreation.ts';
 import { survey } from '../failback/survey.ts';
 import { checkKept, type Means, revivalWarnings, topicWarnings } from '../failback/warnings.ts';
@@ -108,10 +109,18 @@ export async function planFailback(
   const means = { keepsTopics, keepsRecords: await hasMirrorRepairs(target, call), acceptsLoss };
   const found = await survey(clusters, { link, oldStore }, topics, call);
   checkKept(found.topics, means);
-  const surplus = found.topics
-    .flatMap(({ tails }) => tails)
-    .map(({ at: { topic, partition }, startOffset, endOffset }) => ({ topic, partition, startOffset, endOffset }));
-  const warnings = [...found.topics.flatMap((topic) => [...topicWarnings(topic, means)]), ...found.warnings];
+  const tails = found.topics.flatMap((topic) => topic.tails);
+  const surplus = tails.map(({ at: { topic, partition }, startOffset, endOffset }) => ({
+    topic,
+    partition,
+    startOffset,
+    endOffset,
+  }));
+  const warnings = [
+    ...found.topics.flatMap((topic) => [...topicWarnings(topic, means)]),
+    ...found.warnings,
+    ...(await handledTailWarnings(target, tails, call)),
+  ];
   if (!means.keepsRecords) {
     const revoked = await mapConcurrently(
       STATE_SYNCS,

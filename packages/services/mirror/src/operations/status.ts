@@ -1,8 +1,8 @@
 import { getOrCreate } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
-import { failoverProblems } from '@moldau/metadata';
-import type { MirrorDifference, MirrorLink, MirrorProblem, MirrorProgress } from '@moldau/proto';
+import { closedSourceText, failoverProblems } from '@moldau/metadata';
+import type { MirrorDifference, MirrorLink, MirrorProblem, MirrorProgress, MirrorRecord } from '@moldau/proto';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { isWorking, movedTopics } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
@@ -29,6 +29,8 @@ export interface LinkStatus {
   readonly problems: readonly MirrorProblem[];
   /** What the link does not copy, as of the last report. */
   readonly differences: readonly MirrorDifference[];
+  /** After a whole failover: which cluster has taken over last, and what comes next. */
+  readonly takeover?: string | undefined;
 }
 
 /** Describes one link, or all. Needs only the target. @throws MoldauError */
@@ -42,8 +44,20 @@ export async function describeLinks(target: Client, name: string | undefined, ca
       topic: '',
       message: `${it.summary}: ${it.nextStep}`,
     }));
-    return { ...status, problems: [...ofRecord, ...status.problems] };
+    const takeover = status.link.state === 'failed-over' ? takeoverText(each, found?.record) : undefined;
+    return { ...status, takeover, problems: [...ofRecord, ...status.problems] };
   });
+}
+
+/** A source does not know its mirrors, so this cannot say whether the other cluster has failed back. */
+function takeoverText(name: string, record: MirrorRecord | undefined): string | undefined {
+  if (record?.target?.phase === 'failing-back') return undefined;
+  const closed = record && closedSourceText(record);
+  if (closed !== undefined) return `${closed.summary}; ${closed.nextStep}`;
+  // A generation is a time only if the record has decided the failover, and has not adopted it.
+  const { takeoverGeneration = 0, term = 0 } = record?.target ?? {};
+  const time = takeoverGeneration > term ? new Date(takeoverGeneration).toJSON() : null;
+  return `this cluster took over${time === null ? '' : ` at ${time}`} by a failover of mirror ${name}; the old source is no standby until moldau mirror failback ${name} has run there`;
 }
 
 /** @throws MoldauError RESOURCE_NOT_FOUND */

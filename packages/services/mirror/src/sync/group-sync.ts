@@ -259,7 +259,7 @@ function problemOf(
   if (isDeleted && outcome === 'members') return undefined;
   if (outcome === 'members') {
     const text =
-      'its offsets are not copied while it has members in this cluster. Stop them, or wait until their sessions have expired';
+      'its offsets are not copied while it has members in this cluster. Stop them. A member that was killed or has moved stays until its session expires, by default for 45 s';
     return { text, severity: 'pending' };
   }
   if (outcome === 'changed' && isLast)

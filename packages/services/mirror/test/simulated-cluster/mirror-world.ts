@@ -227,10 +227,11 @@ export class MirrorWorld {
     return machine;
   }
 
-  /** Starts a copier for the link into `to`. */
-  copier(host = 'copier', from = this.east, to = this.west): Machine<Copier> {
+  /** Starts a copier for the link into `to`. With `reports`, it tells the brokers of its work. */
+  copier(host = 'copier', from = this.east, to = this.west, { reports = false } = {}): Machine<Copier> {
     return this.machine(host, (ports) => {
-      const [source, target] = [from.kafka, to.grpc].map((bootstrap) => new Client(ports, { bootstrap }));
+      const own = reports ? { ...ports, backgroundTimers: ports.timers } : ports;
+      const [source, target] = [from.kafka, to.grpc].map((bootstrap) => new Client(own, { bootstrap }));
       const copier = new Copier({ source: present(source, 'source'), target: present(target, 'target') }, LINK);
       copier.run(new LinkedAbortController()).catch(ports.stopProcess);
       return Promise.resolve(copier);

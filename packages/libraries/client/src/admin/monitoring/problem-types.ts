@@ -67,6 +67,7 @@ export type ClusterProblemKind =
   | 'dead-letters-growing'
   | 'transaction-hanging'
   | 'failover-unfinished'
+  | 'source-closed'
   | 'task-failed'
   | 'task-waiting'
   | 'worker-silent'

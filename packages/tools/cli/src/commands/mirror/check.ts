@@ -6,7 +6,7 @@ import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
 import { openRegistries } from './registries.ts';
 import { DEFAULT_SCOPE, type ScopeOptions, scopeOf } from './scope.ts';
-import { openSource, openTarget } from './source.ts';
+import { openSource, openTarget, reachSource } from './source.ts';
 
 /** Checks a stored mirror, or without a name the one that `mirror create` would make of these options. */
 export async function checkMirror(context: Context, name: string | undefined, options: ScopeOptions): Promise<number> {
@@ -15,6 +15,7 @@ export async function checkMirror(context: Context, name: string | undefined, op
   const { client, named } = await openSource(context, options, stored);
   await using source = client;
   const clusters = { source, target, registries: openRegistries(context, target, options) };
+  await reachSource(context, source);
   const scope = scopeOf(options);
   const wanted = { name: 'NAME', ...named, ...DEFAULT_SCOPE, ...scope, bytesPerSecondMax: 0 };
   const link = stored === undefined ? await newLink(clusters, wanted, context.call) : { ...stored, ...scope };

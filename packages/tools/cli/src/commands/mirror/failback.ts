@@ -6,7 +6,7 @@ import type { Context } from '../../context.ts';
 import { type Column, Table } from '../../output/table.ts';
 import { noteDifferences } from './check.ts';
 import { openRegistries } from './registries.ts';
-import { openSource, openTarget, type SourceOptions } from './source.ts';
+import { openSource, openTarget, reachSource, type SourceOptions } from './source.ts';
 
 const SURPLUS: readonly Column<Surplus>[] = [
   { header: 'TOPIC', value: (each) => each.topic },
@@ -24,6 +24,7 @@ export async function failBackMirror(
   const { client, named } = await openSource(context, options);
   await using source = client;
   const clusters = { source, target: await openTarget(context) };
+  await reachSource(context, source);
   const plan = await planFailback(clusters, { name, ...named }, { ...context.call, acceptsLoss: options.acceptLoss });
   const { surplus, topics, warnings } = plan;
   for (const warning of warnings) context.warn(warning);
@@ -49,9 +50,13 @@ export async function failBackMirror(
     saved = await failBack(clusters, plan, context.call);
     for (const { topic, savedTopic, records } of saved)
       context.note(`saved ${counted(records, 'record')} of ${topic}: moldau consume ${savedTopic} --until-end`);
-    context.note(
-      `to copy, keep this running: moldau mirror run ${name}; to move the producers back: moldau mirror failover ${name}`,
-    );
+    if (saved.length > 0)
+      context.note(
+        'consumers and workers may have handled these records here: if you send them again, that work is repeated',
+      );
+    context.note(`mirror ${name} is reversed: this cluster is now the standby, and its copies are read-only`);
+    context.note(`to copy, keep this running: moldau mirror run ${name}`);
+    context.note(`only if your programs are to move here: moldau mirror failover ${name}`);
     const registries = openRegistries(context, clusters.target, options);
     differences = await compareClusters({ ...clusters, registries }, plan.link, context.call);
     noteDifferences(
@@ -68,6 +73,7 @@ export async function failBackMirror(
   }));
   for (const { message, remedy } of differences.filter(isUndone))
     errors.push({ code: 'FAILED', message, hint: remedy });
-  await context.show({ kind: 'DroppedRecordsList', items, columns: SURPLUS, errors });
+  if (items.length === 0 && context.options.output === 'table') for (const error of errors) context.tellError(error);
+  else await context.show({ kind: 'DroppedRecordsList', items, columns: SURPLUS, errors });
   return errors.length === 0 ? EXIT.done : EXIT.no;
 }

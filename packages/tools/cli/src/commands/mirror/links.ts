@@ -5,7 +5,7 @@ import type { Column } from '../../output/table.ts';
 import { noteDifferences } from './check.ts';
 import { noteImportMode, openRegistries } from './registries.ts';
 import { DEFAULT_SCOPE, type ScopeOptions, scopeOf } from './scope.ts';
-import { openSource, openTarget } from './source.ts';
+import { openSource, openTarget, reachSource } from './source.ts';
 import { listMirrors } from './status.ts';
 
 interface CreateOptions extends ScopeOptions {
@@ -47,10 +47,14 @@ export async function createMirror(context: Context, name: string, options: Crea
   const target = await openTarget(context);
   const link = { name, ...named, ...DEFAULT_SCOPE, ...scopeOf(options), bytesPerSecondMax: options.throttle };
   const clusters = { source, target, registries: openRegistries(context, target, options) };
+  await reachSource(context, source);
   const created = await createLink(clusters, link, {
     ...context.call,
     validateOnly,
-    onDifferences: (found) => noteDifferences(context, found),
+    // `mirror check` may not show them: some end once the copies exist, and a dry run leaves no mirror to check.
+    onDifferences: (found) => {
+      for (const { kind, message, remedy } of found) context.note(`${kind}: ${message}; ${remedy}`);
+    },
   });
   if (created.length === 0) context.note('no topic of the source matches yet');
   context.note(
@@ -72,6 +76,7 @@ export async function editMirror(context: Context, name: string, options: ScopeO
   await using source = client;
   const change = { ...scope, ...(hasAddresses && { sourceAddresses: named.sourceAddresses }) };
   const clusters = { source, target, registries: openRegistries(context, target, options) };
+  await reachSource(context, source);
   const link = await editLink(clusters, name, change, {
     ...context.call,
     validateOnly,

@@ -7,7 +7,7 @@ import type { Context } from '../../context.ts';
 import { noteDifferences } from './check.ts';
 import { missingText, POINTS, pointRow, showFailover } from './recovery-points.ts';
 import { openRegistries } from './registries.ts';
-import { openSource, openTarget, type SourceOptions } from './source.ts';
+import { openSource, openTarget, reachSource, type SourceOptions } from './source.ts';
 
 interface FailoverOptions extends SourceOptions {
   readonly force?: boolean;
@@ -32,7 +32,10 @@ export async function failOverMirror(context: Context, name: string, options: Fa
   const step = wanted && (await resolveStep(target, link, wanted, context.call));
   // An interrupted failover continues without the source.
   if (source === undefined || isForced || link.state !== 'active') await noteReported(context, target, name);
-  else noteDifferences(context, await compareClusters({ source, target, registries }, link, context.call));
+  else {
+    await reachSource(context, source, 'add --force: records that are not copied yet will then be missing');
+    noteDifferences(context, await compareClusters({ source, target, registries }, link, context.call));
+  }
   const ended = step
     ? `the mirroring of ${[...step.topics.map((it) => `topic ${it}`), ...step.groups.map((it) => `group ${it}`)].join(', ')}`
     : `mirror ${name}`;

@@ -3,7 +3,7 @@ import { type RepairedPartition, readLink, repairCopies } from '@moldau/mirror';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { type Column, Table } from '../../output/table.ts';
-import { openSource, openTarget, type SourceOptions } from './source.ts';
+import { openSource, openTarget, reachSource, type SourceOptions } from './source.ts';
 
 const REPAIRS: readonly Column<RepairedPartition>[] = [
   { header: 'TOPIC', value: (each) => each.topic },
@@ -24,6 +24,7 @@ export async function repairMirror(context: Context, name: string, options: Repa
   if (topics.length === 0) throw usageError('the topics are missing', "add --topics, such as --topics '*'");
   const target = await openTarget(context);
   await using source = (await openSource(context, options, await readLink(target, name, context.call))).client;
+  await reachSource(context, source);
   const repair = (validateOnly: boolean): Promise<RepairedPartition[]> =>
     repairCopies({ source, target }, { name, topics, isAnew, validateOnly }, context.call);
   let items = await repair(true);

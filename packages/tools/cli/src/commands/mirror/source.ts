@@ -1,6 +1,7 @@
 import type { Client } from '@moldau/client';
+import { isUnanswered } from '@moldau/mirror';
 import type { MirrorLink } from '@moldau/proto';
-import { usageError } from '../../cli-error.ts';
+import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { addressList } from '../../connection/bootstrap.ts';
 import { findTarget, type Target, type TargetOptions } from '../../connection/target.ts';
 import type { Context } from '../../context.ts';
@@ -41,6 +42,25 @@ export async function openSource(context: Context, options: SourceOptions, link?
     logger: await context.logger(),
   });
   return { client, named: { sourceAddresses: bootstrap, sourceProfile: profile } };
+}
+
+/**
+ * Waits for the first response of the source. The usual advice for a silent cluster would name the target.
+ *
+ * @param otherwise what to do if the source is gone
+ * @throws CliError, MoldauError
+ */
+export async function reachSource(context: Context, source: Client, otherwise?: string): Promise<void> {
+  try {
+    await source.admin().describeCluster(context.call);
+  } catch (error) {
+    if (!isUnanswered(error)) throw error;
+    const check = 'check that the source runs, and that this machine reaches its Kafka listeners';
+    throw new CliError(error.code, `the source does not answer: ${error.message}`, {
+      exitCode: EXIT.unreachable,
+      hint: otherwise === undefined ? check : `${check}. If it is gone, ${otherwise}`,
+    });
+  }
 }
 
 /** Returns the client of the cluster with the copies. @throws CliError, MoldauError */

@@ -1,3 +1,4 @@
+import { type Client, MoldauError } from '@moldau/client';
 import {
   describeLinks,
   isLagKnown,
@@ -13,6 +14,9 @@ import type { Column } from '../../output/table.ts';
 import { noteDifferences } from './check.ts';
 import { boundText, unlessUnknown } from './lower-bound.ts';
 import { openTarget } from './source.ts';
+
+/** Limit of the question for closed topics, which asks all brokers and only adds a note. */
+const CLOSED_MS_MAX = 5_000;
 
 type Shown<T extends MirrorLag> = Omit<T, 'lagRecords'> & { readonly lagRecords: number | null };
 
@@ -77,10 +81,38 @@ export async function mirrorStatus(
 }
 
 async function findLinks(context: Context, name: string | undefined): Promise<LinkStatus[]> {
-  const found = await describeLinks(await openTarget(context), name, context.call);
-  for (const { link } of found.filter((each) => each.partitions.length > 0 && !isLagKnown(each)))
-    context.note(`${link.name}: the lag may be larger, because the end of the source is not known now`);
+  const target = await openTarget(context);
+  const found = await describeLinks(target, name, context.call).catch(async (error: unknown) => {
+    if (error instanceof MoldauError && error.code === 'RESOURCE_NOT_FOUND') await noteClosed(context, target);
+    throw error;
+  });
+  if (found.length === 0) await noteClosed(context, target);
+  for (const status of found) {
+    const { link, takeover, partitions } = status;
+    if (takeover !== undefined) context.note(takeover);
+    if (partitions.length === 0 || isLagKnown(status)) continue;
+    context.note(
+      link.state === 'failed-over'
+        ? `${link.name}: the lag is that of the copier's last report before the failover, and does not change`
+        : `${link.name}: the lag may be larger, because the end of the source is not known now`,
+    );
+  }
   return found;
+}
+
+/** An old source has no mirror of its own before its first failback. Only its brokers know of the failover. */
+async function noteClosed(context: Context, cluster: Client): Promise<void> {
+  const call = { ...context.call, timeoutMs: Math.min(context.call.timeoutMs, CLOSED_MS_MAX) };
+  try {
+    const { notes } = await cluster.admin().diagnose({}, call);
+    for (const { kind, summary, nextStep } of notes)
+      if (kind === 'source-closed') context.note(`${summary}; ${nextStep}`);
+  } catch (error) {
+    if (!(error instanceof MoldauError) || error.code === 'ABORTED') throw error;
+    // Such old brokers have no fences.
+    if (error.code !== 'UNSUPPORTED_VERSION')
+      context.note(`it is not known whether a failover has closed topics here: ${error.message}`);
+  }
 }
 
 function shown<T extends MirrorLag>(lag: T): Shown<T> {

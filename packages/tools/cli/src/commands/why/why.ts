@@ -50,7 +50,7 @@ export async function why(
   ]);
   const { next, ...page } = found ?? { events: [], next: undefined, completeSinceMs: nowMs, unanswered: [] };
   // A subject that no longer exists may have a past. Without one, the name is probably misspelt.
-  if (problems.length + page.events.length === 0) await checkExists(context, admin, subject);
+  if (problems.length + notes.length + page.events.length === 0) await checkExists(context, admin, subject);
   const explanation = {
     problems,
     notes,
