@@ -147,7 +147,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A disk of broker {{ $labels.name }} stalls, and other brokers cannot take over."
+          summary: "A disk of broker {{ $labels.name }} hangs, or it stalls and other brokers cannot take over."
           description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
       - alert: MoldauControllerSick
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind=~"voter-stalled|voter-silent|voter-unreachable|voter-emptied|voter-duplicated"}[3m]))

@@ -74,7 +74,7 @@ export class Broker {
 
   /** The conditions that must hold before clients are sent to this broker. */
   health(): readonly BrokerHealthFact[] {
-    const { directories, lease, observer, registration } = this.#parts;
+    const { directories, disks, lease, observer, registration } = this.#parts;
     return brokerHealth({
       brokerEpoch: registration.brokerEpoch,
       fenced: lease.fenced,
@@ -82,6 +82,7 @@ export class Broker {
       observer: observer,
       link: this.#parts.link,
       offlineDirectories: directories.offline,
+      onlineDirectories: directories.online.map(({ path }) => ({ path, stalledMs: disks.unansweredMs(path) })),
     });
   }
 
@@ -118,10 +119,10 @@ export class Broker {
   }
 
   /**
-   * Gives up an offline data directory, named by its path or id, because an operator knows that it will not come back.
-   * Its replicas are then created again. Durable when resolved.
+   * Gives up a data directory that is offline or hangs, named by its path or id, because an operator knows that it will
+   * not come back. Its replicas are then created again. Durable when resolved.
    *
-   * @throws RequestError when no offline directory has this name
+   * @throws RequestError when no such directory has this name
    */
   replaceDirectory(name: string): Promise<void> {
     return this.#parts.upkeep.replace(name);

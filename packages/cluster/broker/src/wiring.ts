@@ -388,11 +388,12 @@ function wireStrays(
 function wireReplicas(
   { ports, logger, config, directories, releases }: Basics,
   parts: Parts<'partitions' | 'cordons' | 'coordinators' | 'tiering' | 'reports'>,
-  later: Later<'client'>,
+  later: Later<'client' | 'moves'>,
 ): ReplicaManager {
   const { partitions, cordons, coordinators, tiering, reports } = parts;
   return new ReplicaManager(ports, logger, config.nodeId, partitions, directories, {
     placesFor: (replica) => cordons.placesFor(replica),
+    lost: (replica) => later().moves.replicaLost(replica),
     follows: (partition) => later().client.follow(partition),
     unfollows: (partition) => later().client.unfollow(partition),
     leads: (partition) => {
@@ -497,7 +498,7 @@ function wireRequests(
 }
 
 function wireMonitoring(
-  { link, ports, logger, config, directories }: Basics,
+  { link, ports, logger, config, directories, disks }: Basics,
   parts: Parts<
     | 'timeline'
     | 'workReports'
@@ -537,6 +538,7 @@ function wireMonitoring(
     storageCoordinator: storageCoordination.coordinator,
     tiering,
     strays: parts.strays,
+    disks,
     witness: parts.witness,
   };
   return { lag, series, problems: new BrokerProblems({ ports, broker, series, timeline, workReports }) };

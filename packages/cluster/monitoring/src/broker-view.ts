@@ -22,6 +22,7 @@ export interface BrokerView {
   readonly replicas: Replicas;
   readonly directories: { readonly online: readonly DataDirectory[] };
   /** Tells the recent stall of a data directory, if it is too long. */
+  readonly disks: { unansweredMs(path: string): number | undefined };
   readonly witness: { diskStallMs(path: string): number | undefined };
   readonly groups: Groups;
   readonly transactions: { readonly shards: Iterable<TransactionShard> };

@@ -17,6 +17,7 @@ const ORPHANED_CONTROLLER_MS = 1_000;
  */
 const BROKER_SHARE = 0.8;
 const NODE_FILE_MS_MAX = 2_000;
+const ADMIN_CLOSE_MS_MAX = 500;
 /** A disk is named as the cause of a slow stop if one operation has taken this long. */
 const HANG_MS_MIN = 1_000;
 const HANG_POLL_MS = 200;
@@ -42,10 +43,19 @@ export async function closeInTime(stopping: Stopping, open: OpenNode, reason: St
   })();
   const isClosed = await endsWithin(timeoutMs, closing).finally(() => patience.cancel());
   if (!isClosed) explain(stopping, 'clean stop timed out: the next start recovers');
+  // The broker has abandoned this disk, but an ordinary exit would wait for it.
+  const hangs = isClosed && stopping.disk.hanging(HANG_MS_MIN).length > 0;
+  if (hangs) explain(stopping, 'stopped without a disk that hangs: the process may remain until the disk answers');
+  if (!isClosed) await freeAdminPort(open);
   const isRemoved = await endsWithin(NODE_FILE_MS_MAX, removeNodeInfo(config.nodeDir));
   if (!isRemoved)
     stopping.logger.error('node.json cannot be removed: its disk does not answer', { path: config.nodeDir });
-  return isClosed && isRemoved;
+  return isClosed && !hangs && isRemoved;
+}
+
+/** The kernel may keep a process whose disk hangs, and its open ports with it. */
+export async function freeAdminPort(open: OpenNode): Promise<void> {
+  await endsWithin(ADMIN_CLOSE_MS_MAX, open.closeAdmin());
 }
 
 /**

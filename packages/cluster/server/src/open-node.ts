@@ -68,8 +68,15 @@ export class OpenNode {
       await Promise.race([closed, impatient ?? closed]);
     }
     await Promise.all(closing);
-    await this.admin?.close();
+    await this.closeAdmin();
     this.tls?.close();
     this.lag.close();
+  }
+
+  /** Frees the admin port, also while a role cannot end. */
+  async closeAdmin(): Promise<void> {
+    const { admin } = this;
+    this.admin = undefined;
+    await admin?.close();
   }
 }

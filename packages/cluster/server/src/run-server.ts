@@ -34,7 +34,7 @@ import { InSyncLatch } from './admin/in-sync-latch.ts';
 import { LostLines } from './admin/lost-lines.ts';
 import { nodeInfo } from './admin/node-info.ts';
 import { versionsText } from './admin/versions.ts';
-import { closeInTime, startsUnlessHanging } from './bounded-stop.ts';
+import { closeInTime, freeAdminPort, startsUnlessHanging } from './bounded-stop.ts';
 import { overruledDefaults } from './cluster-defaults.ts';
 import { planDescriptors, reviewDescriptors } from './descriptor-plan.ts';
 import { collectByAllMemory, collectSmallHeapRarely, scavengeAlone } from './garbage-collection.ts';
@@ -249,7 +249,10 @@ async function runNode(
     const starting = startRoles(config, ports, open.roles, { stop: stopped.signal, openSegmentsMax }).then(() =>
       announce(config, open, logger, supervisor),
     );
-    if (!(await startsUnlessHanging(stopping, starting, stop.requested))) return EXIT_CODE_STOP_TOO_SLOW;
+    if (!(await startsUnlessHanging(stopping, starting, stop.requested))) {
+      await freeAdminPort(open);
+      return EXIT_CODE_STOP_TOO_SLOW;
+    }
   } catch (error) {
     await open.close();
     process.off('exit', atExit);

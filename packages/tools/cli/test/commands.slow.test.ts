@@ -141,6 +141,21 @@ describe('cluster', () => {
     expect(cluster.changes).toEqual([[ApiService.replaceLogDir.path, { logDir: '/data/0/b' }]]);
   });
 
+  test('hanging data directory: a drain is refused, and its own leader counts as no other copy', async () => {
+    const cluster = withTopics();
+    cluster.directoryStalledMs = 59_000;
+    Object.assign(cluster.topics.get('orders')?.[0] ?? {}, { leaderId: 1, isr: [1] });
+    expect((await cluster.run(['cluster', 'health'])).out).toContain('/data/0/b (stalled for 59 s)');
+    expect((await cluster.run(['broker', 'directories', '1'])).out).toContain('stalled for 59 s');
+    expect((await cluster.run(['-y', 'broker', 'drain-directory', '1', '/data/0/b'])).err).toContain(
+      'no replica can move',
+    );
+    expect((await cluster.run(['broker', 'replace-directory', '1', '/data/0/b'])).err).toContain(
+      'recreates 2 replicas; the records of orders/0 are LOST',
+    );
+    expect(cluster.changes).toEqual([]);
+  });
+
   test('info, broker list and quorum: their output', async () => {
     const cluster = withTopics();
     expect(jsonOf((await cluster.run(['cluster', 'info', '-o', 'json'])).out).items).toEqual([

@@ -62,6 +62,8 @@ export class ScriptedCluster {
   unreachablePath: string | undefined;
   /** Problem of the second data directory of broker 1; empty: none. */
   directoryProblem = '';
+  /** For how long that directory has not answered. It then holds all replicas of `orders`. */
+  directoryStalledMs: number | undefined;
   /** Whether the node is a controller, which implements no calls of a broker. */
   isController = false;
   /** Answers `changes`; the default reports success. */
@@ -128,10 +130,27 @@ export class ScriptedCluster {
         return this.#metadata(request as MetadataRequest);
       case ApiService.listOffsets.path:
         return { results: (request as ListOffsetsRequest).items.map((item) => this.#offset(item)) };
+      case ApiService.describeReplicaLogDirs.path: {
+        const held = this.directoryStalledMs === undefined ? [] : (this.topics.get('orders') ?? []);
+        return {
+          replicas: held.map((_, partition) => ({
+            topic: 'orders',
+            partition,
+            path: '/data/0/b',
+            sizeBytes: 0,
+            moveFailure: '',
+          })),
+        };
+      }
       case ApiService.describeLogDirs.path: {
-        const logDirs = [{ directoryId: 'A', path: `/data/${address.at(-1)}/a`, problem: '' }];
+        const logDirs: object[] = [{ directoryId: 'A', path: `/data/${address.at(-1)}/a`, problem: '' }];
         if (address.endsWith('0'))
-          logDirs.push({ directoryId: 'B', path: '/data/0/b', problem: this.directoryProblem });
+          logDirs.push({
+            directoryId: 'B',
+            path: '/data/0/b',
+            problem: this.directoryProblem,
+            stalledMs: this.directoryStalledMs,
+          });
         const brokerId = Number(address.at(-1)) + 1;
         const replicas = [...this.topics].flatMap(([topic, partitions]) =>
           partitions.flatMap((each, partition) =>

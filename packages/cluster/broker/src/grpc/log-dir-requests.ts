@@ -8,18 +8,28 @@ import type { MoveParts } from '../partitions/disk-moves/move-parts.ts';
 import type { StrayReplicas } from '../partitions/strays/stray-replicas.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
 import { requestDiskMoves } from '../requests/request-disk-moves.ts';
+import type { DiskWatch } from '../stalls/disk-watch.ts';
 
 /** Handlers for the data directories. Each broker answers only for its own. */
 export function logDirHandlers(
-  { cordons, directories, moves, observer, ports, strays }: MoveParts & { readonly strays: StrayReplicas },
+  {
+    cordons,
+    directories,
+    disks,
+    moves,
+    observer,
+    ports,
+    strays,
+  }: MoveParts & { readonly disks: DiskWatch; readonly strays: StrayReplicas },
   authorizer: Authorizer,
-  /** @throws RequestError when no offline directory has this name */
+  /** @throws RequestError when no directory with this name is offline or hangs */
   replace: (name: string) => Promise<void>,
 ): RpcHandler[] {
   const infoOf = (directory: LogDirectory): LogDirInfo =>
     LogDirInfo.create({
       directoryId: directory.directoryId,
       path: directory.path,
+      stalledMs: disks.unansweredMs(directory.path),
       ...(cordons.isCordoned(directory) && { cordoned: true, drained: cordons.isDrained(directory) }),
     });
   return [
@@ -72,8 +82,10 @@ export function logDirHandlers(
 
 async function withSizes(disk: Pick<Disk, 'space'>, directory: LogDirectory, info: LogDirInfo): Promise<LogDirInfo> {
   const sizeBytes = [...directory.logs()].reduce((sum, log) => sum + log.sizeBytes, 0);
+  // A new query of a stalled disk would wait too.
+  const known = info.stalledMs === undefined ? undefined : directory.lastSpace;
   try {
-    const { totalBytes, freeBytes, fileSystem } = await disk.space(directory.path);
+    const { totalBytes, freeBytes, fileSystem } = known ?? (await disk.space(directory.path));
     return { ...info, sizeBytes, totalBytes, usableBytes: freeBytes, fileSystem };
   } catch (error) {
     // Only a failed write or read takes a directory offline. The response shows that the space is unknown.

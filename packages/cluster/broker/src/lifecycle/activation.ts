@@ -115,8 +115,10 @@ export class Activation {
 
   /** Forgets replaced directories after the loss of their replicas has been reported. */
   #forgetReplacedDirectories(): void {
+    // The losses of a directory that was replaced since this registration are reported only after the next one.
+    const reported = this.#parts.directories.claimedReplaced;
     this.#reporting = this.#reporting
-      .then(() => this.#parts.directories.settled())
+      .then(() => this.#parts.directories.settled(reported))
       .catch(this.#parts.ports.stopProcess);
   }
 }

@@ -1,4 +1,4 @@
-import type { BrokerEpoch } from '@moldau/base';
+import { type BrokerEpoch, durationText } from '@moldau/base';
 import { RECOVERY_ADVICE } from '@moldau/metadata';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
@@ -23,12 +23,19 @@ export function brokerHealth(of: {
   readonly observer: Pick<MetadataObserver, 'image' | 'lag' | 'rejection'>;
   readonly link: Pick<ControllerLink, 'lacksQuorum' | 'refusal'>;
   readonly offlineDirectories: readonly OfflineDirectory[];
+  readonly onlineDirectories: readonly { readonly path: string; readonly stalledMs: number | undefined }[];
 }): readonly BrokerHealthFact[] {
   const { brokerEpoch, fenced, isActive, offlineDirectories } = of;
   const { image, lag, rejection } = of.observer;
   const registered = brokerEpoch !== undefined;
   const { lacksQuorum, refusal } = of.link;
   const state = registered ? `broker epoch ${brokerEpoch}` : 'looking for the controller';
+  const troubles = [
+    ...offlineDirectories.map(({ directoryId, path, reason }) => `${path || directoryId}: ${reason}`),
+    ...of.onlineDirectories.flatMap(({ path, stalledMs }) =>
+      stalledMs === undefined ? [] : `${path}: stalled for ${durationText(stalledMs)}`,
+    ),
+  ];
   return [
     {
       name: 'registration',
@@ -48,11 +55,9 @@ export function brokerHealth(of: {
     },
     {
       name: 'logs',
+      // A stall leaves the broker ready: storage that all brokers share would otherwise make all of them unready.
       ok: offlineDirectories.length === 0,
-      detail:
-        offlineDirectories.length === 0
-          ? 'recovered'
-          : offlineDirectories.map(({ directoryId, path, reason }) => `${path || directoryId}: ${reason}`).join('; '),
+      detail: troubles.join('; ') || 'recovered',
     },
   ];
 }

@@ -1,3 +1,4 @@
+import { RequestError } from '@moldau/base';
 import type { CleanerLimits, LogDirectory } from '@moldau/log';
 import {
   allowsCompaction,
@@ -33,10 +34,19 @@ export class DirectoryUpkeep {
     return this.#reopening;
   }
 
-  /** Gives up an offline directory. @throws RequestError when no offline directory has this path or id */
+  /** Gives up a directory that is offline or hangs. @throws RequestError when no such directory has this path or id */
   async replace(name: string): Promise<void> {
+    const { directories, disks } = this.#parts;
     await this.#reopening;
-    await this.#parts.directories.replace(name);
+    const named = directories.opened.find(({ directoryId, path }) => directoryId === name || path === name);
+    if (named !== undefined && disks.hangs(named.path)) {
+      if (!directories.online.some((each) => !disks.hangs(each.path) && !directories.isDrained(each))) {
+        const steps = `Stop the broker, put an empty disk in its place, and run on its machine: ${directories.replaceCommand(name)} --stopped --config FILE`;
+        throw new RequestError('INVALID_REQUEST', `No other data directory can take the replicas of ${name}. ${steps}`);
+      }
+      disks.abandon(named);
+    }
+    await directories.replace(name, (path) => disks.isAbandoned(path));
     await this.#reopen();
   }
 

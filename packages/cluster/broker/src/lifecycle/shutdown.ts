@@ -59,6 +59,9 @@ export class Shutdown {
       await Promise.race([parts.share.prepareHandOver(), sleep(parts.ports.timers, LOCKS_WAIT_MS_MAX)]);
       await Promise.race([this.#handOver(), sleep(parts.ports.timers, waitMs)]);
     }
+    // The kernel may keep a process whose disk hangs. Its successor needs the locks of the store and the other disks.
+    for (const directory of parts.directories.opened)
+      if (parts.disks.hangs(directory.path)) parts.disks.abandon(directory);
     activation.stop();
     recurring.stop();
     parts.series.close();

@@ -34,14 +34,15 @@ export class StorageEvents {
    * after the failure marker is written.
    */
   directoryFailed(directory: LogDirectory, reason: unknown, noted: Promise<void> = Promise.resolve()): void {
-    const { directories, logger, ports, replicas, timeline } = this.#parts;
+    const { directories, disks, logger, ports, replicas, timeline } = this.#parts;
     const { path } = directory;
     const ifLost = directories.replaceCommand(path);
     logger.error('data directory has failed; its replicas are offline', { path, err: reason, ifLost });
     const { events, sync } = timeline;
     events.diskFailed({ path, reason: reasonOf(reason) });
     replicas.directoryOffline(directory);
-    if (directories.online.length > 0) return;
+    // Only a broker that is stopping abandons its last disk.
+    if (directories.online.length > 0 || disks.isAbandoned(path)) return;
     // The event is the only trace of the cause that outlives this process.
     const recorded = sync === undefined ? noted : Promise.all([noted, sync.close()]);
     recorded.then(() => ports.stopProcess(reason)).catch(ports.stopProcess);

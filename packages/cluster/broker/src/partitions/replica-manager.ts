@@ -62,6 +62,8 @@ type Place = 'here' | 'offline' | 'lost';
 export interface ReplicaManagerEvents {
   /** A replica is about to be created. Returns the directories that may take it. */
   placesFor(replica: ReplicaId): readonly LogDirectory[];
+  /** A replica is gone with its replaced directory. */
+  lost(replica: ReplicaId): void;
   /** The partition follows a leader in a leader epoch that it may not have followed before. */
   follows(partition: Partition): void;
   /** The partition leads, possibly since an earlier call. Its readers are notified when that ends. */
@@ -318,6 +320,7 @@ export class ReplicaManager {
       this.#events.fault(topicId, number, 'offline');
     } else if (!isHere && this.#directories.hasReplaced) {
       hosted.place = 'lost';
+      this.#events.lost({ topicId, partition: number });
       this.#events.fault(topicId, number, 'damaged');
     } else {
       hosted.place = 'here';

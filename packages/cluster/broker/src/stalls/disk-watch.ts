@@ -6,7 +6,8 @@
  * long on a healthy disk. When it does, a small write tests whether a flush would have to wait too.
  */
 import { type Disk, DiskError, type DiskFile, type DiskLane, type Logger, LogThrottle, type Ports } from '@moldau/base';
-import { longWaitMs, StallMeter } from '@moldau/metadata';
+import { DISK_HANG_MS, longWaitMs, StallMeter } from '@moldau/metadata';
+import { abandonableDisk, DiskWaits } from './abandonable-disk.ts';
 
 const TEST_FILE_NAME = 'disk-test';
 const TEST_BYTES = 512;
@@ -64,6 +65,8 @@ class Operations {
 
 interface Directory extends Readonly<Record<'flushes' | 'reads' | 'others', Operations>> {
   readonly path: string;
+  readonly waits: DiskWaits;
+  unansweredMs: number | undefined;
   test: Promise<void> | undefined;
   /** Time since the last test ended. */
   pausedMs: number;
@@ -85,9 +88,14 @@ export class DiskWatch {
       .toSorted((left, right) => right.length - left.length)
       .map((path) => {
         const operations = { flushes: new Operations(), reads: new Operations(), others: new Operations() };
-        return { path, ...operations, test: undefined, pausedMs: TEST_PAUSE_MS };
+        const waits = new DiskWaits((err) => {
+          if (err instanceof DiskError) logger.warn('a file on an abandoned disk cannot be closed', { path, err });
+          else ports.stopProcess(err);
+        });
+        return { path, ...operations, waits, unansweredMs: undefined, test: undefined, pausedMs: TEST_PAUSE_MS };
       });
-    this.disk = watchedDisk(ports.disk, (path, lane) => this.#operationsOf(path, lane));
+    const disk = abandonableDisk(ports.disk, (path) => this.#directoryOf(path)?.waits);
+    this.disk = watchedDisk(disk, (path, lane) => this.#operationsOf(path, lane));
   }
 
   /**
@@ -104,6 +112,7 @@ export class DiskWatch {
     for (const directory of this.#directories) {
       const { path, flushes, reads, others } = directory;
       for (const operations of [flushes, reads, others]) operations.tick(tick);
+      this.#noteWait(directory, tick.limitMs);
       if (!online.includes(path)) continue;
       const stalledMs = this.stalledMs(path);
       if (stalledMs > worst.stalledMs) worst = { path, stalledMs };
@@ -123,10 +132,42 @@ export class DiskWatch {
     return directory === undefined ? 0 : Math.max(directory.flushes.meter.stalledMs, directory.reads.meter.stalledMs);
   }
 
+  /** Returns the length of the current wait for this data directory, once it has reached the limit. */
+  unansweredMs(path: string): number | undefined {
+    return this.#directoryOf(path)?.unansweredMs;
+  }
+
+  hangs(path: string): boolean {
+    return (this.unansweredMs(path) ?? 0) >= DISK_HANG_MS;
+  }
+
+  /** Takes a data directory offline until the process ends, and fails all that waits for its disk. */
+  abandon(directory: { readonly path: string; fail(reason: DiskError): void }): void {
+    const { path } = directory;
+    const reason = new DiskError('EIO', path, 'its disk hangs, and was given up');
+    this.#directoryOf(path)?.waits.abandon(reason);
+    directory.fail(reason);
+  }
+
+  isAbandoned(path: string): boolean {
+    return this.#directoryOf(path)?.waits.isAbandoned === true;
+  }
+
   /** Resolves when the tests in progress have ended. */
   async close(): Promise<void> {
     await Promise.all(this.#directories.map(({ test }) => test ?? Promise.resolve()));
     this.#throttle.close();
+  }
+
+  #noteWait(directory: Directory, limitMs: number): void {
+    const { path, flushes, reads, waits, unansweredMs: beforeMs } = directory;
+    const waitedMs = Math.round(Math.max(flushes.meter.waitedMs, reads.meter.waitedMs));
+    // The limit grows with the load, which does not end a wait.
+    const isLong = waitedMs >= Math.min(limitMs, beforeMs ?? limitMs);
+    directory.unansweredMs = isLong ? waitedMs : undefined;
+    if (isLong && beforeMs === undefined) this.#logger.warn('a disk does not answer', { path, waitedMs });
+    if (!isLong && beforeMs !== undefined && !waits.isAbandoned)
+      this.#logger.info('a disk answers again', { path, waitedMs: beforeMs });
   }
 
   async #test(directory: Directory): Promise<void> {

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { type Deferred, deferred, type Logger, type Ports } from '@moldau/base';
 import { expect, test, vi } from 'vitest';
 import { DiskWatch } from '../../src/stalls/disk-watch.ts';
@@ -6,13 +7,13 @@ import { DiskWatch } from '../../src/stalls/disk-watch.ts';
 async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
   const reads: Deferred<number>[] = Array.from({ length: 50 }, () => deferred());
   const disk = { open: async () => ({ read: (position: number) => reads[position]?.promise }) };
-  const watch = new DiskWatch({ disk } as unknown as Ports, {} as Logger, ['/data']);
+  const watch = new DiskWatch({ disk } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
   const file = await watch.disk.open('/data/segment', { lane: 'read', mode: 'existing' });
   let worst = { stalledMs: 0 };
   for (const now of reads.keys()) {
-    expect(file.read(now, new Uint8Array())).toBe(reads[now]?.promise);
+    file.read(now, new Uint8Array()).catch(expect.unreachable);
     for (const [index, read] of reads.entries()) if (index + ticksOf(index) <= now) read.resolve(0);
-    await Promise.resolve();
+    await setImmediate();
     worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
   }
   return worst.stalledMs;

@@ -161,8 +161,8 @@ function directoriesText({ directories, offlineDirectories }: BrokerState): stri
     offline.has(directoryId) ? 'offline' : VERDICTS[verdict],
   );
   if (states.length === 1) return `it reports its data directory as ${states.join()}`;
-  const counted = [...new Set(states)].map((state) => `${states.filter((each) => each === state).length} as ${state}`);
-  return `it reports of its data directories ${counted.join(', ')}`;
+  const counted = [...new Set(states)].map((state) => `${states.filter((each) => each === state).length} ${state}`);
+  return `it reports its data directories: ${counted.join(', ')}`;
 }
 
 function election(image: ClusterImage, before: PartitionState, { leader }: PartitionState): Change[] {

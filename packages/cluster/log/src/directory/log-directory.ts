@@ -183,6 +183,11 @@ export class LogDirectory {
     return this.#core.failure;
   }
 
+  /** Takes the directory offline, as a failed write does. */
+  fail(reason: DiskError): void {
+    this.#core.fail(reason);
+  }
+
   get(topicId: TopicId, partition: PartitionId): PartitionLog | undefined {
     return this.#logs.get(topicPartitionKey(topicId, partition))?.forBroker;
   }

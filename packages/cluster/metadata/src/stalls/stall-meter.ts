@@ -7,6 +7,8 @@
 
 /** Where no limit for demotions applies, a disk is reported as a problem after a stall of this length. */
 export const REPORTED_STALL_MS = 2_000;
+/** A disk hangs when it has not answered for this long. It may then be given up, which no short pause must allow. */
+export const DISK_HANG_MS = 10_000;
 /** A wait counts, with its whole length, once it has lasted this share of the limit. */
 const LONG_WAIT_SHARE = 1 / 4;
 /** Waits are remembered for this many times the limit. */

@@ -41,7 +41,7 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   if (members.length === 0) {
     const nextStep = `start its consumers, or delete the group with \`moldau group delete GROUP\` if it is no longer used; ${IF_NORMAL}`;
     if (emptyMs !== undefined)
-      return { cause: `no consumer runs: the last one left ${durationText(emptyMs)} ago`, nextStep };
+      return { cause: `no consumer runs: the last one left at least ${durationText(emptyMs)} ago`, nextStep };
     // A group that no consumer has joined gets only a warning, because somebody may just have set its offsets by hand.
     return { cause: 'no consumer has joined it, and none commits new offsets', nextStep, isWarning: true };
   }

@@ -135,7 +135,7 @@ function ofBrokers({ image, timeline, starts }: ProblemSources): ClusterProblem[
 }
 
 function fencedProblem(
-  { brokerId, shuttingDown }: BrokerState,
+  { brokerId, shuttingDown, demotion }: BrokerState,
   sinceMs: number | undefined,
   last: ClusterEvent | undefined,
 ): ClusterProblem {
@@ -154,6 +154,10 @@ function fencedProblem(
     isWarning: shuttingDown || isStarting,
     ...since,
     cause,
+    ...(demotion?.part === 'disk' && {
+      cause: [cause, `before it went down, ${demotion.evidence} or more`].filter(Boolean).join('; '),
+      nextStep: 'check that disk. If it still hangs, replace it or remove it from log.dirs. Then start the broker',
+    }),
   });
 }
 
@@ -189,7 +193,11 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Sele
     const since = sinceOf(known.get(kind), cause);
     const fenced = missing.filter((id) => image.brokers.get(id)?.fenced !== false);
     const demoted = missing.filter((id) => isDemotedIn(image, id));
-    const why = since.cause || brokersAre(fenced, 'down') || brokersAre(demoted, 'demoted');
+    // What keeps a replica out of the ISR now may not be what made it leave.
+    const diskless = missing.filter((id) => !fenced.includes(id) && isReplicaOffline(state, id));
+    const ofDisks = diskless.map((id) => `a data directory of broker ${id} is offline`).join('; ');
+    const present = ofDisks && [ofDisks, brokersAre(fenced, 'down')].filter(Boolean).join('; ');
+    const why = present || since.cause || brokersAre(fenced, 'down') || brokersAre(demoted, 'demoted');
     const problem = problemOf(kind, {
       summary: summaryOf(kind, missing),
       nodeIds: missing,
@@ -198,6 +206,8 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Sele
       ...(kind === 'under-replicated' &&
         fenced.length === 0 &&
         demoted.length > 0 && { nextStep: `see why it is demoted: moldau why broker ${demoted[0]}` }),
+      ...(fenced.length === 0 &&
+        diskless.length > 0 && { nextStep: `repair or replace that directory: see moldau why broker ${diskless[0]}` }),
     });
     const found = getOrCreate(alike, `${problem.summary}\n${why}`, () => ({ problem, topics: new AffectedTopics() }));
     found.problem = { ...found.problem, ...earlierSince(found.problem, problem) };

@@ -31,6 +31,7 @@ export interface WatchedParts {
     | 'link'
     | 'replicas'
     | 'directories'
+    | 'disks'
     | 'witness'
     | 'groups'
     | 'transactions'

@@ -100,7 +100,10 @@ export async function startAdminServer(address: Address, subject: AdminSubject):
     .listen(address, (error) => subject.logger.warn('the admin port cannot accept a connection', { err: error }))
     .catch((cause: NodeJS.ErrnoException) => {
       const why = cause.code === 'EADDRINUSE' ? 'is in use by another process' : cause.message;
-      throw new ConfigError(`admin.listener ${formatAddress(address)}: ${why}. Choose another port`, { cause });
+      throw new ConfigError(
+        `admin.listener ${formatAddress(address)}: ${why}. Choose another port${cause.code === 'EADDRINUSE' ? ', or end that process: it may be an earlier run of this node' : ''}`,
+        { cause },
+      );
     });
   return { address: formatAddress({ host: address.host, port }), close: () => listener.close() };
 }

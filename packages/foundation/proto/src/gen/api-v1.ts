@@ -1772,9 +1772,11 @@ export interface LogDirInfo {
   readonly drained: boolean | undefined;
   /** Equal for the directories of a broker that share their free space. Absent if unknown. */
   readonly fileSystem: string | undefined;
+  /** Present while its disk does not answer: the length of that wait so far. */
+  readonly stalledMs: number | undefined;
 }
 export const LogDirInfo: MessageCodec<LogDirInfo> = messageCodec<LogDirInfo>({
-  empty: () => ({ directoryId: '', path: '', problem: '', sizeBytes: undefined, totalBytes: undefined, usableBytes: undefined, cordoned: undefined, drained: undefined, fileSystem: undefined }),
+  empty: () => ({ directoryId: '', path: '', problem: '', sizeBytes: undefined, totalBytes: undefined, usableBytes: undefined, cordoned: undefined, drained: undefined, fileSystem: undefined, stalledMs: undefined }),
   write(w, m) {
     if (m.directoryId !== '') w.uint32(10).string(m.directoryId);
     if (m.path !== '') w.uint32(18).string(m.path);
@@ -1785,6 +1787,7 @@ export const LogDirInfo: MessageCodec<LogDirInfo> = messageCodec<LogDirInfo>({
     if (m.cordoned !== undefined) w.uint32(56).bool(m.cordoned);
     if (m.drained !== undefined) w.uint32(64).bool(m.drained);
     if (m.fileSystem !== undefined) w.uint32(74).string(m.fileSystem);
+    if (m.stalledMs !== undefined) int64Write(w.uint32(80), m.stalledMs);
   },
   read(r, end) {
     let directoryId: string = '';
@@ -1796,6 +1799,7 @@ export const LogDirInfo: MessageCodec<LogDirInfo> = messageCodec<LogDirInfo>({
     let cordoned: boolean | undefined = undefined;
     let drained: boolean | undefined = undefined;
     let fileSystem: string | undefined = undefined;
+    let stalledMs: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1826,11 +1830,14 @@ export const LogDirInfo: MessageCodec<LogDirInfo> = messageCodec<LogDirInfo>({
         case 74:
           fileSystem = r.string();
           break;
+        case 80:
+          stalledMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { directoryId, path, problem, sizeBytes, totalBytes, usableBytes, cordoned, drained, fileSystem };
+    return { directoryId, path, problem, sizeBytes, totalBytes, usableBytes, cordoned, drained, fileSystem, stalledMs };
   },
 });
 
@@ -11442,8 +11449,8 @@ export const ApiService: {
   /** Starts moves between the directories of the broker that receives the request. */
   readonly alterReplicaLogDirs: UnaryMethod<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse>;
   /**
-   * An operator confirms to a broker that its offline data directory will not come back. The broker creates the
-   * replicas again; records without a copy on another broker are lost.
+   * An operator confirms to a broker that a data directory that is offline or hangs will not come back. The broker
+   * creates the replicas again; records without a copy on another broker are lost.
    */
   readonly replaceLogDir: UnaryMethod<ReplaceLogDirRequest, ReplaceLogDirResponse>;
   /** The replicas that this broker has set aside, and keeps because they may be the last copies of their records. */

@@ -561,10 +561,11 @@ export class Admin {
   }
 
   /**
-   * Declares a data directory that is offline, given by its path or id, as permanently lost. The broker creates its
-   * replicas again and fetches their records. Records without a copy on another broker are lost.
+   * Declares a data directory that is offline or has not answered for 10 s, given by its path or id, as permanently
+   * lost. The broker creates its replicas again and fetches their records.
+   * Records without a copy on another broker are lost.
    *
-   * @throws MoldauError INVALID_REQUEST when the broker has no such offline directory
+   * @throws MoldauError INVALID_REQUEST when the broker has no such directory, or no other one that works
    */
   async replaceLogDir(brokerId: number, logDir: string, options: AdminOptions = {}): Promise<void> {
     this.#checkChange('replaceLogDir', options, CALL_OPTIONS);

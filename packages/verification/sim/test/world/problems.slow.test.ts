@@ -297,6 +297,11 @@ test('problems: a demoted broker is named with its sick part, and no healthy one
   const { brokers } = await world.asAdmin((client) => client.admin().describeCluster());
   expect(brokers.map(({ demotedFor }) => demotedFor)).toEqual([undefined, problems[0]?.cause, undefined]);
   expect(await world.scraped()).toEqual(['broker-demoted 2']);
+  await world.run(8_000);
+  expect((await world.diagnose()).problems.find(({ kind }) => kind === 'disk-stalled')).toMatchObject({
+    cause: expect.stringMatching(/has not answered for 1\d s/),
+    nextStep: expect.stringContaining('replace-directory 2 /broker/log-1'),
+  });
   heal();
   await world.until(() => livenessProblems(world.world).length === 0, 'a whole cluster');
   expect(await world.told()).toEqual([]);

@@ -224,6 +224,9 @@ test('timeline: a broker that loses one of its directories goes on, and the part
   expect((await world.problems())[0]).toMatch(
     /^disk-offline 0: the data directory .*log-1 of broker 2 is offline <- .*EIO/,
   );
+  expect((await world.problems()).slice(1)).toEqual([
+    expect.stringContaining('<- a data directory of broker 2 is offline'),
+  ]);
   expect(await world.story({ kinds: ['isr-shrunk'] })).toContain(
     'broker 2 left the ISR <- broker 2 reported that its replica is in a failed directory',
   );

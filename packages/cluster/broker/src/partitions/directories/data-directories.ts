@@ -57,6 +57,7 @@ export class DataDirectories {
   #opened: readonly LogDirectory[] = [];
   readonly #rejections = new Map<string, Rejection>();
   #isClaimed = false;
+  #claimedReplaced: readonly DirectoryId[] = [];
   /** The directories that were open at the last {@link claims}, and the drained ones that were missing. */
   #claimed: { readonly opened: readonly LogDirectory[]; readonly gone: readonly KnownDirectory[] } = {
     opened: [],
@@ -137,6 +138,9 @@ export class DataDirectories {
     const absent = this.#absent();
     const gone = this.#notOpen().filter(({ isDrained }) => isDrained);
     this.#claimed = { opened: this.#opened, gone };
+    this.#claimedReplaced = this.#roster.known
+      .filter(({ isReplaced }) => isReplaced)
+      .map(({ directoryId }) => directoryId);
     const offline = [...this.#opened.filter(({ isOffline }) => isOffline), ...absent];
     return {
       directories: [
@@ -187,11 +191,22 @@ export class DataDirectories {
     return this.#roster.known.some(({ isReplaced }) => isReplaced);
   }
 
-  /** Forgets the replaced directories after the controller knows all losses, and drained ones that are gone. Durable when resolved. */
-  async settled(): Promise<void> {
+  /** The directories that were already replaced at the last {@link claims}. */
+  get claimedReplaced(): readonly DirectoryId[] {
+    return this.#claimedReplaced;
+  }
+
+  /**
+   * Forgets the replaced directories after the controller knows all losses, and drained ones that are gone. Durable when
+   * resolved.
+   *
+   * @param reported the replaced directories whose losses the controller knows
+   */
+  async settled(reported: readonly DirectoryId[]): Promise<void> {
     const gone = this.#notOpen().filter((known) => this.#claimed.gone.includes(known));
     if (gone.length > 0) await this.#roster.save(this.#roster.known.filter((known) => !gone.includes(known)));
     if (!this.hasReplaced || this.mayHide(undefined)) return;
+    if (this.#roster.known.some(({ isReplaced, directoryId }) => isReplaced && !reported.includes(directoryId))) return;
     await this.#roster.save(this.#roster.known.filter(({ isReplaced }) => !isReplaced));
     // The registration still names them as offline, which monitoring reports as a failed disk.
     this.#isClaimed = false;
@@ -200,9 +215,10 @@ export class DataDirectories {
   /**
    * Gives up an offline directory, named by its path or id: its replicas are lost. Durable when resolved.
    *
+   * @param isAbandoned whether this process must not open a path again
    * @throws RequestError when no offline directory has this name
    */
-  async replace(name: string): Promise<void> {
+  async replace(name: string, isAbandoned: (path: string) => boolean): Promise<void> {
     const replaced = this.offline.filter(
       ({ directoryId, path }) => name !== '' && (directoryId === name || path === name),
     );
@@ -221,7 +237,8 @@ export class DataDirectories {
       if (replaced.some(({ path }) => path === directory.path)) await this.#letGo(directory);
     this.#isClaimed = false;
     // A directory without a known id is not in the roster, so only the rejection has to be removed.
-    for (const { directoryId, path } of replaced) if (directoryId === '') this.#rejections.delete(path);
+    for (const { directoryId, path } of replaced)
+      if (directoryId === '' || isAbandoned(path)) this.#rejections.delete(path);
   }
 
   /** Tries to open directories that could not be opened, were full, or lacked descriptors. */

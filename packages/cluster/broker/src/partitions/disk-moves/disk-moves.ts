@@ -44,7 +44,9 @@ export class DiskMoves {
   readonly #wanted: Map<string, WantedMove>;
   /** By the time at which they expire. */
   readonly #preferred = new Map<string, { readonly path: string; readonly untilMs: number }>();
-  readonly #failures = new RecentlyUsed<string, string>({ entriesMax: FAILURES_MAX });
+  readonly #failures = new RecentlyUsed<string, { readonly path: string; readonly reason: string }>({
+    entriesMax: FAILURES_MAX,
+  });
   #running: { readonly wanted: WantedMove; readonly move: LogMove } | undefined;
   #working: Promise<void> | undefined;
   #isClosed = false;
@@ -63,24 +65,35 @@ export class DiskMoves {
 
   /** Returns the rejection of each move, if any. The accepted ones are durable when this resolves. */
   async request(moves: readonly ReplicaLogDirMove[]): Promise<(MoveRejection | undefined)[]> {
-    const { ledger } = this.#parts();
-    const accepted: WantedMove[] = [];
+    const { ledger, replicas } = this.#parts();
+    const accepted: (ReplicaId & { readonly path: string | undefined })[] = [];
     const rejections = moves.map((move) => {
       const judged = this.#judge(move);
       if (judged === undefined || 'code' in judged) return judged;
       const key = keyOf(judged);
       this.#failures.delete(key);
       if (this.#wanted.get(key)?.path === judged.path) return undefined;
-      if (this.#running !== undefined && keyOf(this.#running.wanted) === key)
-        this.#running.move.cancel('it was cancelled');
-      // A cancellation is a move too: the running one may be past its commit.
-      this.#wanted.set(key, judged);
-      accepted.push(judged);
+      const running = this.#running !== undefined && keyOf(this.#running.wanted) === key ? this.#running : undefined;
+      running?.move.cancel('it was cancelled');
+      const source = replicas.directoryOf(judged);
+      // The cancellation of the running move is a move too, because that one may be past its commit.
+      const isDone = running === undefined && typeof source === 'object' && source.path === judged.path;
+      if (isDone) this.#wanted.delete(key);
+      else this.#wanted.set(key, judged);
+      accepted.push(isDone ? { ...judged, path: undefined } : judged);
       return undefined;
     });
     await this.#orStop(ledger.want(accepted));
     this.tick();
     return rejections;
+  }
+
+  /** Forgets the move of a replica that was lost with its directory, and the failure of that move. */
+  replicaLost(replica: ReplicaId): void {
+    const { ledger, ports } = this.#parts();
+    this.#failures.delete(keyOf(replica));
+    if (!this.#isClosed && this.#wanted.delete(keyOf(replica)))
+      ledger.want([{ ...replica, path: undefined }]).catch(ports.stopProcess);
   }
 
   /** Returns the path that was requested for a replica before it existed. */
@@ -96,7 +109,8 @@ export class DiskMoves {
         const topic = topicById(observer.image, log.name.topicId)?.name;
         if (topic === undefined) return [];
         const { path } = directory;
-        const moveFailure = this.#failures.get(keyOf(log.name)) ?? '';
+        const failure = this.#failures.get(keyOf(log.name));
+        const moveFailure = failure === undefined || failure.path === path ? '' : failure.reason;
         const { sizeBytes, name } = log;
         return [{ topic, partition: name.partition, path, sizeBytes, future: this.#futureOf(log, path), moveFailure }];
       }),
@@ -233,7 +247,7 @@ export class DiskMoves {
     const { logger, observer, timeline } = this.#parts();
     const topic = topicById(observer.image, wanted.topicId)?.name ?? '';
     this.#counts.failed++;
-    this.#failures.set(keyOf(wanted), reason);
+    this.#failures.set(keyOf(wanted), { path: wanted.path, reason });
     logger.error('replica cannot move to another data directory', { ...wanted, topic, reason });
     timeline.events.diskMoveFailed({ ...wanted, topic }, reason);
   }

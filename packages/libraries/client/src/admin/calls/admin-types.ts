@@ -72,6 +72,8 @@ export interface LogDirDescription {
   readonly cordoned?: boolean;
   /** True if it is cordoned and empty, so that the broker starts without it. Needs gRPC addresses. */
   readonly drained?: boolean;
+  /** Set while its disk does not answer: the length of that wait so far. Needs gRPC addresses. */
+  readonly stalledMs?: number;
 }
 
 /** A replica, and the data directory of its broker that it is to be in. */

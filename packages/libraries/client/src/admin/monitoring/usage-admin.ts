@@ -180,6 +180,7 @@ export function logDirOf({
   fileSystem,
   cordoned,
   drained,
+  stalledMs,
   ...directory
 }: LogDirInfo): LogDirDescription {
   return {
@@ -190,6 +191,7 @@ export function logDirOf({
     ...(fileSystem !== undefined && { fileSystem }),
     ...(cordoned !== undefined && { cordoned }),
     ...(drained !== undefined && { drained }),
+    ...(stalledMs !== undefined && { stalledMs }),
   };
 }
 

@@ -64,7 +64,7 @@ export function addBroker(program: CliCommand): void {
     .argument('<id>', 'broker id', integer(0))
     .argument('<directory>', 'path or directory id, as shown by cluster health')
     .description(
-      'give up an offline data directory for good and recreate its replicas; shows which records are lost, then asks',
+      'give up an offline or hanging data directory for good and recreate its replicas; shows which records are lost, then asks',
     )
     .option('--stopped', 'for a broker that cannot start: run on its machine, as its user, with its settings')
     .addOption(new Option('--config <file>', 'properties file of the stopped broker').implies({ stopped: true }))

@@ -12,7 +12,7 @@ import { cordonsOf, setCordons } from '../../moves/cordons.ts';
 import { MOVES_PER_REQUEST } from '../../moves/directory-moves.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 import { planDirectoryDrain, type SharedRoom } from './directory-plan.ts';
-import { nameOf } from './replace-directory.ts';
+import { hangs, nameOf, stallOf } from './replace-directory.ts';
 import { directoryOf, isShardFolder, shardIsDown, shardsOnDisk } from './unit-disks.ts';
 
 /** The drain of one broker's directory. */
@@ -43,7 +43,13 @@ export async function listDirectories(context: Context, named: number): Promise<
       return { ...directory, brokerId, replicas: own.length, leaving };
     }),
   );
-  const failed = described.flatMap(({ replicas }) => replicas.filter(hasFailed));
+  const failed = described.flatMap(({ brokerId, replicas }) =>
+    replicas.filter(hasFailed).map((each) => ({
+      code: 'MOVE_FAILED',
+      message: failureOf(each),
+      hint: `request the move again, or forget it with npx moldau broker drain-directory ${brokerId} ${each.path} --cancel`,
+    })),
+  );
   const down = shards.filter(({ isFenced }) => isFenced).map(shardIsDown);
   return await context.show({
     kind: 'DirectoryList',
@@ -54,12 +60,9 @@ export async function listDirectories(context: Context, named: number): Promise<
       { header: 'LEAVING', value: (each) => each.leaving, right: true },
       { header: 'SIZE', value: (each) => bytesText(each.sizeBytes ?? null), right: true },
       { header: 'FREE', value: (each) => bytesText(each.usableBytes ?? null), right: true },
-      { header: 'STATE', value: stateOf },
+      { header: 'STATE', value: (each) => stallOf(each) || stateOf(each) },
     ],
-    errors: [
-      ...failed.map((each) => ({ code: 'MOVE_FAILED', message: failureOf(each) })),
-      ...down.map(({ code, message, hint }) => ({ code, message, hint })),
-    ],
+    errors: [...failed, ...down.map(({ code, message, hint }) => ({ code, message, hint }))],
   });
 }
 
@@ -83,7 +86,10 @@ export async function drainDirectory(
   const who =
     drains.length > 1 ? `the unit of ${brokersText(drains.map((each) => each.brokerId))}` : `broker ${brokerId}`;
   if (cancel) return await cancelDrains(context, drains, { who, path });
-  for (const drain of drains) sourceOf(drain, drain);
+  for (const drain of drains) {
+    sourceOf(drain, drain);
+    rejectHang(drain, drain);
+  }
   const room: SharedRoom = { shardCount: drains.length, rooms: new Map() };
   const moves = drains.flatMap((each) => planDirectoryDrain(each.path, each.directories, each.replicas, room));
   await context.show({
@@ -134,6 +140,7 @@ async function awaitDrained(drain: Drain & Disks): Promise<void> {
   for (let busyAtMs = context.io.nowMs(); ; ) {
     const disks = await describeDisks(drain);
     if (sourceOf(drain, disks).drained === true) return;
+    rejectHang(drain, disks);
     const left = disks.replicas.filter((each) => each.path === path);
     if (left.some((each) => !asked.has(keyOf(each)))) {
       const moves = planDirectoryDrain(path, disks.directories, disks.replicas).filter(
@@ -207,6 +214,20 @@ function sourceOf({ brokerId, path }: Drain, { directories }: Disks): LogDirDesc
   }
   if (source.directoryId !== '') return source;
   throw usageError("Kafka's protocol does not tell when a directory is drained", 'use a gRPC address of the cluster');
+}
+
+/** A move needs both of its disks, and keeps all later moves of the broker waiting. */
+function rejectHang({ brokerId }: Drain, { directories }: Disks): void {
+  const hanging = directories.find(hangs);
+  if (hanging === undefined) return;
+  throw new CliError(
+    'KAFKA_STORAGE_ERROR',
+    `${hanging.path} has ${stallOf(hanging)}, so no replica can move from or to it`,
+    {
+      exitCode: EXIT.someFailed,
+      hint: `run this command again when its disk answers, or give it up with npx moldau broker replace-directory ${brokerId} ${hanging.path}`,
+    },
+  );
 }
 
 function notDrained({ brokerId, path }: Drain, left: readonly ReplicaLogDir[]): CliError {

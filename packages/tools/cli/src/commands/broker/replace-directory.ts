@@ -1,8 +1,9 @@
-import { counted } from '@moldau/base';
+import { counted, durationText } from '@moldau/base';
 import type { LogDirDescription, PartitionDescription } from '@moldau/client';
-import { brokersText } from '@moldau/metadata';
+import { brokersText, DISK_HANG_MS } from '@moldau/metadata';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import { keyOf } from '../../partitions/partition-arguments.ts';
 import { directoryOf, type Shard, shardIsDown, shardsOnDisk } from './unit-disks.ts';
 
 interface GivenUp {
@@ -13,7 +14,7 @@ interface GivenUp {
 }
 
 /**
- * Gives up an offline data directory for good, with the offline folders of other shards in it. Shows the replicas in it
+ * Gives up an offline or hanging data directory for good, with such folders of other shards in it. Shows the replicas in it
  * first, and which records will be lost.
  */
 export async function replaceDirectory(context: Context, brokerId: number, directory: string): Promise<number> {
@@ -25,22 +26,30 @@ export async function replaceDirectory(context: Context, brokerId: number, direc
   const offline: (LogDirDescription & { readonly shard: Shard })[] = [];
   for (const shard of shards.filter(({ isFenced }) => !isFenced)) {
     const all = shard.brokerId === brokerId ? own : await admin.describeLogDirs(shard.brokerId, context.call);
-    offline.push(...all.filter(({ problem }) => problem !== '').map((each) => ({ ...each, shard })));
+    offline.push(...all.filter((each) => each.problem !== '' || hangs(each)).map((each) => ({ ...each, shard })));
   }
   const found = offline.filter((each) => each.directoryId === directory || each.path === directoryOf(each.shard, name));
   const brokerIds = [...new Set(found.map(({ shard }) => shard.brokerId))];
   if (found.length === 0) {
     const names = offline.map(nameOf).join(', ');
     throw usageError(
-      `there is no offline data directory ${directory} on broker ${brokerId}`,
-      names === '' ? 'see npx moldau cluster health' : `its offline directories are: ${names}`,
+      `there is no offline data directory ${directory} on broker ${brokerId}, nor has it stalled for ${durationText(DISK_HANG_MS)}`,
+      names === '' ? 'see npx moldau cluster health' : `its offline or hanging directories are: ${names}`,
     );
   }
+  // The metadata still counts on the replicas of a disk that hangs.
+  const hanging = new Set<string>();
+  for (const { shard, path } of found.filter(hangs))
+    for (const replica of await admin.describeReplicaLogDirs(shard.brokerId, context.call))
+      if (replica.path === path) hanging.add(keyOf(replica));
   const topics = await admin.describeTopics([], context.call);
   const waiting = topics.flatMap(({ name, partitions }) =>
     partitions
-      .filter(({ offlineReplicas }) => offlineReplicas.some((id) => brokerIds.includes(id)))
-      .map((each): GivenUp => ({ topic: name, partition: each.partition, otherCopies: otherCopies(each) })),
+      .filter(
+        ({ partition, offlineReplicas }) =>
+          hanging.has(keyOf({ topic: name, partition })) || offlineReplicas.some((id) => brokerIds.includes(id)),
+      )
+      .map((each): GivenUp => ({ topic: name, partition: each.partition, otherCopies: otherCopies(each, brokerIds) })),
   );
   await context.show({
     kind: 'OfflineReplicaList',
@@ -62,6 +71,10 @@ export async function replaceDirectory(context: Context, brokerId: number, direc
     await admin.replaceLogDir(shard.brokerId, isById ? directory : directoryOf(shard, name), context.call);
     context.note(`broker ${shard.brokerId} recreates its replicas`);
   }
+  if (found.some(hangs))
+    context.note(
+      `${name} stays unused until the broker's next start: before that, replace its disk or remove it from log.dirs`,
+    );
   const down = shards.find(({ isFenced }) => isFenced);
   if (down !== undefined) throw shardIsDown(down);
   return EXIT.done;
@@ -80,9 +93,22 @@ function questionOf(
   return `${base}; the records of ${only.join(', ')} are LOST, because no other broker has a copy`;
 }
 
-function otherCopies({ leaderId, elr, offlineReplicas }: PartitionDescription): GivenUp['otherCopies'] {
-  if (leaderId >= 0) return 'in sync';
-  return elr.some((id) => !offlineReplicas.includes(id)) ? 'eligible' : 'none';
+function otherCopies(
+  { leaderId, isr, elr, offlineReplicas }: PartitionDescription,
+  losingIds: readonly number[],
+): GivenUp['otherCopies'] {
+  const stays = (id: number): boolean => !offlineReplicas.includes(id) && !losingIds.includes(id);
+  if (leaderId >= 0 && isr.some(stays)) return 'in sync';
+  return elr.some(stays) ? 'eligible' : 'none';
+}
+
+export function hangs({ stalledMs = 0 }: LogDirDescription): boolean {
+  return stalledMs >= DISK_HANG_MS;
+}
+
+/** Returns an empty text for a directory whose disk answers. */
+export function stallOf({ stalledMs }: LogDirDescription): string {
+  return stalledMs === undefined ? '' : `stalled for ${durationText(stalledMs)}`;
 }
 
 /** Path of the directory, or its id if the path is unknown. */

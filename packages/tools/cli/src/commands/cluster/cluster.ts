@@ -13,7 +13,7 @@ import { EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
 import { hidesReplicas } from '../../partitions/hidden-replicas.ts';
-import { nameOf } from '../broker/replace-directory.ts';
+import { hangs, nameOf, stallOf } from '../broker/replace-directory.ts';
 
 export async function clusterInfo(context: Context): Promise<number> {
   const admin = await context.admin();
@@ -217,9 +217,9 @@ async function directoryCheck(context: Context, brokers: readonly BrokerDescript
     living.map(async ({ brokerId }): Promise<readonly string[]> => {
       try {
         const directories = await admin.describeLogDirs(brokerId, { ...context.call, timeoutMs });
-        const offline = directories.filter(({ problem }) => problem !== '');
-        onlineCount += directories.length - offline.length;
-        return offline.map((each) => problemOf(brokerId, each));
+        const unusable = directories.filter((each) => each.problem !== '' || hangs(each));
+        onlineCount += directories.length - unusable.length;
+        return unusable.map((each) => problemOf(brokerId, each));
       } catch (error) {
         const explained = explain(error);
         if (explained === undefined || explained.exitCode === EXIT.interrupted) throw error;
@@ -239,7 +239,7 @@ async function directoryCheck(context: Context, brokers: readonly BrokerDescript
 function problemOf(brokerId: number, directory: LogDirDescription): string {
   const name = nameOf(directory);
   const command = `npx moldau broker replace-directory ${brokerId} ${name}`;
-  return `broker ${brokerId} cannot use ${name} (${directory.problem}); if it is lost for good: ${command}`;
+  return `broker ${brokerId} cannot use ${name} (${directory.problem || stallOf(directory)}); if it is lost for good: ${command}`;
 }
 
 function partitionChecks(topics: readonly TopicDescription[]): readonly Check[] {
