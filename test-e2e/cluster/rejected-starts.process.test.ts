@@ -137,7 +137,7 @@ describe('directory', () => {
     const abroad = nodes.start(name, broker(name, ports.theirs));
     // It stays up: these controllers may be its own, after the loss of their disks.
     await vi.waitFor(() => expect(abroad.err).toMatch(/refuses the quorum/), START_TIMEOUT_MS);
-    expect(abroad.err).toMatch(/Check controller.quorum.voters; .* `moldau cluster quorum recover`/);
+    expect(abroad.err).toMatch(/Check controller.quorum.voters; .* `moldau cluster quorum recover --config FILE`/);
     abroad.child.kill('SIGTERM');
     expect(await abroad.ended).toBe(0);
     const named = nodes.start(name, { ...broker(name, ports.theirs), 'cluster.id': 'test-cluster-id-00000A' });

@@ -239,10 +239,11 @@ test('lost quorum: the last voter is not evicted, and one command recovers from 
     await release.untilStatus('evictions', /no controller may be evicted: the cluster does not answer/);
     await expect(evict(release, 'moldau-controller-2')).rejects.toThrow(BUDGET_SAYS_NO);
     await release.kubectl('delete', 'pvc,pods', '--selector=app.kubernetes.io/component=controller', TIMEOUT);
-    await release.kubectl('wait', 'pods', ...BROKERS, '--for=condition=Ready=false', TIMEOUT);
+    await eventually('a broker refuses', async () => (await release.moldau('why')).includes('refuses the quorum'));
     await release.kubectl('wait', 'statefulset/moldau-controller', '--for=jsonpath={.status.readyReplicas}=3', TIMEOUT);
     await release.untilStatus('message', /the cluster does not answer/);
     await expect.soft(release.moldau('why')).resolves.toContain('quorum recover');
+    await release.kubectl('wait', 'pods', ...BROKERS, '--for=condition=Ready', TIMEOUT);
     const recover = 'moldau cluster quorum recover --config /etc/moldau/pod/node.properties --yes';
     await release.kubectl('exec', 'moldau-broker-0', '--', ...recover.split(' '));
     await release.settle();

@@ -148,12 +148,14 @@ export class ControllerLink {
   /**
    * Calls the active controller. If the node is no longer active, calls the next one.
    *
+   * @param searchMs how long the call waits while no active controller is known
    * @throws RpcError when the outcome is unknown or the time is over; RequestError when the controller rejected
    */
   async call<Request, Response>(
     method: UnaryMethod<Request, Response>,
     request: Request,
     timeoutMs: number,
+    searchMs: number = timeoutMs,
   ): Promise<Response> {
     let isOver = false;
     const timer = this.#ports.timers.after(timeoutMs, () => {
@@ -162,7 +164,7 @@ export class ControllerLink {
     const backoff = new Backoff(this.#ports.random, { msMin: SEARCH_MS_MIN, msMax: SEARCH_MS_MAX });
     try {
       for (;;) {
-        const controller = await this.#within(timeoutMs, this.find());
+        const controller = await this.#within(searchMs, this.find());
         try {
           return await this.channel(controller.address, 'control').call(method, request, { timeoutMs });
         } catch (error) {

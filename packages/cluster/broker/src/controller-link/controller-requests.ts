@@ -3,12 +3,14 @@ import type { ControllerLink } from './controller-link.ts';
 import type { MetadataObserver } from './metadata-observer.ts';
 
 const RESPONSE_TIMEOUT_MS = 10_000;
+/** The wait for a quorum that has long been missing. A client must get the reason before it takes this broker for silent. */
+const LOST_QUORUM_WAIT_MS = 1000;
 /** A change is answered after this broker has applied it, so that the client sees it here. This limits the wait. */
 export const APPLY_WAIT_MS = 1000;
 
 /** Access to the active controller and to the metadata that it commits. */
 export interface ControllerAccess {
-  readonly link: Pick<ControllerLink, 'call'>;
+  readonly link: Pick<ControllerLink, 'call' | 'lacksQuorum'>;
   readonly observer: Pick<MetadataObserver, 'awaitOffset'>;
 }
 
@@ -20,10 +22,11 @@ export async function askController<Request, Response>(
   { link }: Pick<ControllerAccess, 'link'>,
   method: UnaryMethod<Request, Response>,
   request: Request,
-  timeoutMs: number = RESPONSE_TIMEOUT_MS,
+  timeoutMs?: number,
 ): Promise<Response> {
+  const searchMs = timeoutMs ?? (link.lacksQuorum ? LOST_QUORUM_WAIT_MS : RESPONSE_TIMEOUT_MS);
   try {
-    return await link.call(method, request, timeoutMs);
+    return await link.call(method, request, timeoutMs ?? RESPONSE_TIMEOUT_MS, searchMs);
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
     if (error.code === 'unimplemented') {

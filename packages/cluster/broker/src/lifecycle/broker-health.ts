@@ -21,14 +21,14 @@ export function brokerHealth(of: {
   /** Whether the broker acts on its metadata. */
   readonly isActive: boolean;
   readonly observer: Pick<MetadataObserver, 'image' | 'lag' | 'rejection'>;
-  readonly link: Pick<ControllerLink, 'lacksQuorum' | 'refusal'>;
+  readonly link: Pick<ControllerLink, 'active' | 'lacksQuorum' | 'refusal'>;
   readonly offlineDirectories: readonly OfflineDirectory[];
   readonly onlineDirectories: readonly { readonly path: string; readonly stalledMs: number | undefined }[];
 }): readonly BrokerHealthFact[] {
   const { brokerEpoch, fenced, isActive, offlineDirectories } = of;
   const { image, lag, rejection } = of.observer;
   const registered = brokerEpoch !== undefined;
-  const { lacksQuorum, refusal } = of.link;
+  const { active, lacksQuorum, refusal } = of.link;
   const state = registered ? `broker epoch ${brokerEpoch}` : 'looking for the controller';
   const troubles = [
     ...offlineDirectories.map(({ directoryId, path, reason }) => `${path || directoryId}: ${reason}`),
@@ -39,8 +39,9 @@ export function brokerHealth(of: {
   return [
     {
       name: 'registration',
-      // Records flow without controllers, so their absence alone leaves a registered broker ready.
-      ok: registered && refusal === undefined,
+      // Records flow without controllers, so a registered broker stays ready if they are absent or have another history.
+      // Both hit all brokers at once, and a service that routes by readiness would have none left for new clients.
+      ok: registered,
       detail: refusal ?? (lacksQuorum ? `${state}; no controller is active: ${RECOVERY_ADVICE}` : state),
     },
     {
@@ -50,7 +51,8 @@ export function brokerHealth(of: {
     },
     {
       name: 'metadata',
-      ok: isActive && rejection === undefined,
+      // Without an active controller of its history, the broker misses no metadata.
+      ok: isActive && (rejection === undefined || active === undefined),
       detail: rejection ?? `applied up to ${image.offset}, ${lag} behind`,
     },
     {

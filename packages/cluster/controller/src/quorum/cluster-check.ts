@@ -126,7 +126,7 @@ export class ClusterCheck {
     const isLater = recoveryEpochOf(other?.recoveryId ?? '') > recoveryEpochOf(this.#self.recoveryId());
     if (this.#closed || !isLater || other?.clusterId !== clusterId) return other;
     this.#self.retire();
-    const text = `a recovery has replaced the quorum of this node. Let it join that of node ${voter.nodeId} with \`moldau cluster quorum recover\``;
+    const text = `a recovery has replaced the quorum of this node. Let it join that of node ${voter.nodeId} with \`moldau cluster quorum recover --config FILE\``;
     this.#reportProblem('recovery', text, { recoveryId: other.recoveryId });
     return other;
   }

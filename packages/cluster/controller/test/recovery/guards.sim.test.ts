@@ -103,9 +103,9 @@ test('history: the uncommitted end of a deposed controller raises no alarm', asy
   const handlers = [unaryHandler(ControllerService.describeQuorum, async () => response)];
   await world.settle(ports.rpc.listen({ address: addressOf(11), listener: 'CONTROLLER', handlers }));
   await world.run(6_000);
-  expect(world.complaintsOf(1)).not.toContain('another history');
+  expect(await world.problems()).not.toContain('another history');
   await world.run(10_000);
-  expect(world.complaintsOf(1)).toContain('another history');
+  expect(await world.problems()).toContain('another history');
 });
 
 test('lost quorum: the logs of a broker with all partitions can be decoded', () => {

@@ -129,10 +129,11 @@ describe('lost quorum', () => {
     world.kill(...CONTROLLERS);
     world.start(12, 13);
     await world.run(15_000);
-    expect(world.complaintsOf(2)).toContain('a recovery has replaced');
+    expect(await world.problems()).toContain('a recovery has replaced');
     world.start(11);
     await world.run(10_000);
     await world.untilReady();
+    expect(await world.problems()).not.toContain('no-active-controller');
     expect([12, 13].map((id) => world.controllers.get(id)?.node?.inspect().active)).toEqual([false, false]);
     expect(await world.recover()).toEqual(WHOLE);
     await world.expectWhole();

@@ -15,7 +15,7 @@ const NO_NOTES: ReadonlyMap<string, string> = new Map();
 
 /** The way on from a lost quorum, as a clause for messages. */
 export const RECOVERY_ADVICE =
-  'if a majority of the controllers has lost its data, run `moldau cluster quorum recover`';
+  'if a majority of the controllers has lost its data, run `moldau cluster quorum recover --config FILE`';
 
 /** `terms`: the marks by term. `recovery`: the last recovery. `unelected`: see history/unelected.ts. */
 export type NoteKind = 'terms' | 'recovery' | 'unelected';
@@ -86,7 +86,7 @@ export function compareHistories(own: MetadataHistory, other: MetadataHistory): 
 /** Says why a broker with this history does not work with a quorum. */
 export function historyRefusal({ quorum, broker }: Record<'quorum' | 'broker', MetadataHistory>): string {
   if (quorum.clusterId === broker.clusterId && recoveryEpochOf(quorum.recoveryId) < recoveryEpochOf(broker.recoveryId))
-    return 'a recovery has replaced this quorum. Stop its controllers, or let them join with `moldau cluster quorum recover`';
+    return 'a recovery has replaced this quorum. Stop its controllers, or let them join with `moldau cluster quorum recover --config FILE`';
   const at = ({ clusterId, offset, epoch }: MetadataHistory) =>
     `cluster ${clusterId} at offset ${offset} of term ${epoch}`;
   return `the controllers have another history (${at(quorum)}) than the broker (${at(broker)}), which keeps its data. Check controller.quorum.voters; ${RECOVERY_ADVICE}`;

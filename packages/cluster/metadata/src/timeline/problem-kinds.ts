@@ -100,7 +100,7 @@ export type ProblemKind = (typeof ERRORS)[number] | (typeof WARNINGS)[number];
 const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
   'no-active-controller': `start the controllers that are down, or fix the network to them; ${RECOVERY_ADVICE}`,
   'recovery-waiting':
-    'start the missing brokers. If their records are gone, run `moldau cluster quorum recover --accept-loss`',
+    'start the missing brokers. If their records are gone, run `moldau cluster quorum recover --config FILE --accept-loss`',
   'metadata-lost': 'check topics, configs, users and ACLs, and repeat the last changes before the loss of the quorum',
   'voter-silent': 'start the controller, or fix the network to it',
   'voter-stalled': 'check that disk, and replace it if it is failing',
@@ -115,7 +115,7 @@ const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
     'spread them with `moldau cluster balance`; if the hosts are too few for that, add a broker on another one',
   'unit-in-several-racks': 'give all its shards the same broker.rack, and restart the unit',
   'broker-out-of-touch':
-    'delete nothing: the broker may have the newest metadata. See what each node has with `moldau cluster quorum recover --dry-run`',
+    'delete nothing: the broker may have the newest metadata. See what each node has with `moldau cluster quorum recover --config FILE --dry-run`',
   'broker-fenced': 'start the broker; if it runs, check its log and its network',
   'disk-offline': 'repair the disk, or give it up with `moldau broker replace-directory`',
   overloaded: 'raise its CPU limit, free its machine of other work, or lower the load',

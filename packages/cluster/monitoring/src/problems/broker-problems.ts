@@ -22,6 +22,7 @@ import { Subject } from '../timeline/subject.ts';
 import { demotedProblems } from './demotion-rules.ts';
 import { closedSources, unfinishedFailovers } from './failover-rules.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';
+import { type MissingQuorum, missingQuorum, SURVEY_ADVICE } from './missing-quorum.ts';
 import { withoutEffects } from './one-cause.ts';
 import { OwnFindings, type WatchedParts } from './own-findings.ts';
 import { maySee, selectProblems } from './select-problems.ts';
@@ -75,7 +76,7 @@ export class BrokerProblems {
             `no problem is about a ${quoted(kind)}: use ${SUBJECT_KINDS.join(', ')}`,
           );
         const { broker } = this.#parts;
-        const problems = broker.isCurrent() ? [] : this.#whyNotCurrent();
+        const problems = broker.isCurrent() ? [] : await this.#whyNotCurrent(subject);
         if (problems.length > 0) {
           const unchecked = [{ part: 'everything else', reason: `broker ${broker.nodeId} has no current metadata` }];
           // Clients take a response that has checked nothing for that of an older broker.
@@ -108,7 +109,8 @@ export class BrokerProblems {
       .filter(({ kind }) => kind.startsWith('voter-'))
       .map((each) => ({ ...each, subject: { kind: 'controller', name: each.nodeIds.join() } }));
     // The metrics of a refused quorum show an active controller.
-    if (broker.link.refusal !== undefined) problems.push({ ...this.#noController(''), ...aboutBroker(broker.nodeId) });
+    if (broker.link.refusal !== undefined)
+      problems.push({ ...this.#noController({ cause: '' }), ...aboutBroker(broker.nodeId) });
     for (const { kind, subject, topics } of withoutEffects([...problems, ...ofMetadata, ...ofVoters], reports)) {
       if (subject === undefined) continue;
       const topic = subject.kind === 'broker' ? '' : (topics[0]?.topic ?? '');
@@ -127,13 +129,19 @@ export class BrokerProblems {
     const { broker, timeline } = this.#parts;
     const { queries } = timeline;
     const { access, filter } = subject;
-    const [{ starts, silence }, reported, controllers, { problems, demotions, notes, unchecked, reports, groupCount }] =
-      await Promise.all([
-        queries.problemStarts(),
-        timeline.reportedProblems(),
-        this.#askVoters(),
-        this.#collect(filter.groupId ?? (about?.kind === 'group' ? about.name : '')),
-      ]);
+    const [
+      { starts, silence },
+      reported,
+      controllers,
+      missing,
+      { problems, demotions, notes, unchecked, reports, groupCount },
+    ] = await Promise.all([
+      queries.problemStarts(),
+      timeline.reportedProblems(),
+      this.#askVoters(),
+      this.#missingQuorum(subject),
+      this.#collect(filter.groupId ?? (about?.kind === 'group' ? about.name : '')),
+    ]);
     const replacedIds = controllers.notes.flatMap(({ kind, nodeIds }) => (kind === 'broker-replaced' ? nodeIds : []));
     const all = [
       ...metadataProblems({ image: broker.image(), timeline: timeline.copy, starts }, subject).filter(
@@ -149,8 +157,8 @@ export class BrokerProblems {
     if (silence !== undefined && !silence.isOld) {
       // Show this problem to every caller, whatever the ACLs say, because without a controller all other results may be
       // out of date.
-      const cause = silence.nodeId < 0 ? '' : `controller ${silence.nodeId} was active, and ${silence.reason}`;
-      selected.unshift(this.#noController(cause));
+      const cause = `controller ${silence.nodeId} was active, and ${silence.reason}`;
+      selected.unshift(this.#noController(silence.nodeId < 0 ? missing : { cause }));
     }
     unchecked.push(...controllers.silences.map(uncheckedNode));
     const seesCluster = access.allows('describeCluster', CLUSTER_RESOURCE);
@@ -183,20 +191,27 @@ export class BrokerProblems {
   }
 
   /** Returns nothing for a broker that is merely starting. */
-  #whyNotCurrent(): ClusterProblem[] {
+  async #whyNotCurrent(subject: Subject): Promise<ClusterProblem[]> {
     const { broker, timeline } = this.#parts;
-    if (broker.link.lacksQuorum) return [this.#noController('')];
+    if (broker.link.lacksQuorum) return [this.#noController(await this.#missingQuorum(subject))];
     return timeline.ownProblems().filter(({ kind }) => kind === 'broker-out-of-touch');
   }
 
-  #noController(cause: string): ClusterProblem {
+  /** The controllers are named only to those who may describe the quorum. */
+  async #missingQuorum({ access }: Subject): Promise<MissingQuorum> {
+    const { broker, timeline } = this.#parts;
+    const views = access.allows('describeCluster', CLUSTER_RESOURCE) ? await timeline.queries.quorumViews() : [];
+    return missingQuorum(views, broker.image().clusterId);
+  }
+
+  #noController(why: MissingQuorum): ClusterProblem {
     const { nodeId, link } = this.#parts.broker;
     const summary = `broker ${nodeId} reaches no active controller, so its metadata may be old`;
-    if (link.refusal === undefined) return problemOf('no-active-controller', { summary, cause });
+    if (link.refusal === undefined) return problemOf('no-active-controller', { summary, ...why });
     return problemOf('no-active-controller', {
       summary: `broker ${nodeId} refuses the quorum`,
       cause: link.refusal,
-      nextStep: 'see what each node has with `moldau cluster quorum recover --dry-run`',
+      nextStep: SURVEY_ADVICE,
     });
   }
 

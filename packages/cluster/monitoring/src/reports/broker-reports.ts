@@ -70,7 +70,11 @@ export class BrokerReports implements ReportsView {
 
   get gap(): string {
     const { nodeId } = this.#parts;
-    if (!this.#isComplete) return `broker ${nodeId} has just started or was out of touch, and may lack reports`;
+    if (!this.#isComplete) {
+      if (!this.#parts.isInTouch())
+        return `broker ${nodeId} is out of touch with the controllers, and may lack reports`;
+      return `broker ${nodeId} has just started or was out of touch, and may lack reports; ask again in ${HEARD_ALL_MS / 1000} s`;
+    }
     return this.#table.isFull(this.#ports.clock.nowMs()) ? `broker ${nodeId} has no room for further reports` : '';
   }
 

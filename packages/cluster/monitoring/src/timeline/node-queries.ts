@@ -32,6 +32,13 @@ export interface Silence extends SilentNode {
   readonly hasTimedOut?: boolean;
 }
 
+/** What the controller at an address says about its quorum. */
+export interface QuorumView {
+  readonly address: string;
+  /** Undefined if it has not answered. */
+  readonly quorum: DescribeQuorumResponse | undefined;
+}
+
 export interface VoterAnswers {
   /** Undefined if no active controller has answered. */
   readonly quorum: DescribeQuorumResponse | undefined;
@@ -155,6 +162,22 @@ export class NodeQueries {
         quorum = await channel.call(ControllerService.describeQuorum, {}, limits);
     });
     return { quorum, problems, notes, silences };
+  }
+
+  /** Asks each known controller, unless one is active. */
+  async quorumViews(): Promise<readonly QuorumView[]> {
+    if (this.#link.active !== undefined || this.#isClosed) return [];
+    const limits = { timeoutMs: this.#timeoutMs() };
+    return await Promise.all(
+      this.#link.addresses.map(async (address) => {
+        let quorum: DescribeQuorumResponse | undefined;
+        const ask = async (): Promise<void> => {
+          quorum = await this.#link.channel(address, 'timeline').call(ControllerService.describeQuorum, {}, limits);
+        };
+        await silenceOf({ nodeId: -1, isController: true }, ask());
+        return { address, quorum };
+      }),
+    );
   }
 
   close(): void {

@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest';
+import { CONTROLLERS, LostWorld } from './lost-world.ts';
+
+describe.each([
+  ['a random cluster id', {}],
+  ['a configured cluster id', { clusterId: 'AAAAAAAAAAAAAAAAAAAABw' }],
+])('lost quorum with %s', (_, controller) => {
+  test('brokers that serve stay ready beside an empty quorum, and a restarted one does not', async () => {
+    const world = await LostWorld.begin({ controller });
+    world.kill(...CONTROLLERS);
+    for (const id of CONTROLLERS) world.machine(id).replaceDisk();
+    world.start(...CONTROLLERS);
+    for (let step = 0; step < 60; step++) {
+      await world.run(250);
+      expect([1, 2, 3].map((id) => world.complaintsOf(id))).toEqual(['', '', '']);
+    }
+    await world.expectWhole();
+    expect(await world.problems()).toMatch(/refuses the quorum.*--config FILE --dry-run/);
+    world.kill(3);
+    world.start(3);
+    await world.run(12_000);
+    expect(world.complaintsOf(3)).toContain('another history');
+  });
+
+  test('the problem names the state of each controller, and a step that fits', async () => {
+    const world = await LostWorld.begin({ controller });
+    world.kill(12, 13);
+    await world.run(12_000);
+    expect(await world.problems()).toContain(
+      '11 at node-11:9090 runs, controller 12 at node-12:9090 does not answer, controller 13 at node-13:9090 does not answer; start the controllers that are down',
+    );
+    world.network.partition('node-11', 'node-12');
+    for (const id of [11, 12]) world.network.partition(`node-${id}`, 'node-13');
+    world.start(12, 13);
+    await world.run(5_000);
+    expect(await world.problems()).toContain('13 at node-13:9090 runs; check the disks');
+    await world.empty(12, 13);
+    const emptied = /12 at \S+ runs without data, .*13 at \S+ runs without data; .*own disks.*--dry-run/;
+    expect(await world.problems()).toMatch(emptied);
+    world.kill(1, 2, 3);
+    world.start(1, 2, 3);
+    await world.run(12_000);
+    expect(await world.problems()).toMatch(emptied);
+  });
+});
+
+test('lost quorum: a change fails with that reason, and does not blame the brokers', async () => {
+  const world = await LostWorld.begin();
+  const admin = world.clientOf(1).admin();
+  world.kill(...CONTROLLERS);
+  for (const change of [
+    () => admin.createTopics([{ name: 'x', partitions: 1 }]),
+    () => admin.deleteTopics(['t'], { timeoutMs: 3_000 }),
+  ])
+    await expect(world.settle<unknown>(change())).rejects.toThrow('no active controller could be reached');
+});
