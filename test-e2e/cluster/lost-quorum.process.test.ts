@@ -35,13 +35,14 @@ async function untilAdvised(local: LocalCluster, name: string): Promise<void> {
   await vi.waitFor(async () => expect(await (await fetch(url)).text()).toContain(COMMAND), START_TIMEOUT_MS);
 }
 
-/** Waits until the leases have ended, and all nodes answer. */
-async function untilRecoverable(local: LocalCluster): Promise<void> {
-  await vi.waitFor(
+/** Waits until the leases have ended, and all nodes answer. Returns the table of the plan. */
+async function untilRecoverable(local: LocalCluster): Promise<string> {
+  return await vi.waitFor(
     async () => {
       const { out, err } = await recover(local, '--dry-run');
-      expect(err).toMatch(/rights may be stale.*older retention.*nothing was changed/s);
+      expect(err).toMatch(/would create a quorum.*rights may be stale.*older retention.*nothing was changed/s);
       expect(out).not.toContain('silent');
+      return out;
     },
     { timeout: START_TIMEOUT_MS, interval: 500 },
   );
@@ -83,13 +84,21 @@ test('lost quorum: under load, two controllers are destroyed, then all three, an
 
   await destroy(local, [12, 13]);
   await untilAdvised(local, 'broker-1');
-  expect((await cluster.run(['why'])).out).toContain(COMMAND);
+  const [why, health, quorum] = await Promise.all([
+    cluster.run(['why']),
+    cluster.run(['cluster', 'health']),
+    cluster.run(['cluster', 'quorum']),
+  ]);
+  expect(why.out).toContain(COMMAND);
+  expect([health.code, quorum.code]).toEqual([3, 1]);
+  for (const text of [why.out, health.out, quorum.err]) expect(text).toMatch(/controller 12 at \S+ does not answer/);
+  expect(health.out).toMatch(/^controllers .*moldau why +NO\nbrokers +last known: 3 active +\?$/m);
   await vi.waitFor(
-    async () => expect((await recover(local, '--yes')).err).toContain('--stopped 12,13'),
+    async () => expect((await recover(local, '--yes')).err).toMatch(/1 voter survives no failure.*--stopped 12,13/s),
     START_TIMEOUT_MS,
   );
   for (const id of [12, 13]) local.start(`controller-${id}`);
-  await untilRecoverable(local);
+  expect(await untilRecoverable(local)).toMatch(/12 +controller .* empty$/m);
   await expectRecovery();
 
   await destroy(local, [11, 12, 13]);
@@ -156,9 +165,11 @@ test('lost quorum: a node with data of format 1 names the command in why, and is
   await until('the broker refuses', () => node.err.includes('refuses the quorum'));
   const grpc = (await readNodeInfo(directory))?.grpc ?? '';
   expect((await moldau(['-b', grpc, 'why'])).out).toContain(COMMAND);
+  expect((await moldau(['-b', grpc, 'cluster', 'health'])).out).toMatch(/^controllers .*refuses the quorum.* NO$/m);
   const file = path.join(directory, 'node.properties');
-  const { code, err } = await moldau(['cluster', 'quorum', 'recover', '--yes', '--config', file]);
+  const { code, out, err } = await moldau(['cluster', 'quorum', 'recover', '--yes', '--config', file]);
   expect(code, err).toBe(0);
+  expect(out).toContain('another cluster, would be replaced');
   expect((await moldau(['-b', grpc, 'consume', 'kept', '--until-end'])).out).toBe('one\n');
 });
 

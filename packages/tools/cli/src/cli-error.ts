@@ -64,10 +64,13 @@ export function unreachableHint(cluster: {
   return `${cluster.isHere ? start : UNREACHABLE_HINT}. ${TLS_HINT}`;
 }
 
+export const TIMEOUT_HINT = 'check the cluster with npx moldau cluster health, or allow more time: --timeout 60s';
+
 const HINTS: Readonly<Record<string, string>> = {
   UNREACHABLE: UNREACHABLE_HINT,
   AUTHENTICATION_FAILED: 'check the certificates and the login of --profile or --command-config',
-  TIMED_OUT: 'check the cluster with npx moldau cluster health, or allow more time: --timeout 60s',
+  TIMED_OUT: TIMEOUT_HINT,
+  NOT_CONTROLLER: 'see the state of the controllers with npx moldau why',
   UNKNOWN_TOPIC_OR_PARTITION: 'list the topics with npx moldau topic list',
   TOPIC_ALREADY_EXISTS: 'see the existing topic with npx moldau topic describe NAME, or choose another name',
   INVALID_CONFIG: 'see the settings of a topic with npx moldau topic config get NAME',

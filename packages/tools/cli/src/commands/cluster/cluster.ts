@@ -9,11 +9,12 @@ import type {
   QuorumMember,
   TopicDescription,
 } from '@moldau/client';
-import { EXIT, explain, usageError } from '../../cli-error.ts';
+import { CliError, EXIT, explain, TIMEOUT_HINT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
 import { hidesReplicas } from '../../partitions/hidden-replicas.ts';
 import { hangs, nameOf, stallOf } from '../broker/replace-directory.ts';
+import { type QuorumOutage, unlessQuorumOutage } from './quorum-outage.ts';
 
 export async function clusterInfo(context: Context): Promise<number> {
   const admin = await context.admin();
@@ -56,7 +57,7 @@ const WATCH_INTERVAL_MS = 2_000;
 
 /** Returns exit code 3 if a check fails. With `watch` it prints the checks again after each change, until Ctrl-C. */
 export async function clusterHealth(context: Context, options: { readonly watch?: boolean }): Promise<number> {
-  if (options.watch !== true) return await showHealth(context, await healthChecks(context));
+  if (options.watch !== true) return await showHealth(context, await healthChecks(context).catch(throwWithOwnHint));
   if (context.options.output === 'json') {
     throw usageError('-o json prints one document, but --watch never ends', 'use -o jsonl');
   }
@@ -78,6 +79,14 @@ export async function clusterHealth(context: Context, options: { readonly watch?
     }
   }
   return EXIT.interrupted;
+}
+
+/** The usual advice after a timeout is to run this very command. */
+function throwWithOwnHint(error: unknown): never {
+  const explained = explain(error);
+  if (explained?.hint !== TIMEOUT_HINT) throw error;
+  const hint = 'ask for the reason with npx moldau why, or allow more time: --timeout 60s';
+  throw new CliError(explained.code, explained.message, { exitCode: explained.exitCode, hint });
 }
 
 /** With `--watch`, an unreachable cluster is a result and not an error. */
@@ -112,13 +121,17 @@ async function showHealth(context: Context, items: readonly Check[]): Promise<nu
 /** Runs the checks of `cluster health`. */
 export async function healthChecks(context: Context): Promise<readonly Check[]> {
   const admin = await context.admin();
-  const [{ brokers }, topics, quorum] = await Promise.all([
-    admin.describeCluster(context.call),
-    admin.describeTopics([], context.call),
-    admin.describeQuorum(context.call).catch((error: unknown) => {
-      if (explain(error)?.code !== 'UNSUPPORTED_VERSION') throw error;
-    }),
-  ]);
+  const found = await unlessQuorumOutage(context, (call) =>
+    Promise.all([
+      admin.describeCluster(call),
+      admin.describeTopics([], call),
+      admin.describeQuorum(call).catch((error: unknown) => {
+        if (explain(error)?.code !== 'UNSUPPORTED_VERSION') throw error;
+      }),
+    ]),
+  );
+  if ('outage' in found) return await outageChecks(context, found.outage);
+  const [{ brokers }, topics, quorum] = found.result;
   const [directories, diagnosis] = await Promise.all([
     directoryCheck(context, brokers),
     unlessRejected(context.call, admin.diagnose({}, context.call)),
@@ -130,6 +143,31 @@ export async function healthChecks(context: Context): Promise<readonly Check[]> 
     ...stallChecks(diagnosis instanceof Error ? diagnosis : diagnosis.problems),
     ...partitionChecks(topics),
     ...zoneChecks(zoneFindings(brokers, topics)),
+  ];
+}
+
+/** Without a controller nobody is fenced and no ISR shrinks, so the metadata cannot show that all is well. */
+async function outageChecks(context: Context, { text, otherProblems }: QuorumOutage): Promise<readonly Check[]> {
+  const admin = await context.admin();
+  const controllers = { check: 'controllers', ok: false, detail: `${text}; see npx moldau why` };
+  const call = { ...context.call, timeoutMs: Math.min(context.call.timeoutMs, BROKER_TIMEOUT_MS) };
+  const metadata = await unlessRejected(
+    call,
+    Promise.all([admin.describeCluster(call), admin.describeTopics([], call)]),
+  );
+  if (metadata instanceof Error) return [controllers, { check: 'brokers', ok: false, detail: metadata.message }];
+  const [{ brokers }, topics] = metadata;
+  const lastKnown = (check: Check): Check => ({
+    ...check,
+    detail: `last known: ${check.detail}`,
+    ...(check.ok && { unchecked: true }),
+  });
+  return [
+    controllers,
+    lastKnown(brokerCheck(brokers, [])),
+    await directoryCheck(context, brokers),
+    ...stallChecks(otherProblems),
+    ...[...partitionChecks(topics), ...zoneChecks(zoneFindings(brokers, topics))].map(lastKnown),
   ];
 }
 
@@ -201,8 +239,8 @@ function brokerCheck(all: readonly BrokerDescription[], replacedIds: readonly nu
   return { check: 'brokers', ok, detail: [detail, ...demoted, ...replaced].join('; ') };
 }
 
-/** Time limit for the directories of one broker. It is short, because some brokers may be down. */
-const DIRECTORIES_TIMEOUT_MS = 3_000;
+/** Time limit for what a broker knows by itself. It is short, because some brokers may be down. */
+const BROKER_TIMEOUT_MS = 3_000;
 
 /**
  * Checks the data directories of unfenced brokers. The replicas in an offline directory wait for it; only an operator
@@ -210,7 +248,7 @@ const DIRECTORIES_TIMEOUT_MS = 3_000;
  */
 async function directoryCheck(context: Context, brokers: readonly BrokerDescription[]): Promise<Check> {
   const admin = await context.admin();
-  const timeoutMs = Math.min(context.call.timeoutMs, DIRECTORIES_TIMEOUT_MS);
+  const timeoutMs = Math.min(context.call.timeoutMs, BROKER_TIMEOUT_MS);
   const living = brokers.filter(({ fenced }) => !fenced);
   let onlineCount = 0;
   const problems = await Promise.all(
@@ -280,8 +318,20 @@ interface QuorumRow extends QuorumMember {
   readonly commitOffset: bigint;
 }
 
+/** `cluster quorum`. Without an active controller it fails, and names the state of each one. */
+export async function clusterQuorum(context: Context): Promise<number> {
+  const admin = await context.admin();
+  const found = await unlessQuorumOutage(context, (call) => admin.describeQuorum(call));
+  if ('result' in found) return await showQuorum(context, found.result);
+  throw new CliError('NOT_CONTROLLER', found.outage.text, { exitCode: EXIT.someFailed, hint: found.outage.nextStep });
+}
+
+/** Shows the quorum after a change of its voters, and waits for the election that may follow. */
 export async function describeQuorum(context: Context): Promise<number> {
-  const quorum = await (await context.admin()).describeQuorum(context.call);
+  return await showQuorum(context, await (await context.admin()).describeQuorum(context.call));
+}
+
+async function showQuorum(context: Context, quorum: QuorumDescription): Promise<number> {
   const { clusterId, leaderId, epoch, commitOffset } = quorum;
   const row = (member: QuorumMember, role: QuorumRow['role']): QuorumRow => {
     return { ...member, role, clusterId, leaderId, epoch, commitOffset };

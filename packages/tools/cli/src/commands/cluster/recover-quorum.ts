@@ -8,6 +8,8 @@ import { keyOf } from '../../partitions/partition-arguments.ts';
 /** Time for brokers to find the new quorum, and to describe their logs. */
 const WAIT_MS = 60_000;
 const NAMED_PARTITIONS_MAX = 20;
+/** The smallest quorum that keeps its majority without one voter. */
+const TOLERANT_VOTERS_MIN = 3;
 
 interface RecoverOptions {
   readonly config?: readonly string[];
@@ -85,17 +87,23 @@ async function approve(
   await showNodes(context, plan);
   notePartitions(context, 'will stay offline', atRisk);
   const { kind, source, controllers, silent } = plan;
-  const voters = `controllers ${controllers.map(({ nodeId }) => nodeId).join(', ')}`;
+  const voters = `the ${controllers.length === 1 ? 'voter' : 'voters'} ${controllers.map(({ nodeId }) => nodeId).join(', ')}`;
   if (kind !== 'found') {
     context.note('the quorum was already recovered; this run does only what is left');
-    return await context.mayChange(`${voters} are its voters; files of another quorum move to quorum-before/`);
+    return await context.mayChange(`it will have ${voters}; files of another quorum move to quorum-before/`);
   }
   context.note(
-    `${voters} found a quorum with the metadata of node ${source.nodeId}, at offset ${source.history.offset}`,
+    `this would create a quorum with ${voters}, from the metadata of node ${source.nodeId} at offset ${source.history.offset}`,
   );
-  context.note('later changes are lost: topics, configs, users and rights may be stale, so a revoked right may return');
+  if (controllers.length < TOLERANT_VOTERS_MIN)
+    context.note(
+      `a quorum of ${counted(controllers.length, 'voter')} survives no failure. For more voters, start further controllers, and repeat this command`,
+    );
+  context.note(
+    'later changes, if there were any, would be lost: topics, configs, users and rights may be stale, so a revoked right may return',
+  );
   context.note('an older retention or cleanup.policy may apply again, and delete records that a later one kept');
-  context.note('in-sync lists may be stale too, so all partitions pause until their logs have been compared');
+  context.note('in-sync lists may be stale too, so all partitions would pause until their logs have been compared');
   const silentIds = [...new Set(silent.map(({ nodeId }) => nodeId))];
   if (silentIds.some((id) => !stopped.includes(id))) {
     const message = 'some nodes do not answer. They may have newer metadata, or still serve clients';
@@ -108,7 +116,8 @@ async function approve(
   );
 }
 
-async function showNodes(context: Context, { nodes, silent, source }: RecoveryPlan): Promise<void> {
+async function showNodes(context: Context, plan: RecoveryPlan): Promise<void> {
+  const { nodes, silent, source } = plan;
   const roleOf = ({ isController }: { readonly isController: boolean }) => (isController ? 'controller' : 'broker');
   const items = [
     ...nodes.map((node) => {
@@ -119,7 +128,7 @@ async function showNodes(context: Context, { nodes, silent, source }: RecoveryPl
         place: node.survivor.place,
         state: node.survivor.isRunning ? 'running' : 'folder',
         metadata: clusterId === '' ? undefined : { clusterId, term, offset, topics: node.topicCount },
-        note: node === source ? 'source' : '',
+        note: noteOf(node, plan),
       };
     }),
     ...silent.map((node) => ({
@@ -152,6 +161,14 @@ async function showNodes(context: Context, { nodes, silent, source }: RecoveryPl
       `broker ${nodeId} has joined another cluster, and will refuse this one: restart it on new directories, and keep the old ones`,
     );
   }
+}
+
+function noteOf(node: RecoveryPlan['source'], { source, controllers }: RecoveryPlan): string {
+  const { clusterId } = node.history;
+  if (node === source) return 'source';
+  if (clusterId === '') return 'empty';
+  if (clusterId === source.history.clusterId) return '';
+  return controllers.includes(node) ? 'another cluster, would be replaced' : 'another cluster';
 }
 
 function notePartitions(context: Context, state: string, partitions: Partitions): void {
