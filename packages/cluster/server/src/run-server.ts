@@ -1,4 +1,3 @@
-import { mkdir } from 'node:fs/promises';
 // Node 20 would reject a named import of flushCompileCache before a built library can say which Node it needs.
 import module from 'node:module';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -28,6 +27,7 @@ import {
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { PLATFORM, type StopSignal } from '@moldau/host/platform';
+import { MetadataError } from '@moldau/metadata';
 import { ConfigError } from '@moldau/settings';
 import { type AdminSubject, startAdminServer } from './admin/admin-server.ts';
 import { InSyncLatch } from './admin/in-sync-latch.ts';
@@ -145,6 +145,7 @@ function isObstacle(error: unknown): error is Error {
     error instanceof ConfigError ||
     error instanceof ListenError ||
     error instanceof DiskError ||
+    error instanceof MetadataError ||
     error instanceof RequestError
   );
 }
@@ -199,11 +200,12 @@ async function runNode(
       rejection = reason;
       stop.ask('rejected by the cluster');
     } else {
-      real.stopProcess(reason);
+      // Metadata of a newer version is no bug and needs no stack. But a controlled shutdown would have to read it.
+      real.stopProcess(reason instanceof MetadataError ? reason.message : reason);
     }
   };
   supervisor?.stopRequested.then((reason) => stop.ask(reason)).catch(stopProcess);
-  await mkdir(config.nodeDir, { recursive: true });
+  await real.disk.makeDirectory(config.nodeDir);
   const tls = await NodeTls.open(config, real, (listener) => !supervisor || listener !== config.listeners.admin);
   const descriptors = planDescriptors(descriptorsMax(), config);
   reviewDescriptors(descriptors, config, logger);

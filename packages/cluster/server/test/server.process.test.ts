@@ -18,7 +18,7 @@ import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type NodeInfo, readNodeInfo, SERVER_ENTRY_FILE } from '../src/index.ts';
 
 const CLUSTER_ID = 'test-cluster-id-00000A';
@@ -228,6 +228,33 @@ describe('combined node', () => {
     expect(await lostLines(admin)).toBeGreaterThan(0);
     node.child.kill('SIGTERM');
     expect(await node.exited).toBe(0);
+  });
+
+  test('ends with a plain error at a level that it does not support', async () => {
+    const port = await freePort();
+    const settings = alone({
+      'controller.quorum.voters': `1@127.0.0.1:${port}`,
+      listeners: `GRPC://127.0.0.1:0,CONTROLLER://127.0.0.1:${port}`,
+    });
+    const node = new ServerProcess(settings);
+    await untilReady(node);
+    node.child.kill('SIGTERM');
+    await node.exited;
+    // No version has a higher level yet, so the sources play an older one.
+    const features = new URL('../../metadata/src/features.ts', import.meta.url);
+    const lower = `(await import("${features}")).SUPPORTED_FEATURES[0].maxLevel--`;
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('TEST_NODE_FILE', undefined);
+    vi.stubEnv('NODE_OPTIONS', `--import=data:text/javascript,${encodeURIComponent(lower)}`);
+    for (const rest of [
+      {},
+      { 'process.roles': 'broker', listeners: 'GRPC://127.0.0.1:0', 'controller.quorum.voters': `2@127.0.0.1:${port}` },
+    ]) {
+      const older = new ServerProcess({ ...settings, ...rest });
+      expect(await older.exited).toBeGreaterThan(0);
+      expect(older.output).toContain('which this version of Moldau does not support');
+      expect(older.output).not.toMatch(/bug:|image-builder/);
+    }
   });
 
   test('refuses connections before it runs out of descriptors for files', async () => {

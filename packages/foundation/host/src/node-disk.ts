@@ -77,7 +77,7 @@ export class NodeDisk implements Disk {
   }
 
   async makeDirectory(path: string): Promise<void> {
-    const topmost = await this.#names(path, 'make directory', () => mkdir(path, { recursive: true }));
+    const topmost = await this.#names(path, 'make directory', () => makeWithParents(path));
     if (topmost === undefined) return;
     // On Windows a user may create a directory in C:\, but may not open C:\ for a sync.
     if (this.#platform.syncsParentDirectories) return await this.syncDirectory(path);
@@ -286,5 +286,23 @@ async function openHandle(path: string, mode: DiskOpenMode): Promise<FileHandle>
   } catch (error) {
     if (diskError(error, path, 'open').code !== 'ENOENT') throw error;
     return open(path, FLAGS.create);
+  }
+}
+
+/**
+ * Returns the topmost directory that it has made. Node's recursive mkdir reports a read-only or full file system as
+ * ENOENT, so a plain one finds the cause.
+ */
+async function makeWithParents(path: string): Promise<string | undefined> {
+  try {
+    return await mkdir(path, { recursive: true });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT' || dirname(path) === path) throw error;
+    const topmost = await makeWithParents(dirname(path));
+    await mkdir(path).catch((cause: NodeJS.ErrnoException) => {
+      // For a link without its target, ENOENT is right.
+      throw cause.code === 'EEXIST' ? error : cause;
+    });
+    return topmost ?? path;
   }
 }
