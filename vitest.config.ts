@@ -66,6 +66,7 @@ const REAL_PROCESSES = {
   env: {
     MOLDAU_CONFIG_DIR: path.join(import.meta.dirname, 'node_modules/.cache/no-profiles'),
     MOLDAU_PROFILE: '',
+    MOLDAU_COMMAND_CONFIG: '',
     MOLDAU_BOOTSTRAP_SERVER: '',
   },
   // Above the sum of the waits within a test, so that a wait reports what did not come.

@@ -52,7 +52,7 @@ export function buildProgram(io: CliIo, act: Act): CliCommand {
     .option('--profile <name>', 'addresses, TLS and login from this profile (env MOLDAU_PROFILE)')
     .option(
       '--command-config <file>',
-      "brokers, TLS, login and schema registry from a properties file of Kafka's clients",
+      "brokers, TLS, login and schema registry from a properties file of Kafka's clients (env MOLDAU_COMMAND_CONFIG)",
     )
     .addOption(
       new Option('-o, --output <format>', 'output format').choices(['table', 'json', 'jsonl']).default('table'),

@@ -55,7 +55,7 @@ function usageJsonError({ code, message }: CommanderError): JsonError {
 }
 
 async function runCommand({ command, declaration, work }: Invocation, io: CliIo): Promise<number> {
-  const context = new Context(io, command.optsWithGlobals<GlobalOptions>());
+  const context = new Context(io, withDefaultConfig(command.optsWithGlobals<GlobalOptions>(), io));
   try {
     for (const warning of checkGlobalOptions(command, declaration)) context.warn(warning);
     return await work(context);
@@ -64,6 +64,13 @@ async function runCommand({ command, declaration, work }: Invocation, io: CliIo)
   } finally {
     await context.close();
   }
+}
+
+/** The login of the environment never goes to a cluster that a flag or MOLDAU_PROFILE names. */
+function withDefaultConfig(options: GlobalOptions, { env }: CliIo): GlobalOptions {
+  const commandConfig = env['MOLDAU_COMMAND_CONFIG'];
+  const isNamed = (options.commandConfig ?? options.profile ?? options.bootstrapServer) !== undefined;
+  return !commandConfig || isNamed || env['MOLDAU_PROFILE'] ? options : { ...options, commandConfig };
 }
 
 async function reportFailure(context: Context, error: unknown): Promise<number> {

@@ -200,3 +200,10 @@ test('managed files: what does not reach the registry is reported', async () => 
   );
   expect((await moldau(UNFILLED_REGISTRY, `schema list ${FILE}`)).err).toContain('url still has a placeholder');
 });
+
+test('managed files: MOLDAU_COMMAND_CONFIG gives the login, but not to the brokers of -b', async () => {
+  const env = { MOLDAU_COMMAND_CONFIG: 'client.properties' };
+  expect((await moldau(SERVERS + API_KEY, 'topic list', env)).client).toMatchObject({ sasl: { username: 'KEY' } });
+  expect((await moldau(SERVERS + API_KEY, 'topic list -b 127.0.0.1:1', env)).client).not.toHaveProperty('sasl');
+  expect((await moldau(SERVERS + API_KEY, 'version', env)).warnings).toEqual([]);
+});

@@ -60,6 +60,7 @@ test('strays: replicas that older metadata lacks are reported, read out, taken b
     values.push(value);
   expect(values).toEqual(['entry0']);
   expect((await moldau('replica', 'strays', '1')).out).toContain(path.basename(ofOldVersion));
+  expect(await moldau('replica', 'strays')).toMatchObject({ code: 0, out: expect.stringMatching(/^BROKER .*\n +1 /) });
   expect((await moldau('cluster', 'health')).code).toBe(0);
   expect((await moldau('replica', 'discard', '1', '--all', '-y')).err).toContain('has deleted 1 stray replica');
   expect((await moldau('why')).out).not.toContain('aside');

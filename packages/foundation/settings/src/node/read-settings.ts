@@ -32,6 +32,7 @@ const PROBLEMS_MAX = 50;
 const ENV_OF_OTHERS: ReadonlySet<string> = new Set([
   'MOLDAU_BOOTSTRAP_SERVER',
   'MOLDAU_PROFILE',
+  'MOLDAU_COMMAND_CONFIG',
   'MOLDAU_CONFIG_DIR',
   ...['URL', 'USER', 'PASSWORD', 'TOKEN', 'CA', 'ENCODER_SECRET'].map((name) => `MOLDAU_REGISTRY_${name}`),
   ...['URL', 'USER', 'PASSWORD', 'CA'].map((name) => `MOLDAU_CONNECT_${name}`),

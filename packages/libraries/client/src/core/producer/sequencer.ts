@@ -197,7 +197,9 @@ export class Sequencer {
   }
 
   #failWithoutIdentity(error: unknown): void {
-    const why = 'the producer got no producer id';
+    // The code names the cluster, as in Kafka, but the right to write to any topic is enough.
+    const isDenied = error instanceof MoldauError && error.code === 'CLUSTER_AUTHORIZATION_FAILED';
+    const why = `the producer got no producer id${isDenied ? ', for which its user needs Write on the topic' : ''}`;
     const failure =
       error instanceof MoldauError
         ? new MoldauError(error.code, `${why}: ${error.message}`, { cause: error })

@@ -67,7 +67,7 @@ export async function useProfile(
   const store = new ProfileStore(context.io.env);
   if (name !== undefined) await store.read(name);
   if (!isDryRun(context)) store.use(name);
-  for (const variable of ['MOLDAU_PROFILE', 'MOLDAU_BOOTSTRAP_SERVER']) {
+  for (const variable of ['MOLDAU_PROFILE', 'MOLDAU_BOOTSTRAP_SERVER', 'MOLDAU_COMMAND_CONFIG']) {
     if (context.io.env[variable]) context.note(`${variable} is set, and takes precedence in this shell`);
   }
   return await listProfiles(context);

@@ -30,9 +30,11 @@ export function addReplica(program: CliCommand): void {
     );
   replica
     .command('strays')
-    .argument('<broker>', 'the id of the broker', integer(0))
+    .argument('[broker]', 'the id of the broker; default: all', integer(0))
     .description('list the replicas that a broker has set aside, and keeps because they may be last copies')
-    .runs(READS, async (context, brokerId: number) => (await import('./strays.ts')).listStrays(context, brokerId));
+    .runs(READS, async (context, brokerId: number | undefined) =>
+      (await import('./strays.ts')).listStrays(context, brokerId),
+    );
   replica
     .command('discard')
     .argument('<broker>', 'the id of the broker', integer(0))

@@ -1,10 +1,40 @@
 import { bytesText, counted } from '@moldau/base';
 import type { StrayList, StrayReplica } from '@moldau/client';
-import { CliError, EXIT, usageError } from '../../cli-error.ts';
+import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import type { JsonError } from '../../output/json.ts';
+import type { Column } from '../../output/table.ts';
 
-export async function listStrays(context: Context, brokerId: number): Promise<number> {
-  return await show(context, (await straysOf(context, brokerId)).strays);
+const COLUMNS: readonly Column<StrayReplica>[] = [
+  { header: 'TOPIC', value: (each) => each.topic || '(unknown)' },
+  { header: 'PARTITION', value: (each) => each.partition, right: true },
+  { header: 'SIZE', value: (each) => bytesText(each.sizeBytes), right: true },
+  { header: 'PATH', value: (each) => each.path },
+];
+
+/** Without an id it asks all brokers, and reports each one that does not answer. */
+export async function listStrays(context: Context, only: number | undefined): Promise<number> {
+  if (only !== undefined) return await show(context, (await straysOf(context, only)).strays);
+  const { brokers } = await (await context.admin()).describeCluster(context.call);
+  const errors: JsonError[] = [];
+  const lists = await Promise.all(
+    brokers.map(async ({ brokerId }) => {
+      try {
+        return (await straysOf(context, brokerId)).strays.map((each) => ({ brokerId, ...each }));
+      } catch (error) {
+        const cause = explain(error);
+        if (cause === undefined || cause.exitCode === EXIT.interrupted) throw error;
+        errors.push({ name: `broker ${brokerId}`, code: cause.code, message: cause.message, hint: cause.hint });
+        return [];
+      }
+    }),
+  );
+  return await context.show<StrayReplica & { readonly brokerId: number }>({
+    kind: 'StrayReplicaList',
+    items: lists.flat(),
+    errors,
+    columns: [{ header: 'BROKER', value: (each) => each.brokerId, right: true }, ...COLUMNS],
+  });
 }
 
 /** Deletes exactly the replicas that it has shown. */
@@ -43,7 +73,8 @@ export async function discardStrays(
 
 async function straysOf(context: Context, brokerId: number): Promise<StrayList> {
   const { strays, count } = await (await context.admin()).describeStrays(brokerId, context.call);
-  if (count > strays.length) context.warn(`this covers only the first ${strays.length} of ${count} stray replicas`);
+  if (count > strays.length)
+    context.warn(`this covers only the first ${strays.length} of ${count} stray replicas of broker ${brokerId}`);
   return { strays, count };
 }
 
@@ -51,11 +82,6 @@ function show(context: Context, items: readonly StrayReplica[]): Promise<number>
   return context.show({
     kind: 'StrayReplicaList',
     items,
-    columns: [
-      { header: 'TOPIC', value: (each) => each.topic || '(unknown)' },
-      { header: 'PARTITION', value: (each) => each.partition, right: true },
-      { header: 'SIZE', value: (each) => bytesText(each.sizeBytes), right: true },
-      { header: 'PATH', value: (each) => each.path },
-    ],
+    columns: COLUMNS,
   });
 }

@@ -15,7 +15,7 @@ export interface SecurityOptions {
 }
 
 const COPY =
-  "copy each folder to the same path on its machine, and append a node's security.properties to its settings";
+  "copy each folder to the same path on its machine, and append a node's security.properties to its settings (on Kubernetes, make secrets of them instead)";
 
 const ACTIONS = {
   init: { run: initAuthority, next: `${COPY}; authority.pem signs all certificates, so keep it off the nodes` },
