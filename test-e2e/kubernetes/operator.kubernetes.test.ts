@@ -75,6 +75,25 @@ describe.each([
   });
 });
 
+test('level: the status asks for the raise, and after it the old image is refused before a pod stops', async () => {
+  const { release, underLoad, upgrade } = await fresh({}, { commit: LEVEL_17_COMMIT });
+  const raise = 'moldau cluster metadata-version raise';
+  const paste = (line: string) => release.kubectl('exec', 'deploy/moldau-admin', '--', 'sh', '-c', `${line} 2>&1`);
+  expect(await upgrade()).toContain(raise);
+  await release.settle();
+  await release.untilStatus('message', new RegExp(`level 17, and all nodes support 18: .* ${raise}$`));
+  expect(await paste('moldau cluster metadata-version')).toContain(`to raise it to 18: ${raise}`);
+  const before = await release.processes();
+  const { image } = await release.cluster.load(LEVEL_17_COMMIT);
+  await underLoad('the raise, and a refused way back', async () => {
+    await paste(`${raise} --yes`);
+    await release.untilStatus('metadataVersion', /^18$/);
+    await release.untilStatus('message', /declare them$/);
+    await expect(upgrade({ image })).rejects.toThrow('level 18, and this image supports only up to 17');
+  });
+  expect(await release.processes()).toEqual(before);
+});
+
 test('new machines: each is drained in turn, and returns with empty disks', async () => {
   const { release, underLoad } = await fresh({});
   const { cluster } = release;
@@ -115,6 +134,7 @@ test('refusals: too few brokers, fewer voters and a class that cannot expand cha
   await underLoad('refused changes', async () => {
     await expect(upgrade({ brokers: { replicas: 2 } })).rejects.toThrow('has 3 replicas, and only 2');
     await expect(upgrade({ controllers: { replicas: 1 } })).rejects.toThrow('controllers.confirmScaleIn=1');
+    await expect(upgrade({ tls: { source: 'cert-manager' } })).rejects.toThrow('has no cert-manager');
     await allowExpansion(false);
     try {
       await expect(upgrade({ brokers: { storage: { size: '200Gi' } } })).rejects.toThrow('must support resize');

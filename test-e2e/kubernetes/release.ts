@@ -123,7 +123,7 @@ export class Release {
   }
 
   /** Waits until a field of the operator's status matches. */
-  untilStatus(field: 'message' | 'evictions', pattern: RegExp): Promise<void> {
+  untilStatus(field: 'message' | 'evictions' | 'metadataVersion', pattern: RegExp): Promise<void> {
     return eventually(`the status says ${pattern}`, async () =>
       pattern.test(await this.kubectl('get', 'configmap/moldau-status', `--output=jsonpath={.data.${field}}`)),
     );

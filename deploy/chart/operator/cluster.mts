@@ -1,9 +1,10 @@
 /** The calls of the cluster. They use only what the client and the command of version 0.2.0 have. */
-import type { Admin, Client } from '@moldau/client';
+import type { Admin, Client, FeaturesDescription } from '@moldau/client';
 import { Addresses } from './addresses.mts';
 import type { ClusterStep, ClusterView } from './view.mts';
 
 const LOOK = { timeoutMs: 5000 };
+const GLANCE = { timeoutMs: 1000 };
 const CHANGE = { timeoutMs: 20_000 };
 const CORDONS = 'cordoned.log.dirs';
 
@@ -25,14 +26,23 @@ export class Cluster {
     this.addresses = new Addresses(() => access.certificates?.());
   }
 
+  /** A connection may lead to a pod that has just gone, so only the failure of a new client counts. */
   async look(): Promise<ClusterView> {
+    if (this.#client === undefined) return await this.#lookOnce();
+    return await this.#lookOnce().catch(() => this.#lookOnce());
+  }
+
+  async #lookOnce(): Promise<ClusterView> {
     try {
       const admin = this.#admin();
       const quorum = await admin.describeQuorum(LOOK);
       if (quorum.leaderId < 0) throw new Error('no controller is active');
+      // Version 0.1.0 lacks this call, and it waits for silent controllers. No step depends on it.
+      const [features] = await Promise.allSettled([admin.describeFeatures(GLANCE)]);
+      const levels = features.status === 'fulfilled' ? levelsOf(features.value) : undefined;
       // In this order, the topics have all replicas that a broker got before its cordon.
       const { brokers } = await admin.describeCluster(LOOK);
-      return { quorum, brokers, topics: await admin.describeTopics([], CHANGE) };
+      return { quorum, levels, brokers, topics: await admin.describeTopics([], CHANGE) };
     } catch (error) {
       // The next client reads renewed certificates, and accepts a cluster that was founded again.
       const failed = this.#client;
@@ -109,4 +119,12 @@ export class Cluster {
     this.#client ??= this.#access.connect();
     return this.#client.admin();
   }
+}
+
+function levelsOf({ levels, nodes }: FeaturesDescription): ClusterView['levels'] {
+  const isMetadata = ({ name }: { readonly name: string }): boolean => name === 'metadata.version';
+  return {
+    inForce: levels.find(isMetadata)?.level ?? 0,
+    supported: Math.min(...nodes.map(({ supported }) => supported.find(isMetadata)?.maxLevel ?? 0)),
+  };
 }

@@ -66,7 +66,7 @@ export function decide(view: View): Decision {
     leaving ?? rollOut(view),
     cluster && unregisterBrokers(cluster, sets.broker, goalOf(view, 'broker')),
   ];
-  const outcome = next.find((each) => each?.step) ?? next.find(Boolean) ?? SETTLED;
+  const outcome = next.find((each) => each?.step) ?? next.find(Boolean) ?? settled(view);
   const { phase, message } = mostUrgent([delayed, leaving]) ?? SETTLED;
   return {
     outcome,
@@ -74,6 +74,16 @@ export function decide(view: View): Decision {
     spare: byRole((role) => sparePod(view, role)),
     notes: nextNotes(view, needed, outcome),
     answer: wish && { startedMs: wish.startedMs, phase, message },
+  };
+}
+
+/** The operator never raises the level, because that ends the way back. */
+function settled({ cluster }: View): Outcome {
+  const { inForce = 0, supported = 0 } = cluster?.levels ?? {};
+  if (supported <= inForce) return SETTLED;
+  return {
+    ...SETTLED,
+    message: `${SETTLED.message}; metadata.version is at level ${inForce}, and all nodes support ${supported}: once you need no way back, finish the upgrade with moldau cluster metadata-version raise`,
   };
 }
 

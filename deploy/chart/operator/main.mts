@@ -70,9 +70,9 @@ for (;;) {
   });
   roundAtMs = performance.now();
   progress = progressAfter(progress, next, roundAtMs);
-  if (next.message !== report.message) {
-    const { phase, message } = next;
-    process.stdout.write(`${JSON.stringify({ level: 'info', time: new Date(), phase, message, event: 'status' })}\n`);
+  if (next.message !== report.message || (next.clusterError && !report.clusterError)) {
+    const fields = { phase: next.phase, message: next.message, clusterError: next.clusterError || undefined };
+    process.stdout.write(`${JSON.stringify({ level: 'info', time: new Date(), ...fields, event: 'status' })}\n`);
   }
   report = next;
   await delay(PAUSE_MS + report.partitionCount * PAUSE_MS_PER_PARTITION);

@@ -37,6 +37,14 @@ export function judgePlace(set: StatefulSet, wanted: Declared): Verdict | undefi
   return undefined;
 }
 
+/** Refuses an image whose nodes could not read the metadata of the cluster. */
+export function judgeLevel({ inForce, ofImage }: Readonly<Record<'inForce' | 'ofImage', number>>): Verdict | undefined {
+  if (inForce <= ofImage) return undefined;
+  return refused(
+    `the cluster has metadata.version at level ${inForce}, and this image supports only up to ${ofImage}, so its nodes would not start. The level cannot be lowered: set image.tag to a version that supports it`,
+  );
+}
+
 /** Returns the bound claims of the templates that grow, also those of removed pods. */
 export function growingClaims(
   { metadata, spec }: StatefulSet,

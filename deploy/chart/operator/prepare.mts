@@ -3,6 +3,7 @@
  * is refused. Only a change that ends nodes, or lets Kubernetes replace them, needs the operator and the cluster. So a
  * repair can always get through.
  */
+import { execFileSync } from 'node:child_process';
 import process from 'node:process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ApiError, Kubernetes } from './kubernetes.mts';
@@ -12,6 +13,7 @@ import {
   growingClaims,
   growthOf,
   judgeHeld,
+  judgeLevel,
   judgePlace,
   successorOf,
   type Wanted,
@@ -24,6 +26,7 @@ const PAUSE_MS = 1000;
 const WISH_MS = 240_000;
 /** Failed calls in a row. New rights take a moment, and a tool that gives up takes them away. */
 const FAILURES_MAX = 20;
+const COMMAND_TIMEOUT_MS = 120_000;
 const EXIT_REFUSED = 2;
 const AFTER_ROLLBACK =
   'If this was a rollback, helm leaves it pending and blocks upgrades: roll back to the revision that `helm history` shows as deployed.';
@@ -33,11 +36,13 @@ const roles: Readonly<Record<Role, Wanted>> = JSON.parse(WANTED);
 const api = new Kubernetes(process.env);
 const statusName = `${api.name}-status`;
 const startedMs = Date.now();
+const ofImage = levelOfImage();
 let said = '';
 let replaces: string | undefined;
 
 process.on('SIGTERM', () => process.exit(1));
 // What cannot be undone comes last.
+await until(checkLevel);
 await until(async () =>
   (await running()).map(({ role, set }) => judgePlace(set, roles[role]) ?? judgeHeld(set, roles[role])).find(Boolean),
 );
@@ -45,6 +50,8 @@ await until(() => growClaims({ isDryRun: true }));
 await until(askOperator);
 await until(() => growClaims({ isDryRun: false }));
 await until(askOperator);
+// Emptying brokers can take hours, in which somebody may have raised the level.
+await until(checkLevel);
 for (const role of ROLES) await makeApplicable(role);
 
 /** Repeats an attempt until it has no objection. The job's deadline is its limit. */
@@ -73,6 +80,18 @@ async function running(): Promise<{ role: Role; set: StatefulSet }[]> {
     ROLES.map(async (role) => ({ role, set: await api.get('statefulsets', `${api.name}-${role}`) })),
   );
   return sets.flatMap(({ role, set }) => (set === undefined ? [] : { role, set }));
+}
+
+/** The hook runs in the image that the nodes are to get. Version 0.2.0 has this output too. */
+function levelOfImage(): number {
+  const text = execFileSync('moldau', ['version', '--output=json'], { encoding: 'utf8', timeout: COMMAND_TIMEOUT_MS });
+  return JSON.parse(text).items[0].metadataVersionMax;
+}
+
+/** The hook has no login at the cluster, so it takes the level that the operator has last seen. */
+async function checkLevel(): Promise<Verdict | undefined> {
+  const seen = (await api.get('configmaps', statusName))?.data?.['metadataVersion'];
+  return seen === undefined ? undefined : judgeLevel({ inForce: Number(seen), ofImage });
 }
 
 /** States the wish, which also withdraws an earlier one. */

@@ -29,6 +29,13 @@ interface Template {
   readonly spec: { readonly containers: readonly { readonly name: string; readonly image: string }[] };
 }
 
+interface Termination {
+  readonly exitCode: number;
+  readonly reason?: string;
+  /** The end of the log. It may begin within a line. */
+  readonly message?: string;
+}
+
 interface ContainerStatus {
   readonly name: string;
   readonly started?: boolean;
@@ -36,8 +43,9 @@ interface ContainerStatus {
   readonly state: {
     readonly waiting?: { readonly reason?: string };
     readonly running?: { readonly startedAt?: string };
-    readonly terminated?: { readonly exitCode: number };
+    readonly terminated?: Termination;
   };
+  readonly lastState?: { readonly terminated?: Termination };
 }
 
 export interface Pod extends Template {
@@ -99,6 +107,8 @@ export interface Kinds {
 
 const NODE_CONTAINER = 'moldau';
 const REVISION_LABEL = 'controller-revision-hash';
+const PRINTED_ERROR = /^error: (.+)/i;
+const LOGGED_ERROR = /"(?:err|message)":"((?:[^"\\]|\\.)+)"/;
 const STARTING = ['ContainerCreating', 'PodInitializing'];
 
 /** Reads what the chart has declared for a resource. A chart without an operator declares nothing. */
@@ -176,12 +186,24 @@ function stateOf(pod: Pod, nowMs: number): Pick<NodePod, 'state' | 'detail'> {
 function failureOf({
   name,
   state: { waiting, terminated },
+  lastState,
   restartCount,
   started,
 }: ContainerStatus): string | undefined {
   if (terminated?.exitCode === 0 || started === true) return undefined;
-  if (terminated !== undefined || restartCount > 0) return `the container ${name} has crashed`;
+  if (terminated !== undefined || restartCount > 0) {
+    const cause = causeOf(terminated ?? lastState?.terminated);
+    return `the container ${name} has crashed${cause ? `: ${cause}` : ''}`;
+  }
   return STARTING.includes(waiting?.reason ?? '') ? undefined : waiting?.reason;
+}
+
+/** Returns the last error without its time and stack, so that each repeated crash has the same text. */
+function causeOf({ reason, message = '' }: Partial<Termination> = {}): string | undefined {
+  if (reason === 'OOMKilled') return reason;
+  const errorIn = (line: string): string | undefined =>
+    line.includes('process stops"') ? LOGGED_ERROR.exec(line)?.[1] : PRINTED_ERROR.exec(line)?.[1];
+  return message.split('\n').map(errorIn).findLast(Boolean);
 }
 
 function conditionOf({ status }: Pod, type: string): Condition | undefined {

@@ -26,6 +26,7 @@ type Status = Kinds['configmaps'];
 export interface Report extends Verdict {
   /** Of the rendering that the round has seen. */
   readonly checksum: string;
+  readonly clusterError?: string;
   readonly held: readonly Role[];
   readonly partitionCount: number;
 }
@@ -54,7 +55,9 @@ async function advance(api: Kubernetes, cluster: Cluster, before: Status): Promi
   const decision = decide({ ...view, unreachable: await cluster.addresses.faults(exposed) });
   const { outcome, holds, spare, notes, answer } = decision;
   for (const role of ROLES) await setBudget(api, role, decision);
-  const status = await store(api, before, { notes: JSON.stringify(notes) });
+  // The hook needs the last known level, also in an outage.
+  const level = view.cluster?.levels && { metadataVersion: String(view.cluster.levels.inForce) };
+  const status = await store(api, before, { notes: JSON.stringify(notes), ...level });
   const verdict = await act(api, cluster, outcome);
   const { phase } = verdict;
   const message = verdict.message.slice(0, MESSAGE_LENGTH_MAX);
@@ -63,13 +66,15 @@ async function advance(api: Kubernetes, cluster: Cluster, before: Status): Promi
   const evictions =
     held.map((role) => `no ${role} may be evicted${except(role)}: ${holds[role]}`).join('; ') ||
     'no budget is held, but a pod that is not ready counts against its limit';
-  const clusterError = seen.status === 'rejected' ? String(seen.reason) : '';
+  const clusterError = seen.status === 'rejected' ? String(seen.reason).slice(0, MESSAGE_LENGTH_MAX) : '';
   // Of two operators, only the one that has stored a change announces it.
   await store(api, status, { phase, message, evictions, clusterError, answer: JSON.stringify(answer ?? null) });
+  // Its words can change in each round, so only the first cause is an event.
+  if (clusterError && !status.data?.['clusterError']) await announce(api, status, 'ClusterError', clusterError);
   if (message !== status.data?.['message']) await announce(api, status, phase, message);
   if (evictions !== status.data?.['evictions']) await announce(api, status, 'Budget', evictions);
   const partitionCount = view.cluster?.topics.reduce((sum, { partitions }) => sum + partitions.length, 0) ?? 0;
-  return { phase, message, held, partitionCount, checksum: view.sets.broker.declared.checksum };
+  return { phase, message, clusterError, held, partitionCount, checksum: view.sets.broker.declared.checksum };
 }
 
 async function look(

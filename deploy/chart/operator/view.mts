@@ -71,6 +71,8 @@ export interface ClusterView {
   readonly brokers: readonly BrokerDescription[];
   readonly topics: readonly TopicDescription[];
   readonly quorum: QuorumDescription;
+  /** Of metadata.version, if the cluster tells them. `supported` by all nodes is 0 while a controller is silent. */
+  readonly levels?: { readonly inForce: number; readonly supported: number } | undefined;
 }
 
 /** The counts that a hook wants to apply. */

@@ -20,6 +20,11 @@
   {{- fail "tls.trustBundle would have no effect with tls.source=none" }}
 {{- end }}
 {{- if eq .Values.tls.source "cert-manager" }}
+{{- /* Only an install knows the kinds and can look up. A mere rendering may be applied after cert-manager has come. */}}
+{{- $apis := .Capabilities.APIVersions }}
+{{- if and ($apis.Has "v1/ConfigMap") (not ($apis.Has "cert-manager.io/v1")) (lookup "v1" "ConfigMap" .Release.Namespace "kube-root-ca.crt") }}
+  {{- fail "this Kubernetes cluster has no cert-manager: install it, or set tls.source=secrets and create the certificates yourself" }}
+{{- end }}
 {{- $name := include "moldau.name" . }}
 {{- $issuer := .Values.tls.certManager.issuerRef }}
 {{- if not $issuer }}

@@ -31,6 +31,7 @@ spec:
       labels: {{ include "moldau.podLabels" (list . "admin") | nindent 8 }}
     spec:
       {{- $env := append $access (include "moldau.outageBootstrap" . | fromYaml) }}
+      {{- $env = append $env (dict "name" "MOLDAU_COMMAND_CONFIG" "value" "/etc/moldau/chart/client.properties") }}
       {{- /* It only waits. The image need not have sleep. */}}
       {{- include "moldau.toolPod" (dict "root" . "command" (list "node" "--eval" "setInterval(() => {}, 1e9)") "env" $env "mirrors" .Values.mirrors) | nindent 6 }}
       terminationGracePeriodSeconds: 1

@@ -29,7 +29,7 @@ WARNING: With fewer than 3 brokers, the restart of one interrupts producers. Top
 {{- end }}
 {{- include "moldau.siteWarnings" . }}
 {{- if and (eq .Values.zones.from "pod") (not .Values.sites) (not (include "moldau.hasPodZones" .)) }}
-WARNING: Kubernetes before 1.35 does not tell pods their zone, so replicas are not spread over zones. Set zones.from=node.
+WARNING: Kubernetes before 1.35 does not tell pods their zone by default. If `moldau broker list` shows no zones as RACK, replicas are not spread over zones. Set zones.from=node then.
 {{- end }}
 {{- if and .Values.networkPolicy.enabled (not .Values.networkPolicy.clients) }}
 WARNING: The network policy admits no client within Kubernetes. Name them in networkPolicy.clients.

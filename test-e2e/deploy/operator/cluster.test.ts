@@ -23,6 +23,16 @@ test('operator calls: a whole cluster misses nothing, and spares one broker of t
   expect(await cluster.whyNotStop(second)).toContain('has reserved a stop');
 });
 
+test('operator calls: a look has the levels, and outlasts the failure of its old client', async () => {
+  const old = nodes.client();
+  const connect = vi.fn(() => nodes.client()).mockReturnValueOnce(old);
+  const own = new Cluster({ connect, command: () => Promise.reject(new Error('no command')) });
+  const level = (await admin.describeFeatures()).levels[0]?.level;
+  await expect.poll(async () => (await own.look()).levels, WAIT).toEqual({ inForce: level, supported: level });
+  await old.close();
+  expect((await own.look()).brokers).toHaveLength(3);
+});
+
 test('operator calls: a withdrawal ends the cordon and the moves, but not the cordon of a directory', async () => {
   const target = { type: 'broker', name: String(second) } as const;
   const setting = 'cordoned.log.dirs';

@@ -280,3 +280,12 @@ test.each([
   const set = setOf('broker', ['old unready']);
   expectNext('', { ...SILENT, broker: { ...set, pods: set.pods.map((pod) => ({ ...pod, hasServed })) } }, next);
 });
+
+test.each([
+  [18, /level 17, and all nodes support 18: .* moldau cluster metadata-version raise$/],
+  [17, /declare them$/],
+  [0, /declare them$/],
+])('operator status: settled at level 17 with nodes that support %i', (supported, message) => {
+  const { outcome } = decide(viewOf({ cluster: { ...clusterOf(), levels: { inForce: 17, supported } } }));
+  expect(outcome).toEqual({ phase: 'Settled', message: expect.stringMatching(message) });
+});

@@ -4,6 +4,7 @@ import {
   growingClaims,
   growthOf,
   judgeHeld,
+  judgeLevel,
   judgePlace,
   successorOf,
   type Wanted,
@@ -175,4 +176,21 @@ test('the hook: volumes do not change while pods are held at an earlier template
   expect(judgeHeld(halfway, held)).toBeUndefined();
   expect(judgeHeld(halfway, { ...larger, updatePartition: 0 })).toBeUndefined();
   expect(judgeHeld(SET, larger)).toBeUndefined();
+});
+
+test('operator hook: only an image below the level of the cluster is refused', () => {
+  const phases = [17, 18, 19].map((ofImage) => judgeLevel({ inForce: 18, ofImage })?.phase);
+  expect(phases).toEqual(['Refused', undefined, undefined]);
+});
+
+test.each([
+  [{ message: 'line"}\nerror: no such setting\n  try: another\n' }, ': no such setting'],
+  [{ message: '{"err":{"message":"too old","stack":"at x"},"event":"bug: the process stops"}\n' }, ': too old'],
+  [{ message: '{"err":"too old","event":"process stops"}\n' }, ': too old'],
+  [{ message: '{"err":{"message":"harmless"},"event":"call failed"}\n' }, ''],
+  [{ reason: 'OOMKilled' }, ': OOMKilled'],
+])('operator resources: the cause of a crash with %j', (end, cause) => {
+  const crashed = { ...waits('CrashLoopBackOff'), restartCount: 1, lastState: { terminated: { exitCode: 1, ...end } } };
+  const { pods } = nodeSetOf(SET, DECLARED, [podOf({ containerStatuses: [crashed] })], 0);
+  expect(pods).toMatchObject([{ detail: `the container moldau has crashed${cause}` }]);
 });
