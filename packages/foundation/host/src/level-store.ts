@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DiskError, isError, type KeyValueChange, type KeyValueStore } from '@moldau/base';
@@ -37,7 +38,13 @@ export function isDamagedStore(error: unknown): boolean {
   if (!isError(error)) return false;
   // LevelDB reports a missing manifest, and a table that ends too early, as errors of I/O.
   const damage = /^Corruption: |^IO error: .*(MANIFEST-\d+: No such file or directory|\.ldb: Invalid argument)$/;
-  return damage.test(error.message) || isDamagedStore(error.cause);
+  return damage.test(error.message) || isDamageOnWindows(error.message) || isDamagedStore(error.cause);
+}
+
+/** There a failed read of a table has no reason at all. Other reasons are in the user's language, and end in CRLF. */
+function isDamageOnWindows(message: string): boolean {
+  const [, manifest] = /^IO error: (.*MANIFEST-\d+): .*\r\n/.exec(message) ?? [];
+  return manifest === undefined ? /^IO error: .*\.ldb$/.test(message) : !existsSync(manifest);
 }
 
 /**
