@@ -87,7 +87,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     name: 'faults',
-    runs: { '': 'faults --runs 1 --seconds 45' },
+    runs: { '': 'faults --runs 3 --seconds 45' },
     quick: '--only broker-killed --seconds 3',
     takes: [],
     words: {
