@@ -87,10 +87,10 @@ test('lost quorum: under load, two controllers are destroyed, then all three, an
   const [why, health, quorum] = await Promise.all([
     cluster.run(['why']),
     cluster.run(['cluster', 'health']),
-    cluster.run(['cluster', 'quorum']),
+    cluster.run(['cluster', 'quorum', '--timeout', '15s']),
   ]);
   expect(why.out).toContain(COMMAND);
-  expect([health.code, quorum.code]).toEqual([3, 1]);
+  expect([health.code, quorum.code]).toEqual([3, 5]);
   for (const text of [why.out, health.out, quorum.err]) expect(text).toMatch(/controller 12 at \S+ does not answer/);
   expect(health.out).toMatch(/^controllers .*moldau why +NO\nbrokers +last known: 3 active +\?$/m);
   await vi.waitFor(

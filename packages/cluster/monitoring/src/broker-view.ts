@@ -21,8 +21,9 @@ export interface BrokerView {
   readonly link: ControllerLink;
   readonly replicas: Replicas;
   readonly directories: { readonly online: readonly DataDirectory[] };
-  /** Tells the recent stall of a data directory, if it is too long. */
+  /** Tells the current wait for a data directory, if it is too long. */
   readonly disks: { unansweredMs(path: string): number | undefined };
+  /** Tells the recent stall of a data directory, if it is too long. */
   readonly witness: { diskStallMs(path: string): number | undefined };
   readonly groups: Groups;
   readonly transactions: { readonly shards: Iterable<TransactionShard> };

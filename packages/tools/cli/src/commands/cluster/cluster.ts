@@ -318,20 +318,15 @@ interface QuorumRow extends QuorumMember {
   readonly commitOffset: bigint;
 }
 
-/** `cluster quorum`. Without an active controller it fails, and names the state of each one. */
-export async function clusterQuorum(context: Context): Promise<number> {
-  const admin = await context.admin();
-  const found = await unlessQuorumOutage(context, (call) => admin.describeQuorum(call));
-  if ('result' in found) return await showQuorum(context, found.result);
-  throw new CliError('NOT_CONTROLLER', found.outage.text, { exitCode: EXIT.someFailed, hint: found.outage.nextStep });
-}
-
-/** Shows the quorum after a change of its voters, and waits for the election that may follow. */
+/** Waits for an active controller, as scripts expect. Meanwhile it names the state of each controller. */
 export async function describeQuorum(context: Context): Promise<number> {
-  return await showQuorum(context, await (await context.admin()).describeQuorum(context.call));
-}
-
-async function showQuorum(context: Context, quorum: QuorumDescription): Promise<number> {
+  const asking = (await context.admin()).describeQuorum(context.call);
+  const found = await unlessQuorumOutage(context, () => asking);
+  if ('outage' in found) {
+    context.note(`waiting for up to ${context.options.timeout}: ${found.outage.text}`);
+    context.note(`next step: ${found.outage.nextStep}`);
+  }
+  const quorum = await asking;
   const { clusterId, leaderId, epoch, commitOffset } = quorum;
   const row = (member: QuorumMember, role: QuorumRow['role']): QuorumRow => {
     return { ...member, role, clusterId, leaderId, epoch, commitOffset };

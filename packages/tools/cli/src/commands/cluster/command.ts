@@ -47,7 +47,7 @@ export function addCluster(program: CliCommand): void {
   const quorum = cluster
     .command('quorum')
     .description('show the controllers and which of them are voters')
-    .runs(READS, async (context) => (await load()).clusterQuorum(context));
+    .runs(READS, async (context) => (await load()).describeQuorum(context));
   quorum
     .command('add')
     .description('make a running controller a voter')
