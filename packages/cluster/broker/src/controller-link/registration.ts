@@ -168,9 +168,12 @@ export class Registration {
     this.#session?.beat();
   }
 
-  /** Registers again with a new incarnation, because the facts have changed. The broker leads nothing until then. */
+  /**
+   * Registers again with a new incarnation, because the facts have changed. The broker leads nothing until then. So this
+   * does nothing while no controller answers, and the caller must try again.
+   */
   renew(): void {
-    this.#session?.end('void');
+    if (this.#session?.isAnswered) this.#session.end('void');
   }
 
   /**
@@ -306,6 +309,11 @@ class HeartbeatSession {
       onClose: () => this.end('lost'),
     });
     this.#tick();
+  }
+
+  /** Whether a response has come in this interval or the one before it. A silent stream stays open for much longer. */
+  get isAnswered(): boolean {
+    return this.#silentIntervals <= 1;
   }
 
   beat(): void {

@@ -14,6 +14,7 @@ const CONTROLLED_SHUTDOWN_MS = 10_000;
 const METADATA_WAIT_MS_MAX = 500;
 /** Time limit for storing the locks of running jobs. It takes one replicated write. */
 const LOCKS_WAIT_MS_MAX = 500;
+const HANG_POLL_MS = 100;
 
 /** What runs beside the parts, and must be stopped or awaited too. */
 interface Running {
@@ -54,11 +55,15 @@ export class Shutdown {
   async #close(clean: boolean): Promise<void> {
     const parts = this.#parts;
     const { activation, listeners, recurring, upkeep } = this.#running;
+    const waitMs = parts.config.controlledShutdownMs ?? CONTROLLED_SHUTDOWN_MS;
+    const deadlineMs = parts.ports.clock.nowMs() + waitMs;
     if (clean && parts.registration.brokerEpoch !== undefined) {
-      const waitMs = parts.config.controlledShutdownMs ?? CONTROLLED_SHUTDOWN_MS;
       await Promise.race([parts.share.prepareHandOver(), sleep(parts.ports.timers, LOCKS_WAIT_MS_MAX)]);
       await Promise.race([this.#handOver(), sleep(parts.ports.timers, waitMs)]);
     }
+    // A disk that answers in time still gets the records that were acknowledged from memory.
+    while (clean && this.#hasHangingDisk && parts.ports.clock.nowMs() < deadlineMs)
+      await sleep(parts.ports.timers, HANG_POLL_MS);
     // The kernel may keep a process whose disk hangs. Its successor needs the locks of the store and the other disks.
     for (const directory of parts.directories.opened)
       if (parts.disks.hangs(directory.path)) parts.disks.abandon(directory);
@@ -90,6 +95,11 @@ export class Shutdown {
     await Promise.all([parts.disks.close(), parts.directories.close({ clean })]);
     await parts.keyValues.close();
     parts.logger.info('closed', { clean });
+  }
+
+  get #hasHangingDisk(): boolean {
+    const { directories, disks } = this.#parts;
+    return directories.online.some(({ path }) => disks.hangs(path));
   }
 
   /** Resolves when other brokers lead and this broker's metadata names them, so that it can redirect clients. */

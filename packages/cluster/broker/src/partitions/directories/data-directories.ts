@@ -56,6 +56,11 @@ export class DataDirectories {
   readonly #open: OpenDirectory;
   #opened: readonly LogDirectory[] = [];
   readonly #rejections = new Map<string, Rejection>();
+  /**
+   * Forgotten directories that came back with nothing but outdated copies. They register as new, because the controller
+   * applies the worst verdict of a broker to the replicas in its other directories too.
+   */
+  readonly #superseded = new WeakSet<LogDirectory>();
   #isClaimed = false;
   #claimedReplaced: readonly DirectoryId[] = [];
   /** The directories that were open at the last {@link claims}, and the drained ones that were missing. */
@@ -132,7 +137,9 @@ export class DataDirectories {
    */
   claims(): DirectoryClaims {
     this.#isClaimed = true;
-    const opened = this.#opened.map(({ directoryId, isOffline, isReported, verdict }) => {
+    const opened = this.#opened.map((directory) => {
+      const { directoryId, isOffline, isReported } = directory;
+      const verdict = this.#superseded.has(directory) ? 'new' : directory.verdict;
       return { directoryId, verdict: isOffline ? 'damaged' : isReported ? 'clean' : verdict } as const;
     });
     const absent = this.#absent();
@@ -365,9 +372,8 @@ export class DataDirectories {
     const isElsewhere = (topicId: TopicId, partition: PartitionId): boolean =>
       others.some((other) => other.get(topicId, partition) !== undefined);
     const names = [...directory.logs()].map(({ name }) => name);
-    const copies = this.mayHide(undefined)
-      ? names
-      : names.filter(({ topicId, partition }) => isElsewhere(topicId, partition));
+    const recreated = names.filter(({ topicId, partition }) => isElsewhere(topicId, partition));
+    const copies = this.mayHide(undefined) ? names : recreated;
     if (copies.length === 0) return true;
     this.#logger.warn('replaced data directory is back; its outdated replicas are moved to stray/', {
       path,
@@ -375,6 +381,8 @@ export class DataDirectories {
     });
     try {
       await directory.moveToStray(copies);
+      const isForgotten = this.#roster.known.every(({ directoryId }) => directoryId !== directory.directoryId);
+      if (isForgotten && recreated.length === names.length) this.#superseded.add(directory);
       return true;
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;

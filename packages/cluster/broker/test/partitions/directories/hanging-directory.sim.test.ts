@@ -1,3 +1,4 @@
+import { NO_LEADER } from '@moldau/base';
 import { partitionOf } from '@moldau/metadata';
 import { ApiService } from '@moldau/proto';
 import { expect, test } from 'vitest';
@@ -76,4 +77,43 @@ test('hanging directory: a move that waits behind a stuck one is cancelled at on
   ]);
   await world.move(B, 1, 'u');
   expect(world.metric('pending')).toBe(1);
+});
+
+test('hanging directory: a stop flushes acknowledged records if the disk answers in time', async () => {
+  const { world, thaw } = await stalled({});
+  await world.run(8_000);
+  expect((await world.producer(1).produce(world.topicId, ['d'], { acks: 1 })).errorCode).toBe(0);
+  world.client.timers.after(2_000, thaw);
+  await world.settle(world.broker(1).close());
+  await world.restart();
+  expect(await world.values()).toEqual(['a', 'b', 'c', 'd']);
+});
+
+test('hanging directory: the other one goes on if it is given up while the controllers are silent', async () => {
+  const { world } = await stalled({});
+  const other = world.controller.createTopic('u', [[1]]);
+  await world.run(3_000);
+  world.network.partition('broker-1', 'controller');
+  await world.run(5_000);
+  await replace(world);
+  await world.run(30_000);
+  expect((await world.producer(1).produce(other, ['x'])).errorCode).toBe(0);
+  world.network.healAll();
+  await world.until(() => world.serves && world.place() === B);
+});
+
+test.each([
+  ['a clean stop', 1],
+  ['a crash', NO_LEADER],
+])('hanging directory: if it is back after %s, only the other one decides who may lead', async (end, leader) => {
+  const { world, thaw } = await stalled({});
+  const other = world.controller.createTopic('u', [[1]], { durability: 'replicated' });
+  await world.run(8_000);
+  await replace(world);
+  thaw();
+  await world.run(25_000);
+  if (end === 'a clean stop') await world.settle(world.broker(1).close());
+  await world.restart();
+  expect(partitionOf(world.controller.image, other, 0)?.leader).toBe(leader);
+  expect([world.serves, world.place()]).toEqual([true, B]);
 });
