@@ -10,7 +10,7 @@ export interface LogConfig {
    * Maximum size of a segment in bytes. A new segment begins before it is exceeded. Default 1 GiB; at most 2^32 - 1.
    */
   readonly segmentBytesMax: number;
-  /** Age at which a new segment is rolled, counted from the segment's first write. Default 7 days. */
+  /** Age at which a new segment is rolled, counted from the segment's first record or write. Default 7 days. */
   readonly segmentMsMax: number;
   /** Age of a segment's newest record above which retention deletes the segment; -1: unlimited. Default 7 days. */
   readonly retentionMs: number;

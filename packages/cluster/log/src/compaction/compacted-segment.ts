@@ -3,7 +3,7 @@ import { type BatchHeader, parseBatchHeader } from '@moldau/records';
 import { writeCheckedFile } from '../checked-file.ts';
 import { type AbortedTransaction, abortedBy, encodeAborted } from '../segment/aborted-transactions.ts';
 import { OffsetParities } from '../segment/offset-parities.ts';
-import { newestMsOf, parityPathOf, type Segment, type SegmentFacts, segmentAt } from '../segment/segment.ts';
+import { factsOf, newestMsOf, parityPathOf, type Segment, type SegmentFacts, segmentAt } from '../segment/segment.ts';
 import { SegmentIndex } from '../segment/segment-index.ts';
 
 const MIB = 1024 * 1024;
@@ -86,8 +86,7 @@ export class CompactedSegment {
     if (this.#parities !== undefined)
       await writeCheckedFile(this.#ports, parityPathOf(segment), 'parity', this.#parities.bytes);
     await disk.syncDirectory(this.#directory);
-    const { path: _, indexPath: __, abortedPath: ___, ...facts } = segment;
-    return facts;
+    return factsOf(segment);
   }
 
   /** Removes the files of the new segment. */

@@ -453,7 +453,9 @@ export class LogWriter {
 
   /** Whether the last segment is too full or too old for the appends that wait. Only a checkpoint starts a new one. */
   get isRollDue(): boolean {
-    return this.#log.segments.isFullFor(this.backlogBytes, this.#writeTask());
+    // The last append stands for all, since each flush asks. A roll that this misses waits for the next checkpoint.
+    const added = { bytes: this.backlogBytes, maxTimestamp: this.#tail.lastTimestamp };
+    return this.#log.segments.isFullFor(added, this.#writeTask());
   }
 
   /**

@@ -550,10 +550,12 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
 
   /**
    * The offset below which the sizes of the segments include the batches. A running write adds to these sizes before
-   * it raises `written`.
+   * it raises `written`. An append that it has written in part counts as written: bytes that count twice would make
+   * `retention.bytes` delete too much.
    */
   get #sizedEnd(): Offset {
-    return Math.max(this.#at.written, Math.min(this.#segments.endOffset, this.#at.captured));
+    const end = Math.min(this.#segments.endOffset, this.#at.captured);
+    return end > this.#at.written ? this.#tail.appendBoundaryFrom(end) : this.#at.written;
   }
 
   // HostedLog: the members for the data directory.
@@ -945,7 +947,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.#replacedCount++;
     this.#tally.forget(this.#at.start, this.#at.end);
     // Drop the replaced range from memory, because reads from there would still return the removed records.
-    this.writer.dropFromMemory(end);
+    // A segment may end within an append, which then goes as a whole.
+    this.writer.dropFromMemory(end < this.#at.written ? this.#tail.appendBoundaryFrom(end) : end);
     // Make the next checkpoint save the producer state, because it can no longer be rebuilt from the removed batches.
     this.writer.markStateBehind();
   }

@@ -54,6 +54,11 @@ export class Tail {
     return this.#chunks.reduce((max, chunk) => Math.max(max, chunk.maxTimestamp), -1);
   }
 
+  /** The highest timestamp of the last append; -1 when the tail is empty. */
+  get lastTimestamp(): number {
+    return this.#chunks.at(-1)?.maxTimestamp ?? -1;
+  }
+
   push(chunk: Chunk): void {
     const endOffset = this.#chunks.at(-1)?.endOffset ?? 0;
     assert(chunk.baseOffset >= endOffset, 'a chunk follows the previous one', { base: chunk.baseOffset, endOffset });
@@ -120,6 +125,12 @@ export class Tail {
     if (chunk === undefined || chunk === DROPPED) return undefined;
     if (chunk.endOffset <= offset) return offset;
     return batchAtOrAfter(chunk, offset)?.baseBelow ?? offset;
+  }
+
+  /** Returns the end of the append within which this offset lies, or the offset itself if it lies within none. */
+  appendBoundaryFrom(offset: Offset): Offset {
+    const chunk = this.#chunks[this.#indexOf(offset)];
+    return chunk !== undefined && chunk.baseOffset < offset ? chunk.endOffset : offset;
   }
 
   /** Drops the batches that end after the boundary. Returns the freed bytes. */

@@ -26,6 +26,7 @@ import { hasGaps, OffsetParities } from './offset-parities.ts';
 import type { OpenSegment, OpenSegments } from './open-segments.ts';
 import { ParityFiles } from './parity-files.ts';
 import {
+  factsOf,
   newestMsOf,
   parityPathOf,
   type Segment,
@@ -35,6 +36,7 @@ import {
   segmentOfFile,
 } from './segment.ts';
 import type { SegmentIndex } from './segment-index.ts';
+import { cutAfterPeriod, isAfterPeriod, type PeriodTask, periodStartMs } from './segment-period.ts';
 import { type ScanRange, scanSegment } from './segment-scan.ts';
 import { SpareSegments } from './spare-segments.ts';
 
@@ -47,10 +49,8 @@ export interface BlockWrites {
 }
 
 /** The limits of size and age that decide whether a segment takes more appends. */
-export interface WriteTask {
-  readonly limits: { readonly segmentBytesMax: number; readonly segmentMsMax: number };
-  /** The current time of the age clock, which retention uses. */
-  readonly nowMs: number;
+export interface WriteTask extends PeriodTask {
+  readonly limits: PeriodTask['limits'] & { readonly segmentBytesMax: number };
   /** Whether `metadata.version` allows `.parity` files. */
   readonly hasParities: boolean;
   /** Set for a busy log on a disk with direct I/O. */
@@ -164,7 +164,7 @@ export class SegmentStore {
   }
 
   facts(): SegmentFacts[] {
-    return this.#segments.map(({ path: _, indexPath: __, abortedPath: ___, ...facts }) => facts);
+    return this.#segments.map(factsOf);
   }
 
   /**
@@ -172,8 +172,9 @@ export class SegmentStore {
    * Returns whether any was lowered.
    */
   clampFutureTimes(nowMs: number): boolean {
-    const future = this.#segments.filter(({ createdMs, newestMs }) => Math.max(createdMs, newestMs) > nowMs);
+    const future = this.#segments.filter(({ openedMs, newestMs }) => Math.max(openedMs, newestMs) > nowMs);
     for (const segment of future) {
+      segment.openedMs = Math.min(segment.openedMs, nowMs);
       segment.createdMs = Math.min(segment.createdMs, nowMs);
       segment.newestMs = Math.min(segment.newestMs, nowMs);
     }
@@ -201,11 +202,14 @@ export class SegmentStore {
     const needsParities = this.#needsParities(task.chunks, task);
     if (needsParities) await this.#addLastParities();
     for (let rest = task.chunks; rest.length > 0; ) {
-      const count = rest.length;
+      const last = this.#segments.at(-1);
+      if (last !== undefined) rest = cutAfterPeriod(rest, last, task);
       const first = present(rest[0], 'a chunk to write');
-      const isNew = this.isFullFor(first.bytes.length, task);
-      if (isNew) await this.#roll(first.baseOffset, task.nowMs);
+      const isNew = this.isFullFor({ bytes: first.bytes.length, maxTimestamp: first.maxTimestamp }, task);
+      if (isNew) await this.#roll(first, task);
       const segment = present(this.#segments.at(-1), 'a segment with room');
+      if (isNew) rest = cutAfterPeriod(rest, segment, task);
+      const count = rest.length;
       namesChanged ||= isNew;
       rest = await this.#open.use(segment, 'checkpoint', (open) =>
         this.#write(open, segment, rest, task, needsParities),
@@ -228,14 +232,18 @@ export class SegmentStore {
   segmentWithRoom(chunks: readonly Chunk[], task: WriteTask): Segment | undefined {
     const last = this.#segments.at(-1);
     if (last === undefined || last.sizeBytes === 0) return undefined;
-    const bytes = chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
-    return hasRoom(last, bytes, last.sizeBytes, task) && !this.#needsParities(chunks, task) ? last : undefined;
+    const added = { bytes: 0, maxTimestamp: -1 };
+    for (const chunk of chunks) {
+      added.bytes += chunk.bytes.length;
+      added.maxTimestamp = Math.max(added.maxTimestamp, chunk.maxTimestamp);
+    }
+    return hasRoom(last, added, last.sizeBytes, task) && !this.#needsParities(chunks, task) ? last : undefined;
   }
 
-  /** Whether this many more bytes need a new segment. */
-  isFullFor(bytes: number, task: WriteTask): boolean {
+  /** Whether these batches need a new segment. */
+  isFullFor(added: Added, task: WriteTask): boolean {
     const last = this.#segments.at(-1);
-    return last === undefined || !hasRoom(last, bytes, last.sizeBytes, task);
+    return last === undefined || !hasRoom(last, added, last.sizeBytes, task);
   }
 
   /** Writes the appends to the segment that {@link segmentWithRoom} has returned. Synced when this resolves. */
@@ -573,18 +581,19 @@ export class SegmentStore {
   }
 
   /** Ends the last segment, and starts the next. */
-  async #roll(baseOffset: Offset, nowMs: number): Promise<void> {
+  async #roll(first: Chunk, task: WriteTask): Promise<void> {
     if (this.#blockWriter !== undefined) await this.truncateTail('checkpoint');
     const facts = {
-      baseOffset,
+      baseOffset: first.baseOffset,
       generation: 0,
       sizeBytes: 0,
-      createdMs: nowMs,
+      createdMs: periodStartMs(first, this.#segments.at(-1), task),
       newestMs: -1,
       maxTimestamp: -1,
       abortedCount: 0,
     };
     const segment = segmentAt(this.#directory, facts);
+    segment.openedMs = task.nowMs;
     this.#segments.push(segment);
     await this.#create(segment);
   }
@@ -637,7 +646,7 @@ export class SegmentStore {
       let { maxTimestamp, newestMs } = segment;
       let endOffset = this.#endOffset;
       for (let chunk = chunks[taken]; chunk !== undefined; chunk = chunks[taken]) {
-        isFull = !hasRoom(segment, chunk.bytes.length, end, task);
+        isFull = !hasRoom(segment, { bytes: chunk.bytes.length, maxTimestamp: chunk.maxTimestamp }, end, task);
         if (isFull || parts.length >= WRITE_PARTS_MAX || end - segment.sizeBytes >= WRITE_BYTES_MAX) break;
         open.index.observe(chunk.baseOffset, end, maxTimestamp);
         parts.push(chunk.bytes);
@@ -779,7 +788,7 @@ export class SegmentStore {
 
   async #removeExpired({ startOffset, endOffset, blocks, nowMs }: SegmentTask): Promise<boolean> {
     // A log that has rolled more slowly would not write over a file in time.
-    const recycles = isWithin(this.#segments.at(-2)?.createdMs, nowMs, blocks?.recycleMs ?? 0);
+    const recycles = isWithin(this.#segments.at(-2)?.openedMs, nowMs, blocks?.recycleMs ?? 0);
     let removed = false;
     for (let first = this.#segments[0]; first !== undefined; first = this.#segments[0]) {
       const end = this.#segments[1]?.baseOffset ?? endOffset;
@@ -806,6 +815,12 @@ export class SegmentStore {
   }
 }
 
+/** Batches that are to be added to a segment. */
+interface Added {
+  readonly bytes: number;
+  readonly maxTimestamp: number;
+}
+
 interface Location {
   readonly position: number;
   /** Base offset of the batch that contains the offset; undefined when the offset is a batch boundary. */
@@ -820,16 +835,17 @@ interface Location {
 }
 
 /**
- * Whether the segment can take this many more bytes. An empty segment takes an append of any size, since a single batch
+ * Whether the segment can take these batches. An empty segment takes an append of any size, since a single batch
  * may exceed `segmentBytesMax`.
  */
-function hasRoom(segment: Segment, bytes: number, sizeBytes: number, { limits, nowMs }: WriteTask): boolean {
+function hasRoom(segment: Segment, { bytes, maxTimestamp }: Added, sizeBytes: number, task: WriteTask): boolean {
+  const { limits, nowMs } = task;
   if (sizeBytes === 0) return true;
   // Never append to a compacted segment, which may be the last one after a truncation. It must hold only batches that
   // this replica has compacted.
   if (segment.generation > 0) return false;
   if (sizeBytes + bytes > limits.segmentBytesMax) return false;
-  return nowMs - segment.createdMs < limits.segmentMsMax;
+  return nowMs - segment.openedMs < limits.segmentMsMax && !isAfterPeriod(segment, maxTimestamp, task);
 }
 
 async function renameIfThere(disk: Disk, source: string, target: string): Promise<void> {

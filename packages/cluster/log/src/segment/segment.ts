@@ -14,10 +14,15 @@ export interface Segment {
   readonly abortedPath: string;
   sizeBytes: number;
   /**
-   * The time of the segment's first write, by the age clock that retention uses. This time decides when the segment is
-   * rolled, and not the timestamps of its records, which producers may set to anything.
+   * The time at which the segment's records begin, by the age clock that retention uses: that of its first batch, within
+   * the bounds of `segment-period.ts`. It is at most {@link openedMs}.
    */
   createdMs: number;
+  /**
+   * The time of the segment's first write. It rolls a segment whose timestamps stand still. It is not stored: after a
+   * restart it is {@link createdMs}, which may roll the last segment early once.
+   */
+  openedMs: number;
   /**
    * Time of the newest record. A record without a timestamp, or with one in the future, has the time of its write.
    */
@@ -59,7 +64,18 @@ export function segmentOfFile(fileName: string): SegmentId | undefined {
 
 export function segmentAt(directory: string, facts: SegmentFacts): Segment {
   const stem = `${directory}/${segmentName(facts)}`;
-  return { ...facts, path: `${stem}.log`, indexPath: `${stem}.index`, abortedPath: `${stem}.aborted` };
+  return {
+    ...facts,
+    openedMs: facts.createdMs,
+    path: `${stem}.log`,
+    indexPath: `${stem}.index`,
+    abortedPath: `${stem}.aborted`,
+  };
+}
+
+export function factsOf(segment: Segment): SegmentFacts {
+  const { baseOffset, generation, sizeBytes, createdMs, newestMs, maxTimestamp, abortedCount } = segment;
+  return { baseOffset, generation, sizeBytes, createdMs, newestMs, maxTimestamp, abortedCount };
 }
 
 /** Returns the path of the parities of the base offsets. A segment without gaps needs no such file. */

@@ -31,8 +31,8 @@ export function keyedBatch(pairs: readonly Pair[], options: BatchOptions = {}, t
 }
 
 /** Appends one batch as the leader and marks it as replicated. */
-export function put(log: PartitionLog, pairs: readonly Pair[], options: BatchOptions = {}): void {
-  appended(log, keyedBatch(pairs, options));
+export function put(log: PartitionLog, pairs: readonly Pair[], options: BatchOptions = {}, timestampMs?: number): void {
+  appended(log, keyedBatch(pairs, options, timestampMs));
   log.setHighWatermark(log.endOffset);
 }
 

@@ -11,7 +11,11 @@ const RUNS = 'moldau_log_compactions_total';
 /** Fills closed segments with values of three keys and of keys that occur once, and waits until they are in the segments. */
 async function filled(
   world: LogWorld,
-  { rounds = 30, config = COMPACTED }: { readonly rounds?: number; readonly config?: LogConfig } = {},
+  {
+    rounds = 30,
+    config = COMPACTED,
+    timestampMs,
+  }: { readonly timestampMs?: number; readonly rounds?: number; readonly config?: LogConfig } = {},
 ): Promise<[LogDirectory, PartitionLog]> {
   const directory = await world.open();
   const log = await createLog(world, directory, config);
@@ -20,7 +24,7 @@ async function filled(
       [`key-${round % 3}`, `value-${round}`],
       [`once-${round}`, 'x'.repeat(20)],
     ] as const;
-    appended(log, keyedBatch(pairs, {}, 1_000 + round));
+    appended(log, keyedBatch(pairs, {}, timestampMs ?? 1_000 + round));
     log.setHighWatermark(log.endOffset);
     await world.pass(5);
   }
@@ -126,10 +130,11 @@ describe('compaction', () => {
   test('waits until the share of new bytes is high enough, or a segment is too old', async () => {
     const world = new LogWorld('due');
     const compaction = { dirtyRatioMin: 0.9, lagMsMin: 0, lagMsMax: 3_600_000, tombstoneMs: 0 };
-    const [directory, log] = await filled(world, { config: { ...COMPACTED, compaction } });
+    // Records without a timestamp age from their write.
+    const [directory, log] = await filled(world, { config: { ...COMPACTED, compaction }, timestampMs: -1 });
     await compacted(world, directory);
     const { compactedEnd } = log;
-    for (let round = 0; round < 20; round++) put(log, [['key-1', 'x'.repeat(60)]]);
+    for (let round = 0; round < 20; round++) put(log, [['key-1', 'x'.repeat(60)]], {}, -1);
     await world.pass(100_000);
     expect([metric(directory, RUNS), log.compactedEnd]).toEqual([1, compactedEnd]);
     await world.pass(3_600_000);

@@ -19,7 +19,8 @@ async function fill(world: QueueWorld, jobs: readonly Job[]): Promise<number> {
 
 describe('limits of declared queues', () => {
   test('a full queue refuses new jobs but no retry, also on its next leader, until a worker makes room', async () => {
-    const world = await QueueWorld.create('full', { 'queue.max.bytes': '10000' });
+    // The raw batch has a timestamp of 1970, and must not count as expired.
+    const world = await QueueWorld.create('full', { 'queue.max.bytes': '10000', 'retention.ms': '-1' });
     const raw = world.producer(1);
     const first = batchOf(['first'], { producerId: 1_000_000, producerEpoch: 0, baseSequence: 0 });
     await raw.answer(raw.send(world.topicId, first));

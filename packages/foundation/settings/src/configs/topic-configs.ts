@@ -104,7 +104,7 @@ const COMPACTION: readonly ConfigDefinition[] = [
     type: long(1),
     defaultValue: INT64_MAX,
     scopes: TOPIC_AND_CLUSTER,
-    doc: 'A segment is closed, and its log compacted, when its first record was written more than this many ms ago, whatever min.cleanable.dirty.ratio says. The last segment is closed by the next record.',
+    doc: 'A segment is closed, and its log compacted, when its first record is older than this many ms, whatever min.cleanable.dirty.ratio says. The last segment is closed by the next record.',
   },
   {
     name: 'delete.retention.ms',
