@@ -26,6 +26,7 @@ import { BrokerCalls } from './core/cluster/broker-calls.ts';
 import type { ClientParts } from './core/cluster/client-parts.ts';
 import { ClusterMetadata } from './core/cluster/cluster-metadata.ts';
 import { Connections } from './core/cluster/connections.ts';
+import { DeniedTopics } from './core/cluster/denied-topics.ts';
 import { OwnCommits } from './core/cluster/own-commits.ts';
 import { registerParts } from './core/cluster/parts-of.ts';
 import { Credentials } from './core/cluster/security/credentials.ts';
@@ -221,6 +222,7 @@ export class Client {
       calls: this.#calls,
       standby,
       ownCommits: new OwnCommits(ports),
+      deniedTopics: new DeniedTopics(ports.clock),
     };
     this.#pools = {
       streams: new StreamPool(ports, this.#connections),

@@ -790,7 +790,8 @@ export class Admin {
   }
 
   /**
-   * Returns all groups, sorted.
+   * Returns all groups, sorted. Over `kafka://`, groups without a coordinator are missing unnoticed unless the user may
+   * describe the topic `__consumer_offsets`.
    *
    * @throws MoldauError when groups may be missing: a broker does not answer, or some have no coordinator
    */

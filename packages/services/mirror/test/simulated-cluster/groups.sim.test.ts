@@ -302,3 +302,20 @@ test('mirrored queues: a config that the source removes stays if the target had 
     expect(await follow('7')).toEqual([own, copied]);
     expect(await follow(undefined)).toEqual([own]);
   }));
+
+test('mirrored groups: a group that the list of the source leaves out keeps its configs, and its offsets follow', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    const [group, setting] = [{ type: 'group', name: 'g' }, 'share.rate.limit'] as const;
+    await start(world);
+    await Promise.all([commit(east, 1), east.admin.alterConfigs([{ ...group, setting, value: '7' }])]);
+    await world.sleep(6_000);
+    const list = vi.spyOn(Admin.prototype, 'listGroups').mockResolvedValue([]);
+    onTestFinished(() => list.mockRestore());
+    await commit(east, 2);
+    await world.sleep(6_000);
+    expect(list).toHaveBeenCalled();
+    expect(await committed(west)).toBe(2);
+    const [found] = await west.admin.describeConfigs([group]);
+    expect(found?.entries.find(({ name }) => name === setting)?.value).toBe('7');
+  }));

@@ -61,6 +61,8 @@ function aclsOf(prefix: string): NewAcl[] {
     { ...own, resourceType: 'topic', resourceName: `dlq.${prefix}` },
     { ...own, resourceType: 'group' },
     { ...own, resourceType: 'transactional-id' },
+    // A mirror checks that its list of groups is whole.
+    { principal, operation: 'describe', resourceType: 'topic', resourceName: '__consumer_offsets' },
     // A mirror compares the clusters.
     { ...cluster, operation: 'describe' },
     { ...cluster, operation: 'describe-configs' },

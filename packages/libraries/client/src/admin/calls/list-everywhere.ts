@@ -3,12 +3,13 @@
  * internal topic, and each broker lists those that it coordinates. Nobody lists a partition that has no leader, or
  * whose new leader does not know that yet. So a list is complete only if the answers cover every partition.
  */
-import { errorCodeFromNumber, NO_ERROR, type RpcChannel } from '@moldau/base';
+import { errorCodeFromNumber, errorNumber, NO_ERROR, type RpcChannel } from '@moldau/base';
 import type { BrokerInfo, Coverage, MetadataResponse } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../../core/base/errors.ts';
 import { backoffMs, delay, throwIfAborted } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { CoordinatorOptions } from '../../core/cluster/coordinator/coordinator.ts';
+import type { DeniedTopics } from '../../core/cluster/denied-topics.ts';
 
 export const LIST_ATTEMPT_TIMEOUT_MS = 5_000;
 
@@ -45,7 +46,7 @@ export interface Answer<Response> {
  * @throws MoldauError
  */
 export async function listEverywhere<Response extends Listed>(
-  { ports: { clock, timers, random }, connections }: ClientParts,
+  { ports: { clock, timers, random }, connections, deniedTopics }: ClientParts,
   what: ListName,
   ask: (channel: RpcChannel, limits: Parameters<RpcChannel['call']>[2]) => Promise<Response>,
   options: ListingOptions,
@@ -79,7 +80,7 @@ export async function listEverywhere<Response extends Listed>(
     };
     const { brokers } = await options.metadataOf([]);
     const answers = (await Promise.all(brokers.filter(({ fenced }) => !fenced).map(answerOf))).flat();
-    const failure = failures[0] ?? (await uncovered(what, answers, options));
+    const failure = failures[0] ?? (await uncovered(what, answers, deniedTopics, options));
     if (failure === undefined) return { answers, isWhole: true };
     const waitMs = backoffMs(random, attempts);
     if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) {
@@ -94,13 +95,16 @@ export async function listEverywhere<Response extends Listed>(
 async function uncovered(
   what: ListName,
   answers: readonly Answer<Listed>[],
+  denied: DeniedTopics,
   { metadataOf }: ListingOptions,
 ): Promise<MoldauError | undefined> {
   if (answers.length === 0)
     return new MoldauError('COORDINATOR_NOT_AVAILABLE', `no broker is in service to list the ${what}`);
   const { topic } = LISTS[what];
   const isTold = answers.every(({ response }) => response.coverage !== undefined);
-  const all = isTold ? [] : ((await metadataOf([topic])).topics[0]?.partitions ?? []);
+  const found = isTold || denied.has(topic) ? undefined : (await metadataOf([topic])).topics[0];
+  if (found?.errorCode === errorNumber('TOPIC_AUTHORIZATION_FAILED')) denied.add(topic);
+  const all = found?.partitions ?? [];
   if (!isTold && all.length === 0) return undefined;
   const covered = new Set(
     answers.flatMap(

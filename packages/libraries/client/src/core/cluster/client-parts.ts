@@ -1,4 +1,5 @@
 import type { BrokerCalls } from './broker-calls.ts';
+import type { DeniedTopics } from './denied-topics.ts';
 import type { LeaderSource } from './leader-calls.ts';
 import type { OwnCommits } from './own-commits.ts';
 
@@ -6,4 +7,5 @@ import type { OwnCommits } from './own-commits.ts';
 export interface ClientParts extends LeaderSource {
   readonly calls: BrokerCalls;
   readonly ownCommits: OwnCommits;
+  readonly deniedTopics: DeniedTopics;
 }

@@ -4,6 +4,7 @@ import {
   describeLogDirs,
   fetch,
   listPartitionReassignments,
+  metadata,
   produce,
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
@@ -304,5 +305,24 @@ test('throttling: only the topics over the quota are asked for again, and other 
     expect(asked).toEqual(['abc', 'bc', 'c']);
     await expect(create(1_000)).rejects.toMatchObject({ code: 'THROTTLING_QUOTA_EXCEEDED' });
     expect(await client.admin().listTopics({ timeoutMs: 500 })).toContain(topic);
+  });
+});
+
+test('lists: a client that may not describe the topic of the groups asks again only after minutes', () => {
+  const name = '__consumer_offsets';
+  let denials = 0;
+  const intercept = ({ api, read }: SeenRequest): object | undefined => {
+    if (api !== metadata || read(metadata).topics?.[0]?.name !== name) return undefined;
+    denials++;
+    const errorCode = errorNumber('TOPIC_AUTHORIZATION_FAILED');
+    return { brokers: [], topics: [{ name, topicId: ZERO_UUID, errorCode, partitions: [] }] };
+  };
+  return behind({ intercept }, async ({ client, ports }) => {
+    for (let round = 0; round < 3; round++) await client.admin().listGroups();
+    expect(denials).toBe(1);
+    const nowMs = ports.clock.nowMs.bind(ports.clock);
+    vi.spyOn(ports.clock, 'nowMs').mockImplementation(() => nowMs() + 300_000);
+    await client.admin().listGroups();
+    expect(denials).toBe(2);
   });
 });
