@@ -91,6 +91,8 @@ describe('json schema parsing', () => {
 describe('json schema validation', () => {
   test('the verdicts are those of ajv', () => {
     const ajv = new Ajv2020({ strict: false, validateSchema: false, meta: false, code: { optimize: false } });
+    // Ajv 8.20 crashes while it tracks evaluated properties beside an `if`. No keyword of these schemas needs them.
+    ajv.opts.unevaluated = false;
     const check = fc.property(schemas, fc.array(values, { minLength: 10 }), (schema, list) => {
       const [ours, theirs] = [modern(schema), ajv.compile(schema)];
       expect(list.map((value) => misfit(ours, value) === undefined)).toEqual(list.map((value) => theirs(value)));
