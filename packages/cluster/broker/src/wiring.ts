@@ -51,6 +51,7 @@ import { FollowerPaces } from './partitions/follower-paces.ts';
 import { Lease } from './partitions/lease.ts';
 import type { Partition } from './partitions/partition.ts';
 import type { PartitionContext } from './partitions/partition-context.ts';
+import { PeerSilence } from './partitions/peer-silence.ts';
 import { ReplicaManager } from './partitions/replica-manager.ts';
 import { ReplicationClient } from './partitions/replication/replication-client.ts';
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
@@ -69,7 +70,6 @@ import type { RequestContext } from './requests/request-context.ts';
 import { SchemaValidation } from './requests/schema-validation.ts';
 import type { Services } from './requests/services.ts';
 import { TransactionStarts } from './requests/transaction-starts.ts';
-import { Isolation } from './stalls/isolation.ts';
 import { Witness } from './stalls/witness.ts';
 import { Turn } from './turn.ts';
 
@@ -96,7 +96,7 @@ type Basics = OpenedBroker &
     | 'logger'
     | 'config'
     | 'lease'
-    | 'isolation'
+    | 'peerSilence'
     | 'counters'
     | 'diskReads'
     | 'turn'
@@ -137,7 +137,7 @@ function createBasics(ports: Ports, logger: Logger, config: BrokerConfig, opened
     logger,
     config,
     lease: new Lease(),
-    isolation: new Isolation(),
+    peerSilence: new PeerSilence(),
     counters: new BrokerCounters(),
     diskReads: new DirectoryReads(),
     turn: new Turn(ports.timers, ports.stopProcess),
@@ -293,7 +293,7 @@ function wireCoordinators(
 
 /** What all partitions share. */
 function wirePartitionContext(
-  { ports, logger, config: { nodeId }, turn, lease, isolation, counters }: Basics,
+  { ports, logger, config: { nodeId }, turn, lease, peerSilence, counters }: Basics,
   {
     observer,
     timeline,
@@ -310,7 +310,7 @@ function wirePartitionContext(
     clock: ports.clock,
     turn,
     lease,
-    isolation,
+    peerSilence,
     counters,
     events: timeline.events,
     broker: (id) => {
@@ -446,7 +446,7 @@ function wireReplication(
 
 /** The parts that serve the requests of clients. */
 function wireRequests(
-  { ports, logger, config, link, turn, diskReads, isolation }: Basics,
+  { ports, logger, config, link, turn, diskReads, peerSilence }: Basics,
   parts: Parts<'observer' | 'timeline' | 'coordinators' | 'producerIds' | 'replicas'>,
   later: Later<'activation'>,
 ): Parts<'clientQuotas' | 'requests' | 'share'> {
@@ -475,7 +475,7 @@ function wireRequests(
     starts: new TransactionStarts(),
     image: () => observer.image,
     isCurrent: () => later().activation.isActive,
-    isolation,
+    peerSilence,
     partition: (topicId, partition) => replicas.get(topicId, partition),
     transactionPartitions: coordinators.transactionPartitions,
     stopProcess,

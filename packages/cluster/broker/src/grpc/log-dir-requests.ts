@@ -8,19 +8,15 @@ import type { MoveParts } from '../partitions/disk-moves/move-parts.ts';
 import type { StrayReplicas } from '../partitions/strays/stray-replicas.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
 import { requestDiskMoves } from '../requests/request-disk-moves.ts';
-import type { DiskWatch } from '../stalls/disk-watch.ts';
+
+interface LogDirParts extends MoveParts {
+  readonly disks: { unansweredMs(path: string): number | undefined };
+  readonly strays: StrayReplicas;
+}
 
 /** Handlers for the data directories. Each broker answers only for its own. */
 export function logDirHandlers(
-  {
-    cordons,
-    directories,
-    disks,
-    moves,
-    observer,
-    ports,
-    strays,
-  }: MoveParts & { readonly disks: DiskWatch; readonly strays: StrayReplicas },
+  { cordons, directories, disks, moves, observer, ports, strays }: LogDirParts,
   authorizer: Authorizer,
   /** @throws RequestError when no directory with this name is offline or hangs */
   replace: (name: string) => Promise<void>,

@@ -1,6 +1,6 @@
 import { errorNumber, NO_LEADER, type NodeId } from '@moldau/base';
 import { type ClusterImage, isReplicaOffline, type PartitionState } from '@moldau/metadata';
-import type { Isolation } from '../stalls/isolation.ts';
+import type { PeerSilence } from '../partitions/peer-silence.ts';
 import { hasKafkaListener } from './kafka-context.ts';
 
 /** Fields of a partition that Metadata and DescribeTopicPartitions have in common. */
@@ -15,10 +15,10 @@ export interface PartitionFacts {
 }
 
 /** Describes a partition from the applied metadata. */
-export function partitionFacts(image: ClusterImage, state: PartitionState, isolation: Isolation): PartitionFacts {
+export function partitionFacts(image: ClusterImage, state: PartitionState, peerSilence: PeerSilence): PartitionFacts {
   const replicaNodes = state.replicas.map(({ brokerId }) => brokerId);
   const hasLeader =
-    state.leader !== NO_LEADER && hasKafkaListener(image.brokers.get(state.leader)) && !isolation.doubtsLeader(state);
+    state.leader !== NO_LEADER && hasKafkaListener(image.brokers.get(state.leader)) && !peerSilence.doubtsLeader(state);
   return {
     // Kafka clients cannot reach a leader without a Kafka address.
     errorCode: hasLeader ? 0 : errorNumber('LEADER_NOT_AVAILABLE'),

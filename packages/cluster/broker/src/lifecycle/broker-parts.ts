@@ -21,6 +21,7 @@ import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
 import type { Lease } from '../partitions/lease.ts';
 import type { Partition } from '../partitions/partition.ts';
 import type { PartitionContext } from '../partitions/partition-context.ts';
+import type { PeerSilence } from '../partitions/peer-silence.ts';
 import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationClient } from '../partitions/replication/replication-client.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
@@ -30,7 +31,6 @@ import type { StrayReplicas } from '../partitions/strays/stray-replicas.ts';
 import type { Departures } from '../requests/departures.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { DiskWatch } from '../stalls/disk-watch.ts';
-import type { Isolation } from '../stalls/isolation.ts';
 import type { Witness } from '../stalls/witness.ts';
 import type { QuorumRecovery } from './quorum-recovery.ts';
 
@@ -55,7 +55,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly logger: Logger;
   readonly config: BrokerConfig;
   readonly lease: Lease;
-  readonly isolation: Isolation;
+  readonly peerSilence: PeerSilence;
   readonly counters: BrokerCounters;
   readonly observer: MetadataObserver;
   readonly registration: Registration;

@@ -40,7 +40,7 @@ function sweep(parts: BrokerParts, stalledMs: number): void {
     if (partition.isAtRest) partitions.restless.delete(partition);
   }
   witness.tick(ACK_SWEEP_MS);
-  checkIsolation(parts, nowMs);
+  checkSilence(parts, nowMs);
   // Deadlines that are moved by a stall must not drift with the usual delay of timers.
   const lostMs = stalledMs >= ACK_SWEEP_MS ? stalledMs : 0;
   coordinators.sweep({ stalledMs, lostMs });
@@ -48,9 +48,9 @@ function sweep(parts: BrokerParts, stalledMs: number): void {
   audit.sweep();
 }
 
-function checkIsolation({ isolation, lease, logger, observer, replicas, witness }: BrokerParts, nowMs: number): void {
+function checkSilence({ peerSilence, lease, logger, observer, replicas, witness }: BrokerParts, nowMs: number): void {
   const silentIds = lease.over(nowMs) ? witness.silentIds() : [];
-  if (!isolation.update(silentIds, observer.image.brokers)) return;
+  if (!peerSilence.update(silentIds, observer.image.brokers)) return;
   if (silentIds.length === 0) {
     logger.info('broker no longer doubts its leaderships');
     return;

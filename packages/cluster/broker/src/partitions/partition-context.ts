@@ -1,12 +1,12 @@
 import type { Clock, NodeId, PartitionId } from '@moldau/base';
 import type { DemotionScope, DomainOf, ZoneOf } from '@moldau/metadata';
-import type { Isolation } from '../stalls/isolation.ts';
 import type { Turn } from '../turn.ts';
 import type { BrokerCounters } from './counters.ts';
 import type { FollowerPaces } from './follower-paces.ts';
 import type { Lease } from './lease.ts';
 import type { Partition } from './partition.ts';
 import type { BrokerView, IsrChange, SlowFollower } from './partition-leader.ts';
+import type { PeerSilence } from './peer-silence.ts';
 
 /** Dependencies that all partitions of a broker share. */
 export interface PartitionContext {
@@ -14,7 +14,7 @@ export interface PartitionContext {
   readonly clock: Clock;
   readonly turn: Turn;
   readonly lease: Lease;
-  readonly isolation: Isolation;
+  readonly peerSilence: PeerSilence;
   readonly counters: BrokerCounters;
   /** Records events on the timeline. */
   readonly events: { isrChanged(topic: string, partition: PartitionId, change: IsrChange): void };

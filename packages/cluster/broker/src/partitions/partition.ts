@@ -674,8 +674,8 @@ export class Partition implements TurnTask {
    */
   #servesAsFollower(): boolean {
     if (this.#role.kind !== 'follower' || this.#context.lease.fenced || !this.isInSync) return false;
-    const { isolation } = this.#context;
-    if (isolation.isSilent(this.#role.leader) || isolation.doubtsLeader(this.#state)) return false;
+    const { peerSilence } = this.#context;
+    if (peerSilence.isSilent(this.#role.leader) || peerSilence.doubtsLeader(this.#state)) return false;
     return this.#context.isFed(this) && this.newCopy === undefined && this.log.damagedAt === undefined;
   }
 
@@ -705,8 +705,8 @@ export class Partition implements TurnTask {
 
   /** Whether this leader must assume, before its metadata shows it, that the controller has moved its leadership. */
   get #isDeposed(): boolean {
-    const { lease, isolation, missesDemotion } = this.#context;
-    return lease.fenced || (this.isr.length > 1 && missesDemotion()) || isolation.hasSilentSuccessor(this.#state);
+    const { lease, peerSilence, missesDemotion } = this.#context;
+    return lease.fenced || (this.isr.length > 1 && missesDemotion()) || peerSilence.hasSilentSuccessor(this.#state);
   }
 
   get #isClosed(): boolean {

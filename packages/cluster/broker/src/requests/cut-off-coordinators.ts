@@ -8,14 +8,14 @@ export const CUT_OFF_MESSAGE =
 
 const TOPICS = { group: OFFSETS_TOPIC, transaction: TRANSACTIONS_TOPIC } as const;
 
-export type CutOffView = Pick<RequestContext, 'image' | 'isolation'>;
+export type CutOffView = Pick<RequestContext, 'image' | 'peerSilence'>;
 
 type Kind = 'group' | 'transaction';
 
 /** Whether another broker should name the coordinator of this group or transactional id. */
 export function doubtsCoordinator(context: CutOffView, kind: Kind, key: string): boolean {
   const state = partitionOfKey(context, kind, key);
-  return state !== undefined && context.isolation.doubtsLeader(state);
+  return state !== undefined && context.peerSilence.doubtsLeader(state);
 }
 
 /**
@@ -28,9 +28,9 @@ export function whileCoordinator<T>(
   response: Promise<T>,
 ): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
-    const unwatch = context.isolation.watch(() => {
+    const unwatch = context.peerSilence.watch(() => {
       const state = partitionOfKey(context, 'group', groupId);
-      if (state !== undefined && context.isolation.hasSilentSuccessor(state)) resolve(undefined);
+      if (state !== undefined && context.peerSilence.hasSilentSuccessor(state)) resolve(undefined);
     });
     response.finally(unwatch).then(resolve, reject);
   });

@@ -5,7 +5,7 @@ import type { CountsByName } from '@moldau/monitoring';
 import type { Queues } from '@moldau/queues';
 import type { ReadBudgets } from '../partitions/disk-reads.ts';
 import type { Partition } from '../partitions/partition.ts';
-import type { Isolation } from '../stalls/isolation.ts';
+import type { PeerSilence } from '../partitions/peer-silence.ts';
 import type { Turn } from '../turn.ts';
 import type { BatchPreparation } from './batch-preparation.ts';
 import type { SchemaValidation } from './schema-validation.ts';
@@ -34,7 +34,7 @@ export interface RequestContext extends ReadBudgets {
   readonly image: () => ClusterImage;
   /** Whether the metadata was updated in this run of the broker. The stored metadata may be older than a topic. */
   readonly isCurrent: () => boolean;
-  readonly isolation: Isolation;
+  readonly peerSilence: PeerSilence;
   readonly partition: (topicId: TopicId, partition: PartitionId) => Partition | undefined;
   readonly transactionPartitions: TransactionPartitions;
   /** Stops the process after a bug. */

@@ -29,8 +29,8 @@ import { AuditLog } from '../../src/access/audit/audit-log.ts';
 import { Authorizer } from '../../src/access/authorization/authorizer.ts';
 import { ClientQuotaManager } from '../../src/access/quotas/client-quota-manager.ts';
 import { groupHandlers } from '../../src/kafka/handlers/group-handlers.ts';
+import { PeerSilence } from '../../src/partitions/peer-silence.ts';
 import { ClientGroups } from '../../src/requests/client-groups.ts';
-import { Isolation } from '../../src/stalls/isolation.ts';
 import { GroupWorld } from '../support/group-world.ts';
 
 const SIZE_BYTES = 4;
@@ -45,7 +45,7 @@ class TestClient {
     this.#world = world;
     const audit = new AuditLog(world.client.clock, world.client.logger);
     const open = new Authorizer(undefined, { audit, image: () => EMPTY_IMAGE, metadataState: () => 'current' });
-    const view = { image: () => world.controller.image, isolation: new Isolation() };
+    const view = { image: () => world.controller.image, peerSilence: new PeerSilence() };
     this.#handlers = groupHandlers((caller) => new ClientGroups(world.broker(1).groups, open.admit(caller)), view);
     this.#table = new ApiTable(this.#handlers.map(({ api }) => api));
   }

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { type Deferred, deferred, type Logger, type Ports } from '@moldau/base';
 import { expect, test, vi } from 'vitest';
 import { DiskWatch } from '../../src/stalls/disk-watch.ts';
@@ -10,10 +9,11 @@ async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
   const watch = new DiskWatch({ disk } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
   const file = await watch.disk.open('/data/segment', { lane: 'read', mode: 'existing' });
   let worst = { stalledMs: 0 };
+  const started: Promise<number>[] = [];
   for (const now of reads.keys()) {
-    file.read(now, new Uint8Array()).catch(expect.unreachable);
+    started.push(file.read(now, new Uint8Array()));
     for (const [index, read] of reads.entries()) if (index + ticksOf(index) <= now) read.resolve(0);
-    await setImmediate();
+    await Promise.all(started.filter((_, index) => index + ticksOf(index) <= now));
     worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
   }
   return worst.stalledMs;

@@ -91,10 +91,10 @@ function departedNodes(
  * broker to which they are connected, and so would never ask one that knows the new leaders. A client that has asked for
  * no topic gets all brokers, because it may need such a partition next.
  */
-function withoutCutOff({ isolation }: RequestContext, nodes: KafkaNode[], topics: readonly Topic[]): KafkaNode[] {
-  if (!isolation.isCutOff || topics.length === 0) return nodes;
+function withoutCutOff({ peerSilence }: RequestContext, nodes: KafkaNode[], topics: readonly Topic[]): KafkaNode[] {
+  if (!peerSilence.isCutOff || topics.length === 0) return nodes;
   const leaderIds = new Set(topics.flatMap(({ partitions }) => partitions.map(({ leaderId }) => leaderId)));
-  const kept = nodes.filter(({ nodeId }) => isolation.isSilent(nodeId) || leaderIds.has(nodeId));
+  const kept = nodes.filter(({ nodeId }) => peerSilence.isSilent(nodeId) || leaderIds.has(nodeId));
   // The other side may lack this listener.
   return kept.length > 0 ? kept : nodes;
 }
@@ -139,7 +139,7 @@ function describeTopics(
     name: topic.name,
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
-    partitions: topic.partitions.map((state) => partitionFacts(image, state, requests.isolation)),
+    partitions: topic.partitions.map((state) => partitionFacts(image, state, requests.peerSilence)),
     topicAuthorizedOperations: withOperations ? topicOperations(access, topic.name) : OPERATIONS_NOT_REQUESTED,
     ...(wantsLeaderZones && { preferredZones: preferredZones(image, topic.name), drainedZones: drainedZones(image) }),
   });

@@ -55,7 +55,7 @@ function page(requests: RequestContext, access: Access, { topics, responsePartit
 }
 
 function describe(
-  { image, isolation }: RequestContext,
+  { image, peerSilence }: RequestContext,
   topic: TopicImage,
   of: { readonly start: number; readonly end: number },
 ): Topic {
@@ -65,7 +65,7 @@ function describe(
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
     partitions: topic.partitions.slice(of.start, of.end).map((state) => ({
-      ...partitionFacts(image(), state, isolation),
+      ...partitionFacts(image(), state, peerSilence),
       eligibleLeaderReplicas: state.elr,
       lastKnownElr: [],
     })),

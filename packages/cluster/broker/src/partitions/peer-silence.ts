@@ -5,7 +5,7 @@ import { type BrokerState, type ClusterImage, countDomains, isActive, type Parti
  * What a broker without a lease concludes from its pings. A peer that is silent may be on the side of the controllers,
  * and may lead there. If all peers answer, only the controllers are missing, and nothing changes.
  */
-export class Isolation {
+export class PeerSilence {
   readonly #watchers = new Set<() => void>();
   #silentIds: ReadonlySet<NodeId> = new Set();
   #isCutOff = false;
