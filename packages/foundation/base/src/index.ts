@@ -112,6 +112,15 @@ export * from './series/cells.ts';
 export { type LagTrend, lagTrend, TREND_STEPS } from './series/lag-trend.ts';
 export * from './series/series.ts';
 export { splitBySize } from './split-by-size.ts';
+export {
+  clockText,
+  dateText,
+  fractionText,
+  type Instant,
+  parseTimestamp,
+  timestampText,
+  utcText,
+} from './time-text.ts';
 export { topicNameProblem } from './topic-name.ts';
 export { findUnknownOption, type KnownOptions, type OptionName, warnOfUnknownOptions } from './unknown-options.ts';
 export { isUuid, randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';

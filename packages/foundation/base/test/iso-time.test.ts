@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseIsoTime } from '../src/index.ts';
+import { parseIsoTime, utcText } from '../src/index.ts';
 
 test.each([
   ['1970-01-01', 0, false],
@@ -18,3 +18,11 @@ test.each(['2100-02-29', '2026-04-31', '2026-12-32', '2026-12-00', '2026-00-01',
     expect(parseIsoTime(text)).toBeUndefined();
   },
 );
+
+test.each([
+  [-1, '1969-12-31T23:59:59.999Z'],
+  [1_798_718_400_007.5, '2026-12-31T12:00:00.007Z'],
+  [9e15, '9000000000000000'],
+])('UTC text: %d', (unixMs, text) => {
+  expect(utcText(unixMs)).toBe(text);
+});

@@ -58,7 +58,11 @@ test('mirror create: the target is probed once', async () => {
 test('mirror commands: a source that is gone is named, and not the target', async () => {
   const gone = await startCluster();
   const source = ['--source', gone.kafka.join()];
-  await mirror('create', 'gone', '--topics', 'gone', ...source).finally(() => gone.close());
+  try {
+    await mirror('create', 'gone', '--topics', 'gone', ...source);
+  } finally {
+    await gone.close();
+  }
   const topics = ['--topics', 'x'];
   const lines = [
     ['failover'],

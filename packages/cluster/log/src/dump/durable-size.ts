@@ -63,13 +63,21 @@ export async function shortSegments(ports: FilePorts, paths: readonly string[]):
   for (const path of paths) {
     const durableBytes = sizes?.get(splitPath(path)[1]);
     if (durableBytes === undefined) continue;
-    const file = await ports.disk.open(path, { lane: 'bulk', mode: 'existing' });
-    const sizeBytes = await file.size().finally(() => file.close());
+    const sizeBytes = await sizeOf(ports, path);
     if (sizeBytes >= durableBytes) continue;
     // A running broker may have truncated the log since the journal was read.
     if (sizeBytes < ((await durableSizeOf(ports, path)) ?? durableBytes)) short.set(path, { sizeBytes, durableBytes });
   }
   return short;
+}
+
+async function sizeOf({ disk }: FilePorts, path: string): Promise<number> {
+  const file = await disk.open(path, { lane: 'bulk', mode: 'existing' });
+  try {
+    return await file.size();
+  } finally {
+    await file.close();
+  }
 }
 
 function splitPath(path: string): [folder: string, name: string] {

@@ -1,5 +1,5 @@
 /** What the records of mirrors mean for a cluster (docs/design/mirror.md#state). */
-import { listValue, RequestError } from '@moldau/base';
+import { listValue, RequestError, utcText } from '@moldau/base';
 import type { MirrorFence, MirrorGuard, MirrorRecord, MirrorTarget } from '@moldau/proto';
 import { TAKEOVERS_CONFIG, takeoverValue } from '@moldau/settings';
 import { topicConfigValue } from '../configs/resolve.ts';
@@ -88,7 +88,7 @@ export function closedSourceText({
   if (fence === undefined || (target?.term ?? 0) > fence.generation) return undefined;
   if (fence.state === 'final')
     return {
-      summary: `cluster ${peerClusterId} has taken over by a failover of mirror ${name}, whose topics are read-only here since ${new Date(fence.storedMs).toISOString()}`,
+      summary: `cluster ${peerClusterId} has taken over by a failover of mirror ${name}, whose topics are read-only here since ${utcText(fence.storedMs)}`,
       nextStep: `to make this cluster its standby, run moldau mirror failback ${name} here, with that cluster as --source`,
     };
   if (fence.state !== 'open' || fence.movedTopics.length === 0) return undefined;

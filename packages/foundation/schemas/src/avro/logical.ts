@@ -1,10 +1,20 @@
 /** Logical types between their raw values and their readable forms in JSON. */
 
-import { formatDecimal, NUMBER_LENGTH_MAX, unscaledAt, unscaledFromBytes, unscaledToBytes } from '@moldau/base';
+import {
+  clockText,
+  dateText,
+  formatDecimal,
+  type Instant,
+  NUMBER_LENGTH_MAX,
+  parseTimestamp,
+  timestampText,
+  unscaledAt,
+  unscaledFromBytes,
+  unscaledToBytes,
+} from '@moldau/base';
 import { guidText } from '@moldau/registry-client';
 import { isObject, type JsonObject, type JsonValue, own, toSafeNumber } from '../data/json-value.ts';
 import { decimalOf, integerOf, UINT32 } from '../data/scalars.ts';
-import { clockText, dateText, type Instant, parseTimestamp, timestampText } from '../data/time-text.ts';
 import type { Walk } from '../data/walk.ts';
 import type { AvroType, Logical } from './types.ts';
 

@@ -3,7 +3,7 @@
  * top-level domains in a list, which this file does not. Each expression takes linear time, or gets only short texts.
  */
 
-import { parseTimestamp } from '../data/time-text.ts';
+import { parseTimestamp } from '@moldau/base';
 import type { Draft, Format } from './node.ts';
 import { patternProblem } from './pattern.ts';
 

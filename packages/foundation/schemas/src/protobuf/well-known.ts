@@ -1,9 +1,17 @@
 /** Built-in messages that have a short form in JSON. A value that the short form cannot hold keeps its fields. */
 
-import { base64Decode, formatDecimal, NUMBER_LENGTH_MAX, unscaledFromBytes, unscaledToBytes } from '@moldau/base';
+import {
+  base64Decode,
+  formatDecimal,
+  fractionText,
+  NUMBER_LENGTH_MAX,
+  parseTimestamp,
+  timestampText,
+  unscaledFromBytes,
+  unscaledToBytes,
+} from '@moldau/base';
 import { isList, isNumeric, isObject, type JsonValue } from '../data/json-value.ts';
 import { decimalOf, isRoundedByDouble, type RawObject, type RawValue } from '../data/scalars.ts';
-import { fractionText, parseTimestamp, timestampText } from '../data/time-text.ts';
 import type { Walk } from '../data/walk.ts';
 import type { ProtoMessage, ProtoType } from './types.ts';
 

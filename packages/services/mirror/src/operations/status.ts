@@ -1,4 +1,4 @@
-import { getOrCreate } from '@moldau/base';
+import { getOrCreate, utcText } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { closedSourceText, failoverProblems } from '@moldau/metadata';
@@ -56,8 +56,8 @@ function takeoverText(name: string, record: MirrorRecord | undefined): string | 
   if (closed !== undefined) return `${closed.summary}; ${closed.nextStep}`;
   // A generation is a time only if the record has decided the failover, and has not adopted it.
   const { takeoverGeneration = 0, term = 0 } = record?.target ?? {};
-  const time = takeoverGeneration > term ? new Date(takeoverGeneration).toJSON() : null;
-  return `this cluster took over${time === null ? '' : ` at ${time}`} by a failover of mirror ${name}; the old source is no standby until moldau mirror failback ${name} has run there`;
+  const time = takeoverGeneration > term ? ` at ${utcText(takeoverGeneration)}` : '';
+  return `this cluster took over${time} by a failover of mirror ${name}; the old source is no standby until moldau mirror failback ${name} has run there`;
 }
 
 /** @throws MoldauError RESOURCE_NOT_FOUND */

@@ -1,6 +1,6 @@
 /** Times in ISO 8601 with up to nine places, for the years 0 to 9999. */
 
-import { parseIsoTime } from '@moldau/base';
+import { parseIsoTime } from './iso-time.ts';
 
 const DAY_SECONDS = 86_400;
 /** Days from 1970 to the first of January of the years 0 and 10000. */
@@ -41,6 +41,13 @@ export function timestampText({ seconds, nanos }: Instant, places: number): stri
   const days = Math.floor(seconds / DAY_SECONDS);
   const date = dateText(days);
   return date && `${date}T${clockText({ seconds: seconds - days * DAY_SECONDS, nanos }, places)}`;
+}
+
+/** Returns a Unix time for a message, such as `2026-05-12T14:30:00.000Z`. Outside of these years it is the number. */
+export function utcText(unixMs: number): string {
+  const seconds = Math.floor(unixMs / 1000);
+  const text = timestampText({ seconds, nanos: Math.floor(unixMs - seconds * 1000) * 1e6 }, 3);
+  return text === undefined ? String(unixMs) : `${text}Z`;
 }
 
 /** Returns the point and the places of a part of a second. */
