@@ -1,5 +1,7 @@
 /** Log configuration of a topic. It applies to each of the topic's logs. */
 export interface LogConfig {
+  /** Set for a recovered log until it gets the config of its topic, which may have age limits. */
+  readonly isProvisional?: boolean;
   /**
    * When appends are flushed. `flushed`: at the end of the turn of the event loop in which they were made.
    * `replicated`: after 1 MiB or 100 ms, as with Kafka's flush settings. The broker, not the log, decides whether an

@@ -46,6 +46,39 @@ describe('a copied history', () => {
     }
   });
 
+  test('is still divided after a crash has interrupted the copy', async () => {
+    const { world, log, nowMs } = await opened(CONFIG);
+    const aged = (ageMs: number) => batchOf(['x'], { timestampMs: Math.floor(nowMs()) - ageMs });
+    followed(log, aged(230_000), 1);
+    await world.pass(50);
+    world.crash();
+    const [directory, recovered] = await reopen(world, CONFIG);
+    recovered.setHighWatermark(followed(recovered, concatBytes([190_000, 100_000, 0].map(aged)), 1).endOffset);
+    await world.settle(directory.checkpoint());
+    await world.pass(60_000);
+    directory.applyRetention();
+    expect([recovered.startOffset, recovered.endOffset]).toEqual([2, 4]);
+  });
+
+  test.each(['divided', 'whole', 'truncated'])(
+    'keeps a record without a timestamp beside an expired one, in an append that is %s',
+    async (how) => {
+      const { world, directory, log, nowMs } = await opened(CONFIG);
+      const times = [1_000, -1, Math.floor(nowMs())];
+      const copy = (some: readonly number[]) =>
+        followed(log, concatBytes(some.map((timestampMs) => batchOf(['x'], { timestampMs }))), 1);
+      copy(how === 'whole' ? times.slice(0, 2) : times);
+      if (how === 'truncated') await world.settle(log.truncateTo(2));
+      log.setHighWatermark(copy(times.slice(2)).endOffset);
+      await world.settle(directory.checkpoint());
+      directory.applyRetention();
+      expect(log.startOffset).toBeLessThanOrEqual(1);
+      await world.pass(241_000);
+      directory.applyRetention();
+      expect(log.startOffset).toBe(log.endOffset);
+    },
+  );
+
   test('is never counted twice, and survives a loss of power, while a checkpoint divides its append', async () => {
     for (let stepCount = 0, isDone = false; !isDone; stepCount++) {
       const { world, directory, log, nowMs } = await opened(CONFIG);

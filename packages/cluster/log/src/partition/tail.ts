@@ -1,7 +1,7 @@
 import { assert, type Offset, release } from '@moldau/base';
 import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
 import type { OffsetRange } from '../segment/aborted-transactions.ts';
-import type { Chunk } from '../segment/chunk.ts';
+import { type Chunk, isUntimed } from '../segment/chunk.ts';
 import type { ReadResult } from './log-types.ts';
 import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './timestamps.ts';
 
@@ -20,7 +20,13 @@ export const CHUNK_OVERHEAD_BYTES = 512;
 const RELEASE_BYTES_MIN = 1024;
 
 /** The placeholder for an append that was dropped from memory. It lies below every offset. */
-const DROPPED: Chunk = { baseOffset: -1, endOffset: -1, maxTimestamp: -Infinity, bytes: new Uint8Array(0) };
+const DROPPED: Chunk = {
+  baseOffset: -1,
+  endOffset: -1,
+  maxTimestamp: -Infinity,
+  hasUntimed: false,
+  bytes: new Uint8Array(0),
+};
 
 /** When more than this many appends were dropped from memory, their placeholders are removed from the array. */
 const DROPPED_MAX = 1024;
@@ -275,14 +281,22 @@ function headOf(chunk: Chunk, boundary: Offset): Chunk {
   let endBytes = 0;
   let endOffset = chunk.baseOffset;
   let maxTimestamp = -1;
+  let hasUntimed = false;
   while (endBytes < chunk.bytes.length) {
     const header = parseBatchHeader(chunk.bytes, endBytes);
     if (batchEndOffset(header) > boundary) break;
     endBytes += header.sizeBytes;
     endOffset = batchEndOffset(header);
     maxTimestamp = Math.max(maxTimestamp, header.maxTimestamp);
+    hasUntimed ||= isUntimed(header);
   }
-  return { baseOffset: chunk.baseOffset, endOffset, maxTimestamp, bytes: chunk.bytes.subarray(0, endBytes) };
+  return {
+    baseOffset: chunk.baseOffset,
+    endOffset,
+    maxTimestamp,
+    hasUntimed,
+    bytes: chunk.bytes.subarray(0, endBytes),
+  };
 }
 
 /**

@@ -11,14 +11,14 @@
 import { present } from '@moldau/base';
 import { type BatchAt, batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
 import type { LogConfig } from '../log-config.ts';
-import type { Chunk } from './chunk.ts';
+import { type Chunk, isUntimed } from './chunk.ts';
 import { newestMsOf, type Segment } from './segment.ts';
 
 /** Each segment costs a checkpoint two files and a sync. With this many, a record is late by 3% of its age limit. */
 const PERIODS_MAX = 32;
 
 export interface PeriodTask {
-  readonly limits: Pick<LogConfig, 'segmentMsMax' | 'retentionMs' | 'compaction'>;
+  readonly limits: Pick<LogConfig, 'segmentMsMax' | 'retentionMs' | 'compaction' | 'isProvisional'>;
   /** The current time of the age clock, which retention uses. */
   readonly nowMs: number;
 }
@@ -33,8 +33,9 @@ export function isAfterPeriod(segment: Segment, timestamp: number, task: PeriodT
 
 /** Returns the {@link Segment.createdMs} of a segment that begins with this append. */
 export function periodStartMs(first: Chunk, previous: Segment | undefined, task: PeriodTask): number {
-  const { nowMs } = task;
-  if (ageLimits(task).length === 0) return nowMs;
+  const { limits, nowMs } = task;
+  // Unknown limits count too: after a crash, a start at the clock would leave the rest of a copy undivided.
+  if (limits.isProvisional !== true && ageLimits(task).length === 0) return nowMs;
   const firstMs = newestMsOf(parseBatchHeader(first.bytes).maxTimestamp, nowMs);
   return Math.min(nowMs, Math.max(firstMs, previous?.createdMs ?? 0, previous?.newestMs ?? 0));
 }
@@ -65,6 +66,7 @@ function partOf({ bytes }: Chunk, batches: readonly BatchAt[]): Chunk {
     baseOffset: first.header.baseOffset,
     endOffset: batchEndOffset(last.header),
     maxTimestamp: batches.reduce((max, { header }) => Math.max(max, header.maxTimestamp), -1),
+    hasUntimed: batches.some(({ header }) => isUntimed(header)),
     bytes: bytes.subarray(first.position, last.position + last.header.sizeBytes),
   };
 }

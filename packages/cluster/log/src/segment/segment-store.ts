@@ -653,7 +653,7 @@ export class SegmentStore {
         end += chunk.bytes.length;
         endOffset = chunk.endOffset;
         maxTimestamp = Math.max(maxTimestamp, chunk.maxTimestamp);
-        newestMs = Math.max(newestMs, newestMsOf(chunk.maxTimestamp, task.nowMs));
+        newestMs = Math.max(newestMs, chunk.hasUntimed ? task.nowMs : newestMsOf(chunk.maxTimestamp, task.nowMs));
         taken++;
       }
       await this.#writeParts(open.file, segment.sizeBytes, parts, task, isDurable);
