@@ -14,6 +14,8 @@ import { Progress, type ProgressState } from './output/progress.ts';
 
 /** Global options of every command. */
 export interface GlobalOptions extends TargetOptions {
+  /** Whether `commandConfig` comes from MOLDAU_COMMAND_CONFIG, and not from the flag. */
+  readonly isConfigOfEnv?: boolean;
   readonly output: OutputFormat;
   readonly headers: boolean;
   readonly timeout: string;

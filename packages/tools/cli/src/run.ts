@@ -70,7 +70,9 @@ async function runCommand({ command, declaration, work }: Invocation, io: CliIo)
 function withDefaultConfig(options: GlobalOptions, { env }: CliIo): GlobalOptions {
   const commandConfig = env['MOLDAU_COMMAND_CONFIG'];
   const isNamed = (options.commandConfig ?? options.profile ?? options.bootstrapServer) !== undefined;
-  return !commandConfig || isNamed || env['MOLDAU_PROFILE'] ? options : { ...options, commandConfig };
+  return !commandConfig || isNamed || env['MOLDAU_PROFILE']
+    ? options
+    : { ...options, commandConfig, isConfigOfEnv: true };
 }
 
 async function reportFailure(context: Context, error: unknown): Promise<number> {

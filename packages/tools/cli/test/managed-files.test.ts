@@ -207,3 +207,11 @@ test('managed files: MOLDAU_COMMAND_CONFIG gives the login, but not to the broke
   expect((await moldau(SERVERS + API_KEY, 'topic list -b 127.0.0.1:1', env)).client).not.toHaveProperty('sasl');
   expect((await moldau(SERVERS + API_KEY, 'version', env)).warnings).toEqual([]);
 });
+
+test('managed files: MOLDAU_COMMAND_CONFIG does not disturb commands that do not need it', async () => {
+  const env = { MOLDAU_COMMAND_CONFIG: 'client.properties' };
+  const { url } = await startRegistry();
+  expect.soft((await moldau(SERVERS, `schema list --url ${url}`, env)).warnings).toEqual([]);
+  // The needless option ends the run just before it would start its own cluster.
+  expect((await moldau(SERVERS, 'chaos run kill-leader --upgrade-from old', env)).err).toContain('upgrade');
+});

@@ -77,7 +77,8 @@ export async function runScenario(context: Context, name: string, options: Chaos
     ...(options.every !== undefined && { everyMs: durationMs(options.every) }),
   };
   // Only flags count: the cluster of the environment or of the current profile may be in real use, and must get no load.
-  const { bootstrapServer, profile, commandConfig } = context.options;
+  const { bootstrapServer, profile, isConfigOfEnv } = context.options;
+  const commandConfig = isConfigOfEnv ? undefined : context.options.commandConfig;
   const isNamed = (bootstrapServer ?? profile) !== undefined;
   if (bootstrapServer === '' || (!isNamed && (commandConfig ?? options.compose ?? options.kubernetes) !== undefined))
     throw usageError('a run on an existing cluster needs its addresses', 'add -b HOST:PORT');

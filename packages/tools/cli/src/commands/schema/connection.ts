@@ -42,7 +42,7 @@ export async function withRegistry(
   try {
     const defaults = await defaultsOf(context, flags);
     const option = loginOption(context);
-    if (option !== undefined && defaults.configured === undefined)
+    if (option !== undefined && !context.options.isConfigOfEnv && defaults.configured === undefined)
       context.warn(
         `${option} has no effect on this command: it has no schema.registry.url, or another registry is named`,
       );
