@@ -7,9 +7,9 @@ import { appended, batchOf, followed, LogWorld, readAll, SMALL, SMALL_LOG } from
 
 const CONFIG = { ...SMALL_LOG, segmentBytesMax: 1_000_000, segmentMsMax: 30_000, retentionMs: 240_000 };
 
-async function opened(config: LogConfig) {
+async function opened(config: LogConfig, directBytesMin = SMALL.directBytesMin) {
   const world = new LogWorld(1);
-  world.config = { ...SMALL, tailBytesMax: 1_000_000 };
+  world.config = { ...SMALL, tailBytesMax: 1_000_000, directBytesMin };
   const directory = await world.open();
   const log = await createLog(world, directory, config);
   return { world, directory, log, nowMs: () => present(world.running, 'a process').clock.wallMs() };
@@ -78,6 +78,19 @@ describe('a copied history', () => {
       expect(log.startOffset).toBe(log.endOffset);
     },
   );
+
+  test('keeps a record without a timestamp in a large append through a crash', async () => {
+    const { world, directory, log } = await opened(CONFIG, 500);
+    followed(log, batchOf(['x']), 1);
+    await world.settle(directory.checkpoint());
+    followed(log, concatBytes([1_000, -1].map((timestampMs) => batchOf(['x'.repeat(500)], { timestampMs }))), 1);
+    await world.pass(50);
+    world.crash();
+    const [again, recovered] = await reopen(world, CONFIG);
+    recovered.setHighWatermark(3);
+    again.applyRetention();
+    expect(recovered.startOffset).toBeLessThanOrEqual(2);
+  });
 
   test('is never counted twice, and survives a loss of power, while a checkpoint divides its append', async () => {
     for (let stepCount = 0, isDone = false; !isDone; stepCount++) {

@@ -2,6 +2,7 @@ import { assert, type Offset } from '@moldau/base';
 import type { EpochEntry } from '../epoch-history.ts';
 import type { Departure } from '../move/departure.ts';
 import type { Chunk } from '../segment/chunk.ts';
+import type { Segment } from '../segment/segment.ts';
 import type { SegmentStore, WriteTask } from '../segment/segment-store.ts';
 import { type Extension, extended } from './extension.ts';
 import type { HostedLog } from './hosted-log.ts';
@@ -470,7 +471,7 @@ export class LogWriter {
     const { captured, end: endOffset, flushed: durableEnd } = this.#at;
     const chunks = this.#tail.from(captured);
     const task = this.#writeTask();
-    const segment = log.segments.segmentWithRoom(chunks, task);
+    const segment = this.#segmentToExtend(chunks, task);
     if (segment === undefined) return false;
     const { positionBytes, sizeBytes, crc, maxTimestamp } = extended(
       segment,
@@ -515,7 +516,7 @@ export class LogWriter {
     const log = this.#log;
     const chunks = this.#tail.within({ from: this.#at.captured, to: this.#at.flushed }, bytesMax);
     const task = this.#writeTask();
-    const segment = log.segments.segmentWithRoom(chunks, task);
+    const segment = this.#segmentToExtend(chunks, task);
     const last = chunks.at(-1);
     if (segment === undefined || last === undefined) return undefined;
     this.#unrecorded = extended(segment, this.#unrecorded, chunks, log.host.checksum);
@@ -523,6 +524,11 @@ export class LogWriter {
     const backlogBytes = this.#tail.from(last.endOffset).reduce((sum, chunk) => sum + chunk.bytes.length, 0);
     this.#takenAtBacklog = log.takenBytes - backlogBytes;
     return log.segments.extend(segment, 'checkpoint', chunks, task).then(() => this.#extended(chunks, 0));
+  }
+
+  /** The journal gets only the highest timestamp of these appends. After a crash, a batch without one would expire by it. */
+  #segmentToExtend(chunks: readonly Chunk[], task: WriteTask): Segment | undefined {
+    return chunks.some(({ hasUntimed }) => hasUntimed) ? undefined : this.#log.segments.segmentWithRoom(chunks, task);
   }
 
   /**
