@@ -3,7 +3,8 @@ import { type Client, defineQueue, string, type Worker } from '@moldau/client';
 import { JOB_TICK } from '@moldau/records';
 import { BROKER_IDS, brokerHost, clientMachine, GroupWorld, sleep } from '@moldau/sim';
 import { sampled } from '@moldau/sim-host/test-tier';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { RoundProducer } from '../../src/schedules/round-producer.ts';
 import { letTick } from '../support/tick-makers.ts';
 
 const beats = defineQueue('beats', { value: string(), partitions: 2, replicationFactor: 3 });
@@ -96,6 +97,25 @@ test.each(CASES)(
     });
   },
 );
+
+test('schedules: a tick gets its job although its broker is killed while it sends the job', async () => {
+  const group = new GroupWorld(1);
+  await group.open(1);
+  instance(group, 0);
+  await group.asAdmin((client) => client.queue(beats).schedules.set('beat', BEAT));
+  await group.run(3_000);
+  const [topic] = await group.asAdmin((client) => client.admin().describeTopics(['beats.schedules']));
+  using send = vi.spyOn(RoundProducer.prototype, 'send');
+  const isSending = () => send.mock.calls.some(([target]) => target.topic === 'beats');
+  for (let waitedMs = 0; waitedMs < 2_000 && !isSending(); waitedMs++) await group.run(1);
+  expect(isSending()).toBe(true);
+  const killedMs = group.world.wallMs;
+  present(group.world.brokers.get(Number(topic?.partitions[0]?.leaderId)), 'the leader of the schedules').kill();
+  await group.run(FAULT_MS);
+  const ticksMs = await group.asAdmin(ticksOf);
+  expect(ticksMs).toEqual(ticksMs.map((_, index) => Number(ticksMs[0]) + index * 1_000));
+  expect(ticksMs.at(-1)).toBeGreaterThan(killedMs);
+});
 
 test('schedules: each tick has its job at once while the event loop of the only worker is busy', async () => {
   const group = new GroupWorld(1);

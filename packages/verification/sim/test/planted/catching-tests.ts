@@ -205,7 +205,7 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
   {
     bug: 'progress-outside-its-transaction',
     file: 'cluster/queues/test/schedules/faults.sim.test.ts',
-    name: 'make one job for each tick through faults in rounds',
+    name: 'its broker is killed while it sends the job',
     failure: /expected \[ \d{13}, .* to deeply equal/,
   },
   {
