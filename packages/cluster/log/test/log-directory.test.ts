@@ -3,6 +3,7 @@ import { recordBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { TailCache } from '../src/directory/tail-cache.ts';
 import { DirectoryRejectedError, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
+import type { HostedLog } from '../src/partition/hosted-log.ts';
 import { hosted } from '../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL, SMALL_LOG, TOPIC, watched } from './log-world.ts';
 
@@ -665,3 +666,14 @@ function journalOf(world: LogWorld): string {
   if (file === undefined) throw new Error('there is a journal');
   return file.path;
 }
+
+test('tail cache: its queue stays short below the limit, while a log drops its own appends', () => {
+  const cache = new TailCache(1_000_000);
+  const log = { isSharing: false, memoryBytes: 600, memoryAppends: 1 } as HostedLog;
+  cache.added(log, 600);
+  for (let count = 0; count < 50_000; count++) {
+    cache.added(log, 600);
+    cache.released(600);
+  }
+  expect(cache.count).toBeLessThan(5_000);
+});

@@ -2,6 +2,7 @@ import { concatBytes, present } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import type { LogConfig } from '../src/index.ts';
 import { hosted } from '../src/partition/replica-log.ts';
+import { CHUNK_OVERHEAD_BYTES } from '../src/partition/tail.ts';
 import { createLog, DAY_MS, keyedBatch, LIMITS, pairsOf, reopen } from './compaction/compaction-world.ts';
 import { appended, batchOf, followed, LogWorld, readAll, SMALL, SMALL_LOG } from './log-world.ts';
 
@@ -90,6 +91,15 @@ describe('a copied history', () => {
     recovered.setHighWatermark(3);
     again.applyRetention();
     expect(recovered.startOffset).toBeLessThanOrEqual(2);
+  });
+
+  test('leaves the memory when it has expired', async () => {
+    const { world, directory, log, nowMs } = await opened(CONFIG);
+    for (const timestampMs of [1_000, 2_000, Math.floor(nowMs())]) followed(log, batchOf(['x'], { timestampMs }), 1);
+    log.setHighWatermark(3);
+    await world.settle(directory.checkpoint());
+    directory.applyRetention();
+    expect([log.startOffset, hosted(log).memoryBytes]).toEqual([2, batchOf(['x']).length + CHUNK_OVERHEAD_BYTES]);
   });
 
   test('is never counted twice, and survives a loss of power, while a checkpoint divides its append', async () => {

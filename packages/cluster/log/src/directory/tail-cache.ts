@@ -86,9 +86,16 @@ export class TailCache {
     if (this.#head === this.#queue.length) this.#compact();
   }
 
-  /** Removes the entries of logs that have nothing in memory, including deleted logs. */
+  /** Removes the entries of appends that their logs have dropped, as after a deletion, retention or compaction. */
   #compact(): void {
-    this.#queue = this.#queue.slice(this.#head).filter(isCached);
+    const counts = new Map<HostedLog, number>();
+    const isInMemory = (log: HostedLog): boolean => {
+      const count = (counts.get(log) ?? 0) + 1;
+      counts.set(log, count);
+      return isCached(log) && count <= log.memoryAppends;
+    };
+    // A log keeps its newest entries.
+    this.#queue = this.#queue.slice(this.#head).reverse().filter(isInMemory).reverse();
     this.#head = 0;
     this.#compactAt = Math.max(COMPACT_MIN, this.#queue.length * 2);
   }

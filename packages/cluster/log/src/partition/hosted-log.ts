@@ -40,6 +40,8 @@ export interface HostedLog extends ObservedLog {
 
   /** The memory that the log uses for its latest batches, including the overhead of each append. */
   readonly memoryBytes: number;
+  /** The number of appends in that memory. */
+  readonly memoryAppends: number;
 
   /** The size of the batches that no segment holds yet. */
   readonly unwrittenBytes: number;

@@ -568,6 +568,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return this.#tail.bytes;
   }
 
+  get memoryAppends(): number {
+    return this.#tail.count;
+  }
+
   get unwrittenBytes(): number {
     return this.#tail.sizeFrom(this.#at.written).bytes;
   }
@@ -584,6 +588,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const nowMs = this.#host.ageClock.nowMs();
     const isClamped = this.#segments.clampFutureTimes(nowMs);
     this.advanceStartOffset(this.retainedFrom(this.#config, this.#deletableEnd));
+    // Nobody can read deleted records. They would stay in memory until newer ones need the room.
+    this.writer.dropFromMemory(Math.min(this.#at.start, this.#at.written));
     const { producerCount } = this;
     this.#producers.expire(nowMs, this.#host.producerExpiryMs);
     if (isClamped || this.producerCount < producerCount) this.#host.changed(this);

@@ -50,6 +50,11 @@ export class Tail {
     return this.#bytes;
   }
 
+  /** The number of appends. */
+  get count(): number {
+    return this.#chunks.length - this.#head;
+  }
+
   /** The offset from which all batches of the log are in memory; undefined when none is. */
   get startOffset(): Offset | undefined {
     return this.#chunks[this.#head]?.baseOffset;
