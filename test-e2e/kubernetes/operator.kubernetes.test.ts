@@ -1,98 +1,16 @@
 /** Changes that the chart's operator carries out or refuses, under load and without a command. Each test can run alone. */
 import { renameSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
-import { LEVEL_17_COMMIT } from '../support/old-version.ts';
+import { expect, test } from 'vitest';
 import { eventually } from './cluster/eventually.ts';
-import { LOCKED, type Release, TIMEOUT } from './release.ts';
+import { BROKERS, detachVolume, evict, expectReplicasOn, volumeOf } from './node-pods.ts';
+import { LOCKED, TIMEOUT } from './release.ts';
 import { useCluster } from './suite.ts';
-import { expectNoDrift, helm, likeArgo, plainApply } from './tools.ts';
+import { plainApply } from './tools.ts';
 import { useTrials } from './trial.ts';
 
 const { fresh } = useTrials(useCluster(6));
-const BROKERS = ['moldau-broker-0', 'moldau-broker-1', 'moldau-broker-2'];
 const CHANGED = { env: [{ name: 'CHANGED', value: 'true' }] };
 const BUDGET_SAYS_NO = "violate the pod's disruption budget";
-
-describe.each([
-  ['helm', helm],
-  ['Argo', likeArgo],
-])('through %s', (name, tool) => {
-  test('sizes: brokers leave and return on their claims, volumes grow, and a rollback undoes both', async () => {
-    const { release, underLoad, upgrade } = await fresh({}, { tool });
-    const before = await release.processes();
-    const grown = { replicas: 4, storage: { size: '200Gi' } };
-    await underLoad(`${name}: from 3 to 4 brokers`, () => upgrade({ brokers: { replicas: 4 } }));
-    await underLoad(`${name}: from 4 to 3 brokers`, async () => {
-      await expectReplicasOn(release, 3);
-      await upgrade();
-    });
-    expect(await release.list('broker', 'list')).toHaveLength(3);
-    await underLoad(`${name}: larger volumes, and 4 brokers again`, () => upgrade({ brokers: grown }));
-    await underLoad(`${name}: rollback to 3 brokers with smaller volumes`, async () => {
-      await expectReplicasOn(release, 3);
-      await (tool === helm ? release.helm('rollback', 'moldau', '1', TIMEOUT) : upgrade());
-    });
-    expect(await release.list('broker', 'list')).toHaveLength(3);
-    const sizes = '--output=jsonpath={.items[*].spec.resources.requests.storage}';
-    expect(await release.kubectl('get', 'pvc', sizes)).toBe('200Gi 200Gi 200Gi 200Gi 5Gi 5Gi 5Gi');
-    expect(await release.processes()).toEqual(before);
-  });
-
-  test(`upgrade: a release of ${LEVEL_17_COMMIT} waits for a broker that is down, and returns to its image`, async () => {
-    const { release, load, underLoad, upgrade } = await fresh({}, { tool, commit: LEVEL_17_COMMIT });
-    const others = (await release.processes()).slice(1, 3);
-    await underLoad(`${name}: upgrade from ${LEVEL_17_COMMIT} while a broker is down`, async () => {
-      const attach = await detachVolume(release, 'moldau-broker-0');
-      const watch = async (): Promise<void> => {
-        await eventually(
-          'the controllers are new',
-          async () => (await oldPods(release)).join() === BROKERS.slice(1).join(),
-        );
-        await release.untilStatus('message', /^moldau-broker-0 has not started/);
-        await release.untilStatus('evictions', /no broker may be evicted: replicas on broker 0/);
-        await load.progress();
-        if (tool === likeArgo) await upgrade({}, expectNoDrift);
-        expect((await release.processes()).slice(1, 3)).toEqual(others);
-        attach();
-        // The kubelet would try the volume again only after minutes.
-        await evict(release, 'moldau-broker-0');
-      };
-      await Promise.all([upgrade(), watch()]);
-    });
-    expect(await oldPods(release)).toEqual([]);
-    const { image } = await release.cluster.load(LEVEL_17_COMMIT);
-    await underLoad(`${name}: back to the image of ${LEVEL_17_COMMIT}`, () => upgrade({ image }));
-    expect(await oldPods(release)).toHaveLength(6);
-    const byAge = (await release.nodes())
-      .map(({ metadata }) => metadata)
-      .sort((a, b) => a.creationTimestamp.localeCompare(b.creationTimestamp));
-    expect(byAge.slice(0, 3).map((each) => each.name)).toEqual(BROKERS.toReversed());
-    await underLoad(`${name}: 4 brokers with that image`, () => upgrade({ image, brokers: { replicas: 4 } }));
-    await underLoad(`${name}: 3 brokers with that image`, async () => {
-      await expectReplicasOn(release, 3);
-      await upgrade({ image });
-    });
-  });
-});
-
-test('level: the status asks for the raise, and after it the old image is refused before a pod stops', async () => {
-  const { release, underLoad, upgrade } = await fresh({}, { commit: LEVEL_17_COMMIT });
-  const raise = 'moldau cluster metadata-version raise';
-  const paste = (line: string) => release.kubectl('exec', 'deploy/moldau-admin', '--', 'sh', '-c', `${line} 2>&1`);
-  expect(await upgrade()).toContain(raise);
-  await release.settle();
-  await release.untilStatus('message', new RegExp(`level 17, and all nodes support 18: .* ${raise}$`));
-  expect(await paste('moldau cluster metadata-version')).toContain(`to raise it to 18: ${raise}`);
-  const before = await release.processes();
-  const { image } = await release.cluster.load(LEVEL_17_COMMIT);
-  await underLoad('the raise, and a refused way back', async () => {
-    await paste(`${raise} --yes`);
-    await release.untilStatus('metadataVersion', /^18$/);
-    await release.untilStatus('message', /declare them$/);
-    await expect(upgrade({ image })).rejects.toThrow('level 18, and this image supports only up to 17');
-  });
-  expect(await release.processes()).toEqual(before);
-});
 
 test('new machines: each is drained in turn, and returns with empty disks', async () => {
   const { release, underLoad } = await fresh({});
@@ -295,34 +213,3 @@ test('broker that crashes for good: only it can be evicted, and a rollout passes
   const whole = { violations: [], failures: [] };
   expect(rounds).toMatchObject({ ours: whole, librdkafka: whole });
 });
-
-async function expectReplicasOn(release: Release, brokerId: number): Promise<void> {
-  expect(await release.list('broker', 'drain', String(brokerId), '--dry-run')).not.toEqual([]);
-}
-
-async function oldPods(release: Release): Promise<string[]> {
-  return (await release.nodes()).flatMap(({ metadata, spec }) =>
-    spec.containers[0]?.image.endsWith(LEVEL_17_COMMIT) ? metadata.name : [],
-  );
-}
-
-async function volumeOf(release: Release, pod: string): Promise<string> {
-  const volume = await release.kubectl('get', `pvc/data-${pod}`, '--output=jsonpath={.spec.volumeName}');
-  return await release.kubectl('get', `pv/${volume}`, '--output=jsonpath={.spec.local.path}');
-}
-
-/** Keeps a node down, whatever its template. Returns what ends that. */
-async function detachVolume(release: Release, pod: string): Promise<() => void> {
-  const folder = await volumeOf(release, pod);
-  renameSync(folder, `${folder}-detached`);
-  await release.kubectl('delete', 'pod', pod, TIMEOUT);
-  return () => renameSync(`${folder}-detached`, folder);
-}
-
-function evict({ cluster, namespace }: Release, name: string): Promise<string> {
-  const eviction = JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } });
-  return cluster.hub.run(
-    ['kubectl', 'create', `--raw=/api/v1/namespaces/${namespace}/pods/${name}/eviction`, '--filename=-'],
-    eviction,
-  );
-}
