@@ -7,28 +7,29 @@ import { isIP } from 'node:net';
 import { type ChannelOptions, experimental, Metadata, status } from '@grpc/grpc-js';
 import { parseAddress } from '@moldau/base';
 import { lookUp } from '../name-lookup.ts';
+import type { SocketSignals } from './socket-signals.ts';
 
 const SCHEME = 'moldau';
-const SIGNAL_OPTION = 'moldau.dial_signal';
+const SOCKETS_OPTION = 'moldau.socket_signals';
 /** Interval between lookups of a host name. A container that moves keeps its name, but gets another address. */
 const LOOKUP_INTERVAL_MS = 1_000;
 /** The same after a failure: the name of a container that starts is known soon. */
 const LOOKUP_RETRY_MS = 200;
 
-/** Returns target and options of a channel to `host:port`. The signal destroys all its sockets. */
+/** Returns target and options of a channel to `host:port`. `sockets` can destroy all its sockets. */
 export function dialTarget(
   address: string,
-  signal: AbortSignal,
+  sockets: SocketSignals,
 ): { readonly target: string; readonly options: ChannelOptions } {
   experimental.registerResolver(SCHEME, DialResolver);
-  return { target: `${SCHEME}:${address}`, options: { [SIGNAL_OPTION]: signal } };
+  return { target: `${SCHEME}:${address}`, options: { [SOCKETS_OPTION]: sockets } };
 }
 
 /** grpc-js destroys the resolver of an idle channel, and uses it again for the next call. */
 class DialResolver implements experimental.Resolver {
   readonly #address: string;
   readonly #listener: experimental.ResolverListener;
-  readonly #signal: AbortSignal;
+  readonly #sockets: SocketSignals;
   /** The timer of the resolution that is due or runs. It stays for a numeric address, which never changes. */
   #current: ReturnType<typeof setTimeout> | undefined;
   #notBeforeMs = 0;
@@ -36,7 +37,7 @@ class DialResolver implements experimental.Resolver {
   constructor({ path }: experimental.GrpcUri, listener: experimental.ResolverListener, options: ChannelOptions) {
     this.#address = path;
     this.#listener = listener;
-    this.#signal = options[SIGNAL_OPTION];
+    this.#sockets = options[SOCKETS_OPTION];
   }
 
   static getDefaultAuthority({ path }: experimental.GrpcUri): string {
@@ -45,7 +46,7 @@ class DialResolver implements experimental.Resolver {
 
   updateResolution(): void {
     // grpc-js may still ask after its channel was closed.
-    if (this.#current !== undefined || this.#signal.aborted) return;
+    if (this.#current !== undefined || this.#sockets.isAborted) return;
     const timer = setTimeout(() => this.#resolve(timer), Math.max(this.#notBeforeMs - performance.now(), 0));
     this.#current = timer.unref();
   }
@@ -59,9 +60,7 @@ class DialResolver implements experimental.Resolver {
   #resolve(timer: ReturnType<typeof setTimeout>): void {
     const { host, port } = parseAddress(this.#address);
     const found = (hosts: readonly string[]): experimental.StatusOr<experimental.Endpoint[]> =>
-      experimental.statusOrFromValue(
-        hosts.map((each) => ({ addresses: [{ host: each, port, signal: this.#signal }] })),
-      );
+      experimental.statusOrFromValue(hosts.map((each) => ({ addresses: [this.#sockets.address(each, port)] })));
     if (isIP(host) !== 0) return void this.#listener(found([host]), {}, null, '');
     const settle = (result: experimental.StatusOr<experimental.Endpoint[]>): void => {
       if (this.#current !== timer) return;

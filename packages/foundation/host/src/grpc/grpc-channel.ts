@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import {
   type CallOptions,
   Client,
@@ -36,6 +35,7 @@ import { grpcJsClientCall } from './grpc-js-calls.ts';
 import { CLIENT_ID_HEADER, CLIENT_OPTIONS, FORWARDED_FOR_HEADER } from './grpc-options.ts';
 import { LeanClientCall } from './lean/lean-client-call.ts';
 import { asBuffer, asBytes, same } from './message-bytes.ts';
+import { SocketSignals } from './socket-signals.ts';
 
 /**
  * A dial without a response is repeated after this time. grpc-js has no deadline for it and waits for the kernel, which
@@ -68,7 +68,7 @@ export class GrpcChannel implements RpcChannel {
   readonly #open = new Set<() => void>();
   #client: Client;
   /** Destroys the sockets of the client. */
-  #sockets = new AbortController();
+  #sockets = new SocketSignals();
   /** Runs while the client is connecting. */
   #dialTimer: Timer | undefined;
   #closed = false;
@@ -169,8 +169,7 @@ export class GrpcChannel implements RpcChannel {
   }
 
   #newClient(): Client {
-    setMaxListeners(0, this.#sockets.signal);
-    const { target, options } = dialTarget(dialAddress(this.address), this.#sockets.signal);
+    const { target, options } = dialTarget(dialAddress(this.address), this.#sockets);
     return new Client(target, this.#credentials, { ...CLIENT_OPTIONS, ...options });
   }
 
@@ -208,7 +207,7 @@ export class GrpcChannel implements RpcChannel {
     if (this.#closed || client !== this.#client || this.#dialTimer === undefined) return;
     this.#dialTimer = undefined;
     const sockets = this.#sockets;
-    this.#sockets = new AbortController();
+    this.#sockets = new SocketSignals();
     this.#client = this.#newClient();
     closeClient(client, sockets);
   }
@@ -234,7 +233,7 @@ function isConnected(client: Client): boolean {
   return client.getChannel().getConnectivityState(false) === connectivityState.READY;
 }
 
-function closeClient(client: Client, sockets: AbortController): void {
+function closeClient(client: Client, sockets: SocketSignals): void {
   const hasConnection = isConnected(client);
   client.close();
   if (hasConnection) setTimeout(() => sockets.abort(), LINGER_MS).unref();
