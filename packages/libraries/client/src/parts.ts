@@ -7,6 +7,7 @@ export {
   letterTimestamp,
 } from '@moldau/records';
 export { scheduleTopicOf } from '@moldau/schedules';
+export { askMetadata } from './admin/calls/admin-calls.ts';
 export { silentLeaders } from './admin/calls/leader-survey.ts';
 export { listEverywhere } from './admin/calls/list-everywhere.ts';
 export { type GuardedOptions, MIRROR_GUARD } from './admin/calls/mirror-guard.ts';

@@ -1,10 +1,9 @@
 /** The calls about positions, which are the offsets of groups and the states of queues. All throw MoldauError. */
 import { RequestError, type RpcChannel } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { listEverywhere, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
+import { askMetadata, listEverywhere, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
 import type { GroupKind } from '@moldau/metadata';
 import {
-  ApiService,
   type ClaimPositionsRequest,
   type Coverage,
   DescribePositionsRequest,
@@ -98,14 +97,8 @@ async function askAll<Response extends { readonly errorCode: number; readonly co
   const parts = partsOf(client);
   const { answers } = await listEverywhere(parts, kind, ask, {
     ...call,
-    metadataOf: (topics) => {
-      const request = {
-        topics: topics === 'all' ? [] : topics,
-        brokersOnly: topics.length === 0,
-        minMetadataOffset: 0,
-      };
-      return parts.calls.any((channel, limits) => channel.call(ApiService.metadata, request, limits), call);
-    },
+    metadataOf: (topics) =>
+      askMetadata(parts, { topics: topics === 'all' ? [] : topics, brokersOnly: topics.length === 0 }, call),
     onPartial: (error) => {
       throw error;
     },

@@ -1,7 +1,7 @@
 import { listValue, NO_ERROR } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
-import { alterConfigs, partsOf } from '@moldau/client/parts';
-import { ApiService, type MirrorLink } from '@moldau/proto';
+import { alterConfigs, askMetadata, partsOf } from '@moldau/client/parts';
+import type { MirrorLink } from '@moldau/proto';
 import type { Call } from './call.ts';
 import { selectsTopic } from './link-scope.ts';
 import type { CopyPartition } from './mirror-calls.ts';
@@ -24,10 +24,7 @@ export async function listTopics(
   client: Client,
   call: Call,
 ): Promise<{ readonly clusterId: string; readonly topics: readonly Topic[]; readonly leaderEpochMax: number }> {
-  const { calls, metadata } = partsOf(client);
-  const request = { topics: [], brokersOnly: false, minMetadataOffset: metadata.metadataOffset };
-  const found = await calls.any((channel, limits) => channel.call(ApiService.metadata, request, limits), call);
-  metadata.saw(found.metadataOffset);
+  const found = await askMetadata(partsOf(client), { topics: [], brokersOnly: false }, call);
   const topics = found.topics
     .filter(({ errorCode }) => errorCode === NO_ERROR)
     .map(({ name, topicId, partitions }) => ({ name, topicId, partitionCount: partitions.length }));

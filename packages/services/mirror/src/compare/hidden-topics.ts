@@ -4,9 +4,9 @@
  */
 import { errorNumber } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { partsOf } from '@moldau/client/parts';
+import { askMetadata, partsOf } from '@moldau/client/parts';
 import { matchesPattern } from '@moldau/metadata';
-import { ApiService, type MirrorLink } from '@moldau/proto';
+import type { MirrorLink } from '@moldau/proto';
 import { type Call, failureOf, inParts } from '../cluster/call.ts';
 import { selectsTopic } from '../cluster/link-scope.ts';
 import type { Topic } from '../cluster/topics.ts';
@@ -38,9 +38,7 @@ async function refused(source: Client, of: Listing, patterns: readonly string[],
   );
   const found: string[] = [];
   for (const topics of inParts(names, NAMES_PER_CALL)) {
-    const request = { topics, brokersOnly: false, minMetadataOffset: 0 };
-    const { calls } = partsOf(source);
-    const answer = await calls.any((channel, limits) => channel.call(ApiService.metadata, request, limits), call);
+    const answer = await askMetadata(partsOf(source), { topics, brokersOnly: false }, call);
     for (const { name, errorCode } of answer.topics)
       if (errorCode === errorNumber('TOPIC_AUTHORIZATION_FAILED')) found.push(samples.get(name) ?? name);
   }

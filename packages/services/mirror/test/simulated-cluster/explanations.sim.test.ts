@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { listTopics } from '../../src/cluster/topics.ts';
 import { failBack, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 
@@ -91,4 +92,16 @@ test('a silent cluster: the error has whole milliseconds', () =>
   MirrorWorld.run({}, async ({ east }) => {
     for (const broker of east.brokers) broker.kill();
     await expect(east.admin.describeCluster({ timeoutMs: 6.96 })).rejects.toThrow('within 7 ms');
+  }));
+
+test('mirror: one frozen broker of the source does not pass for a silent source', () =>
+  MirrorWorld.run({ brokers: 3 }, async (world) => {
+    await world.east.admin.createTopics([{ name: 't', partitions: 1 }]);
+    const { source } = world.clusters(world.east, world.west);
+    for (const broker of world.east.brokers) {
+      broker.process.stall(11_000);
+      const { topics } = await listTopics(source, { ...CALL, timeoutMs: 2_000 });
+      expect(topics).toMatchObject([{ name: 't' }]);
+      await world.sleep(20_000);
+    }
   }));
