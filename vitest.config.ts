@@ -56,6 +56,9 @@ class LongFilesFirst extends BaseSequencer {
   }
 }
 
+// Tests must not use a person's login. An empty value would not do: nodes of old versions refuse this variable.
+delete process.env['MOLDAU_COMMAND_CONFIG'];
+
 const REAL_PROCESSES = {
   setupFiles,
   globalSetup: 'scripts/run-tests/test-setup.mjs',
@@ -66,7 +69,6 @@ const REAL_PROCESSES = {
   env: {
     MOLDAU_CONFIG_DIR: path.join(import.meta.dirname, 'node_modules/.cache/no-profiles'),
     MOLDAU_PROFILE: '',
-    MOLDAU_COMMAND_CONFIG: '',
     MOLDAU_BOOTSTRAP_SERVER: '',
   },
   // Above the sum of the waits within a test, so that a wait reports what did not come.
