@@ -57,7 +57,7 @@ class LongFilesFirst extends BaseSequencer {
 }
 
 // Tests must not use a person's login. An empty value would not do: nodes of old versions refuse this variable.
-delete process.env['MOLDAU_COMMAND_CONFIG'];
+delete env['MOLDAU_COMMAND_CONFIG'];
 
 const REAL_PROCESSES = {
   setupFiles,
