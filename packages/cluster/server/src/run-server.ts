@@ -108,7 +108,6 @@ async function runProcess(
   const output = logFile === undefined ? { onLost } : { write: (line: string) => logFile.write(line) };
   const stop = new StopRequest(process, signals);
   collectByAllMemory();
-  collectSmallHeapRarely();
   scavengeAlone();
   try {
     // Without zstd a broker cannot validate compressed batches of producers or read those in its log.
@@ -116,6 +115,8 @@ async function runProcess(
     if (missing !== undefined) throw new ConfigError(missing);
     const read = await readConfig(options);
     const { config } = read;
+    // A controller acknowledges no records, and would keep its garbage for half an hour.
+    if (config.roles.has('broker')) collectSmallHeapRarely();
     const logThreshold: LogThreshold = { level: config.settings.text('log.level') as LogLevel };
     const logger = pinoLogger({ level: logThreshold, ...output }).child({ node: config.nodeId });
     stopOnBugs(logger);
