@@ -223,6 +223,7 @@ export class Client {
       standby,
       ownCommits: new OwnCommits(ports),
       deniedTopics: new DeniedTopics(ports.clock),
+      isKafka: this.#isKafka,
     };
     this.#pools = {
       streams: new StreamPool(ports, this.#connections),

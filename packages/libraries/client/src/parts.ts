@@ -8,6 +8,7 @@ export {
 } from '@moldau/records';
 export { scheduleTopicOf } from '@moldau/schedules';
 export { askMetadata } from './admin/calls/admin-calls.ts';
+export { commonCoverage, type PlainSource, positionsByKafka } from './admin/calls/kafka-positions.ts';
 export { silentLeaders } from './admin/calls/leader-survey.ts';
 export { listEverywhere } from './admin/calls/list-everywhere.ts';
 export { type GuardedOptions, MIRROR_GUARD } from './admin/calls/mirror-guard.ts';

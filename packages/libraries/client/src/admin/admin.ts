@@ -790,8 +790,8 @@ export class Admin {
   }
 
   /**
-   * Returns all groups, sorted. Over `kafka://`, groups without a coordinator are missing unnoticed unless the user may
-   * describe the topic `__consumer_offsets`.
+   * Returns all groups, sorted. Apache Kafka shows that some have no coordinator only to a user who may describe the topic
+   * `__consumer_offsets`. For other users, `onUnverified` is called.
    *
    * @throws MoldauError when groups may be missing: a broker does not answer, or some have no coordinator
    */
@@ -819,7 +819,7 @@ export class Admin {
     groupIds: readonly string[] | 'all',
     options: GroupDescriptionOptions & ListOptions = {},
   ): Promise<GroupDescriptions> {
-    this.#warn('describeGroups', options, { names: { ...GROUP_OPTIONS.names, onPartial: true } });
+    this.#warn('describeGroups', options, { names: { ...GROUP_OPTIONS.names, ...LIST_OPTIONS.names } });
     const named = groupIds === 'all' ? undefined : groupIds;
     if (groupIds !== 'all') checkList('groupIds', groupIds);
     for (const [index, groupId] of (named ?? []).entries()) checkText(`groupIds[${index}]`, groupId);
@@ -960,6 +960,7 @@ export class Admin {
           { topics: topics === 'all' ? [] : topics, brokersOnly: topics.length === 0 },
           options,
         ),
+      onUnverified: options.onUnverified,
       onPartial: (error) => {
         if (options.onPartial === undefined) throw error;
         options.onPartial(error);

@@ -1,7 +1,14 @@
 /** The calls about positions, which are the offsets of groups and the states of queues. All throw MoldauError. */
-import { RequestError, type RpcChannel } from '@moldau/base';
+import type { RpcChannel } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { askMetadata, listEverywhere, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
+import {
+  askMetadata,
+  commonCoverage,
+  listEverywhere,
+  type PlainSource,
+  partsOf,
+  positionsByKafka,
+} from '@moldau/client/parts';
 import type { GroupKind } from '@moldau/metadata';
 import {
   type ClaimPositionsRequest,
@@ -15,9 +22,6 @@ import type { Call, Clusters } from './call.ts';
 type Limits = Parameters<RpcChannel['call']>[2];
 type Question = Partial<Omit<DescribePositionsRequest, 'page'>>;
 
-/** What a source offers that cannot describe positions: Apache Kafka from 4.1 on and older Moldau, or older Kafka. */
-export type PlainSource = 'start-offsets' | 'no-queues';
-
 /** Returns the answers of all brokers of the source. */
 export async function sourcePositions(
   { source }: Clusters,
@@ -26,7 +30,7 @@ export async function sourcePositions(
 ): Promise<DescribePositionsResponse[] | PlainSource> {
   let plain: PlainSource | undefined;
   const answers = await describeAll(source, question, call, async (channel, request, limits) => {
-    const answer = await askByKafka(channel, request, limits);
+    const answer = await positionsByKafka(channel, request, limits);
     if (typeof answer !== 'string') return answer;
     plain = answer;
     return DescribePositionsResponse.create({});
@@ -51,21 +55,6 @@ export async function claimPositions(target: Client, request: ClaimPositionsRequ
   );
 }
 
-async function askByKafka(
-  channel: RpcChannel,
-  request: DescribePositionsRequest,
-  limits: Limits,
-): Promise<DescribePositionsResponse | PlainSource> {
-  try {
-    const asked = { groups: [], positions: DescribePositionsRequest.encode(request) };
-    const { positions } = await channel.call(SHARE_OFFSETS, asked, limits);
-    return positions === null ? 'start-offsets' : DescribePositionsResponse.decode(positions);
-  } catch (error) {
-    if (error instanceof RequestError && error.code === 'UNSUPPORTED_VERSION') return 'no-queues';
-    throw error;
-  }
-}
-
 function describeAll(
   client: Client,
   question: Question,
@@ -76,12 +65,7 @@ function describeAll(
     let all = await ask(channel, DescribePositionsRequest.create(question), limits);
     while (all.nextPage !== '') {
       const next = await ask(channel, DescribePositionsRequest.create({ ...question, page: all.nextPage }), limits);
-      // A partition that the broker has gained or lost between two pages is incomplete.
-      const before = new Set(all.coverage?.partitions);
-      const coverage = next.coverage && {
-        ...next.coverage,
-        partitions: next.coverage.partitions.filter((each) => before.has(each)),
-      };
+      const coverage = commonCoverage({ before: all.coverage, after: next.coverage });
       all = { ...next, coverage, states: [...all.states, ...next.states] };
     }
     return all;

@@ -19,7 +19,7 @@ export async function handledTailWarnings(oldSource: Client, tails: readonly Tai
   };
   const groups = await oldSource
     .admin()
-    .listGroups({ ...call, onPartial: failed })
+    .listGroups({ ...call, onPartial: failed, onUnverified: failed })
     .catch(failed);
   const groupIds = groups.flatMap(({ groupId, protocolType }) => (protocolType === 'share' ? [] : groupId)).sort();
   const topics = [...groupBy(tails, ({ at }) => at.topic)];

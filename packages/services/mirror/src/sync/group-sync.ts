@@ -42,7 +42,13 @@ export const GROUP_SYNC: StateSync = {
   copy: syncGroups,
 
   async differences(clusters, { link }, call) {
-    const groups = (await clusters.source.admin().listGroups(call)).filter(
+    const unverified: MirrorDifference[] = [];
+    const onUnverified = (error: Error): void => {
+      const message = `a planned failover may miss the positions of a group: in the source, ${error.message}`;
+      if (link.groups.length > 0)
+        unverified.push({ kind: 'groups', message, remedy: 'give the login that right there' });
+    };
+    const groups = (await clusters.source.admin().listGroups({ ...call, onUnverified })).filter(
       ({ groupId, protocolType }) => protocolType !== 'share' && !matchesPattern(link.movedGroups, groupId),
     );
     const named = (names: readonly string[], what: string, remedy: string): MirrorDifference[] =>
@@ -55,6 +61,7 @@ export const GROUP_SYNC: StateSync = {
       );
     const { ahead, alone } = await groupsOfCopies(clusters, { link, groups }, call);
     return [
+      ...unverified,
       ...named(
         alone.sort(),
         'these groups have offsets in the copies, and the source does not show them',
@@ -145,7 +152,12 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       message: `the offsets of some groups are not copied: ${message}`,
       severity: 'pending',
     });
-  const groups = (await source.admin().listGroups({ ...call, onPartial })).filter(
+  // Only a warning, since mirrors without this right must still fail over. Before the last round, the next one catches up.
+  const onUnverified = (error: Error): void => {
+    const message = `the positions of a group may be missing or old: in the source, ${error.message}. Compare both clusters with moldau group describe before you start consumers here`;
+    if (handover?.isFinal) general.push({ topic: '', message, severity: 'harmless' });
+  };
+  const groups = (await source.admin().listGroups({ ...call, onPartial, onUnverified })).filter(
     ({ groupId, protocolType }) => protocolType !== 'share' && copiesGroup(link, groupId),
   );
   const read = async (groupId: string): Promise<StoredOffset[]> =>

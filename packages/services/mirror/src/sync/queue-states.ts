@@ -1,11 +1,18 @@
 /** Reads the states of queues in both clusters. All calls throw MoldauError. */
 
 import type { Offset } from '@moldau/base';
-import { Coordinator, partitionKey, partsOf, SHARE_OFFSETS, throwGroupError } from '@moldau/client/parts';
+import {
+  Coordinator,
+  type PlainSource,
+  partitionKey,
+  partsOf,
+  SHARE_OFFSETS,
+  throwGroupError,
+} from '@moldau/client/parts';
 import { type DescribePositionsResponse, KeptShareState } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
-import { type PlainSource, sourcePositions, targetPositions } from '../cluster/position-calls.ts';
+import { sourcePositions, targetPositions } from '../cluster/position-calls.ts';
 import { isOfMoldau, listTopics, type Topic, withConfigs } from '../cluster/topics.ts';
 import type { GroupProblem } from './group-problem.ts';
 

@@ -36,9 +36,13 @@ export interface GroupDescriptionOptions extends AdminOptions {
 export interface ListOptions extends AdminOptions {
   /** Called if a part is still missing after `timeoutMs`. The call then returns the rest. Default: it throws this error. */
   readonly onPartial?: ((error: MoldauError) => void) | undefined;
+  /** Called if the user lacks the right that shows whether a part is missing. The call returns what is listed. */
+  readonly onUnverified?: ((error: MoldauError) => void) | undefined;
 }
 
-export const LIST_OPTIONS: KnownOptions<keyof ListOptions> = { names: { ...CALL_OPTIONS.names, onPartial: true } };
+export const LIST_OPTIONS: KnownOptions<keyof ListOptions> = {
+  names: { ...CALL_OPTIONS.names, onPartial: true, onUnverified: true },
+};
 
 export const CHANGE_OPTIONS: KnownOptions<keyof ChangeOptions> = {
   names: { ...CALL_OPTIONS.names, validateOnly: true },

@@ -27,6 +27,8 @@ export interface ListingOptions extends CoordinatorOptions {
   readonly metadataOf: (topics: readonly string[] | 'all') => Promise<MetadataResponse>;
   /** Gets the reason why a part is missing. It may throw it. */
   readonly onPartial: (error: MoldauError) => void;
+  /** Gets the reason why it is unknown whether a part is missing. */
+  readonly onUnverified?: ((error: MoldauError) => void) | undefined;
 }
 
 interface Listed {
@@ -43,22 +45,25 @@ export interface Answer<Response> {
  * Returns the answers of the brokers. It asks all again until the list is whole or the time is over. Two brokers may name the
  * same item while it moves between them.
  *
+ * @param ask with `needsCoverage`, only the response can show that the list is whole
  * @throws MoldauError
  */
 export async function listEverywhere<Response extends Listed>(
   { ports: { clock, timers, random }, connections, deniedTopics }: ClientParts,
   what: ListName,
-  ask: (channel: RpcChannel, limits: Parameters<RpcChannel['call']>[2]) => Promise<Response>,
+  ask: (channel: RpcChannel, limits: Parameters<RpcChannel['call']>[2], needsCoverage: boolean) => Promise<Response>,
   options: ListingOptions,
 ): Promise<{ readonly answers: readonly Answer<Response>[]; readonly isWhole: boolean }> {
   const { signal, timeoutMs } = options;
   const deadlineMs = clock.nowMs() + timeoutMs;
   const limits = { timeoutMs: Math.min(timeoutMs, LISTS[what].attemptMs), ...(signal && { signal }) };
+  const { topic } = LISTS[what];
+  let needsCoverage = deniedTopics.has(topic);
   for (let attempts = 1; ; attempts++) {
     const failures: MoldauError[] = [];
     const answerOf = async (broker: BrokerInfo): Promise<Answer<Response>[]> => {
       try {
-        const response = await ask(connections.channel(broker.grpcAddress), limits);
+        const response = await ask(connections.channel(broker.grpcAddress), limits, needsCoverage);
         if (response.errorCode !== NO_ERROR) {
           const code = errorCodeFromNumber(response.errorCode);
           failures.push(
@@ -82,6 +87,15 @@ export async function listEverywhere<Response extends Listed>(
     const answers = (await Promise.all(brokers.filter(({ fenced }) => !fenced).map(answerOf))).flat();
     const failure = failures[0] ?? (await uncovered(what, answers, deniedTopics, options));
     if (failure === undefined) return { answers, isWhole: true };
+    if (failure === 'denied') {
+      if (!needsCoverage) {
+        needsCoverage = true;
+        continue;
+      }
+      const message = `${what} without a coordinator are not listed, and noticing that needs Describe on the topic ${topic}`;
+      options.onUnverified?.(new MoldauError('TOPIC_AUTHORIZATION_FAILED', message, { topic }));
+      return { answers, isWhole: true };
+    }
     const waitMs = backoffMs(random, attempts);
     if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) {
       options.onPartial(failure);
@@ -97,13 +111,14 @@ async function uncovered(
   answers: readonly Answer<Listed>[],
   denied: DeniedTopics,
   { metadataOf }: ListingOptions,
-): Promise<MoldauError | undefined> {
+): Promise<MoldauError | 'denied' | undefined> {
   if (answers.length === 0)
     return new MoldauError('COORDINATOR_NOT_AVAILABLE', `no broker is in service to list the ${what}`);
   const { topic } = LISTS[what];
   const isTold = answers.every(({ response }) => response.coverage !== undefined);
   const found = isTold || denied.has(topic) ? undefined : (await metadataOf([topic])).topics[0];
   if (found?.errorCode === errorNumber('TOPIC_AUTHORIZATION_FAILED')) denied.add(topic);
+  if (!isTold && denied.has(topic)) return 'denied';
   const all = found?.partitions ?? [];
   if (!isTold && all.length === 0) return undefined;
   const covered = new Set(

@@ -1,10 +1,13 @@
-import { errorCodeFromNumber, MalformedBytesError, NO_ERROR } from '@moldau/base';
+import { errorCodeFromNumber, MalformedBytesError, NO_ERROR, type RpcChannel } from '@moldau/base';
 import {
   ApiService,
   type CommitOffsetsRequest,
   type CommitTransactionOffsetsResponse,
+  type Coverage,
   type DescribeGroupResponse,
+  DescribePositionsRequest,
   type GroupMember,
+  type ListGroupsResponse,
 } from '@moldau/proto';
 import { checkedOffset } from '../../core/base/checks.ts';
 import { type ItemOutcome, PartialFailureError } from '../../core/base/errors.ts';
@@ -16,6 +19,7 @@ import { groupError, throwGroupError } from '../../core/cluster/coordinator/grou
 import { fetchAfterOwnCommits, OFFSETS_PER_REQUEST } from '../../core/cluster/coordinator/group-offsets.ts';
 import { shareIn, viewsOf } from '../../core/consumer/group/member-messages.ts';
 import type { OffsetCommitter } from '../../core/transactions/transaction.ts';
+import { commonCoverage, positionsByKafka } from '../calls/kafka-positions.ts';
 import { type Answer, type ListingOptions, listEverywhere, onceEach } from '../calls/list-everywhere.ts';
 import type { FoundGroup } from './group-lags.ts';
 import type { GroupListing, GroupMemberDescription, GroupOffset, GroupState } from './group-types.ts';
@@ -40,13 +44,30 @@ export async function groupsByBroker(source: ClientParts, options: ListingOption
   const { answers } = await listEverywhere(
     source,
     'groups',
-    (channel, limits) => channel.call(ApiService.listGroups, {}, limits),
+    (channel, limits, needsCoverage) =>
+      needsCoverage && source.isKafka
+        ? listWithCoverage(channel, limits)
+        : channel.call(ApiService.listGroups, {}, limits),
     options,
   );
   return answers.map(({ broker, response: { groups } }) => ({
     broker,
     response: groups.map(({ groupId, protocolType, state }) => ({ groupId, protocolType, state: stateOf(state) })),
   }));
+}
+
+/** Kafka's ListGroups does not tell what it covers. A broker of Moldau tells that before and after it. */
+async function listWithCoverage(
+  channel: RpcChannel,
+  limits: Parameters<RpcChannel['call']>[2],
+): Promise<ListGroupsResponse> {
+  const covered = async (): Promise<Coverage | undefined> => {
+    const answer = await positionsByKafka(channel, DescribePositionsRequest.create({}), limits);
+    return typeof answer === 'string' ? undefined : answer.coverage;
+  };
+  const before = await covered();
+  const listed = await channel.call(ApiService.listGroups, {}, limits);
+  return { ...listed, coverage: before && commonCoverage({ before, after: await covered() }) };
 }
 
 /** Asks the coordinator for one group. @throws MoldauError GROUP_ID_NOT_FOUND */

@@ -8,4 +8,5 @@ export interface ClientParts extends LeaderSource {
   readonly calls: BrokerCalls;
   readonly ownCommits: OwnCommits;
   readonly deniedTopics: DeniedTopics;
+  readonly isKafka: boolean;
 }

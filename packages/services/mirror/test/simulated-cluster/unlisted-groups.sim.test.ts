@@ -1,0 +1,104 @@
+import { present } from '@moldau/base';
+import { type Acl, Admin, type Client } from '@moldau/client';
+import { partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { compareClusters } from '../../src/index.ts';
+import { CALL, MirrorWorld, values, type WorldOptions } from './mirror-world.ts';
+
+const OFFSETS = '__consumer_offsets';
+const RIGHT = `Describe on the topic ${OFFSETS}`;
+const WORLD: WorldOptions = {
+  brokers: 2,
+  brokerConfig: () => ({
+    authorizer: { superUsers: new Set(), allowsIfNoAclFound: true },
+    groups: { topicPartitions: 1, topicReplicationFactor: 1 },
+  }),
+};
+const DENIAL: Acl = {
+  principal: 'User:ANONYMOUS',
+  host: '*',
+  permission: 'deny',
+  operation: 'describe',
+  resourceType: 'topic',
+  resourceName: OFFSETS,
+  patternType: 'literal',
+};
+
+/** Makes a mirror that has all records and does not know the group `g` yet. Returns the coordinator of that group. */
+async function start(world: MirrorWorld) {
+  const { admin, brokers } = world.east;
+  await admin.createTopics([{ name: 'other', partitions: 1 }]);
+  await admin.alterGroupOffsets('first', [{ topic: 'other', partition: 0, offset: 0n }]);
+  const { coordinatorId } = await admin.describeGroup('first');
+  await admin.createTopics([{ name: 't', assignments: [{ partition: 0, brokerIds: [3 - coordinatorId] }] }]);
+  await admin.createAcls([DENIAL]);
+  await world.east.send('t', values('a', 6));
+  await world.link({ topics: ['t'], copiesAcls: false, copiesQueues: false });
+  const copier = world.copier();
+  await world.expectEqual('t');
+  copier.kill();
+  await admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 4n }]);
+  return present(brokers[coordinatorId - 1], 'the coordinator');
+}
+
+/** Apache Kafka ignores the tagged field in which Moldau describes its positions. */
+function ignorePositions(source: Client): void {
+  const { connections } = partsOf(source);
+  const open = connections.channel.bind(connections);
+  connections.channel = (...target) => {
+    const channel = open(...target);
+    const call: typeof channel.call = (method, request, limits) =>
+      channel.call(method, method.path === SHARE_OFFSETS.path ? { ...request, positions: null } : request, limits);
+    return { ...channel, call };
+  };
+}
+
+async function check(world: MirrorWorld): Promise<string> {
+  return JSON.stringify(await compareClusters(world.clusters(), (await world.status()).link, CALL));
+}
+
+test('unlisted groups: a list of Moldau is known to be incomplete without a right on the topic of the groups', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const coordinator = await start(world);
+    expect(await check(world)).not.toContain(RIGHT);
+    coordinator.kill();
+    await world.sleep(12_000);
+    const admin = world.clusters().source.admin();
+    await expect(admin.listGroups({ timeoutMs: 3_000 })).rejects.toThrow('no broker answers for 1 of the 1');
+    await expect(admin.describeGroups('all', { timeoutMs: 3_000 })).rejects.toThrow('no broker answers');
+  }));
+
+test('unlisted groups: a planned failover waits for a coordinator that is away just while the groups are listed', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const coordinator = await start(world);
+    const { listGroups } = Admin.prototype;
+    const spy = vi.spyOn(Admin.prototype, 'listGroups').mockImplementation(async function (this: Admin, options) {
+      if (options?.onPartial === undefined) return await listGroups.call(this, options);
+      await world.sleep(3_000);
+      coordinator.kill();
+      await world.sleep(12_000);
+      world.scheduler.after(2_000, () => coordinator.start());
+      return await listGroups.call(this, options);
+    });
+    onTestFinished(() => spy.mockRestore());
+    await world.failOver(false, { timeoutMs: 60_000 });
+    expect((await world.west.admin.describeGroup('g')).partitions[0]?.committedOffset).toBe(4n);
+    expect(world.notes.join()).not.toContain(RIGHT);
+  }));
+
+test.each([false, true])('unlisted groups: check and failover name the right that Kafka needs (granted: %s)', (has) =>
+  MirrorWorld.run(WORLD, async (world) => {
+    await start(world);
+    if (has) await world.east.admin.deleteAcls([DENIAL]);
+    const connect = world.clusters.bind(world);
+    world.clusters = (...sites) => {
+      const clusters = connect(...sites);
+      ignorePositions(clusters.source);
+      return clusters;
+    };
+    expect((await check(world)).includes(RIGHT)).toBe(!has);
+    await world.failOver(false);
+    expect(world.notes.filter((note) => note.includes(RIGHT))).toHaveLength(has ? 0 : 1);
+    expect((await world.west.admin.describeGroup('g')).partitions[0]?.committedOffset).toBe(4n);
+  }),
+);
