@@ -28,7 +28,7 @@ import type { LogConfig } from '../log-config.ts';
 import type { Departure, Freeze } from '../move/departure.ts';
 import type { LogPrefix, RefillTarget } from '../refill/refill-types.ts';
 import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
-import { type Chunk, isUntimed } from '../segment/chunk.ts';
+import { type Chunk, chunkOf } from '../segment/chunk.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 import {
@@ -894,21 +894,15 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
 
   #take(bytes: Uint8Array, batches: readonly BatchAt[]): void {
     const nowMs = this.#host.ageClock.nowMs();
-    let maxTimestamp = -1;
-    let hasUntimed = false;
-    let baseOffset: Offset | undefined;
     for (const { header, position } of batches) {
       this.#epochs.observe(header.leaderEpoch, header.baseOffset, this.#at.end);
       if (isControl(header)) this.#takeMarker(bytes, header, position);
       else this.#producers.apply(header, nowMs);
-      maxTimestamp = Math.max(maxTimestamp, header.maxTimestamp);
-      hasUntimed ||= isUntimed(header);
-      baseOffset ??= header.baseOffset;
       this.#tally.observe(header, this.#at.end);
       this.#at.end = batchEndOffset(header);
     }
-    if (baseOffset === undefined) return;
-    this.#tail.push({ baseOffset, endOffset: this.#at.end, maxTimestamp, hasUntimed, bytes });
+    if (batches.length === 0) return;
+    this.#tail.push(chunkOf(bytes, batches));
     this.#takenBytes += bytes.length;
   }
 

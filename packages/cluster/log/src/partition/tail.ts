@@ -1,7 +1,7 @@
 import { assert, type Offset, release } from '@moldau/base';
 import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
 import type { OffsetRange } from '../segment/aborted-transactions.ts';
-import { type Chunk, isUntimed } from '../segment/chunk.ts';
+import { type Chunk, chunkOf } from '../segment/chunk.ts';
 import type { ReadResult } from './log-types.ts';
 import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './timestamps.ts';
 
@@ -150,8 +150,8 @@ export class Tail {
     for (let last = this.#chunks.at(-1); last !== undefined && last.endOffset > boundary; last = this.#chunks.at(-1)) {
       this.#chunks.pop();
       this.#bytes -= memoryOf(last);
-      const head = headOf(last, boundary);
-      if (head.bytes.length > 0) this.push(head);
+      const kept = splitBatches(last.bytes).filter(({ header }) => batchEndOffset(header) <= boundary);
+      if (kept.length > 0) this.push(chunkOf(last.bytes, kept));
     }
     if (this.#head === this.#chunks.length) this.clear();
     return before - this.#bytes;
@@ -280,28 +280,6 @@ function releaseUnread(chunk: Chunk): void {
 
 export function memoryOf(chunk: Chunk): number {
   return chunk.bytes.length + CHUNK_OVERHEAD_BYTES;
-}
-
-function headOf(chunk: Chunk, boundary: Offset): Chunk {
-  let endBytes = 0;
-  let endOffset = chunk.baseOffset;
-  let maxTimestamp = -1;
-  let hasUntimed = false;
-  while (endBytes < chunk.bytes.length) {
-    const header = parseBatchHeader(chunk.bytes, endBytes);
-    if (batchEndOffset(header) > boundary) break;
-    endBytes += header.sizeBytes;
-    endOffset = batchEndOffset(header);
-    maxTimestamp = Math.max(maxTimestamp, header.maxTimestamp);
-    hasUntimed ||= isUntimed(header);
-  }
-  return {
-    baseOffset: chunk.baseOffset,
-    endOffset,
-    maxTimestamp,
-    hasUntimed,
-    bytes: chunk.bytes.subarray(0, endBytes),
-  };
 }
 
 /**

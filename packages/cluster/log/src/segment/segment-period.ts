@@ -8,10 +8,9 @@
  * - Batches that are already past an age limit need no segments of their own for it.
  * - An age limit is divided into at most {@link PERIODS_MAX} periods.
  */
-import { present } from '@moldau/base';
-import { type BatchAt, batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
+import { parseBatchHeader, splitBatches } from '@moldau/records';
 import type { LogConfig } from '../log-config.ts';
-import { type Chunk, isUntimed } from './chunk.ts';
+import { type Chunk, chunkOf } from './chunk.ts';
 import { newestMsOf, type Segment } from './segment.ts';
 
 /** Each segment costs a checkpoint two files and a sync. With this many, a record is late by 3% of its age limit. */
@@ -51,22 +50,15 @@ export function cutAfterPeriod(chunks: readonly Chunk[], segment: Segment, task:
   const batches = splitBatches(chunk.bytes);
   const count = batches.findIndex(({ header }) => isAfterPeriod(segment, header.maxTimestamp, task));
   if (count <= 0) return chunks;
-  return chunks.toSpliced(at, 1, partOf(chunk, batches.slice(0, count)), partOf(chunk, batches.slice(count)));
+  return chunks.toSpliced(
+    at,
+    1,
+    chunkOf(chunk.bytes, batches.slice(0, count)),
+    chunkOf(chunk.bytes, batches.slice(count)),
+  );
 }
 
 /** Returns the ages at which records must be deleted or compacted, without those that no record can have. */
 function ageLimits({ limits, nowMs }: PeriodTask): number[] {
   return [limits.retentionMs, limits.compaction?.lagMsMax ?? -1].filter((limitMs) => limitMs >= 0 && limitMs < nowMs);
-}
-
-function partOf({ bytes }: Chunk, batches: readonly BatchAt[]): Chunk {
-  const first = present(batches[0], 'the first batch of a part');
-  const last = present(batches.at(-1), 'the last batch of a part');
-  return {
-    baseOffset: first.header.baseOffset,
-    endOffset: batchEndOffset(last.header),
-    maxTimestamp: batches.reduce((max, { header }) => Math.max(max, header.maxTimestamp), -1),
-    hasUntimed: batches.some(({ header }) => isUntimed(header)),
-    bytes: bytes.subarray(first.position, last.position + last.header.sizeBytes),
-  };
 }
