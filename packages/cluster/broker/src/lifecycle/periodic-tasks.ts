@@ -52,10 +52,10 @@ function checkSilence({ peerSilence, lease, logger, observer, replicas, witness 
   const silentIds = lease.over(nowMs) ? witness.silentIds() : [];
   if (!peerSilence.update(silentIds, observer.image.brokers)) return;
   if (silentIds.length === 0) {
-    logger.info('broker no longer doubts its leaderships');
+    logger.info('broker can reach the active controller or the other brokers again');
     return;
   }
-  logger.warn('broker reaches neither the active controller nor these brokers', { silentIds });
+  logger.warn('broker cannot reach the active controller and some other brokers', { brokerIds: silentIds });
   for (const partition of replicas.partitions()) partition.peersFellSilent();
 }
 

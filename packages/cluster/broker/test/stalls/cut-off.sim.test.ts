@@ -103,7 +103,7 @@ describe.each([17, 18])('cut off at level %i', (level) => {
       await world.run(3300);
     }
     expect((await world.producer(1).produce(world.topicId, ['b'])).errorCode).toBe(0);
-    expect(world.ring.lines().filter((line) => line.includes('reaches neither'))).toEqual([]);
+    expect(world.ring.lines().filter((line) => line.includes('and some other brokers'))).toEqual([]);
   });
 
   test('without controllers, clients are not sent to a silent minority or to ended processes', async () => {
