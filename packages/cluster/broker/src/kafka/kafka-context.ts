@@ -27,6 +27,7 @@ export interface KafkaContext extends Services {
   readonly timers: Timers;
   readonly random: Random;
   readonly disk: Disk;
+  readonly disks: { unansweredMs(path: string): number | undefined };
   readonly logThreshold: LogThreshold;
   readonly directories: DataDirectories;
   readonly moves: DiskMoves;

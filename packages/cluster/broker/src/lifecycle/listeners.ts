@@ -85,6 +85,7 @@ export class Listeners {
       cordons,
       share,
       coordinators: this.#parts.coordinators,
+      disks: this.#parts.disks,
     });
   }
 

@@ -4,6 +4,7 @@
  *
  * Only flushes and reads of records count, because clients wait for them. Other work, such as a checkpoint, may take
  * long on a healthy disk. When it does, a small write tests whether a flush would have to wait too.
+ * A query, such as that of the free space, also counts after {@link QUERY_HANG_MS}.
  */
 import { type Disk, DiskError, type DiskFile, type DiskLane, type Logger, LogThrottle, type Ports } from '@moldau/base';
 import { DISK_HANG_MS, longWaitMs, StallMeter } from '@moldau/metadata';
@@ -13,6 +14,11 @@ const TEST_FILE_NAME = 'disk-test';
 const TEST_BYTES = 512;
 /** Time between the end of a test and the next one. */
 const TEST_PAUSE_MS = 200;
+/**
+ * Without the free space, checkpoints stop, and appends are rejected once its estimate is used up. The time is long,
+ * because a query on a healthy disk may queue behind the removal of many files.
+ */
+const QUERY_HANG_MS = 60_000;
 
 /** Operations that began at about the same time. */
 interface Cohort {
@@ -63,7 +69,10 @@ class Operations {
   }
 }
 
-interface Directory extends Readonly<Record<'flushes' | 'reads' | 'others', Operations>> {
+/** Queries are kept apart: a frozen file system still answers them, which is no progress of the other work. */
+type Kind = 'flushes' | 'reads' | 'queries' | 'others';
+
+interface Directory extends Readonly<Record<Kind, Operations>> {
   readonly path: string;
   readonly waits: DiskWaits;
   unansweredMs: number | undefined;
@@ -87,7 +96,12 @@ export class DiskWatch {
     this.#directories = paths
       .toSorted((left, right) => right.length - left.length)
       .map((path) => {
-        const operations = { flushes: new Operations(), reads: new Operations(), others: new Operations() };
+        const operations = {
+          flushes: new Operations(),
+          reads: new Operations(),
+          queries: new Operations(),
+          others: new Operations(),
+        };
         const waits = new DiskWaits((err) => {
           if (err instanceof DiskError) logger.warn('a file on an abandoned disk cannot be closed', { path, err });
           else ports.stopProcess(err);
@@ -95,7 +109,7 @@ export class DiskWatch {
         return { path, ...operations, waits, unansweredMs: undefined, test: undefined, pausedMs: TEST_PAUSE_MS };
       });
     const disk = abandonableDisk(ports.disk, (path) => this.#directoryOf(path)?.waits);
-    this.disk = watchedDisk(disk, (path, lane) => this.#operationsOf(path, lane));
+    this.disk = watchedDisk(disk, (path, kind) => this.#directoryOf(path)?.[kind]);
   }
 
   /**
@@ -110,15 +124,16 @@ export class DiskWatch {
   ): { readonly path: string; readonly stalledMs: number } {
     let worst = { path: '', stalledMs: 0 };
     for (const directory of this.#directories) {
-      const { path, flushes, reads, others } = directory;
-      for (const operations of [flushes, reads, others]) operations.tick(tick);
+      const { path, flushes, reads, queries, others } = directory;
+      for (const operations of [flushes, reads, queries, others]) operations.tick(tick);
       this.#noteWait(directory, tick.limitMs);
       if (!online.includes(path)) continue;
       const stalledMs = this.stalledMs(path);
       if (stalledMs > worst.stalledMs) worst = { path, stalledMs };
       if (directory.test !== undefined || tick.tests === 'none') continue;
       directory.pausedMs += tick.elapsedMs;
-      const isWanted = tick.tests === 'all' || others.meter.waitedMs >= longWaitMs(tick.limitMs);
+      const waitedMs = Math.max(queries.meter.waitedMs, others.meter.waitedMs);
+      const isWanted = tick.tests === 'all' || waitedMs >= longWaitMs(tick.limitMs);
       // A test that ends would count as progress of a flush that still waits.
       if (isWanted && flushes.count === 0 && directory.pausedMs >= TEST_PAUSE_MS)
         directory.test = this.#test(directory).catch(this.#stopProcess);
@@ -126,10 +141,11 @@ export class DiskWatch {
     return worst;
   }
 
-  /** Returns for how long flushes or reads of the data directory with this path have stalled lately. */
+  /** Returns for how long the data directory with this path has stalled lately. */
   stalledMs(path: string): number {
     const directory = this.#directoryOf(path);
-    return directory === undefined ? 0 : Math.max(directory.flushes.meter.stalledMs, directory.reads.meter.stalledMs);
+    if (directory === undefined) return 0;
+    return Math.max(directory.flushes.meter.stalledMs, directory.reads.meter.stalledMs, queryHangMs(directory));
   }
 
   /** Returns the length of the current wait for this data directory, once it has reached the limit. */
@@ -161,7 +177,7 @@ export class DiskWatch {
 
   #noteWait(directory: Directory, limitMs: number): void {
     const { path, flushes, reads, waits, unansweredMs: beforeMs } = directory;
-    const waitedMs = Math.round(Math.max(flushes.meter.waitedMs, reads.meter.waitedMs));
+    const waitedMs = Math.round(Math.max(flushes.meter.waitedMs, reads.meter.waitedMs, queryHangMs(directory)));
     // The limit grows with the load, which does not end a wait.
     const isLong = waitedMs >= Math.min(limitMs, beforeMs ?? limitMs);
     directory.unansweredMs = isLong ? waitedMs : undefined;
@@ -193,18 +209,22 @@ export class DiskWatch {
   #directoryOf(path: string): Directory | undefined {
     return this.#directories.find((each) => path === each.path || path.startsWith(`${each.path}/`));
   }
-
-  #operationsOf(path: string, lane: DiskLane | undefined): Operations | undefined {
-    return this.#directoryOf(path)?.[lane === 'journal' ? 'flushes' : lane === 'read' ? 'reads' : 'others'];
-  }
 }
 
-function watchedDisk(disk: Disk, operationsOf: (path: string, lane?: DiskLane) => Operations | undefined): Disk {
-  const watch = <T>(path: string, operation: Promise<T>): Promise<T> =>
-    operationsOf(path)?.watch(operation) ?? operation;
+function queryHangMs({ queries: { meter } }: Directory): number {
+  return meter.waitedMs >= QUERY_HANG_MS ? meter.waitedMs : 0;
+}
+
+function kindOf(lane: DiskLane): Kind {
+  return lane === 'journal' ? 'flushes' : lane === 'read' ? 'reads' : 'others';
+}
+
+function watchedDisk(disk: Disk, operationsOf: (path: string, kind: Kind) => Operations | undefined): Disk {
+  const watch = <T>(path: string, operation: Promise<T>, kind: Kind = 'others'): Promise<T> =>
+    operationsOf(path, kind)?.watch(operation) ?? operation;
   return {
     open(path, options) {
-      const operations = operationsOf(path, options.lane);
+      const operations = operationsOf(path, kindOf(options.lane));
       const opening = disk.open(path, options);
       return operations?.watch(opening).then((file) => watchedFile(file, operations)) ?? opening;
     },
@@ -215,10 +235,9 @@ function watchedDisk(disk: Disk, operationsOf: (path: string, lane?: DiskLane) =
     removeDirectory: (path) => watch(path, disk.removeDirectory(path)),
     syncDirectory: (path) => watch(path, disk.syncDirectory(path)),
     lock: (path, options) => disk.lock(path, options),
-    // A frozen file system still answers these, which would count as progress.
-    space: (path) => disk.space(path),
-    hasOtherNames: (path) => disk.hasOtherNames?.(path) ?? Promise.resolve(false),
-    identify: (path) => disk.identify?.(path) ?? Promise.resolve(undefined),
+    space: (path) => watch(path, disk.space(path), 'queries'),
+    hasOtherNames: (path) => watch(path, disk.hasOtherNames?.(path) ?? Promise.resolve(false), 'queries'),
+    identify: (path) => watch(path, disk.identify?.(path) ?? Promise.resolve(undefined), 'queries'),
   };
 }
 

@@ -396,4 +396,15 @@ describe('DescribeLogDirs', () => {
     });
     expect(results.find(({ logDir }) => logDir === '/data/b')).toMatchObject({ errorCode: NO_ERROR });
   });
+
+  test('a directory that hangs is listed with its last known space', async () => {
+    const { world, client } = await twoDirectories('hanging');
+    world.node(1).disk.hang({ path: '/data/a' });
+    const topicId = world.controller.image.topicIds.get('t') ?? '';
+    const producer = world.producer(1);
+    for (const partition of [0, 1]) producer.send(topicId, batchOf(['x']), { partition });
+    await world.run(11_000);
+    const { results } = await client.ask(describeLogDirs, 4, { topics: null });
+    expect(results.map(({ totalBytes }) => totalBytes > 0)).toEqual([true, true]);
+  });
 });

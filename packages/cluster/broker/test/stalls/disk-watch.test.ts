@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { type Deferred, deferred, type Logger, type Ports } from '@moldau/base';
 import { expect, test, vi } from 'vitest';
 import { DiskWatch } from '../../src/stalls/disk-watch.ts';
@@ -31,4 +32,37 @@ test('disk watch: a queue of reads that moves is no stall', async () => {
 
 test('disk watch: one read that hangs is a stall, although the others end', async () => {
   expect(await stalledMs((read) => (read === 3 ? Infinity : 1))).toBeGreaterThanOrEqual(2000);
+});
+
+/** A disk whose free space arrives only with `answer`. `pass` returns the stall at its end. */
+function withHangingSpace(writeDurably: () => Promise<void>) {
+  const answer = deferred<void>();
+  const done = () => Promise.resolve();
+  const file = { path: '/data/file', writeDurably, read: done, close: done };
+  const disk = { space: () => answer.promise, open: async () => file, removeFile: done };
+  const logger = { warn: vi.fn(), info: vi.fn() } as unknown as Logger;
+  const watch = new DiskWatch({ disk } as unknown as Ports, logger, ['/data']);
+  const pass = async (ms: number): Promise<number> => {
+    let worst = { stalledMs: 0 };
+    for (let passedMs = 0; passedMs < ms; passedMs += 100) {
+      await setImmediate();
+      worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
+    }
+    return worst.stalledMs;
+  };
+  return { watch, answer, pass, asking: watch.disk.space('/data') };
+}
+
+test('disk watch: a query of the free space reveals an idle disk that hangs', async () => {
+  const { pass } = withHangingSpace(() => deferred<void>().promise);
+  expect(await pass(4000)).toBeGreaterThanOrEqual(2000);
+});
+
+test('disk watch: a disk that flushes hangs only when its free space has been awaited for a minute', async () => {
+  const { watch, answer, pass, asking } = withHangingSpace(() => Promise.resolve());
+  expect([await pass(59_000), watch.unansweredMs('/data')]).toEqual([0, undefined]);
+  expect([await pass(1000), watch.hangs('/data')]).toEqual([60_000, true]);
+  answer.resolve();
+  await asking;
+  expect([await pass(100), watch.unansweredMs('/data')]).toEqual([0, undefined]);
 });

@@ -36,14 +36,16 @@ function filterOf(topics: Asked): (topic: string, partition: number) => boolean 
 }
 
 async function describe(
-  { cordons, disk, requests }: KafkaContext,
+  { cordons, disk, disks, requests }: KafkaContext,
   directory: LogDirectory,
   replicas: readonly ReplicaLogDir[],
 ): Promise<Directory> {
   const { path } = directory;
   const topics = topicsIn(path, replicas);
+  // A new query of a stalled disk would wait too.
+  const known = disks.unansweredMs(path) === undefined ? undefined : directory.lastSpace;
   try {
-    const { totalBytes, freeBytes } = await disk.space(path);
+    const { totalBytes, freeBytes } = known ?? (await disk.space(path));
     const cordoned = cordons.isCordoned(directory);
     return { errorCode: NO_ERROR, logDir: path, topics, totalBytes, usableBytes: freeBytes, isCordoned: cordoned };
   } catch (error) {
