@@ -54,3 +54,30 @@ test('lost quorum: a change fails with that reason, and does not blame the broke
   ])
     await expect(world.settle<unknown>(change())).rejects.toThrow('no active controller could be reached');
 });
+
+test('lost quorum: every broker tells of the one that alone refuses a recovered quorum', async () => {
+  const world = await LostWorld.begin();
+  // Broker 1 follows a second recovery, of which the others know nothing.
+  world.kill(1, 11, 13);
+  await world.run(12_000);
+  await world.recover();
+  world.kill(2, 3, 12);
+  world.start(1, 11);
+  await world.run(120_000);
+  await world.recover();
+  await world.untilReady();
+  world.kill(11);
+  world.start(2, 3, 12);
+  await world.run(20_000);
+  expect(await world.settle(world.clientOf(1).admin().describeProblems())).toContainEqual(
+    expect.objectContaining({
+      kind: 'no-active-controller',
+      severity: 'error',
+      summary: 'broker 1 refuses the quorum',
+    }),
+  );
+  for (const id of [2, 3]) {
+    const { brokers } = await world.settle(world.clientOf(id).admin().describeCluster());
+    expect(brokers.filter(({ fenced }) => fenced)).toMatchObject([{ brokerId: 1 }]);
+  }
+});
