@@ -47,6 +47,25 @@ describe('a copied history', () => {
     }
   });
 
+  test.each([
+    ['by a past downtime', 50_000, 90_000],
+    ['by at most retention.ms', DAY_MS, 240_000],
+  ])('expires late %s', async (_, downMs, keptMs) => {
+    const { world, directory: before, nowMs } = await opened(CONFIG);
+    await world.settle(before.checkpoint());
+    world.crash();
+    await world.pass(downMs);
+    const [directory, log] = await reopen(world, CONFIG);
+    log.setHighWatermark(followed(log, batchOf(['x'], { timestampMs: Math.floor(nowMs()) - 200_000 }), 1).endOffset);
+    await world.settle(directory.checkpoint());
+    await world.pass(keptMs - 1_000);
+    directory.applyRetention();
+    expect(log.startOffset).toBe(0);
+    await world.pass(2_000);
+    directory.applyRetention();
+    expect(log.startOffset).toBe(1);
+  });
+
   test('is still divided after a crash has interrupted the copy', async () => {
     const { world, log, nowMs } = await opened(CONFIG);
     const aged = (ageMs: number) => batchOf(['x'], { timestampMs: Math.floor(nowMs()) - ageMs });
