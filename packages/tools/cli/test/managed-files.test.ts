@@ -215,3 +215,20 @@ test('managed files: MOLDAU_COMMAND_CONFIG does not disturb commands that do not
   // The needless option ends the run just before it would start its own cluster.
   expect((await moldau(SERVERS, 'chaos run kill-leader --upgrade-from old', env)).err).toContain('upgrade');
 });
+
+test('managed files: two variables that name different brokers are rejected', async () => {
+  const env = { MOLDAU_COMMAND_CONFIG: 'client.properties', MOLDAU_BOOTSTRAP_SERVER: 'c.example:9092' };
+  const { code, err, client } = await moldau(SERVERS + API_KEY, 'topic list', env);
+  expect([code, client]).toEqual([2, undefined]);
+  expect(err).toMatch(/MOLDAU_BOOTSTRAP_SERVER names c.example:9092.*MOLDAU_COMMAND_CONFIG.*a.example:9092/);
+});
+
+test.each([
+  ['the file has no brokers', 'security.protocol=PLAINTEXT', 'topic list', 'c.example:19100', 'c.example:19100'],
+  ['they share a broker', SERVERS, 'topic list', 'B.example:9092', 'kafka://a.example:9092'],
+  ['one is empty', SERVERS, 'topic list', '', 'kafka://a.example:9092'],
+  ['a flag names the file', SERVERS, `topic list ${FILE}`, 'c.example:9092', 'kafka://a.example:9092'],
+])('managed files: both variables may be set if %s', async (_, content, line, brokers, first) => {
+  const env = { MOLDAU_COMMAND_CONFIG: 'client.properties', MOLDAU_BOOTSTRAP_SERVER: brokers };
+  expect((await moldau(content, line, env)).client?.bootstrap).toContain(first);
+});

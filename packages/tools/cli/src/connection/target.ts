@@ -12,6 +12,8 @@ export interface TargetOptions {
   readonly bootstrapServer?: string;
   readonly profile?: string;
   readonly commandConfig?: string;
+  /** Whether `commandConfig` comes from MOLDAU_COMMAND_CONFIG, and not from the flag. */
+  readonly isConfigOfEnv?: boolean;
 }
 
 /** The cluster of a command, and how to log in there. */
@@ -75,17 +77,32 @@ async function configuredTarget(file: string, options: TargetOptions, io: CliIo,
   checkOneLogin(options);
   const addressesOf = async (list: string | undefined): Promise<readonly string[]> =>
     list ? await bootstrapAddresses(list, io) : [];
+  const ofEnv = io.env['MOLDAU_BOOTSTRAP_SERVER'];
   const config = await readCommandConfig(file, {
     directory: io.directory,
     notices,
     named: options.bootstrapServer === undefined ? undefined : await addressesOf(options.bootstrapServer),
-    fallback: () => addressesOf(io.env['MOLDAU_BOOTSTRAP_SERVER']),
+    fallback: () => addressesOf(ofEnv),
   });
+  // A flag goes before a variable, but nothing tells which of two variables is meant.
+  if (options.isConfigOfEnv && ofEnv) {
+    // For the local cluster, `addressesOf` replaces Kafka listeners. The file may name those.
+    const named = [...addressList(ofEnv), ...(await addressesOf(ofEnv))].map(hostAndPort);
+    if (!config.bootstrap.some((address) => named.includes(hostAndPort(address))))
+      throw usageError(
+        `MOLDAU_BOOTSTRAP_SERVER names ${ofEnv}, but bootstrap.servers in MOLDAU_COMMAND_CONFIG (${file}) names ${config.bootstrap.map(hostAndPort).join()}`,
+        'unset one of the variables, or choose the cluster with -b or --command-config',
+      );
+  }
   if (config.bootstrap.length > 0) return config;
   throw usageError(
     `${file} has no bootstrap.servers`,
     'add that setting, or name the brokers with -b kafka://HOST:PORT (the source of a mirror with --source)',
   );
+}
+
+function hostAndPort(address: string): string {
+  return address.replace(/^\w+:\/\//, '').toLowerCase();
 }
 
 function checkOneLogin({ profile, commandConfig }: TargetOptions): void {
