@@ -2,9 +2,9 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { pureChecksum } from '@moldau/base';
-import { NodeTimers, nodeCompression, systemClock } from '@moldau/host';
+import { NodeDisk, NodeTimers, nodeCompression, systemClock } from '@moldau/host';
 import { BATCH_HEADER_BYTES, BatchBuilder, compress, withRecords } from '@moldau/records';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
 let directory = '';
@@ -118,4 +118,26 @@ test('dump-log: more records than a call accepts arguments', async () => {
   const { code, out } = await new ScriptedCluster().run(['debug', 'dump-log', file, '--records']);
   expect(code).toBe(0);
   expect(out.split('\n')).toHaveLength(150_002);
+});
+
+test.each([
+  ['before its turn', 5, false],
+  ['just before it is opened', 6, false],
+  ['and overwritten while it is open', 6, true],
+])('dump-log: warns of a segment that is deleted %s, and goes on', async (_, trigger, isOpen) => {
+  const nameOf = (offset: number): string => `${String(offset).padStart(20, '0')}.log`;
+  for (const offset of [5, 6, 7]) await segment([batch(offset, ['a'])], nameOf(offset));
+  const deleted = path.join(directory, nameOf(6));
+  const { open } = NodeDisk.prototype;
+  const spy = vi.spyOn(NodeDisk.prototype, 'open').mockImplementation(async function (this: NodeDisk, file, options) {
+    if (!file.endsWith(nameOf(trigger))) return await open.call(this, file, options);
+    const opened = isOpen ? await open.call(this, file, options) : undefined;
+    await writeFile(deleted, new Uint8Array(100).fill(1));
+    await rm(deleted);
+    return opened ?? (await open.call(this, file, options));
+  });
+  onTestFinished(() => spy.mockRestore());
+  const { code, out, err } = await new ScriptedCluster().run(['debug', 'dump-log', directory, '-o', 'json']);
+  expect(JSON.parse(out)).toMatchObject({ items: [{ baseOffset: 5 }, { baseOffset: 7 }], errors: [] });
+  expect([code, err]).toEqual([0, expect.stringContaining(`warning: ${deleted} was deleted`)]);
 });

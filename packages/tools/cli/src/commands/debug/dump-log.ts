@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { MalformedBytesError, type Ports } from '@moldau/base';
@@ -59,13 +60,22 @@ export async function dumpLog(
   let batches = 0;
   const errors = await shortFileErrors(ports, files);
   for (const [index, file] of files.entries()) {
-    const sizeBytes = (await stat(file)).size;
-    const visit = async ({ header, positionBytes, bytes }: DumpedBatch): Promise<void> => {
-      await dump.add(header, positionBytes, bytes);
-      advance({ count: ++batches, share: (index + positionBytes / sizeBytes) / files.length });
-    };
-    const { faults } = await dumpSegment(ports, resolve(file), visit, { isMixed: isSharedFileName(basename(file)) });
-    errors.push(...faults.map((fault) => faultError(file, fault, sizeBytes)));
+    try {
+      const sizeBytes = (await stat(file)).size;
+      const visit = async ({ header, positionBytes, bytes }: DumpedBatch): Promise<void> => {
+        await dump.add(header, positionBytes, bytes);
+        advance({ count: ++batches, share: (index + positionBytes / sizeBytes) / files.length });
+      };
+      const { faults } = await dumpSegment(ports, resolve(file), visit, { isMixed: isSharedFileName(basename(file)) });
+      // A broker may recycle a deleted segment that is open here. Its faults then are no damage.
+      await stat(file);
+      errors.push(...faults.map((fault) => faultError(file, fault, sizeBytes)));
+    } catch (error) {
+      if (missingPath(error) !== resolve(file)) throw error;
+      context.warn(
+        `${file} was deleted during the dump, as by retention or compaction, so its records may be missing. Dump its folder again for those that remain`,
+      );
+    }
   }
   return await dump.end([...dump.errors(), ...errors]);
 }
@@ -81,10 +91,15 @@ async function filesAt(file: string): Promise<string[]> {
     if (names.length === 0) throw rejected(`${file} is not a file, and holds no segments`);
     return names.sort().map((name) => join(file, name));
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
-      throw rejected(`there is no file ${file}`);
+    if (missingPath(error) !== undefined) throw rejected(`there is no file ${file}`);
     throw error;
   }
+}
+
+/** Returns the absolute path that an error of Node or a DiskError reports as missing. */
+function missingPath(error: unknown): string | undefined {
+  const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT' && 'path' in error;
+  return isMissing ? resolve(String(error.path)) : undefined;
 }
 
 async function shortFileErrors(
@@ -92,13 +107,20 @@ async function shortFileErrors(
   files: readonly string[],
 ): Promise<JsonError[]> {
   const paths = files.map((file) => resolve(file));
-  const short = await shortSegments(ports, paths);
-  return files.flatMap((file) => {
-    const found = short.get(resolve(file));
-    if (found === undefined) return [];
-    const message = `the file has ${found.sizeBytes} bytes, but its data directory records ${found.durableBytes} as durable`;
-    return { name: file, code: 'CORRUPT_MESSAGE', message, hint: FAULT_HINTS.damage };
-  });
+  try {
+    const short = await shortSegments(ports, paths);
+    return files.flatMap((file) => {
+      const found = short.get(resolve(file));
+      if (found === undefined) return [];
+      const message = `the file has ${found.sizeBytes} bytes, but its data directory records ${found.durableBytes} as durable`;
+      return { name: file, code: 'CORRUPT_MESSAGE', message, hint: FAULT_HINTS.damage };
+    });
+  } catch (error) {
+    // The dump warns of a deleted file when its turn comes. Each attempt has fewer files.
+    const left = files.filter((file) => existsSync(file));
+    if (missingPath(error) === undefined || left.length === files.length) throw error;
+    return await shortFileErrors(ports, left);
+  }
 }
 
 function faultError(file: string, { startBytes, endBytes, reason, kind }: SegmentFault, sizeBytes: number): JsonError {
