@@ -14,11 +14,11 @@ import { Progress, type ProgressState } from './output/progress.ts';
 
 /** Global options of every command. */
 export interface GlobalOptions extends TargetOptions {
-  /** Whether `commandConfig` comes from MOLDAU_COMMAND_CONFIG, and not from the flag. */
-  readonly isConfigOfEnv?: boolean;
   readonly output: OutputFormat;
   readonly headers: boolean;
   readonly timeout: string;
+  /** Whether `timeout` comes from the flag, and is not the default. */
+  readonly isTimeoutGiven?: boolean;
   readonly yes?: boolean;
   readonly dryRun?: boolean;
   readonly quiet?: boolean;

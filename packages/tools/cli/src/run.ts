@@ -55,7 +55,11 @@ function usageJsonError({ code, message }: CommanderError): JsonError {
 }
 
 async function runCommand({ command, declaration, work }: Invocation, io: CliIo): Promise<number> {
-  const context = new Context(io, withDefaultConfig(command.optsWithGlobals<GlobalOptions>(), io));
+  const isTimeoutGiven = command.getOptionValueSourceWithGlobals('timeout') === 'cli';
+  const context = new Context(io, {
+    ...withDefaultConfig(command.optsWithGlobals<GlobalOptions>(), io),
+    isTimeoutGiven,
+  });
   try {
     for (const warning of checkGlobalOptions(command, declaration)) context.warn(warning);
     return await work(context);

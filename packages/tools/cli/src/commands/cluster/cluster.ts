@@ -57,7 +57,10 @@ const WATCH_INTERVAL_MS = 2_000;
 
 /** Returns exit code 3 if a check fails. With `watch` it prints the checks again after each change, until Ctrl-C. */
 export async function clusterHealth(context: Context, options: { readonly watch?: boolean }): Promise<number> {
-  if (options.watch !== true) return await showHealth(context, await healthChecks(context).catch(throwWithOwnHint));
+  if (options.watch !== true) {
+    const waits = context.options.isTimeoutGiven === true;
+    return await showHealth(context, await healthChecks(context, { waits }).catch(throwWithOwnHint));
+  }
   if (context.options.output === 'json') {
     throw usageError('-o json prints one document, but --watch never ends', 'use -o jsonl');
   }
@@ -118,17 +121,23 @@ async function showHealth(context: Context, items: readonly Check[]): Promise<nu
   return items.every(({ ok }) => ok) ? EXIT.done : EXIT.no;
 }
 
-/** Runs the checks of `cluster health`. */
-export async function healthChecks(context: Context): Promise<readonly Check[]> {
+/** Runs the checks of `cluster health`. With `waits`, a controller has the whole timeout to become active. */
+export async function healthChecks(
+  context: Context,
+  { waits = false }: { readonly waits?: boolean } = {},
+): Promise<readonly Check[]> {
   const admin = await context.admin();
-  const found = await unlessQuorumOutage(context, (call) =>
-    Promise.all([
-      admin.describeCluster(call),
-      admin.describeTopics([], call),
-      admin.describeQuorum(call).catch((error: unknown) => {
-        if (explain(error)?.code !== 'UNSUPPORTED_VERSION') throw error;
-      }),
-    ]),
+  const found = await unlessQuorumOutage(
+    context,
+    (call) =>
+      Promise.all([
+        admin.describeCluster(call),
+        admin.describeTopics([], call),
+        admin.describeQuorum(call).catch((error: unknown) => {
+          if (explain(error)?.code !== 'UNSUPPORTED_VERSION') throw error;
+        }),
+      ]),
+    { waits },
   );
   if ('outage' in found) return await outageChecks(context, found.outage);
   const [{ brokers }, topics, quorum] = found.result;
@@ -321,11 +330,7 @@ interface QuorumRow extends QuorumMember {
 /** Waits for an active controller, as scripts expect. Meanwhile it names the state of each controller. */
 export async function describeQuorum(context: Context): Promise<number> {
   const asking = (await context.admin()).describeQuorum(context.call);
-  const found = await unlessQuorumOutage(context, () => asking);
-  if ('outage' in found) {
-    context.note(`waiting for up to ${context.options.timeout}: ${found.outage.text}`);
-    context.note(`next step: ${found.outage.nextStep}`);
-  }
+  await unlessQuorumOutage(context, () => asking, { waits: true });
   const quorum = await asking;
   const { clusterId, leaderId, epoch, commitOffset } = quorum;
   const row = (member: QuorumMember, role: QuorumRow['role']): QuorumRow => {
