@@ -142,7 +142,7 @@ export class NodeProcess {
 }
 
 /** Removes MOLDAU_ settings from the environment: they are meant for a single node, not for all children. */
-function nodeEnvironment(): NodeJS.ProcessEnv {
+export function nodeEnvironment(): NodeJS.ProcessEnv {
   const own = Object.entries(process.env).filter(([name]) => !name.startsWith('MOLDAU_'));
   return {
     NODE_COMPILE_CACHE: COMPILE_CACHE,
