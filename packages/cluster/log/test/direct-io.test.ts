@@ -228,6 +228,19 @@ describe('direct I/O of a segment', () => {
     expect(short).toEqual(new Map());
   });
 
+  test('is not short for a dump, if its deletion follows the read of the journal', async () => {
+    const { world, directory, flush, last } = await follower();
+    await flush();
+    await world.settle(directory.checkpoint());
+    const [{ disk, checksum }, segment] = [present(world.running, 'the process'), last('.log').path];
+    const open: typeof disk.open = async (path, options) => {
+      if (path === segment) await disk.removeFile(path);
+      return await disk.open(path, options);
+    };
+    const short = await world.settle(shortSegments({ disk: watched(disk, { open }), checksum }, [segment]));
+    expect(short).toEqual(new Map());
+  });
+
   test('shows no fault in a dump, unless its last batch is damaged', async () => {
     const { world, log, flush, last } = await follower();
     await flush();

@@ -52,7 +52,8 @@ interface Shortfall {
 
 /**
  * Returns the files that are shorter than their data directory records, by path. A file that has lost whole batches at
- * its end has no invalid bytes, so only its size shows the loss.
+ * its end has no invalid bytes, so only its size shows the loss. Skips missing files, which a running broker may
+ * have deleted.
  *
  * @param paths the absolute paths of segments of one replica
  * @throws DiskError
@@ -64,15 +65,19 @@ export async function shortSegments(ports: FilePorts, paths: readonly string[]):
     const durableBytes = sizes?.get(splitPath(path)[1]);
     if (durableBytes === undefined) continue;
     const sizeBytes = await sizeOf(ports, path);
-    if (sizeBytes >= durableBytes) continue;
+    if (sizeBytes === undefined || sizeBytes >= durableBytes) continue;
     // A running broker may have truncated the log since the journal was read.
     if (sizeBytes < ((await durableSizeOf(ports, path)) ?? durableBytes)) short.set(path, { sizeBytes, durableBytes });
   }
   return short;
 }
 
-async function sizeOf({ disk }: FilePorts, path: string): Promise<number> {
-  const file = await disk.open(path, { lane: 'bulk', mode: 'existing' });
+async function sizeOf({ disk }: FilePorts, path: string): Promise<number | undefined> {
+  const file = await disk.open(path, { lane: 'bulk', mode: 'existing' }).catch((error: unknown) => {
+    if (isMissing(error)) return undefined;
+    throw error;
+  });
+  if (file === undefined) return undefined;
   try {
     return await file.size();
   } finally {

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { MalformedBytesError, type Ports } from '@moldau/base';
@@ -107,20 +106,13 @@ async function shortFileErrors(
   files: readonly string[],
 ): Promise<JsonError[]> {
   const paths = files.map((file) => resolve(file));
-  try {
-    const short = await shortSegments(ports, paths);
-    return files.flatMap((file) => {
-      const found = short.get(resolve(file));
-      if (found === undefined) return [];
-      const message = `the file has ${found.sizeBytes} bytes, but its data directory records ${found.durableBytes} as durable`;
-      return { name: file, code: 'CORRUPT_MESSAGE', message, hint: FAULT_HINTS.damage };
-    });
-  } catch (error) {
-    // The dump warns of a deleted file when its turn comes. Each attempt has fewer files.
-    const left = files.filter((file) => existsSync(file));
-    if (missingPath(error) === undefined || left.length === files.length) throw error;
-    return await shortFileErrors(ports, left);
-  }
+  const short = await shortSegments(ports, paths);
+  return files.flatMap((file) => {
+    const found = short.get(resolve(file));
+    if (found === undefined) return [];
+    const message = `the file has ${found.sizeBytes} bytes, but its data directory records ${found.durableBytes} as durable`;
+    return { name: file, code: 'CORRUPT_MESSAGE', message, hint: FAULT_HINTS.damage };
+  });
 }
 
 function faultError(file: string, { startBytes, endBytes, reason, kind }: SegmentFault, sizeBytes: number): JsonError {
