@@ -986,7 +986,8 @@ export class Admin {
   }
 
   /**
-   * Aborts a transaction that no coordinator knows, in the partitions that answer. Needs Alter on the cluster.
+   * Aborts a transaction that no coordinator knows, in the partitions that answer. Needs Alter on the cluster, and over
+   * `kafka://` Describe on the topic `__transaction_state`.
    *
    * @throws MoldauError INVALID_TXN_STATE unless {@link describeOpenTransactions} would call it `Orphaned` now
    */

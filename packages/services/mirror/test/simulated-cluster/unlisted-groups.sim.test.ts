@@ -1,6 +1,7 @@
 import { present } from '@moldau/base';
 import { type Acl, Admin, type Client } from '@moldau/client';
 import { partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
+import { ApiService } from '@moldau/proto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { compareClusters } from '../../src/index.ts';
 import { CALL, MirrorWorld, values, type WorldOptions } from './mirror-world.ts';
@@ -102,3 +103,76 @@ test.each([false, true])('unlisted groups: check and failover name the right tha
     expect((await world.west.admin.describeGroup('g')).partitions[0]?.committedOffset).toBe(4n);
   }),
 );
+
+test.each(['Moldau', 'Kafka'])(
+  'unlisted groups: a coordinator of %s that is elected during a list is asked again',
+  (kind) =>
+    MirrorWorld.run({ brokers: 3 }, async (world) => {
+      const { admin, brokers } = world.east;
+      await admin.createTopics([{ name: 't', partitions: 1 }]);
+      await admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 0n }]);
+      const { coordinatorId } = await admin.describeGroup('g');
+      const old = present(brokers[coordinatorId - 1], 'the coordinator');
+      const { source } = world.clusters();
+      if (kind === 'Kafka') ignorePositions(source);
+      const { connections } = partsOf(source);
+      const open = connections.channel.bind(connections);
+      let hasMoved = false;
+      // The new coordinator answers before the election, and the old one after it.
+      connections.channel = (...target) => {
+        const channel = open(...target);
+        const call: typeof channel.call = async (method, request, limits) => {
+          if (method.path === ApiService.listGroups.path && target[0].includes(old.host) && !hasMoved) {
+            hasMoved = true;
+            await world.sleep(500);
+            old.kill();
+            await world.sleep(12_000);
+            old.start();
+            await world.sleep(3_000);
+          }
+          return await channel.call(method, request, limits);
+        };
+        return { ...channel, call };
+      };
+      expect(await source.admin().listGroups({ timeoutMs: 60_000 })).toMatchObject([{ groupId: 'g' }]);
+      expect((await admin.describeGroup('g')).coordinatorId).not.toBe(coordinatorId);
+    }),
+);
+
+test('unlisted transactions: one whose coordinator is away is no orphan, also for a login that cannot see that', () => {
+  const brokerConfig: WorldOptions['brokerConfig'] = (of) => ({
+    ...WORLD.brokerConfig?.(of),
+    transactions: { topicPartitions: 1, topicReplicationFactor: 1, topicMinIsr: 1 },
+  });
+  return MirrorWorld.run({ ...WORLD, brokerConfig }, async (world) => {
+    const { admin, brokers } = world.east;
+    await admin.createTopics(
+      [1, 2].map((id) => ({ name: `on-${id}`, assignments: [{ partition: 0, brokerIds: [id] }] })),
+    );
+    await using producer = world.east.producer({ transactionalId: 'live', transactionTimeoutMs: 600_000 });
+    await producer.transaction((first) => first.send('on-1', { value: 'first' }));
+    const { coordinatorId, producerId } = await admin.describeTransaction('live');
+    const coordinator = present(brokers[coordinatorId - 1], 'the coordinator');
+    const topic = `on-${3 - coordinatorId}`;
+    await admin.createAcls([{ ...DENIAL, resourceName: '__transaction_state' }]);
+    const { state, outcome } = await producer.transaction(async (open) => {
+      await open.send(topic, { value: 'kept' });
+      coordinator.kill();
+      await world.sleep(12_000);
+      // By the clock of the operator, the transaction has been silent for long enough.
+      const { clock } = world.ports;
+      const later = vi.spyOn(clock, 'wallMs').mockReturnValue(clock.wallMs() + 16 * 60_000);
+      const operator = world.clusters().source.admin();
+      const [found] = await operator.describeOpenTransactions({ timeoutMs: 3_000, onPartial: () => undefined });
+      const outcome = await operator.abortOrphanedTransaction(producerId, { timeoutMs: 3_000 }).catch(String);
+      later.mockRestore();
+      coordinator.start();
+      return { state: found?.state, outcome };
+    });
+    expect({ state, outcome, read: (await world.east.read(topic)).join() }).toEqual({
+      state: 'Unknown',
+      outcome: expect.stringContaining('Describe on the topic __transaction_state'),
+      read: expect.stringContaining('kept'),
+    });
+  });
+});

@@ -4,7 +4,7 @@
  * whose new leader does not know that yet. So a list is complete only if the answers cover every partition.
  */
 import { errorCodeFromNumber, errorNumber, NO_ERROR, type RpcChannel } from '@moldau/base';
-import type { BrokerInfo, Coverage, MetadataResponse } from '@moldau/proto';
+import type { BrokerInfo, Coverage, MetadataResponse, PartitionInfo } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../../core/base/errors.ts';
 import { backoffMs, delay, throwIfAborted } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
@@ -41,29 +41,35 @@ export interface Answer<Response> {
   readonly response: Response;
 }
 
+interface Listing<Response> {
+  readonly answers: readonly Answer<Response>[];
+  /** `unverified`: all brokers have answered, but the caller may not see whether each partition has a leader. */
+  readonly extent: 'whole' | 'partial' | 'unverified';
+}
+
 /**
  * Returns the answers of the brokers. It asks all again until the list is whole or the time is over. Two brokers may name the
  * same item while it moves between them.
  *
- * @param ask with `needsCoverage`, only the response can show that the list is whole
  * @throws MoldauError
  */
 export async function listEverywhere<Response extends Listed>(
-  { ports: { clock, timers, random }, connections, deniedTopics }: ClientParts,
+  { ports: { clock, timers, random }, connections, deniedTopics, isKafka }: ClientParts,
   what: ListName,
-  ask: (channel: RpcChannel, limits: Parameters<RpcChannel['call']>[2], needsCoverage: boolean) => Promise<Response>,
+  ask: (channel: RpcChannel, limits: Parameters<RpcChannel['call']>[2]) => Promise<Response>,
   options: ListingOptions,
-): Promise<{ readonly answers: readonly Answer<Response>[]; readonly isWhole: boolean }> {
+): Promise<Listing<Response>> {
   const { signal, timeoutMs } = options;
   const deadlineMs = clock.nowMs() + timeoutMs;
   const limits = { timeoutMs: Math.min(timeoutMs, LISTS[what].attemptMs), ...(signal && { signal }) };
   const { topic } = LISTS[what];
-  let needsCoverage = deniedTopics.has(topic);
+  // Kafka's lists of groups and transactions do not tell their coverage. Reading the leaders now saves a second round.
+  let before = isKafka && what !== 'queues' ? await leadersOf(topic, deniedTopics, options) : undefined;
   for (let attempts = 1; ; attempts++) {
     const failures: MoldauError[] = [];
     const answerOf = async (broker: BrokerInfo): Promise<Answer<Response>[]> => {
       try {
-        const response = await ask(connections.channel(broker.grpcAddress), limits, needsCoverage);
+        const response = await ask(connections.channel(broker.grpcAddress), limits);
         if (response.errorCode !== NO_ERROR) {
           const code = errorCodeFromNumber(response.errorCode);
           failures.push(
@@ -85,50 +91,72 @@ export async function listEverywhere<Response extends Listed>(
     };
     const { brokers } = await options.metadataOf([]);
     const answers = (await Promise.all(brokers.filter(({ fenced }) => !fenced).map(answerOf))).flat();
-    const failure = failures[0] ?? (await uncovered(what, answers, deniedTopics, options));
-    if (failure === undefined) return { answers, isWhole: true };
-    if (failure === 'denied') {
-      if (!needsCoverage) {
-        needsCoverage = true;
-        continue;
-      }
+    const needsLeaders = failures.length === 0 && answers.some(({ response }) => response.coverage === undefined);
+    const after = needsLeaders ? await leadersOf(topic, deniedTopics, options) : [];
+    if (after === undefined) {
       const message = `${what} without a coordinator are not listed, and noticing that needs Describe on the topic ${topic}`;
       options.onUnverified?.(new MoldauError('TOPIC_AUTHORIZATION_FAILED', message, { topic }));
-      return { answers, isWhole: true };
+      return { answers, extent: 'unverified' };
+    }
+    const failure = failures[0] ?? uncovered(what, answers, { before: before ?? [], after });
+    if (failure === undefined) return { answers, extent: 'whole' };
+    if (needsLeaders) {
+      const isFirstRead = before === undefined;
+      before = after;
+      if (isFirstRead) continue;
     }
     const waitMs = backoffMs(random, attempts);
     if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) {
       options.onPartial(failure);
-      return { answers, isWhole: false };
+      return { answers, extent: 'partial' };
     }
     await delay(timers, waitMs, signal);
   }
 }
 
-/** Kafka and older brokers do not tell what they cover. They are taken to cover what they lead, if the caller may see that. */
-async function uncovered(
-  what: ListName,
-  answers: readonly Answer<Listed>[],
+/** Returns undefined if the caller may not describe the topic. */
+async function leadersOf(
+  topic: string,
   denied: DeniedTopics,
   { metadataOf }: ListingOptions,
-): Promise<MoldauError | 'denied' | undefined> {
+): Promise<readonly PartitionInfo[] | undefined> {
+  if (denied.has(topic)) return undefined;
+  const [found] = (await metadataOf([topic])).topics;
+  if (found?.errorCode !== errorNumber('TOPIC_AUTHORIZATION_FAILED')) return found?.partitions ?? [];
+  denied.add(topic);
+  return undefined;
+}
+
+/**
+ * Kafka and older brokers do not tell what they cover. They are taken to cover what they have led in one epoch from before
+ * the list until after it. A leader that was elected in between may have answered before its election.
+ */
+function uncovered(
+  what: ListName,
+  answers: readonly Answer<Listed>[],
+  { before, after }: Readonly<Record<'before' | 'after', readonly PartitionInfo[]>>,
+): MoldauError | undefined {
   if (answers.length === 0)
     return new MoldauError('COORDINATOR_NOT_AVAILABLE', `no broker is in service to list the ${what}`);
   const { topic } = LISTS[what];
   const isTold = answers.every(({ response }) => response.coverage !== undefined);
-  const found = isTold || denied.has(topic) ? undefined : (await metadataOf([topic])).topics[0];
-  if (found?.errorCode === errorNumber('TOPIC_AUTHORIZATION_FAILED')) denied.add(topic);
-  if (!isTold && denied.has(topic)) return 'denied';
-  const all = found?.partitions ?? [];
-  if (!isTold && all.length === 0) return undefined;
+  if (!isTold && before.length + after.length === 0) return undefined;
+  const termOf = ({ partition, leaderId, leaderEpoch }: PartitionInfo): string =>
+    `${partition} ${leaderId} ${leaderEpoch}`;
+  const terms = new Set(before.map(termOf));
+  const steady = after.filter((each) => terms.has(termOf(each)));
   const covered = new Set(
     answers.flatMap(
       ({ broker, response }) =>
         response.coverage?.partitions ??
-        all.flatMap(({ leaderId, partition }) => (leaderId === broker.brokerId ? partition : [])),
+        steady.flatMap(({ leaderId, partition }) => (leaderId === broker.brokerId ? partition : [])),
     ),
   );
-  const count = Math.max(all.length, ...answers.map(({ response }) => response.coverage?.partitionCount ?? 0));
+  const count = Math.max(
+    before.length,
+    after.length,
+    ...answers.map(({ response }) => response.coverage?.partitionCount ?? 0),
+  );
   if (covered.size >= count) return undefined;
   const message = `no broker answers for ${count - covered.size} of the ${count} partitions that store the ${what} (${topic})`;
   return new MoldauError('COORDINATOR_NOT_AVAILABLE', message);

@@ -44,10 +44,8 @@ export async function groupsByBroker(source: ClientParts, options: ListingOption
   const { answers } = await listEverywhere(
     source,
     'groups',
-    (channel, limits, needsCoverage) =>
-      needsCoverage && source.isKafka
-        ? listWithCoverage(channel, limits)
-        : channel.call(ApiService.listGroups, {}, limits),
+    (channel, limits) =>
+      source.isKafka ? listWithCoverage(channel, limits) : channel.call(ApiService.listGroups, {}, limits),
     options,
   );
   return answers.map(({ broker, response: { groups } }) => ({

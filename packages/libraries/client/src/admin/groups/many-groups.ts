@@ -34,7 +34,12 @@ export async function describeGroups(
   const listingOptions =
     groupIds === undefined
       ? options
-      : { ...options, timeoutMs: Math.min(options.timeoutMs / 2, LIST_ATTEMPT_TIMEOUT_MS), onPartial: () => undefined };
+      : {
+          ...options,
+          timeoutMs: Math.min(options.timeoutMs / 2, LIST_ATTEMPT_TIMEOUT_MS),
+          onPartial: () => undefined,
+          onUnverified: undefined,
+        };
   const listings = (await groupsByBroker(source, listingOptions)).map(({ broker, response: found }) => {
     for (const listing of found) known.set(listing.groupId, listing);
     const listed = found.map(({ groupId }) => groupId);

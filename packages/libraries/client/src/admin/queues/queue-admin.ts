@@ -16,7 +16,7 @@ export async function describeQueues(
   groupIds: readonly string[],
   options: ListingOptions,
 ): Promise<readonly QueueDescription[]> {
-  const { answers, isWhole } = await listEverywhere(
+  const { answers, extent } = await listEverywhere(
     source,
     'queues',
     (channel, limits) => channel.call(ShareApiService.describeQueues, { groupIds }, limits),
@@ -45,7 +45,7 @@ export async function describeQueues(
       isOrderedByKey: sorted.some(({ isOrderedByKey }) => isOrderedByKey),
       isPaused: sorted.some(({ isPaused }) => isPaused),
       rateLimit: limited && { jobs: limited.rateLimit, windowMs: limited.rateWindowMs, isReached },
-      counts: isWhole ? partitions.map(({ counts }) => counts).reduce(together) : undefined,
+      counts: extent !== 'partial' ? partitions.map(({ counts }) => counts).reduce(together) : undefined,
       partitions,
     };
   }).sort((left, right) => (left.groupId < right.groupId ? -1 : 1));

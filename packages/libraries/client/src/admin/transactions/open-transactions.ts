@@ -85,6 +85,8 @@ export async function abortOrphanedTransaction(
   const { strays, isOrphaned, survey } = await findOpen(source, {
     ...options,
     onPartial: ({ message }) => void missing.push(message),
+    // A missing right is named first, because waiting does not help.
+    onUnverified: ({ message }) => void missing.unshift(message),
   });
   const own = strays.get(producerId);
   if (own === undefined || !own.every(isOrphaned)) {

@@ -17,7 +17,7 @@ const STATES: ReadonlySet<string> = new Set([
 
 /**
  * Returns the transactional ids in these states, or in any, sorted. `hasAll` is undefined if the brokers do not tell whether
- * they hide some from the caller.
+ * they hide some from the caller. It is false if a coordinator may be missing.
  *
  * @throws MoldauError
  */
@@ -27,7 +27,7 @@ export async function listTransactions(
   options: ListingOptions,
 ): Promise<{ readonly listings: readonly TransactionListing[]; readonly hasAll: boolean | undefined }> {
   const request = ListTransactionsRequest.create({ states });
-  const { answers, isWhole } = await listEverywhere(
+  const { answers, extent } = await listEverywhere(
     source,
     'transactions',
     (channel, limits) => channel.call(ApiService.listTransactions, request, limits),
@@ -39,7 +39,7 @@ export async function listTransactions(
   const hiding = new Set(answers.map(({ response }) => response.hidesSome));
   return {
     listings: onceEach(found, ({ transactionalId }) => transactionalId),
-    hasAll: isWhole && !hiding.has(true) && (hiding.has(undefined) ? undefined : true),
+    hasAll: extent === 'whole' && !hiding.has(true) && (hiding.has(undefined) ? undefined : true),
   };
 }
 
