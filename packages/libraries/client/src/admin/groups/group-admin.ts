@@ -193,7 +193,7 @@ export function groupCommitter(source: ClientParts, groupId: string, timeoutMs: 
   const firstOf = ({ errorCode, offsetErrorCodes }: CommitTransactionOffsetsResponse): number =>
     [errorCode, ...offsetErrorCodes].find((code) => code !== NO_ERROR) ?? NO_ERROR;
   return {
-    async commitInTransaction({ identity, begin, onEnded }, offsets, { signal }) {
+    async commitInTransaction({ identity, begin, unanswered, onEnded }, offsets, { signal }) {
       begin();
       const request = { ...commitRequest(groupId, offsets ?? []), ...identity };
       onEnded((outcome) => {
@@ -202,6 +202,7 @@ export function groupCommitter(source: ClientParts, groupId: string, timeoutMs: 
       const response = await coordinator.askUntil(ApiService.commitTransactionOffsets, request, firstOf, {
         timeoutMs,
         signal,
+        onUnanswered: unanswered,
       });
       throwGroupError(firstOf(response), groupId);
     },

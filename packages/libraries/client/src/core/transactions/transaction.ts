@@ -14,6 +14,8 @@ export interface OffsetTransaction {
   readonly identity: TransactionalIdentity;
   /** Must be called before an offset is sent. The coordinator rejects the commit of a transaction that has sent nothing. */
   readonly begin: () => void;
+  /** Must be called when a request with offsets gets no response. It must not become part of the next transaction. */
+  readonly unanswered: () => void;
   /**
    * The listener is called before `producer.transaction(...)` returns or throws. After a failure it is called again, with
    * `aborted`, for each next transaction that cannot begin.

@@ -40,6 +40,7 @@ export class TransactionalId {
   #mustRaiseEpoch = false;
   /** The coordinator's count of unanswered calls when the current epoch was received. */
   #unansweredBeforeEpoch = 0;
+  #hasUnansweredOffsets = false;
   #fenced: MoldauError | undefined;
   readonly #standby: Standby | undefined;
   /** The stay in the cluster that the identity belongs to. */
@@ -110,6 +111,11 @@ export class TransactionalId {
     if (this.#state === 'idle') this.#state = 'begun';
   }
 
+  /** A group's coordinator may still receive offsets of this epoch, which would replace those of a later transaction. */
+  offsetsUnanswered(): void {
+    this.#hasUnansweredOffsets = true;
+  }
+
   /**
    * Adds partitions to the transaction. Moldau's brokers do this on their own, and so does Kafka since
    * `transaction.version` 2.
@@ -158,7 +164,7 @@ export class TransactionalId {
     // Before `transaction.version` 2, Kafka keeps the epoch. Late requests of an aborted transaction would then belong
     // to the next one, and so would an unanswered attempt to commit: it could commit a part of the next one.
     const isRaised = producerId !== before.producerId || producerEpoch !== before.producerEpoch;
-    const hasUnanswered = this.#coordinator.unansweredCalls > this.#unansweredBeforeEpoch;
+    const hasUnanswered = this.#hasUnansweredOffsets || this.#coordinator.unansweredCalls > this.#unansweredBeforeEpoch;
     this.#mustRaiseEpoch = !isRaised && (!committed || hasUnanswered);
     this.#identity = { transactionalId: this.name, producerId, producerEpoch };
   }
@@ -182,6 +188,7 @@ export class TransactionalId {
     const { producerId, producerEpoch } = response;
     this.#identity = { transactionalId: this.name, producerId, producerEpoch };
     this.#mustRaiseEpoch = false;
+    this.#hasUnansweredOffsets = false;
     this.#unansweredBeforeEpoch = this.#coordinator.unansweredCalls;
   }
 

@@ -268,6 +268,7 @@ export class Transactions<K, V> {
         begin: () => {
           if (!open.aborted) this.#id.begin();
         },
+        unanswered: () => this.#id.offsetsUnanswered(),
         onEnded: (listener) => this.#listeners.push(listener),
         settle: (signal) => this.#settle(signal),
       };

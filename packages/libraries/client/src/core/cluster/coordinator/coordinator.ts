@@ -3,7 +3,10 @@ import {
   type ErrorCode,
   errorCodeFromNumber,
   isRetriable,
+  isUnsent,
   NO_ERROR,
+  RequestError,
+  RpcError,
   type UnaryMethod,
 } from '@moldau/base';
 import { ApiService, type FindCoordinatorResponse } from '@moldau/proto';
@@ -19,6 +22,11 @@ import { transactionError } from './transaction-errors.ts';
 export interface CoordinatorOptions {
   readonly timeoutMs: number;
   readonly signal?: AbortSignalLike | undefined;
+}
+
+interface AskOptions extends CoordinatorOptions {
+  /** Called for each attempt that the coordinator may still receive, even after later requests. */
+  readonly onUnanswered?: () => void;
 }
 
 /** Timeout of one attempt. A broker that needs longer is cut off, or is no longer the coordinator. */
@@ -85,7 +93,7 @@ export class Coordinator {
     method: UnaryMethod<Request, Response>,
     request: Request,
     codeOf: (response: Response) => number | undefined,
-    { timeoutMs, signal }: CoordinatorOptions,
+    { timeoutMs, signal, onUnanswered }: AskOptions,
   ): Promise<Response> {
     const { grpcAddress: address } = await this.#find({ timeoutMs, signal });
     if (address !== this.#unansweredAt) this.#unansweredAt = undefined;
@@ -94,6 +102,7 @@ export class Coordinator {
       response = await this.#call(address, method, request, { timeoutMs, signal });
     } catch (error) {
       this.#unansweredCalls++;
+      if (error instanceof RpcError ? !isUnsent(error) : !(error instanceof RequestError)) onUnanswered?.();
       this.#unansweredAt = address;
       this.#forget(address);
       throwIfAborted(signal);
@@ -117,8 +126,9 @@ export class Coordinator {
     method: UnaryMethod<Request, Response>,
     request: Request,
     codeOf: (response: Response) => number | undefined,
-    { timeoutMs, signal }: CoordinatorOptions,
+    options: AskOptions,
   ): Promise<Response> {
+    const { timeoutMs, signal } = options;
     const { clock, timers, random } = this.#source.ports;
     const deadlineMs = clock.nowMs() + timeoutMs;
     const stay = this.#source.standby?.stay;
@@ -132,7 +142,7 @@ export class Coordinator {
       const waitMs = backoffMs(random, attempts);
       const isLast = leftMs <= waitMs;
       try {
-        const attempt = { timeoutMs: Math.min(leftMs, ATTEMPT_TIMEOUT_MS), signal };
+        const attempt = { ...options, timeoutMs: Math.min(leftMs, ATTEMPT_TIMEOUT_MS) };
         const response = await this.ask(method, request, codeOf, attempt);
         const number = codeOf(response) ?? NO_ERROR;
         code = number === NO_ERROR ? undefined : errorCodeFromNumber(number);

@@ -94,7 +94,7 @@ export class ApplicationCommits {
     commits = offsets?.map((each) => this.#commitOf(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
     for (const { reader, place } of commits) readers.uncommitted.staged(reader, place);
     if (commits.length > 0) transaction.begin();
-    await this.#committer.commit(commits, { ...limits, transaction: transaction.identity });
+    await this.#committer.commit(commits, { ...limits, transaction });
   }
 
   /** The application asks for more records. Returns whether {@link recover} must come first. */

@@ -60,6 +60,11 @@ export class ClassicProtocol implements MemberProtocol {
     }
   }
 
+  replaceMember(): readonly MemberEffect[] {
+    // A member of this protocol forgets its id whenever it leaves.
+    return this.member.stall(this.#nowMs());
+  }
+
   async leaveOldCluster(address: string): Promise<void> {
     const { groupId, instanceId } = this.#parts.settings;
     const members = [{ memberId: this.member.memberId, instanceId, hasEnded: false }];

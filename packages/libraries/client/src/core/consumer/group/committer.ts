@@ -19,7 +19,7 @@ import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator/coordinator.ts';
 import { groupError } from '../../cluster/coordinator/group-errors.ts';
 import { OFFSETS_PER_REQUEST } from '../../cluster/coordinator/group-offsets.ts';
-import type { TransactionalIdentity } from '../../transactions/transactional-id.ts';
+import type { OffsetTransaction } from '../../transactions/transaction.ts';
 import type { PartitionReader, Place } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
 
@@ -44,7 +44,9 @@ export interface CommitLimits {
   readonly timeoutMs: number;
   readonly signal: AbortSignalLike;
   /** Transaction that contains the offsets. They count when it is committed. */
-  readonly transaction?: TransactionalIdentity | undefined;
+  readonly transaction?: OffsetTransaction | undefined;
+  /** Whether the commit is rejected if an earlier one may still arrive and set its offsets back. */
+  readonly mustLast?: boolean;
 }
 
 /** Timeout of one request. A working coordinator answers within `offsets.commit.timeout.ms`. */
@@ -56,6 +58,9 @@ const ATTEMPT_TIMEOUT_MS = 10_000;
  *
  * While a commit is under way, the committed offsets of its partitions are unknown. {@link Committer.processed} and
  * {@link Committer.attemptEnded} keep the member from acting on the old ones.
+ *
+ * An attempt without a response is outside of that order: its connection may deliver it after any later commit. Commits
+ * have no sequence numbers, and a member may join again in the same epoch. So only a new member id fences it for certain.
  */
 export class Committer {
   readonly #source: ClientParts;
@@ -63,9 +68,12 @@ export class Committer {
   readonly #readers: ReaderSet;
   readonly #member: () => CommittingMember;
   readonly #refused: (code: ErrorCode, generation: number) => void;
+  readonly #replaceMember: () => void;
   readonly #committed = new WeakMap<PartitionReader, Offset>();
   /** Offset of the latest commit of each partition, which may still wait or have an unknown outcome. */
   readonly #requested = new WeakMap<PartitionReader, Offset>();
+  /** Member id of the last attempt outside of a transaction that got no response. */
+  #unansweredMemberId: string | undefined;
   #last: Promise<void> = Promise.resolve();
   /** The attempt that has no response yet. */
   #underWay: { readonly commits: readonly Commit[]; readonly attempt: Promise<unknown> } | undefined;
@@ -78,6 +86,8 @@ export class Committer {
       readonly member: () => CommittingMember;
       /** Called when the coordinator no longer accepts the member. */
       readonly refused: (code: ErrorCode, generation: number) => void;
+      /** Loses all partitions, and joins again with a new member id. */
+      readonly replaceMember: () => void;
     },
   ) {
     this.#source = source;
@@ -85,6 +95,7 @@ export class Committer {
     this.#readers = of.readers;
     this.#member = of.member;
     this.#refused = of.refused;
+    this.#replaceMember = of.replaceMember;
   }
 
   /** Remembers the committed offset of a partition. */
@@ -140,7 +151,10 @@ export class Committer {
     return channel.tracePromise(() => this.#commit(commits, limits), { group: this.#coordinator.groupId, offsets });
   }
 
-  async #commit(commits: readonly Commit[], { timeoutMs, signal, transaction }: CommitLimits): Promise<void> {
+  async #commit(commits: readonly Commit[], limits: CommitLimits): Promise<void> {
+    const { timeoutMs, signal, transaction, mustLast } = limits;
+    // The attempts of this commit have the same offsets, so they cannot set each other back.
+    if (mustLast) this.#fenceUnanswered(signal);
     const { clock, timers, random } = this.#source.ports;
     const deadlineMs = clock.nowMs() + timeoutMs;
     let open = commits;
@@ -161,6 +175,14 @@ export class Committer {
       if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) throw failure;
       await delay(timers, waitMs, signal);
     }
+  }
+
+  /** @throws MoldauError ILLEGAL_GENERATION if the member had to be replaced */
+  #fenceUnanswered(signal: AbortSignalLike): void {
+    if (this.#unansweredMemberId !== this.#member().memberId) return;
+    throwIfAborted(signal);
+    this.#replaceMember();
+    throw groupError('ILLEGAL_GENERATION', this.#coordinator.groupId);
   }
 
   /** @throws MoldauError ILLEGAL_GENERATION */
@@ -210,7 +232,11 @@ export class Committer {
   /** Returns the error codes of the offsets. */
   async #send(request: CommitOffsetsRequest, limits: CommitLimits): Promise<readonly number[]> {
     const { signal, transaction } = limits;
-    const options = { timeoutMs: Math.min(Math.max(limits.timeoutMs, 1), ATTEMPT_TIMEOUT_MS), signal };
+    const onUnanswered = (): void => {
+      if (transaction === undefined) this.#unansweredMemberId = request.memberId;
+      else transaction.unanswered();
+    };
+    const options = { timeoutMs: Math.min(Math.max(limits.timeoutMs, 1), ATTEMPT_TIMEOUT_MS), signal, onUnanswered };
     const firstOf = (codes: readonly number[]): number | undefined => codes.find((code) => code !== NO_ERROR);
     if (transaction === undefined) {
       const codeOf = ({ errorCodes }: CommitOffsetsResponse) => firstOf(errorCodes);
@@ -220,7 +246,7 @@ export class Committer {
       errorCode === NO_ERROR ? offsetErrorCodes : request.offsets.map(() => errorCode);
     const answer = await this.#coordinator.ask(
       ApiService.commitTransactionOffsets,
-      { ...request, ...transaction },
+      { ...request, ...transaction.identity },
       (response) => firstOf(codesOf(response)),
       options,
     );

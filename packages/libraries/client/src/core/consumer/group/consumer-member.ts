@@ -35,7 +35,7 @@ const RETRY_MS_MAX = 1_000;
 const NOTHING: readonly PartitionName[] = [];
 
 export class ConsumerMember implements Member {
-  readonly memberId: string;
+  #memberId: string;
   #state: MemberState = 'out';
   #epoch = -1;
   #owned: readonly PartitionName[] = NOTHING;
@@ -55,7 +55,11 @@ export class ConsumerMember implements Member {
 
   /** @param memberId generated for this member */
   constructor(memberId: string) {
-    this.memberId = memberId;
+    this.#memberId = memberId;
+  }
+
+  get memberId(): string {
+    return this.#memberId;
   }
 
   get state(): MemberState {
@@ -160,6 +164,13 @@ export class ConsumerMember implements Member {
       ...left,
       ...this.#change({ losesAll: true, revoke: NOTHING, assign: NOTHING }, { next, owned: NOTHING }, nowMs),
     ];
+  }
+
+  /** Stalls under its old id, and has this one from then on. */
+  replace(memberId: string, nowMs: number): readonly MemberEffect[] {
+    const effects = this.stall(nowMs);
+    this.#memberId = memberId;
+    return effects;
   }
 
   close(): readonly MemberEffect[] {

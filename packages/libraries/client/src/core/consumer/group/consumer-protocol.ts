@@ -37,8 +37,13 @@ export class ConsumerProtocol implements MemberProtocol {
 
   async send(request: MemberRequest): Promise<readonly MemberEffect[]> {
     if (request.kind === 'beat') return await this.#beat(request.attempt, request.isFull);
-    if (request.kind === 'leave') await this.#leave();
+    if (request.kind === 'leave') await this.#leave(request.memberId);
     return [];
+  }
+
+  replaceMember(): readonly MemberEffect[] {
+    const { random, clock } = this.#parts.source.ports;
+    return this.member.replace(randomUuid(random), clock.nowMs());
   }
 
   async leaveOldCluster(address: string): Promise<void> {
@@ -110,17 +115,16 @@ export class ConsumerProtocol implements MemberProtocol {
     return { partitions: known.flat(), isPartial: known.length < assignment.topics.length };
   }
 
-  async #leave(): Promise<void> {
+  async #leave(memberId: string): Promise<void> {
     const { coordinator, settings, signal, source } = this.#parts;
     const { groupId, instanceId, leavesOnClose } = settings;
     const memberEpoch =
       instanceId === '' || (leavesOnClose && this.member.state === 'left') ? LEAVE_EPOCH : STATIC_LEAVE_EPOCH;
-    const { memberId } = this.member;
     const request = ConsumerGroupHeartbeatRequest.create({ groupId, memberId, instanceId, memberEpoch });
     try {
       const limits = { timeoutMs: LEAVE_TIMEOUT_MS, signal };
       // A member that has only stalled may join again, and a repeated request could then remove it.
-      const ask = this.member.state === 'left' ? 'askLast' : 'ask';
+      const ask = this.member.state === 'left' || memberId !== this.member.memberId ? 'askLast' : 'ask';
       await coordinator[ask](ApiService.consumerGroupHeartbeat, request, codeOf, limits);
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;

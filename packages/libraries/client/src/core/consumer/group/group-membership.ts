@@ -92,6 +92,7 @@ export class GroupMembership {
       readers: hooks.readers,
       member: () => this.#committingMember(),
       refused: (code, generation) => this.#run(this.#member.heard(code, generation, this.#nowMs())),
+      replaceMember: () => this.#replaceMember(),
     });
     this.commits = new ApplicationCommits(source, {
       coordinator: this.#coordinator,
@@ -234,13 +235,13 @@ export class GroupMembership {
     }
   }
 
-  /** Commits all processed records that are not committed yet. @throws MoldauError */
+  /** Commits all processed records that are not committed yet. No earlier commit can undo that. @throws MoldauError */
   async commitProcessed(signal: AbortSignalLike): Promise<void> {
     const commits = this.#committer.processed(this.#hooks.readers.all);
-    if (commits.length > 0) await this.#committer.commit(commits, { timeoutMs: COMMIT_TIMEOUT_MS, signal });
+    await this.#committer.commit(commits, { timeoutMs: COMMIT_TIMEOUT_MS, signal, mustLast: true });
   }
 
-  /** Commits the same, if the consumer commits automatically. A failure is only logged. */
+  /** Commits the processed records, if the consumer commits automatically. A failure is only logged. */
   async autoCommit(): Promise<void> {
     if (!this.#settings.autoCommit || this.#member.generation < 0) return;
     await this.#partitions.autoCommit(this.#hooks.readers.all, this.#settings.autoCommitIntervalMs);
@@ -376,6 +377,12 @@ export class GroupMembership {
     this.#run(this.#member.changed(this.#nowMs()));
     // The application may have asked for records while `onLost` ran.
     this.#joinIfOut();
+  }
+
+  #replaceMember(): void {
+    const reason = 'a commit got no response and could still set the offsets back, so it joins again as a new member';
+    this.#source.ports.logger.warn('consumer.member_replaced', { group: this.#settings.groupId, reason });
+    this.#run(this.#protocol.replaceMember());
   }
 
   #committingMember() {

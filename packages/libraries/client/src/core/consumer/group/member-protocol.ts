@@ -42,6 +42,8 @@ export interface MemberProtocol {
   send(request: MemberRequest): Promise<readonly MemberEffect[]>;
   /** Removes this member, also a static one, from the cluster that the client has just left. @throws MoldauError */
   leaveOldCluster(address: string): Promise<void>;
+  /** Leaves as a stalled member does. The next join has a new member id. */
+  replaceMember(): readonly MemberEffect[];
   /** Must be called while the member is stable, when topics may have changed. */
   topicsChanged(): readonly MemberEffect[];
 }

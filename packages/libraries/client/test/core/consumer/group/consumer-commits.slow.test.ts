@@ -41,8 +41,8 @@ class Scene {
   readonly output = `${this.name}-out`;
   readonly client: Client;
   readonly ports: Ports;
-  /** Runs before each gRPC call of the client, to delay it or to let it fail. */
-  beforeCall: ((method: unknown, request: unknown) => unknown) | undefined;
+  /** Runs before each gRPC call of the client, to delay it or to let it fail. `send` delivers a copy of it. */
+  beforeCall: ((method: unknown, request: unknown, send: () => Promise<unknown>) => unknown) | undefined;
   readonly #host: string;
   readonly #groupProtocol: GroupProtocolName;
 
@@ -150,7 +150,7 @@ class Scene {
         return {
           address,
           call: async (method, request, limits) => {
-            await this.beforeCall?.(method, request);
+            await this.beforeCall?.(method, request, () => channel.call(method, request, { timeoutMs: 1_000 }));
             return await channel.call(method, request, limits);
           },
           open: (method, events) => channel.open(method, events),
@@ -628,4 +628,78 @@ describe('a commit that is under way', () => {
       await setBack;
       expect(await consumer.committed()).toMatchObject([{ offset: 1n }]);
     }));
+});
+
+describe('a commit without a response', () => {
+  /** Handles three records with at-most-once. The first commit fails, and its request is returned unsent. */
+  async function runPastFailure(
+    scene: Scene,
+    code: 'broken' | 'refused',
+    of: { isStatic?: boolean; losesLeave?: boolean } = {},
+  ) {
+    await scene.write(['a', 'b', 'c']);
+    let sendLate: (() => Promise<unknown>) | undefined;
+    scene.beforeCall = (method, request, send) => {
+      const isLeave = method === ApiService.leaveGroup || (request as { memberEpoch: number }).memberEpoch < 0;
+      if (method === ApiService.commitOffsets && sendLate === undefined) sendLate = send;
+      else if (!(isLeave && of.losesLeave)) return;
+      throw new RpcError({ code, message: 'the connection has failed' });
+    };
+    let losses = 0;
+    const consumer = scene.consumer({
+      ...(of.isStatic && { instanceId: 'one' }),
+      listener: { onLost: () => void losses++ },
+    });
+    const stop = new AbortController();
+    const seen: unknown[] = [];
+    await consumer.run(({ value }) => seen.push(value) === 3 && stop.abort(), {
+      delivery: 'at-most-once',
+      signal: stop.signal,
+    });
+    expect(seen).toEqual(['a', 'b', 'c']);
+    return { consumer, sendLate, losses };
+  }
+
+  describe.each(['classic', 'consumer'] as const)('with the %s protocol', (protocol) => {
+    test.each([{}, { isStatic: true }, { losesLeave: true }])('does not set back a run with at-most-once: %o', (of) =>
+      play(
+        async (scene) => {
+          const { consumer, sendLate, losses } = await runPastFailure(scene, 'broken', of);
+          await sendLate?.();
+          expect(await consumer.committed()).toMatchObject([{ offset: 3n }]);
+          expect(losses).toBe(1);
+        },
+        'grpc',
+        protocol,
+      ),
+    );
+  });
+
+  test('costs no partitions if it was never sent', () =>
+    play(async (scene) => {
+      expect(await runPastFailure(scene, 'refused')).toMatchObject({ losses: 0 });
+    }));
+
+  test("in a transaction, ends the producer's epoch although the coordinator would keep it", () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const consumer = scene.consumer();
+      await take(consumer);
+      const producer = scene.client.producer({ transactionalId: scene.name });
+      const epochs: number[] = [];
+      const committer: Parameters<Open['commitOffsets']>[0] = {
+        commitInTransaction(transaction, offsets, options) {
+          if (epochs.push(transaction.identity.producerEpoch) === 2) {
+            scene.cut();
+            scene.ports.timers.after(100, () => {
+              scene.reset();
+              scene.heal();
+            });
+          }
+          return consumer.commitInTransaction(transaction, offsets, options);
+        },
+      };
+      while (epochs.length < 4) await producer.transaction((transaction) => transaction.commitOffsets(committer));
+      expect(epochs).toEqual([0, 0, 1, 1]);
+    }, 'kafka'));
 });
