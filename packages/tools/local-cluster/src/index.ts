@@ -9,6 +9,6 @@ export { openIdentity } from './identity-file.ts';
 export { withLocalBucket } from './local-bucket.ts';
 export { LocalCluster, type LocalClusterOptions } from './local-cluster.ts';
 export { findLog, LogReader, noteStartInTerminal } from './log-files.ts';
-export type { NodeProcess } from './node-process.ts';
+export type { NodeExit, NodeProcess } from './node-process.ts';
 export { isAlive } from './pid.ts';
 export { programLog } from './program-log.ts';

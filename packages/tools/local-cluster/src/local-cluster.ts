@@ -37,6 +37,8 @@ export interface LocalClusterOptions extends ClusterOptions {
   readonly nodeArguments?: readonly string[];
   /** The file that each node runs, for example that of a build. Default: the server of this installation. */
   readonly entryFile?: string;
+  /** A node whose stop takes longer is killed. Default: {@link STOP_DEADLINE_MS}. */
+  readonly stopDeadlineMs?: number;
 }
 
 type Program = Pick<LocalClusterOptions, 'nodeArguments' | 'entryFile'>;
@@ -149,7 +151,7 @@ export class LocalCluster {
   /** Stops one node cleanly. */
   async stop(name: string): Promise<void> {
     this.#cancelRestart(this.node(name).plan.name);
-    await this.node(name).stop(STOP_DEADLINE_MS);
+    await this.node(name).stop(this.#options.stopDeadlineMs ?? STOP_DEADLINE_MS);
   }
 
   /**
@@ -196,7 +198,7 @@ export class LocalCluster {
     for (const name of this.#restarts.keys()) this.#cancelRestart(name);
     for (const role of ['broker', 'controller']) {
       const ofRole = this.nodes.filter(({ plan }) => plan.role === role);
-      await Promise.all(ofRole.map((node) => node.stop(STOP_DEADLINE_MS)));
+      await Promise.all(ofRole.map((node) => this.stop(node.plan.name)));
     }
   }
 

@@ -18,6 +18,8 @@ export type NodeState = 'down' | 'running' | 'stopping' | 'killed' | 'died';
 export interface NodeExit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
+  /** Whether it was killed because its stop took too long. */
+  readonly isOverdue: boolean;
 }
 
 /**
@@ -43,6 +45,7 @@ export class NodeProcess {
   #exited: Promise<NodeExit> | undefined;
   #log: NodeLog | undefined;
   #state: NodeState = 'down';
+  #isOverdue = false;
 
   constructor(
     plan: NodePlan,
@@ -90,6 +93,7 @@ export class NodeProcess {
     });
     this.#child = child;
     this.#log = log;
+    this.#isOverdue = false;
     child.stdout?.on('data', (chunk: Buffer) => log.write(chunk));
     child.stderr?.on('data', (chunk: Buffer) => log.write(chunk));
     this.#exited = new Promise((resolve) => {
@@ -98,11 +102,9 @@ export class NodeProcess {
       child.once('close', (code, signal) => {
         log.close();
         this.#child = undefined;
-        this.#become(this.#state === 'running' ? 'died' : this.#state === 'killed' ? 'killed' : 'down', {
-          code,
-          signal,
-        });
-        resolve({ code, signal });
+        const exit = { code, signal, isOverdue: this.#isOverdue };
+        this.#become(this.#state === 'running' ? 'died' : this.#state === 'killed' ? 'killed' : 'down', exit);
+        resolve(exit);
       });
     });
     this.#become('running', undefined);
@@ -120,7 +122,9 @@ export class NodeProcess {
     if (platform.hasStopSignals) this.#child.kill('SIGTERM');
     // The message waits for a node that is still loading. It fails only if the process is ending anyway.
     else this.#child.send(STOP_MESSAGE, () => undefined);
-    const timer = setTimeout(() => this.#child?.kill('SIGKILL'), deadlineMs);
+    const timer = setTimeout(() => {
+      this.#isOverdue = this.#child?.kill('SIGKILL') ?? false;
+    }, deadlineMs);
     await this.#exited;
     clearTimeout(timer);
   }

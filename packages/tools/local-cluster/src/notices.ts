@@ -26,7 +26,7 @@ export interface NodeEnd {
   readonly plan: Pick<NodePlan, 'name' | 'directory'>;
   /** Whether the node ended by itself. */
   readonly died: boolean;
-  readonly exit: NodeExit;
+  readonly exit: Pick<NodeExit, 'code' | 'signal'>;
   /** Command that starts the node again; undefined if it restarts automatically. */
   readonly startCommand: string | undefined;
 }

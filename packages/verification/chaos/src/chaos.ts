@@ -81,7 +81,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   const data = mkdtempSync(path.join(tmpdir(), 'moldau-chaos-'));
   let isWell = false;
   try {
-    await onOwnCluster(scenario, { data, note, commandLine, oldFile }, work);
+    await onOwnCluster(scenario, { data, note, commandLine, oldFile, onExit: (exit) => history.exited(exit) }, work);
     history.close();
     const outcome = checkChaos(historyFile);
     isWell = outcome.verdict.checks.every(({ result }) => result === 'kept' || result === 'told');

@@ -98,15 +98,11 @@ async function runWith(scenario: Scenario, context: RunContext & Pick<Run, 'clie
   await Promise.all(workloads.map((workload) => settle(workload.readBack())));
   await settle(inspect(run, loaded));
   history.write({ kind: 'demotions', ...(await demotionsSince(observer, startedAt)) });
-  history.write({ kind: 'end', atMs: history.atMs });
 }
 
-/** Records the nodes that have died, whether the backup is sound, and how much retention has deleted. */
+/** Records whether the backup is sound, and how much retention has deleted. */
 async function inspect(run: Run, topics: ReadonlyMap<number, string>): Promise<void> {
-  const { scenario, own, history, client } = run;
-  for (const { state, plan } of [...(own?.cluster.nodes ?? []), ...(own?.standby?.nodes ?? [])]) {
-    if (state === 'died') history.observe('nodes', 'violated', `the node in ${plan.directory} has ended by itself`);
-  }
+  const { scenario, history, client } = run;
   if (scenario.cluster.backups) for (const line of ['backup create', 'backup verify']) await moldau(line, run);
   for (const [load, topic] of topics) {
     const spec = scenario.workloads[load];

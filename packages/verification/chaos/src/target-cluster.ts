@@ -3,6 +3,8 @@ import { pathToFileURL } from 'node:url';
 import { present } from '@moldau/base';
 import type { ClientSecurity } from '@moldau/client';
 import { LocalCluster, type NodePlan, withLocalBucket } from '@moldau/local-cluster';
+import { type ExitVerdict, judgeNodeExit } from './exits.ts';
+import { endOfFullDisk } from './faults/fill-disk.ts';
 import { mountSmallDisk, type SmallDisk } from './faults/small-disk.ts';
 import { Links } from './links/links.ts';
 import { localNodes, zoneOf } from './nodes/local-nodes.ts';
@@ -32,18 +34,24 @@ const SCRUB_OFTEN: readonly [string, string] = ['log.scrub.interval.ms', '5000']
 
 const TOPIC_PREFIX = 'chaos';
 
+/** The default of `controlled.shutdown.timeout.ms`. */
+const SHUTDOWN_MS = 10_000;
+/** An overloaded node may take six times that limit. A kill fails the run, so it must come later. */
+const SHUTDOWN_LIMITS_MAX = 7;
+
 interface OwnOptions {
   readonly data: string;
   readonly note: (line: string) => void;
   readonly commandLine: CommandLine | undefined;
   /** The file that the nodes run until the upgrade. */
   readonly oldFile: string | undefined;
+  readonly onExit: (verdict: ExitVerdict) => void;
 }
 
 /** Starts a cluster in this directory, and stops it after the work is done. @throws DevError */
 export async function onOwnCluster(
   scenario: Scenario,
-  { data, note, commandLine, oldFile }: OwnOptions,
+  { data, note, commandLine, oldFile, onExit }: OwnOptions,
   work: (target: TargetCluster) => Promise<void>,
 ): Promise<void> {
   const { brokers, controllers, settings, locked, zones, backups } = scenario.cluster;
@@ -68,6 +76,8 @@ export async function onOwnCluster(
   // The controllers of version 0.2 reject a rack.
   const hasRack = ({ role }: NodePlan): boolean =>
     role === 'broker' ? zones || faults.some(losesZone) || has('distant-zones') : zones && !isOld;
+  const stopDeadlineMs =
+    SHUTDOWN_LIMITS_MAX * Math.max(SHUTDOWN_MS, Number(settings['controlled.shutdown.timeout.ms'] ?? 0));
   let standby: LocalCluster | undefined;
   const disks: SmallDisk[] = [];
   let cluster: LocalCluster | undefined;
@@ -84,6 +94,7 @@ export async function onOwnCluster(
         controllers,
         port: 0,
         restart: false,
+        stopDeadlineMs,
         settings: new Map([
           ...(has('flip-bits') ? [SCRUB_OFTEN] : []),
           ...(authority?.nodeSettings ?? []),
@@ -100,7 +111,10 @@ export async function onOwnCluster(
       },
       {
         onError: (node, message) => note(`  ${node}: ${message}`),
-        onChange: (node) => links?.changed(node),
+        onChange: (node, exit) => {
+          links?.changed(node);
+          if (exit) onExit(endOfFullDisk(node, exit) ?? judgeNodeExit(node, exit));
+        },
       },
     );
     await cluster.untilReady();
@@ -112,9 +126,13 @@ export async function onOwnCluster(
           controllers: 1,
           port: 0,
           restart: false,
+          stopDeadlineMs,
           settings: new Map(Object.entries(settings)),
         },
-        { onError: (node, message) => note(`  standby ${node}: ${message}`) },
+        {
+          onError: (node, message) => note(`  standby ${node}: ${message}`),
+          onChange: (node, exit) => exit && onExit(judgeNodeExit(node, exit, `standby ${node.plan.name}`)),
+        },
       );
       await standby.untilReady();
     }

@@ -78,6 +78,54 @@ test(
   TIMEOUT_MS,
 );
 
+/** Each node and worker crashes when it is stopped, and `controller-11` ends once by itself, after the first fault. */
+const CRASHES = `
+const { existsSync, rmSync } = require('node:fs');
+process.on('SIGTERM', () => process.reallyExit(70));
+if (process.argv.join().includes('controller-11')) setInterval(() => {
+  if (!existsSync(__dirname + '/crash')) return;
+  rmSync(__dirname + '/crash');
+  process.reallyExit(0);
+}, 50).unref();
+`;
+
+test('chaos run: a crash is a violation, also before a restart and in the last stop', {
+  timeout: TIMEOUT_MS,
+}, async () => {
+  const file = path.join(directory, 'crashes.cjs');
+  writeFileSync(file, CRASHES);
+  vi.stubEnv('NODE_OPTIONS', `--require ${JSON.stringify(file)}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { verdict } = await runChaos({
+    scenario: scenario({
+      cluster: { brokers: 1 },
+      workloads: [{ kind: 'queue', partitions: 1, replicationFactor: 1, recordsPerSecond: 10, workers: 1 }],
+      faults: [
+        { kind: 'wait', forMs: 100 },
+        { kind: 'wait', forMs: 3000 },
+        { kind: 'restart', node: 'controller-11' },
+      ],
+    }),
+    directory,
+    signal: new AbortController().signal,
+    note: (line) => {
+      if (line.startsWith('1/3')) writeFileSync(path.join(directory, 'crash'), '');
+      const [, data] = /^logs and data of the nodes: (.+)/.exec(line) ?? [];
+      if (data) rmSync(data, { recursive: true });
+    },
+  });
+  expect(broken(verdict.checks)).toMatchObject([{ name: 'process exits', detail: '6 failed' }]);
+  expect(
+    broken(verdict.checks)[0]
+      ?.findings.slice(0, 3)
+      .map(({ message }) => message.replace(/^at \S+ s: /, '')),
+  ).toEqual([
+    'controller-11 ended by itself with exit code 0',
+    'workload 1: worker-1 did not stop cleanly: exit code 70',
+    'broker-1 did not stop cleanly: exit code 70',
+  ]);
+});
+
 test('chaos run: each sick broker is demoted, and nothing is lost', { ...NIGHTLY, timeout: TIMEOUT_MS }, async () => {
   const faults = builtInScenarios().find(({ name }) => name === 'sick-leader')?.faults;
   let started: (addresses: string[]) => void;
@@ -144,6 +192,7 @@ test(
       'pipeline 1, outputs',
       'bank 2, transfers',
       'bank 2, sum',
+      'process exits',
     ]);
   },
   TIMEOUT_MS,

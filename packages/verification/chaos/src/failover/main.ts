@@ -1,6 +1,6 @@
 /**
  * npm run failover: produces to a local cluster while nodes are killed with -9 and restarted, then reads everything
- * back. Exits with code 1 if an acknowledged record is missing, duplicated or out of order.
+ * back. Exits with code 1 if an acknowledged record is missing, duplicated or out of order, or if a node crashes.
  */
 
 import { mkdtempSync } from 'node:fs';
@@ -11,6 +11,7 @@ import { createClient, string } from '@moldau/client';
 import { ensureTopic, runScript } from '@moldau/harness';
 import { checkHistory, type ReadRecord, type SentRecord } from '@moldau/history';
 import { LocalCluster } from '@moldau/local-cluster';
+import { judgeNodeExit } from '../exits.ts';
 import { AckGaps } from '../report/ack-gaps.ts';
 import { readBack } from '../workloads/read-back.ts';
 import { SteadyLoad } from '../workloads/steady-load.ts';
@@ -27,9 +28,18 @@ await runScript({ usage: FAILOVER_USAGE, read: failoverOptions, run: main });
 
 async function main(options: FailoverOptions): Promise<number> {
   const data = mkdtempSync(path.join(tmpdir(), 'moldau-failover-'));
+  let hasCrashed = false;
   const cluster = await LocalCluster.start(
     { data, brokers: 3, controllers: 3, port: 0, restart: options.supervised },
-    { onError: (node, message) => say(`  ${node}: ${message}`) },
+    {
+      onError: (node, message) => say(`  ${node}: ${message}`),
+      onChange: (node, exit) => {
+        const verdict = exit && judgeNodeExit(node, exit);
+        if (verdict?.result !== 'violated') return;
+        hasCrashed = true;
+        say(`  ${verdict.detail}`);
+      },
+    },
   );
   let passed = false;
   try {
@@ -37,6 +47,7 @@ async function main(options: FailoverOptions): Promise<number> {
     passed = await run(cluster, options);
   } finally {
     await cluster.close();
+    passed &&= !hasCrashed;
     // Data of a failed run is kept for analysis.
     if (passed) await rm(data, { recursive: true });
     else say(`logs and data: ${data}`);

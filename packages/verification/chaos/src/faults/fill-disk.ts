@@ -1,5 +1,8 @@
-import { closeSync, openSync, rmSync, statfsSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, openSync, rmSync, statfsSync, writeSync } from 'node:fs';
 import path from 'node:path';
+import { EXIT_CODE_STOPPED } from '@moldau/host';
+import type { NodeExit, NodeProcess } from '@moldau/local-cluster';
+import type { ExitVerdict } from '../exits.ts';
 import { logDirectory } from '../nodes/log-directories.ts';
 import type { FaultSpec } from '../scenarios/scenario.ts';
 import type { FaultContext } from './fault-context.ts';
@@ -8,11 +11,13 @@ type FullSpec = Extract<FaultSpec, { kind: 'disk-full' }>;
 
 const MIB = 1024 * 1024;
 const CHUNK = Buffer.alloc(MIB);
+/** A bug has the same exit code, but another last line in the log. */
+const STOPS_WITHOUT_SPACE = /ENOSPC.*"event":"process stops"/;
 
 /** Fills the broker's disk with another file, and later deletes the file. */
 export async function fillDisk({ node, freeMiB, forMs }: FullSpec, context: FaultContext): Promise<void> {
   const { cluster } = context;
-  const file = path.join(logDirectory(cluster.node(node).plan), 'ballast');
+  const file = ballastOf(cluster.node(node));
   context.begins(`the disk of ${node} filled, except ${freeMiB} MiB`);
   try {
     fill(file, freeMiB * MIB);
@@ -24,6 +29,17 @@ export async function fillDisk({ node, freeMiB, forMs }: FullSpec, context: Faul
   // A broker stops when its only disk fails, and has to be started again.
   if (cluster.node(node).pid === undefined) cluster.start(node);
   await cluster.untilReady([node]);
+}
+
+/** Accepts the end of a broker whose only disk is being filled. Returns undefined for any other end. */
+export function endOfFullDisk(node: NodeProcess, { code }: NodeExit): ExitVerdict | undefined {
+  return code === EXIT_CODE_STOPPED && existsSync(ballastOf(node)) && STOPS_WITHOUT_SPACE.test(node.lastWords)
+    ? { result: 'kept', detail: `${node.plan.name} ended because its only disk is full` }
+    : undefined;
+}
+
+function ballastOf({ plan }: NodeProcess): string {
+  return path.join(logDirectory(plan), 'ballast');
 }
 
 /** Writes until only `freeBytes` are left. The pieces get smaller when they no longer fit. */

@@ -1,4 +1,5 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
+import type { ExitVerdict } from '../exits.ts';
 import type { Entry, ObservedEntry } from './entry.ts';
 
 /** Size of the buffer that is written at once. */
@@ -38,7 +39,13 @@ export class HistoryWriter {
     this.write({ kind: 'observed', atMs: this.atMs, name, result, detail: detail.slice(0, DETAIL_CHARS_MAX) });
   }
 
+  exited({ result, detail }: ExitVerdict): void {
+    this.observe('process exits', result, detail);
+  }
+
+  /** Ends the history of a complete run. The last stops of its processes belong to it. */
   close(): void {
+    this.write({ kind: 'end', atMs: this.atMs });
     this.flush();
     closeSync(this.#descriptor);
   }

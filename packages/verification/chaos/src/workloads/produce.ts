@@ -4,6 +4,7 @@ import { AckGaps } from '../report/ack-gaps.ts';
 import type { LoadSpec } from '../scenarios/scenario.ts';
 import { KafkaProducer } from './kafka/kafka-producer.ts';
 import type { LoadProducer } from './load-producer.ts';
+import { recordExit } from './programs.ts';
 import { readBack } from './read-back.ts';
 import { type LoadOptions, type Settled, SteadyLoad } from './steady-load.ts';
 import { recordAs, TopicReader } from './topic-reader.ts';
@@ -22,7 +23,10 @@ export async function produce(
 ): Promise<Workload> {
   const { partitions, retentionMs, properties } = spec;
   const { client, history, load, topic, signal } = context;
-  const sender = spec.client === 'kafka' ? await KafkaProducer.open({ ...context, properties }) : undefined;
+  const sender =
+    spec.client === 'kafka'
+      ? await KafkaProducer.open({ ...context, properties }, (verdict) => recordExit(verdict, context))
+      : undefined;
   const producer = options.producer ?? sender ?? client.producer({ key: string(), value: string() });
   const content = { ...spec, ...options };
   const gaps = new AckGaps(partitions, performance.now());

@@ -30,6 +30,11 @@ public class KafkaProcessor {
 
   public static void main(String[] args) throws Exception {
     var main = Thread.currentThread();
+    // After SIGTERM, a crash would otherwise have the exit code of a clean stop.
+    main.setUncaughtExceptionHandler((thread, error) -> {
+      error.printStackTrace();
+      Runtime.getRuntime().halt(1);
+    });
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       isOver = true;
       try {

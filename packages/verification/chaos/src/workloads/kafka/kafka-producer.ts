@@ -4,7 +4,9 @@ import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { MoldauError, type RecordMetadata } from '@moldau/client';
 import { killOnExit } from '@moldau/harness';
+import { type ExitVerdict, judgeExit } from '../../exits.ts';
 import type { LoadProducer, LoadRecord } from '../load-producer.ts';
+import { STOP_MS } from '../pipeline/processor-process.ts';
 import { type JavaContext, javaArguments, KAFKA_SENDER } from './java-command.ts';
 
 /** Number, partition and offset. After an error, the number is followed by its text. */
@@ -24,22 +26,27 @@ export class KafkaProducer implements LoadProducer {
   readonly #waiting = new Map<number, PendingSend>();
   #sent = 0;
   #hasEnded = false;
+  #isClosing = false;
+  #isOverdue = false;
   #flushed: (() => void) | undefined;
 
-  private constructor(child: ChildProcessByStdio<Writable, Readable, null>) {
+  private constructor(child: ChildProcessByStdio<Writable, Readable, null>, onExit: (verdict: ExitVerdict) => void) {
     this.#child = child;
     createInterface({ input: child.stdout }).on('line', (line) => this.#settle(line));
     // A write fails when the process has ended, which 'close' reports.
     child.stdin.on('error', () => undefined);
     child.on('error', () => undefined);
-    child.on('close', () => {
+    child.on('close', (code, signal) => {
+      const isOverdue = this.#isOverdue;
+      const asked = child.killed && !isOverdue ? 'kill' : this.#isClosing ? 'stop' : 'nothing';
+      onExit(judgeExit({ name: this.name, asked, isOverdue, code, signal }));
       this.#hasEnded = true;
       for (const number of this.#waiting.keys()) this.#settle(`${number} ${PROCESS_ENDED}`);
     });
   }
 
   /** @throws DevError if its jars cannot be installed, or the cluster has no Kafka listeners */
-  static async open(context: JavaContext): Promise<KafkaProducer> {
+  static async open(context: JavaContext, onExit: (verdict: ExitVerdict) => void): Promise<KafkaProducer> {
     const { topic, signal } = context;
     const argv = await javaArguments(KAFKA_SENDER, [topic], context);
     // Has its own process group, because Ctrl-C goes to this process, which then stops everything in order.
@@ -50,7 +57,7 @@ export class KafkaProducer implements LoadProducer {
       killSignal: 'SIGKILL',
     });
     killOnExit(child);
-    return new KafkaProducer(child);
+    return new KafkaProducer(child, onExit);
   }
 
   get pid(): number | undefined {
@@ -72,8 +79,13 @@ export class KafkaProducer implements LoadProducer {
   }
 
   async close(): Promise<void> {
+    this.#isClosing = true;
     this.#child.stdin.end();
-    if (!this.#hasEnded) await once(this.#child, 'close');
+    if (this.#hasEnded) return;
+    const timer = setTimeout(() => {
+      this.#isOverdue = this.#child.kill('SIGKILL');
+    }, STOP_MS);
+    await once(this.#child, 'close').finally(() => clearTimeout(timer));
   }
 
   #settle(line: string): void {

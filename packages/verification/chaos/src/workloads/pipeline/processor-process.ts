@@ -4,10 +4,12 @@ import { createInterface } from 'node:readline';
 import { present } from '@moldau/base';
 import type { ClientSecurity } from '@moldau/client';
 import { killOnExit } from '@moldau/harness';
+import { PLATFORM } from '@moldau/host/platform';
+import { type Exit, type ExitStatus, type ExitVerdict, judgeExit } from '../../exits.ts';
 import { shareSecurity } from '../../shared-security.ts';
 
-/** A processor that does not end by itself within this time is killed. */
-const STOP_MS = 20_000;
+/** A program whose stop takes longer is killed, which fails the run. Kafka's consumer may take 30 s to close. */
+export const STOP_MS = 60_000;
 
 export interface ProcessorCommand {
   readonly program: string;
@@ -15,6 +17,8 @@ export interface ProcessorCommand {
   /** For a program of Node, which asks for it. */
   readonly security?: ClientSecurity;
   readonly env?: Readonly<Record<string, string>>;
+  /** How it may end after SIGTERM. Default: with exit code 0. */
+  readonly cleanExits?: readonly ExitStatus[];
   /** Where it keeps its state. */
   readonly directory?: string | undefined;
   /** Gets its standard error. Default: that of this process. */
@@ -23,23 +27,35 @@ export interface ProcessorCommand {
   readonly onReport?: (line: string) => void;
 }
 
+interface ProcessorEvents {
+  /** Receives the errors that the processor's clients reported. */
+  readonly onError: (code: string, message: string) => void;
+  readonly onExit: (verdict: ExitVerdict) => void;
+}
+
+/** One process, from its start to its end. */
+interface Life {
+  readonly child: ChildProcess;
+  asked: Exit['asked'];
+  isOverdue: boolean;
+}
+
 /** A processor, worker or copier as a child process, which can be killed and started again. */
 export class ProcessorProcess {
   readonly name: string;
   readonly #command: ProcessorCommand;
-  readonly #onError: (code: string, message: string) => void;
-  #child: ChildProcess | undefined;
+  readonly #events: ProcessorEvents;
+  #life: Life | undefined;
   #exited: Promise<void> = Promise.resolve();
 
-  /** `onError` receives the errors that the processor's clients reported. */
-  constructor(name: string, command: ProcessorCommand, onError: (code: string, message: string) => void) {
+  constructor(name: string, command: ProcessorCommand, events: ProcessorEvents) {
     this.name = name;
     this.#command = command;
-    this.#onError = onError;
+    this.#events = events;
   }
 
   get pid(): number | undefined {
-    return this.#child?.pid;
+    return this.#life?.child.pid;
   }
 
   get directory(): string | undefined {
@@ -47,7 +63,8 @@ export class ProcessorProcess {
   }
 
   start(): void {
-    const { program, argv, security, env, logFile, onReport } = this.#command;
+    const { program, argv, security, env, logFile, onReport, cleanExits = [0] } = this.#command;
+    const { onError, onExit } = this.#events;
     const log = logFile === undefined ? 'inherit' : openSync(logFile, 'a');
     // Has its own process group, because Ctrl-C goes to this process, which then stops everything in order.
     const child = spawn(program, argv, {
@@ -59,19 +76,19 @@ export class ProcessorProcess {
     if (log !== 'inherit') closeSync(log);
     if (security) shareSecurity(child, security);
     killOnExit(child);
-    this.#child = child;
+    const life: Life = { child, asked: 'nothing', isOverdue: false };
+    this.#life = life;
     createInterface({ input: present(child.stdout ?? undefined, 'the output is a pipe') }).on('line', (line) => {
       if (onReport) return onReport(line);
       const [code = ''] = line.split(' ', 1);
-      this.#onError(code, `${this.name}: ${line.slice(code.length + 1)}`);
+      onError(code, `${this.name}: ${line.slice(code.length + 1)}`);
     });
-    child.once('error', (error) => this.#onError('PROCESS_FAILED', `${this.name}: ${error.message}`));
+    child.once('error', (error) => onError('PROCESS_FAILED', `${this.name}: ${error.message}`));
     this.#exited = new Promise((resolve) => {
       child.once('close', (code, signal) => {
-        // `kill` and `stop` unset the child before they end it.
-        if (this.#child === child) {
-          this.#onError('PROCESS_FAILED', `${this.name} ended by itself: ${signal ?? `exit code ${code}`}`);
-        }
+        // On Windows, SIGTERM ends a process at once.
+        const clean = PLATFORM.hasStopSignals ? cleanExits : (['SIGTERM'] as const);
+        onExit(judgeExit({ name: this.name, asked: life.asked, isOverdue: life.isOverdue, code, signal }, clean));
         resolve();
       });
     });
@@ -79,21 +96,24 @@ export class ProcessorProcess {
 
   /** kill -9. Resolves when the process has ended. */
   async kill(): Promise<void> {
-    await this.#end('SIGKILL');
+    await this.#end('kill');
   }
 
   /** Lets the processor finish its transaction. */
   async stop(): Promise<void> {
-    const child = this.#child;
-    const timer = setTimeout(() => child?.kill('SIGKILL'), STOP_MS);
-    await this.#end('SIGTERM');
+    const life = this.#life;
+    const timer = setTimeout(() => {
+      if (life) life.isOverdue = life.child.kill('SIGKILL');
+    }, STOP_MS);
+    await this.#end('stop');
     clearTimeout(timer);
   }
 
-  async #end(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
-    const child = this.#child;
-    this.#child = undefined;
-    child?.kill(signal);
+  async #end(asked: 'kill' | 'stop'): Promise<void> {
+    const life = this.#life;
+    this.#life = undefined;
+    // A process that has already ended takes no signal.
+    if (life?.child.kill(asked === 'kill' ? 'SIGKILL' : 'SIGTERM')) life.asked = asked;
     await this.#exited;
   }
 }
