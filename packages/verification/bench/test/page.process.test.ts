@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { PAGE } from '../src/page/conditions.ts';
 import { measurePage, type PageRun, RESULTS, trySections } from '../src/page/measure-page.ts';
-import type { Section } from '../src/page/sections.ts';
+import { sourcesOf } from '../src/page/section-sources.ts';
+import { SECTIONS, type Section } from '../src/page/sections.ts';
 
 const PRODUCT = 'packages/cluster/log/src/speed';
 /** A benchmark whose figure is the content of the product's file. Its argument can make it go wrong. */
@@ -60,6 +61,28 @@ test('page: a result of other code, another machine or other arguments is not us
   expect(begun).toEqual(['a', 'b']);
   await measurePage(run({ sections: [A, section('b', 'longer')] }));
   expect(begun).toEqual(['b']);
+});
+
+test('page: a change of a benchmark voids only the sections that use it', async () => {
+  const sections = [{ ...A, program: 'a/main.mjs' }, B];
+  commit({ 'a/main.mjs': `import './peer.mjs';${PROGRAM}`, 'a/peer.mjs': "['Load.java'];", 'a/Load.java': 'acks=1' });
+  await measurePage(run({ sections }));
+  commit({ 'a/Load.java': 'acks=all' });
+  await measurePage(run({ sections }));
+  expect(begun).toEqual(['a']);
+});
+
+test('page: the sources of a section have its programs and packages, and no other benchmark', () => {
+  const cwd = path.join(import.meta.dirname, '../../../..');
+  const files = new Set(globSync('packages/*/*/{src,test}/**/*.{ts,java,py}', { cwd }));
+  const sources = SECTIONS.map((each) => ({ name: each.name, used: sourcesOf(each, cwd, files) }));
+  const usersOf = (file: string): string[] =>
+    sources.filter(({ used }) => used.has(`packages/verification/${file}`)).map(({ name }) => name);
+  expect(usersOf('bench/src/jobs-run/bullmq-driver.ts')).toEqual(['jobs', 'single-jobs']);
+  expect(usersOf('bench/src/faults-run/librdkafka-sender.py')).toEqual(['faults']);
+  expect(usersOf('bench/src/streams/KafkaStreamsLoad.java')).toEqual(['streams']);
+  expect(usersOf('harness/src/installed.ts')).toContain('kafka');
+  expect(usersOf('bench/src/table.ts')).toHaveLength(SECTIONS.length);
 });
 
 test.each([

@@ -5,7 +5,7 @@ import { inspect } from 'node:util';
 import { assert, present, unreachable } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { DevError } from '@moldau/local-cluster';
-import type { Setup, Step, StepResponse } from '../faults/steps.ts';
+import { crashText, type Setup, type Step, type StepResponse } from '../faults/steps.ts';
 import { Site } from './site.ts';
 import { Trial } from './trial.ts';
 import { ZoneCluster } from './zone-cluster.ts';
@@ -54,7 +54,7 @@ async function perform(step: Step): Promise<StepResponse> {
 async function giveUpTrial(error: unknown): Promise<StepResponse> {
   if (!(error instanceof DevError || error instanceof MoldauError)) throw error;
   await trial?.end();
-  return { kind: 'failed', reason: [error.message, ...cluster.takeNotes()].join('; ') };
+  return { kind: 'failed', reason: [error.message, ...cluster.takeCrashes().map(crashText)].join('; ') };
 }
 
 /** A process that waits for a frozen disk cannot be killed. The kernel removes all else with the namespaces. */

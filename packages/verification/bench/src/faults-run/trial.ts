@@ -31,6 +31,7 @@ export class Trial {
   readonly #topic = `trial-${Date.now()}`;
   readonly #acknowledged: Acknowledgement[] = [];
   readonly #notes = new Set<string>();
+  readonly #caveats = new Set<string>();
   readonly #stop = new AbortController();
   readonly #restarted = new Set<number>();
   #sending: Promise<unknown> | undefined;
@@ -65,7 +66,7 @@ export class Trial {
           python: this.#setup.python,
           signal: this.#stop.signal,
           onAcknowledged: (record) => this.#acknowledged.push({ ...record, sender }),
-          onFailed: (code) => this.#notes.add(`${sender} gave up records with ${code}`),
+          onFailed: (code) => this.#caveats.add(`${sender} gave up records with ${code}`),
         }).catch((error: unknown) => {
           this.#senderFailure = error;
         }),
@@ -124,7 +125,9 @@ export class Trial {
       ),
       acknowledged: this.#acknowledged.length,
       lost: lost.length,
-      notes: [...this.#notes, ...this.#cluster.takeNotes()],
+      crashes: this.#cluster.takeCrashes(),
+      caveats: [...this.#caveats],
+      notes: [...this.#notes],
     };
   }
 

@@ -10,7 +10,7 @@ import { KafkaAdmin } from '../against/clients/kafka-admin.ts';
 import { format, SHORT_RUN_OPTIONS } from '../against/contestants/kafka.ts';
 import { NodeProcess } from '../against/contestants/node-process.ts';
 import { controllerIn, NODES, ZONES } from '../faults/faults.ts';
-import type { Setup } from '../faults/steps.ts';
+import type { Crash, Setup } from '../faults/steps.ts';
 import { diskOf, hostOf, NEVER, namespaceOf } from './site.ts';
 
 const MOLDAU = path.join(import.meta.dirname, '../../../../../scripts/moldau.mjs');
@@ -25,7 +25,7 @@ export class ZoneCluster {
   readonly #setup: Setup;
   /** The nodes that were started, and not killed. */
   readonly #started = new Map<number, NodeProcess>();
-  readonly #notes = new Map<number, string>();
+  readonly #crashes = new Map<number, Crash>();
 
   constructor(setup: Setup) {
     this.#setup = setup;
@@ -72,11 +72,12 @@ export class ZoneCluster {
     throw new DevError(`timed out after ${PATIENCE_MS / 1000} s waiting for ${what}${lastError}`);
   }
 
-  /** Returns the last words of the nodes that have ended by themselves since the last call. */
-  takeNotes(): string[] {
-    const notes = [...this.#notes.values()];
-    this.#notes.clear();
-    return notes;
+  /** Returns the nodes that have ended by themselves since the last call. */
+  takeCrashes(): Crash[] {
+    for (const node of NODES) this.#noteCrash(node);
+    const crashes = [...this.#crashes.values()];
+    this.#crashes.clear();
+    return crashes;
   }
 
   /** @throws DevError if the node does not run */
@@ -100,10 +101,16 @@ export class ZoneCluster {
     process.kill(-present(this.#started.get(node), 'a started node').pid, signal);
   }
 
+  #noteCrash(node: number): void {
+    const started = this.#started.get(node);
+    if (started === undefined || started.isRunning) return;
+    this.#crashes.set(node, { node, lastWords: started.lastWords });
+    this.#started.delete(node);
+  }
+
   #ensureRunning(node: number): void {
-    const before = this.#started.get(node);
-    if (before?.isRunning) return;
-    if (before) this.#notes.set(node, `node ${node} ended by itself: ${before.lastWords}`);
+    this.#noteCrash(node);
+    if (this.#started.has(node)) return;
     const { system, classPath } = this.#setup;
     const command =
       system === 'kafka'

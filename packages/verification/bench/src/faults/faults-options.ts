@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import { parseArgs } from 'node:util';
 import { wholeNumber } from '@moldau/harness';
 import { DevUsageError } from '@moldau/local-cluster';
@@ -10,6 +11,7 @@ export interface FaultsOptions {
   readonly seconds: number;
   readonly faults: readonly string[];
   readonly systems: readonly System[];
+  readonly data: string;
 }
 
 /** A trial keeps all its acknowledgements in memory. */
@@ -19,11 +21,12 @@ export const FAULTS_USAGE: string = `Usage: npm run bench -- faults [options]
 
 Measures for how long a partition takes no records while one part of a cluster in three zones is sick or dead.
 Needs root on Linux, loop devices, iproute2, nftables and Python; for Kafka also Java and Maven.
-The exit code is 1 if an acknowledged record is lost, or a trial could not be made.
+The exit code is 1 if an acknowledged record is lost, a node of Moldau ends by itself, or a trial could not be made.
 
   --runs N         trials of each fault, default 3
   --seconds N      duration of a fault, default 45, at most ${SECONDS_MAX}
   --systems LIST   default ${SYSTEMS.join()}
+  --data DIR       directory for the images of the disks; default the system's temporary directory
   --only LIST      faults, separated by commas; default all:
 ${[...FAULTS.keys()].map((name) => `                     ${name}\n`).join('')}`;
 
@@ -35,12 +38,15 @@ export function faultsOptions(argv: string[]): FaultsOptions {
       runs: { type: 'string', default: '3' },
       seconds: { type: 'string', default: '45' },
       systems: { type: 'string' },
+      data: { type: 'string', default: tmpdir() },
       only: { type: 'string' },
     },
   });
   const seconds = wholeNumber('--seconds', values.seconds, 1);
   if (seconds > SECONDS_MAX) throw new DevUsageError(`--seconds must be at most ${SECONDS_MAX}, not ${seconds}`);
+  if (values.data === '') throw new DevUsageError('--data must not be empty');
   return {
+    data: values.data,
     runs: wholeNumber('--runs', values.runs, 1),
     seconds,
     faults: chosen('--only', [...FAULTS.keys()], values.only),

@@ -1,7 +1,7 @@
 /** npm run bench -- faults: measures for how long partitions take no records while one part of a cluster is sick. */
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { cpus, tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpus } from 'node:os';
 import path from 'node:path';
 import { present } from '@moldau/base';
 import { KAFKA_VERSION, runScript } from '@moldau/harness';
@@ -28,7 +28,8 @@ async function main(options: FaultsOptions): Promise<number> {
   const python = await installLibrdkafka(signal);
   const classPath = options.systems.includes('kafka') ? await installKafka(KAFKA_VERSION, signal) : '';
   signal.throwIfAborted();
-  const data = mkdtempSync(path.join(tmpdir(), 'moldau-faults-'));
+  mkdirSync(options.data, { recursive: true });
+  const data = mkdtempSync(path.resolve(options.data, 'moldau-faults-'));
   const processes = options.systems.map(
     (system) => new SystemProcess({ system, directory: path.join(data, system), python, classPath }),
   );
@@ -64,7 +65,8 @@ async function measure(
     }
   }
   const unsound = results.filter((result) => !isSound(result)).map(({ fault, system }) => `${fault} of ${system}`);
-  if (unsound.length > 0) throw new DevError(`these trials lost records or could not be made: ${unsound.join(', ')}`);
+  if (unsound.length > 0)
+    throw new DevError(`these trials lost records, had a crash, or could not be made: ${unsound.join(', ')}`);
   return 0;
 }
 

@@ -1,7 +1,7 @@
 import { groupBy } from '@moldau/base';
 import { summarize } from '../against/statistics.ts';
 import type { Table } from '../table.ts';
-import { type Outcome, SENDERS, type Sender, type System } from './steps.ts';
+import { crashText, type Outcome, SENDERS, type Sender, type System } from './steps.ts';
 
 export interface TrialResult {
   readonly fault: string;
@@ -23,20 +23,33 @@ export function faultsTable(results: readonly TrialResult[]): Table {
       ),
     ),
   ]);
-  return { head, rows };
+  const notes = [...groupBy(results, ({ fault, system }) => `${fault} ${system}`).values()].flatMap(notesOf);
+  return { head, rows, notes };
+}
+
+/** Returns a sentence for each thing that went wrong in the trials of one fault and system. */
+function notesOf(trials: readonly TrialResult[]): string[] {
+  const texts = trials.flatMap(({ fault, system, outcome }) => {
+    if (outcome.kind === 'failed') return [];
+    const crash = outcome.crashes.length > 0 ? ['a node ended by itself'] : [];
+    return [...crash, ...outcome.caveats].map((text) => `${system}, ${text} (${fault})`);
+  });
+  return [...groupBy(texts, (text) => text)].map(
+    ([text, { length }]) => `${text}, in ${length} of ${trials.length} runs.`,
+  );
 }
 
 export function trialText({ system, outcome }: TrialResult): string {
   if (outcome.kind === 'failed') return `  ${system}: the trial could not be made: ${outcome.reason}\n`;
-  const { outSeconds, acknowledged, lost, notes } = outcome;
+  const { outSeconds, acknowledged, lost, crashes, caveats, notes } = outcome;
   const times = Object.entries(outSeconds).map(([sender, seconds]) => `${sender} ${seconds.toFixed(1)} s`);
   const head = `  ${system}: ${times.join(', ')}; ${lost} of ${acknowledged} acknowledged records lost`;
-  return `${[head, ...notes].join('\n      ')}\n`;
+  return `${[head, ...notes, ...caveats, ...crashes.map(crashText)].join('\n      ')}\n`;
 }
 
-/** Whether the trial was made, and lost nothing. */
-export function isSound({ outcome }: TrialResult): boolean {
-  return outcome.kind === 'measured' && outcome.lost === 0;
+/** Whether the trial was made, lost nothing, and crashed no node of Moldau. A crash of Kafka is a result, with a note. */
+export function isSound({ system, outcome }: TrialResult): boolean {
+  return outcome.kind === 'measured' && outcome.lost === 0 && (system === 'kafka' || outcome.crashes.length === 0);
 }
 
 function cell(trials: readonly TrialResult[], sender: Sender): string {

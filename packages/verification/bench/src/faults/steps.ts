@@ -36,5 +36,19 @@ export interface Measured {
   readonly outSeconds: Readonly<Partial<Record<Sender, number>>>;
   readonly acknowledged: number;
   readonly lost: number;
+  readonly crashes: readonly Crash[];
+  /** What limits the figures. The table shows these. */
+  readonly caveats: readonly string[];
+  /** What helps to understand this one trial. */
   readonly notes: readonly string[];
+}
+
+/** A node that has ended by itself. */
+export interface Crash {
+  readonly node: number;
+  readonly lastWords: string;
+}
+
+export function crashText({ node, lastWords }: Crash): string {
+  return `node ${node} ended by itself: ${lastWords}`;
 }

@@ -2,6 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import { DevError } from '@moldau/local-cluster';
+import { sourcesOf } from './section-sources.ts';
+import type { Section } from './sections.ts';
 
 export const PAGE = 'docs/reference/performance.md';
 
@@ -10,18 +12,31 @@ const PRODUCT =
   /\t(packages\/(?!verification\/)[^/]+\/[^/]+\/(?!test\/|README)|scripts\/(start\/|build\/|\w+\.mjs)|pnpm-lock\.yaml)/;
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Returns the commit, and a hash of the product's code in it. @throws DevError if a file besides the page has changes */
-export function committedCode(root: string): { commit: string; product: string } {
+/**
+ * Returns the commit, and for each section a hash of the code that it runs: the product and its own benchmark.
+ *
+ * @throws DevError if a file besides the page has changes
+ */
+export function committedCode(
+  root: string,
+  sections: readonly Section[],
+): { commit: string; hashes: ReadonlyMap<string, string> } {
   const git = (...argv: string[]): string => outputOf('git', ['-C', root, ...argv]);
   const changes = git('status', '--porcelain', '--untracked-files=normal', '--', '.', `:!${PAGE}`);
   if (changes !== '')
     throw new DevError(`the figures would belong to no commit, because the checkout has changes:\n${changes}`, {
       hint: 'commit them, or make a trial with --quick',
     });
-  const files = git('ls-tree', '-r', '-z', 'HEAD').split('\0');
+  const lines = git('ls-tree', '-r', '-z', 'HEAD').split('\0');
+  const fileOf = (line: string): string => line.slice(line.indexOf('\t') + 1);
+  const files = new Set(lines.map(fileOf));
+  const hashOf = (section: Section): string => {
+    const sources = sourcesOf(section, root, files);
+    return hash('sha256', lines.filter((line) => PRODUCT.test(line) || sources.has(fileOf(line))).join());
+  };
   return {
     commit: git('rev-parse', '--short=8', 'HEAD'),
-    product: hash('sha256', files.filter((file) => PRODUCT.test(file)).join()),
+    hashes: new Map(sections.map((section) => [section.name, hashOf(section)])),
   };
 }
 

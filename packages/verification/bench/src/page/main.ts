@@ -12,7 +12,7 @@ import { SECTIONS } from './sections.ts';
 const USAGE = `Usage: npm run bench -- page [options]
 
 Measures each section of ${PAGE} that has no result yet, and writes the page when all have one.
-Results are kept in ${RESULTS}, and count only for the same code of the product, machine, --data and arguments.
+Results are kept in ${RESULTS}, and count only for the same product, benchmark, machine, --data and arguments.
 It needs a checkout without changes, and what the benchmarks need: root on Linux, Java with Maven, Python, micromamba,
 nftables, Chromium and 25 GB of free disk space. The exit code is 1 if a section fails or cannot run.
 

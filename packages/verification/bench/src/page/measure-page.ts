@@ -26,7 +26,7 @@ interface Result {
 /** Measures sections, and writes the page if all have a result then. @throws DevError */
 export async function measurePage(run: PageRun): Promise<void> {
   const { root, sections, machine, print } = run;
-  const { commit, product } = committedCode(root);
+  const { commit, hashes } = committedCode(root, sections);
   const page = path.join(root, PAGE);
   const pageWith = (conditions: string, textOf: (section: Section) => string): string =>
     withBlocks(
@@ -36,8 +36,8 @@ export async function measurePage(run: PageRun): Promise<void> {
   // A wrong marker must fail now, not after the last section.
   pageWith('', () => '');
   // The conditions are in the name of the file, so a result of other conditions is never found.
-  const fileOf = ({ name, runs }: Section): string => {
-    const conditions = JSON.stringify([product, machine, path.resolve(run.data), Object.values(runs)]);
+  const fileOf = ({ name, runs, takes }: Section): string => {
+    const conditions = JSON.stringify([hashes.get(name), machine, path.resolve(run.data), Object.values(runs), takes]);
     return path.join(root, RESULTS, `${name}-${hash('sha256', conditions).slice(0, 16)}.json`);
   };
   const missing = (): Section[] => sections.filter((section) => !existsSync(fileOf(section)));
@@ -48,7 +48,8 @@ export async function measurePage(run: PageRun): Promise<void> {
     // An older result must not hide a failure.
     rmSync(file, { force: true });
     const checkCode = (): void => {
-      if (committedCode(root).product !== product) throw new DevError("the product's code has changed during the run");
+      if (committedCode(root, [section]).hashes.get(section.name) !== hashes.get(section.name))
+        throw new DevError('its code has changed during the run');
     };
     checkCode();
     const result: Result = { tables: await runSection(section, run), date: new Date().toISOString().slice(0, 10) };

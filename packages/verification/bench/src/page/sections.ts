@@ -89,7 +89,6 @@ export const SECTIONS: readonly Section[] = [
     name: 'faults',
     runs: { '': 'faults --runs 3 --seconds 45' },
     quick: '--only broker-killed --seconds 3',
-    takes: [],
     words: {
       'moldau, ': 'Moldau: ',
       'kafka, ': 'Kafka: ',

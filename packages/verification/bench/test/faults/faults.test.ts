@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import { expect, test, vi } from 'vitest';
 import { castAround, controllerIn, FAULTS, ZONES } from '../../src/faults/faults.ts';
 import { faultsOptions } from '../../src/faults/faults-options.ts';
@@ -74,7 +75,15 @@ test.each(ZONES)(
 const measured = (fault: string, probe: number, lost = 0): TrialResult => ({
   fault,
   system: 'kafka',
-  outcome: { kind: 'measured', outSeconds: { probe, 'kafka://': 1, librdkafka: 2 }, acknowledged: 9, lost, notes: [] },
+  outcome: {
+    kind: 'measured',
+    outSeconds: { probe, 'kafka://': 1, librdkafka: 2 },
+    acknowledged: 9,
+    lost,
+    crashes: [],
+    caveats: [],
+    notes: [],
+  },
 });
 const failed = (fault: string): TrialResult => ({ fault, system: 'kafka', outcome: { kind: 'failed', reason: '' } });
 
@@ -99,14 +108,44 @@ test('table of faults: a loss or a failed trial fails the run, and a long gap do
   expect([measured('a', 1, 1), failed('a'), measured('a', 45)].map(isSound)).toEqual([false, false, true]);
 });
 
+test('table of faults: it tells of crashes and of records given up, and a crash of Moldau fails the run', () => {
+  const crashed = (system: TrialResult['system'], caveats: string[]): TrialResult => ({
+    fault: 'a',
+    system,
+    outcome: {
+      kind: 'measured',
+      outSeconds: {},
+      acknowledged: 9,
+      lost: 0,
+      crashes: [{ node: 2, lastWords: 'bug' }],
+      caveats,
+      notes: ['why: no problem'],
+    },
+  });
+  const trials = [crashed('moldau', ['grpc gave up records']), crashed('kafka', []), measured('a', 1)];
+  expect(trials.map(isSound)).toEqual([false, true, true]);
+  expect(faultsTable(trials).notes).toEqual([
+    'moldau, a node ended by itself (a), in 1 of 1 runs.',
+    'moldau, grpc gave up records (a), in 1 of 1 runs.',
+    'kafka, a node ended by itself (a), in 1 of 2 runs.',
+  ]);
+});
+
 test('options of faults: the default is the whole table', () => {
-  expect(faultsOptions([])).toEqual({ runs: 3, seconds: 45, faults: [...FAULTS.keys()], systems: ['moldau', 'kafka'] });
+  expect(faultsOptions([])).toEqual({
+    data: tmpdir(),
+    runs: 3,
+    seconds: 45,
+    faults: [...FAULTS.keys()],
+    systems: ['moldau', 'kafka'],
+  });
 });
 
 test.each([
   ['--only', 'disk-hangs,typo'],
   ['--systems', ''],
   ['--runs', '0'],
+  ['--data', ''],
   ['--seconds', '601'],
 ])('options of faults: %s "%s" is rejected', (option, value) => {
   expect(() => faultsOptions([option, value])).toThrow(option);
