@@ -4,7 +4,6 @@ import { Addresses } from './addresses.mts';
 import type { ClusterStep, ClusterView } from './view.mts';
 
 const LOOK = { timeoutMs: 5000 };
-const GLANCE = { timeoutMs: 1000 };
 const CHANGE = { timeoutMs: 20_000 };
 const CORDONS = 'cordoned.log.dirs';
 
@@ -37,8 +36,8 @@ export class Cluster {
       const admin = this.#admin();
       const quorum = await admin.describeQuorum(LOOK);
       if (quorum.leaderId < 0) throw new Error('no controller is active');
-      // Version 0.1.0 lacks this call, and it waits for silent controllers. No step depends on it.
-      const [features] = await Promise.allSettled([admin.describeFeatures(GLANCE)]);
+      // Version 0.1.0 lacks this call, and no step depends on it. It waits a second for a silent controller.
+      const [features] = await Promise.allSettled([admin.describeFeatures(LOOK)]);
       const levels = features.status === 'fulfilled' ? levelsOf(features.value) : undefined;
       // In this order, the topics have all replicas that a broker got before its cordon.
       const { brokers } = await admin.describeCluster(LOOK);
