@@ -37,7 +37,7 @@ import { applyMetadata } from './lifecycle/apply-metadata.ts';
 import type { BrokerParts, OpenedBroker } from './lifecycle/broker-parts.ts';
 import { DirectoryUpkeep } from './lifecycle/directory-upkeep.ts';
 import { Listeners } from './lifecycle/listeners.ts';
-import { outOfTouchProblems } from './lifecycle/out-of-touch.ts';
+import { outOfTouchProblems, unservedProblems } from './lifecycle/out-of-touch.ts';
 import { QuorumRecovery } from './lifecycle/quorum-recovery.ts';
 import { Recurring } from './lifecycle/recurring.ts';
 import { registrationFacts } from './lifecycle/registration-facts.ts';
@@ -183,7 +183,7 @@ function wireObserver(
 function wireTimeline(
   { ports, logger, config, link, lease, keyValues }: Basics,
   { observer }: Parts<'observer'>,
-  later: Later<'coordinators' | 'recovery' | 'share'>,
+  later: Later<'coordinators' | 'recovery' | 'replicas' | 'share'>,
 ): Parts<'workReports' | 'timeline'> {
   const { nodeId, keepsTimeline = false } = config;
   const image = () => observer.image;
@@ -198,6 +198,7 @@ function wireTimeline(
       const outages = coordinators.outages().map((outage) => outageProblem(nodeId, outage));
       return [
         ...outOfTouchProblems({ config, observer }),
+        ...(isInTouch() ? [] : unservedProblems(nodeId, later().replicas.partitions())),
         ...outages,
         ...share.problems(),
         ...later().recovery.problems,

@@ -47,6 +47,10 @@ export class ControllerLink {
   readonly #channels = new Map<string, RpcChannel>();
   /** By address: how long its last question took, and when it may get the next. */
   readonly #asked = new Map<string, { readonly tookMs: number; readonly dueMs: number }>();
+  /** The addresses that refused the last question of this search, or knew no leader that the broker accepts. */
+  readonly #leaderless = new Set<string>();
+  /** The addresses of the voters in the last response that had any. */
+  #voters: readonly string[];
   #addresses: readonly string[];
   #active: ActiveController | undefined;
   #search: Deferred<ActiveController> | undefined;
@@ -63,6 +67,7 @@ export class ControllerLink {
     this.#ports = ports;
     this.#logger = logger;
     this.#addresses = of.bootstrap;
+    this.#voters = of.bootstrap;
     this.#clientId = of.clientId;
   }
 
@@ -80,6 +85,11 @@ export class ControllerLink {
   get lacksQuorum(): boolean {
     const isLong = this.#search !== undefined && this.#ports.clock.nowMs() - this.#searchStartMs >= LONG_SEARCH_MS;
     return isLong || this.#refusal !== undefined;
+  }
+
+  /** Whether the broker has reached so many voters without a leader that the others cannot have one. */
+  get isQuorumDown(): boolean {
+    return 2 * this.#voters.filter((address) => this.#leaderless.has(address)).length >= this.#voters.length;
   }
 
   /** The history of the broker's metadata, for its requests. */
@@ -136,6 +146,7 @@ export class ControllerLink {
   found(controller: ActiveController): void {
     this.#active ??= controller;
     this.#refusal = undefined;
+    this.#leaderless.clear();
     this.#search?.resolve(this.#active);
     this.#search = undefined;
   }
@@ -233,15 +244,23 @@ export class ControllerLink {
     } catch (error) {
       if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
       this.#logger.debug('quorum node does not answer', { address, err: error });
+      this.#noteLeaderless(address, error.code === 'refused');
       return undefined;
     }
     for (const voter of quorum.voters) this.#remember(voter.address);
     const { nodeId, leaderId, clusterId, voters } = quorum;
+    if (voters.length > 0) this.#voters = voters.map((voter) => voter.address);
+    this.#noteLeaderless(address, leaderId < 0 || this.#refusal !== undefined);
     // An outdated DNS response has led to another node, and would hide this voter for as long as the connection lasts.
     if (voters.some((voter) => voter.address === address && voter.nodeId !== nodeId)) this.drop(address, 'control');
     return leaderId === nodeId && leaderId >= 0 && this.#accepts(address, quorum)
       ? { nodeId, address, clusterId }
       : undefined;
+  }
+
+  #noteLeaderless(address: string, isLeaderless: boolean): void {
+    if (isLeaderless && this.#search !== undefined) this.#leaderless.add(address);
+    else this.#leaderless.delete(address);
   }
 
   #accepts(address: string, { clusterId, epoch, commitOffset, history }: DescribeQuorumResponse): boolean {

@@ -1,5 +1,7 @@
-import { aboutBroker, problemOf } from '@moldau/metadata';
+import type { NodeId } from '@moldau/base';
+import { AffectedTopics, aboutBroker, brokersText, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
+import type { Partition } from '../partitions/partition.ts';
 import type { BrokerParts } from './broker-parts.ts';
 
 /** Returns a problem if the controllers refuse this broker its metadata. Its own copy cannot show that. */
@@ -11,4 +13,26 @@ export function outOfTouchProblems({
   if (cause === undefined) return [];
   const summary = `broker ${nodeId} and the controllers disagree about the metadata`;
   return [problemOf('broker-out-of-touch', { ...aboutBroker(nodeId), summary, cause })];
+}
+
+/** Returns a problem if this broker does not serve partitions that it leads by its metadata. */
+export function unservedProblems(nodeId: NodeId, partitions: Iterable<Partition>): ClusterProblem[] {
+  const unserved = new AffectedTopics();
+  const missingIds = new Set<NodeId>();
+  for (const each of partitions) {
+    const ids = each.missingSuccessors();
+    if (ids.length > 0) unserved.add(each.topic, each.partition);
+    for (const id of ids) missingIds.add(id);
+  }
+  if (missingIds.size === 0) return [];
+  const missing = brokersText([...missingIds].sort((left, right) => left - right));
+  return [
+    problemOf('broker-out-of-touch', {
+      ...aboutBroker(nodeId),
+      summary: `broker ${nodeId} rejects reads and writes of partitions that it has led`,
+      cause: `it has lost the active controller and ${missing}, which may lead them by now`,
+      nextStep: `bring back the controllers, or fix the network of broker ${nodeId}; restart no broker while the quorum is down`,
+      topics: unserved.sorted(),
+    }),
+  ];
 }

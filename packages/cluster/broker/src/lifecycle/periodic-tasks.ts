@@ -48,11 +48,21 @@ function sweep(parts: BrokerParts, stalledMs: number): void {
   audit.sweep();
 }
 
-function checkSilence({ peerSilence, lease, logger, observer, replicas, witness }: BrokerParts, nowMs: number): void {
-  const silentIds = lease.over(nowMs) ? witness.silentIds() : [];
-  if (!peerSilence.update(silentIds, observer.image.brokers)) return;
+function checkSilence(
+  { peerSilence, lease, link, logger, observer, replicas, witness }: BrokerParts,
+  nowMs: number,
+): void {
+  const contacts = lease.over(nowMs)
+    ? {
+        silentIds: witness.silentIds(),
+        hasPeerWithController: witness.hasPeerWithController(),
+        isQuorumDown: link.isQuorumDown,
+      }
+    : undefined;
+  if (!peerSilence.update(contacts, observer.image.brokers)) return;
+  const { silentIds } = peerSilence;
   if (silentIds.length === 0) {
-    logger.info('broker can reach the active controller or the other brokers again');
+    logger.info('broker no longer assumes that it is cut off');
     return;
   }
   logger.warn('broker cannot reach the active controller and some other brokers', { brokerIds: silentIds });

@@ -220,7 +220,11 @@ export class PartitionLeader {
 
   /** Whether an in-sync follower has no subscription. It may follow a newer leader that this broker is cut off from. */
   isrStreamDown(): boolean {
-    return this.#isr.some((id) => id !== this.#nodeId && this.#followers.get(id)?.source === undefined);
+    return this.#isr.some((id) => this.isStreamDown(id));
+  }
+
+  isStreamDown(brokerId: NodeId): boolean {
+    return brokerId !== this.#nodeId && this.#followers.get(brokerId)?.source === undefined;
   }
 
   /** Returns the counted end of a replica; undefined when its current subscription has not reported. */

@@ -1,9 +1,25 @@
 import type { NodeId } from '@moldau/base';
 import { type BrokerState, type ClusterImage, countDomains, isActive, type PartitionState } from '@moldau/metadata';
 
+/** What a broker without a lease hears of the other nodes. */
+interface Contacts {
+  readonly silentIds: readonly NodeId[];
+  readonly hasPeerWithController: boolean;
+  /** Whether the controllers themselves show that none of them is active. */
+  readonly isQuorumDown: boolean;
+}
+
+interface Cut {
+  readonly silentIds: readonly NodeId[];
+  readonly isCutOff: boolean;
+}
+
+const NO_CUT: Cut = { silentIds: [], isCutOff: false };
+
 /**
  * What a broker without a lease concludes from its pings. A peer that is silent may be on the side of the controllers,
- * and may lead there. If all peers answer, only the controllers are missing, and nothing changes.
+ * and may lead there. But no peer counts as silent if the quorum is down, or if most of the cluster answers and lacks
+ * a controller too. Clients that were sent away would then find no other leader.
  */
 export class PeerSilence {
   readonly #watchers = new Set<() => void>();
@@ -13,6 +29,10 @@ export class PeerSilence {
   /** Whether so much of the cluster is silent that clients should get their metadata there. */
   get isCutOff(): boolean {
     return this.#isCutOff;
+  }
+
+  get silentIds(): NodeId[] {
+    return [...this.#silentIds];
   }
 
   isSilent(brokerId: NodeId): boolean {
@@ -35,21 +55,25 @@ export class PeerSilence {
     return () => this.#watchers.delete(changed);
   }
 
-  /** Returns whether the silent peers have changed. @param silentIds empty while the lease runs */
-  update(silentIds: readonly NodeId[], brokers: ClusterImage['brokers']): boolean {
-    if (silentIds.length === this.#silentIds.size && silentIds.every((id) => this.isSilent(id))) return false;
+  /** Returns whether the conclusions have changed. @param contacts undefined while the lease runs */
+  update(contacts: Contacts | undefined, brokers: ClusterImage['brokers']): boolean {
+    const { silentIds, isCutOff } = contacts === undefined ? NO_CUT : findCut(contacts, brokers);
+    const isSame = silentIds.length === this.#silentIds.size && silentIds.every((id) => this.isSilent(id));
+    if (isSame && isCutOff === this.#isCutOff) return false;
     this.#silentIds = new Set(silentIds);
-    this.#isCutOff = silentIds.length > 0 && this.#reachesHalfAtMost(brokers);
+    this.#isCutOff = isCutOff;
     for (const changed of [...this.#watchers]) changed();
     return true;
   }
+}
 
-  /** Zones count too, because one of three zones may have most of the brokers. */
-  #reachesHalfAtMost(brokers: ClusterImage['brokers']): boolean {
-    const all = [...brokers.values()].filter(isActive);
-    const reached = all.filter(({ brokerId }) => !this.isSilent(brokerId));
-    return 2 * countDomains(reached) <= countDomains(all) || 2 * countRacks(reached) <= countRacks(all);
-  }
+function findCut({ silentIds, isQuorumDown, hasPeerWithController }: Contacts, brokers: ClusterImage['brokers']): Cut {
+  if (silentIds.length === 0) return NO_CUT;
+  const all = [...brokers.values()].filter(isActive);
+  const reached = all.filter(({ brokerId }) => !silentIds.includes(brokerId));
+  // Zones count too, because one of three zones may have most of the brokers.
+  const isCutOff = 2 * countDomains(reached) <= countDomains(all) || 2 * countRacks(reached) <= countRacks(all);
+  return hasPeerWithController || (isCutOff && !isQuorumDown) ? { silentIds, isCutOff } : NO_CUT;
 }
 
 function countRacks(brokers: readonly BrokerState[]): number {

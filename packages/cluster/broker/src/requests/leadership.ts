@@ -1,5 +1,5 @@
 import { type ErrorCode, type PartitionId, RequestError, type TopicId } from '@moldau/base';
-import { type ClusterImage, partitionOf, topicById } from '@moldau/metadata';
+import { brokersText, type ClusterImage, partitionOf, topicById } from '@moldau/metadata';
 import { CurrentLeader } from '@moldau/proto';
 import type { Partition } from '../partitions/partition.ts';
 import type { PartitionLeader } from '../partitions/partition-leader.ts';
@@ -93,6 +93,11 @@ export function notLedHere(context: RequestContext, { topicId, partition }: Part
   if (topic.partitions[partition] === undefined && context.isCurrent()) {
     const message = `topic ${topic.name} has ${topic.partitions.length} partitions; partition ${partition} does not exist`;
     return { code: 'UNKNOWN_TOPIC_OR_PARTITION', message };
+  }
+  const missingIds = context.partition(topicId, partition)?.missingSuccessors() ?? [];
+  if (missingIds.length > 0) {
+    const message = `broker ${context.nodeId} has lost the active controller and ${brokersText(missingIds)}, which may lead this partition by now; refresh the metadata`;
+    return { code: 'NOT_LEADER_OR_FOLLOWER', message };
   }
   return { code: 'NOT_LEADER_OR_FOLLOWER', message: 'another broker leads this partition; refresh the metadata' };
 }

@@ -27,6 +27,8 @@ interface Peer {
   isConnected: boolean;
   /** Whether the last ping found that no process listens. */
   isGone: boolean;
+  /** Whether it has answered the last ping, and was in touch with the active controller. */
+  hasController: boolean;
   isOpen: boolean;
   /** Whether a ping was sent since the last answer. */
   isAwaited: boolean;
@@ -59,12 +61,15 @@ export class PeerPings {
 
   constructor(ports: Pick<Ports, 'rpc' | 'stopProcess'>, nodeId: NodeId) {
     this.#ports = ports;
-    this.#message = { brokerId: nodeId, padding: PADDING };
+    this.#message = { brokerId: nodeId, padding: PADDING, lacksController: false };
     this.#routineId = nodeId;
   }
 
-  handler(): RpcHandler {
-    return unaryHandler(ReplicationService.ping, async () => this.#message);
+  handler(lacksController: () => boolean): RpcHandler {
+    return unaryHandler(ReplicationService.ping, async () => ({
+      ...this.#message,
+      lacksController: lacksController(),
+    }));
   }
 
   /** Called periodically. Returns the peers that have stalled. */
@@ -87,6 +92,13 @@ export class PeerPings {
     return [...this.#peers]
       .filter(([, { meter, isGone }]) => !isGone && meter.waitedMs >= answerMsMax(tests))
       .map(([id]) => id);
+  }
+
+  /** Whether a peer that answers is in touch with the active controller. */
+  hasPeerWithController(tests: PingTests): boolean {
+    return [...this.#peers.values()].some(
+      ({ hasController, meter }) => hasController && meter.waitedMs < answerMsMax(tests),
+    );
   }
 
   /** Sends the pings that are due. */
@@ -126,6 +138,7 @@ export class PeerPings {
       const idle = {
         isConnected: false,
         isGone: false,
+        hasController: false,
         isOpen: false,
         isAwaited: false,
         sinceSentMs: Number.POSITIVE_INFINITY,
@@ -147,10 +160,10 @@ export class PeerPings {
 
   async #ping(brokerId: NodeId, peer: Peer, timeoutMs: number): Promise<void> {
     Object.assign(peer, { isOpen: true, isAwaited: true, sinceSentMs: 0 });
-    let answeredBy: NodeId | undefined;
+    let response: PingMessage | undefined;
     let failure: RpcError | undefined;
     try {
-      answeredBy = (await peer.channel.call(ReplicationService.ping, this.#message, { timeoutMs })).brokerId;
+      response = await peer.channel.call(ReplicationService.ping, this.#message, { timeoutMs });
     } catch (error) {
       // The meter counts the wait until a ping is answered.
       if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
@@ -158,8 +171,9 @@ export class PeerPings {
     }
     if (this.#peers.get(brokerId) !== peer) return;
     // A broker of an older version answers that it knows no pings.
-    const isAnswered = answeredBy === brokerId || failure?.code === 'unimplemented';
+    const isAnswered = response?.brokerId === brokerId || failure?.code === 'unimplemented';
     Object.assign(peer, { isOpen: false, isAwaited: !isAnswered, isGone: failure?.code === 'refused' });
+    peer.hasController = isAnswered && response?.lacksController === false;
     if (isAnswered) {
       peer.isConnected = true;
       peer.meter.progressed();

@@ -76,8 +76,12 @@ export class Witness {
     return this.#pings.silentIds(this.#pingTests());
   }
 
+  hasPeerWithController(): boolean {
+    return this.#pings.hasPeerWithController(this.#pingTests());
+  }
+
   handler(): RpcHandler {
-    return this.#pings.handler();
+    return this.#pings.handler(this.#context.isRenewalLate);
   }
 
   /** Follows a response to a heartbeat. */

@@ -1,5 +1,6 @@
 import { errorNumber, NO_LEADER } from '@moldau/base';
 import { deleteRecords, fetch, findCoordinator, joinGroup, metadata } from '@moldau/kafka-protocol';
+import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { batchOf } from '../support/broker-world.ts';
 import { GroupWorld } from '../support/group-world.ts';
@@ -104,6 +105,27 @@ describe.each([17, 18])('cut off at level %i', (level) => {
     }
     expect((await world.producer(1).produce(world.topicId, ['b'])).errorCode).toBe(0);
     expect(world.ring.lines().filter((line) => line.includes('and some other brokers'))).toEqual([]);
+  });
+
+  test('most brokers go on beside a silent one, if none of them has a controller', async () => {
+    const world = await opened(level);
+    cutOff(world, [1, 2]);
+    const reads = [fetching(world, 1, 't', 15_000), fetching(world, 2, 'far', 15_000)];
+    await world.run(16_000);
+    expect(reads.map((code) => code())).toEqual([0, 0]);
+  });
+
+  test('a leader that reaches most brokers gives way if one of them has a controller, and says why', async () => {
+    const world = await opened(level);
+    const topicId = world.controller.createTopic('pair', [[1, 3]]);
+    await world.run(1000);
+    for (const host of ['controller', 'broker-3']) world.network.partition('broker-1', host);
+    await world.run(NOTICED_MS);
+    expect((await world.listOffset(1, topicId, -1)).errorCode).toBe(NOT_LEADER);
+    const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+    const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 5000 });
+    const problem = (await world.settle(asked)).problems.find(({ kind }) => kind === 'broker-out-of-touch');
+    expect(problem?.topics.map(({ topic }) => topic)).toEqual(['pair', 't']);
   });
 
   test('without controllers, clients are not sent to a silent minority or to ended processes', async () => {

@@ -44,6 +44,35 @@ describe.each([
   });
 });
 
+test.each([
+  { killed: [11, 12, 13], silent: [3] },
+  { killed: [11, 12, 13], silent: [2, 3] },
+  { killed: [12], silent: [2, 3, 13] },
+])('lost quorum: a leader serves with $killed killed and $silent silent', async ({ killed, silent }) => {
+  const world = await LostWorld.begin();
+  world.kill(...killed);
+  for (const id of silent) for (const other of [1, 11]) world.network.partition(`node-${id}`, `node-${other}`);
+  await world.run(15_000);
+  expect(await world.problems()).not.toContain('broker-out-of-touch');
+  await world.expectRecords(world.acknowledged);
+});
+
+test('lost quorum: the problems name a leader that has stopped because it has lost a follower too', async () => {
+  const world = await LostWorld.begin();
+  world.kill(...CONTROLLERS, 3);
+  await world.run(12_000);
+  expect(await world.problems()).toMatch(/broker 1 rejects reads and writes.*the active controller and broker 3/);
+});
+
+test('lost quorum: a leader that reaches only the controller of its zone stops', async () => {
+  const world = await LostWorld.begin({ brokerIds: [1, 2, 3, 4] });
+  for (const id of [1, 2, 11])
+    for (const other of [3, 4, 12, 13]) world.network.partition(`node-${id}`, `node-${other}`);
+  await world.run(10_000);
+  const problems = await world.settle(world.clientOf(1).admin().describeProblems());
+  expect(problems.map(({ kind }) => kind)).toContain('broker-out-of-touch');
+});
+
 test('lost quorum: a change fails with that reason, and does not blame the brokers', async () => {
   const world = await LostWorld.begin();
   const admin = world.clientOf(1).admin();

@@ -14,16 +14,20 @@ export interface PingMessage {
   readonly brokerId: number;
   /** Makes the message larger than a packet, because some faults lose only large packets. */
   readonly padding: Uint8Array;
+  /** In a response: no active controller has answered the sender for half of its lease. */
+  readonly lacksController: boolean;
 }
 export const PingMessage: MessageCodec<PingMessage> = messageCodec<PingMessage>({
-  empty: () => ({ brokerId: 0, padding: NO_BYTES }),
+  empty: () => ({ brokerId: 0, padding: NO_BYTES, lacksController: false }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.padding.length > 0) w.uint32(18).bytes(m.padding);
+    if (m.lacksController !== false) w.uint32(24).bool(m.lacksController);
   },
   read(r, end) {
     let brokerId: number = 0;
     let padding: Uint8Array = NO_BYTES;
+    let lacksController: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -33,11 +37,14 @@ export const PingMessage: MessageCodec<PingMessage> = messageCodec<PingMessage>(
         case 18:
           padding = r.ownBytes();
           break;
+        case 24:
+          lacksController = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, padding };
+    return { brokerId, padding, lacksController };
   },
 });
 
