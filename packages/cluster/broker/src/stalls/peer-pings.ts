@@ -83,7 +83,7 @@ export class PeerPings {
       if (stalledMs > 0) stalls.push({ brokerId, stalledMs });
     }
     this.#routineMs += elapsedMs;
-    this.begin(tests);
+    this.#begin(tests);
     return stalls;
   }
 
@@ -101,8 +101,8 @@ export class PeerPings {
     );
   }
 
-  /** Sends the pings that are due. */
-  begin(tests: PingTests): void {
+  /** Sends the pings that are due. Only a tick does so, because a meter counts each tick of a wait in full. */
+  #begin(tests: PingTests): void {
     const { stallLimitMs, suspectIds, isRenewalLate } = tests;
     const intervalMs = Math.max(
       isRenewalLate ? ROUTINE_MS : INTERVAL_MS_MIN,

@@ -88,7 +88,6 @@ export class Witness {
   told(tests: Tests): void {
     if (this.#isClosed) return;
     this.#tests = tests;
-    this.#pings.begin(this.#pingTests());
   }
 
   /** A follower keeps acknowledgements of this leader waiting. */

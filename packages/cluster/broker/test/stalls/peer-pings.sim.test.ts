@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { DiskWatch } from '../../src/stalls/disk-watch.ts';
 import { PeerPings } from '../../src/stalls/peer-pings.ts';
+import { Witness } from '../../src/stalls/witness.ts';
 import { BrokerWorld } from '../support/broker-world.ts';
 
 const TESTS = { stallLimitMs: 2000, suspectIds: [1], isRenewalLate: false, patienceMs: 0 };
@@ -23,6 +25,34 @@ test.each([500, 800])('pings: a slow handshake is not repeated for ever (%i ms e
   world.network.setQuality('client', 'broker-1', { startMs: ms, endMs: ms + 1 });
   expect(await silentAfterPings(world, 'broker-1:19100')).toEqual([]);
 });
+
+test.each([
+  { roundTripMs: 440, isStall: false },
+  { roundTripMs: 540, isStall: true },
+])(
+  'pings: the timing of heartbeats does not decide whether $roundTripMs ms is a stall',
+  async ({ roundTripMs, isStall }) => {
+    const world = new BrokerWorld('between ticks');
+    await world.open(1);
+    world.network.setQuality('client', 'broker-1', { startMs: roundTripMs / 2, endMs: roundTripMs / 2 + 1 });
+    const witness = new Witness(world.client, {
+      nodeId: 2,
+      disks: new DiskWatch(world.client, world.client.logger, []),
+      onlinePaths: () => [],
+      metadata: { image: world.controller.image, lag: 0 },
+      isRenewalLate: () => false,
+      patienceMs: () => 0,
+      changed: () => undefined,
+    });
+    for (let ms = 0; ms < 15_000; ms += TICK_MS) {
+      await world.run(TICK_MS - 10);
+      witness.told({ ...TESTS, testsDisks: false });
+      await world.run(10);
+      witness.tick(TICK_MS);
+    }
+    expect(witness.stalls !== undefined).toBe(isStall);
+  },
+);
 
 test('pings: a peer that does not know them is not silent', async () => {
   const world = new BrokerWorld('older');
