@@ -28,10 +28,15 @@ export function withoutEffects(
     for (const place of placesOf(each)) blocks.set(`${each.kind} ${place}`, each);
   }
   const fullQueues = new Map(problems.filter(({ kind }) => kind === 'queue-full').map((each) => [queueOf(each), each]));
+  const demotions = new Map(
+    problems.filter(({ kind }) => kind === 'broker-demoted').map((each) => [keyOf(each.subject), each]),
+  );
   const causeOf = (problem: ClusterProblem): ClusterProblem | undefined => {
     const { kind, subject, record } = problem;
     if (kind === 'mirror-behind') return stopped.get(keyOf(subject));
     if (kind === 'queue-aging') return fullQueues.get(queueOf(problem));
+    // The partitions that a demoted broker rejects have other leaders, of which it has not heard.
+    if (kind === 'broker-out-of-touch' && problem.topics.length > 0) return demotions.get(keyOf(subject));
     if (subject?.kind !== 'group') return undefined;
     // Blame an offline partition or an open transaction only if the group is not known to hang at a particular record.
     const places = record === undefined && kind !== 'group-behind' ? placesOf(problem) : [];
