@@ -393,11 +393,13 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   /** Delivers these partitions (default: all) again after {@link pause}. */
-  resume(partitions: readonly PartitionName[] = this.#readers.all): void {
-    const { pauses } = this.#readers;
+  resume(partitions: readonly PartitionName[] = [...this.#readers.all, ...this.#readers.carried.all]): void {
+    const { pauses, carried } = this.#readers;
     pauses.coversNew = false;
     for (const each of partitions) {
-      const reader = pauses.wasPaused(each) ? this.#readers.find(each) : this.#reader(each.topic, each.partition);
+      const reader =
+        carried.find(each) ??
+        (pauses.wasPaused(each) ? this.#readers.find(each) : this.#reader(each.topic, each.partition));
       if (reader !== undefined) reader.paused = false;
     }
     this.#arrival.resolve();

@@ -221,6 +221,17 @@ export class RecordRun<K, V> {
       for (const reader of new Set(records.map((record) => record.reader))) readers.rewind(reader);
       membership?.polled(this.#busySinceMs);
       if (!isLoss(error)) throw error;
+      if (membership?.mustBeReplaced) await this.#replaceMember(membership);
+    }
+  }
+
+  /** Waits for the current handlers first, as a rebalance does, because they may still seek or pause their partitions. */
+  async #replaceMember(membership: GroupMembership): Promise<void> {
+    for (this.#start(); this.#busy.size > 0; this.#start()) await this.#parts.nextEvent();
+    try {
+      await membership.replaceMember(this.#parts.aborter);
+    } catch (error) {
+      if (!(isLoss(error) || this.#parts.aborter.aborted)) throw error;
     }
   }
 
@@ -287,6 +298,7 @@ export class RecordRun<K, V> {
       this.#retryLog.note('retry', (count) => ports.logger.warn('consumer.handler_failed', { ...fields, count }));
       // The member may give the partition up meanwhile. Another one then handles the record.
       membership?.polled(this.#busySinceMs);
+      wake();
       await delay(ports.timers, waitMs, this.#aborter).catch(() => undefined);
     }
     readers.handled.delete(message);

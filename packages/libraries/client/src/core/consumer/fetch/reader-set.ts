@@ -1,5 +1,6 @@
 import type { LeaderEpoch, Offset } from '@moldau/base';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
+import { CarriedReaders } from './carried-readers.ts';
 import type { Fetcher } from './fetcher.ts';
 import type { PartitionReader, Place } from './partition-reader.ts';
 import { Pauses } from './pauses.ts';
@@ -18,6 +19,7 @@ export class ReaderSet {
   /** The records in the handlers of a run, or between their retries. The oldest one is first. */
   readonly handled: Set<HandledRecord> = new Set();
   readonly pauses: Pauses = new Pauses();
+  readonly carried: CarriedReaders = new CarriedReaders();
   readonly #fetcher: Fetcher;
   readonly #prepare: (reader: PartitionReader) => void;
   #readers: readonly PartitionReader[] = [];

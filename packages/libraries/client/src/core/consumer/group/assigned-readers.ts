@@ -4,17 +4,12 @@ import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { CommittedOffset } from '../../cluster/coordinator/committed-offset.ts';
 import type { Coordinator, CoordinatorOptions } from '../../cluster/coordinator/coordinator.ts';
 import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
+import type { AssignedReader } from '../fetch/carried-readers.ts';
 import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import { type OffsetReset, startAfterReset } from '../fetch/start-position.ts';
 
 /** Requests for an offset that the responses leave out. After them, the omission is taken to mean that there is none. */
 const OMITTED_ATTEMPTS_MAX = 3;
-
-/** Reader of an assigned partition, and the group's committed offset. */
-export interface AssignedReader {
-  readonly reader: PartitionReader;
-  readonly committed: number | undefined;
-}
 
 /** Creates readers for assigned partitions. Each starts at the group's committed offset. @throws MoldauError */
 export async function assignedReaders(

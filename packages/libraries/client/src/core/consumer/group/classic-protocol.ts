@@ -4,15 +4,9 @@ import { LinkedAbortController, throwIfAborted } from '../../base/waiting.ts';
 import { groupError } from '../../cluster/coordinator/group-errors.ts';
 import type { CustomAssignor } from './custom-assignor.ts';
 import { GroupMember, type MemberEffect } from './group-member.ts';
+import { leaveGroup } from './leave-group.ts';
 import { assignmentsOf, joinRequest, shareIn, viewsOf } from './member-messages.ts';
-import {
-  codeOf,
-  errorOf,
-  LEAVE_TIMEOUT_MS,
-  type MemberProtocol,
-  type MemberRequest,
-  type ProtocolParts,
-} from './member-protocol.ts';
+import { codeOf, errorOf, type MemberProtocol, type MemberRequest, type ProtocolParts } from './member-protocol.ts';
 
 /** Time for the response to a join, beyond the rebalance timeout. The coordinator responds when the rebalance ends. */
 const JOIN_SLACK_MS = 5_000;
@@ -194,17 +188,8 @@ export class ClassicProtocol implements MemberProtocol {
   }
 
   async #leave(memberId: string): Promise<void> {
-    const { settings, coordinator, source, signal } = this.#parts;
-    const { groupId, instanceId } = settings;
+    const { groupId, instanceId } = this.#parts.settings;
     const request = { groupId, members: [{ memberId, instanceId, hasEnded: false }] };
-    try {
-      // A member that has only stalled may join again, and a repeated request could then remove it.
-      const ask = this.member.state === 'left' ? 'askLast' : 'ask';
-      await coordinator[ask](ApiService.leaveGroup, request, codeOf, { timeoutMs: LEAVE_TIMEOUT_MS, signal });
-    } catch (error) {
-      if (!(error instanceof MoldauError)) throw error;
-      // The coordinator removes the member at the session timeout.
-      source.ports.logger.debug('consumer.leave_unanswered', { group: groupId, code: error.code });
-    }
+    await leaveGroup(this.#parts, { member: this.member, memberId }, ApiService.leaveGroup, request);
   }
 }

@@ -68,7 +68,6 @@ export class Committer {
   readonly #readers: ReaderSet;
   readonly #member: () => CommittingMember;
   readonly #refused: (code: ErrorCode, generation: number) => void;
-  readonly #replaceMember: () => void;
   readonly #committed = new WeakMap<PartitionReader, Offset>();
   /** Offset of the latest commit of each partition, which may still wait or have an unknown outcome. */
   readonly #requested = new WeakMap<PartitionReader, Offset>();
@@ -86,8 +85,6 @@ export class Committer {
       readonly member: () => CommittingMember;
       /** Called when the coordinator no longer accepts the member. */
       readonly refused: (code: ErrorCode, generation: number) => void;
-      /** Loses all partitions, and joins again with a new member id. */
-      readonly replaceMember: () => void;
     },
   ) {
     this.#source = source;
@@ -95,7 +92,15 @@ export class Committer {
     this.#readers = of.readers;
     this.#member = of.member;
     this.#refused = of.refused;
-    this.#replaceMember = of.replaceMember;
+  }
+
+  /** Whether the coordinator may still accept an attempt that got no response. */
+  get hasUnanswered(): boolean {
+    return this.#unansweredMemberId === this.#member().memberId;
+  }
+
+  committedOffset(reader: PartitionReader): Offset | undefined {
+    return this.#committed.get(reader);
   }
 
   /** Remembers the committed offset of a partition. */
@@ -154,7 +159,7 @@ export class Committer {
   async #commit(commits: readonly Commit[], limits: CommitLimits): Promise<void> {
     const { timeoutMs, signal, transaction, mustLast } = limits;
     // The attempts of this commit have the same offsets, so they cannot set each other back.
-    if (mustLast) this.#fenceUnanswered(signal);
+    if (mustLast && this.hasUnanswered) throw groupError('ILLEGAL_GENERATION', this.#coordinator.groupId);
     const { clock, timers, random } = this.#source.ports;
     const deadlineMs = clock.nowMs() + timeoutMs;
     let open = commits;
@@ -175,14 +180,6 @@ export class Committer {
       if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) throw failure;
       await delay(timers, waitMs, signal);
     }
-  }
-
-  /** @throws MoldauError ILLEGAL_GENERATION if the member had to be replaced */
-  #fenceUnanswered(signal: AbortSignalLike): void {
-    if (this.#unansweredMemberId !== this.#member().memberId) return;
-    throwIfAborted(signal);
-    this.#replaceMember();
-    throw groupError('ILLEGAL_GENERATION', this.#coordinator.groupId);
   }
 
   /** @throws MoldauError ILLEGAL_GENERATION */

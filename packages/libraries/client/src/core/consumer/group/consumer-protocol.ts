@@ -4,14 +4,8 @@ import { MoldauError } from '../../base/errors.ts';
 import { byTopic, type PartitionName } from '../../base/partition-name.ts';
 import { ConsumerMember } from './consumer-member.ts';
 import type { MemberEffect } from './group-member.ts';
-import {
-  codeOf,
-  errorOf,
-  LEAVE_TIMEOUT_MS,
-  type MemberProtocol,
-  type MemberRequest,
-  type ProtocolParts,
-} from './member-protocol.ts';
+import { leaveGroup } from './leave-group.ts';
+import { codeOf, errorOf, type MemberProtocol, type MemberRequest, type ProtocolParts } from './member-protocol.ts';
 
 export const LEAVE_EPOCH = -1;
 /** Epoch with which a static member leaves. It keeps its partitions until its session ends. */
@@ -37,8 +31,10 @@ export class ConsumerProtocol implements MemberProtocol {
 
   async send(request: MemberRequest): Promise<readonly MemberEffect[]> {
     if (request.kind === 'beat') return await this.#beat(request.attempt, request.isFull);
-    if (request.kind === 'leave') await this.#leave(request.memberId);
-    return [];
+    if (request.kind !== 'leave') return [];
+    await this.#leave(request.memberId);
+    // A member that has joined meanwhile gets the partitions of its old id with its next heartbeat.
+    return this.member.state === 'stable' ? this.member.report(this.#parts.source.ports.clock.nowMs()) : [];
   }
 
   replaceMember(): readonly MemberEffect[] {
@@ -116,19 +112,10 @@ export class ConsumerProtocol implements MemberProtocol {
   }
 
   async #leave(memberId: string): Promise<void> {
-    const { coordinator, settings, signal, source } = this.#parts;
-    const { groupId, instanceId, leavesOnClose } = settings;
+    const { groupId, instanceId, leavesOnClose } = this.#parts.settings;
     const memberEpoch =
       instanceId === '' || (leavesOnClose && this.member.state === 'left') ? LEAVE_EPOCH : STATIC_LEAVE_EPOCH;
     const request = ConsumerGroupHeartbeatRequest.create({ groupId, memberId, instanceId, memberEpoch });
-    try {
-      const limits = { timeoutMs: LEAVE_TIMEOUT_MS, signal };
-      // A member that has only stalled may join again, and a repeated request could then remove it.
-      const ask = this.member.state === 'left' || memberId !== this.member.memberId ? 'askLast' : 'ask';
-      await coordinator[ask](ApiService.consumerGroupHeartbeat, request, codeOf, limits);
-    } catch (error) {
-      if (!(error instanceof MoldauError)) throw error;
-      source.ports.logger.debug('consumer.leave_unanswered', { group: groupId, code: error.code });
-    }
+    await leaveGroup(this.#parts, { member: this.member, memberId }, ApiService.consumerGroupHeartbeat, request);
   }
 }

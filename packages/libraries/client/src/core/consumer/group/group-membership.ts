@@ -92,7 +92,6 @@ export class GroupMembership {
       readers: hooks.readers,
       member: () => this.#committingMember(),
       refused: (code, generation) => this.#run(this.#member.heard(code, generation, this.#nowMs())),
-      replaceMember: () => this.#replaceMember(),
     });
     this.commits = new ApplicationCommits(source, {
       coordinator: this.#coordinator,
@@ -241,6 +240,29 @@ export class GroupMembership {
     await this.#committer.commit(commits, { timeoutMs: COMMIT_TIMEOUT_MS, signal, mustLast: true });
   }
 
+  /** Whether {@link commitProcessed} is rejected until {@link replaceMember} has fenced an earlier commit. */
+  get mustBeReplaced(): boolean {
+    return this.#committer.hasUnanswered;
+  }
+
+  /**
+   * Commits the positions, loses all partitions, and joins again with a new member id. Without the commit, the next owner
+   * would undo a seek, or apply `autoOffsetReset` again. The earlier commit may still replace this one, but it covers all
+   * handled records too.
+   *
+   * @throws MoldauError
+   */
+  async replaceMember(signal: AbortSignalLike): Promise<void> {
+    const { readers } = this.#hooks;
+    const committer = this.#committer;
+    await committer.commit(committer.processed(readers.all), { timeoutMs: COMMIT_TIMEOUT_MS, signal });
+    if (!this.mustBeReplaced || this.#isClosing) return;
+    const reason = 'a commit got no response and could still set the offsets back, so it joins again as a new member';
+    this.#source.ports.logger.warn('consumer.member_replaced', { group: this.#settings.groupId, reason });
+    readers.carried.keep(readers.all.map((reader) => ({ reader, committed: committer.committedOffset(reader) })));
+    this.#run(this.#protocol.replaceMember());
+  }
+
   /** Commits the processed records, if the consumer commits automatically. A failure is only logged. */
   async autoCommit(): Promise<void> {
     if (!this.#settings.autoCommit || this.#member.generation < 0) return;
@@ -377,12 +399,6 @@ export class GroupMembership {
     this.#run(this.#member.changed(this.#nowMs()));
     // The application may have asked for records while `onLost` ran.
     this.#joinIfOut();
-  }
-
-  #replaceMember(): void {
-    const reason = 'a commit got no response and could still set the offsets back, so it joins again as a new member';
-    this.#source.ports.logger.warn('consumer.member_replaced', { group: this.#settings.groupId, reason });
-    this.#run(this.#protocol.replaceMember());
   }
 
   #committingMember() {

@@ -3,9 +3,10 @@ import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
 import { type Deferred, deferred, delay, type LinkedAbortController } from '../../base/waiting.ts';
 import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator/coordinator.ts';
+import type { AssignedReader } from '../fetch/carried-readers.ts';
 import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
-import { type AssignedReader, assignedReaders } from './assigned-readers.ts';
+import { assignedReaders } from './assigned-readers.ts';
 import type { Committer } from './committer.ts';
 import type { MemberChange } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
@@ -64,6 +65,7 @@ export class PartitionChanges {
       reader.withheld = true;
     }
     const readers = assigned.map(({ reader }) => reader);
+    this.#of.readers.carried.passOn(assigned);
     this.#of.readers.add(readers);
     await this.#callListener('onAssigned', readers);
     if (isOver()) return false;

@@ -631,6 +631,9 @@ describe('a commit that is under way', () => {
 });
 
 describe('a commit without a response', () => {
+  const isLeave = (method: unknown, request: unknown) =>
+    method === ApiService.leaveGroup || (request as { memberEpoch: number }).memberEpoch < 0;
+
   /** Handles three records with at-most-once. The first commit fails, and its request is returned unsent. */
   async function runPastFailure(
     scene: Scene,
@@ -640,9 +643,8 @@ describe('a commit without a response', () => {
     await scene.write(['a', 'b', 'c']);
     let sendLate: (() => Promise<unknown>) | undefined;
     scene.beforeCall = (method, request, send) => {
-      const isLeave = method === ApiService.leaveGroup || (request as { memberEpoch: number }).memberEpoch < 0;
       if (method === ApiService.commitOffsets && sendLate === undefined) sendLate = send;
-      else if (!(isLeave && of.losesLeave)) return;
+      else if (!(isLeave(method, request) && of.losesLeave)) return;
       throw new RpcError({ code, message: 'the connection has failed' });
     };
     let losses = 0;
@@ -673,6 +675,128 @@ describe('a commit without a response', () => {
         protocol,
       ),
     );
+  });
+
+  describe.each(['classic', 'consumer'] as const)('replaces a member of the %s protocol', (protocol) => {
+    const scenario = (name: string, script: (scene: Scene) => Promise<void>) =>
+      test(name, () => play(script, 'grpc', protocol));
+    const broken = () => new RpcError({ code: 'broken', message: 'the connection has failed' });
+    const values = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`);
+
+    /** Lets the first commit fail. The second one repeats it, and the third one precedes the replacement. */
+    function breakCommit(scene: Scene, beforeThird?: () => void): void {
+      let count = 0;
+      scene.beforeCall = (method) => {
+        if (method !== ApiService.commitOffsets) return;
+        if (++count === 1) throw broken();
+        if (count === 3) beforeThird?.();
+      };
+    }
+
+    /** Returns the values that a run handles within 15 s, which is less than a session. */
+    async function handled(
+      scene: Scene,
+      consumer: Reading,
+      handler?: (record: Input) => unknown,
+      options: { concurrency?: number } = {},
+    ) {
+      const seen: unknown[] = [];
+      const handle = (record: Input) => {
+        seen.push(record.value);
+        return handler?.(record);
+      };
+      await Promise.all([
+        consumer.run(handle, { ...options, delivery: 'at-most-once' }),
+        scene.sleep(15_000).then(() => consumer.close()),
+      ]);
+      return seen;
+    }
+
+    scenario('and skips nothing in a new group that starts at latest', async (scene) => {
+      await scene.write(['old']);
+      let healsAtMs: number | undefined;
+      scene.beforeCall = (method) => {
+        if (method !== ApiService.commitOffsets) return;
+        healsAtMs ??= scene.ports.clock.nowMs() + 6_000;
+        if (scene.ports.clock.nowMs() < healsAtMs) throw broken();
+      };
+      const seen = handled(scene, scene.consumer({ autoOffsetReset: 'latest', autoCommit: true }));
+      await scene.until(() => healsAtMs !== undefined);
+      const producer = scene.client.producer({ value: string() });
+      for (const value of values('a', 3)) await producer.send(scene.input, { value });
+      expect(await seen).toEqual(values('a', 3));
+    });
+
+    scenario('and keeps a seek', async (scene) => {
+      await scene.write(values('a', 4));
+      breakCommit(scene);
+      const consumer = scene.consumer();
+      const seen = await handled(scene, consumer, ({ value }) => value === 'a0' && consumer.seek(scene.input, 0, 3n));
+      expect(seen).toEqual(['a0', 'a3']);
+    });
+
+    for (const [to, expected] of [
+      [3n, ['a0', 'a3']],
+      ['latest', ['a0']],
+    ] as const) {
+      scenario(`and keeps a seek to ${to} during its last commit`, async (scene) => {
+        await scene.write(values('a', 4));
+        const consumer = scene.consumer();
+        breakCommit(scene, () => consumer.seek(scene.input, 0, to));
+        expect(await handled(scene, consumer)).toEqual(expected);
+      });
+    }
+
+    for (const resumed of ['nothing', 'all', 'the partition']) {
+      scenario(`and keeps a pause until it is resumed: ${resumed} meanwhile`, async (scene) => {
+        await scene.write(values('a', 3), values('b', 3));
+        breakCommit(scene);
+        const paused: Input[] = [];
+        const onLost = (): void => {
+          if (resumed !== 'nothing') consumer.resume(resumed === 'all' ? undefined : paused);
+        };
+        const consumer = scene.consumer({ listener: { onLost } });
+        const seen = await handled(scene, consumer, (record) => {
+          if (paused.length > 0) return;
+          paused.push(record);
+          consumer.pause(paused);
+        });
+        expect(seen).toHaveLength(resumed === 'nothing' ? 4 : 6);
+      });
+    }
+
+    scenario('after its current handlers', async (scene) => {
+      await scene.write(values('a', 3), values('b', 3));
+      breakCommit(scene);
+      const events: string[] = [];
+      const consumer = scene.consumer({ listener: { onLost: () => void events.push('lost') } });
+      const handler = async () => {
+        if (events.length > 0) return;
+        events.push('begun');
+        await scene.sleep(2_000);
+        events.push('ended');
+      };
+      expect(await handled(scene, consumer, handler, { concurrency: 2 })).toHaveLength(6);
+      expect(events).toEqual(['begun', 'ended', 'lost']);
+    });
+
+    for (const options of [{}, { instanceId: 'one' }]) {
+      scenario(`and repeats a lost leave, whose late copy is harmless: ${JSON.stringify(options)}`, async (scene) => {
+        await scene.write(values('a', 3));
+        let commits = 0;
+        let losses = 0;
+        let leaveLate: (() => Promise<unknown>) | undefined;
+        scene.beforeCall = (method, request, send) => {
+          if (method === ApiService.commitOffsets && ++commits === 1) throw broken();
+          if (!isLeave(method, request) || leaveLate !== undefined) return;
+          leaveLate = send;
+          throw broken();
+        };
+        const consumer = scene.consumer({ ...options, listener: { onLost: () => void losses++ } });
+        expect(await handled(scene, consumer, () => leaveLate?.())).toEqual(values('a', 3));
+        expect(losses).toBe(1);
+      });
+    }
   });
 
   test('costs no partitions if it was never sent', () =>

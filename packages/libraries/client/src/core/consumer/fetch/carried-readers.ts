@@ -1,0 +1,44 @@
+import type { Offset } from '@moldau/base';
+import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
+import type { PartitionReader } from './partition-reader.ts';
+
+/** Reader of an assigned partition, and the group's committed offset. */
+export interface AssignedReader {
+  readonly reader: PartitionReader;
+  readonly committed: Offset | undefined;
+}
+
+/**
+ * Readers of a member that takes a new id. They pass on what the group does not store: pauses, and seeks that are not
+ * committed. That ends with the first partitions of the new member, because the group has taken the others away.
+ */
+export class CarriedReaders {
+  #old = new Map<string, AssignedReader>();
+
+  get all(): readonly PartitionReader[] {
+    return [...this.#old.values()].map(({ reader }) => reader);
+  }
+
+  find(partition: PartitionName): PartitionReader | undefined {
+    return this.#old.get(partitionKey(partition))?.reader;
+  }
+
+  keep(old: readonly AssignedReader[]): void {
+    this.#old = new Map(old.map((each) => [partitionKey(each.reader), each]));
+  }
+
+  /** Must be called before the new readers fetch. */
+  passOn(assigned: readonly AssignedReader[]): void {
+    for (const { reader, committed } of assigned) {
+      const old = this.#old.get(partitionKey(reader));
+      if (old === undefined) continue;
+      const { paused, topicId, failure, place, start } = old.reader;
+      reader.paused = paused;
+      // With another offset, another member may have handled the records at the old position.
+      if (committed !== old.committed || topicId !== reader.topicId || failure !== undefined) continue;
+      if (place !== undefined && place.offset !== committed) reader.seek(BigInt(place.offset), place.leaderEpoch);
+      else if (place === undefined && start !== undefined) reader.seek(start);
+    }
+    if (assigned.length > 0) this.#old.clear();
+  }
+}
