@@ -1,5 +1,5 @@
-import { setImmediate } from 'node:timers/promises';
 import { type Deferred, deferred, type Logger, type Ports } from '@moldau/base';
+import { Scheduler, SimRandom } from '@moldau/sim-host';
 import { expect, test, vi } from 'vitest';
 import { DiskWatch } from '../../src/stalls/disk-watch.ts';
 
@@ -42,10 +42,11 @@ function withHangingSpace(writeDurably: () => Promise<void>) {
   const disk = { space: () => answer.promise, open: async () => file, removeFile: done };
   const logger = { warn: vi.fn(), info: vi.fn() } as unknown as Logger;
   const watch = new DiskWatch({ disk } as unknown as Ports, logger, ['/data']);
+  const scheduler = new Scheduler(new SimRandom(1));
   const pass = async (ms: number): Promise<number> => {
     let worst = { stalledMs: 0 };
     for (let passedMs = 0; passedMs < ms; passedMs += 100) {
-      await setImmediate();
+      await scheduler.run({});
       worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
     }
     return worst.stalledMs;
