@@ -22,6 +22,8 @@ interface KeyedRecord {
   readonly key: string;
   /** Time from which compaction may remove the record, although its key has no later one. */
   readonly removableMs: number;
+  /** Whether it stays for `delete.retention.ms` after that time. The config may be lowered in the meantime. */
+  readonly isRetained?: boolean;
 }
 
 /** A record with the true time of its replication. */
@@ -337,15 +339,14 @@ export class PartitionGhost {
         else this.#keyed.set(at, { key: '', removableMs: nowMs });
       }
       this.#open.delete(transaction.producerId);
-      this.#keyed.set(offset, { key: '', removableMs: nowMs + this.compaction.tombstoneMs * (1 - CLOCK_TOLERANCE) });
+      this.#keyed.set(offset, { key: '', removableMs: nowMs, isRetained: true });
     }
   }
 
   #keep(offset: Offset, { key, value }: GhostRecord, nowMs: number): void {
     if (this.compaction === undefined || key === undefined) return;
-    const tombstoneMs = this.compaction.tombstoneMs * (1 - CLOCK_TOLERANCE);
-    const removableMs = value === '' ? nowMs + tombstoneMs : Number.POSITIVE_INFINITY;
-    this.#keyed.set(offset, { key, removableMs });
+    const removableMs = value === '' ? nowMs : Number.POSITIVE_INFINITY;
+    this.#keyed.set(offset, { key, removableMs, isRetained: true });
     this.#lastOfKey.set(key, Math.max(offset, this.#lastOfKey.get(key) ?? 0));
   }
 
@@ -360,7 +361,8 @@ export class PartitionGhost {
     }
     const record = this.#keyed.get(offset);
     if (record === undefined) return false;
-    return (this.#lastOfKey.get(record.key) ?? offset) > offset || nowMs >= record.removableMs;
+    const retainedMs = record.isRetained ? (this.compaction?.tombstoneMs ?? Infinity) * (1 - CLOCK_TOLERANCE) : 0;
+    return (this.#lastOfKey.get(record.key) ?? offset) > offset || nowMs >= record.removableMs + retainedMs;
   }
 
   /** Returns the offset of the last replicated record of a key in a compacted topic. */

@@ -221,3 +221,19 @@ test.each([
     expect(ghost.isOutdated(KEY, 1)).toBe(isOutdated);
   },
 );
+
+test('partition ghost: a lowered delete.retention.ms also applies to earlier tombstones and markers', () => {
+  const ghost = new PartitionGhost({ flushed: true, hasRetention: false, compaction: { tombstoneMs: 86_400_000 } });
+  ghost.replicated(0, { epoch: 0, key: 'deleted', value: '' }, 5000);
+  ghost.replicated(
+    1,
+    { epoch: 0, key: undefined, value: 'marker', transaction: { producerId: 1, outcome: 'commit' } },
+    5000,
+  );
+  ghost.replicated(2, { epoch: 0, key: 'kept', value: 'value' }, 5000);
+  const removableAt = (nowMs: number): number[] => [0, 1, 2].filter((offset) => ghost.mayLack(offset, nowMs));
+  expect(removableAt(6000)).toEqual([]);
+  ghost.compaction = { tombstoneMs: 1000 };
+  expect(removableAt(5900)).toEqual([]);
+  expect(removableAt(6000)).toEqual([0, 1]);
+});
