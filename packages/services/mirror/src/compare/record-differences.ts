@@ -3,9 +3,16 @@ import { partitionKey } from '@moldau/client/parts';
 import type { MirrorDifference } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
-import { configOf, isCopy, listTopics } from '../cluster/topics.ts';
+import { configOf, inSource, isCopy, listTopics } from '../cluster/topics.ts';
 import { compareCopies, subjectsOf } from '../history/comparison.ts';
-import { comparisonFindings, copyFindings, type Finding, reportedGaps, savedFindings } from '../history/findings.ts';
+import {
+  comparisonFindings,
+  copyFindings,
+  type Finding,
+  reportedGaps,
+  savedFindings,
+  withPossibleRemedies,
+} from '../history/findings.ts';
 import { savedSet } from '../history/history-entries.ts';
 import type { SyncRound } from '../sync/state-sync.ts';
 import { findLeftBehind } from './left-behind.ts';
@@ -56,6 +63,7 @@ export async function recordDifferences(
   const of = { ...clusters, name: link.name, store };
   const stored = store.find(link.name);
   const copies = sides.target.topics.filter((topic) => isCopy(topic, link));
+  const originals = new Set(sides.source?.topics.map(({ topicId }) => topicId));
   const pairs = new Set(sides.partitions.filter((it) => it.relation === 'pair' && !lacksLeader(it)).map(partitionKey));
   const sound = copies.filter((copy) => configOf(copy, 'mirror.error') === '').flatMap(subjectsOf);
   const compared = await compareCopies(
@@ -73,7 +81,11 @@ export async function recordDifferences(
     ...ofTopics(unknown),
     // The topics that a new or edited link adds cannot have copies yet.
     ...ofTopics(uncopiedFindings(sides).filter(({ topic }) => stored !== undefined && selectsTopic(stored, topic))),
-    ...copies.flatMap((copy) => differencesOf(copy.name, copyFindings(of, copy))),
+    ...copies.flatMap((copy) => {
+      // A source that does not answer may still have it.
+      const hasOriginal = sides.source === undefined || originals.has(inSource(copy).topicId);
+      return differencesOf(copy.name, withPossibleRemedies(copyFindings(of, copy), { hasOriginal }));
+    }),
     ...[...(await reportedGaps(of, call))].flatMap(([topic, findings]) => differencesOf(topic, findings)),
     ...compared.flatMap((each) => differencesOf(each.topic.name, comparisonFindings(of, each))),
   ];

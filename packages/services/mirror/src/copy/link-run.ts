@@ -326,7 +326,13 @@ export class LinkRun {
     this.#setProblems('source', silence ? [{ topic: '', message: `${SILENT}: ${silence.message}` }] : []);
     this.#setProblems(
       'copies',
-      copies.flatMap((copy) => copy.problems({ hasRepairs: this.#storesHistory, isSourceSilent })),
+      copies.flatMap((copy) =>
+        copy.problems({
+          hasOriginal: !this.#blocked.has(copy.topic.name),
+          hasRepairs: this.#storesHistory,
+          isSourceSilent,
+        }),
+      ),
     );
     // A silent source comes first, and stands for all the calls that it has not answered.
     const tasks = [...new Set(['source', ...this.#problems.keys()])].filter(

@@ -6,7 +6,7 @@ import { type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts
 import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
 import type { PartitionLag } from '../compare/partition-lag.ts';
 import { compareCopies, subjectsOf } from '../history/comparison.ts';
-import { copyFindings, findingText, gapFindings, unsavedFindings } from '../history/findings.ts';
+import { copyFindings, findingText, gapFindings, unsavedFindings, withPossibleRemedies } from '../history/findings.ts';
 import { epochSet, gapSet, type StoredLink } from '../history/history-entries.ts';
 import { releaseOldCopies } from '../history/old-copies.ts';
 import { repairPartitions, savePartitions } from '../history/repair.ts';
@@ -46,18 +46,19 @@ export class TopicCopy implements CopiedTopic {
 
   /** While the source is silent every partition fails, so those failures are left out. */
   problems({
+    hasOriginal,
     hasRepairs,
     isSourceSilent,
-  }: Readonly<Record<'hasRepairs' | 'isSourceSilent', boolean>>): MirrorProblem[] {
+  }: Readonly<Record<'hasOriginal' | 'hasRepairs' | 'isSourceSilent', boolean>>): MirrorProblem[] {
     const { topic } = this;
-    const findings = [
-      ...copyFindings(this.#of, topic, this.error),
-      ...gapFindings(this.#of.name, topic, [...this.#gaps.values()]),
-    ];
+    const findings = withPossibleRemedies(
+      [...copyFindings(this.#of, topic, this.error), ...gapFindings(this.#of.name, topic, [...this.#gaps.values()])],
+      { hasOriginal },
+    );
     const unsaved = unsavedFindings([...this.#unsaved].map((partition) => ({ partition })));
     const copiers = isSourceSilent ? [] : (this.copying?.copiers ?? []);
     const failure = copiers.flatMap(({ problem }) => problem ?? []).slice(0, 1);
-    const level = findings.length === 0 || hasRepairs ? [] : [REPAIR_NEEDS_LEVEL];
+    const level = findings.length === 0 || hasRepairs || !hasOriginal ? [] : [REPAIR_NEEDS_LEVEL];
     return [...findings.map(findingText), ...level, ...unsaved.map(findingText), ...failure].map((message) => ({
       topic: topic.name,
       message,

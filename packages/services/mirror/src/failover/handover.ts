@@ -10,7 +10,7 @@ import { unmoved } from '../cluster/link-scope.ts';
 import { type ConfiguredTopic, configOf, isAnyCopy, listCopies, targetTopics } from '../cluster/topics.ts';
 import { HandoverCheck, type HandoverProblem } from '../compare/handover-check.ts';
 import { PlainFence } from '../fallback/plain-fence.ts';
-import { copyFindings, findingText } from '../history/findings.ts';
+import { copyFindings, findingText, withPossibleRemedies } from '../history/findings.ts';
 import { agrees } from '../link/adoption.ts';
 import { type Runner, type SourceFence, topicFilter } from '../link/move.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
@@ -164,8 +164,11 @@ export class Handover {
       });
     this.#topics = new Set(moving.map((it) => it.name));
     this.#copies = unmoved(link, await listCopies(target, link, call));
-    for (const copy of this.#copies.filter((it) => this.#moves(it.name) && configOf(it, 'mirror.error') !== ''))
-      throwFirst(copyFindings(this.#runner, copy).map((it) => ({ topic: copy.name, message: findingText(it) })));
+    for (const copy of this.#copies.filter((it) => this.#moves(it.name) && configOf(it, 'mirror.error') !== '')) {
+      const hasOriginal = this.#topics.has(copy.name);
+      const findings = withPossibleRemedies(copyFindings(this.#runner, copy), { hasOriginal });
+      throwFirst(findings.map((it) => ({ topic: copy.name, message: findingText(it) })));
+    }
   }
 
   /** Compares both whole sides, and copies the state around the topics. */

@@ -15,6 +15,8 @@ const GAP_TEXT = 'was behind for longer than delete.retention.ms, so it may have
 const PASSED_TEXT =
   'the source has changed its leader and deleted all offsets of the copy, so it may have lost records';
 
+const REPAIR_COMMAND = 'moldau mirror repair';
+
 export type Finding = Omit<MirrorDifference, 'kind'>;
 
 export function findingText({ message, remedy }: Finding): string {
@@ -37,6 +39,16 @@ export function copyFindings(
     ...(olds.length === 0 ? [] : [renewal]),
     ...gapFindings(of.name, topic, of.store.members(gapSet(of.name, topic))),
   ];
+}
+
+/** Replaces the advice to repair a copy whose original is gone, because that command would refuse it. */
+export function withPossibleRemedies(
+  findings: readonly Finding[],
+  { hasOriginal }: { readonly hasOriginal: boolean },
+): Finding[] {
+  const remedy =
+    'no repair is possible without the original topic. Export what you need with moldau consume before you delete this copy, or fail it over by force';
+  return findings.map((each) => (hasOriginal || !each.remedy.includes(REPAIR_COMMAND) ? each : { ...each, remedy }));
 }
 
 function errorFinding({ name, store }: StoredLink, topic: ConfiguredTopic, error: string): Finding {
@@ -98,7 +110,7 @@ export function savedFindings(saved: readonly SavedPartition[]): Finding[] {
 }
 
 function repairCommand(name: string, topic: ConfiguredTopic): string {
-  return `moldau mirror repair ${name} --topics ${topic.name}`;
+  return `${REPAIR_COMMAND} ${name} --topics ${topic.name}`;
 }
 
 function savedNames(entries: readonly SavedPartition[]): string {

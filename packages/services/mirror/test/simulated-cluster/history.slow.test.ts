@@ -3,7 +3,7 @@ import { listOffsets, partsOf } from '@moldau/client/parts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Subscription } from '../../src/cluster/batch-reader.ts';
 import { readRange } from '../../src/cluster/read-range.ts';
-import { changeLink, failBack, planFailback } from '../../src/index.ts';
+import { changeLink, compareClusters, failBack, planFailback } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import {
   age,
@@ -91,6 +91,26 @@ describe('a source that has lost records', () => {
       await world.west.admin.deleteTopics([SAVED]);
       expect(await check(world)).toBe('');
     }));
+
+  test.each([
+    ['deleted', /the copy is kept/, /no repair is possible/],
+    ['replaced', /created it again/, /created it again/],
+  ])('nothing advises a repair once the original is %s', (fate, problem, refusal) =>
+    MirrorWorld.run({ brokers: 2 }, async (world) => {
+      (await diverged(world, {})).start();
+      await reported(world, /lost records are saved.*mirror repair/);
+      await world.east.admin.deleteTopics(['t']);
+      if (fate === 'replaced') await createLedger(world, {});
+      await reported(world, problem);
+      await expect(repair(world)).rejects.toThrow('whose original is in the source');
+      const differences = await compareClusters(world.clusters(), (await world.status()).link, CALL);
+      for (const text of [await world.problems(), JSON.stringify(differences)]) {
+        expect(text).not.toContain('mirror repair');
+        expect(text).toMatch(/has lost records.*no repair is possible/);
+      }
+      await expect(world.failOver(false)).rejects.toThrow(refusal);
+    }),
+  );
 
   test('equal ends deceive no check, failover or failback, though no copier has noticed', () =>
     MirrorWorld.run({ brokers: 2 }, async (world) => {
