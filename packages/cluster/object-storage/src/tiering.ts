@@ -299,6 +299,7 @@ export class Tiering<P extends Partition = Partition> {
       }
       await repairs.step(leds);
       await compactions.step();
+      if (compactions.isUrgent) this.#tickAfter(0);
       this.#failures.current.delete('uploads');
     } catch (error) {
       this.#failures.note('uploads', error);

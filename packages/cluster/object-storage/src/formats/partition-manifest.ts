@@ -52,3 +52,8 @@ export function continues(
   if (last === undefined || last.startOffset >= manifest.end || log.startOffset >= manifest.end) return true;
   return log.epochs.entries.findLast(({ startOffset }) => startOffset < manifest.end)?.epoch === last.epoch;
 }
+
+/** Whether a compacted partition has records of its first upload that have not been compacted in the bucket. */
+export function awaitsFirstCompaction({ start, compactedEnd, firstCopyEnd }: PartitionManifest): boolean {
+  return Math.max(start, compactedEnd) < firstCopyEnd;
+}

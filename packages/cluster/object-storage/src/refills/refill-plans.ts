@@ -4,10 +4,14 @@
  */
 import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { type PlanRefillRequest, type RefillPlan, TierRefillsService } from '@moldau/proto';
+import { awaitsFirstCompaction } from '../formats/partition-manifest.ts';
 import { RemoteLog } from '../reads/remote-log.ts';
 import { expected } from '../uploads/failures.ts';
 import type { LedManifest } from '../uploads/led-manifest.ts';
 import type { TieringContext } from '../uploads/tiering-context.ts';
+
+/** The error code of a plan that waits for the first compaction in the bucket. */
+export const AWAITS_COMPACTION = 'REPLICA_NOT_AVAILABLE';
 
 type FindLed = (replica: Pick<PlanRefillRequest, 'topicId' | 'partition'>) => LedManifest | undefined;
 
@@ -57,8 +61,8 @@ export class RefillPlans {
     if (range === undefined) throw new RequestError('OFFSET_NOT_AVAILABLE', 'the local retention has just changed');
     // Reject the request until the first upload of the log has been compacted in the bucket. Until then the bucket may
     // have values whose tombstones another replica has already removed.
-    if (partition.config.isCompacted && Math.max(manifest.compactedEnd, manifest.start) < manifest.firstCopyEnd)
-      throw new RequestError('OFFSET_NOT_AVAILABLE', 'the copy in object storage waits for its first compaction');
+    if (partition.config.isCompacted && awaitsFirstCompaction(manifest))
+      throw new RequestError(AWAITS_COMPACTION, 'the copy in object storage waits for its first compaction');
     return { manifest, ...range };
   }
 

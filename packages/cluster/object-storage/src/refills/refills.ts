@@ -19,7 +19,7 @@ import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
 import { expected } from '../uploads/failures.ts';
 import type { TieringContext } from '../uploads/tiering-context.ts';
 import { refillPart } from './refill-part.ts';
-import type { RefillPlans } from './refill-plans.ts';
+import { AWAITS_COMPACTION, type RefillPlans } from './refill-plans.ts';
 
 const TICK_MS_MAX = 1000;
 const PLAN_TIMEOUT_MS = 30_000;
@@ -36,6 +36,7 @@ const REMEDIES = {
   space: 'free some space, move replicas away, or set a shorter local.retention.ms or local.retention.bytes',
   mismatch: 'move the replica to another broker with `moldau reassign`',
   segment: 'wait: the download continues when the segment is closed',
+  compaction: 'wait, and lower min.compaction.lag.ms if it is set: the download begins after that compaction',
   damage: 'put back an earlier version of the object, or delete the damaged records with `moldau topic delete-records`',
   outage: 'check the bucket and the leader; the download then continues by itself',
 } as const;
@@ -196,9 +197,8 @@ export class Refills<P extends Partition> {
       this.#options.refilled(partition);
       return true;
     } catch (error) {
-      const isDamage = error instanceof DamagedRange;
-      shortage.damagedEnd = isDamage && error.end < partition.log.startOffset ? error.end : 0;
-      this.#failed(partition, shortage, { reason: isDamage ? 'damage' : 'outage', message: expected(error).message });
+      shortage.damagedEnd = error instanceof DamagedRange && error.end < partition.log.startOffset ? error.end : 0;
+      this.#failed(partition, shortage, { reason: reasonOf(error), message: expected(error).message });
       return false;
     }
   }
@@ -244,4 +244,9 @@ export class Refills<P extends Partition> {
     if (!this.#isClosed)
       failures.log('a replica cannot download its older records from the bucket', partition, obstacle.message);
   }
+}
+
+function reasonOf(error: unknown): keyof typeof REMEDIES {
+  if (error instanceof DamagedRange) return 'damage';
+  return error instanceof RequestError && error.code === AWAITS_COMPACTION ? 'compaction' : 'outage';
 }

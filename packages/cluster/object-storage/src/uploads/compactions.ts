@@ -1,5 +1,5 @@
 import { UNCOMPACTABLE_EVENT } from '@moldau/log';
-import type { PartitionManifest } from '../formats/partition-manifest.ts';
+import { awaitsFirstCompaction, type PartitionManifest } from '../formats/partition-manifest.ts';
 import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
 import { hasSameRecords, type LedManifest } from './led-manifest.ts';
 import type { ManifestChange } from './manifest-commits.ts';
@@ -48,6 +48,11 @@ export class Compactions {
     }
   }
 
+  /** Whether eviction and refills of a queued partition wait for its compaction. */
+  get isUrgent(): boolean {
+    return [...this.#queue].some(({ manifest }) => awaitsFirstCompaction(manifest));
+  }
+
   async step(): Promise<void> {
     for (const led of this.#queue) if (!led.isCurrent) this.#queue.delete(led);
     if (this.#queue.size === 0) return;
@@ -55,6 +60,7 @@ export class Compactions {
     const out = await newWriter(this.#context);
     const budget = { bytes: limits.roundBytes / 2 };
     const changes: ManifestChange[] = [];
+    const partial: LedManifest[] = [];
     for (const led of this.#queue) {
       if (budget.bytes <= 0 || out.hasFailed) break;
       const base = led.manifest;
@@ -78,6 +84,7 @@ export class Compactions {
           partition: led.partition.partition,
           offset,
         });
+      if (led.compaction?.isPartial) partial.push(led);
       led.compaction = undefined;
       led.considered = next && { wallMs: ports.clock.wallMs(), bytes: next.bytes };
       this.#queue.delete(led);
@@ -86,6 +93,8 @@ export class Compactions {
     try {
       await out.finish();
       for (const led of await commits.commit(changes, out.generation)) lost.delete(led);
+      // Go on after the others have had their turn. Eviction and refills may be waiting for the rest.
+      for (const led of partial) if (!lost.has(led)) this.#queue.add(led);
     } finally {
       for (const led of lost) [led.compaction, led.considered] = [undefined, undefined];
     }

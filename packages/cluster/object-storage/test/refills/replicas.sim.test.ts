@@ -236,6 +236,20 @@ test('refill: a fork and an undeleted topic outlive the bucket', async () => {
   expect(await world.pairs('f')).toEqual(RECORDS);
 });
 
+test('refill: a wait for the first compaction is not reported as an outage', async () => {
+  const world = await ForkWorld.tiered('uncompacted', {
+    'cleanup.policy': 'compact',
+    'min.compaction.lag.ms': '3600000',
+    'local.retention.bytes': '1000000',
+  });
+  await world.write(RECORDS);
+  await withoutBucket(world);
+  await world.fork();
+  await world.run(20_000);
+  const steps = (await world.problems()).flatMap(({ kind, nextStep }) => (kind === 'storage-short' ? nextStep : []));
+  expect([...new Set(steps)]).toEqual([expect.stringContaining('min.compaction.lag.ms')]);
+});
+
 test('refill: a restored topic serves at once, and later outlives the bucket', async () => {
   const original = await RestoreWorld.original('original');
   await original.configure({ 'local.retention.bytes': '-2' });

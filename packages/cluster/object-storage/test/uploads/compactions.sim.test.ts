@@ -52,3 +52,15 @@ test('tiered compaction: a new leader begins the first copy again, and nothing i
   expect(world.led.history.manifest?.cleanableEnd).toBe(62);
   expect(await world.read()).toEqual([...numbered(60), 'a']);
 });
+
+test.each([
+  ['passes', { mapBytes: 300 }],
+  ['steps', { roundBytes: 500, roundMs: 2000 }],
+])('tiered compaction: the first one does not pause between its %s', async (name, tuning) => {
+  const world = new TieredWorld(name, { ...tuning, mergeMs: 3_600_000 });
+  await world.begin(COMPACTED);
+  await world.write(numbered(60));
+  await world.configure({ 'remote.storage.enable': 'true' });
+  await world.run(15_000);
+  expect(world.led.history.manifest?.cleanableEnd).toBe(60);
+});

@@ -95,6 +95,7 @@ export class RemoteCompaction {
   readonly #guard: TombstoneGuard;
   #transactions = new EmptiedTransactions();
   readonly #dirtyStart: Offset;
+  readonly #dueEnd: Offset;
   /** The offset below which records are compacted. It is lowered if the map of keys becomes full. */
   #end: Offset;
   #mappedEnd: Offset;
@@ -105,6 +106,7 @@ export class RemoteCompaction {
     this.#ports = ports;
     this.#dirtyStart = Math.max(manifest.start, manifest.compactedEnd);
     this.#mappedEnd = this.#dirtyStart;
+    this.#dueEnd = end;
     this.#end = end;
     const newMap = (keysMax: number): OffsetMap =>
       new OffsetMap(KeyDigest.random(ports.random), { bytesMax: blobs.limits.mapBytes, keysMax });
@@ -119,6 +121,11 @@ export class RemoteCompaction {
 
   get isDone(): boolean {
     return this.#cleanedEnd >= this.#end;
+  }
+
+  /** Whether the map of keys became full, so that some of the due records are left to another compaction. */
+  get isPartial(): boolean {
+    return this.#end < this.#dueEnd;
   }
 
   /** Runs the next step. Returns the manifest to commit, or the same manifest if nothing has changed. */
