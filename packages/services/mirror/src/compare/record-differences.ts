@@ -3,18 +3,12 @@ import { partitionKey } from '@moldau/client/parts';
 import type { MirrorDifference } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
-import { configOf, inSource, isCopy, listTopics } from '../cluster/topics.ts';
+import { configOf, isCopy, listTopics } from '../cluster/topics.ts';
 import { compareCopies, subjectsOf } from '../history/comparison.ts';
-import {
-  comparisonFindings,
-  copyFindings,
-  type Finding,
-  reportedGaps,
-  savedFindings,
-  withPossibleRemedies,
-} from '../history/findings.ts';
+import { comparisonFindings, copyFindings, type Finding, reportedGaps, savedFindings } from '../history/findings.ts';
 import { savedSet } from '../history/history-entries.ts';
 import type { SyncRound } from '../sync/state-sync.ts';
+import { findOrphans } from './hidden-topics.ts';
 import { findLeftBehind } from './left-behind.ts';
 import { byTopic, earlierFindings, hiddenFindings, type TopicFinding, uncopiedFindings } from './side-findings.ts';
 import { compareSides, lacksLeader } from './sides.ts';
@@ -50,8 +44,8 @@ export async function recordDifferences(
   call: Call,
 ): Promise<MirrorDifference[]> {
   const remedy = 'keep the source until you have these records, or until a failback has counted them';
-  const left = (withHistory ? await findLeftBehind(clusters, link, call) : []).flatMap(({ topic, message }) =>
-    differencesOf(topic, [{ message, remedy }]),
+  const left = (withHistory ? await findLeftBehind(clusters, { link, skipsHidden: false }, call) : []).flatMap(
+    ({ topic, message }) => differencesOf(topic, [{ message, remedy }]),
   );
   if (!isWorking(link)) return left;
   const sides = await compareSides(clusters, { link, patienceMs: PATIENCE_MS }, call);
@@ -63,7 +57,7 @@ export async function recordDifferences(
   const of = { ...clusters, name: link.name, store };
   const stored = store.find(link.name);
   const copies = sides.target.topics.filter((topic) => isCopy(topic, link));
-  const originals = new Set(sides.source?.topics.map(({ topicId }) => topicId));
+  const orphans = await findOrphans(clusters.source, link, copies, call);
   const pairs = new Set(sides.partitions.filter((it) => it.relation === 'pair' && !lacksLeader(it)).map(partitionKey));
   const sound = copies.filter((copy) => configOf(copy, 'mirror.error') === '').flatMap(subjectsOf);
   const compared = await compareCopies(
@@ -81,11 +75,9 @@ export async function recordDifferences(
     ...ofTopics(unknown),
     // The topics that a new or edited link adds cannot have copies yet.
     ...ofTopics(uncopiedFindings(sides).filter(({ topic }) => stored !== undefined && selectsTopic(stored, topic))),
-    ...copies.flatMap((copy) => {
-      // A source that does not answer may still have it.
-      const hasOriginal = sides.source === undefined || originals.has(inSource(copy).topicId);
-      return differencesOf(copy.name, withPossibleRemedies(copyFindings(of, copy), { hasOriginal }));
-    }),
+    ...copies.flatMap((copy) =>
+      differencesOf(copy.name, copyFindings(of, copy, { isOrphan: orphans.has(copy.topicId) })),
+    ),
     ...[...(await reportedGaps(of, call))].flatMap(([topic, findings]) => differencesOf(topic, findings)),
     ...compared.flatMap((each) => differencesOf(each.topic.name, comparisonFindings(of, each))),
   ];

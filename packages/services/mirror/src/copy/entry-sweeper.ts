@@ -1,4 +1,5 @@
 import type { Call } from '../cluster/call.ts';
+import { isUnknownId } from '../cluster/mirror-calls.ts';
 import { listTopics } from '../cluster/topics.ts';
 import { savedSet } from '../history/history-entries.ts';
 import type { RepairContext } from '../history/repair.ts';
@@ -19,12 +20,13 @@ export class EntrySweeper {
     const keys = store.memberKeys(name);
     if (keys.size === 0) return;
     const existing = new Set((await listTopics(target, call)).topics.map(({ topicId }) => topicId));
+    const savedIds = [...keys.keys()].flatMap((topicId) =>
+      store.members(savedSet(name, { topicId })).map(({ savedTopicId }) => savedTopicId),
+    );
     const missed = new Set<string>();
-    const isGone = (topicId: string): boolean => {
-      if (existing.has(topicId)) return false;
-      missed.add(topicId);
-      return this.#missed.has(topicId);
-    };
+    for (const topicId of new Set([...keys.keys(), ...savedIds]))
+      if (!existing.has(topicId) && (await isUnknownId(target, topicId, call))) missed.add(topicId);
+    const isGone = (topicId: string): boolean => missed.has(topicId) && this.#missed.has(topicId);
     for (const [topicId, own] of keys) {
       if (isGone(topicId)) await store.removeKeys(own, call);
       const set = savedSet(name, { topicId });

@@ -17,12 +17,14 @@ import {
   setConfigs,
   targetTopics,
 } from '../cluster/topics.ts';
+import { findOrphans } from '../compare/hidden-topics.ts';
 import { SILENT } from '../compare/judgement.ts';
 import { PartitionLag } from '../compare/partition-lag.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { guardedCall } from '../sync/guarded-call.ts';
 import type { StateSync } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
+import type { TopicPlan } from '../sync/topic-plan.ts';
 import { applyTopicPlan, changesTopics, compareTopics } from '../sync/topic-sync.ts';
 import { EntrySweeper } from './entry-sweeper.ts';
 import { type CopyContext, PartitionCopier } from './partition-copier.ts';
@@ -68,7 +70,9 @@ export class LinkRun {
   /** The tasks whose last round got no response. */
   readonly #unanswered = new Set<string>();
   readonly #tasks = new Set<Promise<void>>();
-  #blocked: ReadonlySet<string> = new Set();
+  #blocked: ReadonlyMap<string, TopicPlan['blocked'][number]['why']> = new Map();
+  /** The ids of the copies that have findings, and whose original is gone. */
+  #orphans: ReadonlySet<string> = new Set();
   #partitionCount = 0;
   #isListed = false;
   #storesHistory = false;
@@ -163,11 +167,18 @@ export class LinkRun {
   };
 
   async #syncTopics(): Promise<readonly MirrorProblem[]> {
-    const [clusters, link, call] = [this.#clusters, this.#link, this.#call];
     const existing = await this.#list();
-    if (link.state !== 'active') return [];
+    const problems = this.#link.state === 'active' ? await this.#followTopics(existing) : [];
+    // Only these, because each question for a hidden name is a line in the source's audit log.
+    const unsound = [...this.#copies.values()].filter((copy) => copy.findings().length > 0).map(({ topic }) => topic);
+    this.#orphans = await findOrphans(this.#clusters.source, this.#link, unsound, this.#call);
+    return problems;
+  }
+
+  async #followTopics(existing: readonly ConfiguredTopic[]): Promise<readonly MirrorProblem[]> {
+    const [clusters, link, call] = [this.#clusters, this.#link, this.#call];
     const plan = await compareTopics(clusters, link, existing, call);
-    this.#blocked = new Set(plan.blocked.filter(({ why }) => why !== 'too-many').map(({ topic }) => topic));
+    this.#blocked = new Map(plan.blocked.filter(({ why }) => why !== 'too-many').map((it) => [it.topic, it.why]));
     // The guard asks again, but it throws. A link that has changed by now is no problem to report.
     const isDue = changesTopics(plan) && (await this.#mayChange());
     const guarded = isDue && (await guardedCall(clusters.target, { link, mayChange: this.#mayChange }, call));
@@ -328,7 +339,7 @@ export class LinkRun {
       'copies',
       copies.flatMap((copy) =>
         copy.problems({
-          hasOriginal: !this.#blocked.has(copy.topic.name),
+          isOrphan: this.#orphans.has(copy.topic.topicId) || this.#blocked.get(copy.topic.name) === 'replaced',
           hasRepairs: this.#storesHistory,
           isSourceSilent,
         }),

@@ -62,7 +62,7 @@ export class SourceWatch {
   async #look(call: Call): Promise<void> {
     const link = this.#store.find(this.#name);
     if (link === undefined || !(await hasFullMirrors(this.#clusters.target, call))) return;
-    const lateWrites = (await findLeftBehind(this.#clusters, link, call)).slice(0, FINDINGS_MAX);
+    const lateWrites = (await findLeftBehind(this.#clusters, { link, skipsHidden: true }, call)).slice(0, FINDINGS_MAX);
     const known = new Set(this.findings.lateWrites.map(({ topic }) => topic));
     for (const { topic, message } of lateWrites.filter((each) => !known.has(each.topic)))
       partsOf(this.#clusters.target).ports.logger.warn('the mirror has a problem', { topic, problem: message });

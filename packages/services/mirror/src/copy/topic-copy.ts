@@ -6,7 +6,7 @@ import { type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts
 import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
 import type { PartitionLag } from '../compare/partition-lag.ts';
 import { compareCopies, subjectsOf } from '../history/comparison.ts';
-import { copyFindings, findingText, gapFindings, unsavedFindings, withPossibleRemedies } from '../history/findings.ts';
+import { copyFindings, type Finding, findingText, gapFindings, unsavedFindings } from '../history/findings.ts';
 import { epochSet, gapSet, type StoredLink } from '../history/history-entries.ts';
 import { releaseOldCopies } from '../history/old-copies.ts';
 import { repairPartitions, savePartitions } from '../history/repair.ts';
@@ -44,21 +44,27 @@ export class TopicCopy implements CopiedTopic {
     return this.unnoted ?? configOf(this.topic, 'mirror.error');
   }
 
+  /** Returns why the copy cannot be relied on. */
+  findings({ isOrphan = false }: { readonly isOrphan?: boolean } = {}): Finding[] {
+    const { topic, error } = this;
+    return [
+      ...copyFindings(this.#of, topic, { isOrphan, error }),
+      ...gapFindings(this.#of.name, topic, [...this.#gaps.values()], { isOrphan }),
+    ];
+  }
+
   /** While the source is silent every partition fails, so those failures are left out. */
   problems({
-    hasOriginal,
+    isOrphan,
     hasRepairs,
     isSourceSilent,
-  }: Readonly<Record<'hasOriginal' | 'hasRepairs' | 'isSourceSilent', boolean>>): MirrorProblem[] {
+  }: Readonly<Record<'isOrphan' | 'hasRepairs' | 'isSourceSilent', boolean>>): MirrorProblem[] {
     const { topic } = this;
-    const findings = withPossibleRemedies(
-      [...copyFindings(this.#of, topic, this.error), ...gapFindings(this.#of.name, topic, [...this.#gaps.values()])],
-      { hasOriginal },
-    );
+    const findings = this.findings({ isOrphan });
     const unsaved = unsavedFindings([...this.#unsaved].map((partition) => ({ partition })));
     const copiers = isSourceSilent ? [] : (this.copying?.copiers ?? []);
     const failure = copiers.flatMap(({ problem }) => problem ?? []).slice(0, 1);
-    const level = findings.length === 0 || hasRepairs || !hasOriginal ? [] : [REPAIR_NEEDS_LEVEL];
+    const level = findings.length === 0 || hasRepairs || isOrphan ? [] : [REPAIR_NEEDS_LEVEL];
     return [...findings.map(findingText), ...level, ...unsaved.map(findingText), ...failure].map((message) => ({
       topic: topic.name,
       message,

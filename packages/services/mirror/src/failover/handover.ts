@@ -9,8 +9,9 @@ import { endOffsets } from '../cluster/end-offsets.ts';
 import { unmoved } from '../cluster/link-scope.ts';
 import { type ConfiguredTopic, configOf, isAnyCopy, listCopies, targetTopics } from '../cluster/topics.ts';
 import { HandoverCheck, type HandoverProblem } from '../compare/handover-check.ts';
+import { findOrphans } from '../compare/hidden-topics.ts';
 import { PlainFence } from '../fallback/plain-fence.ts';
-import { copyFindings, findingText, withPossibleRemedies } from '../history/findings.ts';
+import { copyFindings, findingText } from '../history/findings.ts';
 import { agrees } from '../link/adoption.ts';
 import { type Runner, type SourceFence, topicFilter } from '../link/move.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
@@ -152,7 +153,7 @@ export class Handover {
     const link = store.link(name);
     const ofMoving = (all: readonly MirrorProblem[]): MirrorProblem[] => all.filter((it) => this.#moves(it.topic));
     const plan = await compareTopics(this.#runner, link, await targetTopics(target, link, call), call);
-    throwFirst(ofMoving(plan.blocked.filter(({ why }) => why !== 'deleted')));
+    throwFirst(ofMoving(plan.blocked.filter(({ why }) => why !== 'unlisted')));
     if (!(await this.#mayChange(call))) throw this.#runner.control.overtaken();
     throwFirst(ofMoving(await applyTopicPlan(target, plan, call)));
     for (const problem of ofMoving(plan.problems)) note(problemText(problem));
@@ -165,8 +166,8 @@ export class Handover {
     this.#topics = new Set(moving.map((it) => it.name));
     this.#copies = unmoved(link, await listCopies(target, link, call));
     for (const copy of this.#copies.filter((it) => this.#moves(it.name) && configOf(it, 'mirror.error') !== '')) {
-      const hasOriginal = this.#topics.has(copy.name);
-      const findings = withPossibleRemedies(copyFindings(this.#runner, copy), { hasOriginal });
+      const orphans = await findOrphans(this.#runner.source, link, [copy], call);
+      const findings = copyFindings(this.#runner, copy, { isOrphan: orphans.has(copy.topicId) });
       throwFirst(findings.map((it) => ({ topic: copy.name, message: findingText(it) })));
     }
   }

@@ -15,7 +15,9 @@ const GAP_TEXT = 'was behind for longer than delete.retention.ms, so it may have
 const PASSED_TEXT =
   'the source has changed its leader and deleted all offsets of the copy, so it may have lost records';
 
-const REPAIR_COMMAND = 'moldau mirror repair';
+/** For a copy whose original is known to be gone. A source that hides it or does not answer may still have it. */
+export const ORPHAN_REMEDY =
+  'no repair is possible without the original topic. Export what you need with moldau consume before you delete this copy, or fail it over by force';
 
 export type Finding = Omit<MirrorDifference, 'kind'>;
 
@@ -27,7 +29,7 @@ export function findingText({ message, remedy }: Finding): string {
 export function copyFindings(
   of: StoredLink,
   topic: ConfiguredTopic,
-  error: string = configOf(topic, 'mirror.error'),
+  { isOrphan, error = configOf(topic, 'mirror.error') }: { readonly isOrphan: boolean; readonly error?: string },
 ): Finding[] {
   const olds = [...oldCopies(of, topic).values()];
   const renewal = {
@@ -35,27 +37,24 @@ export function copyFindings(
     remedy: 'keep that topic and wait for the copier. Until then a forced failover puts the old copy back',
   };
   return [
-    ...(error === '' ? [] : [errorFinding(of, topic, error)]),
+    ...(error === '' ? [] : [errorFinding(of, topic, error, { isOrphan })]),
     ...(olds.length === 0 ? [] : [renewal]),
-    ...gapFindings(of.name, topic, of.store.members(gapSet(of.name, topic))),
+    ...gapFindings(of.name, topic, of.store.members(gapSet(of.name, topic)), { isOrphan }),
   ];
 }
 
-/** Replaces the advice to repair a copy whose original is gone, because that command would refuse it. */
-export function withPossibleRemedies(
-  findings: readonly Finding[],
-  { hasOriginal }: { readonly hasOriginal: boolean },
-): Finding[] {
-  const remedy =
-    'no repair is possible without the original topic. Export what you need with moldau consume before you delete this copy, or fail it over by force';
-  return findings.map((each) => (hasOriginal || !each.remedy.includes(REPAIR_COMMAND) ? each : { ...each, remedy }));
-}
-
-function errorFinding({ name, store }: StoredLink, topic: ConfiguredTopic, error: string): Finding {
+function errorFinding(
+  { name, store }: StoredLink,
+  topic: ConfiguredTopic,
+  error: string,
+  { isOrphan = false }: { readonly isOrphan?: boolean } = {},
+): Finding {
   const lost = store.members(savedSet(name, topic)).filter(({ lostOffset }) => lostOffset >= 0);
   return {
     message: lost.length === 0 ? error : `${error} (lost records are saved in ${savedNames(lost)})`,
-    remedy: `to save what only the copy has and follow the source again, run ${repairCommand(name, topic)}. To go on with the copy instead, fail it over by force`,
+    remedy: isOrphan
+      ? ORPHAN_REMEDY
+      : `to save what only the copy has and follow the source again, run ${repairCommand(name, topic)}. To go on with the copy instead, fail it over by force`,
   };
 }
 
@@ -78,9 +77,14 @@ export function unsavedFindings(partitions: readonly { readonly partition: numbe
   return partitions.length === 0 ? [] : [{ message, remedy }];
 }
 
-export function gapFindings(name: string, topic: ConfiguredTopic, gaps: readonly DoubtfulGap[]): Finding[] {
+export function gapFindings(
+  name: string,
+  topic: ConfiguredTopic,
+  gaps: readonly DoubtfulGap[],
+  { isOrphan = false }: { readonly isOrphan?: boolean } = {},
+): Finding[] {
   const message = `the copy of ${partitionsText(gaps)} ${GAP_TEXT}`;
-  return gaps.length === 0 ? [] : [{ message, remedy: `run ${repairCommand(name, topic)}` }];
+  return gaps.length === 0 ? [] : [{ message, remedy: isOrphan ? ORPHAN_REMEDY : `run ${repairCommand(name, topic)}` }];
 }
 
 /** Returns the gaps in the last report of a copier, by topic. Below level 18 nothing else has them. @throws MoldauError */
@@ -110,7 +114,7 @@ export function savedFindings(saved: readonly SavedPartition[]): Finding[] {
 }
 
 function repairCommand(name: string, topic: ConfiguredTopic): string {
-  return `${REPAIR_COMMAND} ${name} --topics ${topic.name}`;
+  return `moldau mirror repair ${name} --topics ${topic.name}`;
 }
 
 function savedNames(entries: readonly SavedPartition[]): string {

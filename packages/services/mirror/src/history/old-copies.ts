@@ -62,7 +62,7 @@ export async function restoreOldCopies(
   if (partial.length === 0) return;
   const existing = new Set((await listTopics(target, call)).topics.map(({ topicId }) => topicId));
   for (const { old } of partial.filter((each) => !existing.has(each.old.savedTopicId))) {
-    const text = `partition ${old.partition} was being copied anew and lacks records of any age, and its old copy ${old.savedTopic} is deleted`;
+    const text = `partition ${old.partition} was being copied anew and lacks records of any age, and its old copy ${old.savedTopic} is deleted, or hidden from this user`;
     if (!context.acceptsLoss)
       throw new MoldauError('POLICY_VIOLATION', `${text}: add --accept-loss to open it as it is`);
     note(`topic ${topic.name}: ${text}`);

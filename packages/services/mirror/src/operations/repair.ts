@@ -4,8 +4,10 @@ import type { Call, Clusters } from '../cluster/call.ts';
 import { hasMirrorRepairs, REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { unmoved } from '../cluster/link-scope.ts';
 import { type ConfiguredTopic, configOf, inSource, listCopies, setConfigs, sourceTopics } from '../cluster/topics.ts';
+import { findOrphans } from '../compare/hidden-topics.ts';
 import { finalEnds } from '../failover/promotion.ts';
 import { type Comparison, compareCopies, subjectsOf } from '../history/comparison.ts';
+import { ORPHAN_REMEDY } from '../history/findings.ts';
 import { gapSet, type StoredLink } from '../history/history-entries.ts';
 import { cutOffsetOf, repairPartitions } from '../history/repair.ts';
 import { LinkStore } from '../link/link-store.ts';
@@ -62,15 +64,19 @@ export async function repairCopies(
 async function chosenCopies({ source, target, store, name, topics }: Context, call: Call): Promise<ConfiguredTopic[]> {
   const link = workingLink(store, name);
   const originals = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
-  const copies = unmoved(link, await listCopies(target, link, call)).filter((copy) =>
-    originals.has(inSource(copy).topicId),
-  );
+  const all = unmoved(link, await listCopies(target, link, call));
+  const copies = all.filter((copy) => originals.has(inSource(copy).topicId));
   const unknown = unmatchedPattern(
     topics,
     copies.map((copy) => copy.name),
   );
   if (unknown === undefined) return copies.filter((copy) => matchesPattern(topics, copy.name));
-  const message = `mirror ${name} has no copy of ${unknown} whose original is in the source. See moldau mirror status`;
+  const refused = all.find((copy) => matchesPattern([unknown], copy.name));
+  if (refused === undefined)
+    throw new MoldauError('INVALID_ARGUMENT', `mirror ${name} has no copy of ${unknown}. See moldau mirror status`);
+  const message = (await findOrphans(source, link, [refused], call)).has(refused.topicId)
+    ? `the source has deleted the original of ${refused.name}; ${ORPHAN_REMEDY}`
+    : `the source does not show the original of ${refused.name}; allow its login to read that topic, and try again`;
   throw new MoldauError('INVALID_ARGUMENT', message);
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Offset } from '@moldau/base';
 import type { GroupListing } from '@moldau/client';
-import { partitionKey } from '@moldau/client/parts';
+import { partitionKey, unlessError } from '@moldau/client/parts';
 import { matchesPattern } from '@moldau/metadata';
 import { MarkedOffsets, type MirrorDifference, MirroredGroups } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
@@ -59,9 +59,14 @@ export const GROUP_SYNC: StateSync = {
         what,
         remedy,
       );
-    const { ahead, alone } = await groupsOfCopies(clusters, { link, groups }, call);
+    const { ahead, alone, hidden } = await groupsOfCopies(clusters, { link, groups }, call);
     return [
       ...unverified,
+      ...named(
+        hidden.sort(),
+        "these groups have offsets in the copies, and the source's login may not describe them",
+        'give the login that right there, or leave them out with moldau mirror edit --exclude-groups',
+      ),
       ...named(
         alone.sort(),
         'these groups have offsets in the copies, and the source does not show them',
@@ -106,8 +111,8 @@ async function groupsOfCopies(
   { source, target }: Clusters,
   { link, groups }: Pick<SyncRound, 'link'> & { readonly groups: readonly GroupListing[] },
   call: Call,
-): Promise<Record<'ahead' | 'alone', string[]>> {
-  const found: Record<'ahead' | 'alone', string[]> = { ahead: [], alone: [] };
+): Promise<Record<'ahead' | 'alone' | 'hidden', string[]>> {
+  const found: Record<'ahead' | 'alone' | 'hidden', string[]> = { ahead: [], alone: [], hidden: [] };
   if (link.groups.length === 0) return found;
   const ofSource = new Set(groups.map(({ groupId }) => groupId));
   const copies = new Set(unmoved(link, await listCopies(target, link, call)).map(({ name }) => name));
@@ -118,8 +123,11 @@ async function groupsOfCopies(
     // The target first: a copied offset is then never ahead of a group that only advances.
     const ours = (await offsetsOf(target, groupId, call)).filter(({ topic }) => copies.has(topic));
     if (ours.length === 0) return;
-    if (!ofSource.has(groupId)) return void found.alone.push(groupId);
-    const theirs = new Map((await offsetsOf(source, groupId, call)).map((it) => [partitionKey(it), it.offset]));
+    // A list silently lacks the groups that the login may not describe.
+    const offsets = await unlessError('GROUP_AUTHORIZATION_FAILED', offsetsOf(source, groupId, call));
+    if (offsets === undefined) return void found.hidden.push(groupId);
+    if (offsets.length === 0 && !ofSource.has(groupId)) return void found.alone.push(groupId);
+    const theirs = new Map(offsets.map((it) => [partitionKey(it), it.offset]));
     if (ours.some((it) => it.offset > (theirs.get(partitionKey(it)) ?? it.offset))) found.ahead.push(groupId);
   });
   return found;

@@ -34,8 +34,8 @@ export interface TopicPlan {
   readonly created: readonly NewTopicSpec[];
   readonly grown: readonly PartitionGrowth[];
   readonly configured: readonly (Topic & { readonly values: Readonly<Record<string, string | undefined>> })[];
-  /** Topics that are not copied. The copy of a topic that the source has deleted is kept. */
-  readonly blocked: readonly (MirrorProblem & { readonly why: 'taken' | 'too-many' | 'deleted' | 'replaced' })[];
+  /** Topics that are not copied. The copy of a topic that the source has deleted or hides is kept. */
+  readonly blocked: readonly (MirrorProblem & { readonly why: 'taken' | 'too-many' | 'unlisted' | 'replaced' })[];
   /** Configs that are not copied as they are. */
   readonly problems: readonly (MirrorProblem & { readonly why: 'value' | 'level' })[];
 }
@@ -82,7 +82,7 @@ export function planTopics(
   }
   const names = new Set(topics.source.map(({ name }) => name));
   for (const { name } of copies)
-    if (!names.has(name)) blocked.push({ topic: name, why: 'deleted', message: BLOCKED.deleted });
+    if (!names.has(name)) blocked.push({ topic: name, why: 'unlisted', message: BLOCKED.unlisted });
   return { created, grown, configured, blocked, problems };
 }
 
@@ -96,7 +96,8 @@ const BLOCKED = {
   taken:
     'this cluster has a topic of this name that is not a copy of this mirror; mirror other topics, or export its records with moldau consume and only then delete it',
   'too-many': `a mirror has at most ${PARTITIONS_MAX} partitions; use several mirrors`,
-  deleted: 'the source has deleted the topic, or hides it from this user; the copy is kept until you delete it',
+  unlisted:
+    'the source has deleted the topic, or hides it from this user; the copy is kept. If the source still has the topic, allow this user to read it',
   replaced:
     'the source has deleted the topic and created it again; the copy may be all that is left of the old one. Export what you need with moldau consume, and only then delete the copy to mirror the new one',
 } as const;

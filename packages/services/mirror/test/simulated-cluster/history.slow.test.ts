@@ -102,7 +102,7 @@ describe('a source that has lost records', () => {
       await world.east.admin.deleteTopics(['t']);
       if (fate === 'replaced') await createLedger(world, {});
       await reported(world, problem);
-      await expect(repair(world)).rejects.toThrow('whose original is in the source');
+      await expect(repair(world)).rejects.toThrow('no repair is possible');
       const differences = await compareClusters(world.clusters(), (await world.status()).link, CALL);
       for (const text of [await world.problems(), JSON.stringify(differences)]) {
         expect(text).not.toContain('mirror repair');

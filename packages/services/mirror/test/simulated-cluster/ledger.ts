@@ -1,7 +1,7 @@
 import { present } from '@moldau/base';
 import { Admin, string } from '@moldau/client';
 import { onTestFinished, vi } from 'vitest';
-import { compareClusters, repairCopies } from '../../src/index.ts';
+import { compareClusters, type NewLink, repairCopies } from '../../src/index.ts';
 import { CALL, LINK, type MirrorWorld, type Site } from './mirror-world.ts';
 
 export const COMPACTED = {
@@ -91,10 +91,15 @@ export function reported(world: MirrorWorld, pattern: RegExp): Promise<void> {
   return world.until(`the status has ${pattern}`, async () => pattern.test(await world.problems()));
 }
 
-export async function mirrored(world: MirrorWorld, records: string[], configs: Record<string, string> = COMPACTED) {
+export async function mirrored(
+  world: MirrorWorld,
+  records: string[],
+  configs: Record<string, string> = COMPACTED,
+  link: Partial<NewLink> = {},
+) {
   await createLedger(world, configs);
   await put(world.east, ...records);
-  await world.link();
+  await world.link(link);
   const copier = world.copier();
   await caughtUp(world);
   return copier;
