@@ -9,6 +9,7 @@ import { type Client, createClient, type NodeClientOptions, string } from '@mold
 import { pinoLogger } from '@moldau/host';
 import { needsSystem } from '@moldau/sim-host/test-platform';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { moldau } from '../support/command.ts';
 import { STEP_TIMEOUT_MS } from '../support/installed.ts';
 import { until } from '../support/until.ts';
 import { type ManagedKafka, startManagedKafka } from './bed/managed-kafka.ts';
@@ -141,4 +142,25 @@ test('managed client: a TLS connection names its broker, and has TCP keep-alive'
     await listed;
     for (const socket of sockets) socket.destroy();
   }
+});
+
+test('group list: says so if the login cannot see whether all groups have a coordinator', async () => {
+  const list = () => moldau(['--command-config', kafka.configFile, 'group', 'list']);
+  expect((await list()).err).not.toContain('incomplete');
+  await kafka.provider
+    .admin()
+    .createAcls([
+      {
+        resourceType: 'topic',
+        resourceName: '__consumer_offsets',
+        patternType: 'literal',
+        principal: 'User:*',
+        host: '*',
+        operation: 'all',
+        permission: 'deny',
+      },
+    ]);
+  await expect
+    .poll(list, { timeout: STEP_TIMEOUT_MS })
+    .toMatchObject({ code: 0, err: expect.stringMatching(/may be incomplete.*__consumer_offsets/) });
 });
