@@ -1,4 +1,4 @@
-import { errorNumber, present, type UnaryMethod } from '@moldau/base';
+import { type ErrorCode, errorNumber, present, type UnaryMethod } from '@moldau/base';
 import type { Client, PartitionName } from '@moldau/client';
 import { askLeaders, delay, MIRROR_GUARD, partsOf } from '@moldau/client/parts';
 import {
@@ -29,14 +29,14 @@ export function describeMirrored(target: Client, at: CopyPartition, call: Call):
   return askLeader(target, MirrorApiService.describeMirrored, at, call);
 }
 
-/** Whether a broker says that no topic has this id. A list also lacks the topics that an ACL hides. @throws MoldauError */
-export async function isUnknownId(target: Client, topicId: string, call: Call): Promise<boolean> {
+/** Asks a broker for a topic by its id, because a list lacks deleted and hidden topics alike. @throws MoldauError */
+export async function isIdRejected(target: Client, topicId: string, code: ErrorCode, call: Call): Promise<boolean> {
   const { errorCode } = await partsOf(target).calls.any(
     (channel, limits) =>
       channel.call(MirrorApiService.describeMirrored, { topicId, partition: 0, guard: undefined }, limits),
     call,
   );
-  return errorCode === errorNumber('UNKNOWN_TOPIC_ID');
+  return errorCode === errorNumber(code);
 }
 
 /** Describes the partition when its leader acts on this state. @throws MoldauError */

@@ -1,4 +1,4 @@
-import { listValue, NO_ERROR } from '@moldau/base';
+import { type ErrorCode, errorCodeFromNumber, listValue, NO_ERROR } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
 import { alterConfigs, askMetadata, partsOf } from '@moldau/client/parts';
 import type { MirrorLink } from '@moldau/proto';
@@ -8,6 +8,8 @@ import type { CopyPartition } from './mirror-calls.ts';
 
 /** Number of topics in one call. The description of a topic's configs has about 10 KB. */
 const TOPICS_PER_CALL = 100;
+/** A topic that is listed with one of these is deleted or hidden, like one that is not listed. */
+const AS_UNLISTED: readonly ErrorCode[] = ['UNKNOWN_TOPIC_OR_PARTITION', 'TOPIC_AUTHORIZATION_FAILED'];
 
 export interface Topic {
   readonly name: string;
@@ -19,29 +21,52 @@ export interface ConfiguredTopic extends Topic {
   readonly configs: ReadonlyMap<string, ConfigValue>;
 }
 
+interface TopicList {
+  readonly clusterId: string;
+  readonly topics: readonly Topic[];
+  /** The topics that are listed with an error, and may exist. */
+  readonly failures: readonly { readonly name: string; readonly code: ErrorCode }[];
+  readonly leaderEpochMax: number;
+}
+
 /** Returns the id of a cluster, and those of its topics that the client may see. @throws MoldauError */
-export async function listTopics(
-  client: Client,
-  call: Call,
-): Promise<{ readonly clusterId: string; readonly topics: readonly Topic[]; readonly leaderEpochMax: number }> {
+export async function listTopics(client: Client, call: Call): Promise<TopicList> {
   const found = await askMetadata(partsOf(client), { topics: [], brokersOnly: false }, call);
   const topics = found.topics
     .filter(({ errorCode }) => errorCode === NO_ERROR)
     .map(({ name, topicId, partitions }) => ({ name, topicId, partitionCount: partitions.length }));
+  const failures = found.topics
+    .filter(({ errorCode }) => errorCode !== NO_ERROR)
+    .map(({ name, errorCode }) => ({ name, code: errorCodeFromNumber(errorCode) }))
+    .filter(({ code }) => !AS_UNLISTED.includes(code));
   const leaderEpochMax = found.topics
     .flatMap(({ partitions }) => partitions)
     .reduce((max, { leaderEpoch }) => Math.max(max, leaderEpoch), -1);
   return {
     clusterId: found.clusterId,
+    failures,
     leaderEpochMax,
     topics: topics.sort((left, right) => (left.name < right.name ? -1 : 1)),
   };
 }
 
-/** Returns the topics of the source that the link selects. @throws MoldauError INCONSISTENT_CLUSTER_ID */
+/** Returns the topics of the source that the link selects. @throws MoldauError also if one is listed with an error */
 export async function sourceTopics(source: Client, link: MirrorLink, call: Call): Promise<Topic[]> {
-  const { clusterId, topics } = await listTopics(source, call);
-  if (clusterId === link.sourceClusterId) return topics.filter(({ name }) => selectsTopic(link, name));
+  const { clusterId, topics, failures } = await listTopics(source, call);
+  checkClusterId(link, clusterId);
+  const failure = failures.find(({ name }) => selectsTopic(link, name));
+  if (failure === undefined) return topics.filter(({ name }) => selectsTopic(link, name));
+  const message = `the source lists topic ${failure.name} with the error ${failure.code}: try again, or check that topic there`;
+  throw new MoldauError(failure.code, message);
+}
+
+/** Fails if another cluster answers, whose state would replace what the link has copied. @throws MoldauError */
+export async function checkSource(source: Client, link: MirrorLink, call: Call): Promise<void> {
+  checkClusterId(link, (await askMetadata(partsOf(source), { topics: [], brokersOnly: true }, call)).clusterId);
+}
+
+function checkClusterId(link: MirrorLink, clusterId: string): void {
+  if (clusterId === link.sourceClusterId) return;
   const message = `the source of mirror ${link.name} is cluster ${link.sourceClusterId}, but ${clusterId} answered: check the addresses`;
   throw new MoldauError('INCONSISTENT_CLUSTER_ID', message);
 }

@@ -72,7 +72,7 @@ export class Copier implements MetricsSource {
           await run?.close();
           this.#link = link;
           logger.info('the mirror has a new state', { mirror: link.name, state: link.state });
-          run = isWorking(link) ? new LinkRun(this.#clusters, link, this.#state, signal) : undefined;
+          run = isWorking(link) ? new LinkRun(this.#clusters, link, this.#state, signal, run) : undefined;
           if (run === undefined) this.#state.progress = undefined;
         }
         await delay(timers, WATCH_EVERY_MS, signal);

@@ -1,5 +1,5 @@
 import type { Call } from '../cluster/call.ts';
-import { isUnknownId } from '../cluster/mirror-calls.ts';
+import { isIdRejected } from '../cluster/mirror-calls.ts';
 import { listTopics } from '../cluster/topics.ts';
 import { savedSet } from '../history/history-entries.ts';
 import type { RepairContext } from '../history/repair.ts';
@@ -25,7 +25,8 @@ export class EntrySweeper {
     );
     const missed = new Set<string>();
     for (const topicId of new Set([...keys.keys(), ...savedIds]))
-      if (!existing.has(topicId) && (await isUnknownId(target, topicId, call))) missed.add(topicId);
+      if (!existing.has(topicId) && (await isIdRejected(target, topicId, 'UNKNOWN_TOPIC_ID', call)))
+        missed.add(topicId);
     const isGone = (topicId: string): boolean => missed.has(topicId) && this.#missed.has(topicId);
     for (const [topicId, own] of keys) {
       if (isGone(topicId)) await store.removeKeys(own, call);

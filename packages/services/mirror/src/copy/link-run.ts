@@ -6,7 +6,7 @@ import { BatchReader } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf, hasCode, isUnanswered } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
-import { unmoved } from '../cluster/link-scope.ts';
+import { movedTopics, unmoved } from '../cluster/link-scope.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import {
   type ConfiguredTopic,
@@ -78,7 +78,8 @@ export class LinkRun {
   #storesHistory = false;
   #bug: { readonly error: unknown } | undefined;
 
-  constructor(clusters: Clusters, link: MirrorLink, state: CopierState, signal: AbortSignalLike) {
+  /** @param previous a closed run, whose errors this one stores. A paused run would not find them again */
+  constructor(clusters: Clusters, link: MirrorLink, state: CopierState, signal: AbortSignalLike, previous?: LinkRun) {
     this.#clusters = clusters;
     this.#link = link;
     this.#state = state;
@@ -101,6 +102,9 @@ export class LinkRun {
         this.#copies.get(at.topic)?.lags[at.partition]?.skipped(end - start);
       },
     };
+    const moved = movedTopics(link);
+    for (const [name, copy] of previous ? previous.#copies : [])
+      if (copy.unnoted !== undefined && !moved.has(name)) this.#copies.set(name, copy);
     this.#every('topics', TOPICS_EVERY_MS, () => this.#syncTopics());
   }
 
@@ -161,10 +165,12 @@ export class LinkRun {
   }
 
   /** A failover may have begun while the source was asked. */
-  readonly #mayChange = async (): Promise<boolean> => {
+  readonly #mayChange = async (): Promise<boolean> => (await this.#isCurrent()) && this.#link.state === 'active';
+
+  async #isCurrent(): Promise<boolean> {
     await this.#state.store.refresh(this.#call);
-    return this.#link.state === 'active' && this.#state.store.isCurrent(this.#link);
-  };
+    return this.#state.store.isCurrent(this.#link);
+  }
 
   async #syncTopics(): Promise<readonly MirrorProblem[]> {
     const existing = await this.#list();
@@ -196,12 +202,12 @@ export class LinkRun {
 
   /** Finds the copies in the target. They are copied even if the topics of the source cannot be compared. */
   async #list(): Promise<readonly ConfiguredTopic[]> {
-    for (const copy of this.#copies.values()) await this.#noteError(copy);
     if (!this.#storesHistory && (await hasMirrorRepairs(this.#clusters.target, this.#call))) {
       this.#storesHistory = true;
       // New copiers read the last batch of each copy again, and store its epoch.
       for (const copy of this.#copies.values()) this.#stop(copy);
     }
+    for (const copy of this.#copies.values()) await this.#noteError(copy);
     const existing = unmoved(this.#link, await targetTopics(this.#clusters.target, this.#link, this.#call));
     const topics = new Map(existing.filter((topic) => isCopy(topic, this.#link)).map((topic) => [topic.name, topic]));
     for (const [name, copy] of this.#copies) {
@@ -285,7 +291,7 @@ export class LinkRun {
   /** The source may grow past the copy, and then look right to the next copier. So the topic itself gets the error. */
   async #noteError(copy: TopicCopy): Promise<void> {
     const { topic, unnoted } = copy;
-    if (unnoted === undefined || !(await this.#mayChange())) return;
+    if (unnoted === undefined || !(await this.#isCurrent())) return;
     try {
       if (this.#storesHistory && (await copy.mayBeRepaired({ ...this.#call, timeoutMs: ENDS_MS })))
         copy.unnoted = undefined;

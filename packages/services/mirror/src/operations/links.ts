@@ -5,8 +5,9 @@ import { type MirrorDifference, MirrorLink } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { requireFullMirrors } from '../cluster/level.ts';
 import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
+import { isIdRejected } from '../cluster/mirror-calls.ts';
 import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
-import { configOf, isCopy, listCopies, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
+import { configOf, isCopy, listCopies, listTopics, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { withdrawTakeovers } from '../failover/takeover.ts';
 import { controlOf, scopeOf } from '../link/adoption.ts';
@@ -138,6 +139,7 @@ export async function editLink(
     const message = `the copy of ${orphan.name} would stay read-only without a mirror: fail it over with --topics, or pause the mirror and delete it`;
     throw new MoldauError('POLICY_VIOLATION', message);
   }
+  await checkNoHiddenCopy({ target, store, name }, (topic) => topic !== undefined && !selectsTopic(link, topic), call);
   const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
   const blocked = plan.blocked.find(({ topic }) => !selectsTopic(old, topic));
   if (blocked !== undefined) throw new MoldauError('POLICY_VIOLATION', `topic ${blocked.topic}: ${blocked.message}`);
@@ -236,6 +238,7 @@ export async function deleteLink(
     const message = `mirror ${name} still has read-only copies, such as ${copy.name}: fail it over, or pause it and delete them`;
     throw new MoldauError('POLICY_VIOLATION', message);
   }
+  await checkNoHiddenCopy({ target, store, name }, () => true, call);
   if (control.state.phase === 'opening' && movesAll(control.state.move)) {
     const message = `the failover of mirror ${name} has not ended: run moldau mirror failover ${name} --force first`;
     throw new MoldauError('POLICY_VIOLATION', message);
@@ -254,6 +257,29 @@ export function workingLink(store: LinkStore, name: string): MirrorLink {
   if (isWorking(link)) return link;
   const message = `mirror ${name} is ${link.state}: it no longer copies. See moldau mirror failback`;
   throw new MoldauError('POLICY_VIOLATION', message);
+}
+
+/**
+ * Refuses to abandon a copy that the list of topics lacks, but that a copier has reported or stored a history for.
+ *
+ * @param isAbandoned gets no name for a copy that the last report lacks
+ * @throws MoldauError
+ */
+async function checkNoHiddenCopy(
+  { target, store, name }: Stored,
+  isAbandoned: (topic: string | undefined) => boolean,
+  call: Call,
+): Promise<void> {
+  const names = new Map(store.progress(name)?.topics.map(({ topicId, topic }) => [topicId, topic]));
+  const ids = new Set([...names.keys(), ...store.memberKeys(name).keys()].filter((id) => isAbandoned(names.get(id))));
+  const { topics } = await listTopics(target, call);
+  for (const { topicId } of [...topics, ...store.link(name).failoverPoints]) ids.delete(topicId);
+  for (const topicId of ids) {
+    if (!(await isIdRejected(target, topicId, 'TOPIC_AUTHORIZATION_FAILED', call))) continue;
+    const copy = names.get(topicId) ?? `with the id ${topicId}`;
+    const message = `mirror ${name}: this user may not describe its copy ${copy}, which would stay read-only. Run this as a user who may`;
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
 }
 
 /** One that its command has left may be given up. @throws MoldauError */

@@ -3,6 +3,7 @@ import { createAcls, deleteAcls, partsOf, unlessError } from '@moldau/client/par
 import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
+import { checkSource } from '../cluster/topics.ts';
 import type { Entry, LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
 import {
@@ -94,6 +95,7 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
   if (acls === undefined) return [];
   const wanted = wantedAcls(acls, link);
   if (wanted.length === 0 && ownedAcls(store, link.name).length === 0) return [];
+  await checkSource(source, link, call);
   const wantedDenials = wanted.filter(({ permission }) => permission === 'deny');
   const teams = wantedDenials.some(namesTeam) ? await teamsOfBoth(clusters, call) : {};
   const { standIns, ineffective } = planTeamDenials(wantedDenials, teams);

@@ -4,6 +4,7 @@ import { quotaEntityOf, quotaEntityParts } from '@moldau/client/parts';
 import { type MirroredQuota, MirroredQuotas } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
+import { checkSource } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 import { planValues, type ValuePlan } from './value-plan.ts';
@@ -93,6 +94,7 @@ async function compareQuotas(
   { link, store }: Pick<SyncRound, 'link' | 'store'>,
   call: Call,
 ): Promise<ValuePlan<MirroredQuota>> {
+  await checkSource(clusters.source, link, call);
   const source = await quotasOf(clusters.source, call);
   const target = await quotasOf(clusters.target, call);
   // After the quotas: another copier records a value before it sets it.

@@ -13,7 +13,7 @@ import {
 import { type Call, type Clusters, failureOf, inParts } from '../cluster/call.ts';
 import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { sourceTopics } from '../cluster/topics.ts';
+import { checkSource } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import type { RightsOfBoth } from './excess-rights.ts';
 import { guardedCall } from './guarded-call.ts';
@@ -169,8 +169,7 @@ async function compareUsers(
   { link, store }: Pick<SyncRound, 'link' | 'store'>,
   call: Call,
 ): Promise<{ readonly wanted: UserImport[]; readonly results: ImportedUser[] }> {
-  // Fails if another cluster answers, whose users would replace the copied ones.
-  await sourceTopics(source, link, call);
+  await checkSource(source, link, call);
   await checkImporter(target, call);
   const exported = groupBy((await exportUsers(source, call)).credentials, ({ user }) => user);
   await store.refresh(call);

@@ -1,9 +1,12 @@
-import type { Acl } from '@moldau/client';
-import { describe, expect, test } from 'vitest';
-import { changeLink, compareClusters } from '../../src/index.ts';
+import { errorNumber } from '@moldau/base';
+import type { Acl, Client } from '@moldau/client';
+import { partsOf } from '@moldau/client/parts';
+import type { MetadataResponse } from '@moldau/proto';
+import { describe, expect, test, vi } from 'vitest';
+import { changeLink, compareClusters, deleteLink, editLink, failOver, openSource } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { caughtUp, check, losing, mirrored, put, repair, reported } from './ledger.ts';
-import { CALL, LINK, MirrorWorld, type WorldOptions } from './mirror-world.ts';
+import { caughtUp, check, createLedger, losing, mirrored, put, repair, reported } from './ledger.ts';
+import { CALL, LINK, MirrorWorld, Site, type WorldOptions } from './mirror-world.ts';
 
 const WORLD: WorldOptions = {
   brokers: 2,
@@ -37,6 +40,18 @@ async function needingRepair(world: MirrorWorld) {
 
 async function differences(world: MirrorWorld): Promise<string> {
   return JSON.stringify(await compareClusters(world.clusters(), (await world.status()).link, CALL));
+}
+
+/** No Moldau broker lists a topic with an error, but the protocol allows it. */
+function listWithError(source: Client): void {
+  const { calls } = partsOf(source);
+  const any = calls.any.bind(calls);
+  const failed = { errorCode: errorNumber('LEADER_NOT_AVAILABLE'), partitions: [] };
+  vi.spyOn(calls, 'any').mockImplementation(async (...args) => {
+    const response = (await any(...args)) as Partial<MetadataResponse> | undefined;
+    if (response?.brokers === undefined) return response;
+    return { ...response, topics: response.topics?.map((it) => (it.name === 't' ? { ...it, ...failed } : it)) };
+  });
 }
 
 describe('hidden or deleted', () => {
@@ -118,4 +133,98 @@ describe('hidden or deleted', () => {
       await world.sleep(125_000);
       expect(await stored()).toBe(0);
     }));
+
+  test('a failover does not count a topic as whole that the source lists with an error', () =>
+    MirrorWorld.run({}, async (world) => {
+      const copier = await start(world);
+      await world.sleep(2_000);
+      copier.kill();
+      await put(world.east, 'late=1');
+      const options = { ...world.clusters(), name: LINK, fences: false, note: () => undefined };
+      listWithError(options.source);
+      await expect(failOver({ ...options, isForced: false }, CALL)).rejects.toThrow('the source lists topic t with');
+      expect(await failOver({ ...options, isForced: true }, CALL)).toMatchObject([{ topic: 't', isExact: false }]);
+    }));
+
+  test('a mirror is not deleted or narrowed while the target hides its copy', () =>
+    MirrorWorld.run({ ...WORLD, brokers: 1 }, async (world) => {
+      const { admin, client } = world.west;
+      const copier = await start(world);
+      await world.sleep(2_000);
+      copier.kill();
+      await admin.createAcls([RESERVATION]);
+      const refusal = 'may not describe its copy t';
+      await expect(editLink(world.clusters(), LINK, { excludedTopics: ['t'] }, CALL)).rejects.toThrow(refusal);
+      await expect(deleteLink(client, LINK, CALL)).rejects.toThrow(refusal);
+      copier.start();
+      await world.until('the report lacks the copy', async () =>
+        (await world.status()).partitions.every((it) => !it.hasCopy),
+      );
+      copier.kill();
+      await expect(deleteLink(client, LINK, CALL)).rejects.toThrow('may not describe its copy with the id');
+      await admin.deleteAcls([RESERVATION]);
+      await admin.deleteTopics(['t']);
+      await admin.createAcls([RESERVATION]);
+      await deleteLink(client, LINK, CALL);
+    }));
+
+  test('a hidden copy that no copier has seen can be opened after its mirror is deleted', () =>
+    MirrorWorld.run({ ...WORLD, brokers: 1 }, async (world) => {
+      const { admin, client } = world.west;
+      await createLedger(world, {});
+      await world.link();
+      await admin.createAcls([RESERVATION]);
+      await deleteLink(client, LINK, CALL);
+      await admin.deleteAcls([RESERVATION]);
+      expect(await openSource(client, { name: LINK }, CALL)).toMatchObject({ copies: ['t'] });
+      await put(world.west, 'own=1');
+    }));
+
+  test('copied quotas and ACLs stay when an empty cluster answers in place of the source', () =>
+    MirrorWorld.run({ ...WORLD, brokers: 1 }, async (world) => {
+      const { east, west } = world;
+      const counts = async () => [
+        (await west.admin.describeQuotas({})).length,
+        (await west.admin.describeAcls({})).length,
+      ];
+      const rebuilt = new Site(world, 'rebuilt', { ...WORLD, brokers: 1 });
+      await east.admin.alterQuotas([{ entity: { user: 'ann' }, values: { producer_byte_rate: 1e6 } }]);
+      await east.admin.createAcls([RESERVATION]);
+      await world.link();
+      const copier = world.copier();
+      await world.until('both are copied', async () => !(await counts()).includes(0));
+      copier.kill();
+      world.copier('copier-2', rebuilt);
+      await world.sleep(7_000);
+      expect(await counts()).toEqual([1, 1]);
+      expect(await world.problems()).toMatch(/quotas: .* check the addresses/);
+    }));
 });
+
+test.each(['resume', 'failover'])('a loss: stays reported through an immediate pause and a %s', (next) =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const copier = await start(world);
+    await losing(world, async () => {
+      await put(world.east, 'x=lost');
+      await caughtUp(world);
+      copier.kill();
+    });
+    await put(world.east, 'y=1', 'z=1');
+    await world.sleep(5_000);
+    copier.start();
+    await reported(world, /has lost records/);
+    expect(await world.west.config('t', 'mirror.error')).toBeFalsy();
+    await changeLink(world.west.client, LINK, { state: 'paused' }, CALL);
+    await world.sleep(3_000);
+    expect(await world.problems()).toContain('has lost records');
+    expect(await world.west.config('t', 'mirror.error')).toContain('has lost records');
+    if (next === 'resume') {
+      await changeLink(world.west.client, LINK, { state: 'active' }, CALL);
+      await world.sleep(3_000);
+      await reported(world, /lost records are saved/);
+    } else {
+      expect(await world.failOver(true)).toMatchObject([{ divergesAt: 1, missingRecords: 2 }]);
+      expect(world.notes.join()).toContain('has lost records');
+    }
+  }),
+);
