@@ -1,7 +1,7 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
-/** First version of V8 with this flag. An older one would print a warning on stderr. */
-const V8_MAJOR_MIN = 13;
+/** An older V8 may lack a flag, and would print a warning on stderr. */
+const HAS_NEW_FLAGS = Number.parseInt(process.versions.v8, 10) >= 13;
 
 /** A heap below this size may double between two full collections. For a larger one that would take too much memory. */
 const SMALL_HEAP_BYTES_MAX = 80 * 1024 * 1024;
@@ -14,9 +14,16 @@ const HEAP_CHECK_MS = 5000;
  * With this flag V8 compares all memory, including buffers, with the memory in use after the last collection.
  */
 export function collectByAllMemory(): void {
-  if (Number.parseInt(process.versions.v8, 10) >= V8_MAJOR_MIN) {
-    setFlagsFromString('--external-memory-accounted-in-global-limit');
-  }
+  if (HAS_NEW_FLAGS) setFlagsFromString('--external-memory-accounted-in-global-limit');
+}
+
+/**
+ * Makes the main thread free the working memory of V8's compiler Maglev after each function. A background thread would
+ * do that only when it has nothing left to compile. A replay of the metadata log makes hundreds of functions hot at
+ * once, so 20 MiB piled up, and `malloc` did not return them to the system.
+ */
+export function freeCompilerMemoryEarly(): void {
+  if (HAS_NEW_FLAGS) setFlagsFromString('--no-maglev-destroy-on-background');
 }
 
 /**

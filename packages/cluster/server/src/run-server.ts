@@ -37,7 +37,12 @@ import { versionsText } from './admin/versions.ts';
 import { closeInTime, freeAdminPort, startsUnlessHanging } from './bounded-stop.ts';
 import { overruledDefaults } from './cluster-defaults.ts';
 import { planDescriptors, reviewDescriptors } from './descriptor-plan.ts';
-import { collectByAllMemory, collectSmallHeapRarely, scavengeAlone } from './garbage-collection.ts';
+import {
+  collectByAllMemory,
+  collectSmallHeapRarely,
+  freeCompilerMemoryEarly,
+  scavengeAlone,
+} from './garbage-collection.ts';
 import type { NodeConfig } from './node-config.ts';
 import { writeNodeInfo } from './node-file.ts';
 import { OpenNode } from './open-node.ts';
@@ -109,6 +114,7 @@ async function runProcess(
   const stop = new StopRequest(process, signals);
   collectByAllMemory();
   scavengeAlone();
+  freeCompilerMemoryEarly();
   try {
     // Without zstd a broker cannot validate compressed batches of producers or read those in its log.
     const missing = zstdMissing();
