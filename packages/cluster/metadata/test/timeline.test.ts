@@ -1,3 +1,7 @@
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { present } from '@moldau/base';
+import { EventCopies } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { type Happening, Timeline } from '../src/index.ts';
 
@@ -116,4 +120,34 @@ test('timeline: after the clock is set back, changes and repetitions are new eve
     node.timeline.repeat({ ...FENCED, kind: 'client-throttled' }, { timeMs, lastTimeMs: timeMs, count: 1 });
   }
   expect(node.events().map(({ timeMs, lastTimeMs }) => lastTimeMs - timeMs)).toEqual([0, 0, 0, 0]);
+});
+
+test('timeline: a received event about five topics takes less than 1,800 bytes of memory', () => {
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  const heapBytes = (): number => {
+    collect();
+    return getHeapStatistics().used_heap_size;
+  };
+  const { timeline } = new Node('b1');
+  const topics = [1, 2, 3, 4, 5].map((region) => ({ topic: `orders-of-sales-area-0${region}`, partitions: [0, 1] }));
+  for (let count = 0; count < 1000; count++) timeline.record({ ...joined([]), topics });
+  const message = EventCopies.encode(present(timeline.read(undefined).copies, 'the events'));
+  const others = Array.from({ length: 10 }, () => new Node('c11'));
+  const before = heapBytes();
+  for (const other of others) other.timeline.merge(EventCopies.decode(message), 'broker');
+  const bytes = heapBytes() - before;
+  expect(bytes / others.flatMap((other) => other.events()).length).toBeLessThan(1800);
+});
+
+test.each([1, 7, 2_999])('timeline: the newest events stay when they arrive and are revised in steps of %i', (step) => {
+  const node = new Node('c11');
+  for (const cause of ['', 'silent']) {
+    for (let count = 0; count < 3_000; count++) {
+      const number = 1_000 + ((count * step) % 3_000);
+      node.timeline.derive({ ...FENCED, cause }, { id: `m${number}`, timeMs: Math.floor(number / 30) });
+    }
+  }
+  const kept = node.events().map(({ id, cause }) => `${id} ${cause}`);
+  expect(kept.sort()).toEqual(Array.from({ length: 2_000 }, (_, index) => `m${2_000 + index} silent`));
 });

@@ -4,7 +4,7 @@
  *
  * Each kind of event has its own bounds, so a flood of one kind never pushes out another.
  */
-import { type Clock, getOrCreate, type MetadataOffset, type NodeId } from '@moldau/base';
+import { type Clock, getOrCreate, type MetadataOffset, type NodeId, partitionPoint, present } from '@moldau/base';
 import type {
   AffectedTopic,
   ClusterEvent,
@@ -83,7 +83,8 @@ interface Entry {
 
 /** The events of one kind. */
 interface EventsOfKind {
-  readonly entries: Set<Entry>;
+  /** The oldest first. */
+  readonly entries: Entry[];
   bytes: number;
   droppedUntilMs: number;
 }
@@ -97,7 +98,8 @@ export class Timeline {
   /** By id, in the order of their sequences. */
   readonly #entries = new Map<string, Entry>();
   readonly #shelves = new Map<string, EventsOfKind>();
-  readonly #groups = new Map<string, Set<Entry>>();
+  /** The events of each group, the oldest first. */
+  readonly #groups = new Map<string, Entry[]>();
   /** The latest own event with the same texts, by {@link likenessOf}. */
   readonly #latest = new Map<string, string>();
   readonly #listeners = new Set<() => void>();
@@ -206,8 +208,8 @@ export class Timeline {
     sinceMs = Math.min(sinceMs, Number.MAX_SAFE_INTEGER);
     if (kinds.length > 0 && !kinds.includes('group-rebalanced')) return sinceMs;
     for (const [id, entries] of this.#groups) {
-      if (entries.size >= EVENTS_PER_GROUP_MAX && (groupId ?? id) === id)
-        sinceMs = Math.max(sinceMs, oldestOf(entries)?.event.timeMs ?? 0);
+      if (entries.length >= EVENTS_PER_GROUP_MAX && (groupId ?? id) === id)
+        sinceMs = Math.max(sinceMs, entries[0]?.event.timeMs ?? 0);
     }
     return sinceMs;
   }
@@ -242,23 +244,28 @@ export class Timeline {
   }
 
   /** Returns whether the timeline has changed. */
-  #put(recorded: RecordedEvent, source: string): boolean {
-    const { event } = recorded;
-    if (event === undefined) return false;
-    const shelf = this.#shelf(event.kind);
-    const before = this.#entries.get(event.id);
-    if (before !== undefined && before.recorded.revision >= recorded.revision) return false;
+  #put({ event: given, revision, metadataOffset }: RecordedEvent, source: string): boolean {
+    if (given === undefined) return false;
+    const before = this.#entries.get(given.id);
+    if (before !== undefined && before.recorded.revision >= revision) return false;
     if (before !== undefined) this.#remove(before);
+    const event = compactCopy(given);
+    const recorded = { event, revision, metadataOffset };
+    const shelf = this.#shelf(event.kind);
     const entry = { recorded, event, sequence: ++this.#sequence, source, bytes: bytesOf(event) };
     this.#entries.set(event.id, entry);
-    shelf.entries.add(entry);
+    shelf.entries.splice(placeOf(shelf.entries, entry), 0, entry);
     shelf.bytes += entry.bytes;
     if (event.groupId !== '') {
-      const ofGroup = getOrCreate(this.#groups, event.groupId, () => new Set()).add(entry);
-      if (ofGroup.size > EVENTS_PER_GROUP_MAX) this.#remove(oldestOf(ofGroup) ?? entry);
+      const ofGroup = getOrCreate(this.#groups, event.groupId, () => []);
+      ofGroup.splice(placeOf(ofGroup, entry), 0, entry);
+      if (ofGroup.length > EVENTS_PER_GROUP_MAX) this.#remove(ofGroup[0] ?? entry);
     }
-    while (shelf.entries.size > EVENTS_PER_KIND_MAX || (shelf.bytes > BYTES_PER_KIND_MAX && shelf.entries.size > 1)) {
-      const oldest = oldestOf(shelf.entries) ?? entry;
+    while (
+      shelf.entries.length > EVENTS_PER_KIND_MAX ||
+      (shelf.bytes > BYTES_PER_KIND_MAX && shelf.entries.length > 1)
+    ) {
+      const oldest = shelf.entries[0] ?? entry;
       shelf.droppedUntilMs = Math.max(shelf.droppedUntilMs, oldest.event.lastTimeMs);
       this.#remove(oldest);
     }
@@ -269,14 +276,15 @@ export class Timeline {
     const { id, kind, groupId } = entry.event;
     const shelf = this.#shelf(kind);
     this.#entries.delete(id);
-    shelf.entries.delete(entry);
+    shelf.entries.splice(placeOf(shelf.entries, entry), 1);
     shelf.bytes -= entry.bytes;
     const ofGroup = this.#groups.get(groupId);
-    if (ofGroup?.delete(entry) === true && ofGroup.size === 0) this.#groups.delete(groupId);
+    ofGroup?.splice(placeOf(ofGroup, entry), 1);
+    if (ofGroup?.length === 0) this.#groups.delete(groupId);
   }
 
   #shelf(kind: string): EventsOfKind {
-    return getOrCreate(this.#shelves, kind, () => ({ entries: new Set(), bytes: 0, droppedUntilMs: 0 }));
+    return getOrCreate(this.#shelves, kind, () => ({ entries: [], bytes: 0, droppedUntilMs: 0 }));
   }
 
   #shelvesOf(kinds: readonly string[]): EventsOfKind[] {
@@ -313,19 +321,27 @@ function likenessOf({ kind, summary, cause }: Happening): string {
   return `${kind}\n${truncateText(summary)}\n${truncateText(cause)}`;
 }
 
+/**
+ * Returns a copy that takes half the memory. V8 keeps a decoded or joined text as a tree of its pieces, and gives a
+ * decoded list room for 17 items. Its JSON parser allocates both in their exact size.
+ */
+function compactCopy(event: ClusterEvent): ClusterEvent {
+  return JSON.parse(JSON.stringify(event)) as ClusterEvent;
+}
+
 /** An estimate of the memory that an event takes. */
 function bytesOf({ summary, cause, groupId, topics }: ClusterEvent): number {
   const texts = 300 + summary.length + cause.length + groupId.length;
   return topics.reduce((sum, { topic, partitions }) => sum + 60 + topic.length + 8 * partitions.length, texts);
 }
 
-/** Every node drops the same events, whatever the order in which it has received them. */
-function oldestOf(entries: Iterable<Entry>): Entry | undefined {
-  let oldest: Entry | undefined;
-  for (const entry of entries) {
-    const { lastTimeMs, id } = entry.event;
-    const lead = oldest === undefined ? 1 : oldest.event.lastTimeMs - lastTimeMs || (id < oldest.event.id ? 1 : -1);
-    if (lead > 0) oldest = entry;
-  }
-  return oldest;
+/**
+ * Returns the index that an entry has, or would have, in a list with the oldest first. Ids break ties, so every node
+ * drops the same events, whatever the order in which it has received them.
+ */
+function placeOf(entries: readonly Entry[], { event }: Entry): number {
+  return partitionPoint(entries.length, (index) => {
+    const { lastTimeMs, id } = present(entries[index], 'an event of the list').event;
+    return lastTimeMs === event.lastTimeMs ? id < event.id : lastTimeMs < event.lastTimeMs;
+  });
 }
