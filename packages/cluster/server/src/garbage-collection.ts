@@ -35,6 +35,15 @@ export function scavengeAlone(): void {
 }
 
 /**
+ * Makes all objects begin in the space for new ones. Once V8 has seen those of one line of code survive, it would put
+ * later ones among the old objects, where only a full collection frees them. A decoder of large messages is such code.
+ * A new active controller decodes the whole timeline of each broker, and drops nearly all of it at once.
+ */
+export function allocateAllYoung(): void {
+  setFlagsFromString('--no-allocation-site-pretenuring');
+}
+
+/**
  * Lets a small heap double before the next full collection. V8 would allow it a third more, because it spends little of its
  * time on them. But each one delays all acknowledgements by 10 to 20 ms.
  */

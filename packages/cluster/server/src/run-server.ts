@@ -38,6 +38,7 @@ import { closeInTime, freeAdminPort, startsUnlessHanging } from './bounded-stop.
 import { overruledDefaults } from './cluster-defaults.ts';
 import { planDescriptors, reviewDescriptors } from './descriptor-plan.ts';
 import {
+  allocateAllYoung,
   collectByAllMemory,
   collectSmallHeapRarely,
   freeCompilerMemoryEarly,
@@ -123,6 +124,7 @@ async function runProcess(
     const { config } = read;
     // A controller acknowledges no records, and would keep its garbage for half an hour.
     if (config.roles.has('broker')) collectSmallHeapRarely();
+    else allocateAllYoung();
     const logThreshold: LogThreshold = { level: config.settings.text('log.level') as LogLevel };
     const logger = pinoLogger({ level: logThreshold, ...output }).child({ node: config.nodeId });
     stopOnBugs(logger);
