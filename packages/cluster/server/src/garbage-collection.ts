@@ -37,7 +37,7 @@ export function scavengeAlone(): void {
 /**
  * Makes all objects begin in the space for new ones. Once V8 has seen those of one line of code survive, it would put
  * later ones among the old objects, where only a full collection frees them. A decoder of large messages is such code.
- * A new active controller decodes the whole timeline of each broker, and drops nearly all of it at once.
+ * A new active controller gets the events that it lacks from each broker, and keeps only one copy.
  */
 export function allocateAllYoung(): void {
   setFlagsFromString('--no-allocation-site-pretenuring');

@@ -19,7 +19,7 @@ export interface BatchOrigin {
 
 /**
  * Records the decisions of the quorum. On the active controller it also passes events between the brokers, which keep
- * them on disk. A new active controller gets the whole timeline from them.
+ * them on disk. A new active controller gets the events that it lacks from them.
  */
 export class ControllerTimeline {
   readonly load: LoadMeter;

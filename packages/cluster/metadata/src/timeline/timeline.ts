@@ -78,6 +78,8 @@ interface Entry {
   readonly sequence: number;
   /** The run of the node that it came from. */
   readonly source: string;
+  /** The last run that has sent this revision, and so has it. */
+  lastSender: string;
   readonly bytes: number;
 }
 
@@ -168,12 +170,15 @@ export class Timeline {
   }
 
   /** Returns the events that are new or changed since the cursor, and whose source is wanted. */
-  read(after: EventCursor | undefined, isWanted: (source: string) => boolean = () => true): ReadEventsResponse {
+  read(
+    after: EventCursor | undefined,
+    isWanted: (source: string, lastSender: string) => boolean = () => true,
+  ): ReadEventsResponse {
     const from = after?.run === this.run ? after.sequence : 0;
     const events: RecordedEvent[] = [];
     let [bytes, sequence] = [0, this.#sequence];
     for (const entry of from < sequence ? this.#entries.values() : []) {
-      if (entry.sequence <= from || !isWanted(entry.source)) continue;
+      if (entry.sequence <= from || !isWanted(entry.source, entry.lastSender)) continue;
       events.push(entry.recorded);
       bytes += entry.bytes;
       if (bytes < COPIES_BYTES_MAX) continue;
@@ -247,12 +252,13 @@ export class Timeline {
   #put({ event: given, revision, metadataOffset }: RecordedEvent, source: string): boolean {
     if (given === undefined) return false;
     const before = this.#entries.get(given.id);
+    if (before?.recorded.revision === revision) before.lastSender = source;
     if (before !== undefined && before.recorded.revision >= revision) return false;
     if (before !== undefined) this.#remove(before);
     const event = compactCopy(given);
     const recorded = { event, revision, metadataOffset };
     const shelf = this.#shelf(event.kind);
-    const entry = { recorded, event, sequence: ++this.#sequence, source, bytes: bytesOf(event) };
+    const entry = { recorded, event, sequence: ++this.#sequence, source, lastSender: source, bytes: bytesOf(event) };
     this.#entries.set(event.id, entry);
     shelf.entries.splice(placeOf(shelf.entries, entry), 0, entry);
     shelf.bytes += entry.bytes;

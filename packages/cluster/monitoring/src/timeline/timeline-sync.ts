@@ -2,7 +2,7 @@
  * Keeps a broker's copy of the timeline complete, so that events outlive their node. It runs three loops:
  *
  *   read    waits at the active controller for the events of all other nodes
- *   write   sends the active controller the events that did not come from it; after an election, all events
+ *   write   sends the active controller the events that it has not sent itself
  *   save    writes the copy to disk
  */
 import { type Logger, type Ports, RequestError, type RpcChannel, RpcError } from '@moldau/base';
@@ -78,11 +78,14 @@ export class TimelineSync {
     const read = async (channel: RpcChannel): Promise<void> => {
       const waitMs = READ_WAIT_MS + this.#load.patienceMs;
       const request = { after: cursor, ownOnly: false, waitMs };
-      const { copies, next } = await channel.call(TimelineService.readEvents, request, { timeoutMs: 2 * waitMs });
+      const { copies, next, hasMore } = await channel.call(TimelineService.readEvents, request, {
+        timeoutMs: 2 * waitMs,
+      });
       if (copies === undefined || next === undefined) return;
       cursor = next;
       this.#timeline.merge(copies, next.run);
-      this.#heardFrom(next.run);
+      // Read all that a new controller has before sending it the rest.
+      if (!hasMore) this.#heardFrom(next.run);
     };
     const readAll = async (): Promise<void> => {
       while (!this.#isClosed) await this.#sleep(await this.#call(read));
@@ -138,7 +141,10 @@ export class TimelineSync {
     // Send nothing before the controller's first response, because it is unknown which events the controller has. That
     // response triggers this method again.
     if (to === '') return;
-    const { copies, next, hasMore } = this.#timeline.read(this.#written, (source) => source !== to);
+    const { copies, next, hasMore } = this.#timeline.read(
+      this.#written,
+      (source, lastSender) => source !== to && lastSender !== to,
+    );
     const isEmpty = copies?.events.length === 0;
     const { run } = isEmpty ? { run: to } : await channel.call(TimelineService.writeEvents, { copies }, { timeoutMs });
     if (to === this.#controllerRun) this.#written = next;
