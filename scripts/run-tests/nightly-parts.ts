@@ -22,7 +22,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'kubernetes-operator', pattern: /operator\.kubernetes/ },
   { name: 'kubernetes-platform', pattern: /platform\.kubernetes/ },
   { name: 'kubernetes-sites', pattern: /sites\.kubernetes/ },
-  { name: 'kubernetes-upgrades', pattern: /upgrades\.kubernetes/ },
+  ...slices(2, { name: 'kubernetes-upgrades', pattern: /upgrades\.kubernetes/ }),
   { name: 'kubernetes', pattern: /\.kubernetes\.test/ },
   { name: 'unit', hasChecks: true, pattern: /(?<!\.(sim|slow|process))\.test\.ts$/ },
   { name: 'simulated-clusters', pattern: /\.sim\.test/ },

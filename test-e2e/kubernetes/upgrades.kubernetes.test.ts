@@ -1,5 +1,7 @@
 /** New sizes and versions of a release, and the way back, under load. Each test can run alone. */
+
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../support/tier.ts';
 import { LEVEL_17_COMMIT } from '../support/old-version.ts';
 import { eventually } from './cluster/eventually.ts';
 import { BROKERS, detachVolume, evict, expectReplicasOn } from './node-pods.ts';
@@ -10,10 +12,9 @@ import { useTrials } from './trial.ts';
 
 const { fresh } = useTrials(useCluster(6));
 
-describe.each([
-  ['helm', helm],
-  ['Argo', likeArgo],
-])('through %s', (name, tool) => {
+const TOOLS = Object.entries({ helm, Argo: likeArgo });
+
+describe.each(sampled(TOOLS, TOOLS.length))('through %s', (name, tool) => {
   test('sizes: brokers leave and return on their claims, volumes grow, and a rollback undoes both', async () => {
     const { release, underLoad, upgrade } = await fresh({}, { tool });
     const before = await release.processes();
