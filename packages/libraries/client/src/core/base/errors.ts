@@ -57,6 +57,9 @@ export interface MoldauErrorDetails {
 /** No connection to the address that a broker advertises, which has never answered or leads to another node. */
 export class AdvertisedAddressError extends RpcError {}
 
+/** A broker has rejected a login that the client will try again. So the address does lead to a broker. */
+export class RetriedLoginError extends RpcError {}
+
 /** Returns the end of a call or stream as an error. One that is an error already keeps its class. */
 export function rpcErrorOf(end: RpcCloseReason): RpcError {
   return end instanceof RpcError ? end : new RpcError(end);

@@ -45,6 +45,8 @@ export interface CallOptions {
 const AVOIDED_MS = 10_000;
 /** Shortest attempt whose timeout shows a silent broker. A shorter one may end before its connection is rejected. */
 const CONCLUSIVE_ATTEMPT_MS_MIN = 100;
+/** A rejected login explains a failure for this long, because a short call may fall into the pause after it. */
+const RECENT_LOGIN_MS = 5_000;
 
 /** Number of brokers that one hedged attempt asks at most. */
 const HEDGED_BROKERS_MAX = 3;
@@ -180,6 +182,15 @@ export class BrokerCalls {
     return (
       this.#standby?.startFailure ??
       this.#giveUpError(this.#silence ?? new MoldauError('TIMED_OUT', 'no broker answered'), timeoutMs)
+    );
+  }
+
+  /** Whether rejected logins, which are tried again, explain the error of a wait that began at this time. */
+  isDelayedByLogins(error: unknown, startedMs: number): boolean {
+    return (
+      error instanceof MoldauError &&
+      isUnreachable(error) &&
+      this.#connections.retriedLoginSince(startedMs) !== undefined
     );
   }
 
@@ -370,6 +381,11 @@ export class BrokerCalls {
         attempts: last.attempts,
         cause: last,
       });
+    const login = this.#connections.retriedLoginSince(this.#ports.clock.nowMs() - Math.max(timeoutMs, RECENT_LOGIN_MS));
+    if (login?.isOver === false) {
+      const message = `no broker has accepted the login in time: try again later (${login.message})`;
+      return new MoldauError(last.code, message, { attempts: last.attempts, cause: last, isAddressInDoubt: false });
+    }
     const asked = this.#addresses().join(', ');
     const earlier = last.code === 'TIMED_OUT' ? this.#unreachable : undefined;
     const before = earlier === undefined ? '' : `; earlier ${earlier.message}`;

@@ -41,6 +41,8 @@ export interface TopicOptions extends CallOptions {
   readonly partitionsMin?: number;
   /** Time in ms for which the brokers' response that the topic does not exist is not trusted. */
   readonly missingMs?: number | undefined;
+  /** A longer limit in ms, which applies while brokers reject logins that are tried again. Default: none. */
+  readonly loginTimeoutMs?: number | undefined;
 }
 
 interface CachedTopic extends KnownTopic {
@@ -181,7 +183,7 @@ export class ClusterMetadata {
     const known = this.#topics.get(name);
     if (known !== undefined && known.partitionCount >= (options.partitionsMin ?? 0)) return known;
     try {
-      return await this.#lookUp(name, options);
+      return await this.#lookUpPastLogins(name, options);
     } catch (error) {
       // The topic is not in use now. Other callers that still wait for it add it again.
       if (!this.#topics.has(name)) this.#wanted.delete(name);
@@ -206,6 +208,20 @@ export class ClusterMetadata {
   #want(name: string): void {
     this.#wanted.add(name);
     if (this.denied(name) !== undefined) this.#missing.delete(name);
+  }
+
+  async #lookUpPastLogins(name: string, options: TopicOptions): Promise<KnownTopic> {
+    const { clock } = this.#ports;
+    const deadlineMs = clock.nowMs() + (options.loginTimeoutMs ?? 0);
+    for (let { timeoutMs } = options; ; ) {
+      const startedMs = clock.nowMs();
+      try {
+        return await this.#lookUp(name, { ...options, timeoutMs });
+      } catch (error) {
+        timeoutMs = Math.min(timeoutMs, deadlineMs - clock.nowMs());
+        if (timeoutMs <= 0 || !this.#calls.isDelayedByLogins(error, startedMs)) throw error;
+      }
+    }
   }
 
   async #lookUp(name: string, options: TopicOptions): Promise<KnownTopic> {

@@ -1,6 +1,6 @@
 import type { Clock, Logger, Rpc, RpcChannel, RpcCloseCode, RpcCloseReason, RpcStreamEvents } from '@moldau/base';
 import { getOrCreate, isUnsent, RequestError, RpcError } from '@moldau/base';
-import { AdvertisedAddressError, rpcErrorOf } from '../base/errors.ts';
+import { AdvertisedAddressError, RetriedLoginError, rpcErrorOf } from '../base/errors.ts';
 import type { BrokerDirectory } from './broker-directory.ts';
 
 /** Close codes that mean a lost connection. The others are responses, or were caused by this client. */
@@ -17,6 +17,14 @@ const WARNING_AFTER_MS = 5_000;
 const WARNING_INTERVAL_MS = 60_000;
 
 const REPLACED_ADVICE = '; if the cluster was restored or replaced, restart the program or create a new client';
+
+/** The rejection of a login that the client tries again. */
+export interface RetriedLogin {
+  readonly message: string;
+  readonly atMs: number;
+  /** Whether a broker has answered a request since. */
+  isOver: boolean;
+}
 
 /** What a client knows about its connections to one address. */
 interface Contact {
@@ -37,6 +45,7 @@ export class ConnectionLog {
   readonly #directory: BrokerDirectory;
   readonly #onRefused: () => void;
   readonly #contacts = new Map<string, Contact>();
+  #retriedLogin: RetriedLogin | undefined;
 
   /** @param onRefused called when a login or a certificate is rejected */
   constructor(
@@ -53,6 +62,11 @@ export class ConnectionLog {
   /** Returns why no connection to this address comes about; undefined if it has answered since. */
   failureAt(address: string): RpcCloseReason | undefined {
     return this.#contacts.get(address)?.failure?.reason;
+  }
+
+  /** Returns the last rejection of a login that is tried again, unless it came before this time. */
+  retriedLoginSince(sinceMs: number): RetriedLogin | undefined {
+    return this.#retriedLogin && this.#retriedLogin.atMs >= sinceMs ? this.#retriedLogin : undefined;
   }
 
   /** Connects, and returns a channel that reports to this log. */
@@ -88,6 +102,7 @@ export class ConnectionLog {
   }
 
   #markHeard(address: string): void {
+    if (this.#retriedLogin) this.#retriedLogin.isOver = true;
     const contact = getOrCreate(this.#contacts, address, untried);
     if (contact.state === 'reached') return;
     contact.state = 'reached';
@@ -107,6 +122,10 @@ export class ConnectionLog {
     else if (contact.state === 'untried') this.#logger.info('client.broker_unreachable', fields);
     else this.#logger.debug('client.broker_unreachable', fields);
     contact.state = 'failing';
+    if (end instanceof RetriedLoginError) {
+      contact.hasAnswered = true;
+      this.#retriedLogin = { message: end.message, atMs: this.#clock.nowMs(), isOver: false };
+    }
     if (code === 'unauthenticated') return end;
     const message = end.message.includes(address) ? end.message : `${address}: ${end.message}`;
     const named = { code, message, isUnconnected };

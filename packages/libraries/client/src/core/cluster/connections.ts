@@ -5,7 +5,7 @@ import { MoldauError } from '../base/errors.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import { BrokerDirectory } from './broker-directory.ts';
 import { ChannelPool } from './channel-pool.ts';
-import { ConnectionLog } from './connection-log.ts';
+import { ConnectionLog, type RetriedLogin } from './connection-log.ts';
 import type { Credentials } from './security/credentials.ts';
 
 /**
@@ -81,6 +81,11 @@ export class Connections {
   /** Returns why no connection to this address comes about; undefined if it has answered since. */
   failureAt(address: string): RpcCloseReason | undefined {
     return this.#log.failureAt(address);
+  }
+
+  /** See {@link ConnectionLog.retriedLoginSince}. */
+  retriedLoginSince(sinceMs: number): RetriedLogin | undefined {
+    return this.#log.retriedLoginSince(sinceMs);
   }
 
   #learn<Response>(path: string, response: Response): Response {

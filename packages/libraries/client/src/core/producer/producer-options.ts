@@ -89,7 +89,8 @@ export interface ProducerLimits {
   readonly requestTimeoutMs: number;
   /**
    * How long a record waits for a topic that no broker knows, in ms. Then it fails with UNKNOWN_TOPIC_OR_PARTITION.
-   * Default: 5,000 for a topic that existed before, otherwise 800.
+   * Default: 5,000 for a topic that existed before, otherwise 800. By default, a record waits up to `deliveryTimeoutMs`
+   * while brokers reject logins that are tried again.
    */
   readonly topicTimeoutMs: number;
 }

@@ -608,6 +608,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const records = [{ ...first, record: withOwnBytes(first.record) }];
     const asked = this.#context.metadata.awaitTopic(topic, {
       timeoutMs: this.#limits.topicTimeoutMs,
+      // Only the default is extended: it is short so that a wrong address shows soon.
+      loginTimeoutMs: this.#missingMs === undefined ? this.#limits.deliveryTimeoutMs : undefined,
       missingMs: this.#missingMs,
       signal: this.#aborter,
       partitionsMin: (first.record.partition ?? 0) + 1,

@@ -125,6 +125,28 @@ test('managed logins: the first ones are repeated while the broker gets too many
   });
 });
 
+test('managed logins: the first send outlasts 20 s of too many connects', () => {
+  let isBusy = true;
+  return behind({ login: () => (isBusy ? BUSY : undefined) }, async ({ client, topic, ports }) => {
+    const sent = client.producer().send(topic, { value: null }).catch(String);
+    await sleep(ports.timers, 20_000);
+    isBusy = false;
+    expect(await sent).toMatchObject({ offset: 0n });
+  });
+});
+
+test.for([{ topicTimeoutMs: 12_000 }, { deliveryTimeoutMs: 12_000 }])(
+  'managed logins: %j ends the wait, and the error blames no address',
+  (limits) =>
+    behind({ login: () => BUSY }, async ({ client, topic, ports: { clock } }) => {
+      const startMs = clock.nowMs();
+      const sent = client.producer(limits).send(topic, { value: null });
+      expect(await sent.catch(String)).toMatch(/no broker has accepted the login.*Too many connects/);
+      expect(clock.nowMs() - startMs).toBeGreaterThan(11_000);
+      expect(clock.nowMs() - startMs).toBeLessThan(12_100);
+    }),
+);
+
 test('managed logins: a revoked password ends all connections soon, after few attempts', () => {
   let rejected: string[] | undefined;
   const login: Restrictions['login'] = ({ address }) => (rejected?.push(address) ? 'wrong password' : undefined);

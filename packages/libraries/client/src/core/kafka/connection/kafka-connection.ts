@@ -25,6 +25,7 @@ import {
   type ResponseOf,
   responseCorrelationId,
 } from '@moldau/kafka-protocol';
+import { RetriedLoginError, rpcErrorOf } from '../../base/errors.ts';
 import type { Credentials } from '../../cluster/security/credentials.ts';
 import { ConnectionThrottle } from './connection-throttle.ts';
 import { logIn } from './kafka-login.ts';
@@ -327,7 +328,11 @@ export class KafkaConnection {
     const verdict = this.#ports.logins.rejected(this.address, { message, isFirst: !this.#hasLoggedIn });
     if (verdict === 'doubtful') credentials.onRefused();
     if (verdict !== 'final') this.#ports.warn('client.login_retried', { address: this.address, reason: message });
-    this.#fail({ code: verdict === 'final' ? 'unauthenticated' : 'refused', message });
+    this.#fail(
+      verdict === 'final'
+        ? { code: 'unauthenticated', message }
+        : new RetriedLoginError({ code: 'refused', message, isUnconnected: !this.#hasOpened }),
+    );
   }
 
   #askAtOnce<A extends Api>(api: A, request: RequestInput<A>): Promise<ResponseOf<A>> {
@@ -416,7 +421,7 @@ export class KafkaConnection {
 
   #fail(cause: RpcCloseReason): void {
     if (this.#closed !== undefined) return;
-    const reason = this.#hasOpened ? cause : unconnected(cause, this.address);
+    const reason = this.#hasOpened || cause instanceof RetriedLoginError ? cause : unconnected(cause, this.address);
     this.#closed = reason;
     this.#openTimer.cancel();
     this.#loginTimer?.cancel();
@@ -424,7 +429,7 @@ export class KafkaConnection {
     this.#stream.destroy();
     const lost = [...this.#pending.values(), ...this.#waiting.splice(0)];
     this.#pending.clear();
-    for (const { fail } of lost) fail(new RpcError(reason));
+    for (const { fail } of lost) fail(rpcErrorOf(reason));
     this.#events.onClose(reason);
   }
 }
