@@ -4,6 +4,7 @@ import { ApiService, ConfigEntry, DescribedResource } from '@moldau/proto';
 import { isSecret } from '@moldau/settings';
 import type { Access } from '../access/authorization/access.ts';
 import { describeResource, RESOURCES_MAX } from '../requests/describe-configs.ts';
+import { checkCurrent } from '../requests/leadership.ts';
 import { Repeats } from '../requests/repeats.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
@@ -16,6 +17,9 @@ export function describeConfigsHandler({ requests, authorizer }: Services): RpcH
   return unaryHandler(ApiService.describeConfigs, ({ resources }, call) => {
     const access = authorizer.admit(call);
     checkCount(resources.length, RESOURCES_MAX, 'resources');
+    // Its own settings may show why a broker finds no controller. Clients retry only if the whole call fails.
+    if (!resources.every((each) => each.resourceType === 'broker' && each.resourceName === String(requests.nodeId)))
+      checkCurrent(requests.isCurrent);
     const repeats = new Repeats();
     return Promise.resolve({
       resources: resources.map(({ resourceType: type, resourceName: name }) =>

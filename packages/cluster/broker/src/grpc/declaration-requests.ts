@@ -26,7 +26,7 @@ export function declarationHandlers(services: Services, share: Queues): RpcHandl
       checkCount(topics.length, ITEMS_PER_MESSAGE_MAX, 'topics');
       const access = authorizer.admit(call);
       for (const topic of topics) enforce(access.rejection('describeTopicConfigs', topic));
-      checkLevel(observer.image);
+      checkMetadata(services);
       const of = (topic: string) => queueRecordsOf(observer.image, topic).map((record) => ({ topic, record }));
       return Promise.resolve({ declarations: [...new Set(topics)].flatMap(of) });
     }),
@@ -38,7 +38,7 @@ export function declarationHandlers(services: Services, share: Queues): RpcHandl
       const [access, image] = [authorizer.admit(call), observer.image];
       const isListed = declaredQueue(image, declaration.topic, name) !== undefined;
       authorize(access, image, { ...declaration, isListed });
-      checkLevel(image);
+      checkMetadata(services);
       const topic = topicByName(image, declaration.topic);
       if (topic === undefined) {
         const message = `there is no topic ${shortened(declaration.topic)}: create it before its queue`;
@@ -85,8 +85,9 @@ function authorize(
 }
 
 /** @throws RequestError */
-function checkLevel({ offset, features }: ClusterImage): void {
-  if (offset === 0) throw new RequestError('LEADER_NOT_AVAILABLE', 'this broker has no metadata yet; try again');
-  if (!allowsQueueRecords(features))
+function checkMetadata({ requests }: Services): void {
+  if (!requests.isCurrent())
+    throw new RequestError('LEADER_NOT_AVAILABLE', 'this broker has no current metadata yet; try again');
+  if (!allowsQueueRecords(requests.image().features))
     throw new RequestError('UNSUPPORTED_VERSION', `the stored declarations of queues need ${requiredLevel(18)}`);
 }

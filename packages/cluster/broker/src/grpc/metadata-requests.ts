@@ -49,13 +49,15 @@ export function metadataHandlers(services: Services): RpcHandler[] {
         topics: brokersOnly ? [] : topicInfos(image, authorizer.admit(call), topics),
       });
     }),
-    unaryHandler(ApiService.describeClientQuotas, (request, call) =>
-      Promise.resolve({ entries: describeClientQuotas(observer.image, authorizer.admit(call), request) }),
-    ),
+    unaryHandler(ApiService.describeClientQuotas, (request, call) => {
+      checkCurrent(requests.isCurrent);
+      return Promise.resolve({ entries: describeClientQuotas(observer.image, authorizer.admit(call), request) });
+    }),
     unaryHandler(ApiService.exportUsers, (request, call) => Promise.resolve(exportUsers(services, call, request))),
-    unaryHandler(ApiService.describeScramCredentials, ({ users }, call) =>
-      Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) }),
-    ),
+    unaryHandler(ApiService.describeScramCredentials, ({ users }, call) => {
+      checkCurrent(requests.isCurrent);
+      return Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) });
+    }),
     unaryHandler(ApiService.describeQuorum, async (request, call) => {
       enforce(authorizer.admit(call).clusterRejection('describeQuorum'));
       const quorum = await askController(services, ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);

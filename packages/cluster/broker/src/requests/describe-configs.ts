@@ -8,7 +8,6 @@ import {
 } from '@moldau/metadata';
 import type { Access } from '../access/authorization/access.ts';
 import { configRejection } from '../access/authorization/config-access.ts';
-import { unknownTopic } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
 /** Maximum number of resources in one request. A client with more sends several requests. */
@@ -21,11 +20,8 @@ export function describeResource(context: RequestContext, access: Access, resour
   const { type, name } = resource;
   if (type === 'unspecified' || type === 'founding')
     throw new RequestError('INVALID_REQUEST', 'the resource type is missing; use topic, group, broker or cluster');
-  if (type === 'topic' && topicByName(image(), name) === undefined) {
-    const { code, message } = unknownTopic(context, 'name');
-    const isMissing = code === 'UNKNOWN_TOPIC_OR_PARTITION';
-    throw new RequestError(code, isMissing ? `There is no topic "${name}". Check the name.` : message);
-  }
+  if (type === 'topic' && topicByName(image(), name) === undefined)
+    throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', `There is no topic "${name}". Check the name.`);
   const dynamic = describeConfigs(image(), resource);
   if (type !== 'broker' || name !== String(nodeId)) return dynamic;
   return [...dynamic, ...describeNodeConfigs(givenConfigs)];

@@ -27,7 +27,11 @@ const OWN_DISK_WAIT_MS = 5000;
 const NO_METADATA_MESSAGE =
   'this broker has not heard from the controllers since it started; try again, or use another broker';
 
-/** Checks the metadata before a list of all topics: clients regard a missing topic as deleted. @throws RequestError */
+/**
+ * Checks the metadata before it is described: clients regard what is missing as deleted, and mirrors copy old values. A
+ * Kafka handler that does not catch the error closes the connection. Java's admin client then asks another broker, which
+ * it does after few error codes. @throws RequestError
+ */
 export function checkCurrent(isCurrent: () => boolean): void {
   if (!isCurrent()) throw new RequestError('REQUEST_TIMED_OUT', NO_METADATA_MESSAGE);
 }

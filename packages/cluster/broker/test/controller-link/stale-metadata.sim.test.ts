@@ -1,16 +1,20 @@
 import { type ErrorCode, errorNumber } from '@moldau/base';
 import {
+  describeClientQuotas,
   describeCluster,
+  describeConfigs,
   describeTopicPartitions,
+  describeUserScramCredentials,
   fetch,
   listOffsets,
+  listPartitionReassignments,
   metadata,
   offsetForLeaderEpoch,
   produce,
   removeRaftVoter,
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
-import { ApiService, MetadataRequest } from '@moldau/proto';
+import { ApiService, MetadataRequest, QueueApiService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from '../support/broker-world.ts';
 import { CLUSTER_ID } from '../support/test-controller.ts';
@@ -106,6 +110,34 @@ test('stale metadata: a request for all topics closes the connection; one withou
   await expect(world.kafka(2).ask(describeTopicPartitions, 0, { topics: [] })).rejects.toThrow('closed');
   const lines = world.ring.lines().filter((line) => line.includes('has not heard from the controllers'));
   expect(lines).toHaveLength(2);
+});
+
+test('stale metadata: a broker without updates describes its own configs, and nothing that a tool might copy', async () => {
+  const [world] = await unheard();
+  const channel = world.client.rpc.connect('broker-2:19100', { purpose: 'client', clientId: 'test' });
+  const limits = { timeoutMs: 5000 };
+  const configs = (resourceType: 'broker' | 'cluster', resourceName: string) =>
+    world.settle(channel.call(ApiService.describeConfigs, { resources: [{ resourceType, resourceName }] }, limits));
+  const kafkaConfigs = (resourceName: string) =>
+    world.kafka(2).ask(describeConfigs, 4, { resources: [{ resourceType: 4, resourceName, configurationKeys: null }] });
+  const reads = [
+    () => configs('cluster', ''),
+    () => world.settle(channel.call(ApiService.describeClientQuotas, { filters: [], strict: false }, limits)),
+    () => world.settle(channel.call(ApiService.describeScramCredentials, { users: [] }, limits)),
+    () => kafkaConfigs(''),
+    () => world.kafka(2).ask(describeClientQuotas, 1, { components: [], strict: false }),
+    () => world.kafka(2).ask(describeUserScramCredentials, 0, { users: null }),
+    () => world.kafka(2).ask(listPartitionReassignments, 0, { topics: null }),
+  ];
+  for (const read of reads) await expect.soft(read()).rejects.toThrow(/try again|closed/);
+  const declarations = channel.call(QueueApiService.describeDeclarations, { topics: [NAME] }, limits);
+  await expect(world.settle(declarations)).rejects.toMatchObject({ code: 'LEADER_NOT_AVAILABLE' });
+  expect(await configs('broker', '2')).toMatchObject({ resources: [{ outcome: { errorCode: 0 } }] });
+  expect(await kafkaConfigs('2')).toMatchObject({ results: [{ errorCode: 0 }] });
+
+  world.controller.feedRejection = undefined;
+  await world.run(5000);
+  for (const read of reads) await read();
 });
 
 test('stale metadata: a broker with a new disk does not describe a cluster without an id and without brokers', async () => {

@@ -5,9 +5,17 @@ import type { ConfigType } from '@moldau/settings';
 import { isSecret } from '@moldau/settings';
 import type { Access } from '../../access/authorization/access.ts';
 import { describeResource, RESOURCES_MAX } from '../../requests/describe-configs.ts';
+import { checkCurrent } from '../../requests/leadership.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { describeLoggers } from '../broker-loggers.ts';
-import { BROKER_LOGGER, CONFIG_SOURCES, configResourceOf, errorOutcome, successOutcome } from '../config-resources.ts';
+import {
+  BROKER,
+  BROKER_LOGGER,
+  CONFIG_SOURCES,
+  configResourceOf,
+  errorOutcome,
+  successOutcome,
+} from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -35,6 +43,10 @@ export function describeConfigsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeConfigs, async (request, call) => {
     const access = context.authorizer.admit(call);
     const { resources } = request;
+    // Its own settings and loggers may show why a broker finds no controller.
+    const isOwn = ({ resourceType, resourceName }: Resource): boolean =>
+      (resourceType === BROKER || resourceType === BROKER_LOGGER) && resourceName === String(context.requests.nodeId);
+    if (!resources.every(isOwn)) checkCurrent(context.requests.isCurrent);
     call.hold(Math.min(resources.length, RESOURCES_MAX) * RESOURCE_BYTES);
     const results: Result[] = [];
     const repeats = new Repeats();

@@ -2,6 +2,7 @@ import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { describeClientQuotas, type RequestOf } from '@moldau/kafka-protocol';
 import type { QuotaFilter, QuotaMatch } from '@moldau/proto';
 import { describeClientQuotas as describe } from '../../requests/client-quotas.ts';
+import { checkCurrent } from '../../requests/leadership.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -11,6 +12,7 @@ const MATCHES: readonly QuotaMatch[] = ['name', 'default', 'any'];
 
 export function describeClientQuotasHandler({ requests, authorizer }: KafkaContext): KafkaHandler {
   return kafkaHandler(describeClientQuotas, ({ components, strict }, call) => {
+    checkCurrent(requests.isCurrent);
     try {
       const entries = describe(requests.image(), authorizer.admit(call), { filters: components.map(filterOf), strict });
       return {
