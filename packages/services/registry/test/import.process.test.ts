@@ -87,6 +87,20 @@ test('schema import: follows versions, references, contexts, deletes and configs
   for (const subject of ['new', ':.later:new']) expect(await target.register(subject, record('New'))).toBe(104);
 });
 
+test('schema import: a subject that becomes hidden between two lists is not deleted', async () => {
+  const [source, target] = await Promise.all([start('hiding'), start('keeping')]);
+  await source.register('part', record('Part'));
+  await round(new SchemaImport({ source, target }));
+  const list = source.schemasOfAnyType.bind(source);
+  let isHidden = false;
+  vi.spyOn(source, 'schemasOfAnyType').mockImplementation(async (query) => {
+    isHidden ||= query?.deleted === false;
+    return isHidden ? [] : await list(query);
+  });
+  await round(new SchemaImport({ source, target }));
+  expect(await target.schemas()).toMatchObject([{ subject: 'part' }]);
+});
+
 test.for([true, false])('schema import: what is refused holds up nothing else; pages: %s', async (hasPages) => {
   const versions = [
     { subject: 'a-user', id: 5, ...USER },

@@ -97,7 +97,13 @@ async function readContext(
   const all = await readList(registry, query);
   const live = (await readList(registry, ofLive)).map(({ subject, version, id }) => ({ subject, version, id }));
   const places = new Set(live.map(placeOf));
-  return { highestId, all: all.map((each) => ({ ...each, deleted: !places.has(placeOf(each)) })), live };
+  const listed = all.map((each) => ({ ...each, deleted: !places.has(placeOf(each)) }));
+  const deletedBefore = new Set(known?.all.filter(({ deleted }) => deleted).map(placeOf));
+  if (listed.every((each) => !each.deleted || deletedBefore.has(placeOf(each))))
+    return { highestId, all: listed, live };
+  // A version that was hidden from this login in between looks deleted too. Only a deleted one is still listed.
+  const visible = new Set((await readList(registry, query)).map(placeOf));
+  return { highestId, all: listed.filter((each) => !each.deleted || visible.has(placeOf(each))), live };
 }
 
 async function readList(registry: RegistryClient, query: Query): Promise<Entry[]> {
