@@ -298,8 +298,8 @@ export class Tiering<P extends Partition = Partition> {
           await uploadRound(context, busy.sort(byKey), true);
       }
       await repairs.step(leds);
-      await compactions.step();
-      if (compactions.isUrgent) this.#tickAfter(0);
+      const isUrgent = await compactions.step();
+      if (isUrgent) this.#tickAfter(0);
       this.#failures.current.delete('uploads');
     } catch (error) {
       this.#failures.note('uploads', error);

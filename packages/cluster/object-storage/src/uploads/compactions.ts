@@ -48,17 +48,14 @@ export class Compactions {
     }
   }
 
-  /** Whether eviction and refills of a queued partition wait for its compaction. */
-  get isUrgent(): boolean {
-    return [...this.#queue].some(({ manifest }) => awaitsFirstCompaction(manifest));
-  }
-
-  async step(): Promise<void> {
+  /** Returns whether the next step should follow at once: this one has got on, and eviction and refills still wait. */
+  async step(): Promise<boolean> {
     for (const led of this.#queue) if (!led.isCurrent) this.#queue.delete(led);
-    if (this.#queue.size === 0) return;
+    if (this.#queue.size === 0) return false;
     const { commits, limits, ports } = this.#context;
     const out = await newWriter(this.#context);
-    const budget = { bytes: limits.roundBytes / 2 };
+    const stepBytes = limits.roundBytes / 2;
+    const budget = { bytes: stepBytes };
     const changes: ManifestChange[] = [];
     const partial: LedManifest[] = [];
     for (const led of this.#queue) {
@@ -98,6 +95,7 @@ export class Compactions {
     } finally {
       for (const led of lost) [led.compaction, led.considered] = [undefined, undefined];
     }
+    return budget.bytes < stepBytes && [...this.#queue].some(({ manifest }) => awaitsFirstCompaction(manifest));
   }
 
   /**

@@ -1,4 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { StorageCoordinatorClient } from '../../src/coordinator/coordinator-client.ts';
+import { RemoteCompaction } from '../../src/uploads/tree/remote-compaction.ts';
 import { numbered, TieredWorld, tieredWorld } from '../support/tiered-world.ts';
 
 const COMPACTED = { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0', 'segment.bytes': '1000' };
@@ -63,4 +65,24 @@ test.each([
   await world.configure({ 'remote.storage.enable': 'true' });
   await world.run(15_000);
   expect(world.led.history.manifest?.cleanableEnd).toBe(60);
+});
+
+test.each([1, 2])('tiered compaction: broker %i does not spin if it is deposed unawares', async (id) => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const world = new TieredWorld('spin', { roundBytes: 500, roundMs: 2000, mergeMs: 3_600_000 });
+  const replicas = [id, 3 - id, 3];
+  await world.begin({ 'cleanup.policy': 'compact', 'segment.bytes': '1000' }, [replicas, replicas]);
+  await world.write(numbered(200));
+  const steps = vi.spyOn(RemoteCompaction.prototype, 'step');
+  await world.configure({ 'remote.storage.enable': 'true' });
+  await world.until(() => steps.mock.calls.length > 0);
+  world.bucket.latency = { startMs: 50, endMs: 60 };
+  await world.write(['late=1']);
+  world.network.partition(`broker-${id}`, 'controller');
+  world.controller.moveLeader(world.topicId, 0, 3);
+  await world.run(8_000);
+  const calls = (['open', 'commit'] as const).map((name) => vi.spyOn(StorageCoordinatorClient.prototype, name));
+  await world.run(2_000);
+  const counts = calls.map(({ mock }) => mock.calls.length);
+  expect(Math.max(...counts)).toBeLessThan(100);
 });
