@@ -227,7 +227,13 @@ export class RecordRun<K, V> {
 
   /** Waits for the current handlers first, as a rebalance does, because they may still seek or pause their partitions. */
   async #replaceMember(membership: GroupMembership): Promise<void> {
-    for (this.#start(); this.#busy.size > 0; this.#start()) await this.#parts.nextEvent();
+    this.#start();
+    if (this.#busy.size > 0) {
+      const reason = 'a commit got no response, so the run takes no records until its current handlers have ended';
+      const partitions = [...new Set([...this.#busy.keys()].map(({ reader }) => partitionKey(reader)))];
+      this.#parts.ports.logger.warn('consumer.waits_for_handlers', { partitions, reason });
+    }
+    for (; this.#busy.size > 0; this.#start()) await this.#parts.nextEvent();
     try {
       await membership.replaceMember(this.#parts.aborter);
     } catch (error) {

@@ -2,6 +2,12 @@ import type { Offset } from '@moldau/base';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
 import type { PartitionReader } from './partition-reader.ts';
 
+/**
+ * Time for the new member to get partitions: the default session timeout, and a rebalance. An empty assignment decides
+ * nothing, because the old member may still have them.
+ */
+const CARRY_MS_MAX = 60_000;
+
 /** Reader of an assigned partition, and the group's committed offset. */
 export interface AssignedReader {
   readonly reader: PartitionReader;
@@ -14,6 +20,7 @@ export interface AssignedReader {
  */
 export class CarriedReaders {
   #old = new Map<string, AssignedReader>();
+  #expiresAtMs = 0;
 
   get all(): readonly PartitionReader[] {
     return [...this.#old.values()].map(({ reader }) => reader);
@@ -23,17 +30,19 @@ export class CarriedReaders {
     return this.#old.get(partitionKey(partition))?.reader;
   }
 
-  keep(old: readonly AssignedReader[]): void {
+  keep(old: readonly AssignedReader[], nowMs: number): void {
+    this.#expiresAtMs = nowMs + CARRY_MS_MAX;
     this.#old = new Map(old.map((each) => [partitionKey(each.reader), each]));
   }
 
   /** Must be called before the new readers fetch. */
-  passOn(assigned: readonly AssignedReader[]): void {
+  passOn(assigned: readonly AssignedReader[], of: { readonly nowMs: number; readonly keepsPauses: boolean }): void {
+    if (of.nowMs >= this.#expiresAtMs) this.#old.clear();
     for (const { reader, committed } of assigned) {
       const old = this.#old.get(partitionKey(reader));
       if (old === undefined) continue;
       const { paused, topicId, failure, place, start } = old.reader;
-      reader.paused = paused;
+      if (of.keepsPauses) reader.paused = paused;
       // With another offset, another member may have handled the records at the old position.
       if (committed !== old.committed || topicId !== reader.topicId || failure !== undefined) continue;
       if (place !== undefined && place.offset !== committed) reader.seek(BigInt(place.offset), place.leaderEpoch);

@@ -259,7 +259,8 @@ export class GroupMembership {
     if (!this.mustBeReplaced || this.#isClosing) return;
     const reason = 'a commit got no response and could still set the offsets back, so it joins again as a new member';
     this.#source.ports.logger.warn('consumer.member_replaced', { group: this.#settings.groupId, reason });
-    readers.carried.keep(readers.all.map((reader) => ({ reader, committed: committer.committedOffset(reader) })));
+    const old = readers.all.map((reader) => ({ reader, committed: committer.committedOffset(reader) }));
+    readers.carried.keep(old, this.#nowMs());
     this.#run(this.#protocol.replaceMember());
   }
 

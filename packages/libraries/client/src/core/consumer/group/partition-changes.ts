@@ -65,7 +65,9 @@ export class PartitionChanges {
       reader.withheld = true;
     }
     const readers = assigned.map(({ reader }) => reader);
-    this.#of.readers.carried.passOn(assigned);
+    // An application that hears of the change expects its pauses to have ended, and may never resume them.
+    const keepsPauses = this.#of.listener.onLost === undefined && this.#of.listener.onAssigned === undefined;
+    this.#of.readers.carried.passOn(assigned, { nowMs: this.#source.ports.clock.nowMs(), keepsPauses });
     this.#of.readers.add(readers);
     await this.#callListener('onAssigned', readers);
     if (isOver()) return false;

@@ -10,7 +10,7 @@ import {
   sleep,
 } from '@moldau/sim';
 import { sampled } from '@moldau/sim-host/test-tier';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import {
   Client,
   type Consumer,
@@ -750,12 +750,14 @@ describe('a commit without a response', () => {
     for (const resumed of ['nothing', 'all', 'the partition']) {
       scenario(`and keeps a pause until it is resumed: ${resumed} meanwhile`, async (scene) => {
         await scene.write(values('a', 3), values('b', 3));
-        breakCommit(scene);
         const paused: Input[] = [];
-        const onLost = (): void => {
-          if (resumed !== 'nothing') consumer.resume(resumed === 'all' ? undefined : paused);
-        };
-        const consumer = scene.consumer({ listener: { onLost } });
+        const consumer = scene.consumer();
+        breakCommit(scene, () => {
+          scene.beforeCall = (method) => {
+            if (method === ApiService.fetchOffsets && resumed !== 'nothing')
+              consumer.resume(resumed === 'all' ? undefined : paused);
+          };
+        });
         const seen = await handled(scene, consumer, (record) => {
           if (paused.length > 0) return;
           paused.push(record);
@@ -765,7 +767,22 @@ describe('a commit without a response', () => {
       });
     }
 
-    scenario('after its current handlers', async (scene) => {
+    scenario('and ends the pauses of a program that hears of the loss', async (scene) => {
+      await scene.write(values('a', 3), values('b', 3));
+      breakCommit(scene);
+      let timer: { cancel(): void } | undefined;
+      const forget = (): void => timer?.cancel();
+      const consumer = scene.consumer({ listener: { onLost: forget, onRevoked: forget } });
+      const seen = await handled(scene, consumer, (record) => {
+        if (timer !== undefined) return;
+        consumer.pause([record]);
+        timer = scene.ports.timers.after(3_000, () => consumer.resume([record]));
+      });
+      expect(seen).toHaveLength(6);
+    });
+
+    scenario('after its current handlers, and logs that it waits', async (scene) => {
+      const warn = vi.spyOn(scene.ports.logger, 'warn');
       await scene.write(values('a', 3), values('b', 3));
       breakCommit(scene);
       const events: string[] = [];
@@ -774,6 +791,8 @@ describe('a commit without a response', () => {
         if (events.length > 0) return;
         events.push('begun');
         await scene.sleep(2_000);
+        expect(warn).toHaveBeenCalledWith('consumer.waits_for_handlers', expect.anything());
+        warn.mockRestore();
         events.push('ended');
       };
       expect(await handled(scene, consumer, handler, { concurrency: 2 })).toHaveLength(6);
