@@ -21,11 +21,16 @@ export interface ConfiguredTopic extends Topic {
   readonly configs: ReadonlyMap<string, ConfigValue>;
 }
 
+/** A topic that is listed with an error, and may exist. */
+export interface FailedTopic {
+  readonly name: string;
+  readonly code: ErrorCode;
+}
+
 interface TopicList {
   readonly clusterId: string;
   readonly topics: readonly Topic[];
-  /** The topics that are listed with an error, and may exist. */
-  readonly failures: readonly { readonly name: string; readonly code: ErrorCode }[];
+  readonly failures: readonly FailedTopic[];
   readonly leaderEpochMax: number;
 }
 
@@ -50,14 +55,45 @@ export async function listTopics(client: Client, call: Call): Promise<TopicList>
   };
 }
 
-/** Returns the topics of the source that the link selects. @throws MoldauError also if one is listed with an error */
-export async function sourceTopics(source: Client, link: MirrorLink, call: Call): Promise<Topic[]> {
+/** Lists the topics of the source that the link selects. No failed one may be taken for deleted. @throws MoldauError */
+export async function listSource(
+  source: Client,
+  link: MirrorLink,
+  call: Call,
+): Promise<Pick<TopicList, 'topics' | 'failures'>> {
   const { clusterId, topics, failures } = await listTopics(source, call);
   checkClusterId(link, clusterId);
-  const failure = failures.find(({ name }) => selectsTopic(link, name));
-  if (failure === undefined) return topics.filter(({ name }) => selectsTopic(link, name));
-  const message = `the source lists topic ${failure.name} with the error ${failure.code}: try again, or check that topic there`;
-  throw new MoldauError(failure.code, message);
+  return {
+    topics: topics.filter(({ name }) => selectsTopic(link, name)),
+    failures: failures.filter(({ name }) => selectsTopic(link, name)),
+  };
+}
+
+/**
+ * Returns the topics of the source that the link selects.
+ *
+ * @param isNeeded whether the caller cannot go on without this topic. Default: all are needed
+ * @throws MoldauError also if a needed one is listed with an error
+ */
+export async function sourceTopics(
+  source: Client,
+  link: MirrorLink,
+  call: Call,
+  isNeeded: (topic: string) => boolean = () => true,
+): Promise<readonly Topic[]> {
+  const { topics, failures } = await listSource(source, link, call);
+  checkNoneFailed(failures.filter(({ name }) => isNeeded(name)));
+  return topics;
+}
+
+/** @throws MoldauError */
+export function checkNoneFailed([failed]: readonly FailedTopic[]): void {
+  if (failed !== undefined)
+    throw new MoldauError(failed.code, `${failedText(failed)}: try again, or check that topic there`);
+}
+
+export function failedText({ name, code }: FailedTopic): string {
+  return `the source lists topic ${name} with the error ${code}`;
 }
 
 /** Fails if another cluster answers, whose state would replace what the link has copied. @throws MoldauError */

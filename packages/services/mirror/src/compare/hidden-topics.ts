@@ -9,7 +9,7 @@ import { matchesPattern } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
 import { type Call, failureOf, inParts } from '../cluster/call.ts';
 import { selectsTopic } from '../cluster/link-scope.ts';
-import { type ConfiguredTopic, inSource, sourceTopics, type Topic } from '../cluster/topics.ts';
+import { type ConfiguredTopic, inSource, listSource, type Topic } from '../cluster/topics.ts';
 
 const NAMES_PER_CALL = 1_000;
 const NAME_LENGTH_MAX = 249;
@@ -42,7 +42,7 @@ export async function findOrphans(
   call: Call,
 ): Promise<ReadonlySet<string>> {
   if (copies.length === 0) return new Set();
-  const ids = new Map((await sourceTopics(source, link, call)).map(({ name, topicId }) => [name, topicId]));
+  const ids = new Map((await listSource(source, link, call)).topics.map(({ name, topicId }) => [name, topicId]));
   const unlisted = copies.map(({ name }) => name).filter((name) => !ids.has(name));
   const deleted = new Set(await answeredWith(source, 'UNKNOWN_TOPIC_OR_PARTITION', unlisted, call));
   const isOrphan = (copy: ConfiguredTopic): boolean =>

@@ -3,7 +3,7 @@ import type { Offset } from '@moldau/base';
 import { partitionKey } from '@moldau/client/parts';
 import { matchesPattern } from '@moldau/metadata';
 import type { FailoverPoint, MirrorLink } from '@moldau/proto';
-import { type ConfiguredTopic, inSource, isCopy, type Topic } from '../cluster/topics.ts';
+import { type ConfiguredTopic, type FailedTopic, failedText, inSource, isCopy, type Topic } from '../cluster/topics.ts';
 
 export interface Offsets {
   readonly start: Offset;
@@ -22,13 +22,15 @@ export interface Side<T extends Topic> {
 
 export interface Sides {
   /** Undefined if it did not answer. `hidden` has the names and patterns of topics that its login may not see. */
-  readonly source: (Side<Topic> & { readonly hidden: readonly string[] }) | undefined;
+  readonly source:
+    | (Side<Topic> & { readonly hidden: readonly string[]; readonly failures: readonly FailedTopic[] })
+    | undefined;
   readonly target: Side<ConfiguredTopic>;
 }
 
 /**
  * `pair`: the target's partition is or was a copy of the source's. `unrelated`: both have a topic of this name, and
- * neither is a copy of the other. `unseen`: the source does not answer, or hides the name.
+ * neither is a copy of the other. `unseen`: the source does not answer, hides the name, or lists it with an error.
  */
 type Relation = 'pair' | 'only in source' | 'only in target' | 'unrelated' | 'unseen';
 
@@ -59,8 +61,7 @@ export function judgeSides(link: MirrorLink, sides: Sides, points: readonly Fail
     const originalId = point?.sourceTopicId ?? (own && isCopy(own, link) ? inSource(own).topicId : undefined);
     const ownCount = Math.max(own?.partitionCount ?? 0, point?.endOffsets.length ?? 0);
     const relationOf = (partition: number): Relation => {
-      if (original === undefined)
-        return sides.source === undefined || matchesPattern(sides.source.hidden, topic) ? 'unseen' : 'only in target';
+      if (original === undefined) return whyUnseen(sides, topic) === undefined ? 'only in target' : 'unseen';
       if (ownCount > 0 && original.topicId !== originalId) return 'unrelated';
       if (partition >= original.partitionCount) return 'only in target';
       return partition < ownCount ? 'pair' : 'only in source';
@@ -78,6 +79,14 @@ export function judgeSides(link: MirrorLink, sides: Sides, points: readonly Fail
   });
 }
 
+/** Returns why the source may have a topic that its side lacks. */
+function whyUnseen({ source }: Sides, topic: string): string | undefined {
+  if (source === undefined) return SILENT;
+  const failed = source.failures.find(({ name }) => name === topic);
+  if (failed !== undefined) return failedText(failed);
+  return matchesPattern(source.hidden, topic) ? HIDDEN : undefined;
+}
+
 function judgePartition(
   sides: Sides,
   at: Pick<ComparedPartition, 'topic' | 'partition' | 'relation'>,
@@ -86,7 +95,7 @@ function judgePartition(
   const key = partitionKey(at);
   const [source, target] = [sides.source?.offsets.get(key), sides.target.offsets.get(key)];
   const found = { ...at, source, target, missingOffsets: undefined, earlierOffsets: undefined, unknown: undefined };
-  if (at.relation === 'unseen') return { ...found, unknown: sides.source === undefined ? SILENT : HIDDEN };
+  if (at.relation === 'unseen') return { ...found, unknown: whyUnseen(sides, at.topic) };
   if (!isInSource) return { ...found, missingOffsets: 0 };
   if (source === undefined) return { ...found, unknown: 'it has no leader that answers in the source' };
   if (at.relation !== 'pair') return { ...found, missingOffsets: source.end - source.start };

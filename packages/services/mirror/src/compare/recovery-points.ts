@@ -7,6 +7,7 @@ import { type Call, mapConcurrently, SOURCE_MS } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import type { Range } from '../cluster/offset-range.ts';
 import { readRange } from '../cluster/read-range.ts';
+import { failedText } from '../cluster/topics.ts';
 import { gapSet, type StoredLink } from '../history/history-entries.ts';
 import { findLosses } from '../history/losses.ts';
 import { type ComparedPartition, HIDDEN, lacksCopy, SILENT } from './judgement.ts';
@@ -59,7 +60,8 @@ export async function recoveryPoints(
   const link = stored.store.link(stored.name);
   const askedMs = partsOf(clusters.target).ports.clock.wallMs();
   const patienceMs = of.isCompared ? SOURCE_MS : 0;
-  const sides = await compareSides(clusters, { link, points, moves, sourceMs: SOURCE_MS, patienceMs }, call);
+  const scope = { link, points, moves, sourceMs: SOURCE_MS, patienceMs, allowsFailures: true };
+  const sides = await compareSides(clusters, scope, call);
   const answered = sides.partitions.filter(({ relation, source }) => relation === 'pair' && source !== undefined);
   const losses = await findLosses(
     { ...stored, source: of.isCompared ? undefined : clusters.source },
@@ -105,7 +107,10 @@ export async function recoveryPoints(
   const named = new Set(rows.map(({ topic }) => topic));
   const unlisted = (patterns: readonly string[], why: string): RecoveryPoint[] =>
     patterns.filter((it) => !named.has(it)).map((topic) => withoutCopy({ topic, partition: -1 }, 0, why));
-  if (sides.source !== undefined) return [...rows, ...unlisted(sides.source.hidden, HIDDEN)];
+  if (sides.source !== undefined) {
+    const failed = sides.source.failures.flatMap((it) => unlisted([it.name], failedText(it)));
+    return [...rows, ...failed, ...unlisted(sides.source.hidden, HIDDEN)];
+  }
   for (const last of of.reported)
     if (!last.hasCopy && moves(last.topic)) rows.push(withoutCopy(last, last.lagRecords, SILENT));
   return rows.length > 0 ? rows : unlisted(link.topics.filter(moves), SILENT);

@@ -6,7 +6,14 @@ import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { type Call, failureOf } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { movedTopics } from '../cluster/link-scope.ts';
-import { type ConfiguredTopic, configOf, sourceTopics, type Topic, targetTopics } from '../cluster/topics.ts';
+import {
+  type ConfiguredTopic,
+  checkNoneFailed,
+  configOf,
+  listSource,
+  type Topic,
+  targetTopics,
+} from '../cluster/topics.ts';
 import { hiddenTopics } from './hidden-topics.ts';
 import { type ComparedPartition, judgeSides, type Offsets, type Side, type Sides } from './judgement.ts';
 
@@ -29,6 +36,8 @@ interface Scope {
   readonly sourceMs?: number;
   /** Leaves `hidden` empty. Each question for a hidden name is a line in the source's audit log. */
   readonly skipsHidden?: boolean;
+  /** Whether a topic that the source lists with an error is unknown. By default the source fails. */
+  readonly allowsFailures?: boolean;
   /** Time in ms for which the comparison is repeated while a leader does not answer. Default: 0. */
   readonly patienceMs?: number;
 }
@@ -65,11 +74,14 @@ async function compareOnce(clients: Clients, scope: Scope, call: Call): Promise<
   const limits = { ...call, timeoutMs: sourceMs ?? call.timeoutMs };
   let source: NonNullable<Sides['source']>;
   try {
-    const seen = (await sourceTopics(clients.source, link, limits)).filter(({ name }) => selects(name));
+    const listed = await listSource(clients.source, link, limits);
+    const failures = listed.failures.filter(({ name }) => selects(name));
+    if (!scope.allowsFailures) checkNoneFailed(failures);
+    const seen = listed.topics.filter(({ name }) => selects(name));
     const hidden = scope.skipsHidden
       ? []
       : await hiddenTopics(clients.source, { link, selects, seen, expected: owns }, limits);
-    source = { ...(await withOffsets(clients.source, seen, limits)), hidden };
+    source = { ...(await withOffsets(clients.source, seen, limits)), hidden, failures };
   } catch (error) {
     const failure = failureOf(error, call.signal);
     if (sourceMs === undefined) throw failure;

@@ -175,10 +175,16 @@ export class LinkRun {
   async #syncTopics(): Promise<readonly MirrorProblem[]> {
     const existing = await this.#list();
     const problems = this.#link.state === 'active' ? await this.#followTopics(existing) : [];
+    // A task of its own, so that its failure does not replace these problems.
+    this.#setProblems('originals', await this.#attempt('originals', () => this.#findOrphans()));
+    return problems;
+  }
+
+  async #findOrphans(): Promise<readonly MirrorProblem[]> {
     // Only these, because each question for a hidden name is a line in the source's audit log.
     const unsound = [...this.#copies.values()].filter((copy) => copy.findings().length > 0).map(({ topic }) => topic);
     this.#orphans = await findOrphans(this.#clusters.source, this.#link, unsound, this.#call);
-    return problems;
+    return [];
   }
 
   async #followTopics(existing: readonly ConfiguredTopic[]): Promise<readonly MirrorProblem[]> {

@@ -4,7 +4,7 @@ import { type MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { isWorking } from '../cluster/link-scope.ts';
-import { sourceTopics } from '../cluster/topics.ts';
+import { listSource, sourceTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { lacksCopy } from '../compare/judgement.ts';
 import { findLeftBehind } from '../compare/left-behind.ts';
@@ -77,10 +77,12 @@ export class SourceWatch {
   async #compare(link: MirrorLink, call: Call): Promise<void> {
     const atMs = partsOf(this.#clusters.target).ports.clock.nowMs();
     const last = this.#compared;
-    const shape = JSON.stringify(await sourceTopics(this.#clusters.source, link, call));
+    const listed = await listSource(this.#clusters.source, link, call);
+    const shape = JSON.stringify(listed);
     const isDue = last === undefined || !this.#store.isCurrent(last.link) || atMs - last.atMs >= DIFFERENCES_EVERY_MS;
     if (isDue || shape !== last.shape || this.findings.uncopied.length > 0) await this.#findUncopied(link, call);
-    if (isDue) {
+    // The differences would lack those of a failed topic, so the earlier ones stay.
+    if (isDue && listed.failures.length === 0) {
       const differences = await findDifferences(this.#clusters, { link, store: this.#store }, call);
       // Fails if the source has gone meanwhile. A forced failover then needs the earlier findings.
       await sourceTopics(this.#clusters.source, link, call);
@@ -92,7 +94,7 @@ export class SourceWatch {
   async #findUncopied(link: MirrorLink, call: Call): Promise<void> {
     if (!(await hasMirrorRepairs(this.#clusters.target, call))) return;
     const nowMs = partsOf(this.#clusters.target).ports.clock.wallMs();
-    const { partitions, source, target } = await compareSides(this.#clusters, { link }, call);
+    const { partitions, source, target } = await compareSides(this.#clusters, { link, allowsFailures: true }, call);
     const since = new Map(this.findings.uncopied.map((each) => [partitionKey(each), each.sinceMs]));
     const ids = new Map(target.topics.map(({ name, topicId }) => [name, topicId]));
     const uncopied = partitions
@@ -106,7 +108,8 @@ export class SourceWatch {
         sinceMs: since.get(partitionKey(each)) ?? nowMs,
         otherTopicId: each.relation === 'unrelated' ? (ids.get(each.topic) ?? '') : '',
       }));
-    await this.#keep(link, { uncopied, unlistedTopics: source?.hidden.slice(0, FINDINGS_MAX) ?? [] }, call);
+    const unlisted = source ? [...source.hidden, ...source.failures.map(({ name }) => name)] : [];
+    await this.#keep(link, { uncopied, unlistedTopics: unlisted.slice(0, FINDINGS_MAX) }, call);
   }
 
   /** Drops findings of a link that has changed meanwhile: a topic that has moved would seem to have no copy. */

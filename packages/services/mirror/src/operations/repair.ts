@@ -63,7 +63,8 @@ export async function repairCopies(
 
 async function chosenCopies({ source, target, store, name, topics }: Context, call: Call): Promise<ConfiguredTopic[]> {
   const link = workingLink(store, name);
-  const originals = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
+  const listed = await sourceTopics(source, link, call, (topic) => matchesPattern(topics, topic));
+  const originals = new Set(listed.map(({ topicId }) => topicId));
   const all = unmoved(link, await listCopies(target, link, call));
   const copies = all.filter((copy) => originals.has(inSource(copy).topicId));
   const unknown = unmatchedPattern(

@@ -90,7 +90,7 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
 /** Returns the problems of a running copier. */
 export function reportedProblems({ problems, unlistedTopics }: MirrorProgress): readonly MirrorProblem[] {
   if (unlistedTopics.length === 0) return problems;
-  const message = `the source's login may not list ${someNames(unlistedTopics)}: see moldau mirror check`;
+  const message = `the source's login may not list ${someNames(unlistedTopics)}, or the source lists an error there: see moldau mirror check`;
   return [...problems, { topic: '', message }];
 }
 

@@ -71,12 +71,13 @@ interface Comparison {
 /** @param topics name the declared queues, which have configs before they have a worker or a state */
 async function compare(
   clusters: Clusters,
-  { link, store }: Pick<SyncRound, 'link' | 'store'>,
+  { link, store, handover }: Pick<SyncRound, 'link' | 'store' | 'handover'>,
   topics: readonly ConfiguredTopic[],
   call: Call,
 ): Promise<Comparison> {
   const { source, target } = clusters;
-  const { offers, queues } = await sourceQueues(clusters, await sourceTopics(source, link, call), call);
+  const originals = await sourceTopics(source, link, call, () => handover !== undefined);
+  const { offers, queues } = await sourceQueues(clusters, originals, call);
   // Kafka 3 has no configs of groups.
   const listed = offers === 'no-queues' ? [] : await source.admin().listGroups(call);
   const recorded = () => store.get(OWNED, link.name)?.configs ?? [];

@@ -12,7 +12,7 @@ import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { copiesGroup, unmoved } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { listCopies, partitionsOf, sourceTopics } from '../cluster/topics.ts';
+import { listCopies, listSource, partitionsOf } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import {
   type CommitOutcome,
@@ -256,7 +256,7 @@ async function deletionsOf(
   });
   if (deletions.length === 0) return [];
   // Offsets also go with their topic. Its copy stays, and keeps them.
-  const left = new Set((await sourceTopics(clusters.source, round.link, call)).map(({ topicId }) => topicId));
+  const left = new Set((await listSource(clusters.source, round.link, call)).topics.map(({ topicId }) => topicId));
   return deletions.filter(({ topic }) => left.has(topics.get(topic)?.sourceTopicId ?? ''));
 }
 

@@ -21,12 +21,14 @@ export interface GroupTopic extends Topic {
 /** Returns the copies and the topics that have moved, by name. */
 export async function groupTopics(
   { source, target }: Clusters,
-  { link, store, copies }: SyncRound,
+  { link, store, copies, handover }: SyncRound,
   call: Call,
 ): Promise<ReadonlyMap<string, GroupTopic>> {
   const { failoverPoints, movingTopics } = link;
+  // A group that moves needs its positions in all topics. A copier catches up in a later round.
+  const listed = await sourceTopics(source, link, call, () => handover !== undefined);
   // Offsets of a topic that was created again, or has lost records, mean other records.
-  const originals = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
+  const originals = new Set(listed.map(({ topicId }) => topicId));
   const sound = (movingTopics.length === 0 ? copies : await listCopies(target, link, call))
     .filter((copy) => configOf(copy, 'mirror.error') === '')
     .map(

@@ -82,7 +82,7 @@ async function findExcess(clusters: Clusters, of: Compared, call: Call): Promise
 
 /** Returns the topics and groups that the link copies; in a planned failover, those that move. */
 async function resourcesOf(source: Client, { link, handover }: Compared, call: Call): Promise<Resource[]> {
-  const topics = unmoved(link, await sourceTopics(source, link, call)).filter(
+  const topics = unmoved(link, await sourceTopics(source, link, call, () => handover !== undefined)).filter(
     ({ name }) => !handover?.isStep || handover.topics.has(name),
   );
   const groups = (link.groups.length === 0 ? [] : await source.admin().listGroups(call)).filter(

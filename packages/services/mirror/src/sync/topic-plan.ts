@@ -2,7 +2,15 @@ import type { NewTopicSpec, PartitionGrowth } from '@moldau/client';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { configDefinition, configProblem, keptValue, QUEUE_TOPIC_CONFIGS } from '@moldau/settings';
 import { unmoved } from '../cluster/link-scope.ts';
-import { type ConfiguredTopic, configOf, inSource, isCopy, type Topic } from '../cluster/topics.ts';
+import {
+  type ConfiguredTopic,
+  configOf,
+  type FailedTopic,
+  failedText,
+  inSource,
+  isCopy,
+  type Topic,
+} from '../cluster/topics.ts';
 import { KEPT_OFFSETS, retainsLess, widestRetention } from '../history/kept-records.ts';
 
 /**
@@ -35,7 +43,9 @@ export interface TopicPlan {
   readonly grown: readonly PartitionGrowth[];
   readonly configured: readonly (Topic & { readonly values: Readonly<Record<string, string | undefined>> })[];
   /** Topics that are not copied. The copy of a topic that the source has deleted or hides is kept. */
-  readonly blocked: readonly (MirrorProblem & { readonly why: 'taken' | 'too-many' | 'unlisted' | 'replaced' })[];
+  readonly blocked: readonly (MirrorProblem & {
+    readonly why: 'taken' | 'too-many' | 'unlisted' | 'replaced' | 'failed';
+  })[];
   /** Configs that are not copied as they are. */
   readonly problems: readonly (MirrorProblem & { readonly why: 'value' | 'level' })[];
 }
@@ -43,7 +53,11 @@ export interface TopicPlan {
 /** @param lacksQueues whether the level of the target is too low for declared queues */
 export function planTopics(
   link: MirrorLink,
-  topics: { readonly source: readonly ConfiguredTopic[]; readonly target: readonly ConfiguredTopic[] },
+  topics: {
+    readonly source: readonly ConfiguredTopic[];
+    readonly target: readonly ConfiguredTopic[];
+    readonly failures?: readonly FailedTopic[];
+  },
   lacksQueues = false,
 ): TopicPlan {
   const created: NewTopicSpec[] = [];
@@ -80,7 +94,11 @@ export function planTopics(
     const changes = configChanges(copy, { ...values, ...(keepsMore && widestRetention({ original, copy })) });
     if (Object.keys(changes).length > 0) configured.push({ ...copy, values: changes });
   }
-  const names = new Set(topics.source.map(({ name }) => name));
+  // Also those that have moved, whose groups may still be copied.
+  const { failures = [] } = topics;
+  for (const failed of failures)
+    blocked.push({ topic: failed.name, why: 'failed', message: `${failedText(failed)}; check that topic there` });
+  const names = new Set([...topics.source, ...failures].map(({ name }) => name));
   for (const { name } of copies)
     if (!names.has(name)) blocked.push({ topic: name, why: 'unlisted', message: BLOCKED.unlisted });
   return { created, grown, configured, blocked, problems };

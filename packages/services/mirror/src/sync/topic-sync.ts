@@ -9,9 +9,9 @@ import {
   type ConfiguredTopic,
   configOf,
   isCopy,
+  listSource,
   partitionsOf,
   setConfigs,
-  sourceTopics,
   withConfigs,
 } from '../cluster/topics.ts';
 import { KEPT_OFFSETS, keptEnd } from '../history/kept-records.ts';
@@ -24,10 +24,11 @@ export async function compareTopics(
   existing: readonly ConfiguredTopic[],
   call: Call,
 ): Promise<TopicPlan & { readonly originals: readonly ConfiguredTopic[] }> {
-  const originals = await withConfigs(source, await sourceTopics(source, link, call), call);
+  const { topics, failures } = await listSource(source, link, call);
+  const originals = await withConfigs(source, topics, call);
   const hasQueues = originals.some((topic) => queueConfigsOf(topic).length > 0);
   const lacksQueues = hasQueues && !(await hasFullMirrors(target, call));
-  const plan = planTopics(link, { source: originals, target: existing }, lacksQueues);
+  const plan = planTopics(link, { source: originals, target: existing, failures }, lacksQueues);
   const copies = unmoved(link, existing).filter((topic) => isCopy(topic, link));
   return { ...plan, configured: [...plan.configured, ...(await endKeeping(target, copies, call))], originals };
 }

@@ -3,7 +3,7 @@ import type { Acl, Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import type { MetadataResponse } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
-import { changeLink, compareClusters, deleteLink, editLink, failOver, openSource } from '../../src/index.ts';
+import { Copier, changeLink, compareClusters, deleteLink, editLink, failOver, openSource } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { caughtUp, check, createLedger, losing, mirrored, put, repair, reported } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, Site, type WorldOptions } from './mirror-world.ts';
@@ -43,14 +43,14 @@ async function differences(world: MirrorWorld): Promise<string> {
 }
 
 /** No Moldau broker lists a topic with an error, but the protocol allows it. */
-function listWithError(source: Client): void {
+function listWithError(source: Client, names = ['t']): void {
   const { calls } = partsOf(source);
   const any = calls.any.bind(calls);
   const failed = { errorCode: errorNumber('LEADER_NOT_AVAILABLE'), partitions: [] };
   vi.spyOn(calls, 'any').mockImplementation(async (...args) => {
     const response = (await any(...args)) as Partial<MetadataResponse> | undefined;
     if (response?.brokers === undefined) return response;
-    return { ...response, topics: response.topics?.map((it) => (it.name === 't' ? { ...it, ...failed } : it)) };
+    return { ...response, topics: response.topics?.map((it) => (names.includes(it.name) ? { ...it, ...failed } : it)) };
   });
 }
 
@@ -228,3 +228,54 @@ test.each(['resume', 'failover'])('a loss: stays reported through an immediate p
     }
   }),
 );
+
+describe('a topic that is listed with an error', () => {
+  async function withHealthyTopic(world: MirrorWorld): Promise<void> {
+    await world.east.admin.createTopics([{ name: 'u', partitions: 1 }]);
+    await world.east.producer({}).send('u', { value: '1' });
+    const copier = await start(world);
+    await world.until('u is copied', async () =>
+      (await world.status()).partitions.some(
+        (it) => it.topic === 'u' && it.sourceEndOffset === 1 && it.lagRecords === 0,
+      ),
+    );
+    copier.kill();
+  }
+
+  test('is reported, holds up no other one, and is copied when the error ends', () =>
+    MirrorWorld.run({}, async (world) => {
+      const { east, west } = world;
+      await withHealthyTopic(world);
+      const [clusters, failed, stop] = [world.clusters(), ['t'], new AbortController()];
+      listWithError(clusters.source, failed);
+      const running = Promise.allSettled([new Copier(clusters, LINK).run(stop.signal)]);
+      await east.admin.alterGroupOffsets('g', [{ topic: 'u', partition: 0, offset: 1n }]);
+      await east.admin.createTopics([{ name: 'v', partitions: 1 }]);
+      await world.sleep(20_000);
+      expect((await west.admin.describeGroup('g')).partitions).toMatchObject([{ committedOffset: 1n }]);
+      expect(await west.admin.listTopics()).toContain('v');
+      expect(await world.problems()).toContain('lists topic t with the error LEADER_NOT_AVAILABLE');
+      expect(await world.problems()).not.toMatch(/deleted|try again/);
+      expect((await world.status()).partitions.filter((it) => !it.isLagKnown)).toMatchObject([{ topic: 't' }]);
+      failed.pop();
+      await put(east, 'late=1');
+      await caughtUp(world);
+      await world.until('no problem is left', async () => (await world.problems()) === '');
+      stop.abort();
+      await running;
+    }));
+
+  test('is the only unknown one in a forced failover, also without a copy', () =>
+    MirrorWorld.run({}, async (world) => {
+      await withHealthyTopic(world);
+      await world.east.producer({}).send('u', { value: '2' });
+      await world.east.admin.createTopics([{ name: 'v', partitions: 1 }]);
+      const options = { ...world.clusters(), name: LINK, fences: false, note: () => undefined };
+      listWithError(options.source, ['t', 'v']);
+      expect(await failOver({ ...options, isForced: true }, CALL)).toMatchObject([
+        { topic: 't', isExact: false, unknown: expect.stringContaining('LEADER_NOT_AVAILABLE') },
+        { topic: 'u', isExact: true, missingRecords: 1 },
+        { topic: 'v', isExact: false, partition: -1 },
+      ]);
+    }));
+});
