@@ -226,6 +226,7 @@ function wireControllerLink(
     disks: basics.disks,
     onlinePaths: () => basics.directories.online.map(({ path }) => path),
     metadata: observer,
+    lacksController: () => lease.lacksController(clock.nowMs()),
     isRenewalLate: () => lease.isRenewalLate(clock.nowMs()),
     patienceMs,
     changed: () => registration.statusChanged(),

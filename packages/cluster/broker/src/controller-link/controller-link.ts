@@ -87,8 +87,8 @@ export class ControllerLink {
     return isLong || this.#refusal !== undefined;
   }
 
-  /** Whether the broker has reached so many voters without a leader that the others cannot have one. */
-  get isQuorumDown(): boolean {
+  /** Whether at least half of the voters lack a leader or refuse connections. A firewall may do that for live ones. */
+  get seemsQuorumDown(): boolean {
     return 2 * this.#voters.filter((address) => this.#leaderless.has(address)).length >= this.#voters.length;
   }
 

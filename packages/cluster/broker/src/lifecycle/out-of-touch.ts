@@ -15,13 +15,16 @@ export function outOfTouchProblems({
   return [problemOf('broker-out-of-touch', { ...aboutBroker(nodeId), summary, cause })];
 }
 
-/** Returns a problem if this broker does not serve partitions that it leads by its metadata. */
+/** Returns a problem if this broker rejects requests for partitions that it leads by its metadata. */
 export function unservedProblems(nodeId: NodeId, partitions: Iterable<Partition>): ClusterProblem[] {
   const unserved = new AffectedTopics();
   const missingIds = new Set<NodeId>();
+  let servesReads = true;
   for (const each of partitions) {
     const ids = each.missingSuccessors();
-    if (ids.length > 0) unserved.add(each.topic, each.partition);
+    if (ids.length === 0) continue;
+    unserved.add(each.topic, each.partition);
+    servesReads &&= each.servesAsLeader();
     for (const id of ids) missingIds.add(id);
   }
   if (missingIds.size === 0) return [];
@@ -29,7 +32,7 @@ export function unservedProblems(nodeId: NodeId, partitions: Iterable<Partition>
   return [
     problemOf('broker-out-of-touch', {
       ...aboutBroker(nodeId),
-      summary: `broker ${nodeId} rejects reads and writes of partitions that it has led`,
+      summary: `broker ${nodeId} rejects ${servesReads ? 'writes' : 'reads and writes'} of partitions that it has led`,
       cause: `it has lost the active controller and ${missing}, which may lead them by now`,
       nextStep: `bring back the controllers, or fix the network of broker ${nodeId}; restart no broker while the quorum is down`,
       topics: unserved.sorted(),

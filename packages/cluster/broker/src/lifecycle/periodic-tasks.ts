@@ -54,9 +54,10 @@ function checkSilence(
 ): void {
   const contacts = lease.over(nowMs)
     ? {
+        unreachableIds: witness.unreachableIds(),
         silentIds: witness.silentIds(),
         hasPeerWithController: witness.hasPeerWithController(),
-        isQuorumDown: link.isQuorumDown,
+        seemsQuorumDown: link.seemsQuorumDown,
       }
     : undefined;
   if (!peerSilence.update(contacts, observer.image.brokers)) return;

@@ -58,6 +58,11 @@ export class Lease {
     return nowMs >= this.#halfOverMs;
   }
 
+  /** Whether the renewal is late, or the broker has no lease at all. */
+  lacksController(nowMs: number): boolean {
+    return this.isRenewalLate(nowMs) || this.over(nowMs);
+  }
+
   over(nowMs: number): boolean {
     return nowMs >= this.#endMs;
   }

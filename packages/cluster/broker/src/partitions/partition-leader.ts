@@ -220,10 +220,10 @@ export class PartitionLeader {
 
   /** Whether an in-sync follower has no subscription. It may follow a newer leader that this broker is cut off from. */
   isrStreamDown(): boolean {
-    return this.#isr.some((id) => this.isStreamDown(id));
+    return this.#isr.some((id) => this.lacksSubscription(id));
   }
 
-  isStreamDown(brokerId: NodeId): boolean {
+  lacksSubscription(brokerId: NodeId): boolean {
     return brokerId !== this.#nodeId && this.#followers.get(brokerId)?.source === undefined;
   }
 

@@ -242,13 +242,15 @@ export class Partition implements TurnTask {
     return !this.#isDeposed && !(lease.over(clock.nowMs()) && this.#role.state.isrStreamDown());
   }
 
-  /** Returns the possible successors whose absence keeps this leader from serving, now that its lease has ended. */
+  /** Returns the possible successors that this leader without a lease has lost. It takes no writes while there is one. */
   missingSuccessors(): NodeId[] {
     const { lease, clock, peerSilence } = this.#context;
     const { leader } = this;
     if (leader === undefined || lease.fenced || !lease.over(clock.nowMs())) return [];
     const { isr, elr } = this.#state;
-    return [...isr, ...elr].filter((id) => peerSilence.isSilent(id) || (isr.includes(id) && leader.isStreamDown(id)));
+    return [...isr, ...elr].filter(
+      (id) => peerSilence.isUnreachable(id) || (isr.includes(id) && leader.lacksSubscription(id)),
+    );
   }
 
   /** Whether this leader lacks the contact with the controllers, or with an in-sync follower, that would show a successor. */

@@ -3,10 +3,12 @@ import { type BrokerState, type ClusterImage, countDomains, isActive, type Parti
 
 /** What a broker without a lease hears of the other nodes. */
 interface Contacts {
+  /** The silent peers, and those that refuse connections. */
+  readonly unreachableIds: readonly NodeId[];
   readonly silentIds: readonly NodeId[];
   readonly hasPeerWithController: boolean;
-  /** Whether the controllers themselves show that none of them is active. */
-  readonly isQuorumDown: boolean;
+  /** Whether the controllers themselves suggest that none of them is active. */
+  readonly seemsQuorumDown: boolean;
 }
 
 interface Cut {
@@ -18,12 +20,16 @@ const NO_CUT: Cut = { silentIds: [], isCutOff: false };
 
 /**
  * What a broker without a lease concludes from its pings. A peer that is silent may be on the side of the controllers,
- * and may lead there. But no peer counts as silent if the quorum is down, or if most of the cluster answers and lacks
+ * and may lead there. But no peer counts as silent if the quorum seems down, or if most of the cluster answers and lacks
  * a controller too. Clients that were sent away would then find no other leader.
+ *
+ * Both are guesses: a firewall refuses connections too, and a quorum may run beside few brokers. A wrong guess only
+ * delays reads, but would lose acknowledged records. So writes depend on `isUnreachable`, which has no exceptions.
  */
 export class PeerSilence {
   readonly #watchers = new Set<() => void>();
   #silentIds: ReadonlySet<NodeId> = new Set();
+  #unreachableIds: ReadonlySet<NodeId> = new Set();
   #isCutOff = false;
 
   /** Whether so much of the cluster is silent that clients should get their metadata there. */
@@ -33,6 +39,11 @@ export class PeerSilence {
 
   get silentIds(): NodeId[] {
     return [...this.#silentIds];
+  }
+
+  /** Whether the lease has ended, and that peer answers no pings. */
+  isUnreachable(brokerId: NodeId): boolean {
+    return this.#unreachableIds.has(brokerId);
   }
 
   isSilent(brokerId: NodeId): boolean {
@@ -55,8 +66,9 @@ export class PeerSilence {
     return () => this.#watchers.delete(changed);
   }
 
-  /** Returns whether the conclusions have changed. @param contacts undefined while the lease runs */
+  /** Returns whether the cut has changed. @param contacts undefined while the lease runs */
   update(contacts: Contacts | undefined, brokers: ClusterImage['brokers']): boolean {
+    this.#unreachableIds = new Set(contacts?.unreachableIds);
     const { silentIds, isCutOff } = contacts === undefined ? NO_CUT : findCut(contacts, brokers);
     const isSame = silentIds.length === this.#silentIds.size && silentIds.every((id) => this.isSilent(id));
     if (isSame && isCutOff === this.#isCutOff) return false;
@@ -67,13 +79,16 @@ export class PeerSilence {
   }
 }
 
-function findCut({ silentIds, isQuorumDown, hasPeerWithController }: Contacts, brokers: ClusterImage['brokers']): Cut {
+function findCut(
+  { silentIds, seemsQuorumDown, hasPeerWithController }: Contacts,
+  brokers: ClusterImage['brokers'],
+): Cut {
   if (silentIds.length === 0) return NO_CUT;
   const all = [...brokers.values()].filter(isActive);
   const reached = all.filter(({ brokerId }) => !silentIds.includes(brokerId));
   // Zones count too, because one of three zones may have most of the brokers.
   const isCutOff = 2 * countDomains(reached) <= countDomains(all) || 2 * countRacks(reached) <= countRacks(all);
-  return hasPeerWithController || (isCutOff && !isQuorumDown) ? { silentIds, isCutOff } : NO_CUT;
+  return hasPeerWithController || (isCutOff && !seemsQuorumDown) ? { silentIds, isCutOff } : NO_CUT;
 }
 
 function countRacks(brokers: readonly BrokerState[]): number {

@@ -27,7 +27,8 @@ export function leaderRejection(
   if (acks !== ACKS_NONE && acks !== ACKS_LEADER && acks !== ACKS_ALL) {
     return produceError('INVALID_REQUIRED_ACKS', `acks must be -1, 0 or 1, not ${acks}`);
   }
-  if (!isLedHere(partition)) return { kind: 'rejected', ...notLedHere(context, ask) };
+  if (!isLedHere(partition) || partition.missingSuccessors().length > 0)
+    return { kind: 'rejected', ...notLedHere(context, ask) };
   if (isInternalTopic(partition.topic)) {
     return produceError(
       'INVALID_TOPIC_EXCEPTION',

@@ -27,7 +27,7 @@ interface Peer {
   isConnected: boolean;
   /** Whether the last ping found that no process listens. */
   isGone: boolean;
-  /** Whether it has answered the last ping, and was in touch with the active controller. */
+  /** Whether it has answered the last ping, and did not say that it lacks a controller. Older versions cannot. */
   hasController: boolean;
   isOpen: boolean;
   /** Whether a ping was sent since the last answer. */
@@ -87,14 +87,17 @@ export class PeerPings {
     return stalls;
   }
 
-  /** Returns the peers that may be running, but have not answered for the limit. */
-  silentIds(tests: PingTests): NodeId[] {
-    return [...this.#peers]
-      .filter(([, { meter, isGone }]) => !isGone && meter.waitedMs >= answerMsMax(tests))
-      .map(([id]) => id);
+  /** Returns the peers that have not answered for the limit. */
+  unreachableIds(tests: PingTests): NodeId[] {
+    return [...this.#peers].filter(([, { meter }]) => meter.waitedMs >= answerMsMax(tests)).map(([id]) => id);
   }
 
-  /** Whether a peer that answers is in touch with the active controller. */
+  /** Returns the unreachable peers that do not refuse connections. */
+  silentIds(tests: PingTests): NodeId[] {
+    return this.unreachableIds(tests).filter((id) => this.#peers.get(id)?.isGone === false);
+  }
+
+  /** Whether a peer that answers may be in touch with the active controller. */
   hasPeerWithController(tests: PingTests): boolean {
     return [...this.#peers.values()].some(
       ({ hasController, meter }) => hasController && meter.waitedMs < answerMsMax(tests),
@@ -173,7 +176,7 @@ export class PeerPings {
     // A broker of an older version answers that it knows no pings.
     const isAnswered = response?.brokerId === brokerId || failure?.code === 'unimplemented';
     Object.assign(peer, { isOpen: false, isAwaited: !isAnswered, isGone: failure?.code === 'refused' });
-    peer.hasController = isAnswered && response?.lacksController === false;
+    peer.hasController = isAnswered && response?.lacksController !== true;
     if (isAnswered) {
       peer.isConnected = true;
       peer.meter.progressed();

@@ -23,6 +23,7 @@ interface WitnessContext {
   readonly onlinePaths: () => readonly string[];
   readonly metadata: { readonly image: ClusterImage; readonly lag: number };
   readonly isRenewalLate: () => boolean;
+  readonly lacksController: () => boolean;
   readonly patienceMs: () => number;
   /** Sends a heartbeat at once. */
   readonly changed: () => void;
@@ -71,6 +72,10 @@ export class Witness {
     return (this.#stalls?.diskMs ?? 0) > stuckMs && this.#context.disks.stalledMs(folder) > stuckMs;
   }
 
+  unreachableIds(): NodeId[] {
+    return this.#pings.unreachableIds(this.#pingTests());
+  }
+
   /** Returns the peers that may be running, but answer no pings. */
   silentIds(): NodeId[] {
     return this.#pings.silentIds(this.#pingTests());
@@ -81,7 +86,7 @@ export class Witness {
   }
 
   handler(): RpcHandler {
-    return this.#pings.handler(this.#context.isRenewalLate);
+    return this.#pings.handler(this.#context.lacksController);
   }
 
   /** Follows a response to a heartbeat. */

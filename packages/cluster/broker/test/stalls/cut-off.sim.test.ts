@@ -1,7 +1,8 @@
-import { errorNumber, NO_LEADER } from '@moldau/base';
+import { errorNumber, NO_LEADER, unaryHandler } from '@moldau/base';
 import { deleteRecords, fetch, findCoordinator, joinGroup, metadata } from '@moldau/kafka-protocol';
-import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
-import { describe, expect, test } from 'vitest';
+import { ApiService, DescribeProblemsRequest, ReplicationService } from '@moldau/proto';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { PeerPings } from '../../src/stalls/peer-pings.ts';
 import { batchOf } from '../support/broker-world.ts';
 import { GroupWorld } from '../support/group-world.ts';
 
@@ -107,7 +108,7 @@ describe.each([17, 18])('cut off at level %i', (level) => {
     expect(world.ring.lines().filter((line) => line.includes('and some other brokers'))).toEqual([]);
   });
 
-  test('most brokers go on beside a silent one, if none of them has a controller', async () => {
+  test('most brokers serve reads beside a silent one, if none of them has a controller', async () => {
     const world = await opened(level);
     cutOff(world, [1, 2]);
     const reads = [fetching(world, 1, 't', 15_000), fetching(world, 2, 'far', 15_000)];
@@ -136,4 +137,17 @@ describe.each([17, 18])('cut off at level %i', (level) => {
     await world.run(NOTICED_MS);
     expect(await described(world, 1, 't')).toEqual({ brokers: [1, 2, 3], leader: 1 });
   });
+});
+
+test('cut off: a leader gives way beside a peer that knows no pings, which may have a controller', async () => {
+  const elsewhere = unaryHandler({ ...ReplicationService.ping, path: '/unused.Service/Ping' }, async (ping) => ping);
+  const spy = vi.spyOn(PeerPings.prototype, 'handler').mockReturnValue(elsewhere);
+  onTestFinished(() => spy.mockRestore());
+  const world = await opened(17);
+  const topicId = world.controller.createTopic('pair', [[1, 3]]);
+  await world.run(1000);
+  for (const host of ['controller', 'broker-3']) world.network.partition('broker-1', host);
+  await world.run(NOTICED_MS);
+  expect((await world.listOffset(1, topicId, -1)).errorCode).toBe(NOT_LEADER);
+  expect((await world.producer(1).produce(topicId, ['b'])).errorCode).toBe(NOT_LEADER);
 });

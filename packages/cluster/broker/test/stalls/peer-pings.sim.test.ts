@@ -41,6 +41,7 @@ test.each([
       onlinePaths: () => [],
       metadata: { image: world.controller.image, lag: 0 },
       isRenewalLate: () => false,
+      lacksController: () => false,
       patienceMs: () => 0,
       changed: () => undefined,
     });

@@ -48,12 +48,12 @@ test.each([
   { killed: [11, 12, 13], silent: [3] },
   { killed: [11, 12, 13], silent: [2, 3] },
   { killed: [12], silent: [2, 3, 13] },
-])('lost quorum: a leader serves with $killed killed and $silent silent', async ({ killed, silent }) => {
+])('lost quorum: a leader serves reads with $killed killed and $silent silent', async ({ killed, silent }) => {
   const world = await LostWorld.begin();
   world.kill(...killed);
   for (const id of silent) for (const other of [1, 11]) world.network.partition(`node-${id}`, `node-${other}`);
   await world.run(15_000);
-  expect(await world.problems()).not.toContain('broker-out-of-touch');
+  expect(await world.problems()).not.toContain('rejects reads');
   await world.expectRecords(world.acknowledged);
 });
 
@@ -70,7 +70,7 @@ test('lost quorum: a leader that reaches only the controller of its zone stops',
     for (const other of [3, 4, 12, 13]) world.network.partition(`node-${id}`, `node-${other}`);
   await world.run(10_000);
   const problems = await world.settle(world.clientOf(1).admin().describeProblems());
-  expect(problems.map(({ kind }) => kind)).toContain('broker-out-of-touch');
+  expect(problems.map(({ summary }) => summary).join()).toContain('broker 1 rejects reads and writes');
 });
 
 test('lost quorum: a change fails with that reason, and does not blame the brokers', async () => {
