@@ -1,8 +1,8 @@
 /** New sizes and versions of a release, and the way back, under load. Each test can run alone. */
 
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../support/tier.ts';
 import { LEVEL_17_COMMIT } from '../support/old-version.ts';
+import { sampled } from '../support/tier.ts';
 import { eventually } from './cluster/eventually.ts';
 import { BROKERS, detachVolume, evict, expectReplicasOn } from './node-pods.ts';
 import { type Release, TIMEOUT } from './release.ts';
