@@ -147,19 +147,17 @@ test('managed client: a TLS connection names its broker, and has TCP keep-alive'
 test('group list: says so if the login cannot see whether all groups have a coordinator', async () => {
   const list = () => moldau(['--command-config', kafka.configFile, 'group', 'list']);
   expect((await list()).err).not.toContain('incomplete');
-  await kafka.provider
-    .admin()
-    .createAcls([
-      {
-        resourceType: 'topic',
-        resourceName: '__consumer_offsets',
-        patternType: 'literal',
-        principal: 'User:*',
-        host: '*',
-        operation: 'all',
-        permission: 'deny',
-      },
-    ]);
+  await kafka.provider.admin().createAcls([
+    {
+      resourceType: 'topic',
+      resourceName: '__consumer_offsets',
+      patternType: 'literal',
+      principal: 'User:*',
+      host: '*',
+      operation: 'all',
+      permission: 'deny',
+    },
+  ]);
   await expect
     .poll(list, { timeout: STEP_TIMEOUT_MS })
     .toMatchObject({ code: 0, err: expect.stringMatching(/may be incomplete.*__consumer_offsets/) });
