@@ -24,6 +24,11 @@ const ASK_INTERVAL_MS = 200;
 /** While only fenced brokers are missing, which may last for days. */
 const IDLE_ASK_INTERVAL_MS = 2_000;
 const ASK_TIMEOUT_MS = 2_000;
+/**
+ * Attempts in a row while the connection breaks. The links that lose the brokers lose most questions too, and a broker
+ * that gets through now and then is missing only for a moment.
+ */
+const ASK_ATTEMPTS_MAX = 10;
 /** Time for which the visitors of a voter count. */
 const ANSWER_MS_MAX = 1_000;
 /** Time between two handovers of this node. It doubles, so that a flapping broker cannot keep the quorum busy. */
@@ -45,6 +50,8 @@ interface Voter {
   /** Infinite while a question is open. */
   dueMs: number;
   answeredMs: number;
+  /** Whether the first attempt of its last question failed. */
+  hasFailed: boolean;
   visitorIds: readonly NodeId[];
 }
 
@@ -128,6 +135,7 @@ export class Handover {
         channel: rpc.connect(address, { purpose: 'visitors', clientId: `controller-${this.#node.nodeId}` }),
         dueMs: clock.nowMs(),
         answeredMs: Number.NEGATIVE_INFINITY,
+        hasFailed: false,
         visitorIds: [],
       }));
       // A question that was planned at the idle interval must not delay an urgent one.
@@ -140,14 +148,25 @@ export class Handover {
   async #ask(voter: Voter, intervalMs: number): Promise<void> {
     const { clock, logger } = this.#ports;
     voter.dueMs = Number.POSITIVE_INFINITY;
-    try {
-      const { brokerIds } = await voter.channel.call(ControllerService.listVisitors, {}, { timeoutMs: ASK_TIMEOUT_MS });
-      voter.visitorIds = brokerIds;
-      voter.answeredMs = clock.nowMs();
-    } catch (error) {
-      // The voter is down, cut off or of an older version, and is no candidate.
-      if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
-      logger.debug('voter does not list its visitors', { address: voter.channel.address, err: error });
+    for (let attempt = 0; attempt < ASK_ATTEMPTS_MAX; attempt++) {
+      try {
+        const { brokerIds } = await voter.channel.call(
+          ControllerService.listVisitors,
+          {},
+          { timeoutMs: ASK_TIMEOUT_MS },
+        );
+        voter.visitorIds = brokerIds;
+        voter.answeredMs = clock.nowMs();
+        voter.hasFailed = attempt > 0;
+        break;
+      } catch (error) {
+        // The voter is down, cut off or of an older version, and is no candidate.
+        if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
+        logger.debug('voter does not list its visitors', { address: voter.channel.address, err: error });
+        voter.hasFailed = true;
+        // If another voter answers, the bad links are this voter's, and more attempts would help it to take over.
+        if (error.code !== 'broken' || [...this.#voters.values()].some(({ hasFailed }) => !hasFailed)) break;
+      }
     }
     voter.dueMs = clock.nowMs() + intervalMs;
   }

@@ -1,0 +1,58 @@
+import { type Ports, type RpcCloseCode, RpcError } from '@moldau/base';
+import { LogRing, Scheduler, SimLogger, SimRandom } from '@moldau/sim-host';
+import { expect, test } from 'vitest';
+import type { QuorumNode } from '../../src/quorum-node.ts';
+import { Handover } from '../../src/sick-parts/handover.ts';
+import { cluster } from '../images.ts';
+
+/** Lets controller 11 miss all brokers for one round of questions. The first calls to each other voter fail. */
+async function askOnce(code: RpcCloseCode, failures: { readonly c12: number; readonly c13: number }) {
+  const scheduler = new Scheduler(new SimRandom(1));
+  const calls = { c12: 0, c13: 0 };
+  const successors: (number | undefined)[] = [];
+  const connect = (address: keyof typeof calls) => ({
+    address,
+    call: () =>
+      calls[address]++ < failures[address]
+        ? Promise.reject(new RpcError({ code, message: 'no answer' }))
+        : Promise.resolve({ brokerIds: [1, 2, 3] }),
+  });
+  const ports = {
+    clock: { nowMs: () => 0, wallMs: () => 0 },
+    rpc: { connect } as unknown as Ports['rpc'],
+    logger: new SimLogger(new LogRing(scheduler), 'controller'),
+    stopProcess: (error: unknown): never => {
+      throw error;
+    },
+  };
+  const voters = [11, 12, 13].map((nodeId) => ({ nodeId, address: `c${nodeId}` }));
+  const handover = new Handover(ports, {
+    nodeId: 11,
+    visitorIds: () => [],
+    quorum: () => ({
+      state: { voters } as unknown as QuorumNode['state'],
+      transferLeadership: (to) => Promise.resolve(void successors.push(to)),
+    }),
+  });
+  for (const tick of [1, 2, 3]) {
+    handover.tick(cluster(3), { elapsedMs: 1_500, patienceMs: 0 });
+    await scheduler.run({ untilMs: tick });
+  }
+  return { calls, successors };
+}
+
+test('handover: a controller whose connections to all voters break finds a successor in one round', async () => {
+  expect((await askOnce('broken', { c12: 5, c13: 5 })).successors).toEqual([13]);
+});
+
+test('handover: the attempts of a round are bounded', async () => {
+  expect(await askOnce('broken', { c12: 99, c13: 99 })).toEqual({ calls: { c12: 1, c13: 10 }, successors: [] });
+});
+
+test('handover: a voter with bad links of its own is asked once', async () => {
+  expect(await askOnce('broken', { c12: 1, c13: 0 })).toEqual({ calls: { c12: 1, c13: 1 }, successors: [13] });
+});
+
+test('handover: voters that refuse connections are asked once', async () => {
+  expect((await askOnce('refused', { c12: 1, c13: 1 })).calls).toEqual({ c12: 1, c13: 1 });
+});
