@@ -6,6 +6,7 @@ import { topicConfigValue } from '../configs/resolve.ts';
 import { type ClusterImage, mirrorKey } from '../image/cluster-image.ts';
 import { isInternalTopic, MIRRORS_TOPIC } from '../topic-name.ts';
 import { isInScope, matchesTopicPattern } from './mirror-scope.ts';
+import { movesAll } from './transitions.ts';
 
 /** Records in a cluster. The creation of a topic looks at each. */
 export const MIRRORS_MAX = 1_000;
@@ -38,12 +39,18 @@ function hasTakenOver({ phase, term, takeoverGeneration, scope, movedTopics }: M
 export function copyingMirror(image: ClusterImage, topic: string): MirrorRecord | undefined {
   return [...image.mirrors.values()].find(
     ({ name, target }) =>
-      (target?.phase === 'copying' || target?.phase === 'handing-over') &&
+      target !== undefined &&
+      isCopying(target) &&
       isInScope(target.scope, topic) &&
       !matchesTopicPattern(target.movedTopics, topic) &&
       // A command of an older version may have ended the mirror without its record.
       linksWithCopies(image).has(name),
   );
+}
+
+/** A failover of some topics leaves the others to the mirror, also while it opens them, or was interrupted there. */
+function isCopying({ phase, move }: MirrorTarget): boolean {
+  return phase === 'copying' || phase === 'handing-over' || (phase === 'opening' && !movesAll(move));
 }
 
 /** The result for each state of the configs, since one request may name many topics. */
