@@ -151,3 +151,12 @@ test.each([1, 7, 2_999])('timeline: the newest events stay when they arrive and 
   const kept = node.events().map(({ id, cause }) => `${id} ${cause}`);
   expect(kept.sort()).toEqual(Array.from({ length: 2_000 }, (_, index) => `m${2_000 + index} silent`));
 });
+
+test('timeline: a message to another node stays small, however long the timeline is', () => {
+  const node = new Node('b1');
+  for (let count = 0; count < 2000; count++) node.timeline.record(FENCED);
+  expect(node.timeline.read(undefined).copies?.events.length).toBeLessThan(500);
+  const other = new Node('b2');
+  node.copyTo(other);
+  expect(other.events()).toEqual(node.events());
+});

@@ -62,8 +62,11 @@ const EVENTS_PER_KIND_MAX = 2_000;
 const BYTES_PER_KIND_MAX = 4 * 1024 * 1024;
 /** One group that rebalances all the time must not push out the others. */
 const EVENTS_PER_GROUP_MAX = 200;
-/** Size after which a message to another node gets no further event. */
-const COPIES_BYTES_MAX = 1024 * 1024;
+/**
+ * Size after which a message to another node gets no further event. Each broker reads the whole timeline of a new active
+ * controller, and encoding a message takes several times its size.
+ */
+const COPIES_BYTES_MAX = 128 * 1024;
 /** Causes quote names that clients have chosen. */
 const TEXT_LENGTH_MAX = 500;
 /** The same change of further partitions is added to an event for this time, and up to this number of partitions. */

@@ -20,7 +20,7 @@ const CALL_TIMEOUT_MS = 1_000;
  */
 const CALL_TIMEOUT_MS_MAX = 4_000;
 /** Maximum number of pages of events that are read from one node at a time. That is more than a timeline can hold. */
-const CALLS_MAX = 100;
+const CALLS_MAX = 1_000;
 
 type QueryPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
 
