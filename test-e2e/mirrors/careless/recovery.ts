@@ -71,12 +71,15 @@ export class Recovery {
     const takeover = history.markers.findLast(({ topic }) => topic === 'app.table');
     if (!deletions.some(({ side }) => side === takeover?.side) || takeover === undefined) return;
     const side = otherSide(takeover.side);
-    await this.#type(side, 'mirror delete dr');
+    await this.#typeAfterExports(side, 'mirror delete dr');
+    await this.#typeAfterExports(side, `mirror create dr --source ${world[takeover.side].kafka.join()} --topics app.*`);
+  }
+
+  /** Exports and deletes each topic for which the command asks that, and repeats the command. */
+  async #typeAfterExports(side: Side, line: string): Promise<void> {
+    const { history, world } = this.#stage;
     for (;;) {
-      const { err } = await this.#type(
-        side,
-        `mirror create dr --source ${world[takeover.side].kafka.join()} --topics app.*`,
-      );
+      const { err } = await this.#type(side, line);
       const [, topic] = /error: topic (\S+): .*export its records/.exec(err) ?? [];
       if (topic === undefined) return;
       const { nowMs: startMs } = this.#stage;

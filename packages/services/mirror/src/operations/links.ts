@@ -74,10 +74,7 @@ export async function createLink(
     throw new MoldauError('DUPLICATE_RESOURCE', `mirror ${wanted.name} exists: delete it, or choose another name`);
   const existing = await targetTopics(target, link, call);
   const stopped = existing.find((topic) => isCopy(topic, link) && configOf(topic, 'mirror.state') === 'stopped');
-  if (stopped !== undefined) {
-    const message = `topic ${stopped.name}: a failback of it has not ended. Run that again, or export its records with moldau consume and only then delete it`;
-    throw new MoldauError('POLICY_VIOLATION', message);
-  }
+  if (stopped !== undefined) throw unfinishedFailbackError(stopped.name);
   const plan = await compareTopics(clusters, link, existing, call);
   const [blocked] = plan.blocked;
   if (blocked !== undefined) throw new MoldauError('POLICY_VIOLATION', `topic ${blocked.topic}: ${blocked.message}`);
@@ -222,6 +219,13 @@ function underWayError(command: 'failover' | 'failback', name: string): MoldauEr
   );
 }
 
+function unfinishedFailbackError(topic: string): MoldauError {
+  return new MoldauError(
+    'POLICY_VIOLATION',
+    `topic ${topic}: a failback of it has not ended. Run that again, or export its records with moldau consume and only then delete it`,
+  );
+}
+
 /** Deletes a link that has no copies left. The ACLs and offsets that it has copied stay. @throws MoldauError */
 export async function deleteLink(
   target: Client,
@@ -235,6 +239,7 @@ export async function deleteLink(
   const { isFenceDue } = control.state;
   const [copy] = await listCopies(target, link, call);
   if (copy !== undefined) {
+    if (link.state === 'failed-over') throw unfinishedFailbackError(copy.name);
     const message = `mirror ${name} still has read-only copies, such as ${copy.name}: fail it over, or pause it and delete them`;
     throw new MoldauError('POLICY_VIOLATION', message);
   }
