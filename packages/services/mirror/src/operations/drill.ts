@@ -15,6 +15,8 @@ import { statusOf } from './status.ts';
 
 /** Number of last offsets that a drill copies to its stand-in topic, as far as one read returns them. */
 const TAIL_OFFSETS = 100;
+/** All drills of a mirror use the same names for their stand-ins. */
+const COLLISION_CODES: readonly string[] = ['TOPIC_ALREADY_EXISTS', 'UNKNOWN_TOPIC_OR_PARTITION', 'UNKNOWN_TOPIC_ID'];
 
 export interface Drill {
   /** What a forced failover at `startedMs` would have kept. */
@@ -86,6 +88,10 @@ export async function drill(
     const beganMs = clock.nowMs();
     await failOverAndWrite(target, standIns, call);
     return { points, startedMs, recoveryMs: Math.round(clock.nowMs() - beganMs) };
+  } catch (error) {
+    if (!(error instanceof MoldauError && COLLISION_CODES.includes(error.code))) throw error;
+    const message = `topics have changed during the drill, probably by another drill of mirror ${name}: run one at a time (${error.message})`;
+    throw new MoldauError(error.code, message, { cause: error });
   } finally {
     await deleteStandIns(target, prefix, { timeoutMs: call.timeoutMs });
   }

@@ -298,6 +298,14 @@ test('failover record: a drill is refused while a failover opens the copies', ()
     await expect(drill(world.clusters(), LINK, CALL)).rejects.toThrow('in the middle of a failover');
   }));
 
+test('drill: two at once name each other as the cause of their failure', () =>
+  MirrorWorld.run({}, async (world) => {
+    await start(world);
+    const run = () => drill(world.clusters(), LINK, CALL).then(() => 'passed', String);
+    for (const end of await Promise.all([run(), run()])) expect(end).toContain('another drill');
+    expect(await run()).toBe('passed');
+  }));
+
 test('failover record: a copier that continues after a failover changes no right and no topic', () => {
   const authorizer = { superUsers: new Set<string>(), allowsIfNoAclFound: true };
   return MirrorWorld.run({ brokerConfig: () => ({ authorizer }) }, async (world) => {
