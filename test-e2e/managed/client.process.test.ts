@@ -160,5 +160,5 @@ test('group list: says so if the login cannot see whether all groups have a coor
   ]);
   await expect
     .poll(list, { timeout: STEP_TIMEOUT_MS })
-    .toMatchObject({ code: 0, err: expect.stringMatching(/may be incomplete.*__consumer_offsets/) });
+    .toMatchObject({ code: 0, err: expect.stringMatching(/warning: .*may be incomplete.*__consumer_offsets/) });
 });

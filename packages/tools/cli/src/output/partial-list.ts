@@ -8,6 +8,6 @@ export function partialList(context: Context, errors: JsonError[]): ListOptions 
   return {
     ...context.call,
     onPartial: ({ code, message }) => void errors.push({ code, message: `the list is incomplete: ${message}`, hint }),
-    onUnverified: ({ message }) => context.note(`The list may be incomplete: ${message}.`),
+    onUnverified: ({ message }) => context.warn(`the list may be incomplete: ${message}`),
   };
 }
