@@ -190,7 +190,11 @@ export class LinkRun {
   async #followTopics(existing: readonly ConfiguredTopic[]): Promise<readonly MirrorProblem[]> {
     const [clusters, link, call] = [this.#clusters, this.#link, this.#call];
     const plan = await compareTopics(clusters, link, existing, call);
-    this.#blocked = new Map(plan.blocked.filter(({ why }) => why !== 'too-many').map((it) => [it.topic, it.why]));
+    // An error in the list of topics neither stops a copy nor starts one that was blocked.
+    const blocked = plan.blocked.filter(({ topic, why }) =>
+      why === 'failed' ? this.#blocked.has(topic) : why !== 'too-many',
+    );
+    this.#blocked = new Map(blocked.map(({ topic, why }) => [topic, why]));
     // The guard asks again, but it throws. A link that has changed by now is no problem to report.
     const isDue = changesTopics(plan) && (await this.#mayChange());
     const guarded = isDue && (await guardedCall(clusters.target, { link, mayChange: this.#mayChange }, call));

@@ -148,10 +148,10 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
   const { source, target } = clusters;
   const { link, handover } = round;
   if (link.groups.length === 0) return [];
-  const topics = await groupTopics(clusters, round, call);
+  const { topics, lacksTopics } = await groupTopics(clusters, round, call);
   if (topics.size === 0) return [];
   const work: Work = { clusters, round, topics, call, problems: [] };
-  const commit = (await marksOffsets(work)) ? commitMarked : commitUnmarked;
+  const commit = (await marksOffsets(work, lacksTopics)) ? commitMarked : commitUnmarked;
   const activity = handover?.isFinal ? await sourceActivity(clusters, { kind: 'groups', topics }, call) : undefined;
   const general = [...(activity?.problems ?? [])];
   const onPartial = ({ message }: Error): void =>
@@ -184,7 +184,7 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       const of = { groupId, existing: existing.get(groupId) ?? [], ends };
       const isEqual =
         textOf(copied.get(groupId) ?? []) === textOf(of.existing.filter(({ topic }) => topics.has(topic)));
-      if (isEqual && copied.get(groupId)?.length === 0) gone.add(groupId);
+      if (isEqual && !lacksTopics && copied.get(groupId)?.length === 0) gone.add(groupId);
       if (isEqual) return;
       const wanted = await read(groupId);
       copied.set(groupId, wanted);
@@ -204,10 +204,13 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
 }
 
 /** Whether the target marks the offsets of mirrors. A link from below level 17 first marks those that it has committed. */
-async function marksOffsets({ clusters: { target }, round, topics, call }: Work): Promise<boolean> {
+async function marksOffsets(
+  { clusters: { target }, round, topics, call }: Work,
+  lacksTopics: boolean,
+): Promise<boolean> {
   const { link, store } = round;
   if (link.marksOffsets || store.get(MARKED, link.name) !== undefined) return true;
-  if (!(await hasFullMirrors(target, call))) return false;
+  if (lacksTopics || !(await hasFullMirrors(target, call))) return false;
   if (!(await round.mayChange()) || store.get(MARKED, link.name) !== undefined) return true;
   const claimed = [...topics.values()].map(({ topicId }) => ({ topicId, endOffsets: [] }));
   await claimPositions(target, { topics: claimed, ofQueues: false, isUpgrade: true }, call);

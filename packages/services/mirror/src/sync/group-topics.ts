@@ -5,7 +5,15 @@ import { partitionKey } from '@moldau/client/parts';
 import type { ClaimedTopic, FailoverPoint } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
-import { configOf, inSource, listCopies, listTopics, sourceTopics, type Topic } from '../cluster/topics.ts';
+import {
+  checkNoneFailed,
+  configOf,
+  inSource,
+  listCopies,
+  listSource,
+  listTopics,
+  type Topic,
+} from '../cluster/topics.ts';
 import { oldCopies } from '../history/history-entries.ts';
 import type { SyncRound } from './state-sync.ts';
 
@@ -18,15 +26,16 @@ export interface GroupTopic extends Topic {
   readonly partial?: readonly number[];
 }
 
-/** Returns the copies and the topics that have moved, by name. */
+/** Returns the copies and the topics that have moved, by name. It lacks those that the source lists with an error. */
 export async function groupTopics(
   { source, target }: Clusters,
   { link, store, copies, handover }: SyncRound,
   call: Call,
-): Promise<ReadonlyMap<string, GroupTopic>> {
+): Promise<{ readonly topics: ReadonlyMap<string, GroupTopic>; readonly lacksTopics: boolean }> {
   const { failoverPoints, movingTopics } = link;
   // A group that moves needs its positions in all topics. A copier catches up in a later round.
-  const listed = await sourceTopics(source, link, call, () => handover !== undefined);
+  const { topics: listed, failures } = await listSource(source, link, call);
+  if (handover !== undefined) checkNoneFailed(failures);
   // Offsets of a topic that was created again, or has lost records, mean other records.
   const originals = new Set(listed.map(({ topicId }) => topicId));
   const sound = (movingTopics.length === 0 ? copies : await listCopies(target, link, call))
@@ -45,7 +54,7 @@ export async function groupTopics(
     return [{ ...topic, partitionCount: point.endOffsets.length, sourceTopicId: point.sourceTopicId, point }];
   });
   const topics = [...sound, ...moved].filter(({ sourceTopicId }) => originals.has(sourceTopicId));
-  return new Map(topics.map((topic) => [topic.name, topic]));
+  return { topics: new Map(topics.map((topic) => [topic.name, topic])), lacksTopics: failures.length > 0 };
 }
 
 /**

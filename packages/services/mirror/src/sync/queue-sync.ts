@@ -88,7 +88,7 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
   const { link, handover } = round;
   const isCopying = link.copiesQueues && link.groups.length > 0;
   if (!isCopying && handover === undefined) return [];
-  const topics = await groupTopics(clusters, round, call);
+  const { topics } = await groupTopics(clusters, round, call);
   if (topics.size === 0) return [];
   const originals = [...topics.values()].map((topic) => ({ ...topic, topicId: topic.sourceTopicId }));
   const isFinal = isCopying && handover?.isFinal === true;

@@ -1,5 +1,5 @@
 import { errorNumber } from '@moldau/base';
-import type { Acl, Client } from '@moldau/client';
+import { type Acl, Admin, type Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import type { MetadataResponse } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
@@ -263,6 +263,61 @@ describe('a topic that is listed with an error', () => {
       await world.until('no problem is left', async () => (await world.problems()) === '');
       stop.abort();
       await running;
+    }));
+
+  /** Runs a copier that has copied an offset of the group `g` before the error of `t` begins. */
+  async function failingLater(world: MirrorWorld) {
+    await withHealthyTopic(world);
+    const [clusters, failed, stop] = [world.clusters(), [] as string[], new AbortController()];
+    listWithError(clusters.source, failed);
+    const running = Promise.allSettled([new Copier(clusters, LINK).run(stop.signal)]);
+    await world.east.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 0n }]);
+    await world.sleep(15_000);
+    expect(await copiedOffsets(world)).toEqual([0n]);
+    failed.push('t');
+    await world.sleep(10_000);
+    return {
+      endError: () => failed.pop(),
+      async [Symbol.asyncDispose]() {
+        stop.abort();
+        await running;
+      },
+    };
+  }
+
+  async function copiedOffsets({ west: { admin } }: MirrorWorld) {
+    if (!(await admin.listGroups()).some(({ groupId }) => groupId === 'g')) return [];
+    return (await admin.describeGroup('g')).partitions.map(({ committedOffset }) => committedOffset);
+  }
+
+  test('is still copied as long as its leader answers', () =>
+    MirrorWorld.run({}, async (world) => {
+      await using _copier = await failingLater(world);
+      await put(world.east, 'late=1');
+      await world.sleep(20_000);
+      expect(await world.west.range('t')).toEqual(await world.east.range('t'));
+    }));
+
+  test('loses the offsets of a group that was deleted meanwhile', () =>
+    MirrorWorld.run({}, async (world) => {
+      await using copier = await failingLater(world);
+      await world.east.admin.deleteGroup('g');
+      copier.endError();
+      await world.sleep(70_000);
+      expect(await copiedOffsets(world)).toEqual([]);
+    }));
+
+  test('gets new offsets after the level of the target was raised meanwhile', () =>
+    MirrorWorld.run({}, async (world) => {
+      using oldLevel = vi.spyOn(Admin.prototype, 'describeFeatures');
+      oldLevel.mockResolvedValue({ levels: [{ name: 'metadata.version', level: 16 }], nodes: [] });
+      await using copier = await failingLater(world);
+      oldLevel.mockRestore();
+      await world.sleep(10_000);
+      await world.east.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 1n }]);
+      copier.endError();
+      await world.sleep(40_000);
+      expect(await copiedOffsets(world)).toEqual([1n]);
     }));
 
   test('is the only unknown one in a forced failover, also without a copy', () =>
