@@ -83,8 +83,11 @@ export interface QuorumNode {
   voterStates(): Promise<readonly VoterState[]>;
   addVoter(voter: Replica): Promise<void>;
   removeVoter(voter: ReplicaKey): Promise<void>;
-  /** @param to the successor; by default the voter with the longest log */
-  transferLeadership(to?: NodeId): Promise<void>;
+  /**
+   * @param to the successor; by default the voter with the longest log
+   * @param options with `orStepDown`, a failed transfer ends the leadership too, and still rejects
+   */
+  transferLeadership(to?: NodeId, options?: { readonly orStepDown: boolean }): Promise<void>;
   /** Transfers leadership if this node leads, then closes. */
   close(): Promise<void>;
 }

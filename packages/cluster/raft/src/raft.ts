@@ -217,6 +217,9 @@ export class Raft {
       case 'transferLeadership':
         beginHandover(core, input.to);
         return;
+      case 'stepDown':
+        if (core.role.kind === 'leader') core.becomeFollower(core.term);
+        return;
       case 'resign':
         resign(core);
         return;

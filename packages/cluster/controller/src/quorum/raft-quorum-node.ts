@@ -329,12 +329,17 @@ export class RaftQuorumNode implements QuorumNode {
     });
   }
 
-  async transferLeadership(to?: NodeId): Promise<void> {
-    const outputs = this.#stepForOutputs({ kind: 'transferLeadership', ...(to !== undefined && { to }) });
-    if (outputs.some(({ kind }) => kind === 'refused')) proposedOrThrow(outputs);
-    await this.#leadershipLeft();
-    if (this.#leading)
-      throw new RequestError('REQUEST_TIMED_OUT', 'no other voter took over leadership: try again later');
+  async transferLeadership(to?: NodeId, options?: { readonly orStepDown: boolean }): Promise<void> {
+    try {
+      const outputs = this.#stepForOutputs({ kind: 'transferLeadership', ...(to !== undefined && { to }) });
+      if (outputs.some(({ kind }) => kind === 'refused')) proposedOrThrow(outputs);
+      await this.#leadershipLeft();
+      if (this.#leading)
+        throw new RequestError('REQUEST_TIMED_OUT', 'no other voter took over leadership: try again later');
+    } catch (error) {
+      if (options?.orStepDown && this.#leading) this.#step({ kind: 'stepDown' });
+      throw error;
+    }
   }
 
   async close(): Promise<void> {

@@ -31,6 +31,8 @@ const ASK_TIMEOUT_MS = 2_000;
 const ASK_ATTEMPTS_MAX = 10;
 /** Time for which the visitors of a voter count. */
 const ANSWER_MS_MAX = 1_000;
+/** Time for which a broken connection to a voter counts. It spans several rounds, since bad links pass some questions. */
+const BROKEN_MS_MAX = 3_000;
 /** Time between two handovers of this node. It doubles, so that a flapping broker cannot keep the quorum busy. */
 const REST = { msMin: 2_000, msMax: 60_000 } as const;
 const FORGIVEN_AFTER_MS = 600_000;
@@ -50,6 +52,8 @@ interface Voter {
   /** Infinite while a question is open. */
   dueMs: number;
   answeredMs: number;
+  /** When the connection last broke during a question. */
+  brokenMs: number;
   /** Whether the first attempt of its last question failed. */
   hasFailed: boolean;
   visitorIds: readonly NodeId[];
@@ -90,19 +94,23 @@ export class Handover {
     const brokers = [...image.brokers.values()].filter(({ shuttingDown }) => !shuttingDown);
     const silences = this.#silences;
     this.#silences = new Map(brokers.map(({ brokerId }) => [brokerId, (silences.get(brokerId) ?? 0) + elapsedMs]));
-    const missing = brokers.filter(
-      ({ brokerId }) =>
-        (silences.get(brokerId) ?? 0) >= MISSING_MS + patienceMs && !this.#node.visitorIds().includes(brokerId),
+    const isSilent = (brokerId: NodeId): boolean => (silences.get(brokerId) ?? 0) >= MISSING_MS + patienceMs;
+    const ownVisitorIds = this.#node.visitorIds();
+    // A visitor reaches this node. But over bad links it keeps searching because its heartbeat stream keeps breaking.
+    const missing = brokers.filter(({ brokerId }) =>
+      ownVisitorIds.includes(brokerId) ? this.#hasBadLinks() : isSilent(brokerId),
     );
+    // A silent visitor is a reason to ask too: only the questions show whether the links are bad.
+    const mayFence = brokers.some(({ brokerId, fenced }) => !fenced && isSilent(brokerId));
     const isResting = this.#count > 0 && nowMs - this.#lastMs < exponentialBackoffMs(REST, this.#count);
     this.#isComparing = false;
-    if (missing.length === 0 || isResting || stallTimeMsMax(image) === 0) return;
+    if ((missing.length === 0 && !mayFence) || isResting || stallTimeMsMax(image) === 0) return;
     const rivals = [...this.#voters].filter(
       ([, { answeredMs, visitorIds }]) =>
         nowMs - answeredMs <= ANSWER_MS_MAX && missing.some(({ brokerId }) => visitorIds.includes(brokerId)),
     );
     this.#isComparing = rivals.length > 0;
-    const isUrgent = this.#isComparing || missing.some(({ fenced }) => !fenced);
+    const isUrgent = this.#isComparing || mayFence || missing.some(({ fenced }) => !fenced);
     this.#askVoters(isUrgent ? ASK_INTERVAL_MS : IDLE_ASK_INTERVAL_MS);
     const [best] = rivals.sort(([, left], [, right]) => right.visitorIds.length - left.visitorIds.length);
     const reachedBy = brokers.length - missing.length;
@@ -121,6 +129,12 @@ export class Handover {
     this.#isComparing = false;
   }
 
+  /** Whether the connections to all other voters broke lately. With only one, either end may be at fault. */
+  #hasBadLinks(): boolean {
+    const sinceMs = this.#ports.clock.nowMs() - BROKEN_MS_MAX;
+    return this.#voters.size > 1 && [...this.#voters.values()].every(({ brokenMs }) => brokenMs >= sinceMs);
+  }
+
   #askVoters(intervalMs: number): void {
     const { clock, rpc, stopProcess } = this.#ports;
     const { voters } = this.#node.quorum().state;
@@ -135,6 +149,7 @@ export class Handover {
         channel: rpc.connect(address, { purpose: 'visitors', clientId: `controller-${this.#node.nodeId}` }),
         dueMs: clock.nowMs(),
         answeredMs: Number.NEGATIVE_INFINITY,
+        brokenMs: Number.NEGATIVE_INFINITY,
         hasFailed: false,
         visitorIds: [],
       }));
@@ -164,6 +179,7 @@ export class Handover {
         if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
         logger.debug('voter does not list its visitors', { address: voter.channel.address, err: error });
         voter.hasFailed = true;
+        if (error.code === 'broken') voter.brokenMs = clock.nowMs();
         // If another voter answers, the bad links are this voter's, and more attempts would help it to take over.
         if (error.code !== 'broken' || [...this.#voters.values()].some(({ hasFailed }) => !hasFailed)) break;
       }
@@ -176,9 +192,10 @@ export class Handover {
     this.#count = clock.nowMs() - this.#lastMs < FORGIVEN_AFTER_MS ? this.#count + 1 : 1;
     this.#lastMs = clock.nowMs();
     logger.warn('more brokers reach another controller, so this one hands over', { voterId, missingBrokerIds });
+    // Bad links often lose the transfer too, and this node would then fence healthy brokers while it rests.
     this.#node
       .quorum()
-      .transferLeadership(voterId)
+      .transferLeadership(voterId, { orStepDown: this.#hasBadLinks() })
       .catch((error: unknown) => {
         if (error instanceof RequestError) logger.warn('the handover failed', { voterId, err: error });
         else stopProcess(error);

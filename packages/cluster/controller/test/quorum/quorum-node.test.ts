@@ -149,6 +149,23 @@ describe('leadership', () => {
     });
   });
 
+  test.each([
+    { code: 'REQUEST_TIMED_OUT', deadMs: 0, orStepDown: true },
+    { code: 'VOTER_NOT_FOUND', deadMs: 2000, orStepDown: true },
+    { code: 'REQUEST_TIMED_OUT', deadMs: 0, orStepDown: false },
+  ])('a transfer that fails with $code ends the leadership: $orStepDown', async ({ code, deadMs, orStepDown }) => {
+    const world = await formed();
+    await world.run(async () => {
+      const old = await world.leaderReady();
+      const to = [...world.nodes.keys()].find((nodeId) => nodeId !== old.nodeId) ?? -1;
+      world.kill(to);
+      await world.pause(deadMs);
+      await expect(old.node?.transferLeadership(to, { orStepDown })).rejects.toMatchObject({ code });
+      expect(old.state.leading).toBe(!orStepDown);
+      await world.leaderReady();
+    });
+  });
+
   test('a stalled follower does not depose the leader', async () => {
     const world = await formed();
     await world.run(async () => {

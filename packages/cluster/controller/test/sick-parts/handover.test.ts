@@ -6,10 +6,14 @@ import { Handover } from '../../src/sick-parts/handover.ts';
 import { cluster } from '../images.ts';
 
 /** Lets controller 11 miss all brokers for one round of questions. The first calls to each other voter fail. */
-async function askOnce(code: RpcCloseCode, failures: { readonly c12: number; readonly c13: number }) {
+async function askOnce(
+  code: RpcCloseCode,
+  failures: { readonly c12: number; readonly c13: number },
+  ownVisitorIds: number[] = [],
+) {
   const scheduler = new Scheduler(new SimRandom(1));
   const calls = { c12: 0, c13: 0 };
-  const successors: (number | undefined)[] = [];
+  const successors: { to: number | undefined; orStepDown?: boolean }[] = [];
   const connect = (address: keyof typeof calls) => ({
     address,
     call: () =>
@@ -28,10 +32,10 @@ async function askOnce(code: RpcCloseCode, failures: { readonly c12: number; rea
   const voters = [11, 12, 13].map((nodeId) => ({ nodeId, address: `c${nodeId}` }));
   const handover = new Handover(ports, {
     nodeId: 11,
-    visitorIds: () => [],
+    visitorIds: () => ownVisitorIds,
     quorum: () => ({
       state: { voters } as unknown as QuorumNode['state'],
-      transferLeadership: (to) => Promise.resolve(void successors.push(to)),
+      transferLeadership: (to, options) => Promise.resolve(void successors.push({ to, ...options })),
     }),
   });
   for (const tick of [1, 2, 3]) {
@@ -42,7 +46,12 @@ async function askOnce(code: RpcCloseCode, failures: { readonly c12: number; rea
 }
 
 test('handover: a controller whose connections to all voters break finds a successor in one round', async () => {
-  expect((await askOnce('broken', { c12: 5, c13: 5 })).successors).toEqual([13]);
+  expect((await askOnce('broken', { c12: 5, c13: 5 })).successors).toEqual([{ to: 13, orStepDown: true }]);
+});
+
+test('handover: brokers that keep searching are missing only if the connections to all voters break', async () => {
+  expect((await askOnce('broken', { c12: 5, c13: 5 }, [1, 2, 3])).successors).toMatchObject([{ to: 13 }]);
+  expect((await askOnce('broken', { c12: 5, c13: 0 }, [1, 2, 3])).successors).toEqual([]);
 });
 
 test('handover: the attempts of a round are bounded', async () => {
@@ -50,7 +59,10 @@ test('handover: the attempts of a round are bounded', async () => {
 });
 
 test('handover: a voter with bad links of its own is asked once', async () => {
-  expect(await askOnce('broken', { c12: 1, c13: 0 })).toEqual({ calls: { c12: 1, c13: 1 }, successors: [13] });
+  expect(await askOnce('broken', { c12: 1, c13: 0 })).toEqual({
+    calls: { c12: 1, c13: 1 },
+    successors: [{ to: 13, orStepDown: false }],
+  });
 });
 
 test('handover: voters that refuse connections are asked once', async () => {
