@@ -223,9 +223,9 @@ export class RaftCore {
   }
 
   /** Becomes a follower in `term` without a known leader. Discards what was known about an earlier leader. */
-  becomeFollower(term: ControllerEpoch): void {
+  becomeFollower(term: ControllerEpoch, campaignDelayMs = 0): void {
     if (term > this.term) this.setHardState({ term, votedFor: undefined });
-    const electionDeadlineMs = this.randomElectionDeadlineMs();
+    const electionDeadlineMs = this.randomElectionDeadlineMs() + campaignDelayMs;
     this.role = {
       kind: 'follower',
       leader: undefined,

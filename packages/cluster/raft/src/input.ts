@@ -41,7 +41,7 @@ export type Input =
    * restarts.
    */
   | { readonly kind: 'resign' }
-  /** A leader becomes a follower, as if it had lost its majority. It may be elected again. Other roles ignore this. */
+  /** A leader becomes a follower, and campaigns only after the others have had their turn. Other roles ignore this. */
   | { readonly kind: 'stepDown' }
   /** The `persist` with this id and all earlier ones are on stable storage. */
   | { readonly kind: 'persisted'; readonly persistId: number }

@@ -218,7 +218,7 @@ export class Raft {
         beginHandover(core, input.to);
         return;
       case 'stepDown':
-        if (core.role.kind === 'leader') core.becomeFollower(core.term);
+        if (core.role.kind === 'leader') core.becomeFollower(core.term, core.config.limits.electionTimeoutMsMax);
         return;
       case 'resign':
         resign(core);

@@ -166,6 +166,17 @@ describe('leadership', () => {
     });
   });
 
+  test('a leader that steps down leaves the next election to the others', async () => {
+    const world = await formed();
+    await world.run(async () => {
+      for (let round = 0; round < 12; round++) {
+        const old = await world.leaderReady();
+        await expect(old.node?.transferLeadership(99, { orStepDown: true })).rejects.toThrow();
+        expect((await world.leaderReady()).nodeId).not.toBe(old.nodeId);
+      }
+    });
+  });
+
   test('a stalled follower does not depose the leader', async () => {
     const world = await formed();
     await world.run(async () => {
