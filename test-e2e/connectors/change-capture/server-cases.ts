@@ -10,6 +10,22 @@ const pgBouncer = await installPgBouncer();
 export function serverCases(server: () => DatabaseServer, version: number): void {
   const sql: DatabaseServer['sql'] = (...statements) => server().sql(...statements);
 
+  test.each([
+    ['publication', 'COMMIT'],
+    // A logical slot would wait for the transactions.
+    ['slot', "SELECT pg_create_physical_replication_slot('s'); ROLLBACK"],
+  ])('a task tries again if another connection creates its %s first', async (_, ending) => {
+    await sql(TABLE);
+    const rival = await connectTo(server().settings);
+    await using _rival = { [Symbol.asyncDispose]: () => rival.close() };
+    await rival.query({ sql: 'BEGIN; CREATE PUBLICATION p FOR TABLE t' });
+    await using task = new Capture(server());
+    await task.until('the task waits', async () => (await sql('SELECT FROM pg_locks WHERE NOT granted')).length > 0);
+    await rival.query({ sql: ending });
+    const overtaken = { name: 'RetriableError', message: expect.stringContaining('has just created it') };
+    await expect(task.read(1, READ_MS)).rejects.toMatchObject(overtaken);
+  });
+
   test('the WAL of the slot is reported while nothing commits, and when_needed replaces an invalidated slot', async () => {
     await sql(TABLE);
     await using task = await new Capture(server(), { 'max.batch.size': '1' }).streaming();

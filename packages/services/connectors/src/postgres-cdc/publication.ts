@@ -13,7 +13,7 @@ import { type CatalogTable, MANAGED, sqlName } from './catalog.ts';
 import type { Survey } from './coverage.ts';
 import { identityProblem } from './identity.ts';
 import { partsOf } from './routes.ts';
-import { queryAlone, stateOf } from './transaction.ts';
+import { createAlone, queryAlone, stateOf } from './transaction.ts';
 
 /** The stream waits meanwhile, and so would a migration of the application. */
 const LOCK_WAIT_MS = 100;
@@ -49,7 +49,7 @@ export async function createPublication(database: Database, { routes, rules }: S
   const what = mode === 'all_tables' ? 'FOR ALL TABLES' : mode === 'filtered' ? `FOR TABLE ${tables.join(', ')}` : '';
   const sql = `CREATE PUBLICATION ${POSTGRES.quote(name)} ${what} WITH (publish_via_partition_root = ${isViaRoot})`;
   const comment = `COMMENT ON PUBLICATION ${POSTGRES.quote(name)} IS '${MANAGED}'`;
-  await queryAlone(database, { sql: mode === 'filtered' ? `${sql}; ${comment}` : sql });
+  await createAlone(database, { sql: mode === 'filtered' ? `${sql}; ${comment}` : sql });
 }
 
 /** Returns the tables that must leave the connector's own publication, so that the application can update them. */

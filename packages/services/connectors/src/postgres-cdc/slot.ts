@@ -5,7 +5,7 @@ import { RetriableError } from '@moldau/connect';
 import type { Database } from '../sql/database.ts';
 import { formatLsn, type Progress, parseLsn } from './position.ts';
 import type { CaptureRules } from './rules.ts';
-import { queryAlone, stateOf } from './transaction.ts';
+import { createAlone, stateOf } from './transaction.ts';
 
 /** Time between two attempts to drop a slot that is in use. */
 const DROP_POLL_MS = 100;
@@ -80,7 +80,7 @@ export async function createSlot(
 ): Promise<bigint> {
   const option = system.version >= 17 && !system.isStandby && failover !== 'false' ? ', failover => true' : '';
   const sql = `SELECT lsn FROM pg_create_logical_replication_slot($1, 'pgoutput'${option})`;
-  return parseLsn(String((await queryAlone(database, { sql, parameters: [slot] })).rows[0]?.[0]));
+  return parseLsn(String((await createAlone(database, { sql, parameters: [slot] })).rows[0]?.[0]));
 }
 
 /** Drops a slot as soon as its reader has left. Returns whether it existed. */

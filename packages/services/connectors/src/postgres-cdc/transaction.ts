@@ -1,5 +1,6 @@
 /** The settings that change capture needs. On an ordinary connection, which a pool may share, they end with a transaction. */
 
+import { RetriableError } from '@moldau/connect';
 import pg from 'pg';
 import { type Database, inTransaction, type Rows, type Statement } from '../sql/database.ts';
 import { SET_TEXT_FORMS } from '../sql/drivers/postgres.ts';
@@ -19,6 +20,17 @@ export function queryAlone(database: Database, statement: Statement): Promise<Ro
   return inTransaction(database, 'write', () =>
     database.query({ sql: SET_LOCAL }).then(() => database.query(statement)),
   );
+}
+
+/** Creates an object that was missing a moment ago. The connection of a task that has just stopped may still create it first. */
+export async function createAlone(database: Database, statement: Statement): Promise<Rows> {
+  try {
+    return await queryAlone(database, statement);
+  } catch (error) {
+    // The name exists, or a concurrent transaction has put it into the catalog's unique index.
+    if (!(error instanceof Error && ['42710', '23505'].includes(stateOf(error)))) throw error;
+    throw new RetriableError(`${error.message}. Another connection has just created it.`, { cause: error });
+  }
 }
 
 /** Returns the SQLSTATE of an error that the server sent, or else an empty text. */
