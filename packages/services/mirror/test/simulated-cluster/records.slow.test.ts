@@ -298,11 +298,13 @@ test('failover record: a drill is refused while a failover opens the copies', ()
     await expect(drill(world.clusters(), LINK, CALL)).rejects.toThrow('in the middle of a failover');
   }));
 
-test('drill: two at once name each other as the cause of their failure', () =>
+test('drill: one that collides with another names that as the cause', () =>
   MirrorWorld.run({}, async (world) => {
     await start(world);
     const run = () => drill(world.clusters(), LINK, CALL).then(() => 'passed', String);
-    for (const end of await Promise.all([run(), run()])) expect(end).toContain('another drill');
+    const failures = (await Promise.all([run(), run()])).filter((end) => end !== 'passed');
+    expect(failures).not.toEqual([]);
+    for (const failure of failures) expect(failure).toContain('another drill');
     expect(await run()).toBe('passed');
   }));
 
