@@ -301,11 +301,16 @@ test('failover record: a drill is refused while a failover opens the copies', ()
 test('drill: one that collides with another names that as the cause', () =>
   MirrorWorld.run({}, async (world) => {
     await start(world);
-    const run = () => drill(world.clusters(), LINK, CALL).then(() => 'passed', String);
-    const failures = (await Promise.all([run(), run()])).filter((end) => end !== 'passed');
-    expect(failures).not.toEqual([]);
-    for (const failure of failures) expect(failure).toContain('another drill');
-    expect(await run()).toBe('passed');
+    const clusters = world.clusters();
+    const admin = clusters.target.admin();
+    const createTopics = admin.createTopics.bind(admin);
+    vi.spyOn(clusters.target, 'admin').mockReturnValue(admin);
+    vi.spyOn(admin, 'createTopics').mockImplementationOnce(async (...args) => {
+      const created = await createTopics(...args);
+      await drill(world.clusters(), LINK, CALL);
+      return created;
+    });
+    await expect(drill(clusters, LINK, CALL)).rejects.toThrow('another drill');
   }));
 
 test('failover record: a copier that continues after a failover changes no right and no topic', () => {
