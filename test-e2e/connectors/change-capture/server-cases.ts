@@ -17,7 +17,7 @@ export function serverCases(server: () => DatabaseServer, version: number): void
   ])('a task tries again if another connection creates its %s first', async (_, ending) => {
     await sql(TABLE);
     const rival = await connectTo(server().settings);
-    await using _rival = { [Symbol.asyncDispose]: () => rival.close() };
+    using _rival = { [Symbol.dispose]: () => rival.close() };
     await rival.query({ sql: 'BEGIN; CREATE PUBLICATION p FOR TABLE t' });
     await using task = new Capture(server());
     await task.until('the task waits', async () => (await sql('SELECT FROM pg_locks WHERE NOT granted')).length > 0);
