@@ -6,6 +6,8 @@ const HAS_NEW_FLAGS = Number.parseInt(process.versions.v8, 10) >= 13;
 /** A heap below this size may double between two full collections. For a larger one that would take too much memory. */
 const SMALL_HEAP_BYTES_MAX = 80 * 1024 * 1024;
 const HEAP_CHECK_MS = 5000;
+const COLLECTION_INTERVAL_MS = 30_000;
+const GROWTH_PERCENT = { min: 30, max: 100 } as const;
 
 /**
  * Makes V8 schedule full garbage collections by all memory. By default V8 compares the buffers allocated since the last
@@ -44,17 +46,36 @@ export function allocateAllYoung(): void {
 }
 
 /**
- * Lets a small heap double before the next full collection. V8 would allow it a third more, because it spends little of its
- * time on them. But each one delays all acknowledgements by 10 to 20 ms.
+ * Lets a small heap grow by what it gains in {@link COLLECTION_INTERVAL_MS} before the next full collection. V8 would allow
+ * it a third more, because it spends little of its time on them. But each one delays all acknowledgements by 10 to 20 ms.
+ * Under a light load, more room would only keep garbage for minutes.
  */
 export function collectSmallHeapRarely(): void {
-  let wasSmall = false;
+  const growth = new HeapGrowth();
   const adapt = (): void => {
-    const isSmall = getHeapStatistics().used_heap_size < SMALL_HEAP_BYTES_MAX;
-    // 0 lets V8 decide.
-    if (isSmall !== wasSmall) setFlagsFromString(`--heap-growing-percent=${isSmall ? 100 : 0}`);
-    wasSmall = isSmall;
+    const { used_heap_size: heapBytes, external_memory: externalBytes } = getHeapStatistics();
+    setFlagsFromString(`--heap-growing-percent=${growth.allowedPercent({ heapBytes, externalBytes })}`);
   };
   adapt();
   setInterval(adapt, HEAP_CHECK_MS).unref();
+}
+
+/** Follows how fast the memory fills, from one measurement in each {@link HEAP_CHECK_MS}. */
+export class HeapGrowth {
+  #lastBytes = 0;
+  #percent: number = GROWTH_PERCENT.max;
+
+  /** Returns 0 for a large heap, which lets V8 decide. */
+  allowedPercent({ heapBytes, externalBytes }: Readonly<Record<'heapBytes' | 'externalBytes', number>>): number {
+    const bytes = heapBytes + externalBytes;
+    // If the memory has shrunk, a collection has hidden the gain.
+    if (bytes > this.#lastBytes) {
+      const needed = 100 * (1 - this.#lastBytes / bytes) * (COLLECTION_INTERVAL_MS / HEAP_CHECK_MS);
+      const smoothed = (3 * this.#percent + needed) / 4;
+      this.#percent = Math.min(Math.max(smoothed, GROWTH_PERCENT.min), GROWTH_PERCENT.max);
+    }
+    this.#lastBytes = bytes;
+    // The measured heap includes the garbage that was allowed.
+    return heapBytes < SMALL_HEAP_BYTES_MAX * (1 + this.#percent / 100) ? Math.round(this.#percent) : 0;
+  }
 }
