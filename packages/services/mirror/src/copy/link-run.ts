@@ -206,7 +206,8 @@ export class LinkRun {
 
   #syncState(sync: StateSync): Promise<readonly MirrorProblem[]> {
     const copies = [...this.#copies.values()].filter((copy) => copy.unnoted === undefined).map(({ topic }) => topic);
-    const round = { link: this.#link, store: this.#state.store, copies, mayChange: this.#mayChange };
+    const halted = [...this.#copies.values()].filter((copy) => copy.unnoted !== undefined).map(({ topic }) => topic);
+    const round = { link: this.#link, store: this.#state.store, copies, halted, mayChange: this.#mayChange };
     return sync.copy(this.#clusters, round, this.#call);
   }
 

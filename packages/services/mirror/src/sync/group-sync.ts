@@ -12,7 +12,7 @@ import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { copiesGroup, unmoved } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { listCopies, listSource, partitionsOf } from '../cluster/topics.ts';
+import { listCopies, listSource, partitionsOf, type Topic } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import {
   type CommitOutcome,
@@ -148,10 +148,10 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
   const { source, target } = clusters;
   const { link, handover } = round;
   if (link.groups.length === 0) return [];
-  const { topics, lacksTopics } = await groupTopics(clusters, round, call);
+  const { topics, leftOut } = await groupTopics(clusters, round, call);
   if (topics.size === 0) return [];
   const work: Work = { clusters, round, topics, call, problems: [] };
-  const commit = (await marksOffsets(work, lacksTopics)) ? commitMarked : commitUnmarked;
+  const commit = (await marksOffsets(work, leftOut)) ? commitMarked : commitUnmarked;
   const activity = handover?.isFinal ? await sourceActivity(clusters, { kind: 'groups', topics }, call) : undefined;
   const general = [...(activity?.problems ?? [])];
   const onPartial = ({ message }: Error): void =>
@@ -180,11 +180,13 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
     await changeKnown(work, { added: readers.filter((groupId) => !selected.has(groupId)), gone });
     const existing = await eachGroup(work, readers, (groupId) => offsetsOf(target, groupId, call));
     const ends = await copiedEnds(clusters, topics, call);
+    const waiting = new Set(unmoved(link, leftOut).map(({ name }) => name));
     await eachGroup(work, [...existing.keys()], async (groupId) => {
       const of = { groupId, existing: existing.get(groupId) ?? [], ends };
       const isEqual =
         textOf(copied.get(groupId) ?? []) === textOf(of.existing.filter(({ topic }) => topics.has(topic)));
-      if (isEqual && !lacksTopics && copied.get(groupId)?.length === 0) gone.add(groupId);
+      const mayReturn = of.existing.some(({ topic }) => waiting.has(topic));
+      if (isEqual && !mayReturn && copied.get(groupId)?.length === 0) gone.add(groupId);
       if (isEqual) return;
       const wanted = await read(groupId);
       copied.set(groupId, wanted);
@@ -206,13 +208,13 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
 /** Whether the target marks the offsets of mirrors. A link from below level 17 first marks those that it has committed. */
 async function marksOffsets(
   { clusters: { target }, round, topics, call }: Work,
-  lacksTopics: boolean,
+  leftOut: readonly Topic[],
 ): Promise<boolean> {
   const { link, store } = round;
   if (link.marksOffsets || store.get(MARKED, link.name) !== undefined) return true;
-  if (lacksTopics || !(await hasFullMirrors(target, call))) return false;
+  if (!(await hasFullMirrors(target, call))) return false;
   if (!(await round.mayChange()) || store.get(MARKED, link.name) !== undefined) return true;
-  const claimed = [...topics.values()].map(({ topicId }) => ({ topicId, endOffsets: [] }));
+  const claimed = [...topics.values(), ...leftOut].map(({ topicId }) => ({ topicId, endOffsets: [] }));
   await claimPositions(target, { topics: claimed, ofQueues: false, isUpgrade: true }, call);
   await store.put(MARKED, link.name, { isDone: true }, call);
   return true;

@@ -26,19 +26,27 @@ export interface GroupTopic extends Topic {
   readonly partial?: readonly number[];
 }
 
-/** Returns the copies and the topics that have moved, by name. It lacks those that the source lists with an error. */
+export interface GroupTopics {
+  /** By name. */
+  readonly topics: ReadonlyMap<string, GroupTopic>;
+  /** Those that have an error, or whose original the source does not show. A later round may have them again. */
+  readonly leftOut: readonly Topic[];
+}
+
+/** Returns the copies and the topics that have moved. */
 export async function groupTopics(
   { source, target }: Clusters,
-  { link, store, copies, handover }: SyncRound,
+  { link, store, copies, halted = [], handover }: SyncRound,
   call: Call,
-): Promise<{ readonly topics: ReadonlyMap<string, GroupTopic>; readonly lacksTopics: boolean }> {
+): Promise<GroupTopics> {
   const { failoverPoints, movingTopics } = link;
   // A group that moves needs its positions in all topics. A copier catches up in a later round.
   const { topics: listed, failures } = await listSource(source, link, call);
   if (handover !== undefined) checkNoneFailed(failures);
   // Offsets of a topic that was created again, or has lost records, mean other records.
   const originals = new Set(listed.map(({ topicId }) => topicId));
-  const sound = (movingTopics.length === 0 ? copies : await listCopies(target, link, call))
+  const current = movingTopics.length === 0 ? copies : await listCopies(target, link, call);
+  const sound = current
     .filter((copy) => configOf(copy, 'mirror.error') === '')
     .map(
       (copy): GroupTopic => ({
@@ -53,8 +61,9 @@ export async function groupTopics(
     if (point === undefined) return [];
     return [{ ...topic, partitionCount: point.endOffsets.length, sourceTopicId: point.sourceTopicId, point }];
   });
-  const topics = [...sound, ...moved].filter(({ sourceTopicId }) => originals.has(sourceTopicId));
-  return { topics: new Map(topics.map((topic) => [topic.name, topic])), lacksTopics: failures.length > 0 };
+  const usable = [...sound, ...moved].filter(({ sourceTopicId }) => originals.has(sourceTopicId));
+  const topics = new Map(usable.map((topic) => [topic.name, topic]));
+  return { topics, leftOut: [...current, ...halted, ...moved].filter(({ name }) => !topics.has(name)) };
 }
 
 /**

@@ -30,6 +30,8 @@ export interface SyncRound {
   readonly store: LinkStore;
   /** The copies that have not moved. Those that have are the failover points of the link. */
   readonly copies: readonly ConfiguredTopic[];
+  /** Further copies, which have stopped with an error that is not stored yet. */
+  readonly halted?: readonly ConfiguredTopic[];
   /** Is asked before each change. False if the link has changed since, for example by a failover. */
   readonly mayChange: () => Promise<boolean>;
   /** Present in the rounds of a planned failover. */

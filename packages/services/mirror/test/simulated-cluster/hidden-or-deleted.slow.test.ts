@@ -54,6 +54,11 @@ function listWithError(source: Client, names = ['t']): void {
   });
 }
 
+async function copiedOffsets({ west: { admin } }: MirrorWorld) {
+  if (!(await admin.listGroups()).some(({ groupId }) => groupId === 'g')) return [];
+  return (await admin.describeGroup('g')).partitions.map(({ committedOffset }) => committedOffset);
+}
+
 describe('hidden or deleted', () => {
   test('nothing advises deleting a copy whose original is hidden', () =>
     MirrorWorld.run(WORLD, async (world) => {
@@ -285,11 +290,6 @@ describe('a topic that is listed with an error', () => {
     };
   }
 
-  async function copiedOffsets({ west: { admin } }: MirrorWorld) {
-    if (!(await admin.listGroups()).some(({ groupId }) => groupId === 'g')) return [];
-    return (await admin.describeGroup('g')).partitions.map(({ committedOffset }) => committedOffset);
-  }
-
   test('is still copied as long as its leader answers', () =>
     MirrorWorld.run({}, async (world) => {
       await using _copier = await failingLater(world);
@@ -332,5 +332,40 @@ describe('a topic that is listed with an error', () => {
         { topic: 'u', isExact: true, missingRecords: 1 },
         { topic: 'v', isExact: false, partition: -1 },
       ]);
+    }));
+});
+
+describe('a topic that the source hides for a while', () => {
+  async function hideWithCopiedOffset(world: MirrorWorld): Promise<void> {
+    await world.east.admin.createTopics([{ name: 'u', partitions: 1 }]);
+    await start(world);
+    await world.east.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 0n }]);
+    await world.sleep(15_000);
+    expect(await copiedOffsets(world)).toEqual([0n]);
+    await world.east.admin.createAcls([RESERVATION]);
+    await world.sleep(10_000);
+  }
+
+  test('loses the offsets of a group that was deleted meanwhile', () =>
+    MirrorWorld.run(WORLD, async (world) => {
+      await hideWithCopiedOffset(world);
+      await world.east.admin.deleteGroup('g');
+      await world.east.admin.deleteAcls([RESERVATION]);
+      await world.sleep(70_000);
+      expect(await copiedOffsets(world)).toEqual([]);
+    }));
+
+  test('gets new offsets after the level of the target was raised meanwhile', () =>
+    MirrorWorld.run(WORLD, async (world) => {
+      using oldLevel = vi.spyOn(Admin.prototype, 'describeFeatures');
+      oldLevel.mockResolvedValue({ levels: [{ name: 'metadata.version', level: 16 }], nodes: [] });
+      await hideWithCopiedOffset(world);
+      oldLevel.mockRestore();
+      await world.sleep(10_000);
+      await world.east.admin.deleteAcls([RESERVATION]);
+      await world.sleep(1_000);
+      await world.east.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 1n }]);
+      await world.sleep(40_000);
+      expect(await copiedOffsets(world)).toEqual([1n]);
     }));
 });
