@@ -46,8 +46,10 @@ export class Witness {
         const stay = { side, topic, startMs: atMs, endMs: Infinity } as const;
         stays.set(offset, stay);
         const known = this.#writes.get(value);
-        known?.stays.push(stay);
-        if (known !== undefined) continue;
+        if (known !== undefined && (isMarker || !isSentAgain(known, stay))) {
+          known.stays.push(stay);
+          continue;
+        }
         const write: Write = { side, topic, partition, offset, atMs, ...kind, isAcknowledged: false, stays: [stay] };
         this.#writes.set(value, write);
         this.history[isMarker ? 'markers' : 'writes'].push(write);
@@ -106,6 +108,11 @@ function* entriesIn(
       isTransactional: isTransactional(header),
     }));
   }
+}
+
+/** Whether a producer repeats a record that an old leader has dropped without an acknowledgement. */
+function isSentAgain({ side, topic, isAcknowledged, stays }: Write, next: Stay): boolean {
+  return !isAcknowledged && side === next.side && topic === next.topic && stays.every(({ endMs }) => endMs < Infinity);
 }
 
 function endStays(stays: Map<number, Stay>, frame: Frame, atMs: number): void {
