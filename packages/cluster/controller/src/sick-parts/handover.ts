@@ -33,6 +33,8 @@ const ASK_ATTEMPTS_MAX = 10;
 const ANSWER_MS_MAX = 1_000;
 /** Time for which a broken connection to a voter counts. It spans several rounds, since bad links pass some questions. */
 const BROKEN_MS_MAX = 3_000;
+/** Time after a comparison in which its visits may still be listed. */
+const INVITED_MS_MAX = 3_000;
 /** Time between two handovers of this node. It doubles, so that a flapping broker cannot keep the quorum busy. */
 const REST = { msMin: 2_000, msMax: 60_000 } as const;
 const FORGIVEN_AFTER_MS = 600_000;
@@ -66,6 +68,9 @@ export class Handover {
   /** For each broker, the time of ticks since its last heartbeat. */
   #silences = new Map<NodeId, number>();
   #isComparing = false;
+  #comparedMs = Number.NEGATIVE_INFINITY;
+  /** The visitors of this node that no comparison has invited. */
+  #searcherIds: readonly NodeId[] = [];
   #count = 0;
   #lastMs = Number.NEGATIVE_INFINITY;
 
@@ -96,9 +101,14 @@ export class Handover {
     this.#silences = new Map(brokers.map(({ brokerId }) => [brokerId, (silences.get(brokerId) ?? 0) + elapsedMs]));
     const isSilent = (brokerId: NodeId): boolean => (silences.get(brokerId) ?? 0) >= MISSING_MS + patienceMs;
     const ownVisitorIds = this.#node.visitorIds();
+    if (this.#isComparing) this.#comparedMs = nowMs;
+    if (nowMs - this.#comparedMs > INVITED_MS_MAX) this.#searcherIds = ownVisitorIds;
+    const hasBadLinks = this.#hasBadLinks();
     // A visitor reaches this node. But over bad links it keeps searching because its heartbeat stream keeps breaking.
     const missing = brokers.filter(({ brokerId }) =>
-      ownVisitorIds.includes(brokerId) ? this.#hasBadLinks() : isSilent(brokerId),
+      ownVisitorIds.includes(brokerId)
+        ? hasBadLinks && (isSilent(brokerId) || this.#searcherIds.includes(brokerId))
+        : isSilent(brokerId),
     );
     // A silent visitor is a reason to ask too: only the questions show whether the links are bad.
     const mayFence = brokers.some(({ brokerId, fenced }) => !fenced && isSilent(brokerId));

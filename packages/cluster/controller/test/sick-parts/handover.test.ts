@@ -1,15 +1,17 @@
 import { type Ports, type RpcCloseCode, RpcError } from '@moldau/base';
+import { HeartbeatRequest } from '@moldau/proto';
 import { LogRing, Scheduler, SimLogger, SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
 import type { QuorumNode } from '../../src/quorum-node.ts';
 import { Handover } from '../../src/sick-parts/handover.ts';
 import { cluster } from '../images.ts';
 
-/** Lets controller 11 miss all brokers for one round of questions. The first calls to each other voter fail. */
-async function askOnce(
+/** Makes controller 11, whose first calls to each other voter fail. */
+function controller(
   code: RpcCloseCode,
   failures: { readonly c12: number; readonly c13: number },
   ownVisitorIds: number[] = [],
+  listedIds = [1, 2, 3],
 ) {
   const scheduler = new Scheduler(new SimRandom(1));
   const calls = { c12: 0, c13: 0 };
@@ -19,7 +21,7 @@ async function askOnce(
     call: () =>
       calls[address]++ < failures[address]
         ? Promise.reject(new RpcError({ code, message: 'no answer' }))
-        : Promise.resolve({ brokerIds: [1, 2, 3] }),
+        : Promise.resolve({ brokerIds: listedIds }),
   });
   const ports = {
     clock: { nowMs: () => 0, wallMs: () => 0 },
@@ -32,18 +34,36 @@ async function askOnce(
   const voters = [11, 12, 13].map((nodeId) => ({ nodeId, address: `c${nodeId}` }));
   const handover = new Handover(ports, {
     nodeId: 11,
-    visitorIds: () => ownVisitorIds,
+    visitorIds: () => [...ownVisitorIds],
     quorum: () => ({
       state: { voters } as unknown as QuorumNode['state'],
       transferLeadership: (to, options) => Promise.resolve(void successors.push({ to, ...options })),
     }),
   });
-  for (const tick of [1, 2, 3]) {
-    handover.tick(cluster(3), { elapsedMs: 1_500, patienceMs: 0 });
-    await scheduler.run({ untilMs: tick });
-  }
+  const tick = async (elapsedMs: number): Promise<void> => {
+    handover.tick(cluster(3), { elapsedMs, patienceMs: 0 });
+    await scheduler.run({ untilMs: scheduler.nowMs + 1 });
+  };
+  return { handover, tick, calls, successors };
+}
+
+/** Lets the controller miss all brokers for one round of questions. */
+async function askOnce(...setup: Parameters<typeof controller>) {
+  const { tick, calls, successors } = controller(...setup);
+  for (let count = 0; count < 3; count++) await tick(1_500);
   return { calls, successors };
 }
+
+test('handover: healthy brokers that visit for a comparison are not missing', async () => {
+  const visitorIds: number[] = [];
+  const { handover, tick, successors } = controller('broken', { c12: 5, c13: 5 }, visitorIds, [1]);
+  for (let count = 0; count < 6; count++) {
+    for (const brokerId of [2, 3]) handover.heard(HeartbeatRequest.create({ brokerId }));
+    if (handover.isComparing) visitorIds.splice(0, 2, 2, 3);
+    await tick(1_000);
+  }
+  expect({ visitorIds, successors }).toEqual({ visitorIds: [2, 3], successors: [] });
+});
 
 test('handover: a controller whose connections to all voters break finds a successor in one round', async () => {
   expect((await askOnce('broken', { c12: 5, c13: 5 })).successors).toEqual([{ to: 13, orStepDown: true }]);
