@@ -5,6 +5,7 @@ import { delay, EARLIEST, partsOf } from '@moldau/client/parts';
 import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { type Call, failureOf } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
+import { hiddenTopics } from '../cluster/hidden-topics.ts';
 import { movedTopics } from '../cluster/link-scope.ts';
 import {
   type ConfiguredTopic,
@@ -14,7 +15,6 @@ import {
   type Topic,
   targetTopics,
 } from '../cluster/topics.ts';
-import { hiddenTopics } from './hidden-topics.ts';
 import { type ComparedPartition, judgeSides, type Offsets, type Side, type Sides } from './judgement.ts';
 
 /** A leader that is down must not use up the time of the others. */

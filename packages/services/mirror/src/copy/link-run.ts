@@ -5,6 +5,7 @@ import type { MirrorLink, MirrorProblem, MirrorProgress } from '@moldau/proto';
 import { BatchReader } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf, hasCode, isUnanswered } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
+import { findOrphans } from '../cluster/hidden-topics.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
 import { movedTopics, unmoved } from '../cluster/link-scope.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
@@ -17,7 +18,6 @@ import {
   setConfigs,
   targetTopics,
 } from '../cluster/topics.ts';
-import { findOrphans } from '../compare/hidden-topics.ts';
 import { SILENT } from '../compare/judgement.ts';
 import { PartitionLag } from '../compare/partition-lag.ts';
 import type { LinkStore } from '../link/link-store.ts';

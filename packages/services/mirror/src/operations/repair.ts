@@ -1,10 +1,10 @@
 import { MoldauError } from '@moldau/client';
 import { matchesPattern, unmatchedPattern } from '@moldau/metadata';
 import type { Call, Clusters } from '../cluster/call.ts';
+import { findOrphans } from '../cluster/hidden-topics.ts';
 import { hasMirrorRepairs, REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { unmoved } from '../cluster/link-scope.ts';
 import { type ConfiguredTopic, configOf, inSource, listCopies, setConfigs, sourceTopics } from '../cluster/topics.ts';
-import { findOrphans } from '../compare/hidden-topics.ts';
 import { finalEnds } from '../failover/promotion.ts';
 import { type Comparison, compareCopies, subjectsOf } from '../history/comparison.ts';
 import { ORPHAN_REMEDY } from '../history/findings.ts';

@@ -5,6 +5,7 @@ import { partitionKey } from '@moldau/client/parts';
 import type { ClaimedTopic, FailoverPoint } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
+import { findOrphans } from '../cluster/hidden-topics.ts';
 import {
   checkNoneFailed,
   configOf,
@@ -29,7 +30,7 @@ export interface GroupTopic extends Topic {
 export interface GroupTopics {
   /** By name. */
   readonly topics: ReadonlyMap<string, GroupTopic>;
-  /** Those that have an error, or whose original the source does not show. A later round may have them again. */
+  /** Those that have an error, or whose original the source hides. A later round may have them again. */
   readonly leftOut: readonly Topic[];
 }
 
@@ -63,7 +64,14 @@ export async function groupTopics(
   });
   const usable = [...sound, ...moved].filter(({ sourceTopicId }) => originals.has(sourceTopicId));
   const topics = new Map(usable.map((topic) => [topic.name, topic]));
-  return { topics, leftOut: [...current, ...halted, ...moved].filter(({ name }) => !topics.has(name)) };
+  const unusable = [...current, ...halted].filter(({ name }) => !topics.has(name));
+  const orphans = await findOrphans(source, link, unusable, call);
+  const failed = new Set(failures.map(({ name }) => name));
+  const leftOut = [
+    ...unusable.filter(({ topicId }) => !orphans.has(topicId)),
+    ...moved.filter(({ name }) => failed.has(name)),
+  ];
+  return { topics, leftOut };
 }
 
 /**

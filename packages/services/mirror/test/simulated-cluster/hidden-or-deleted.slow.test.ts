@@ -369,3 +369,41 @@ describe('a topic that the source hides for a while', () => {
       expect(await copiedOffsets(world)).toEqual([1n]);
     }));
 });
+
+describe('a topic that is deleted in the source', () => {
+  async function deleteWithCopiedOffset(world: MirrorWorld, topic: string): Promise<void> {
+    await world.east.admin.createTopics([{ name: 'u', partitions: 1 }]);
+    await world.east.send('u', ['1']);
+    await start(world);
+    await world.east.admin.alterGroupOffsets('g', [{ topic, partition: 0, offset: 0n }]);
+    await world.sleep(15_000);
+    expect(await copiedOffsets(world)).toEqual([0n]);
+    await world.east.admin.deleteTopics(['t']);
+    await world.sleep(20_000);
+  }
+
+  test('leaves no group behind on which a failover needs a right', () =>
+    MirrorWorld.run(WORLD, async (world) => {
+      await deleteWithCopiedOffset(world, 't');
+      await world.east.admin.deleteGroup('g');
+      await world.east.admin.createAcls([{ ...RESERVATION, resourceType: 'group', resourceName: 'g' }]);
+      await world.sleep(10_000);
+      expect(await world.problems()).not.toContain('group g');
+      await world.failOver(false);
+    }));
+
+  test('needs no right on its copy when the level of the target is raised', () =>
+    MirrorWorld.run(WORLD, async (world) => {
+      using oldLevel = vi.spyOn(Admin.prototype, 'describeFeatures');
+      oldLevel.mockResolvedValue({ levels: [{ name: 'metadata.version', level: 16 }], nodes: [] });
+      await deleteWithCopiedOffset(world, 'u');
+      const forAll = { ...RESERVATION, principal: 'User:*' };
+      await world.west.admin.createAcls([forAll, { ...forAll, permission: 'deny', operation: 'read' }]);
+      await world.sleep(1_000);
+      oldLevel.mockRestore();
+      await world.sleep(10_000);
+      await world.east.admin.alterGroupOffsets('g', [{ topic: 'u', partition: 0, offset: 1n }]);
+      await world.sleep(30_000);
+      expect(await copiedOffsets(world)).toEqual([1n]);
+    }));
+});

@@ -7,9 +7,9 @@ import type { Client } from '@moldau/client';
 import { askMetadata, partsOf } from '@moldau/client/parts';
 import { matchesPattern } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
-import { type Call, failureOf, inParts } from '../cluster/call.ts';
-import { selectsTopic } from '../cluster/link-scope.ts';
-import { type ConfiguredTopic, inSource, listSource, type Topic } from '../cluster/topics.ts';
+import { type Call, failureOf, inParts } from './call.ts';
+import { selectsTopic } from './link-scope.ts';
+import { type ConfiguredTopic, inSource, listSource, type Topic } from './topics.ts';
 
 const NAMES_PER_CALL = 1_000;
 const NAME_LENGTH_MAX = 249;
