@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { connectTo, type DatabaseServer, installPgBouncer } from '../../support/databases.ts';
 import { until } from '../../support/until.ts';
-import { Capture, READ_MS, TABLE } from './fixture.ts';
+import { Capture, READ_MS, TABLE, untilReleased } from './fixture.ts';
 
 const pgBouncer = await installPgBouncer();
 
@@ -25,6 +25,21 @@ export function serverCases(server: () => DatabaseServer, version: number): void
     const overtaken = { name: 'RetriableError', message: expect.stringContaining('has just created it') };
     await expect(task.read(1, READ_MS)).rejects.toMatchObject(overtaken);
   });
+
+  if (version < 18)
+    test('a slot that is older than its publication gets advice that works', async () => {
+      await sql(TABLE, "SELECT pg_create_logical_replication_slot('s', 'pgoutput')");
+      await sql('INSERT INTO t VALUES (1)', 'CREATE PUBLICATION p FOR TABLE t');
+      const settings = { 'snapshot.mode': 'no_data' };
+      await using failed = new Capture(server(), settings);
+      await expect(failed.read(1, READ_MS)).rejects.toThrow('drop it with pg_drop_replication_slot');
+      await untilReleased(server());
+      await sql("SELECT pg_drop_replication_slot('s')");
+      await using task = await new Capture(server(), settings).streaming();
+      await sql('INSERT INTO t VALUES (2)');
+      await task.read(1, READ_MS);
+      expect(task.events).toEqual(['t c 2']);
+    });
 
   test('the WAL of the slot is reported while nothing commits, and when_needed replaces an invalidated slot', async () => {
     await sql(TABLE);

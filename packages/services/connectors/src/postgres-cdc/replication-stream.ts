@@ -81,7 +81,7 @@ export class ReplicationStream {
       .finally(() => clearInterval(timer))
       .then(
         () => this.#fail(new RetriableError('PostgreSQL ended the replication stream.')),
-        (error: unknown) => this.#fail(postgresError(error)),
+        (error: unknown) => this.#fail(this.hasSlot ? decodingError(error, slot) : postgresError(error)),
       );
   }
 
@@ -181,6 +181,14 @@ export async function openReplication(server: Server): Promise<PostgresDatabase>
     if (stateOf(error) !== '08P01' || !String(error).includes('startup parameter')) throw error;
     throw new Error('This pool does not pass replication. Connect to the server itself.', { cause: error });
   }
+}
+
+/** Before PostgreSQL 18, a change from a time without the publication ends each stream, even if it exists now. */
+function decodingError(cause: unknown, slot: string): unknown {
+  const error = postgresError(cause);
+  if (!(error instanceof Error) || stateOf(error) !== '42704') return error;
+  const advice = `The slot ${slot} has changes from a time without it, which the server cannot decode. To give up all changes in the slot, drop it with pg_drop_replication_slot, and restart the task.`;
+  return new Error(`${error.message}. ${advice}`, { cause });
 }
 
 /**
