@@ -77,10 +77,16 @@ export async function askLeaders<Query extends PartitionQuery, Result extends Le
     });
     if (failure === undefined) return found;
     const waitMs = backoffMs(random, attempts);
-    if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) throw failure;
+    if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) throw finalError(source.metadata, failure);
     source.metadata.refreshSoon();
     await delay(timers, waitMs, signal);
   }
+}
+
+/** A topic that was deleted during the call has no leader either. */
+function finalError(metadata: ClusterMetadata, failure: MoldauError): MoldauError {
+  if (failure.code !== 'LEADER_NOT_AVAILABLE' || failure.topic === undefined) return failure;
+  return metadata.gone(failure.topic, 0) ?? failure;
 }
 
 function silentLeader(source: LeaderSource, query: PartitionQuery | undefined, what: string): MoldauError {

@@ -124,6 +124,15 @@ describeBothWays('records rejected before the append', () => {
     expect(await cluster.settle(producer.send('t', { value: 'c' }))).toMatchObject({ offset: 0n });
   });
 
+  test('a question for the leader of a deleted topic does not blame the leader', async () => {
+    const cluster = newCluster(5);
+    const admin = cluster.client().client.admin();
+    const ask = () => admin.listOffsets([{ topic: 't', partition: 0, at: 'latest' }], { timeoutMs: 5_000 });
+    await cluster.settle(ask());
+    cluster.topics.delete('t');
+    await expect(cluster.settle(ask())).rejects.toMatchObject({ code: 'UNKNOWN_TOPIC_OR_PARTITION', topic: 't' });
+  });
+
   test('a record that may have been appended before the topic was deleted fails with OUTCOME_UNKNOWN', async () => {
     const cluster = newCluster(6);
     const producer = cluster.client().client.producer({ value: string(), topicTimeoutMs: 1_000 });
