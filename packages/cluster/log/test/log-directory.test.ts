@@ -643,6 +643,27 @@ test.each([false, true])('spare journal files: level 11 is %s, and a full disk g
   expect([hasSpares(), world.offline]).toEqual([false, []]);
 });
 
+test('spare journal files: they outlast a burst of checkpoints, but not a quiet time', async () => {
+  const world = new LogWorld(1);
+  world.isPooling = true;
+  world.config = { ...SMALL, journalFileBytesMax: 1_000 };
+  const directory = await world.open();
+  const log = await world.settle(directory.create(REPLICA));
+  log.beginEpoch(0);
+  for (let batch = 0; batch < 30; batch++) {
+    appended(log, batchOf(values(10)));
+    await world.pass(50);
+  }
+  const hasSparesAfter = async (pauseMs: number): Promise<boolean> => {
+    for (let count = 0; count < 5; count++) {
+      await world.pass(pauseMs);
+      await world.settle(directory.checkpoint());
+    }
+    return world.disk.files().some(({ path }) => path.endsWith('.spare'));
+  };
+  expect([await hasSparesAfter(0), await hasSparesAfter(SMALL.checkpointMs)]).toEqual([true, false]);
+});
+
 test('early checkpoint: a new log that grows gets its segment, and the next one waits for its turn', async () => {
   const world = new LogWorld(1);
   world.config = { ...SMALL, backlogBytesMin: 400, checkpointBytes: 1_000_000, sharedLogBytesMax: 100 };

@@ -35,6 +35,8 @@ export class Checkpointer {
   #isAsked = false;
   #isStopped = false;
   #count = 0;
+  /** Until then, a trim of the journal is early. Rolls and compactions cause bursts of checkpoints. */
+  #earlyUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(
     core: DirectoryCore,
@@ -100,8 +102,11 @@ export class Checkpointer {
     await this.#core.settled();
     await this.#write(captured, sequence);
     this.#core.resumeRetention();
+    const nowMs = this.#core.ports.clock.nowMs();
+    const isEarly = nowMs < this.#earlyUntilMs;
+    if (!isEarly) this.#earlyUntilMs = nowMs + this.#core.config.checkpointMs / 2;
     // Do not keep trimmed journal files for reuse on a full disk, which needs their space.
-    await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull });
+    await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull, isEarly });
     // Measure the free space again, because other programs write to the disk too.
     await this.#core.space.measure();
   }

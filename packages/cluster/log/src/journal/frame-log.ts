@@ -20,7 +20,7 @@ import {
   fileName,
   recoverFiles,
 } from './frame-recovery.ts';
-import { SpareFiles } from './spare-files.ts';
+import { SpareFiles, type TrimOptions } from './spare-files.ts';
 
 /** The result of {@link FrameLog.open}. */
 export type FrameLogOpening =
@@ -222,15 +222,12 @@ export class FrameLog {
   /**
    * Removes the files that hold only frames below `sequence`. The oldest file is removed first, so that the remaining
    * files are a suffix of the log after a crash. The file being written stays.
-   *
-   * @param options `reuse`: a busy log keeps some of the files to overwrite them later, which needs level 11 of
-   *   `metadata.version`. Default false: the files are deleted, together with those that earlier trims have kept.
    */
-  async trim(sequence: FrameSequence, { reuse = false }: { readonly reuse?: boolean } = {}): Promise<void> {
+  async trim(sequence: FrameSequence, options: TrimOptions = {}): Promise<void> {
     assert(sequence <= this.#durableEnd, 'only durable frames are trimmed', { sequence, durableEnd: this.#durableEnd });
     const firstNeeded = this.#files.findLastIndex(({ firstSequence }) => firstSequence <= sequence);
     const trimmed = this.#files.splice(0, Math.max(0, firstNeeded)).map(({ path }) => path);
-    await this.#spares.retire(trimmed, reuse);
+    await this.#spares.retire(trimmed, options);
   }
 
   /** Flushes the waiting frames and closes the file. Closing a failed log only closes the file. */

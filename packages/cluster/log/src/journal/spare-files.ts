@@ -16,6 +16,16 @@ const QUIET_SHARE = 1 / 16;
  */
 const QUIET_TRIMS_MAX = 3;
 
+export interface TrimOptions {
+  /**
+   * A busy log keeps some of the files to overwrite them later, which needs level 11 of `metadata.version`. Default
+   * false: the files are deleted, together with those that earlier trims have kept.
+   */
+  readonly reuse?: boolean;
+  /** The trim comes too soon after others to show that the log is quiet. */
+  readonly isEarly?: boolean;
+}
+
 /**
  * The trimmed files that a busy frame log keeps in order to overwrite them, instead of creating new ones. The blocks of
  * such a file are already allocated, so a sync writes no metadata of the file system. Its pages are in the page cache,
@@ -63,9 +73,12 @@ export class SpareFiles {
    * Takes the trimmed files out of the frame log, in their order: each is kept for reuse or removed. Without `reuse`,
    * it also removes the files that were kept before. Durable when resolved.
    */
-  async retire(trimmed: readonly string[], reuse: boolean): Promise<void> {
-    this.#quietTrims = this.#bytesSinceTrim < this.#quietBytesMax ? this.#quietTrims + 1 : 0;
-    this.#bytesSinceTrim = 0;
+  async retire(trimmed: readonly string[], { reuse = false, isEarly = false }: TrimOptions): Promise<void> {
+    const isQuiet = this.#bytesSinceTrim < this.#quietBytesMax;
+    if (!(isQuiet && isEarly)) {
+      this.#quietTrims = isQuiet ? this.#quietTrims + 1 : 0;
+      this.#bytesSinceTrim = 0;
+    }
     const countMax = reuse && this.#quietTrims < QUIET_TRIMS_MAX ? SPARES_MAX : 0;
     const leaving = [...this.#paths.splice(countMax), ...trimmed];
     const kept: string[] = [];
