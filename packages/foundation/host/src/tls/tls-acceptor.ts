@@ -179,7 +179,9 @@ export class TlsAcceptor {
       tls: { principal: undefined, isNode: false },
       rejection,
     });
-    const certificate = socket.getPeerX509Certificate();
+    // Not getPeerX509Certificate(): in Node 24.21 and older, each call leaks the peer's chain, trusted or not.
+    const presented = socket.getPeerCertificate();
+    const certificate = Object.hasOwn(presented, 'raw') ? presented : undefined;
     const subject = certificate !== undefined && socket.authorized ? subjectName(certificate) : undefined;
     if (subject !== undefined && isNode?.(subject)) {
       return { tls: { principal: userPrincipal(subject), isNode: true }, rejection: undefined };
