@@ -66,7 +66,7 @@ ignoreScripts: true
 # signals.
 preferSymlinkedExecutables: true
 # pnpm leaves out native packages whose `engines` exclude this version. They run on the pinned Node, not on the host's.
-nodeVersion: 24.21.0
+nodeVersion: 24.24.0
 # The root's package.json lists only what an installed Moldau needs, because npm reads it in an install from git. So
 # these are linked into the root's node_modules: the pinned Node, the tools, and the packages for programs of users.
 publicHoistPattern:
