@@ -11,7 +11,7 @@ export interface Lineage {
   readonly purgeOffset: Offset;
   /** The lowest clean offset of the leaders from which the log has copied since it was empty. */
   readonly copiedCleanOffset: Offset;
-  /** Values were removed in favour of later records below this offset. An unfinished copy may end before it. */
+  /** Values were removed because of records or markers below this offset. An unfinished copy may end before it. */
   readonly supersedingEnd: Offset;
   /** The leader epoch of the record before `supersedingEnd`; -1 if it is unknown. */
   readonly supersedingEpoch: LeaderEpoch;

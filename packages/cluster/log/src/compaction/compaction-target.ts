@@ -25,6 +25,8 @@ export interface CompactionTarget {
    * running copy of the log needs them.
    */
   readonly cleanableEnd: Offset;
+  /** The markers of all transactions that the compaction meets lie below this offset. */
+  readonly highWatermark: Offset;
   /**
    * Whether the compaction may continue. False once the log is truncated, reset, deleted, found damaged or being moved
    * to another data directory, or once its `cleanableEnd` is lowered. The compaction then changes nothing more.

@@ -1,5 +1,12 @@
 import { type Checksum, type Disk, isMissing, type Offset, type Random } from '@moldau/base';
-import { type BatchHeader, batchEndOffset, type CompressionPorts, isControl, isProducerReset } from '@moldau/records';
+import {
+  type BatchHeader,
+  batchEndOffset,
+  type CompressionPorts,
+  isControl,
+  isProducerReset,
+  isTransactional,
+} from '@moldau/records';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import { scanSegment } from '../segment/segment-scan.ts';
 import { cleanedBatch, type KeepRules, thinnedBatch } from './cleaned-batch.ts';
@@ -107,7 +114,7 @@ export class Compaction {
       new OffsetMap(KeyDigest.random(this.#ports.random), { bytesMax: this.#host.mapBytesMax, keysMax });
     const map = newMap(end - dirtyStart);
     const known = { map, mapEnd: await this.#fill(map), guard: new TombstoneGuard(dirtyStart, newMap) };
-    if (this.#plan.unfinished === undefined) this.#supersedingEnd = known.mapEnd;
+    if (this.#plan.unfinished === undefined) this.#supersedingEnd = Math.max(this.#supersedingEnd, known.mapEnd);
     const first = await this.#pass(known);
     if (first === undefined || !known.guard.isCollecting) return first;
     known.guard.beginSecondPass();
@@ -171,6 +178,7 @@ export class Compaction {
       if ((this.#log.segments.next(segment)?.baseOffset ?? end) <= dirtyStart) continue;
       const aborted = new AbortedBatches(await this.#log.abortedIn(segment));
       await this.#scan(segment, dirtyStart, async (batch, header) => {
+        this.#coverMarkerOf(header);
         // Skip markers and aborted records: they must not supersede earlier records.
         if (isControl(header) || aborted.has(header)) return true;
         const fullAt = await enterKeys(this.#ports, map, { batch, header, from: dirtyStart });
@@ -204,6 +212,7 @@ export class Compaction {
       let offsetCount = 0;
       const isChecked = await this.#scan(source, 0, async (batch, header) => {
         offsetCount += header.lastOffsetDelta + 1;
+        this.#coverMarkerOf(header);
         const isKept = this.#log.endsEvicted(batch, header);
         const kept = isKept ? batch : await this.#cleaned(batch, header, sourceRules);
         isChanged ||= kept !== batch;
@@ -218,6 +227,16 @@ export class Compaction {
       isChanged ||= hasParities && hasGaps && !isChecked;
     }
     return { compacted, isChanged };
+  }
+
+  /**
+   * A marker decides whether the records of its transaction supersede others or are removed themselves. It may lie after
+   * the compacted range, where an unclean election can lose it alone. Earlier compactions have covered earlier batches.
+   */
+  #coverMarkerOf(header: BatchHeader): void {
+    const { unfinished, dirtyStart } = this.#plan;
+    if (unfinished !== undefined || batchEndOffset(header) <= dirtyStart) return;
+    if (isTransactional(header) && !isControl(header)) this.#supersedingEnd = this.#log.highWatermark;
   }
 
   #cleaned(batch: Uint8Array, header: BatchHeader, rules: KeepRules): Promise<Uint8Array | undefined> {

@@ -693,6 +693,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const unfinished = hold?.unfinished;
     return {
       cleanableEnd: Math.min(cleanableEnd, this.#tombstonesNeededFrom?.() ?? Infinity),
+      highWatermark: this.#at.highWatermark,
       directory: this.directory,
       segments: this.#segments,
       segmentBytesMax: this.#config.segmentBytesMax,

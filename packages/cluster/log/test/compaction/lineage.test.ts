@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import { splitBatches } from '@moldau/records';
+import { recordBatches, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { decodeCheckpoint, encodeCheckpoint } from '../../src/directory/checkpoint-file.ts';
 import { type LogDirectory, NO_PRODUCERS, type PartitionLog, segmentName } from '../../src/index.ts';
@@ -8,6 +8,7 @@ import { NO_LINEAGE } from '../../src/lineage.ts';
 import { hosted } from '../../src/partition/replica-log.ts';
 import { OffsetParities } from '../../src/segment/offset-parities.ts';
 import { LogWorld, PATH } from '../log-world.ts';
+import { endTransaction, transactionalBatch } from '../transactions/transaction-world.ts';
 import { COMPACTED, createLog, LIMITS, pairsOf, put, reopen } from './compaction-world.ts';
 
 const PURGING = { ...COMPACTED, compaction: { ...present(COMPACTED.compaction, 'the config'), tombstoneMs: 0 } };
@@ -50,6 +51,27 @@ test.each([
     expect((await reopen(world))[1].lineage).toEqual(log.lineage);
   }
 });
+
+test.each(['commit', 'abort'] as const)(
+  'lineage: the superseding end covers the %s marker, which lies after the compacted records',
+  async (outcome) => {
+    const world = new LogWorld(outcome);
+    const [directory, log] = await purged(world);
+    expect(log.lineage.supersedingEnd).toBe(log.compactedEnd);
+    const sender = { producerId: 7, producerEpoch: 0 };
+    const first = log.endOffset;
+    log.appendAsLeader(recordBatches(transactionalBatch(sender, 0, 'new', { key: 'a' })), log.epochs.latest);
+    for (const key of 'xy') put(log, [[key, 'v'.repeat(1400)]]);
+    const marker = log.endOffset;
+    endTransaction(log, sender, outcome);
+    put(log, [['z', 'v']]);
+    await world.settle(directory.checkpoint());
+    await world.pass(1000);
+    expect(log.compactedEnd).toBeGreaterThan(first);
+    expect(log.compactedEnd).toBeLessThanOrEqual(marker);
+    expect(log.lineage.supersedingEnd).toBeGreaterThan(marker);
+  },
+);
 
 test('lineage: its formats wait until their level is in force', async () => {
   const world = new LogWorld('level');
