@@ -1,4 +1,4 @@
-import { type Acl, type Client, PartialFailureError } from '@moldau/client';
+import { type Acl, type Client, MoldauError, PartialFailureError } from '@moldau/client';
 import { createAcls, deleteAcls, partsOf, unlessError } from '@moldau/client/parts';
 import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/proto';
@@ -25,6 +25,8 @@ import { deliveredGrants, noteDelivered, withheldAmong, withheldProblems, withho
 
 /** Number of ACLs in one call: far below what a controller accepts. */
 const ACLS_PER_CALL = 500;
+/** A round begins again if a grant that it is about to create may have been revoked. */
+const ATTEMPTS_MAX = 5;
 
 const OWNED: Entry<MirroredAcls> = { kind: 'acls', codec: MirroredAcls };
 
@@ -83,7 +85,7 @@ interface Uncopied {
  *
  * @throws MoldauError
  */
-async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+async function syncAcls(clusters: Clusters, round: SyncRound, call: Call, attempt = 1): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
   if (!link.copiesAcls) return [];
   const { source, target } = clusters;
@@ -131,6 +133,11 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
     ),
   );
   const free = grants.filter((acl) => !limited.has(aclKey(acl)));
+  const missing = free.filter((acl) => !held.has(aclKey(acl)));
+  if (!(await areStillDue(source, round, missing, call))) {
+    if (attempt < ATTEMPTS_MAX) return syncAcls(clusters, round, call, attempt + 1);
+    throw new MoldauError('REQUEST_TIMED_OUT', 'the ACLs of the source keep changing while they are copied: try again');
+  }
   // A narrowed twin of a wider grant of the target would outlive it, so it is only recorded.
   const common = free.filter((acl) => held.has(aclKey(acl)));
   // The source must not lock out the copier or an operator, who may also rely on a grant for a team or for all.
@@ -139,7 +146,7 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
   await update.record([...common.filter((acl) => owned.has(aclKey(acl))), ...adopted, ...withheld.values()]);
   const uncopied = [
     ...denials,
-    ...(await update.ensure(free.filter((acl) => !held.has(aclKey(acl))))),
+    ...(await update.ensure(missing)),
     ...Array.from(limited.values(), (acl) => ({ acl, why: 'A denial that limits it is not copied. Fix that one.' })),
   ];
   const placeholders = await update.ensure(uncopied.map(({ acl }) => placeholderFor(acl)));
@@ -166,6 +173,21 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
         .map((acl) => `"${aclText(acl)}"`),
     ),
   ];
+}
+
+/**
+ * While a round waits for the source, another one may create a grant, and an operator may revoke it in the target or in both
+ * clusters. The slow round must not bring it back.
+ *
+ * @throws MoldauError
+ */
+async function areStillDue(source: Client, round: SyncRound, grants: readonly Acl[], call: Call): Promise<boolean> {
+  const revocable = grants.filter((acl) => coversMoved(acl, round.link)).map(aclKey);
+  if (revocable.length === 0) return true;
+  const wanted = byKey(wantedAcls((await aclsOf(source, call)) ?? [], round.link));
+  await round.store.refresh(call);
+  const delivered = deliveredGrants(round);
+  return revocable.every((key) => wanted.has(key) && !delivered.has(key));
 }
 
 interface UpdateContext {

@@ -2,6 +2,8 @@ import type { Acl } from '@moldau/client';
 import { WithheldRights } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { compareClusters, failBack, type NewLink, planFailback } from '../../src/index.ts';
+import { LinkStore } from '../../src/link/link-store.ts';
+import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
 import { pretendLevel17 } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 
@@ -237,3 +239,34 @@ test('mirror rights: a wide grant that the target revokes after one of its topic
     await east.admin.deleteAcls([{ principal: 'User:ann' }]);
     await world.failOver(false);
   }));
+
+test.each(['the target', 'both clusters'])(
+  'mirror rights: a slow round does not bring back a grant that was copied meanwhile, and revoked in %s',
+  (where) =>
+    MirrorWorld.run(WORLD, async (world) => {
+      const { east, west } = world;
+      await start(world);
+      await world.failOver(false, { step: { topics: ['pay.a'], groups: [] } });
+      const clusters = world.clusters();
+      await using store = await LinkStore.open(clusters.target, CALL);
+      const overtake = async (): Promise<void> => {
+        expect(await mayRead(west, 'ann')).toBe(false);
+        await world.until('the copier has copied it', () => mayRead(west, 'ann'));
+        await world.sleep(1_000);
+        for (const { admin } of where === 'the target' ? [west] : [west, east])
+          await admin.deleteAcls([{ principal: 'User:ann' }]);
+        await world.sleep(6_000);
+      };
+      let overtaken: Promise<void> | undefined;
+      const mayChange = async (): Promise<boolean> => {
+        overtaken ??= overtake();
+        await overtaken;
+        await store.refresh(CALL);
+        return true;
+      };
+      await east.admin.createAcls([acl('ann', WIDE)]);
+      await ACL_SYNC.copy(clusters, { link: store.link(LINK), store, copies: [], mayChange }, CALL);
+      expect(overtaken).toBeDefined();
+      expect(await mayRead(west, 'ann')).toBe(false);
+    }),
+);
