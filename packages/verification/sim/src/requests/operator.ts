@@ -83,11 +83,15 @@ export class Operator {
       if (!isShared || resourceType === 'founding') return [];
       const wanted = new Map(resourceType === 'topic' ? this.#configs.get(key)?.values : undefined);
       const names = new Set([...values.keys(), ...wanted.keys()]);
+      // It cannot return to `flushed` while a topic relies on it, and its refusal would keep all configs of the cluster.
+      if (resourceType === 'cluster') names.delete('durability');
       return [...names].map((name) =>
         ConfigChange.create({ resourceType, resourceName, name, value: wanted.get(name) }),
       );
     });
-    await this.#call(ControllerService.alterConfigs, { changes });
+    const { outcomes } = await this.#call(ControllerService.alterConfigs, { changes });
+    const refused = outcomes.find(({ errorCode }) => errorCode !== 0);
+    if (refused !== undefined) throw new Error(`a config stays: ${refused.message}`);
     const reassignments = [...image.topics.values()]
       .filter(({ name }) => isInternalTopic(name))
       .flatMap(({ name: topic, partitions }) =>
@@ -106,10 +110,13 @@ export class Operator {
     await this.#call(ControllerService.createAcls, { acls });
   }
 
-  async #call<Request, Response>(method: UnaryMethod<Request, Response>, request: Partial<Request>): Promise<void> {
+  async #call<Request, Response>(method: UnaryMethod<Request, Response>, request: Partial<Request>): Promise<Response> {
     const address = controllerAddress(present(this.active, 'the active controller').nodeId);
     const channel = this.#ports.rpc.connect(address, { purpose: 'operator', clientId: 'operator' });
-    await channel.call(method, (method.request as MessageCodec<Request>).create(request), { timeoutMs: CALL_MS });
+    const response = await channel.call(method, (method.request as MessageCodec<Request>).create(request), {
+      timeoutMs: CALL_MS,
+    });
     channel.close();
+    return response;
   }
 }
