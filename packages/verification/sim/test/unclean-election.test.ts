@@ -44,6 +44,16 @@ test('unclean election: later records of the old leader are lost, copies of the 
   expect(['a', 'd'].map((value) => partition.isLost(value))).toEqual([false, true]);
 });
 
+test('unclean election: records that the recovery of a quorum brings back count again, also after they are copied', () => {
+  const { ghost, partition } = afterElection();
+  partition.regain(ghost.log(1, KEY));
+  partition.appended({ offset: 1, epoch: 1, value: 'b' });
+  partition.appended({ offset: 3, epoch: 1, value: 'd' });
+  partition.witness('committed', { offset: 1, value: 'b' });
+  expect(['b', 'c', 'd'].map((value) => partition.isLost(value))).toEqual([false, false, true]);
+  expect(partition.witnessed).toEqual([0, 1]);
+});
+
 test('unclean election: a record can be lost at its acknowledged offset, and remain at that of an earlier attempt', () => {
   const ghost = new Ghost();
   const partition = new PartitionGhost({ flushed: true, hasRetention: false });

@@ -112,6 +112,8 @@ export class PartitionGhost {
    * offset.
    */
   readonly #lostPlaces = new Set<string>();
+  /** The places of lost records that have come back since the last unclean election. */
+  readonly #regained = new Set<string>();
   #exempt: string | undefined;
   #movedStart: Offset = 0;
   #givenUpEnd: Offset = 0;
@@ -234,6 +236,7 @@ export class PartitionGhost {
     others: Iterable<readonly [NodeId, ReplicaLog]>,
   ): void {
     this.uncleanEpoch = leaderEpoch;
+    this.#regained.clear();
     if (elected.endOffset < this.committedEnd) this.lostEnd = Math.max(this.lostEnd, this.committedEnd);
     this.#elected = elected.copy();
     if (this.saved !== undefined) this.#elected.recall(this.saved.log, 0, elected.startOffset);
@@ -269,6 +272,18 @@ export class PartitionGhost {
     }
   }
 
+  /**
+   * The recovery of a quorum elects the longest log. If nothing was written since an unclean election, that log may still have
+   * the lost records. They count again, and so does every record that was witnessed.
+   */
+  regain(elected: ReplicaLog): void {
+    for (const record of elected.records()) {
+      if (!this.isLostAt(record)) continue;
+      this.#regained.add(placeOf(record));
+      this.#keeps(record);
+    }
+  }
+
   /** Lost records replace no earlier ones of their keys, and a lost marker ends no transaction. */
   #recountKeys(): void {
     if (this.compaction === undefined) return;
@@ -283,7 +298,7 @@ export class PartitionGhost {
    * lost.
    */
   appended({ offset, epoch, value }: Omit<GhostRecord, 'key'> & { readonly offset: Offset }): void {
-    if (this.#elected === undefined) return;
+    if (this.#elected === undefined || this.#regained.has(placeOf({ offset, value }))) return;
     if (epoch < this.uncleanEpoch && this.#elected.at(offset)?.value !== value) this.#loses({ offset, value });
     else this.#keeps({ offset, value });
   }

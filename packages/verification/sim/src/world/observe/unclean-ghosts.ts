@@ -21,10 +21,12 @@ export function uncleanGhosts(
       for (const { key, state } of ghost.uncleanAsked.size > 0 ? partitionsOf(after) : []) {
         const before = earlier && partitionOf(earlier, state.topicId, state.partition);
         if (before === undefined || before === state || !ghost.uncleanAsked.has(key)) continue;
-        for (const brokerId of state.isr) ghost.partition(key)?.outdated.delete(brokerId);
         const partition = ghost.partition(key);
+        const isRecovery = earlier !== undefined && unelectedOf(earlier, before) !== undefined;
+        if (isRecovery && partition?.outdated.has(state.leader)) partition.regain(ghost.log(state.leader, key));
+        for (const brokerId of state.isr) partition?.outdated.delete(brokerId);
         // An earlier request excuses no loss in the recovery of a quorum.
-        if (!wasUnclean(before, state) || (earlier && unelectedOf(earlier, before))) continue;
+        if (!wasUnclean(before, state) || isRecovery) continue;
         coverage.uncleanElections++;
         if (partition === undefined) continue;
         ghost.partitions.delete(key);
