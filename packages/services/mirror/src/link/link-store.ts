@@ -123,6 +123,13 @@ export class LinkStore {
     return this.#decoded(`${kind}/${name}`, codec);
   }
 
+  /** Returns a function that tells whether a later refresh has read the entry again, even with the same value. */
+  changeDetector({ kind }: Pick<Entry<unknown>, 'kind'>, name: string): () => boolean {
+    const stored = (): Uint8Array | undefined => this.#content.values.get(`${kind}/${name}`);
+    const before = stored();
+    return () => stored() !== before;
+  }
+
   members<T>({ kind, scope, name, codec }: EntrySet<T>): T[] {
     return [...(this.#content.sets.get(`${kind}/${scope}/${name}`) ?? [])].flatMap(
       (key) => this.#decoded(key, codec) ?? [],

@@ -1,4 +1,4 @@
-import { type Acl, type Client, MoldauError, PartialFailureError } from '@moldau/client';
+import { type Acl, type Client, PartialFailureError } from '@moldau/client';
 import { createAcls, deleteAcls, partsOf, unlessError } from '@moldau/client/parts';
 import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/proto';
@@ -21,12 +21,18 @@ import { guardedCall } from './guarded-call.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
 import { teamsOfBoth } from './team-sync.ts';
-import { deliveredGrants, noteDelivered, withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
+import { readUndisturbed } from './undisturbed-read.ts';
+import {
+  DELIVERED,
+  deliveredGrants,
+  noteDelivered,
+  withheldAmong,
+  withheldProblems,
+  withhold,
+} from './withheld-rights.ts';
 
 /** Number of ACLs in one call: far below what a controller accepts. */
 const ACLS_PER_CALL = 500;
-/** A round begins again if a grant that it is about to create may have been revoked. */
-const ATTEMPTS_MAX = 5;
 
 const OWNED: Entry<MirroredAcls> = { kind: 'acls', codec: MirroredAcls };
 
@@ -85,27 +91,14 @@ interface Uncopied {
  *
  * @throws MoldauError
  */
-async function syncAcls(clusters: Clusters, round: SyncRound, call: Call, attempt = 1): Promise<SyncProblem[]> {
-  const { link, store, mayChange } = round;
+async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  const { link, store } = round;
   if (!link.copiesAcls) return [];
-  const { source, target } = clusters;
-  // A managed service may keep its rights elsewhere. That is reported as a difference.
-  const acls = await unlessError(
-    'UNSUPPORTED_VERSION',
-    aclsOf(source, call).then((found) => found ?? []),
-  );
-  if (acls === undefined) return [];
-  const wanted = wantedAcls(acls, link);
-  if (wanted.length === 0 && ownedAcls(store, link.name).length === 0) return [];
-  await checkSource(source, link, call);
-  const wantedDenials = wanted.filter(({ permission }) => permission === 'deny');
-  const teams = wantedDenials.some(namesTeam) ? await teamsOfBoth(clusters, call) : {};
-  const { standIns, ineffective } = planTeamDenials(wantedDenials, teams);
-  // Before the ACLs: another copier notes a grant as delivered after it has created it.
+  const { target } = clusters;
+  const found = await readUndisturbed(round, [OWNED, DELIVERED], () => readAcls(clusters, round, call), call);
+  if (found === undefined) return [];
+  const { acls, wanted, wantedDenials, standIns, ineffective, existing } = found;
   const delivered = deliveredGrants(round);
-  const existing = await target.admin().describeAcls({}, call);
-  // After the ACLs: another copier records an ACL before it creates it.
-  if (!(await mayChange())) return [];
   const update = new AclUpdate(
     { target, store, name: link.name, call, guarded: () => guardedCall(target, round, call) },
     existing,
@@ -133,11 +126,6 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call, attemp
     ),
   );
   const free = grants.filter((acl) => !limited.has(aclKey(acl)));
-  const missing = free.filter((acl) => !held.has(aclKey(acl)));
-  if (!(await areStillDue(source, round, missing, call))) {
-    if (attempt < ATTEMPTS_MAX) return syncAcls(clusters, round, call, attempt + 1);
-    throw new MoldauError('REQUEST_TIMED_OUT', 'the ACLs of the source keep changing while they are copied: try again');
-  }
   // A narrowed twin of a wider grant of the target would outlive it, so it is only recorded.
   const common = free.filter((acl) => held.has(aclKey(acl)));
   // The source must not lock out the copier or an operator, who may also rely on a grant for a team or for all.
@@ -146,7 +134,7 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call, attemp
   await update.record([...common.filter((acl) => owned.has(aclKey(acl))), ...adopted, ...withheld.values()]);
   const uncopied = [
     ...denials,
-    ...(await update.ensure(missing)),
+    ...(await update.ensure(free.filter((acl) => !held.has(aclKey(acl))))),
     ...Array.from(limited.values(), (acl) => ({ acl, why: 'A denial that limits it is not copied. Fix that one.' })),
   ];
   const placeholders = await update.ensure(uncopied.map(({ acl }) => placeholderFor(acl)));
@@ -175,19 +163,23 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call, attemp
   ];
 }
 
-/**
- * While a round waits for the source, another one may create a grant, and an operator may revoke it in the target or in both
- * clusters. The slow round must not bring it back.
- *
- * @throws MoldauError
- */
-async function areStillDue(source: Client, round: SyncRound, grants: readonly Acl[], call: Call): Promise<boolean> {
-  const revocable = grants.filter((acl) => coversMoved(acl, round.link)).map(aclKey);
-  if (revocable.length === 0) return true;
-  const wanted = byKey(wantedAcls((await aclsOf(source, call)) ?? [], round.link));
-  await round.store.refresh(call);
-  const delivered = deliveredGrants(round);
-  return revocable.every((key) => wanted.has(key) && !delivered.has(key));
+/** Returns undefined if the round has nothing to do. @throws MoldauError */
+async function readAcls(clusters: Clusters, { link, store, mayChange }: SyncRound, call: Call) {
+  const { source, target } = clusters;
+  // A managed service may keep its rights elsewhere. That is reported as a difference.
+  const acls = await unlessError(
+    'UNSUPPORTED_VERSION',
+    aclsOf(source, call).then((found) => found ?? []),
+  );
+  if (acls === undefined) return undefined;
+  const wanted = wantedAcls(acls, link);
+  if (wanted.length === 0 && ownedAcls(store, link.name).length === 0) return undefined;
+  await checkSource(source, link, call);
+  const wantedDenials = wanted.filter(({ permission }) => permission === 'deny');
+  const teams = wantedDenials.some(namesTeam) ? await teamsOfBoth(clusters, call) : {};
+  const existing = await target.admin().describeAcls({}, call);
+  if (!(await mayChange())) return undefined;
+  return { acls, wanted, wantedDenials, existing, ...planTeamDenials(wantedDenials, teams) };
 }
 
 interface UpdateContext {

@@ -9,6 +9,7 @@ import { withoutAdministrators } from './administrators.ts';
 import { guardedCall } from './guarded-call.ts';
 import type { Reversal, SyncProblem, SyncRound } from './state-sync.ts';
 import { type BothTeams, NO_TEAMS } from './team-plan.ts';
+import { readUndisturbed } from './undisturbed-read.ts';
 import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
 
 /** The memberships that both clusters have had. A link removes only those. */
@@ -19,9 +20,8 @@ const MEMBERSHIPS_PER_CALL = 1000;
 /** Makes the stored memberships of the target follow the source, except in teams of super users. @throws MoldauError */
 export async function syncTeams(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
-  const { source = NO_TEAMS, target = NO_TEAMS } = await teamsOfBoth(clusters, call);
-  // After the memberships: another copier records one before it adds it.
-  await store.refresh(call);
+  const both = await readUndisturbed(round, [OWNED_TEAMS], () => teamsOfBoth(clusters, call), call);
+  const { source = NO_TEAMS, target = NO_TEAMS } = both;
   const admin = clusters.target.admin();
   let owned = store.get(OWNED_TEAMS, link.name)?.memberships ?? [];
   const isCopied = ({ team }: TeamMembership): boolean => !target.superTeams.includes(team);

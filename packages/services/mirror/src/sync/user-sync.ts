@@ -19,6 +19,7 @@ import type { RightsOfBoth } from './excess-rights.ts';
 import { guardedCall } from './guarded-call.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { reverseTeams, revokedMembers, syncTeams } from './team-sync.ts';
+import { readUndisturbed } from './undisturbed-read.ts';
 import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
 
 const OWNED: Entry<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
@@ -129,11 +130,14 @@ export async function ownUsers(
 
 async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
-  const { wanted, results } = await compareUsers(clusters, round, call);
-  // Before the keys, so that the denials of a team hold from a user's first login.
-  const ofTeams = await syncTeams(clusters, round, call).catch((error: unknown) => [
-    loss(`teams are not copied: ${failureOf(error, call.signal).message}`),
-  ]);
+  const prepare = async () => ({
+    ...(await compareUsers(clusters, round, call)),
+    // Before the keys, so that the denials of a team hold from a user's first login.
+    ofTeams: await syncTeams(clusters, round, call).catch((error: unknown) => [
+      loss(`teams are not copied: ${failureOf(error, call.signal).message}`),
+    ]),
+  });
+  const { wanted, results, ofTeams } = await readUndisturbed(round, [OWNED], prepare, call);
   const users = results.flatMap(({ user, fingerprints }) => (fingerprints.length > 0 ? { user, fingerprints } : []));
   const isRecorded = JSON.stringify(users) === JSON.stringify(store.get(OWNED, link.name)?.users ?? []);
   // The old and the new fingerprint are recorded first, so the user stays the link's wherever this round ends.

@@ -14,7 +14,7 @@ import type { SyncProblem, SyncRound } from './state-sync.ts';
 type Kind = 'ACLs' | 'users' | 'members';
 type Stored = Pick<SyncRound, 'link' | 'store'>;
 
-const DELIVERED: Entry<WithheldRights> = { kind: 'delivered-acls', codec: WithheldRights };
+export const DELIVERED: Entry<WithheldRights> = { kind: 'delivered-acls', codec: WithheldRights };
 
 /** Stores the keys of the rights that a reversed link must not copy back. */
 export async function withhold(

@@ -1,38 +1,9 @@
-import type { Acl } from '@moldau/client';
 import { WithheldRights } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { compareClusters, failBack, type NewLink, planFailback } from '../../src/index.ts';
-import { LinkStore } from '../../src/link/link-store.ts';
-import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
+import { compareClusters, failBack, planFailback } from '../../src/index.ts';
 import { pretendLevel17 } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
-
-const EVERYBODY = new Set(['User:ANONYMOUS']);
-const OPEN = { export: EVERYBODY, import: EVERYBODY, tlsListeners: new Set(['GRPC', 'KAFKA']) };
-const WORLD = { superUsers: { east: [...EVERYBODY], west: [...EVERYBODY] }, userCopies: { east: OPEN, west: OPEN } };
-const READ = { operation: 'read', resourceType: 'topic', resourceName: 'pay.a' } as const;
-const WIDE = { resourceName: '*' };
-const OF_TEAM = { principal: 'Group:staff' };
-const staff = (user: string) => ({ team: 'staff', user });
-
-function acl(user: string, more: Partial<Acl> = {}): Acl {
-  return { ...READ, patternType: 'literal', principal: `User:${user}`, host: '*', permission: 'allow', ...more };
-}
-
-async function mayRead({ admin }: Site, user: string): Promise<boolean> {
-  return (await admin.checkAccess({ ...READ, principal: `User:${user}` })).allowed;
-}
-
-function setPassword({ admin }: Site, name: string) {
-  return admin.setPassword({ name, password: 'secret', mechanisms: ['scram-sha-256'] });
-}
-
-async function start(world: MirrorWorld, link: Partial<NewLink> = {}): Promise<void> {
-  await world.east.admin.createTopics(['pay.a', 'pay.b'].map((name) => ({ name, partitions: 1 })));
-  await world.link({ topics: ['pay.*'], ...link });
-  world.copier();
-  await world.sleep(3_000);
-}
+import { acl, mayRead, OF_TEAM, setPassword, staff, start, WIDE, WORLD } from './rights.ts';
 
 async function reverse(world: MirrorWorld, from = world.west, to = world.east): Promise<void> {
   const back = world.clusters(from, to);
@@ -239,34 +210,3 @@ test('mirror rights: a wide grant that the target revokes after one of its topic
     await east.admin.deleteAcls([{ principal: 'User:ann' }]);
     await world.failOver(false);
   }));
-
-test.each(['the target', 'both clusters'])(
-  'mirror rights: a slow round does not bring back a grant that was copied meanwhile, and revoked in %s',
-  (where) =>
-    MirrorWorld.run(WORLD, async (world) => {
-      const { east, west } = world;
-      await start(world);
-      await world.failOver(false, { step: { topics: ['pay.a'], groups: [] } });
-      const clusters = world.clusters();
-      await using store = await LinkStore.open(clusters.target, CALL);
-      const overtake = async (): Promise<void> => {
-        expect(await mayRead(west, 'ann')).toBe(false);
-        await world.until('the copier has copied it', () => mayRead(west, 'ann'));
-        await world.sleep(1_000);
-        for (const { admin } of where === 'the target' ? [west] : [west, east])
-          await admin.deleteAcls([{ principal: 'User:ann' }]);
-        await world.sleep(6_000);
-      };
-      let overtaken: Promise<void> | undefined;
-      const mayChange = async (): Promise<boolean> => {
-        overtaken ??= overtake();
-        await overtaken;
-        await store.refresh(CALL);
-        return true;
-      };
-      await east.admin.createAcls([acl('ann', WIDE)]);
-      await ACL_SYNC.copy(clusters, { link: store.link(LINK), store, copies: [], mayChange }, CALL);
-      expect(overtaken).toBeDefined();
-      expect(await mayRead(west, 'ann')).toBe(false);
-    }),
-);
