@@ -134,11 +134,11 @@ describe.each(RUNNING)('$name', { timeout: TIMEOUT_MS }, ({ create, system, need
 
     test("the README's commands write and read a record", async () => {
       await up(NODES_ONLY);
-      let output = '';
+      let records: string[] = [];
       for (const line of README.match(/^.*moldau\.mjs .*greetings.*$/gm) ?? []) {
-        output = await outputOf(start(line.replace('node scripts/moldau.mjs', 'npx moldau')));
+        records = await recordsOf(start(line.replace('node scripts/moldau.mjs', 'npx moldau')));
       }
-      expect(linesOf(output)).toEqual(['hello']);
+      expect(records).toEqual(['hello']);
     });
 
     test("the README's program runs", async () => {
@@ -193,7 +193,9 @@ describe.each(RUNNING)('$name', { timeout: TIMEOUT_MS }, ({ create, system, need
     test('each topic still has its own records', async () => {
       await expectNumbers();
       for (const topic of AWKWARD_TOPICS)
-        expect(linesOf(await moldau(`consume ${topic} --until-end`))).toEqual([`to-${topic}`]);
+        expect(await recordsOf(start(`${machine.commands.moldau} consume ${topic} --until-end`))).toEqual([
+          `to-${topic}`,
+        ]);
       await down();
     });
   });
@@ -222,6 +224,12 @@ async function outputOf(running: Running): Promise<string> {
   const code = await running.ended;
   expect(code, running.output).toBe(0);
   return running.output;
+}
+
+/** Records are on stdout. On stderr, a command tells if the cluster is slow to answer. */
+async function recordsOf(running: Running): Promise<string[]> {
+  await outputOf(running);
+  return linesOf(running.stdout);
 }
 
 /** The lines are trimmed, because the `echo` of Windows also prints the space before a pipe. */

@@ -18,7 +18,9 @@ export interface Options {
 
 /** A program in its own process group, with its output. */
 export class Running {
+  /** Of stdout and stderr. */
   output = '';
+  stdout = '';
   readonly ended: Promise<number | null>;
   readonly #child: ChildProcess;
   #onOutput: () => void = () => undefined;
@@ -39,6 +41,7 @@ export class Running {
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.on('data', (chunk: Buffer) => {
         this.output += chunk.toString();
+        if (stream === this.#child.stdout) this.stdout += chunk.toString();
         this.#onOutput();
       });
     }
