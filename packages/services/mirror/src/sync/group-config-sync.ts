@@ -8,6 +8,7 @@ import { type ConfiguredTopic, declaredQueues, sourceTopics, withConfigs } from 
 import type { Entry } from '../link/link-store.ts';
 import { groupIdsOf, sourceQueues } from './queue-states.ts';
 import type { StateSync, SyncRound } from './state-sync.ts';
+import { readUndisturbed } from './undisturbed-read.ts';
 import { planValues } from './value-plan.ts';
 
 const OWNED: Entry<MirroredGroupConfigs> = { kind: 'group-configs', codec: MirroredGroupConfigs };
@@ -21,7 +22,8 @@ export const GROUP_CONFIG_SYNC: StateSync = {
   async copy(clusters, round, call) {
     const { link, store, handover } = round;
     if (!link.copiesQueues || link.groups.length === 0) return [];
-    const { changes, owned, omissions } = await compare(clusters, round, round.copies, call);
+    const read = (): Promise<Comparison> => compare(clusters, round, round.copies, call);
+    const { changes, owned, omissions } = await readUndisturbed(round, [OWNED], read, call);
     // The old and the new value are recorded first, so the config stays the link's wherever this round ends.
     const configs = [...owned, ...changes.flatMap(({ value, ...it }) => (value === undefined ? [] : { ...it, value }))];
     const isRecorded = textOf(configs) === textOf(store.get(OWNED, link.name)?.configs ?? []);

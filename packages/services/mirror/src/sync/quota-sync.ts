@@ -7,6 +7,7 @@ import { hasFullMirrors } from '../cluster/level.ts';
 import { checkSource } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+import { readUndisturbed } from './undisturbed-read.ts';
 import { planValues, type ValuePlan } from './value-plan.ts';
 
 const OWNED: Entry<MirroredQuotas> = { kind: 'quotas', codec: MirroredQuotas };
@@ -67,7 +68,12 @@ export const QUOTA_SYNC: StateSync = {
 async function syncQuotas(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
   if (!link.copiesQuotas) return [];
-  const { set, removed, owned } = await compareQuotas(clusters, round, call);
+  const { set, removed, owned } = await readUndisturbed(
+    round,
+    [OWNED],
+    () => compareQuotas(clusters, round, call),
+    call,
+  );
   // The old and the new value are recorded first, so the quota stays the link's wherever this round ends.
   const quotas = [...owned, ...set];
   const recorded = store.get(OWNED, link.name)?.quotas ?? [];

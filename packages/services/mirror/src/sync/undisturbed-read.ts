@@ -7,7 +7,7 @@ const ATTEMPTS_MAX = 10;
 
 /**
  * Repeats a read of both clusters until no other round has written these entries meanwhile. Copiers and failovers run their rounds
- * side by side. With an old view, a slow one would undo the work of another, and bring back a right that was revoked.
+ * side by side. With an old view, a slow one would undo the work of another, such as the revocation of a right.
  *
  * @throws MoldauError
  */
@@ -24,5 +24,8 @@ export async function readUndisturbed<T>(
     await store.refresh(call);
     if (!checks.some((hasChanged) => hasChanged())) return found;
   }
-  throw new MoldauError('REQUEST_TIMED_OUT', 'another copier or a failover is still copying rights: try again');
+  throw new MoldauError(
+    'REQUEST_TIMED_OUT',
+    'another copier or a failover is still making the same changes: try again',
+  );
 }

@@ -2,8 +2,10 @@ import { Admin } from '@moldau/client';
 import { expect, test, vi } from 'vitest';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
+import { GROUP_CONFIG_SYNC } from '../../src/sync/group-config-sync.ts';
+import { QUOTA_SYNC } from '../../src/sync/quota-sync.ts';
 import { USER_SYNC } from '../../src/sync/user-sync.ts';
-import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
+import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 import { acl, mayRead, OF_TEAM, setPassword, staff, start, WIDE, WORLD } from './rights.ts';
 
 /** Enough for two rounds of the copier. */
@@ -13,6 +15,8 @@ const ANSWERS = {
   'source ACLs': { sync: ACL_SYNC, method: 'describeAcls', nth: 1 },
   'target ACLs': { sync: ACL_SYNC, method: 'describeAcls', nth: 2 },
   'source teams': { sync: USER_SYNC, method: 'describeTeams', nth: 1 },
+  'target quotas': { sync: QUOTA_SYNC, method: 'describeQuotas', nth: 2 },
+  'target configs': { sync: GROUP_CONFIG_SYNC, method: 'describeConfigs', nth: 2 },
 } as const;
 
 /** Runs a round beside the copier's. One of its answers arrives only after `meanwhile`. */
@@ -112,5 +116,41 @@ test.each(['is created', 'gets a new password'])(
       });
       await world.sleep(ROUNDS_MS);
       expect(await users()).not.toContain('ann');
+    }),
+);
+
+const VALUES = [
+  {
+    late: 'target quotas',
+    set: ({ admin }: Site, value: number) =>
+      admin.alterQuotas([{ entity: { user: 'ann' }, values: { producer_byte_rate: value } }]),
+    get: async ({ admin }: Site) => (await admin.describeQuotas({}))[0]?.values['producer_byte_rate'],
+  },
+  {
+    late: 'target configs',
+    set: ({ admin }: Site, value: number) =>
+      admin.alterConfigs([{ type: 'group', name: 'q', setting: 'share.rate.limit', value: String(value) }]),
+    get: async ({ admin }: Site) => {
+      const [found] = await admin.describeConfigs([{ type: 'group', name: 'q' }]);
+      return Number(found?.entries.find(({ name }) => name === 'share.rate.limit')?.value);
+    },
+  },
+] as const;
+
+test.each(VALUES)(
+  'slow round: a value that is copied while it waits for the $late follows the source',
+  ({ late, set, get }) =>
+    MirrorWorld.run(WORLD, async (world) => {
+      const { east, west } = world;
+      await east.admin.createTopics([{ name: 'pay.q', partitions: 1, configs: { 'queue.groups': 'q' } }]);
+      await start(world);
+      const change = async (value: number): Promise<void> => {
+        await set(east, value);
+        await world.sleep(ROUNDS_MS);
+        expect(await get(west)).toBe(value);
+      };
+      await change(100);
+      await slowRound(world, late, () => change(200));
+      await change(300);
     }),
 );
