@@ -81,6 +81,8 @@ export class Operator {
     const changes = [...image.configs].flatMap(([key, { type: resourceType, name: resourceName, values }]) => {
       const isShared = resourceType === 'topic' ? isInternalTopic(resourceName) : resourceType !== 'group';
       if (!isShared || resourceType === 'founding') return [];
+      // An internal topic that was created later has no noted configs, and must not lose those that it began with.
+      if (resourceType === 'topic' && !this.#configs.has(key)) return [];
       const wanted = new Map(resourceType === 'topic' ? this.#configs.get(key)?.values : undefined);
       const names = new Set([...values.keys(), ...wanted.keys()]);
       // It cannot return to `flushed` while a topic relies on it, and its refusal would keep all configs of the cluster.
