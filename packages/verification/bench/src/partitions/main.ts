@@ -9,8 +9,11 @@ import { printTable } from '../table.ts';
 import { measurePartitions } from './measure-partitions.ts';
 import { PARTITIONS_USAGE, type PartitionsOptions, partitionsOptions } from './partitions-options.ts';
 
-/** An overloaded broker may take a minute to stop. A kill before that would leave nothing to measure. */
-const STOP_MS_MAX = 70_000;
+/** As in the Helm chart. With 100,000 replicas, a broker can need more than the default of 10 s. */
+const SHUTDOWN_MS = 30_000;
+const SETTINGS = new Map([['controlled.shutdown.timeout.ms', String(SHUTDOWN_MS)]]);
+/** An overloaded broker may take six times as long. A kill before that would leave nothing to measure. */
+const STOP_MS_MAX = 7 * SHUTDOWN_MS;
 
 await runScript({ usage: PARTITIONS_USAGE, read: (argv) => partitionsOptions(argv.slice(1)), run: main });
 
@@ -18,7 +21,7 @@ async function main(options: PartitionsOptions): Promise<number> {
   mkdirSync(options.data, { recursive: true });
   const data = mkdtempSync(path.join(options.data, '.moldau-bench-'));
   try {
-    const nodes = { brokers: 3, controllers: 3, port: 0, restart: false };
+    const nodes = { brokers: 3, controllers: 3, port: 0, restart: false, settings: SETTINGS };
     const cluster = await LocalCluster.start({ ...nodes, data, stopDeadlineMs: STOP_MS_MAX });
     try {
       await cluster.untilReady();
