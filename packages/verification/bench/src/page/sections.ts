@@ -46,10 +46,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     name: 'partitions',
-    runs: {
-      '10,000 partitions': 'partitions --partitions 10000 --seconds 20',
-      '100,000 partitions': 'partitions --partitions 100000 --seconds 5',
-    },
+    runs: { '10,000 partitions': 'partitions --partitions 10000 --seconds 20' },
     quick: '--partitions 100 --seconds 1',
   },
   {
