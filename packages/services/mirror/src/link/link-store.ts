@@ -1,22 +1,27 @@
-import { type AbortSignalLike, bytesEqual, getOrCreate, groupBy, MalformedBytesError, utf8Decode } from '@moldau/base';
+import { type AbortSignalLike, bytesEqual, groupBy, MalformedBytesError, utf8Decode } from '@moldau/base';
 import {
   bytes,
   type Client,
   CopyHistory,
   createInternalTopics,
+  headerText,
   type Message,
   MissedDeletionsError,
   MoldauError,
+  type ProducerRecord,
   string,
 } from '@moldau/client';
 import { EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
 import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { type MessageCodec, MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, hasCode, mapConcurrently, withDeadline } from '../cluster/call.ts';
+import { hasMirrorRepairs } from '../cluster/level.ts';
 import { checkGuard } from './mirror-control.ts';
+import { StoreContent } from './store-content.ts';
 
 /** The partition with the links into a cluster. Its values are in proto/moldau/mirror/v1/records.proto. */
 const AT = { topic: MIRRORS_TOPIC, partition: 0 };
+const READ_OFFSET_HEADER = 'read.offset';
 const READ_BYTES = 1024 * 1024;
 const TOPIC_CONFIGS = {
   'cleanup.policy': 'compact',
@@ -32,6 +37,8 @@ export interface Entry<T> {
   readonly codec: MessageCodec<T>;
 }
 
+export type EntryKind = Pick<Entry<unknown>, 'kind'>;
+
 /** The records of a link under the keys `KIND/SCOPE/ID/NAME`. Each has its own key, so writers do not undo each other. */
 export interface EntrySet<T> extends Entry<T> {
   /** Begins with the id of a topic of this cluster, which a dot may follow. */
@@ -40,17 +47,10 @@ export interface EntrySet<T> extends Entry<T> {
   readonly idOf: (value: T) => string | number;
 }
 
-/** The last value of each key of the topic. */
-class Content {
-  readonly values = new Map<string, Uint8Array>();
-  /** The keys of each {@link EntrySet}, by `KIND/SCOPE/NAME`. */
-  readonly sets = new Map<string, Set<string>>();
-}
-
-/** The links into one cluster, as of the last {@link refresh}. The last write of a key wins. */
+/** The links into one cluster, as of the last {@link refresh}. */
 export class LinkStore {
   readonly #client: Client;
-  #content = new Content();
+  #content = new StoreContent();
   /** Gets the records. It is another one only while the topic is read again. */
   #next = this.#content;
   #history: CopyHistory;
@@ -123,11 +123,9 @@ export class LinkStore {
     return this.#decoded(`${kind}/${name}`, codec);
   }
 
-  /** Returns a function that tells whether a later refresh has read the entry again, even with the same value. */
-  changeDetector({ kind }: Pick<Entry<unknown>, 'kind'>, name: string): () => boolean {
-    const stored = (): Uint8Array | undefined => this.#content.values.get(`${kind}/${name}`);
-    const before = stored();
-    return () => stored() !== before;
+  /** Returns the offset of the entry's last write that counts, or -1. */
+  version({ kind }: EntryKind, name: string): number {
+    return this.#content.versions.get(`${kind}/${name}`) ?? -1;
   }
 
   members<T>({ kind, scope, name, codec }: EntrySet<T>): T[] {
@@ -199,6 +197,23 @@ export class LinkStore {
     return this.#put(`${kind}/${name}`, codec.encode(value), call);
   }
 
+  /**
+   * Stores an entry unless somebody has written it since the last refresh, and reads the result. Returns the {@link version}
+   * that the entry has if this write counts. Below level 18, it always does.
+   *
+   * @throws MoldauError
+   */
+  putUnlessChanged<T>({ kind, codec }: Entry<T>, name: string, value: T, call: Call): Promise<number> {
+    return this.#putUnlessChanged(`${kind}/${name}`, codec.encode(value), call);
+  }
+
+  /** Writes the values again whose last record does not count, so that compaction keeps them. @throws MoldauError */
+  async secure(call: Call): Promise<void> {
+    for (const key of [...this.#content.endangered])
+      if (this.#content.endangered.has(key))
+        await this.#putUnlessChanged(key, this.#content.values.get(key) ?? null, call);
+  }
+
   /** Changes fields of the latest version of a link, so that a long command does not undo another. @throws MoldauError */
   async updateLink(name: string, change: (link: MirrorLink) => Partial<MirrorLink>, call: Call): Promise<MirrorLink> {
     await this.refresh(call);
@@ -238,10 +253,26 @@ export class LinkStore {
   }
 
   async #put(key: string, value: Uint8Array | null, call: Call): Promise<void> {
+    await this.#send({ key, value }, call);
+  }
+
+  async #putUnlessChanged(key: string, value: Uint8Array | null, call: Call): Promise<number> {
+    const condition = { [READ_OFFSET_HEADER]: String(this.#content.lastOffset) };
+    const headers = (await hasMirrorRepairs(this.#client, call)) ? condition : undefined;
+    const offset = await this.#send({ key, value, headers }, call);
+    await this.refresh(call);
+    return offset;
+  }
+
+  /** Returns the offset of the record. */
+  async #send(record: ProducerRecord<string>, call: Call): Promise<number> {
     this.#producer ??= producerOf(this.#client);
     const producer = this.#producer;
     try {
-      await withDeadline(this.#client, call, () => producer.send(MIRRORS_TOPIC, { key, value, partition: 0 }));
+      const sent = await withDeadline(this.#client, call, () =>
+        producer.send(MIRRORS_TOPIC, { ...record, partition: 0 }),
+      );
+      return Number(sent.offset);
     } catch (error) {
       // It would go on sending, and its record could overwrite a later decision.
       if (this.#producer === producer) this.#producer = undefined;
@@ -287,26 +318,20 @@ export class LinkStore {
   }
 
   #startOver(topicId: string): void {
-    this.#next = new Content();
+    this.#next = new StoreContent();
     // Versions that are read a second time are no news.
     this.#watched = undefined;
     this.#history = new CopyHistory(this.#client, AT);
     this.#read = { topicId, endOffset: 0, leaderEpoch: -1 };
   }
 
-  #apply({ key, value }: Message): void {
-    if (key === null) return;
-    const text = utf8Decode(key);
-    if (value === null) this.#next.values.delete(text);
-    else this.#next.values.set(text, Uint8Array.from(value));
-    if (value !== null && text === this.#watched?.key) this.#watched.values.push(Uint8Array.from(value));
-    const [kind, scope, , name] = text.split('/');
-    if (name === undefined) return;
-    const set = `${kind}/${scope}/${name}`;
-    const keys = getOrCreate(this.#next.sets, set, () => new Set());
-    if (value === null) keys.delete(text);
-    else keys.add(text);
-    if (keys.size === 0) this.#next.sets.delete(set);
+  #apply(message: Message): void {
+    if (message.key === null) return;
+    const [key, value] = [utf8Decode(message.key), message.value && Uint8Array.from(message.value)];
+    const header = headerText(message, READ_OFFSET_HEADER);
+    const readOffset = header === undefined ? undefined : Number(header);
+    this.#next.apply({ key, value, offset: Number(message.offset), readOffset });
+    if (value !== null && key === this.#watched?.key) this.#watched.values.push(value);
   }
 
   #decoded<T>(key: string, codec: MessageCodec<T>): T | undefined {

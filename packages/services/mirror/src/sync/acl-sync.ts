@@ -21,12 +21,13 @@ import { guardedCall } from './guarded-call.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
 import { teamsOfBoth } from './team-sync.ts';
-import { readUndisturbed } from './undisturbed-read.ts';
+import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 import {
   DELIVERED,
   deliveredGrants,
   noteDelivered,
   withheldAmong,
+  withheldEntry,
   withheldProblems,
   withhold,
 } from './withheld-rights.ts';
@@ -84,6 +85,12 @@ interface Uncopied {
   readonly why: string;
 }
 
+async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  if (!round.link.copiesAcls) return [];
+  const entries = [OWNED, DELIVERED, withheldEntry('ACLs')];
+  return await runUndisturbed(round, entries, (attempt) => copyAcls(clusters, attempt, call), call);
+}
+
 /**
  * Creates the ACLs of the source, and deletes those that it no longer has: the grants of single users, and all that the link
  * has created. An ACL that the target rejects does not hold up the others, except that a denial holds up the grants which
@@ -91,18 +98,14 @@ interface Uncopied {
  *
  * @throws MoldauError
  */
-async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+async function copyAcls(clusters: Clusters, round: UndisturbedRound, call: Call): Promise<SyncProblem[]> {
   const { link, store } = round;
-  if (!link.copiesAcls) return [];
   const { target } = clusters;
-  const found = await readUndisturbed(round, [OWNED, DELIVERED], () => readAcls(clusters, round, call), call);
+  const found = await round.read(readAcls(clusters, round, call));
   if (found === undefined) return [];
   const { acls, wanted, wantedDenials, standIns, ineffective, existing } = found;
   const delivered = deliveredGrants(round);
-  const update = new AclUpdate(
-    { target, store, name: link.name, call, guarded: () => guardedCall(target, round, call) },
-    existing,
-  );
+  const update = new AclUpdate({ target, round, guarded: () => guardedCall(target, round, call) }, existing);
   // Denials are created first and deleted last, so that no step allows what neither state does.
   const denials = [...(await update.ensure([...wantedDenials, ...standIns])), ...ineffective];
   const owned = byKey(ownedAcls(store, link.name));
@@ -115,7 +118,7 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
   ]);
   const lacking = [...byKey(wanted).values()].filter((acl) => !held.has(aclKey(acl)));
   const withheld = byKey([
-    ...(await withheldAmong(round, { kind: 'ACLs', lacking, keyOf: aclKey }, call)),
+    ...(await withheldAmong(round, { kind: 'ACLs', lacking, keyOf: aclKey })),
     ...lacking.filter((acl) => delivered.has(aclKey(acl)) && coversMoved(acl, link)),
   ]);
   const grants = wanted.filter((acl) => isGrant(acl) && !withheld.has(aclKey(acl)));
@@ -184,10 +187,7 @@ async function readAcls(clusters: Clusters, { link, store, mayChange }: SyncRoun
 
 interface UpdateContext {
   readonly target: Client;
-  readonly store: LinkStore;
-  /** Of the link. */
-  readonly name: string;
-  readonly call: Call;
+  readonly round: UndisturbedRound;
   readonly guarded: () => Promise<Call>;
 }
 
@@ -198,11 +198,12 @@ class AclUpdate {
   readonly #owned: Map<string, StoredAcl>;
   /** Keys of the ACLs that stay recorded. */
   readonly #kept = new Set<string>();
+  readonly #created: Acl[] = [];
 
   constructor(context: UpdateContext, existing: readonly Acl[]) {
     this.#context = context;
     this.#existing = byKey(existing);
-    this.#owned = byKey(ownedAcls(context.store, context.name));
+    this.#owned = byKey(ownedAcls(context.round.store, context.round.link.name));
   }
 
   /** Creates those of the ACLs that are missing, and returns the rejected ones. @throws MoldauError */
@@ -217,7 +218,11 @@ class AclUpdate {
       else rejected.push({ acl, why });
     }
     await this.record(missing);
-    for (const part of inParts(missing, ACLS_PER_CALL)) rejected.push(...(await this.#create(part)));
+    for (const part of inParts(missing, ACLS_PER_CALL)) {
+      const failed = await this.#create(part);
+      rejected.push(...failed);
+      this.#noteCreated(part.filter((acl) => !failed.some((each) => each.acl === acl)));
+    }
     // A failback deletes the originals of recorded ACLs that this cluster lacks.
     for (const { acl } of rejected) this.#kept.delete(aclKey(acl));
     return rejected;
@@ -225,18 +230,17 @@ class AclUpdate {
 
   /** Notes that the ACLs follow the source. @throws MoldauError */
   async record(acls: readonly StoredAcl[]): Promise<void> {
-    const { store, name, call } = this.#context;
     const ownedBefore = this.#owned.size;
     for (const [key, acl] of byKey(acls)) {
       this.#owned.set(key, acl);
       this.#kept.add(key);
     }
-    if (this.#owned.size > ownedBefore) await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
+    if (this.#owned.size > ownedBefore) await this.#context.round.put(OWNED, { acls: [...this.#owned.values()] });
   }
 
   /** Deletes the link's ACLs that this round has not named, grants first. @throws MoldauError */
   async deleteOthers(): Promise<void> {
-    const { target, store, name, call } = this.#context;
+    const { target, round } = this.#context;
     const others = [...this.#owned.keys()].filter((key) => !this.#kept.has(key));
     if (others.length === 0) return;
     const revoked = others.flatMap((key) => this.#existing.get(key) ?? []);
@@ -247,7 +251,13 @@ class AclUpdate {
       ))
         await deleteAcls(partsOf(target), part, await this.#context.guarded());
     for (const key of others) this.#owned.delete(key);
-    await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
+    await round.put(OWNED, { acls: [...this.#owned.values()] });
+  }
+
+  #noteCreated(created: readonly Acl[]): void {
+    if (created.length === 0) return;
+    this.#created.push(...created);
+    this.#context.round.recordAgain(OWNED, ({ acls }) => ({ acls: [...byKey([...acls, ...this.#created]).values()] }));
   }
 
   async #create(acls: readonly Acl[]): Promise<Uncopied[]> {

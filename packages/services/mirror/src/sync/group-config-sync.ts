@@ -8,7 +8,7 @@ import { type ConfiguredTopic, declaredQueues, sourceTopics, withConfigs } from 
 import type { Entry } from '../link/link-store.ts';
 import { groupIdsOf, sourceQueues } from './queue-states.ts';
 import type { StateSync, SyncRound } from './state-sync.ts';
-import { readUndisturbed } from './undisturbed-read.ts';
+import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 import { planValues } from './value-plan.ts';
 
 const OWNED: Entry<MirroredGroupConfigs> = { kind: 'group-configs', codec: MirroredGroupConfigs };
@@ -20,17 +20,9 @@ export const GROUP_CONFIG_SYNC: StateSync = {
   everyMs: 5_000,
 
   async copy(clusters, round, call) {
-    const { link, store, handover } = round;
+    const { link, handover } = round;
     if (!link.copiesQueues || link.groups.length === 0) return [];
-    const read = (): Promise<Comparison> => compare(clusters, round, round.copies, call);
-    const { changes, owned, omissions } = await readUndisturbed(round, [OWNED], read, call);
-    // The old and the new value are recorded first, so the config stays the link's wherever this round ends.
-    const configs = [...owned, ...changes.flatMap(({ value, ...it }) => (value === undefined ? [] : { ...it, value }))];
-    const isRecorded = textOf(configs) === textOf(store.get(OWNED, link.name)?.configs ?? []);
-    if ((!isRecorded || changes.length > 0) && (await round.mayChange())) {
-      if (!isRecorded) await store.put(OWNED, link.name, { configs }, call);
-      omissions.push(...(await apply(clusters.target, changes, call)));
-    }
+    const omissions = await runUndisturbed(round, [OWNED], (attempt) => copyConfigs(clusters, attempt, call), call);
     // Outside a failover they are differences: a mirror without these rights has no problem.
     return described(omissions.filter(({ groupId }) => handover?.movesGroup(groupId))).map(({ message, remedy }) => ({
       topic: '',
@@ -68,6 +60,20 @@ interface Comparison {
   /** The values in the target that are the link's. */
   readonly owned: MirroredGroupConfig[];
   readonly omissions: Omission[];
+}
+
+async function copyConfigs(clusters: Clusters, round: UndisturbedRound, call: Call): Promise<Omission[]> {
+  const { changes, owned, omissions } = await round.read(compare(clusters, round, round.copies, call));
+  const set = changes.flatMap(({ value, ...it }) => (value === undefined ? [] : { ...it, value }));
+  // The old and the new value are recorded first, so the config stays the link's wherever this round ends.
+  const configs = [...owned, ...set];
+  const isRecorded = textOf(configs) === textOf(round.store.get(OWNED, round.link.name)?.configs ?? []);
+  if ((isRecorded && changes.length === 0) || !(await round.mayChange())) return omissions;
+  if (!isRecorded) await round.put(OWNED, { configs });
+  const rejected = await apply(clusters.target, changes, call);
+  if (rejected.length < changes.length)
+    round.recordAgain(OWNED, (stored) => ({ configs: [...stored.configs, ...set] }));
+  return [...omissions, ...rejected];
 }
 
 /** @param topics name the declared queues, which have configs before they have a worker or a state */

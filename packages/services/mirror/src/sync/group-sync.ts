@@ -27,6 +27,7 @@ import { awaitStillness, removeGroupFence, type SourceActivity, sourceActivity }
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 
 const MARKED: Entry<MarkedOffsets> = { kind: 'offsets', codec: MarkedOffsets };
 /** The mark alone allows no deletion: a failback also marks the offsets of groups that the new source never had. */
@@ -266,13 +267,16 @@ async function deletionsOf(
 }
 
 async function changeKnown(
-  { clusters, round: { link, store, mayChange }, call }: Work,
+  { clusters, round, call }: Work,
   { added, gone }: { readonly added: readonly string[]; readonly gone: ReadonlySet<string> },
 ): Promise<void> {
-  if (added.length + gone.size === 0 || !(await hasMirrorRepairs(clusters.target, call)) || !(await mayChange()))
-    return;
-  const all = new Set([...(store.get(KNOWN, link.name)?.groupIds ?? []), ...added]);
-  await store.put(KNOWN, link.name, { groupIds: [...all].filter((groupId) => !gone.has(groupId)) }, call);
+  if (added.length + gone.size === 0 || !(await hasMirrorRepairs(clusters.target, call))) return;
+  const change = async ({ link, store, mayChange, put }: UndisturbedRound): Promise<void> => {
+    if (!(await mayChange())) return;
+    const all = new Set([...(store.get(KNOWN, link.name)?.groupIds ?? []), ...added]);
+    await put(KNOWN, { groupIds: [...all].filter((groupId) => !gone.has(groupId)) });
+  };
+  await runUndisturbed(round, [KNOWN], change, call);
 }
 
 function problemOf(

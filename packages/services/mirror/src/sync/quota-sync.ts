@@ -7,7 +7,7 @@ import { hasFullMirrors } from '../cluster/level.ts';
 import { checkSource } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
-import { readUndisturbed } from './undisturbed-read.ts';
+import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 import { planValues, type ValuePlan } from './value-plan.ts';
 
 const OWNED: Entry<MirroredQuotas> = { kind: 'quotas', codec: MirroredQuotas };
@@ -19,7 +19,11 @@ const PROBE: QuotaAlteration = { entity: { user: null }, values: { producer_byte
 export const QUOTA_SYNC: StateSync = {
   name: 'quotas',
   everyMs: 5_000,
-  copy: syncQuotas,
+
+  async copy(clusters, round, call) {
+    if (!round.link.copiesQuotas) return [];
+    return await runUndisturbed(round, [OWNED], (attempt) => copyQuotas(clusters, attempt, call), call);
+  },
 
   async differences(clusters, of, call) {
     const kind = 'quotas';
@@ -65,21 +69,15 @@ export const QUOTA_SYNC: StateSync = {
   },
 };
 
-async function syncQuotas(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+async function copyQuotas(clusters: Clusters, round: UndisturbedRound, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
-  if (!link.copiesQuotas) return [];
-  const { set, removed, owned } = await readUndisturbed(
-    round,
-    [OWNED],
-    () => compareQuotas(clusters, round, call),
-    call,
-  );
+  const { set, removed, owned } = await round.read(compareQuotas(clusters, round, call));
   // The old and the new value are recorded first, so the quota stays the link's wherever this round ends.
   const quotas = [...owned, ...set];
   const recorded = store.get(OWNED, link.name)?.quotas ?? [];
   const isRecorded = quotas.map(quotaText).join() === recorded.map(quotaText).join();
   if ((isRecorded && set.length + removed.length === 0) || !(await mayChange())) return [];
-  if (!isRecorded) await store.put(OWNED, link.name, { quotas }, call);
+  if (!isRecorded) await round.put(OWNED, { quotas });
   const changes = [...set.map((quota) => [quota, quota.value] as const), ...removed.map((it) => [it, null] as const)];
   const problems = await mapConcurrently(changes, async ([quota, value]): Promise<SyncProblem[]> => {
     try {
@@ -92,6 +90,8 @@ async function syncQuotas(clusters: Clusters, round: SyncRound, call: Call): Pro
       return [{ topic: '', message: `the quota ${quotaText(quota)} is not copied: ${why}`, severity: 'harmless' }];
     }
   });
+  if (problems.some((each) => each.length === 0))
+    round.recordAgain(OWNED, (stored) => ({ quotas: [...stored.quotas, ...set] }));
   return problems.flat();
 }
 

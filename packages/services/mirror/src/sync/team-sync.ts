@@ -9,8 +9,8 @@ import { withoutAdministrators } from './administrators.ts';
 import { guardedCall } from './guarded-call.ts';
 import type { Reversal, SyncProblem, SyncRound } from './state-sync.ts';
 import { type BothTeams, NO_TEAMS } from './team-plan.ts';
-import { readUndisturbed } from './undisturbed-read.ts';
-import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
+import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
+import { withheldAmong, withheldEntry, withheldProblems, withhold } from './withheld-rights.ts';
 
 /** The memberships that both clusters have had. A link removes only those. */
 const OWNED_TEAMS: Entry<MirroredTeams> = { kind: 'teams', codec: MirroredTeams };
@@ -18,30 +18,39 @@ const OWNED_TEAMS: Entry<MirroredTeams> = { kind: 'teams', codec: MirroredTeams 
 const MEMBERSHIPS_PER_CALL = 1000;
 
 /** Makes the stored memberships of the target follow the source, except in teams of super users. @throws MoldauError */
-export async function syncTeams(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+export function syncTeams(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  const entries = [OWNED_TEAMS, withheldEntry('members')];
+  return runUndisturbed(round, entries, (attempt) => copyTeams(clusters, attempt, call), call);
+}
+
+async function copyTeams(clusters: Clusters, round: UndisturbedRound, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
-  const both = await readUndisturbed(round, [OWNED_TEAMS], () => teamsOfBoth(clusters, call), call);
-  const { source = NO_TEAMS, target = NO_TEAMS } = both;
+  const { source = NO_TEAMS, target = NO_TEAMS } = await round.read(teamsOfBoth(clusters, call));
   const admin = clusters.target.admin();
   let owned = store.get(OWNED_TEAMS, link.name)?.memberships ?? [];
   const isCopied = ({ team }: TeamMembership): boolean => !target.superTeams.includes(team);
   const alter = async (kind: 'additions' | 'removals', part: readonly TeamMembership[]): Promise<void> =>
     alterTeams(partsOf(clusters.target), kind, part, await guardedCall(clusters.target, round, call));
+  const added: TeamMembership[] = [];
   const add = async (part: readonly TeamMembership[]): Promise<void> => {
     // A rejected membership must not be recorded, or a failback would remove its original.
     await admin.addTeamMembers(part, { ...call, validateOnly: true });
     owned = [...membershipsWithout(owned, part), ...part];
-    await store.put(OWNED_TEAMS, link.name, { memberships: owned }, call);
+    await round.put(OWNED_TEAMS, { memberships: owned });
     await alter('additions', part);
+    added.push(...part);
+    round.recordAgain(OWNED_TEAMS, ({ memberships }) => ({
+      memberships: [...membershipsWithout(memberships, added), ...added],
+    }));
   };
   const remove = async (part: readonly TeamMembership[]): Promise<void> => {
     await alter('removals', part);
     owned = membershipsWithout(owned, part);
-    await store.put(OWNED_TEAMS, link.name, { memberships: owned }, call);
+    await round.put(OWNED_TEAMS, { memberships: owned });
   };
   const wanted = source.memberships.filter(isCopied);
   const lacking = membershipsWithout(wanted, target.memberships);
-  const withheld = await withheldAmong(round, { kind: 'members', lacking, keyOf }, call);
+  const withheld = await withheldAmong(round, { kind: 'members', lacking, keyOf });
   const missing = membershipsWithout(lacking, withheld);
   const unrecorded = membershipsWithout(wanted, [...lacking, ...owned]).map((each) => ({
     ...each,
@@ -51,7 +60,7 @@ export async function syncTeams(clusters: Clusters, round: SyncRound, call: Call
   const common = await withoutAdministrators(clusters.target, unrecorded, call);
   if (common.length > 0 && (await mayChange())) {
     owned = [...owned, ...common];
-    await store.put(OWNED_TEAMS, link.name, { memberships: owned }, call);
+    await round.put(OWNED_TEAMS, { memberships: owned });
   }
   const revoked = membershipsWithout(owned, source.memberships);
   // Additions come first, so that a user who changes teams is never free of the denials of both.

@@ -19,8 +19,8 @@ import type { RightsOfBoth } from './excess-rights.ts';
 import { guardedCall } from './guarded-call.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { reverseTeams, revokedMembers, syncTeams } from './team-sync.ts';
-import { readUndisturbed } from './undisturbed-read.ts';
-import { withheldAmong, withheldProblems, withhold } from './withheld-rights.ts';
+import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
+import { withheldAmong, withheldEntry, withheldProblems, withhold } from './withheld-rights.ts';
 
 const OWNED: Entry<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
 /** The controller's limit. */
@@ -51,8 +51,10 @@ export const USER_SYNC: StateSync = {
 
   async copy(clusters, round, call) {
     if (!round.link.copiesUsers) return [];
+    const teams = (): Promise<SyncProblem[]> => syncTeams(clusters, round, call);
     try {
-      return await syncUsers(clusters, round, call);
+      const entries = [OWNED, withheldEntry('users')];
+      return await runUndisturbed(round, entries, (attempt) => copyUsers(clusters, attempt, teams, call), call);
     } catch (error) {
       return [loss(`users are not copied: ${failureOf(error, call.signal).message}`)];
     }
@@ -128,35 +130,41 @@ export async function ownUsers(
   return { user, password };
 }
 
-async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+async function copyUsers(
+  clusters: Clusters,
+  round: UndisturbedRound,
+  copyTeams: () => Promise<SyncProblem[]>,
+  call: Call,
+): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
-  const prepare = async () => ({
-    ...(await compareUsers(clusters, round, call)),
-    // Before the keys, so that the denials of a team hold from a user's first login.
-    ofTeams: await syncTeams(clusters, round, call).catch((error: unknown) => [
-      loss(`teams are not copied: ${failureOf(error, call.signal).message}`),
-    ]),
-  });
-  const { wanted, results, ofTeams } = await readUndisturbed(round, [OWNED], prepare, call);
+  const { wanted, results } = await round.read(compareUsers(clusters, round, call));
+  // Before the keys, so that the denials of a team hold from a user's first login.
+  const ofTeams = await copyTeams().catch((error: unknown) => [
+    loss(`teams are not copied: ${failureOf(error, call.signal).message}`),
+  ]);
   const users = results.flatMap(({ user, fingerprints }) => (fingerprints.length > 0 ? { user, fingerprints } : []));
   const isRecorded = JSON.stringify(users) === JSON.stringify(store.get(OWNED, link.name)?.users ?? []);
   // The old and the new fingerprint are recorded first, so the user stays the link's wherever this round ends.
   if (!isRecorded) {
     if (!(await mayChange())) return [];
-    await store.put(OWNED, link.name, { users }, call);
+    await round.put(OWNED, { users });
   }
   const changed = new Set(results.filter(({ isChanged }) => isChanged).map(({ user }) => user));
   const existing = new Set(changed.size === 0 ? [] : await namesIn(clusters.target, call));
   const lacking = [...changed].filter((user) => !existing.has(user));
-  const withheld = await withheldAmong(round, { kind: 'users', lacking, keyOf: (user) => user }, call);
+  const withheld = await withheldAmong(round, { kind: 'users', lacking, keyOf: (user) => user });
   for (const user of withheld) changed.delete(user);
+  const imported: ImportedUser[] = [];
   for (const part of inParts(
     wanted.filter(({ user }) => changed.has(user)),
     USERS_PER_CALL,
   )) {
     if (!(await mayChange())) return [];
     const { [MIRROR_GUARD]: guard } = await guardedCall(clusters.target, round, call);
-    results.push(...(await importUsers(clusters.target, { users: part, validateOnly: false, guard }, call)));
+    const outcomes = await importUsers(clusters.target, { users: part, validateOnly: false, guard }, call);
+    results.push(...outcomes);
+    imported.push(...outcomes.filter(({ isChanged }) => isChanged));
+    if (imported.length > 0) round.recordAgain(OWNED, (stored) => merged([...stored.users, ...imported]));
   }
   const expected = [NO_ERROR, ...LEFT_ALONE.map(({ code }) => errorNumber(code))];
   const ofUsers = results.flatMap(({ user, outcome }) =>
@@ -165,6 +173,15 @@ async function syncUsers(clusters: Clusters, round: SyncRound, call: Call): Prom
       : loss(`user ${user} is not copied: ${outcome.message}`),
   );
   return [...ofTeams, ...ofUsers, ...withheldProblems('users', withheld)];
+}
+
+function merged(users: MirroredUsers['users']): MirroredUsers {
+  return {
+    users: Array.from(
+      groupBy(users, ({ user }) => user),
+      ([user, same]) => ({ user, fingerprints: [...new Set(same.flatMap(({ fingerprints }) => fingerprints))] }),
+    ),
+  };
 }
 
 /** Asks the target what an import would do. Its own keys never leave it. */

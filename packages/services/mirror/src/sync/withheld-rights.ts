@@ -10,6 +10,7 @@ import { hasMirrorRepairs } from '../cluster/level.ts';
 import { someNames } from '../cluster/some-names.ts';
 import type { Entry } from '../link/link-store.ts';
 import type { SyncProblem, SyncRound } from './state-sync.ts';
+import type { UndisturbedRound } from './undisturbed-round.ts';
 
 type Kind = 'ACLs' | 'users' | 'members';
 type Stored = Pick<SyncRound, 'link' | 'store'>;
@@ -24,19 +25,18 @@ export async function withhold(
   call: Call,
 ): Promise<void> {
   if (keys.length > 0 && (await hasMirrorRepairs(target, call)))
-    await store.put(entryOf(kind), link.name, { keys }, call);
+    await store.put(withheldEntry(kind), link.name, { keys }, call);
 }
 
 /** Returns the withheld ones among the rights that the target lacks, and releases all others. */
 export async function withheldAmong<Right>(
-  { link, store, mayChange }: SyncRound,
+  { link, store, mayChange, put }: UndisturbedRound,
   of: { readonly kind: Kind; readonly lacking: readonly Right[]; readonly keyOf: (right: Right) => string },
-  call: Call,
 ): Promise<Right[]> {
-  const stored = new Set(store.get(entryOf(of.kind), link.name)?.keys);
+  const stored = new Set(store.get(withheldEntry(of.kind), link.name)?.keys);
   const withheld = of.lacking.filter((right) => stored.has(of.keyOf(right)));
   if (withheld.length < stored.size && (await mayChange()))
-    await store.put(entryOf(of.kind), link.name, { keys: withheld.map(of.keyOf) }, call);
+    await put(withheldEntry(of.kind), { keys: withheld.map(of.keyOf) });
   return withheld;
 }
 
@@ -48,10 +48,15 @@ export function deliveredGrants({ link, store }: Stored): ReadonlySet<string> {
   return new Set(store.get(DELIVERED, link.name)?.keys);
 }
 
-export async function noteDelivered(target: Client, of: Stored, keys: readonly string[], call: Call): Promise<void> {
-  const stored = deliveredGrants(of);
+export async function noteDelivered(
+  target: Client,
+  round: UndisturbedRound,
+  keys: readonly string[],
+  call: Call,
+): Promise<void> {
+  const stored = deliveredGrants(round);
   const isSame = keys.length === stored.size && keys.every((key) => stored.has(key));
-  if (!isSame && (await hasMirrorRepairs(target, call))) await of.store.put(DELIVERED, of.link.name, { keys }, call);
+  if (!isSame && (await hasMirrorRepairs(target, call))) await round.put(DELIVERED, { keys });
 }
 
 export function withheldProblems(kind: Kind, names: readonly string[]): SyncProblem[] {
@@ -59,6 +64,6 @@ export function withheldProblems(kind: Kind, names: readonly string[]): SyncProb
   return names.length === 0 ? [] : [{ topic: '', message, severity: 'loss' }];
 }
 
-function entryOf(kind: Kind): Entry<WithheldRights> {
+export function withheldEntry(kind: Kind): Entry<WithheldRights> {
   return { kind: `withheld-${kind.toLowerCase()}`, codec: WithheldRights };
 }

@@ -31,7 +31,15 @@ test('mirror store: the records of level 18 are found under their stored keys', 
     const producer = client.producer({ key: string(), value: bytes() });
     for (const [key, hex] of Object.entries(SAMPLE))
       await producer.send('__mirrors', { key, value: Buffer.from(hex, 'hex') });
+    // Two conditional writes after the same read. Only the first counts.
+    for (const hex of ['0a0178', '0a0179'])
+      await producer.send('__mirrors', {
+        key: 'groups/other',
+        value: Buffer.from(hex, 'hex'),
+        headers: { 'read.offset': '11' },
+      });
     await store.refresh(CALL);
+    expect(store.get(KNOWN, 'other')).toEqual({ groupIds: ['x'] });
 
     const name = 'dr';
     const at = { topic: 't', topicId: 'id', partition: 1 };
@@ -47,5 +55,5 @@ test('mirror store: the records of level 18 are found under their stored keys', 
     const round = { link: MirrorLink.create({ name }), store, copies: [], mayChange: () => Promise.resolve(false) };
     expect([...deliveredGrants(round)]).toEqual(['a']);
     for (const kind of ['ACLs', 'users', 'members'] as const)
-      expect(await withheldAmong(round, { kind, lacking: ['a', 'b'], keyOf: String }, CALL)).toEqual(['b']);
+      expect(await withheldAmong(round, { kind, lacking: ['a', 'b'], keyOf: String })).toEqual(['b']);
   }));

@@ -1,0 +1,36 @@
+import { string } from '@moldau/client';
+import { MirrorLink } from '@moldau/proto';
+import { expect, test } from 'vitest';
+import { LinkStore } from '../../src/link/link-store.ts';
+import { KNOWN } from '../../src/sync/group-sync.ts';
+import { runUndisturbed } from '../../src/sync/undisturbed-round.ts';
+import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
+
+/** Returns the value that compaction would keep. */
+async function lastValue({ client }: Site) {
+  const assignments = [{ topic: '__mirrors', partition: 0, from: 'earliest' }] as const;
+  await using consumer = client.consumer({ assignments, until: 'end', key: string() });
+  const { value } = (await Array.fromAsync(consumer)).findLast(({ key }) => key === `groups/${LINK}`);
+  return value === null ? undefined : KNOWN.codec.decode(value);
+}
+
+test.each([
+  ['a newer value', { groupIds: ['new'] }],
+  ['a deletion', undefined],
+])('conditional write: a late one does not undo %s, even if its process ends there', (_, right) =>
+  MirrorWorld.run({}, async ({ west }) => {
+    await using store = new LinkStore(west.client);
+    await store.create(CALL);
+    await store.put(KNOWN, LINK, { groupIds: ['old'] }, CALL);
+    await using late = await LinkStore.open(west.client, CALL);
+    await (right ? store.put(KNOWN, LINK, right, CALL) : store.clear(LINK, CALL));
+    await late.putUnlessChanged(KNOWN, LINK, { groupIds: ['late'] }, CALL);
+    expect(await lastValue(west)).toEqual({ groupIds: ['late'] });
+
+    await using next = await LinkStore.open(west.client, CALL);
+    expect(next.get(KNOWN, LINK)).toEqual(right);
+    const round = { link: MirrorLink.create({ name: LINK }), store: next, copies: [], mayChange: async () => true };
+    await runUndisturbed(round, [], () => Promise.resolve(), CALL);
+    expect(await lastValue(west)).toEqual(right);
+  }),
+);

@@ -1,0 +1,105 @@
+import { Client } from '@moldau/client';
+import { partsOf } from '@moldau/client/parts';
+import { expect, test, vi } from 'vitest';
+import { LinkStore } from '../../src/link/link-store.ts';
+import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
+import { GROUP_CONFIG_SYNC } from '../../src/sync/group-config-sync.ts';
+import { QUOTA_SYNC } from '../../src/sync/quota-sync.ts';
+import type { StateSync } from '../../src/sync/state-sync.ts';
+import { USER_SYNC } from '../../src/sync/user-sync.ts';
+import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
+import { acl, OF_TEAM, setPassword, staff, WORLD } from './rights.ts';
+
+const quota = ({ admin }: Site, user: string, value: number | null) =>
+  admin.alterQuotas([{ entity: { user }, values: { producer_byte_rate: value } }]);
+const config = ({ admin }: Site, name: string, value: string | undefined) =>
+  admin.alterConfigs([{ type: 'group', name, setting: 'share.rate.limit', value }]);
+
+const KINDS = [
+  {
+    kind: 'ACLs',
+    sync: ACL_SYNC,
+    add: ({ admin }: Site, name: string) => admin.createAcls([acl('', { ...OF_TEAM, resourceName: name })]),
+    remove: ({ admin }: Site, name: string) => admin.deleteAcls([acl('', { ...OF_TEAM, resourceName: name })]),
+    list: async ({ admin }: Site) => (await admin.describeAcls({})).map(({ resourceName }) => resourceName),
+  },
+  {
+    kind: 'users',
+    sync: USER_SYNC,
+    add: setPassword,
+    remove: ({ admin }: Site, name: string) => admin.deleteUsers([name]),
+    list: async ({ admin }: Site) => (await admin.describeUsers([])).map(({ name }) => name),
+  },
+  {
+    kind: 'members',
+    sync: USER_SYNC,
+    add: ({ admin }: Site, name: string) => admin.addTeamMembers([staff(name)]),
+    remove: ({ admin }: Site, name: string) => admin.removeTeamMembers([staff(name)]),
+    list: async ({ admin }: Site) => (await admin.describeTeams()).memberships.map(({ user }) => user),
+  },
+  {
+    kind: 'quotas',
+    sync: QUOTA_SYNC,
+    add: (site: Site, name: string) => quota(site, name, 100),
+    remove: (site: Site, name: string) => quota(site, name, null),
+    list: async ({ admin }: Site) => (await admin.describeQuotas({})).map(({ entity }) => entity.user),
+  },
+  {
+    kind: 'configs of groups',
+    sync: GROUP_CONFIG_SYNC,
+    add: (site: Site, name: string) => config(site, name, '100'),
+    remove: (site: Site, name: string) => config(site, name, undefined),
+    list: async ({ admin }: Site) =>
+      (await admin.describeConfigs(['a', 'b'].map((name) => ({ type: 'group', name }))))
+        .filter(({ entries }) => entries.some(({ source }) => source === 'group'))
+        .map(({ name }) => name),
+  },
+];
+
+/** Runs a round in a process of its own, which waits for `beforeRequest` whenever it turns to the target. */
+async function runRound(world: MirrorWorld, sync: StateSync, beforeRequest = () => Promise.resolve()): Promise<void> {
+  await using source = world.clusters().source;
+  await using target = new Client(world.ports, { bootstrap: world.west.grpc });
+  await using store = await LinkStore.open(target, CALL);
+  const delay = (object: object, method: string) => {
+    const real = object[method].bind(object);
+    vi.spyOn(object, method).mockImplementation((...given) => beforeRequest().then(() => real(...given)));
+    return object;
+  };
+  delay(partsOf(target).calls, 'any');
+  const producer = target.producer.bind(target);
+  vi.spyOn(target, 'producer').mockImplementation((options) => delay(producer(options), 'send'));
+  const mayChange = () => store.refresh(CALL).then(() => true);
+  expect(await sync.copy({ source, target }, { link: store.link(LINK), store, copies: [], mayChange }, CALL)).toEqual(
+    [],
+  );
+}
+
+test.each(KINDS)(
+  'frozen round: $kind follow the source, before whichever request it stalls',
+  ({ sync, add, remove, list }) =>
+    MirrorWorld.run(WORLD, async (world) => {
+      const { east, west } = world;
+      await east.admin.createTopics([{ name: 't', partitions: 1 }]);
+      for (const group of ['a', 'b'])
+        await east.admin.alterGroupOffsets(group, [{ topic: 't', partition: 0, offset: 0n }]);
+      await world.link({ copiesUsers: true });
+      let stalls = 0;
+      for (let nth = 1; stalls === nth - 1; nth++) {
+        let requests = 0;
+        await add(east, 'a');
+        await runRound(world, sync, async () => {
+          if (++requests !== nth) return;
+          stalls++;
+          await remove(east, 'a');
+          await add(east, 'b');
+          await runRound(world, sync);
+          expect(await list(west)).toEqual(['b']);
+        });
+        await remove(east, stalls === nth ? 'b' : 'a');
+        await runRound(world, sync);
+        expect(await list(west), `after a stall before request ${nth}`).toEqual([]);
+      }
+      expect(stalls).toBeGreaterThan(3);
+    }),
+);
