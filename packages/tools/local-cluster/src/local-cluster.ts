@@ -22,7 +22,7 @@ import { untilReady } from './readiness.ts';
 export interface ClusterEvents {
   /** A node has started, is stopping, or has ended. */
   onChange?(node: NodeProcess, exit: NodeExit | undefined): void;
-  /** A node has logged an event of level error. */
+  /** A node has logged an event of level error, or was killed because it did not stop. */
   onError?(node: string, message: string): void;
 }
 
@@ -37,7 +37,7 @@ export interface LocalClusterOptions extends ClusterOptions {
   readonly nodeArguments?: readonly string[];
   /** The file that each node runs, for example that of a build. Default: the server of this installation. */
   readonly entryFile?: string;
-  /** A node whose stop takes longer is killed. Default: {@link STOP_DEADLINE_MS}. */
+  /** A node whose stop takes longer is killed. Default: 2 s more than `controlled.shutdown.timeout.ms`, and at least 12 s. */
   readonly stopDeadlineMs?: number;
 }
 
@@ -48,8 +48,9 @@ const RESTART_MS = 300;
 /** Limit of the delay, which grows while a node keeps dying. */
 const RESTART_MS_MAX = 10_000;
 const SHORT_LIFE_MS = 5_000;
-/** A clean stop ends within the node's own deadline (10 s). This one is for a node that hangs. */
-const STOP_DEADLINE_MS = 12_000;
+/** The default of `controlled.shutdown.timeout.ms`, after which a node gives up its clean stop unless it hangs or is overloaded. */
+const SHUTDOWN_MS = 10_000;
+const EXIT_MS = 2_000;
 const READY_DEADLINE_MS = 60_000;
 /** Time to wait for the ports of nodes whose supervisor was killed. These nodes end by themselves. */
 const LEFTOVER_MS = 6_000;
@@ -151,7 +152,7 @@ export class LocalCluster {
   /** Stops one node cleanly. */
   async stop(name: string): Promise<void> {
     this.#cancelRestart(this.node(name).plan.name);
-    await this.node(name).stop(this.#options.stopDeadlineMs ?? STOP_DEADLINE_MS);
+    await this.node(name).stop(this.#stopDeadlineMs());
   }
 
   /**
@@ -209,8 +210,19 @@ export class LocalCluster {
     await Promise.all(this.nodes.map((node) => node.kill()));
   }
 
+  #stopDeadlineMs(): number {
+    const { stopDeadlineMs, settings } = this.#options;
+    return (
+      stopDeadlineMs ?? Math.max(SHUTDOWN_MS, Number(settings?.get('controlled.shutdown.timeout.ms') ?? 0)) + EXIT_MS
+    );
+  }
+
   #changed(node: NodeProcess, exit: NodeExit | undefined): void {
     this.#events.onChange?.(node, exit);
+    if (exit?.isOverdue) {
+      const message = `did not stop within ${this.#stopDeadlineMs() / 1000} s, and was killed: the next start recovers`;
+      this.#events.onError?.(node.plan.name, message);
+    }
     const ended = exit !== undefined && (node.state === 'killed' || node.state === 'died');
     if (!ended || !this.#options.restart || this.#closing) return;
     const { name } = node.plan;

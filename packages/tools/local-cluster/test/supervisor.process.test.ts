@@ -229,3 +229,18 @@ test('platform: without native binaries, a node says what to do about LevelDB', 
   const cluster = await startCluster({ brokers: 1, nodeArguments: ['--no-addons'] });
   await expect(cluster.untilReady()).rejects.toThrow(/LevelDB cannot be loaded on .* npm rebuild classic-level/);
 });
+
+test('a node that does not stop gets its configured time, and its kill is reported', async () => {
+  const errors: string[] = [];
+  const settings = new Map([['controlled.shutdown.timeout.ms', '10500']]);
+  const entryFile = process.env['TEST_NODE_FILE'] ?? SERVER_ENTRY_FILE;
+  const cluster = await LocalCluster.start(
+    { ...small(), brokers: 1, entryFile, settings },
+    { onError: (node, message) => errors.push(`${node}: ${message}`) },
+  );
+  clusters.push(cluster);
+  await cluster.untilReady();
+  process.kill(Number(cluster.node('broker-1').pid), 'SIGSTOP');
+  await cluster.stop('broker-1');
+  expect(errors).toEqual(['broker-1: did not stop within 12.5 s, and was killed: the next start recovers']);
+});
