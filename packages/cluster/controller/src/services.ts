@@ -93,7 +93,7 @@ export function controllerHandlers(
     decided(service.alterPartitionReassignments, alterPartitionReassignments, () => requested('other replicas')),
     decided(service.storeQueue, storeQueue),
     decided(service.deleteQueue, deleteQueue),
-    decided(service.alterClientQuotas, alterClientQuotas),
+    decided(service.alterClientQuotas, guarded(alterClientQuotas)),
     decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
     decided(
       service.importUsers,

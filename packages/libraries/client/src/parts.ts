@@ -19,7 +19,7 @@ export { findJob } from './admin/queues/job-admin.ts';
 export { queueRecords } from './admin/queues/queue-declarations.ts';
 export { createAcls, deleteAcls } from './admin/security/acl-admin.ts';
 export { describeProxyTrust } from './admin/security/proxy-trust.ts';
-export { quotaEntityOf, quotaEntityParts } from './admin/security/quota-admin.ts';
+export { alterQuotas, quotaEntityOf, quotaEntityParts } from './admin/security/quota-admin.ts';
 export { alterTeams } from './admin/security/team-admin.ts';
 export { createTopicIfMissing, describedConfigs, isSameConfigValue } from './admin/setup/internal-topics.ts';
 export { TopicStore } from './admin/store/topic-store.ts';

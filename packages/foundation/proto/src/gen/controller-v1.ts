@@ -3591,16 +3591,19 @@ export const RemoveVoterResponse: MessageCodec<RemoveVoterResponse> = messageCod
 export interface AlterClientQuotasRequest {
   readonly alterations: readonly QuotaAlteration[];
   readonly validateOnly: boolean;
+  readonly guard?: MirrorGuard | undefined;
 }
 export const AlterClientQuotasRequest: MessageCodec<AlterClientQuotasRequest> = messageCodec<AlterClientQuotasRequest>({
-  empty: () => ({ alterations: [], validateOnly: false }),
+  empty: () => ({ alterations: [], validateOnly: false, guard: undefined }),
   write(w, m) {
     for (const item of m.alterations) writeNested(w, 10, QuotaAlteration, item);
     if (m.validateOnly !== false) w.uint32(16).bool(m.validateOnly);
+    if (m.guard !== undefined) writeNested(w, 26, MirrorGuard, m.guard);
   },
   read(r, end) {
     const alterations: QuotaAlteration[] = [];
     let validateOnly: boolean = false;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3610,11 +3613,14 @@ export const AlterClientQuotasRequest: MessageCodec<AlterClientQuotasRequest> = 
         case 16:
           validateOnly = r.bool();
           break;
+        case 26:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { alterations, validateOnly };
+    return { alterations, validateOnly, guard };
   },
 });
 

@@ -17,11 +17,12 @@ import { type MessageCodec, MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, hasCode, mapConcurrently, withDeadline } from '../cluster/call.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
 import { checkGuard } from './mirror-control.ts';
-import { StoreContent } from './store-content.ts';
+import { type Condition, StoreContent } from './store-content.ts';
 
 /** The partition with the links into a cluster. Its values are in proto/moldau/mirror/v1/records.proto. */
 const AT = { topic: MIRRORS_TOPIC, partition: 0 };
 const READ_OFFSET_HEADER = 'read.offset';
+const REPLACED_OFFSET_HEADER = 'replaced.offset';
 const READ_BYTES = 1024 * 1024;
 const TOPIC_CONFIGS = {
   'cleanup.policy': 'compact',
@@ -125,7 +126,7 @@ export class LinkStore {
 
   /** Returns the offset of the entry's last write that counts, or -1. */
   version({ kind }: EntryKind, name: string): number {
-    return this.#content.versions.get(`${kind}/${name}`) ?? -1;
+    return this.#content.version(`${kind}/${name}`);
   }
 
   members<T>({ kind, scope, name, codec }: EntrySet<T>): T[] {
@@ -257,7 +258,8 @@ export class LinkStore {
   }
 
   async #putUnlessChanged(key: string, value: Uint8Array | null, call: Call): Promise<number> {
-    const condition = { [READ_OFFSET_HEADER]: String(this.#content.lastOffset) };
+    const { readOffset, replacedOffset } = this.#content.conditionFor(key);
+    const condition = { [READ_OFFSET_HEADER]: String(readOffset), [REPLACED_OFFSET_HEADER]: String(replacedOffset) };
     const headers = (await hasMirrorRepairs(this.#client, call)) ? condition : undefined;
     const offset = await this.#send({ key, value, headers }, call);
     await this.refresh(call);
@@ -328,9 +330,7 @@ export class LinkStore {
   #apply(message: Message): void {
     if (message.key === null) return;
     const [key, value] = [utf8Decode(message.key), message.value && Uint8Array.from(message.value)];
-    const header = headerText(message, READ_OFFSET_HEADER);
-    const readOffset = header === undefined ? undefined : Number(header);
-    this.#next.apply({ key, value, offset: Number(message.offset), readOffset });
+    this.#next.apply({ key, value, offset: Number(message.offset), condition: conditionOf(message) });
     if (value !== null && key === this.#watched?.key) this.#watched.values.push(value);
   }
 
@@ -342,6 +342,12 @@ export class LinkStore {
       throw unreadableError(`the record ${key} of ${MIRRORS_TOPIC}`, error);
     }
   }
+}
+
+function conditionOf(message: Message): Condition | undefined {
+  const [read, replaced] = [headerText(message, READ_OFFSET_HEADER), headerText(message, REPLACED_OFFSET_HEADER)];
+  if (read === undefined || replaced === undefined) return undefined;
+  return { readOffset: Number(read), replacedOffset: Number(replaced) };
 }
 
 function producerOf(client: Client) {

@@ -1,11 +1,13 @@
 import { groupBy } from '@moldau/base';
 import type { Client, MoldauError } from '@moldau/client';
+import { alterConfigs, partsOf } from '@moldau/client/parts';
 import { type MirrorDifference, type MirroredGroupConfig, MirroredGroupConfigs } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { copiesGroup } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, declaredQueues, sourceTopics, withConfigs } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
+import { guardedCall } from './guarded-call.ts';
 import { groupIdsOf, sourceQueues } from './queue-states.ts';
 import type { StateSync, SyncRound } from './state-sync.ts';
 import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
@@ -70,7 +72,8 @@ async function copyConfigs(clusters: Clusters, round: UndisturbedRound, call: Ca
   const isRecorded = textOf(configs) === textOf(round.store.get(OWNED, round.link.name)?.configs ?? []);
   if ((isRecorded && changes.length === 0) || !(await round.mayChange())) return omissions;
   if (!isRecorded) await round.put(OWNED, { configs });
-  const rejected = await apply(clusters.target, changes, call);
+  if (changes.length === 0) return omissions;
+  const rejected = await apply(clusters.target, changes, await guardedCall(clusters.target, round, call));
   if (rejected.length < changes.length)
     round.recordAgain(OWNED, (stored) => ({ configs: [...stored.configs, ...set] }));
   return [...omissions, ...rejected];
@@ -138,7 +141,7 @@ async function apply(
   const omissions: Omission[] = [];
   await mapConcurrently(changes, async ({ groupId, name, value }) => {
     try {
-      await target.admin().alterConfigs([{ type: 'group', name: groupId, setting: name, value }], call);
+      await alterConfigs(partsOf(target), [{ type: 'group', name: groupId, setting: name, value }], call);
     } catch (error) {
       omissions.push(omissionOf(groupId, failureOf(error, call.signal)));
     }

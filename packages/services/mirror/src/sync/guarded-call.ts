@@ -5,7 +5,7 @@ import { MirrorControl } from '../link/mirror-control.ts';
 import type { SyncRound } from './state-sync.ts';
 
 /**
- * Returns the call for a change of topics or rights, which the controller refuses after the mirror's next transition. A process that
+ * Returns the call for a change of topics, rights or settings, which the controller refuses after the mirror's next transition. A process that
  * was suspended would otherwise create a copy that no failover opens, or grant what has been revoked since.
  *
  * @throws MoldauError

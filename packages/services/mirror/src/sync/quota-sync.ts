@@ -1,11 +1,12 @@
 import { counted } from '@moldau/base';
 import { type Client, MoldauError, PartialFailureError, type QuotaAlteration } from '@moldau/client';
-import { quotaEntityOf, quotaEntityParts } from '@moldau/client/parts';
+import { alterQuotas, partsOf, quotaEntityOf, quotaEntityParts } from '@moldau/client/parts';
 import { type MirroredQuota, MirroredQuotas } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
 import { checkSource } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
+import { guardedCall } from './guarded-call.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 import { planValues, type ValuePlan } from './value-plan.ts';
@@ -79,10 +80,12 @@ async function copyQuotas(clusters: Clusters, round: UndisturbedRound, call: Cal
   if ((isRecorded && set.length + removed.length === 0) || !(await mayChange())) return [];
   if (!isRecorded) await round.put(OWNED, { quotas });
   const changes = [...set.map((quota) => [quota, quota.value] as const), ...removed.map((it) => [it, null] as const)];
+  if (changes.length === 0) return [];
+  const guarded = await guardedCall(clusters.target, round, call);
   const problems = await mapConcurrently(changes, async ([quota, value]): Promise<SyncProblem[]> => {
     try {
       const change = { entity: quotaEntityOf(quota.entity), values: { [quota.key]: value } };
-      await clusters.target.admin().alterQuotas([change], call);
+      await alterQuotas(partsOf(clusters.target), [change], guarded);
       return [];
     } catch (error) {
       if (!(error instanceof PartialFailureError)) throw error;

@@ -59,8 +59,8 @@ export async function runUndisturbed<Result>(
     recordAgain(entry, add) {
       owed = async () => {
         const stored = store.get(entry, name);
-        // Otherwise the mirror has been deleted.
-        if (stored !== undefined) await put(entry, add(stored));
+        // A mirror that was created again under this name must not get the items.
+        if (stored !== undefined && store.isCurrent(round.link)) await put(entry, add(stored));
         owed = undefined;
       };
     },

@@ -10,8 +10,9 @@ import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 async function lastValue({ client }: Site) {
   const assignments = [{ topic: '__mirrors', partition: 0, from: 'earliest' }] as const;
   await using consumer = client.consumer({ assignments, until: 'end', key: string() });
-  const { value } = (await Array.fromAsync(consumer)).findLast(({ key }) => key === `groups/${LINK}`);
-  return value === null ? undefined : KNOWN.codec.decode(value);
+  let last: Uint8Array | null = null;
+  for await (const { key, value } of consumer) if (key === `groups/${LINK}`) last = value;
+  return last === null ? undefined : KNOWN.codec.decode(last);
 }
 
 test.each([
@@ -34,3 +35,19 @@ test.each([
     expect(await lastValue(west)).toEqual(right);
   }),
 );
+
+test('conditional write: a late round adds nothing to a new mirror of the same name', () =>
+  MirrorWorld.run({}, async ({ west }) => {
+    await using store = new LinkStore(west.client);
+    await store.create(CALL);
+    const link = MirrorLink.create({ name: LINK, groups: ['old'] });
+    await store.putLink({ ...link, groups: ['new'] }, CALL);
+    await store.put(KNOWN, LINK, { groupIds: ['new'] }, CALL);
+    await runUndisturbed(
+      { link, store, copies: [], mayChange: async () => false },
+      [KNOWN],
+      async (round) => round.recordAgain(KNOWN, ({ groupIds }) => ({ groupIds: [...groupIds, 'old'] })),
+      CALL,
+    );
+    expect(await lastValue(west)).toEqual({ groupIds: ['new'] });
+  }));

@@ -56,23 +56,28 @@ const KINDS = [
   },
 ];
 
+async function startLink(world: MirrorWorld): Promise<void> {
+  const { east } = world;
+  await east.admin.createTopics([{ name: 't', partitions: 1 }]);
+  for (const group of ['a', 'b']) await east.admin.alterGroupOffsets(group, [{ topic: 't', partition: 0, offset: 0n }]);
+  await world.link({ copiesUsers: true });
+}
+
 /** Runs a round in a process of its own, which waits for `beforeRequest` whenever it turns to the target. */
 async function runRound(world: MirrorWorld, sync: StateSync, beforeRequest = () => Promise.resolve()): Promise<void> {
   await using source = world.clusters().source;
   await using target = new Client(world.ports, { bootstrap: world.west.grpc });
   await using store = await LinkStore.open(target, CALL);
-  const delay = (object: object, method: string) => {
-    const real = object[method].bind(object);
-    vi.spyOn(object, method).mockImplementation((...given) => beforeRequest().then(() => real(...given)));
-    return object;
+  const delay = <T extends object>(object: T, method: keyof T): T => {
+    const real = (object[method] as (...given: unknown[]) => unknown).bind(object);
+    return Object.assign(object, { [method]: (...given: unknown[]) => beforeRequest().then(() => real(...given)) });
   };
   delay(partsOf(target).calls, 'any');
   const producer = target.producer.bind(target);
   vi.spyOn(target, 'producer').mockImplementation((options) => delay(producer(options), 'send'));
-  const mayChange = () => store.refresh(CALL).then(() => true);
-  expect(await sync.copy({ source, target }, { link: store.link(LINK), store, copies: [], mayChange }, CALL)).toEqual(
-    [],
-  );
+  const link = store.link(LINK);
+  const mayChange = () => store.refresh(CALL).then(() => store.isCurrent(link));
+  expect(await sync.copy({ source, target }, { link, store, copies: [], mayChange }, CALL)).toEqual([]);
 }
 
 test.each(KINDS)(
@@ -80,10 +85,7 @@ test.each(KINDS)(
   ({ sync, add, remove, list }) =>
     MirrorWorld.run(WORLD, async (world) => {
       const { east, west } = world;
-      await east.admin.createTopics([{ name: 't', partitions: 1 }]);
-      for (const group of ['a', 'b'])
-        await east.admin.alterGroupOffsets(group, [{ topic: 't', partition: 0, offset: 0n }]);
-      await world.link({ copiesUsers: true });
+      await startLink(world);
       let stalls = 0;
       for (let nth = 1; stalls === nth - 1; nth++) {
         let requests = 0;
@@ -102,4 +104,31 @@ test.each(KINDS)(
       }
       expect(stalls).toBeGreaterThan(3);
     }),
+);
+
+test.each(KINDS)(
+  'frozen round: $kind that the source has removed do not arrive after a failover',
+  async ({ sync, add, remove, list }) => {
+    let stalls = 0;
+    for (let nth = 1; stalls === nth - 1; nth++)
+      await MirrorWorld.run(WORLD, async (world) => {
+        await startLink(world);
+        const copier = world.copier();
+        await world.sleep(3_000);
+        copier.kill();
+        await add(world.east, 'a');
+        let requests = 0;
+        const round = runRound(world, sync, async () => {
+          if (++requests !== nth) return;
+          await remove(world.east, 'a');
+          await world.failOver(false);
+          stalls++;
+        });
+        // The round may fail or end early: its mirror has ended.
+        await Promise.allSettled([round]);
+        expect(stalls === nth).toBe(requests >= nth);
+        expect(await list(world.west), `after a stall before request ${nth}`).toEqual(stalls === nth ? [] : ['a']);
+      });
+    expect(stalls).toBeGreaterThan(3);
+  },
 );

@@ -1,6 +1,6 @@
 import { bytes, string } from '@moldau/client';
 import { MirrorLink, MirrorTarget } from '@moldau/proto';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { cleanSet, epochSet, gapSet, leaderSet, savedSet } from '../../src/history/history-entries.ts';
 import { decidedLink } from '../../src/link/adoption.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
@@ -36,7 +36,7 @@ test('mirror store: the records of level 18 are found under their stored keys', 
       await producer.send('__mirrors', {
         key: 'groups/other',
         value: Buffer.from(hex, 'hex'),
-        headers: { 'read.offset': '11' },
+        headers: { 'read.offset': '11', 'replaced.offset': '-1' },
       });
     await store.refresh(CALL);
     expect(store.get(KNOWN, 'other')).toEqual({ groupIds: ['x'] });
@@ -55,5 +55,7 @@ test('mirror store: the records of level 18 are found under their stored keys', 
     const round = { link: MirrorLink.create({ name }), store, copies: [], mayChange: () => Promise.resolve(false) };
     expect([...deliveredGrants(round)]).toEqual(['a']);
     for (const kind of ['ACLs', 'users', 'members'] as const)
-      expect(await withheldAmong(round, { kind, lacking: ['a', 'b'], keyOf: String })).toEqual(['b']);
+      expect(await withheldAmong({ ...round, put: vi.fn() }, { kind, lacking: ['a', 'b'], keyOf: String })).toEqual([
+        'b',
+      ]);
   }));

@@ -12,6 +12,7 @@ import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { askAnyBroker, changeCluster } from '../calls/admin-calls.ts';
 import type { AdminOptions, ChangeOptions } from '../calls/admin-options.ts';
 import { throwRejected } from '../calls/item-outcomes.ts';
+import { type GuardedOptions, MIRROR_GUARD } from '../calls/mirror-guard.ts';
 import type { QuotaAlteration, QuotaDescription, QuotaEntity } from './quota-types.ts';
 
 /** The fields of an entity with Kafka's names for them. */
@@ -33,11 +34,11 @@ export async function describeQuotas(
 export async function alterQuotas(
   source: ClientParts,
   changes: readonly QuotaAlteration[],
-  options: ChangeOptions,
+  options: ChangeOptions & GuardedOptions,
 ): Promise<void> {
   checkList('changes', changes);
   const alterations = changes.map((change, index) => wireAlteration(`changes[${index}]`, change));
-  const request = { alterations, validateOnly: options.validateOnly ?? false };
+  const request = { alterations, validateOnly: options.validateOnly ?? false, guard: options[MIRROR_GUARD] };
   const { outcomes } = await changeCluster(source, ApiService.alterClientQuotas, request, options);
   throwRejected(
     changes.map((_, index) => ({ name: `changes[${index}]`, topic: undefined })),
