@@ -107,6 +107,11 @@ export interface LogDirectoryConfig {
    * its size plus 512 bytes. Default 96 MiB; at most 512 MiB, since positions in that file have 32 bits.
    */
   readonly sharedBytesMax: number;
+  /**
+   * Number of small logs that one checkpoint moves to segments while they take more than `sharedBytesMax`, but at most
+   * twice as much. Each costs a few syncs, and a stop or a deletion waits for the running checkpoint. Default 500.
+   */
+  readonly evictedLogsMax: number;
   /** The largest part of `sharedBytesMax` that one log may use. Default 64 KiB. */
   readonly sharedLogBytesMax: number;
   /**
@@ -145,6 +150,7 @@ export const LOG_DIRECTORY_CONFIG_DEFAULT: LogDirectoryConfig = {
   checkpointMs: 30_000,
   sharedBytesMax: 96 * MIB,
   sharedLogBytesMax: 64 * 1024,
+  evictedLogsMax: 500,
   stopLogsMax: 200,
   sliceLogs: 128,
   journalFileBytesMax: 16 * MIB,

@@ -92,7 +92,7 @@ class Run {
     this.world.config = { ...this.world.config, backlogBytesMin: [1, 1, 1, 200, 200, 400, Infinity][seed % 7] ?? 0 };
     this.#logConfig = { ...SMALL_LOG, segmentBytesMax: seed % 3 === 0 ? 400 : 2_000 };
     // In three of five seeds, logs use the shared file. They leave it for their size, for the budget, or hardly ever.
-    const sharing = [{ sharedLogBytesMax: 3_000 }, { sharedBytesMax: 4_000 }, {}][seed % 5];
+    const sharing = [{ sharedLogBytesMax: 3_000 }, { sharedBytesMax: 4_000, evictedLogsMax: 1 }, {}][seed % 5];
     this.world.config = { ...this.world.config, ...sharing };
     this.world.isPooling = sharing !== undefined;
     // In three of seven seeds, checkpoints capture logs ahead.

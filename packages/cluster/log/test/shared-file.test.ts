@@ -160,6 +160,41 @@ describe('shared file', () => {
     ]);
   });
 
+  describe('with many logs above the budget', () => {
+    const MANY = Array.from({ length: 200 }, (_, partition) => partition);
+    /** Returns when a checkpoint has begun to move logs to segments. */
+    async function evicting(fittingCount: number): Promise<Shop> {
+      const sharedBytesMax = fittingCount * (BATCH_BYTES + 2 + 512);
+      const shop = await Shop.filled(0, { sharedBytesMax, evictedLogsMax: 10 });
+      for (const partition of MANY.slice(PARTITIONS.length)) {
+        const replica = { topicId: TOPIC, partition, incarnation: 1, config: CONFIG };
+        (await shop.world.settle(shop.directory.create(replica))).beginEpoch(0);
+      }
+      await shop.checkpoint();
+      for (const partition of MANY) shop.append(partition);
+      for (let ms = 0; ms <= SMALL.checkpointMs && shop.sharing.length === 0; ms++) await shop.world.pass(1);
+      return shop;
+    }
+
+    test('a stop waits for only a few of them', async () => {
+      const shop = await evicting(110);
+      await shop.stop();
+      await shop.open();
+      expect([shop.directory.verdict, shop.sharing.length]).toEqual(['clean', 190]);
+      expect(await shop.counts(MANY)).toEqual(MANY.map(() => 1));
+    });
+
+    test('checkpoints go on without further appends, until the others fit', async () => {
+      const shop = await evicting(110);
+      await shop.checkpoint();
+      expect(shop.sharing).toHaveLength(110);
+    });
+
+    test('one checkpoint brings them down to twice the budget', async () => {
+      expect((await evicting(50)).sharing).toHaveLength(100);
+    });
+  });
+
   test('its logs leave the memory of the tails to the others', async () => {
     const shop = await Shop.filled(1, { tailBytesMax: 5_000, sharedLogBytesMax: 20_000 });
     shop.append(0, 30);

@@ -33,6 +33,7 @@ export class Checkpointer {
   readonly #nextLogNumber: () => LogNumber;
   #queue: Promise<void> = Promise.resolve();
   #isAsked = false;
+  #isStopping = false;
   #isStopped = false;
   #count = 0;
   /** Until then, a trim of the journal is early. Rolls and compactions cause bursts of checkpoints. */
@@ -47,7 +48,7 @@ export class Checkpointer {
     this.#table = new CheckpointTable(core.ports.timers);
     this.#nextLogNumber = nextLogNumber;
     this.#sharedFile = recovered.sharedFile;
-    this.#budget = new SharedBudget(core.config.sharedBytesMax);
+    this.#budget = new SharedBudget(core.config);
     for (const log of recovered.logs) this.#budget.set(log, log.writer.sharedMemoryBytes);
     core.tails.setSharedBytes(this.#budget.bytes);
   }
@@ -93,7 +94,8 @@ export class Checkpointer {
   async runLocked(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
     if (this.#core.isOffline || this.#isStopped) return;
     await this.#core.checkpointPrepares();
-    const capture = this.#newCapture(options.isHurried);
+    const isHurried = options.isHurried || this.#isStopping;
+    const capture = this.#newCapture(isHurried);
     await capture.ahead();
     // Clear the request only now, because this checkpoint also serves requests that came while it was being prepared.
     this.#isAsked = false;
@@ -109,6 +111,12 @@ export class Checkpointer {
     await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull, isEarly });
     // Measure the free space again, because other programs write to the disk too.
     await this.#core.space.measure();
+    if (this.#budget.isExceeded && !isHurried && !this.#isStopping) this.ask();
+  }
+
+  /** Makes all further checkpoints hurried, including those that wait already, because the broker stops. */
+  prepareStop(): void {
+    this.#isStopping = true;
   }
 
   /** Returns the log's entry in the last checkpoint. */

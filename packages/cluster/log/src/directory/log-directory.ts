@@ -505,6 +505,7 @@ export class LogDirectory {
   async close(options: { readonly clean: boolean }): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosing = true;
+    this.#checkpoints.prepareStop();
     if (this.#move !== undefined) {
       this.#move.cancel(this.#core.ended()?.message ?? `${this.path} is being closed`);
       await this.#move.ended;
@@ -529,7 +530,7 @@ export class LogDirectory {
     // written `sharedLogBytesMax` to its segments, and as much again to the shared file.
     const smallBytes = behind.length > this.#core.config.stopLogsMax ? 2 * this.#core.sharedLogBytesMax : 0;
     for (const log of behind) log.writer.askForState(smallBytes);
-    await this.#checkpoints.run({ isHurried: true });
+    await this.#checkpoints.run();
     await this.#core.frames.close();
     if (!this.#isReported) return;
     const target = { directory: this.path, name: CLEAN_FILE_NAME };

@@ -1,3 +1,4 @@
+import type { LogDirectoryConfig } from '../log-config.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
@@ -7,16 +8,17 @@ import type { HostedLog } from '../partition/hosted-log.ts';
 const OVERDUE_LOGS_MAX = 1000;
 
 /**
- * While the broker starts or stops, the small logs in the shared file may use this many times their memory limit. The
- * broker then need not wait until many logs have written segments.
+ * Until checkpoints have moved enough of them to segments, the small logs in the shared file may use this many times
+ * their memory limit. So neither a start nor a stop waits until thousands of logs have written segments.
  */
-const HURRY_FACTOR = 2;
+const EXCESS_FACTOR = 2;
 
 /**
  * Decides which small logs keep their batches in memory and in the directory's shared file, and which write segments.
  */
 export class SharedBudget {
   readonly #bytesMax: number;
+  readonly #evictedLogsMax: number;
   /** For each small log in the shared file, the memory that its batches there take. */
   readonly #memory = new Map<HostedLog, number>();
   #bytes = 0;
@@ -24,13 +26,18 @@ export class SharedBudget {
   /** The logs that the running checkpoint takes out of the shared file because of their age. */
   readonly #overdue = new Set<HostedLog>();
 
-  constructor(bytesMax: number) {
-    this.#bytesMax = bytesMax;
+  constructor({ sharedBytesMax, evictedLogsMax }: LogDirectoryConfig) {
+    this.#bytesMax = sharedBytesMax;
+    this.#evictedLogsMax = evictedLogsMax;
   }
 
   /** The total memory that the batches in the shared file of small logs take. */
   get bytes(): number {
     return this.#bytes;
+  }
+
+  get isExceeded(): boolean {
+    return this.#bytes > this.#bytesMax;
   }
 
   get logCount(): number {
@@ -66,17 +73,18 @@ export class SharedBudget {
   }
 
   /**
-   * Takes small logs out of the shared file until the others fit into the memory limit, and returns those taken out.
-   * The largest ones leave first, since they free the most memory per sync.
+   * Takes small logs out of the shared file until the others fit into the memory limit, or this checkpoint has done its
+   * part, and returns those taken out. The largest ones leave first, since they free the most memory per sync.
    */
   evict(): HostedLog[] {
-    const bytesMax = this.#bytesMax * (this.#isHurried ? HURRY_FACTOR : 1);
+    const countMax = this.#isHurried ? 0 : this.#evictedLogsMax;
     const evicted: HostedLog[] = [];
-    if (this.#bytes <= bytesMax) return evicted;
+    const isDone = (): boolean => this.#bytes <= this.#bytesMax * (evicted.length < countMax ? 1 : EXCESS_FACTOR);
+    if (isDone()) return evicted;
     for (const [log] of [...this.#memory].sort((left, right) => right[1] - left[1])) {
       this.set(log, 0);
       evicted.push(log);
-      if (this.#bytes <= bytesMax) break;
+      if (isDone()) break;
     }
     return evicted;
   }
