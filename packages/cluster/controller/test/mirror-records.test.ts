@@ -1,6 +1,7 @@
 import { RequestError } from '@moldau/base';
 import {
   type ClusterImage,
+  checkMirrorGuard,
   closedGroups,
   closesGroup,
   closingMirrors,
@@ -19,6 +20,7 @@ import {
   MirrorMove,
   MirrorRecord,
   MirrorScope,
+  MirrorTarget,
   MirrorTransition,
   NewTopic,
 } from '@moldau/proto';
@@ -93,6 +95,21 @@ test('mirror records: each field of level 18 is read as it was stored', () => {
     ...{ generation: 11, term: 12, scope: { topics: ['k'] }, state: 'closed' },
     ...{ movedTopics: ['l'], keptTopics: ['m'], openedTopics: ['n'], storedMs: 13 },
   });
+  const { itemEpochs } = MirrorTarget.decode(Buffer.from('920106080510021803', 'hex'));
+  expect(itemEpochs).toEqual([{ kind: 'group-configs', epoch: 2, listOffset: 3 }]);
+});
+
+test('mirror records: a raised epoch refuses the earlier requests of its kind, and no others', () => {
+  const raised = (image: ClusterImage, listOffset: number): ClusterImage =>
+    transit(image, { event: 'raise-epoch', turn: 0, itemEpoch: { kind: 'acls', epoch: 0, listOffset } });
+  const image = raised(raised(transit(atLevel(), { event: 'adopt', phase: 'copying' }), 7), 5);
+  expect(image.mirrors.get('dr/p')?.target?.itemEpochs).toEqual([{ kind: 'acls', epoch: 2, listOffset: 7 }]);
+  const check = (kind: 'acls' | 'users', epoch: number) => () =>
+    checkMirrorGuard(image, { name: 'dr', peerClusterId: 'p', turn: 1, itemEpoch: { kind, epoch, listOffset: 0 } });
+  expect(check('acls', 1)).toThrow('has read its source again');
+  expect(check('acls', 2)).not.toThrow();
+  expect(check('users', 0)).not.toThrow();
+  expect(() => transit(image, { event: 'raise-epoch' })).toThrow('which epoch');
 });
 
 test('mirror records: queues stop before groups, and an excluded group goes on', () => {

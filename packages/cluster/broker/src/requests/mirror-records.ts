@@ -180,7 +180,7 @@ function fenceRejection(image: ClusterImage, access: Access, fence: MirrorFence)
 function auditText(change: AlterMirrorRequest['change']): string | undefined {
   if (change?.kind === 'fence') return `fence ${change.value.state} in generation ${change.value.generation}`;
   if (change?.kind === 'opening') return `open ${change.value.topics.join() || 'all topics'}`;
-  return change === undefined || change.value.event === 'renew'
+  return change === undefined || change.value.event === 'renew' || change.value.event === 'raise-epoch'
     ? undefined
     : `${change.value.event} in turn ${change.value.turn}`;
 }

@@ -6,7 +6,7 @@ import { topicConfigValue } from '../configs/resolve.ts';
 import { type ClusterImage, mirrorKey } from '../image/cluster-image.ts';
 import { isInternalTopic, MIRRORS_TOPIC } from '../topic-name.ts';
 import { isInScope, matchesTopicPattern } from './mirror-scope.ts';
-import { movesAll } from './transitions.ts';
+import { itemEpochOf, movesAll } from './transitions.ts';
 
 /** Records in a cluster. The creation of a topic looks at each. */
 export const MIRRORS_MAX = 1_000;
@@ -80,9 +80,14 @@ export function announcedTakeovers(image: ClusterImage): Map<string, number> {
 /** Refuses a step of a command that is late, or has lost a race. @throws RequestError */
 export function checkMirrorGuard({ mirrors }: ClusterImage, guard: MirrorGuard | undefined): void {
   const target = guard && mirrors.get(mirrorKey(guard))?.target;
-  if (guard === undefined || target === undefined || target.turn <= guard.turn) return;
-  const message = `another command has changed mirror ${guard.name} meanwhile: see moldau mirror status ${guard.name}`;
-  throw new RequestError('POLICY_VIOLATION', message);
+  if (guard === undefined || target === undefined) return;
+  const { name, turn, itemEpoch } = guard;
+  if (target.turn > turn) {
+    const message = `another command has changed mirror ${name} meanwhile: see moldau mirror status ${name}`;
+    throw new RequestError('POLICY_VIOLATION', message);
+  }
+  if (itemEpoch !== undefined && itemEpochOf(target, itemEpoch.kind).epoch > itemEpoch.epoch)
+    throw new RequestError('INVALID_UPDATE_VERSION', `mirror ${name} has read its source again since this request`);
 }
 
 /** Says that the peer has taken topics over from this cluster; undefined if it has not, or if a failback has begun since. */

@@ -11,6 +11,8 @@ import { RequestError } from '@moldau/base';
 import {
   type MirrorEvent,
   MirrorFence,
+  type MirrorItemEpoch,
+  type MirrorItemKind,
   type MirrorMove,
   type MirrorPhase,
   MirrorScope,
@@ -38,6 +40,8 @@ interface Rule {
   readonly from: readonly MirrorPhase[];
   /** Whether the turn stays, so that the runner's steps remain valid. */
   readonly keepsTurn?: boolean;
+  /** Whether it also applies when it was asked for in an earlier turn. */
+  readonly fitsAnyTurn?: boolean;
   readonly change: (old: MirrorTarget, asked: MirrorTransition, context: Context) => Partial<MirrorTarget>;
 }
 
@@ -104,6 +108,7 @@ const RULES: Readonly<Record<Exclude<MirrorEvent, 'unspecified'>, Rule>> = {
   followed: {
     from: [...AT_REST, ...UNDER_WAY],
     keepsTurn: true,
+    fitsAnyTurn: true,
     change: (old, { generation }) =>
       generation === (old.wantedFence?.generation ?? old.takeoverGeneration) ? { isFenceDue: false } : {},
   },
@@ -113,6 +118,7 @@ const RULES: Readonly<Record<Exclude<MirrorEvent, 'unspecified'>, Rule>> = {
     keepsTurn: true,
     change: (_, { failure }) => ({ ...NO_FENCE, isFenceDue: failure !== '' }),
   },
+  'raise-epoch': { from: [...AT_REST, ...UNDER_WAY], keepsTurn: true, fitsAnyTurn: true, change: withRaisedEpoch },
 };
 
 /** The target's part of a mirror that has none yet. */
@@ -122,9 +128,8 @@ export const NO_MIRROR_TARGET: MirrorTarget = MirrorTarget.create({});
 export function afterTransition(old: MirrorTarget, asked: MirrorTransition, context: TransitionContext): MirrorTarget {
   const { event, runner, failure } = asked;
   if (event === 'unspecified') throw new RequestError('INVALID_REQUEST', 'The transition of the mirror has no event.');
-  // What the source has confirmed is true in any turn.
-  if (asked.turn !== old.turn && event !== 'followed') return old;
-  const { from, keepsTurn, change } = RULES[event];
+  const { from, keepsTurn, fitsAnyTurn, change } = RULES[event];
+  if (asked.turn !== old.turn && !fitsAnyTurn) return old;
   if (!from.includes(old.phase)) throw refusal(context, PHASE_TEXTS[old.phase]);
   const { wallMs, fenceGeneration, announced } = context;
   const generation = Math.max(wallMs, 1 + Math.max(old.generation, asked.generation, fenceGeneration, announced));
@@ -141,6 +146,18 @@ export function isUnderWay({ phase }: MirrorTarget): boolean {
 
 export function movesAll(move: Pick<MirrorMove, 'topics' | 'groups'> | undefined): boolean {
   return move === undefined || move.topics.length + move.groups.length === 0;
+}
+
+export function itemEpochOf({ itemEpochs }: MirrorTarget, kind: MirrorItemKind): MirrorItemEpoch {
+  return itemEpochs.find((each) => each.kind === kind) ?? { kind, epoch: 0, listOffset: -1 };
+}
+
+function withRaisedEpoch(old: MirrorTarget, { itemEpoch: asked }: MirrorTransition): Partial<MirrorTarget> {
+  if (asked === undefined || asked.kind === 'unspecified')
+    throw new RequestError('INVALID_REQUEST', 'The request does not say which epoch of the mirror to raise.');
+  const { kind, epoch, listOffset } = itemEpochOf(old, asked.kind);
+  const raised = { kind, epoch: epoch + 1, listOffset: Math.max(listOffset, asked.listOffset) };
+  return { itemEpochs: [...old.itemEpochs.filter((each) => each.kind !== kind), raised] };
 }
 
 /** Takes over what the link says: it is new or edited, or a command of an older version has changed it. */

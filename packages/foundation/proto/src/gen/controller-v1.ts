@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorMove, MirrorRecord, MirrorScope, QueueRecord, QueueRules, QueueStart, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorItemEpoch, MirrorMove, MirrorRecord, MirrorScope, QueueRecord, QueueRules, QueueStart, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -14,8 +14,8 @@ export type ListChange = 'unspecified' | 'append' | 'subtract';
 export const listChangeCodec: EnumCodec<ListChange> = enumCodec([[0, 'unspecified'], [1, 'append'], [2, 'subtract']]);
 
 /** packages/cluster/metadata/src/mirrors/transitions.ts has their table. */
-export type MirrorEvent = 'unspecified' | 'adopt' | 'begin' | 'close-groups' | 'commit' | 'abort' | 'force' | 'opened' | 'fail-back' | 'failed-back' | 'delete' | 'claim' | 'renew' | 'release' | 'followed' | 'leave-source';
-export const mirrorEventCodec: EnumCodec<MirrorEvent> = enumCodec([[0, 'unspecified'], [1, 'adopt'], [2, 'begin'], [3, 'close-groups'], [4, 'commit'], [5, 'abort'], [6, 'force'], [7, 'opened'], [8, 'fail-back'], [9, 'failed-back'], [10, 'delete'], [11, 'claim'], [12, 'renew'], [13, 'release'], [14, 'followed'], [15, 'leave-source']]);
+export type MirrorEvent = 'unspecified' | 'adopt' | 'begin' | 'close-groups' | 'commit' | 'abort' | 'force' | 'opened' | 'fail-back' | 'failed-back' | 'delete' | 'claim' | 'renew' | 'release' | 'followed' | 'leave-source' | 'raise-epoch';
+export const mirrorEventCodec: EnumCodec<MirrorEvent> = enumCodec([[0, 'unspecified'], [1, 'adopt'], [2, 'begin'], [3, 'close-groups'], [4, 'commit'], [5, 'abort'], [6, 'force'], [7, 'opened'], [8, 'fail-back'], [9, 'failed-back'], [10, 'delete'], [11, 'claim'], [12, 'renew'], [13, 'release'], [14, 'followed'], [15, 'leave-source'], [16, 'raise-epoch']]);
 
 /** What a declaration does to a queue that has a stored one. */
 export type DeclareMode = 'unspecified' | 'create' | 'update' | 'replace' | 'advance';
@@ -4291,9 +4291,11 @@ export interface MirrorTransition {
   readonly phase: MirrorPhase;
   readonly movedTopics: readonly string[];
   readonly movedGroups: readonly string[];
+  /** RAISE_EPOCH only. The controller chooses the epoch. */
+  readonly itemEpoch?: MirrorItemEpoch | undefined;
 }
 export const MirrorTransition: MessageCodec<MirrorTransition> = messageCodec<MirrorTransition>({
-  empty: () => ({ event: mirrorEventCodec.empty, turn: 0, runner: '', generation: 0, scope: undefined, move: undefined, failure: '', phase: mirrorPhaseCodec.empty, movedTopics: [], movedGroups: [] }),
+  empty: () => ({ event: mirrorEventCodec.empty, turn: 0, runner: '', generation: 0, scope: undefined, move: undefined, failure: '', phase: mirrorPhaseCodec.empty, movedTopics: [], movedGroups: [], itemEpoch: undefined }),
   write(w, m) {
     if (m.event !== mirrorEventCodec.empty) w.uint32(8).int32(mirrorEventCodec.number(m.event));
     if (m.turn !== 0) int64Write(w.uint32(16), m.turn);
@@ -4305,6 +4307,7 @@ export const MirrorTransition: MessageCodec<MirrorTransition> = messageCodec<Mir
     if (m.phase !== mirrorPhaseCodec.empty) w.uint32(64).int32(mirrorPhaseCodec.number(m.phase));
     for (const item of m.movedTopics) w.uint32(74).string(item);
     for (const item of m.movedGroups) w.uint32(82).string(item);
+    if (m.itemEpoch !== undefined) writeNested(w, 90, MirrorItemEpoch, m.itemEpoch);
   },
   read(r, end) {
     let event: MirrorEvent = mirrorEventCodec.empty;
@@ -4317,6 +4320,7 @@ export const MirrorTransition: MessageCodec<MirrorTransition> = messageCodec<Mir
     let phase: MirrorPhase = mirrorPhaseCodec.empty;
     const movedTopics: string[] = [];
     const movedGroups: string[] = [];
+    let itemEpoch: MirrorItemEpoch | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4350,11 +4354,14 @@ export const MirrorTransition: MessageCodec<MirrorTransition> = messageCodec<Mir
         case 82:
           movedGroups.push(r.string());
           break;
+        case 90:
+          itemEpoch = readNested(r, MirrorItemEpoch);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { event, turn, runner, generation, scope, move, failure, phase, movedTopics, movedGroups };
+    return { event, turn, runner, generation, scope, move, failure, phase, movedTopics, movedGroups, itemEpoch };
   },
 });
 
@@ -4433,18 +4440,22 @@ export interface MirrorGuard {
   readonly name: string;
   readonly peerClusterId: string;
   readonly turn: number;
+  /** If set, the request also fails once this epoch has been raised: with INVALID_UPDATE_VERSION. */
+  readonly itemEpoch?: MirrorItemEpoch | undefined;
 }
 export const MirrorGuard: MessageCodec<MirrorGuard> = messageCodec<MirrorGuard>({
-  empty: () => ({ name: '', peerClusterId: '', turn: 0 }),
+  empty: () => ({ name: '', peerClusterId: '', turn: 0, itemEpoch: undefined }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
     if (m.turn !== 0) int64Write(w.uint32(24), m.turn);
+    if (m.itemEpoch !== undefined) writeNested(w, 34, MirrorItemEpoch, m.itemEpoch);
   },
   read(r, end) {
     let name: string = '';
     let peerClusterId: string = '';
     let turn: number = 0;
+    let itemEpoch: MirrorItemEpoch | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4457,11 +4468,14 @@ export const MirrorGuard: MessageCodec<MirrorGuard> = messageCodec<MirrorGuard>(
         case 24:
           turn = int64Read(r);
           break;
+        case 34:
+          itemEpoch = readNested(r, MirrorItemEpoch);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, peerClusterId, turn };
+    return { name, peerClusterId, turn, itemEpoch };
   },
 });
 

@@ -30,6 +30,9 @@ export const aclPermissionCodec: EnumCodec<AclPermission> = enumCodec([[0, 'unsp
 export type ScramMechanism = 'unspecified' | 'sha-256' | 'sha-512';
 export const scramMechanismCodec: EnumCodec<ScramMechanism> = enumCodec([[0, 'unspecified'], [1, 'sha-256'], [2, 'sha-512']]);
 
+export type MirrorItemKind = 'unspecified' | 'acls' | 'users' | 'teams' | 'quotas' | 'group-configs';
+export const mirrorItemKindCodec: EnumCodec<MirrorItemKind> = enumCodec([[0, 'unspecified'], [1, 'acls'], [2, 'users'], [3, 'teams'], [4, 'quotas'], [5, 'group-configs']]);
+
 export type MirrorPhase = 'unspecified' | 'copying' | 'handing-over' | 'opening' | 'taken-over' | 'failing-back';
 export const mirrorPhaseCodec: EnumCodec<MirrorPhase> = enumCodec([[0, 'unspecified'], [1, 'copying'], [2, 'handing-over'], [3, 'opening'], [4, 'taken-over'], [5, 'failing-back']]);
 
@@ -1955,9 +1958,11 @@ export interface MirrorTarget {
   readonly renewedMs: number;
   /** Why the last runner gave up. */
   readonly failure: string;
+  /** At most one of each kind. */
+  readonly itemEpochs: readonly MirrorItemEpoch[];
 }
 export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarget>({
-  empty: () => ({ phase: mirrorPhaseCodec.empty, turn: 0, generation: 0, takeoverGeneration: 0, term: 0, endedTakeover: 0, scope: undefined, movedTopics: [], movedGroups: [], move: undefined, deadlineMs: 0, wantedFence: undefined, isFenceDue: false, runner: '', isRunning: false, renewedMs: 0, failure: '' }),
+  empty: () => ({ phase: mirrorPhaseCodec.empty, turn: 0, generation: 0, takeoverGeneration: 0, term: 0, endedTakeover: 0, scope: undefined, movedTopics: [], movedGroups: [], move: undefined, deadlineMs: 0, wantedFence: undefined, isFenceDue: false, runner: '', isRunning: false, renewedMs: 0, failure: '', itemEpochs: [] }),
   write(w, m) {
     if (m.phase !== mirrorPhaseCodec.empty) w.uint32(8).int32(mirrorPhaseCodec.number(m.phase));
     if (m.turn !== 0) int64Write(w.uint32(16), m.turn);
@@ -1976,6 +1981,7 @@ export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarge
     if (m.isRunning !== false) w.uint32(120).bool(m.isRunning);
     if (m.renewedMs !== 0) int64Write(w.uint32(128), m.renewedMs);
     if (m.failure !== '') w.uint32(138).string(m.failure);
+    for (const item of m.itemEpochs) writeNested(w, 146, MirrorItemEpoch, item);
   },
   read(r, end) {
     let phase: MirrorPhase = mirrorPhaseCodec.empty;
@@ -1995,6 +2001,7 @@ export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarge
     let isRunning: boolean = false;
     let renewedMs: number = 0;
     let failure: string = '';
+    const itemEpochs: MirrorItemEpoch[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2049,11 +2056,55 @@ export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarge
         case 138:
           failure = r.string();
           break;
+        case 146:
+          itemEpochs.push(readNested(r, MirrorItemEpoch));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { phase, turn, generation, takeoverGeneration, term, endedTakeover, scope, movedTopics, movedGroups, move, deadlineMs, wantedFence, isFenceDue, runner, isRunning, renewedMs, failure };
+    return { phase, turn, generation, takeoverGeneration, term, endedTakeover, scope, movedTopics, movedGroups, move, deadlineMs, wantedFence, isFenceDue, runner, isRunning, renewedMs, failure, itemEpochs };
+  },
+});
+
+/**
+ * A mirror lists in `__mirrors` the items that it sets in its target. Before it drops one from a list, it raises the epoch
+ * of that list, which makes the controller refuse the requests that are still on their way.
+ */
+export interface MirrorItemEpoch {
+  readonly kind: MirrorItemKind;
+  readonly epoch: number;
+  /** The newest version of the list for which the epoch was raised: an offset of `__mirrors`. */
+  readonly listOffset: number;
+}
+export const MirrorItemEpoch: MessageCodec<MirrorItemEpoch> = messageCodec<MirrorItemEpoch>({
+  empty: () => ({ kind: mirrorItemKindCodec.empty, epoch: 0, listOffset: 0 }),
+  write(w, m) {
+    if (m.kind !== mirrorItemKindCodec.empty) w.uint32(8).int32(mirrorItemKindCodec.number(m.kind));
+    if (m.epoch !== 0) int64Write(w.uint32(16), m.epoch);
+    if (m.listOffset !== 0) int64Write(w.uint32(24), m.listOffset);
+  },
+  read(r, end) {
+    let kind: MirrorItemKind = mirrorItemKindCodec.empty;
+    let epoch: number = 0;
+    let listOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          kind = mirrorItemKindCodec.name(r.int32());
+          break;
+        case 16:
+          epoch = int64Read(r);
+          break;
+        case 24:
+          listOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { kind, epoch, listOffset };
   },
 });
 

@@ -4,7 +4,7 @@ import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
 import { checkSource } from '../cluster/topics.ts';
-import type { Entry, LinkStore } from '../link/link-store.ts';
+import type { LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
 import {
   coversMoved,
@@ -18,10 +18,10 @@ import {
 } from './acl-plan.ts';
 import { withoutAdministrators } from './administrators.ts';
 import { guardedCall } from './guarded-call.ts';
+import { type ItemList, type ItemRound, runItemRound } from './item-round.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
 import { teamsOfBoth } from './team-sync.ts';
-import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 import {
   DELIVERED,
   deliveredGrants,
@@ -35,7 +35,7 @@ import {
 /** Number of ACLs in one call: far below what a controller accepts. */
 const ACLS_PER_CALL = 500;
 
-const OWNED: Entry<MirroredAcls> = { kind: 'acls', codec: MirroredAcls };
+const OWNED: ItemList<MirroredAcls> = { kind: 'acls', codec: MirroredAcls };
 
 export const ACL_SYNC: StateSync = {
   name: 'ACLs',
@@ -87,8 +87,8 @@ interface Uncopied {
 
 async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
   if (!round.link.copiesAcls) return [];
-  const entries = [OWNED, DELIVERED, withheldEntry('ACLs')];
-  return await runUndisturbed(round, entries, (attempt) => copyAcls(clusters, attempt, call), call);
+  const scope = { target: clusters.target, list: OWNED, entries: [DELIVERED, withheldEntry('ACLs')] };
+  return await runItemRound(round, scope, (attempt) => copyAcls(clusters, attempt, call), call);
 }
 
 /**
@@ -98,14 +98,14 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
  *
  * @throws MoldauError
  */
-async function copyAcls(clusters: Clusters, round: UndisturbedRound, call: Call): Promise<SyncProblem[]> {
+async function copyAcls(clusters: Clusters, round: ItemRound<MirroredAcls>, call: Call): Promise<SyncProblem[]> {
   const { link, store } = round;
   const { target } = clusters;
   const found = await round.read(readAcls(clusters, round, call));
   if (found === undefined) return [];
   const { acls, wanted, wantedDenials, standIns, ineffective, existing } = found;
   const delivered = deliveredGrants(round);
-  const update = new AclUpdate({ target, round, guarded: () => guardedCall(target, round, call) }, existing);
+  const update = new AclUpdate({ target, round, call }, existing);
   // Denials are created first and deleted last, so that no step allows what neither state does.
   const denials = [...(await update.ensure([...wantedDenials, ...standIns])), ...ineffective];
   const owned = byKey(ownedAcls(store, link.name));
@@ -187,8 +187,8 @@ async function readAcls(clusters: Clusters, { link, store, mayChange }: SyncRoun
 
 interface UpdateContext {
   readonly target: Client;
-  readonly round: UndisturbedRound;
-  readonly guarded: () => Promise<Call>;
+  readonly round: ItemRound<MirroredAcls>;
+  readonly call: Call;
 }
 
 /** One round of changes to the target's ACLs. It records in the store which of them follow the source. */
@@ -240,16 +240,18 @@ class AclUpdate {
 
   /** Deletes the link's ACLs that this round has not named, grants first. @throws MoldauError */
   async deleteOthers(): Promise<void> {
-    const { target, round } = this.#context;
+    const { target, round, call } = this.#context;
     const others = [...this.#owned.keys()].filter((key) => !this.#kept.has(key));
     if (others.length === 0) return;
-    const revoked = others.flatMap((key) => this.#existing.get(key) ?? []);
+    await round.fence();
+    const existing = byKey(await round.read(target.admin().describeAcls({}, call)));
+    const revoked = others.flatMap((key) => existing.get(key) ?? []);
     for (const permission of ['allow', 'deny'])
       for (const part of inParts(
         revoked.filter((acl) => acl.permission === permission),
         ACLS_PER_CALL,
       ))
-        await deleteAcls(partsOf(target), part, await this.#context.guarded());
+        await deleteAcls(partsOf(target), part, await guardedCall(target, round, call));
     for (const key of others) this.#owned.delete(key);
     await round.put(OWNED, { acls: [...this.#owned.values()] });
   }
@@ -257,12 +259,12 @@ class AclUpdate {
   #noteCreated(created: readonly Acl[]): void {
     if (created.length === 0) return;
     this.#created.push(...created);
-    this.#context.round.recordAgain(OWNED, ({ acls }) => ({ acls: [...byKey([...acls, ...this.#created]).values()] }));
+    this.#context.round.recordAgain(({ acls }) => ({ acls: [...byKey([...acls, ...this.#created]).values()] }));
   }
 
   async #create(acls: readonly Acl[]): Promise<Uncopied[]> {
     try {
-      await createAcls(partsOf(this.#context.target), acls, await this.#context.guarded());
+      await createAcls(partsOf(this.#context.target), acls, await this.#context.round.callToSet());
       return [];
     } catch (error) {
       if (!(error instanceof PartialFailureError)) throw error;

@@ -6,14 +6,13 @@ import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster
 import { copiesGroup } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, declaredQueues, sourceTopics, withConfigs } from '../cluster/topics.ts';
-import type { Entry } from '../link/link-store.ts';
-import { guardedCall } from './guarded-call.ts';
+import { compareFenced, type ItemList, type ItemRound, runItemRound } from './item-round.ts';
 import { groupIdsOf, sourceQueues } from './queue-states.ts';
 import type { StateSync, SyncRound } from './state-sync.ts';
-import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
+import { isOvertaken } from './undisturbed-round.ts';
 import { planValues } from './value-plan.ts';
 
-const OWNED: Entry<MirroredGroupConfigs> = { kind: 'group-configs', codec: MirroredGroupConfigs };
+const OWNED: ItemList<MirroredGroupConfigs> = { kind: 'group-configs', codec: MirroredGroupConfigs };
 const NAME = 'configs of groups';
 
 /** Copies the configs that are set on groups and queues. One that somebody has set in the target stays. */
@@ -24,7 +23,8 @@ export const GROUP_CONFIG_SYNC: StateSync = {
   async copy(clusters, round, call) {
     const { link, handover } = round;
     if (!link.copiesQueues || link.groups.length === 0) return [];
-    const omissions = await runUndisturbed(round, [OWNED], (attempt) => copyConfigs(clusters, attempt, call), call);
+    const scope = { target: clusters.target, list: OWNED };
+    const omissions = await runItemRound(round, scope, (attempt) => copyConfigs(clusters, attempt, call), call);
     // Outside a failover they are differences: a mirror without these rights has no problem.
     return described(omissions.filter(({ groupId }) => handover?.movesGroup(groupId))).map(({ message, remedy }) => ({
       topic: '',
@@ -59,23 +59,26 @@ interface Omission {
 
 interface Comparison {
   readonly changes: Change[];
-  /** The values in the target that are the link's. */
-  readonly owned: MirroredGroupConfig[];
+  /** The old and the new values. They are recorded first, so a config stays the link's wherever a round ends. */
+  readonly configs: MirroredGroupConfig[];
   readonly omissions: Omission[];
 }
 
-async function copyConfigs(clusters: Clusters, round: UndisturbedRound, call: Call): Promise<Omission[]> {
-  const { changes, owned, omissions } = await round.read(compare(clusters, round, round.copies, call));
+async function copyConfigs(
+  clusters: Clusters,
+  round: ItemRound<MirroredGroupConfigs>,
+  call: Call,
+): Promise<Omission[]> {
+  const read = () => compare(clusters, round, round.copies, call);
+  const { changes, configs, omissions } = await compareFenced(round, read, keysOf);
   const set = changes.flatMap(({ value, ...it }) => (value === undefined ? [] : { ...it, value }));
-  // The old and the new value are recorded first, so the config stays the link's wherever this round ends.
-  const configs = [...owned, ...set];
-  const isRecorded = textOf(configs) === textOf(round.store.get(OWNED, round.link.name)?.configs ?? []);
+  const recorded = round.store.get(OWNED, round.link.name) ?? { configs: [] };
+  const isRecorded = keysOf({ configs }).join() === keysOf(recorded).join();
   if ((isRecorded && changes.length === 0) || !(await round.mayChange())) return omissions;
   if (!isRecorded) await round.put(OWNED, { configs });
   if (changes.length === 0) return omissions;
-  const rejected = await apply(clusters.target, changes, await guardedCall(clusters.target, round, call));
-  if (rejected.length < changes.length)
-    round.recordAgain(OWNED, (stored) => ({ configs: [...stored.configs, ...set] }));
+  const rejected = await apply(clusters.target, changes, await round.callToSet());
+  if (rejected.length < changes.length) round.recordAgain((stored) => ({ configs: [...stored.configs, ...set] }));
   return [...omissions, ...rejected];
 }
 
@@ -128,7 +131,7 @@ async function compare(
   const compared = new Set(found.map(({ groupId }) => groupId));
   return {
     changes: [...set, ...removed.map((config) => ({ ...config, value: undefined }))],
-    owned: [...owned, ...recorded().filter(({ groupId }) => !compared.has(groupId))],
+    configs: [...owned, ...recorded().filter(({ groupId }) => !compared.has(groupId)), ...set],
     omissions,
   };
 }
@@ -159,7 +162,7 @@ function described(omissions: readonly Omission[]): MirrorDifference[] {
 
 /** @throws the error if it may pass, so that a planned failover does not go on without the config */
 function omissionOf(groupId: string, error: MoldauError): Omission {
-  if (error.retriable) throw error;
+  if (error.retriable || isOvertaken(error)) throw error;
   const rights = 'the mirror needs DescribeConfigs on the groups in the source, and AlterConfigs on them here';
   return { groupId, why: error.code === 'GROUP_AUTHORIZATION_FAILED' ? rights : error.message };
 }
@@ -171,9 +174,6 @@ async function configsOf(client: Client, groupId: string, call: Call): Promise<M
   );
 }
 
-function textOf(configs: readonly MirroredGroupConfig[]): string {
-  return configs
-    .map(({ groupId, name, value }) => JSON.stringify([groupId, name, value]))
-    .sort()
-    .join();
+function keysOf({ configs }: MirroredGroupConfigs): string[] {
+  return configs.map(({ groupId, name, value }) => JSON.stringify([groupId, name, value])).sort();
 }

@@ -5,13 +5,11 @@ import { type MirroredQuota, MirroredQuotas } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { hasFullMirrors } from '../cluster/level.ts';
 import { checkSource } from '../cluster/topics.ts';
-import type { Entry } from '../link/link-store.ts';
-import { guardedCall } from './guarded-call.ts';
+import { compareFenced, type ItemList, type ItemRound, runItemRound } from './item-round.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
-import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 import { planValues, type ValuePlan } from './value-plan.ts';
 
-const OWNED: Entry<MirroredQuotas> = { kind: 'quotas', codec: MirroredQuotas };
+const OWNED: ItemList<MirroredQuotas> = { kind: 'quotas', codec: MirroredQuotas };
 const RIGHTS = 'DescribeConfigs on the source cluster, and AlterConfigs on this one';
 /** Shows whether the user may change quotas. It is only validated. */
 const PROBE: QuotaAlteration = { entity: { user: null }, values: { producer_byte_rate: null } };
@@ -23,7 +21,8 @@ export const QUOTA_SYNC: StateSync = {
 
   async copy(clusters, round, call) {
     if (!round.link.copiesQuotas) return [];
-    return await runUndisturbed(round, [OWNED], (attempt) => copyQuotas(clusters, attempt, call), call);
+    const scope = { target: clusters.target, list: OWNED };
+    return await runItemRound(round, scope, (attempt) => copyQuotas(clusters, attempt, call), call);
   },
 
   async differences(clusters, of, call) {
@@ -70,18 +69,17 @@ export const QUOTA_SYNC: StateSync = {
   },
 };
 
-async function copyQuotas(clusters: Clusters, round: UndisturbedRound, call: Call): Promise<SyncProblem[]> {
+async function copyQuotas(clusters: Clusters, round: ItemRound<MirroredQuotas>, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
-  const { set, removed, owned } = await round.read(compareQuotas(clusters, round, call));
-  // The old and the new value are recorded first, so the quota stays the link's wherever this round ends.
-  const quotas = [...owned, ...set];
+  const compare = () => compareQuotas(clusters, round, call);
+  const { set, removed, quotas } = await compareFenced(round, compare, (list) => list.quotas.map(quotaText));
   const recorded = store.get(OWNED, link.name)?.quotas ?? [];
   const isRecorded = quotas.map(quotaText).join() === recorded.map(quotaText).join();
   if ((isRecorded && set.length + removed.length === 0) || !(await mayChange())) return [];
   if (!isRecorded) await round.put(OWNED, { quotas });
   const changes = [...set.map((quota) => [quota, quota.value] as const), ...removed.map((it) => [it, null] as const)];
   if (changes.length === 0) return [];
-  const guarded = await guardedCall(clusters.target, round, call);
+  const guarded = await round.callToSet();
   const problems = await mapConcurrently(changes, async ([quota, value]): Promise<SyncProblem[]> => {
     try {
       const change = { entity: quotaEntityOf(quota.entity), values: { [quota.key]: value } };
@@ -94,7 +92,7 @@ async function copyQuotas(clusters: Clusters, round: UndisturbedRound, call: Cal
     }
   });
   if (problems.some((each) => each.length === 0))
-    round.recordAgain(OWNED, (stored) => ({ quotas: [...stored.quotas, ...set] }));
+    round.recordAgain((stored) => ({ quotas: [...stored.quotas, ...set] }));
   return problems.flat();
 }
 
@@ -102,13 +100,15 @@ async function compareQuotas(
   clusters: Clusters,
   { link, store }: Pick<SyncRound, 'link' | 'store'>,
   call: Call,
-): Promise<ValuePlan<MirroredQuota>> {
+): Promise<ValuePlan<MirroredQuota> & MirroredQuotas> {
   await checkSource(clusters.source, link, call);
   const source = await quotasOf(clusters.source, call);
   const target = await quotasOf(clusters.target, call);
   // After the quotas: another copier records a value before it sets it.
   await store.refresh(call);
-  return planValues({ source, target, recorded: store.get(OWNED, link.name)?.quotas ?? [] }, keyOf);
+  const plan = planValues({ source, target, recorded: store.get(OWNED, link.name)?.quotas ?? [] }, keyOf);
+  // The old and the new value are recorded first, so the quota stays the link's wherever this round ends.
+  return { ...plan, quotas: [...plan.owned, ...plan.set] };
 }
 
 async function quotasOf(client: Client, call: Call): Promise<MirroredQuota[]> {

@@ -4,47 +4,45 @@ import { alterTeams, partsOf } from '@moldau/client/parts';
 import { membershipsWithout, membershipText } from '@moldau/metadata';
 import { MirroredTeams } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
-import type { Entry } from '../link/link-store.ts';
 import { withoutAdministrators } from './administrators.ts';
 import { guardedCall } from './guarded-call.ts';
+import { type ItemList, type ItemRound, runItemRound } from './item-round.ts';
 import type { Reversal, SyncProblem, SyncRound } from './state-sync.ts';
 import { type BothTeams, NO_TEAMS } from './team-plan.ts';
-import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 import { withheldAmong, withheldEntry, withheldProblems, withhold } from './withheld-rights.ts';
 
 /** The memberships that both clusters have had. A link removes only those. */
-const OWNED_TEAMS: Entry<MirroredTeams> = { kind: 'teams', codec: MirroredTeams };
+const OWNED_TEAMS: ItemList<MirroredTeams> = { kind: 'teams', codec: MirroredTeams };
 /** The controller's limit. */
 const MEMBERSHIPS_PER_CALL = 1000;
 
 /** Makes the stored memberships of the target follow the source, except in teams of super users. @throws MoldauError */
 export function syncTeams(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
-  const entries = [OWNED_TEAMS, withheldEntry('members')];
-  return runUndisturbed(round, entries, (attempt) => copyTeams(clusters, attempt, call), call);
+  const scope = { target: clusters.target, list: OWNED_TEAMS, entries: [withheldEntry('members')] };
+  return runItemRound(round, scope, (attempt) => copyTeams(clusters, attempt, call), call);
 }
 
-async function copyTeams(clusters: Clusters, round: UndisturbedRound, call: Call): Promise<SyncProblem[]> {
+async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
   const { source = NO_TEAMS, target = NO_TEAMS } = await round.read(teamsOfBoth(clusters, call));
   const admin = clusters.target.admin();
   let owned = store.get(OWNED_TEAMS, link.name)?.memberships ?? [];
   const isCopied = ({ team }: TeamMembership): boolean => !target.superTeams.includes(team);
-  const alter = async (kind: 'additions' | 'removals', part: readonly TeamMembership[]): Promise<void> =>
-    alterTeams(partsOf(clusters.target), kind, part, await guardedCall(clusters.target, round, call));
   const added: TeamMembership[] = [];
   const add = async (part: readonly TeamMembership[]): Promise<void> => {
     // A rejected membership must not be recorded, or a failback would remove its original.
     await admin.addTeamMembers(part, { ...call, validateOnly: true });
     owned = [...membershipsWithout(owned, part), ...part];
     await round.put(OWNED_TEAMS, { memberships: owned });
-    await alter('additions', part);
+    await alterTeams(partsOf(clusters.target), 'additions', part, await round.callToSet());
     added.push(...part);
-    round.recordAgain(OWNED_TEAMS, ({ memberships }) => ({
+    round.recordAgain(({ memberships }) => ({
       memberships: [...membershipsWithout(memberships, added), ...added],
     }));
   };
   const remove = async (part: readonly TeamMembership[]): Promise<void> => {
-    await alter('removals', part);
+    await round.fence();
+    await alterTeams(partsOf(clusters.target), 'removals', part, await guardedCall(clusters.target, round, call));
     owned = membershipsWithout(owned, part);
     await round.put(OWNED_TEAMS, { memberships: owned });
   };

@@ -3,7 +3,7 @@
  * revocation of a right. So a round begins again when another one has written one of the entries that it relies on.
  */
 import { MoldauError } from '@moldau/client';
-import type { Call } from '../cluster/call.ts';
+import { type Call, hasCode } from '../cluster/call.ts';
 import type { Entry, EntryKind } from '../link/link-store.ts';
 import type { SyncRound } from './state-sync.ts';
 
@@ -14,14 +14,14 @@ export interface UndisturbedRound extends SyncRound {
   /** Waits for a read of the clusters. The entries have not changed during it. */
   read<T>(reading: Promise<T>): Promise<T>;
   put<T>(entry: Entry<T>, value: T): Promise<void>;
-  /**
-   * Adds items that the round has set in the target to an entry once more, at the end of the attempt. They were recorded before,
-   * but another round may have dropped them since, or be about to, because it has not found them. The last call counts.
-   */
-  recordAgain<T>(entry: Entry<T>, add: (stored: T) => T): void;
 }
 
 class Overtaken extends Error {}
+
+/** Whether the error must end the attempt, so that the next one begins. The controller sends this code for an old epoch. */
+export function isOvertaken(error: unknown): boolean {
+  return error instanceof Overtaken || hasCode(error, 'INVALID_UPDATE_VERSION');
+}
 
 /** @throws MoldauError */
 export async function runUndisturbed<Result>(
@@ -33,7 +33,6 @@ export async function runUndisturbed<Result>(
   const { store } = round;
   const { name } = round.link;
   const versions = new Map<string, number>();
-  let owed: (() => Promise<void>) | undefined;
   const check = (): void => {
     if (entries.some((entry) => store.version(entry, name) !== versions.get(entry.kind))) throw new Overtaken();
   };
@@ -56,26 +55,15 @@ export async function runUndisturbed<Result>(
       check();
       return found;
     },
-    recordAgain(entry, add) {
-      owed = async () => {
-        const stored = store.get(entry, name);
-        // A mirror that was created again under this name must not get the items.
-        if (stored !== undefined && store.isCurrent(round.link)) await put(entry, add(stored));
-        owed = undefined;
-      };
-    },
   };
   await store.refresh(call);
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     await store.secure(call);
     for (const entry of entries) versions.set(entry.kind, store.version(entry, name));
     try {
-      await owed?.();
-      const result = await work(undisturbed);
-      await owed?.();
-      return result;
+      return await work(undisturbed);
     } catch (error) {
-      if (!(error instanceof Overtaken)) throw error;
+      if (!isOvertaken(error)) throw error;
     }
   }
   throw new MoldauError(

@@ -14,15 +14,13 @@ import { type Call, type Clusters, failureOf, inParts } from '../cluster/call.ts
 import { hasFullMirrors, requireFullMirrors } from '../cluster/level.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { checkSource } from '../cluster/topics.ts';
-import type { Entry } from '../link/link-store.ts';
 import type { RightsOfBoth } from './excess-rights.ts';
-import { guardedCall } from './guarded-call.ts';
+import { compareFenced, type ItemList, type ItemRound, runItemRound } from './item-round.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { reverseTeams, revokedMembers, syncTeams } from './team-sync.ts';
-import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 import { withheldAmong, withheldEntry, withheldProblems, withhold } from './withheld-rights.ts';
 
-const OWNED: Entry<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
+const OWNED: ItemList<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
 /** The controller's limit. */
 const USERS_PER_CALL = 100;
 /** Names in one difference. It lists all users to create, and a line must stay readable. */
@@ -53,8 +51,8 @@ export const USER_SYNC: StateSync = {
     if (!round.link.copiesUsers) return [];
     const teams = (): Promise<SyncProblem[]> => syncTeams(clusters, round, call);
     try {
-      const entries = [OWNED, withheldEntry('users')];
-      return await runUndisturbed(round, entries, (attempt) => copyUsers(clusters, attempt, teams, call), call);
+      const scope = { target: clusters.target, list: OWNED, entries: [withheldEntry('users')] };
+      return await runItemRound(round, scope, (attempt) => copyUsers(clusters, attempt, teams, call), call);
     } catch (error) {
       return [loss(`users are not copied: ${failureOf(error, call.signal).message}`)];
     }
@@ -132,17 +130,17 @@ export async function ownUsers(
 
 async function copyUsers(
   clusters: Clusters,
-  round: UndisturbedRound,
+  round: ItemRound<MirroredUsers>,
   copyTeams: () => Promise<SyncProblem[]>,
   call: Call,
 ): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
-  const { wanted, results } = await round.read(compareUsers(clusters, round, call));
+  const compare = () => compareUsers(clusters, round, call);
+  const { wanted, results, users } = await compareFenced(round, compare, keysOf);
   // Before the keys, so that the denials of a team hold from a user's first login.
   const ofTeams = await copyTeams().catch((error: unknown) => [
     loss(`teams are not copied: ${failureOf(error, call.signal).message}`),
   ]);
-  const users = results.flatMap(({ user, fingerprints }) => (fingerprints.length > 0 ? { user, fingerprints } : []));
   const isRecorded = JSON.stringify(users) === JSON.stringify(store.get(OWNED, link.name)?.users ?? []);
   // The old and the new fingerprint are recorded first, so the user stays the link's wherever this round ends.
   if (!isRecorded) {
@@ -160,11 +158,11 @@ async function copyUsers(
     USERS_PER_CALL,
   )) {
     if (!(await mayChange())) return [];
-    const { [MIRROR_GUARD]: guard } = await guardedCall(clusters.target, round, call);
+    const { [MIRROR_GUARD]: guard } = await round.callToSet();
     const outcomes = await importUsers(clusters.target, { users: part, validateOnly: false, guard }, call);
     results.push(...outcomes);
     imported.push(...outcomes.filter(({ isChanged }) => isChanged));
-    if (imported.length > 0) round.recordAgain(OWNED, (stored) => merged([...stored.users, ...imported]));
+    if (imported.length > 0) round.recordAgain((stored) => merged([...stored.users, ...imported]));
   }
   const expected = [NO_ERROR, ...LEFT_ALONE.map(({ code }) => errorNumber(code))];
   const ofUsers = results.flatMap(({ user, outcome }) =>
@@ -173,6 +171,10 @@ async function copyUsers(
       : loss(`user ${user} is not copied: ${outcome.message}`),
   );
   return [...ofTeams, ...ofUsers, ...withheldProblems('users', withheld)];
+}
+
+function keysOf({ users }: MirroredUsers): string[] {
+  return users.flatMap(({ user, fingerprints }) => fingerprints.map((each) => JSON.stringify([user, each])));
 }
 
 function merged(users: MirroredUsers['users']): MirroredUsers {
@@ -189,7 +191,7 @@ async function compareUsers(
   { source, target }: Clusters,
   { link, store }: Pick<SyncRound, 'link' | 'store'>,
   call: Call,
-): Promise<{ readonly wanted: UserImport[]; readonly results: ImportedUser[] }> {
+): Promise<MirroredUsers & { readonly wanted: UserImport[]; readonly results: ImportedUser[] }> {
   await checkSource(source, link, call);
   await checkImporter(target, call);
   const exported = groupBy((await exportUsers(source, call)).credentials, ({ user }) => user);
@@ -201,7 +203,8 @@ async function compareUsers(
   const results: ImportedUser[] = [];
   for (const users of inParts(wanted, USERS_PER_CALL))
     results.push(...(await importUsers(target, { users, validateOnly: true }, call)));
-  return { wanted, results };
+  const users = results.flatMap(({ user, fingerprints }) => (fingerprints.length > 0 ? { user, fingerprints } : []));
+  return { wanted, results, users };
 }
 
 async function missingUsers({ source, target }: Clusters, call: Call): Promise<MirrorDifference[]> {

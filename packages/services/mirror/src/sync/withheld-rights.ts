@@ -30,7 +30,7 @@ export async function withhold(
 
 /** Returns the withheld ones among the rights that the target lacks, and releases all others. */
 export async function withheldAmong<Right>(
-  { link, store, mayChange, put }: Omit<UndisturbedRound, 'read' | 'recordAgain'>,
+  { link, store, mayChange, put }: SyncRound & Pick<UndisturbedRound, 'put'>,
   of: { readonly kind: Kind; readonly lacking: readonly Right[]; readonly keyOf: (right: Right) => string },
 ): Promise<Right[]> {
   const stored = new Set(store.get(withheldEntry(of.kind), link.name)?.keys);

@@ -1,10 +1,12 @@
 import { string } from '@moldau/client';
-import { MirrorLink } from '@moldau/proto';
+import { MirroredTeams, MirrorLink } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { KNOWN } from '../../src/sync/group-sync.ts';
+import { runItemRound } from '../../src/sync/item-round.ts';
 import { runUndisturbed } from '../../src/sync/undisturbed-round.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
+import { staff } from './rights.ts';
 
 /** Returns the value that compaction would keep. */
 async function lastValue({ client }: Site) {
@@ -42,12 +44,13 @@ test('conditional write: a late round adds nothing to a new mirror of the same n
     await store.create(CALL);
     const link = MirrorLink.create({ name: LINK, groups: ['old'] });
     await store.putLink({ ...link, groups: ['new'] }, CALL);
-    await store.put(KNOWN, LINK, { groupIds: ['new'] }, CALL);
-    await runUndisturbed(
+    const list = { kind: 'teams', codec: MirroredTeams } as const;
+    await store.put(list, LINK, { memberships: [staff('new')] }, CALL);
+    await runItemRound(
       { link, store, copies: [], mayChange: async () => false },
-      [KNOWN],
-      async (round) => round.recordAgain(KNOWN, ({ groupIds }) => ({ groupIds: [...groupIds, 'old'] })),
+      { target: west.client, list },
+      async (round) => round.recordAgain(({ memberships }) => ({ memberships: [...memberships, staff('old')] })),
       CALL,
     );
-    expect(await lastValue(west)).toEqual({ groupIds: ['new'] });
+    expect(store.get(list, LINK)).toEqual({ memberships: [staff('new')] });
   }));

@@ -1,11 +1,12 @@
-import { Client } from '@moldau/client';
+import type { RpcChannel } from '@moldau/base';
+import { Admin, Client, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
 import { GROUP_CONFIG_SYNC } from '../../src/sync/group-config-sync.ts';
 import { QUOTA_SYNC } from '../../src/sync/quota-sync.ts';
-import type { StateSync } from '../../src/sync/state-sync.ts';
+import type { StateSync, SyncRound } from '../../src/sync/state-sync.ts';
 import { USER_SYNC } from '../../src/sync/user-sync.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 import { acl, OF_TEAM, setPassword, staff, WORLD } from './rights.ts';
@@ -75,10 +76,111 @@ async function runRound(world: MirrorWorld, sync: StateSync, beforeRequest = () 
   delay(partsOf(target).calls, 'any');
   const producer = target.producer.bind(target);
   vi.spyOn(target, 'producer').mockImplementation((options) => delay(producer(options), 'send'));
-  const link = store.link(LINK);
-  const mayChange = () => store.refresh(CALL).then(() => store.isCurrent(link));
-  expect(await sync.copy({ source, target }, { link, store, copies: [], mayChange }, CALL)).toEqual([]);
+  expect(await sync.copy({ source, target }, roundOf(store), CALL)).toEqual([]);
 }
+
+function roundOf(store: LinkStore): SyncRound {
+  const link = store.link(LINK);
+  return { link, store, copies: [], mayChange: () => store.refresh(CALL).then(() => store.isCurrent(link)) };
+}
+
+/** Runs a round whose change of the target times out on its way. Returns a function that makes the request arrive. */
+async function loseChange(world: MirrorWorld, sync: StateSync): Promise<() => Promise<unknown>> {
+  const held: (() => Promise<unknown>)[] = [];
+  await using source = world.clusters().source;
+  await using target = new Client(world.ports, { bootstrap: world.west.grpc });
+  await using store = await LinkStore.open(target, CALL);
+  const { calls } = partsOf(target);
+  const any = calls.any.bind(calls);
+  const holding = (real: RpcChannel): RpcChannel => {
+    const call: RpcChannel['call'] = (method, request, limits) => {
+      if ((request as { guard?: unknown }).guard === undefined) return real.call(method, request, limits);
+      held.push(() => partsOf(world.west.client).calls.any((other, own) => other.call(method, request, own), CALL));
+      return Promise.reject(new MoldauError('REQUEST_TIMED_OUT', 'the request is still on its way'));
+    };
+    return { ...real, call };
+  };
+  calls.any = (attempt, options) =>
+    any((channel, limits) => attempt(holding(channel), limits), { ...options, isMadeOnce: true });
+  await Promise.allSettled([sync.copy({ source, target }, roundOf(store), CALL)]);
+  expect(held).not.toEqual([]);
+  return () => Promise.allSettled(held.map((send) => send()));
+}
+
+test.each(KINDS)(
+  'late request: $kind follow the source, whenever it arrives during or after their removal',
+  ({ sync, add, remove, list }) =>
+    MirrorWorld.run(WORLD, async (world) => {
+      await startLink(world);
+      const arrived: boolean[] = [];
+      for (let nth = 1, requests = 0; requests >= nth - 1; nth++) {
+        await add(world.east, 'a');
+        const send = await loseChange(world, sync);
+        const arrive = async (): Promise<void> => {
+          await send();
+          await world.sleep(100);
+          arrived.push((await list(world.west)).length > 0);
+        };
+        await remove(world.east, 'a');
+        requests = 0;
+        await runRound(world, sync, async () => {
+          if (++requests === nth) await arrive();
+        });
+        if (requests < nth) await arrive();
+        await runRound(world, sync);
+        expect(await list(world.west), `after an arrival before request ${nth}`).toEqual([]);
+      }
+      expect([arrived[0], arrived.at(-1)]).toEqual([true, false]);
+    }),
+);
+
+test.each(KINDS)(
+  'late request: $kind that return to the source while a round drops them still follow it',
+  ({ sync, add, remove, list }) =>
+    MirrorWorld.run(WORLD, async (world) => {
+      await startLink(world);
+      const addAndRemove = async () => {
+        await add(world.east, 'a');
+        const send = await loseChange(world, sync);
+        await remove(world.east, 'a');
+        return send;
+      };
+      for (let nth = 1, requests = 0; requests >= nth - 1; nth++) {
+        let send = await addAndRemove();
+        requests = 0;
+        await runRound(world, sync, async () => {
+          if (++requests === nth) send = await addAndRemove();
+        });
+        await send();
+        await world.sleep(100);
+        await runRound(world, sync);
+        expect(await list(world.west), `after a return before request ${nth}`).toEqual([]);
+      }
+    }),
+);
+
+test.each(KINDS)(
+  'frozen round: below level 18, $kind that it sets after their removal still follow the source',
+  ({ sync, add, remove, list }) =>
+    MirrorWorld.run(WORLD, async (world) => {
+      const levels = [{ name: 'metadata.version', level: 17 }];
+      const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
+      onTestFinished(() => spy.mockRestore());
+      await startLink(world);
+      for (let nth = 1, requests = 0; requests >= nth - 1; nth++) {
+        await add(world.east, 'a');
+        requests = 0;
+        await runRound(world, sync, async () => {
+          if (++requests !== nth) return;
+          await remove(world.east, 'a');
+          await runRound(world, sync);
+        });
+        if (requests < nth) await remove(world.east, 'a');
+        await runRound(world, sync);
+        expect(await list(world.west), `after a stall before request ${nth}`).toEqual([]);
+      }
+    }),
+);
 
 test.each(KINDS)(
   'frozen round: $kind follow the source, before whichever request it stalls',
