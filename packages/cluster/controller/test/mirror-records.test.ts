@@ -100,9 +100,11 @@ test('mirror records: each field of level 18 is read as it was stored', () => {
 });
 
 test('mirror records: a raised epoch refuses the earlier requests of its kind, and no others', () => {
-  const raised = (image: ClusterImage, listOffset: number): ClusterImage =>
-    transit(image, { event: 'raise-epoch', turn: 0, itemEpoch: { kind: 'acls', epoch: 0, listOffset } });
-  const image = raised(raised(transit(atLevel(), { event: 'adopt', phase: 'copying' }), 7), 5);
+  const raised = (image: ClusterImage, [epoch, listOffset]: readonly [number, number]): ClusterImage =>
+    transit(image, { event: 'raise-epoch', turn: 0, itemEpoch: { kind: 'acls', epoch, listOffset } });
+  // The offsets fall when `__mirrors` is created again. The last request is late.
+  const second = raised(raised(transit(atLevel(), { event: 'adopt', phase: 'copying' }), [1, 900]), [2, 7]);
+  const image = raised(second, [1, 900]);
   expect(image.mirrors.get('dr/p')?.target?.itemEpochs).toEqual([{ kind: 'acls', epoch: 2, listOffset: 7 }]);
   const check = (kind: 'acls' | 'users', epoch: number) => () =>
     checkMirrorGuard(image, { name: 'dr', peerClusterId: 'p', turn: 1, itemEpoch: { kind, epoch, listOffset: 0 } });

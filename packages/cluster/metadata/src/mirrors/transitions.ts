@@ -155,9 +155,8 @@ export function itemEpochOf({ itemEpochs }: MirrorTarget, kind: MirrorItemKind):
 function withRaisedEpoch(old: MirrorTarget, { itemEpoch: asked }: MirrorTransition): Partial<MirrorTarget> {
   if (asked === undefined || asked.kind === 'unspecified')
     throw new RequestError('INVALID_REQUEST', 'The request does not say which epoch of the mirror to raise.');
-  const { kind, epoch, listOffset } = itemEpochOf(old, asked.kind);
-  const raised = { kind, epoch: epoch + 1, listOffset: Math.max(listOffset, asked.listOffset) };
-  return { itemEpochs: [...old.itemEpochs.filter((each) => each.kind !== kind), raised] };
+  if (asked.epoch !== itemEpochOf(old, asked.kind).epoch + 1) return {};
+  return { itemEpochs: [...old.itemEpochs.filter(({ kind }) => kind !== asked.kind), asked] };
 }
 
 /** Takes over what the link says: it is new or edited, or a command of an older version has changed it. */

@@ -4291,7 +4291,7 @@ export interface MirrorTransition {
   readonly phase: MirrorPhase;
   readonly movedTopics: readonly string[];
   readonly movedGroups: readonly string[];
-  /** RAISE_EPOCH only. The controller chooses the epoch. */
+  /** RAISE_EPOCH only. It has no effect unless this is the next epoch. */
   readonly itemEpoch?: MirrorItemEpoch | undefined;
 }
 export const MirrorTransition: MessageCodec<MirrorTransition> = messageCodec<MirrorTransition>({

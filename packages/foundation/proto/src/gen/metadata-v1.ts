@@ -2074,7 +2074,7 @@ export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarge
 export interface MirrorItemEpoch {
   readonly kind: MirrorItemKind;
   readonly epoch: number;
-  /** The newest version of the list for which the epoch was raised: an offset of `__mirrors`. */
+  /** The version of the list when the epoch was raised: an offset of `__mirrors`. */
   readonly listOffset: number;
 }
 export const MirrorItemEpoch: MessageCodec<MirrorItemEpoch> = messageCodec<MirrorItemEpoch>({

@@ -3,6 +3,7 @@ import { createAcls, deleteAcls, partsOf, unlessError } from '@moldau/client/par
 import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
 import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
+import { hasMirrorRepairs } from '../cluster/level.ts';
 import { checkSource } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
@@ -17,7 +18,6 @@ import {
   wantedAcls,
 } from './acl-plan.ts';
 import { withoutAdministrators } from './administrators.ts';
-import { guardedCall } from './guarded-call.ts';
 import { type ItemList, type ItemRound, runItemRound } from './item-round.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
@@ -145,6 +145,13 @@ async function copyAcls(clusters: Clusters, round: ItemRound<MirroredAcls>, call
   await update.record([...owned.values()].filter(movedAcls(link)));
   const absent = byKey(uncopied.map(({ acl }) => acl));
   const wide = byKey(wanted.filter((acl) => isGrant(acl) && isWide(acl) && !absent.has(aclKey(acl))));
+  // A deletion that is still on its way must not pass for a revocation in the target.
+  const fresh = [...wide.keys()].filter((key) => !delivered.has(key) && !withheld.has(key));
+  if (fresh.length > 0 && (await hasMirrorRepairs(target, call))) {
+    const present = await update.fencedAcls();
+    const granted = byKey([...present, ...wantedAcls(present, link)]);
+    for (const key of fresh) if (!granted.has(key)) wide.delete(key);
+  }
   await noteDelivered(target, round, [...wide.keys()], call);
   await update.deleteOthers();
   const problems = [...uncopied, ...placeholders].map(
@@ -240,20 +247,26 @@ class AclUpdate {
 
   /** Deletes the link's ACLs that this round has not named, grants first. @throws MoldauError */
   async deleteOthers(): Promise<void> {
-    const { target, round, call } = this.#context;
+    const { target, round } = this.#context;
     const others = [...this.#owned.keys()].filter((key) => !this.#kept.has(key));
     if (others.length === 0) return;
-    await round.fence();
-    const existing = byKey(await round.read(target.admin().describeAcls({}, call)));
+    const existing = byKey(await this.fencedAcls());
     const revoked = others.flatMap((key) => existing.get(key) ?? []);
     for (const permission of ['allow', 'deny'])
       for (const part of inParts(
         revoked.filter((acl) => acl.permission === permission),
         ACLS_PER_CALL,
       ))
-        await deleteAcls(partsOf(target), part, await guardedCall(target, round, call));
+        await deleteAcls(partsOf(target), part, await round.callToRemove());
     for (const key of others) this.#owned.delete(key);
     await round.put(OWNED, { acls: [...this.#owned.values()] });
+  }
+
+  /** Returns the ACLs of the target, which no earlier request of the mirror can change any more. @throws MoldauError */
+  async fencedAcls(): Promise<readonly Acl[]> {
+    const { target, round, call } = this.#context;
+    await round.fence();
+    return await round.read(target.admin().describeAcls({}, call));
   }
 
   #noteCreated(created: readonly Acl[]): void {

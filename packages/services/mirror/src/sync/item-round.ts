@@ -5,12 +5,12 @@
 import type { Client } from '@moldau/client';
 import { MIRROR_GUARD } from '@moldau/client/parts';
 import { itemEpochOf } from '@moldau/metadata';
-import { MirrorItemEpoch, type MirrorItemKind } from '@moldau/proto';
+import type { MirrorItemKind } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import type { Entry, EntryKind } from '../link/link-store.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
 import type { SyncRound } from './state-sync.ts';
-import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
+import { Overtaken, runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 
 /** The entry that lists the items of one kind which follow the source. */
 export interface ItemList<T> extends Entry<T> {
@@ -21,8 +21,9 @@ export interface ItemRound<T> extends UndisturbedRound {
   readonly list: ItemList<T>;
   /** Returns the call for a request that sets items in the target. The list must have them already. */
   callToSet(): Promise<Call>;
+  callToRemove(): Promise<Call>;
   /**
-   * Makes the target refuse all requests that are on their way to set items. The next write of the list may drop the items
+   * Makes the target refuse all requests that are on their way to change items. The next write of the list may drop the items
    * that the target is known to lack after this call.
    */
   fence(): Promise<void>;
@@ -50,26 +51,34 @@ export function runItemRound<T, Result>(
   const { link, store } = round;
   let hasEpochs = false;
   let owed: ((stored: T) => T) | undefined;
+  const guardedByEpoch = async ({ mayChange }: UndisturbedRound): Promise<Call> => {
+    // The epoch first: whoever fences a later version of the list raises it afterwards.
+    const control = await MirrorControl.open(target, link, call);
+    if (!(await mayChange())) throw control.overtaken();
+    hasEpochs = control.state.turn > 0;
+    const guard = call[MIRROR_GUARD] ?? control.guarded(call)[MIRROR_GUARD];
+    return { ...call, [MIRROR_GUARD]: guard && { ...guard, itemEpoch: itemEpochOf(control.state, list.kind) } };
+  };
   const itemRound = (attempt: UndisturbedRound): ItemRound<T> => ({
     ...attempt,
     list,
     async callToSet() {
-      // The epoch first: whoever drops an item from this version of the list, or a later one, raises it afterwards.
-      const control = await MirrorControl.open(target, link, call);
-      if (!(await attempt.mayChange())) throw control.overtaken();
-      const itemEpoch = itemEpochOf(control.state, list.kind);
+      const guarded = await guardedByEpoch(attempt);
       const stored = store.get(list, link.name);
-      // Unless that has happened already. A new version then makes the other round's write fail.
-      if (stored !== undefined && itemEpoch.listOffset >= store.version(list, link.name))
+      // Another round has fenced this version of the list, and may drop the items. A new version makes its write fail.
+      if (stored !== undefined && guarded[MIRROR_GUARD]?.itemEpoch?.listOffset === store.version(list, link.name))
         await attempt.put(list, stored);
-      hasEpochs = control.state.turn > 0;
-      const guard = call[MIRROR_GUARD] ?? control.guarded(call)[MIRROR_GUARD];
-      return { ...call, [MIRROR_GUARD]: guard && { ...guard, itemEpoch } };
+      return guarded;
     },
+    callToRemove: () => guardedByEpoch(attempt),
     async fence() {
       const control = await attempt.read(MirrorControl.open(target, link, call));
-      const itemEpoch = MirrorItemEpoch.create({ kind: list.kind, listOffset: store.version(list, link.name) });
-      await control.tryTo('raise-epoch', { itemEpoch }, call);
+      if (control.state.turn === 0) return;
+      const { kind, epoch } = itemEpochOf(control.state, list.kind);
+      const listOffset = store.version(list, link.name);
+      await control.tryTo('raise-epoch', { itemEpoch: { kind, epoch: epoch + 1, listOffset } }, call);
+      // The raise of another round does as well, if it is for the same version.
+      if (itemEpochOf(control.state, kind).listOffset !== listOffset) throw new Overtaken();
     },
     recordAgain(add) {
       if (!hasEpochs) owed = add;

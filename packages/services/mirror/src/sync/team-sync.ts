@@ -3,12 +3,12 @@ import type { Client, TeamMembership, TeamsDescription } from '@moldau/client';
 import { alterTeams, partsOf } from '@moldau/client/parts';
 import { membershipsWithout, membershipText } from '@moldau/metadata';
 import { MirroredTeams } from '@moldau/proto';
-import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
+import { type Call, type Clusters, failureOf, hasCode, inParts } from '../cluster/call.ts';
 import { withoutAdministrators } from './administrators.ts';
-import { guardedCall } from './guarded-call.ts';
 import { type ItemList, type ItemRound, runItemRound } from './item-round.ts';
 import type { Reversal, SyncProblem, SyncRound } from './state-sync.ts';
 import { type BothTeams, NO_TEAMS } from './team-plan.ts';
+import { isOvertaken } from './undisturbed-round.ts';
 import { withheldAmong, withheldEntry, withheldProblems, withhold } from './withheld-rights.ts';
 
 /** The memberships that both clusters have had. A link removes only those. */
@@ -42,7 +42,7 @@ async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, ca
   };
   const remove = async (part: readonly TeamMembership[]): Promise<void> => {
     await round.fence();
-    await alterTeams(partsOf(clusters.target), 'removals', part, await guardedCall(clusters.target, round, call));
+    await alterTeams(partsOf(clusters.target), 'removals', part, await round.callToRemove());
     owned = membershipsWithout(owned, part);
     await round.put(OWNED_TEAMS, { memberships: owned });
   };
@@ -61,12 +61,18 @@ async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, ca
     await round.put(OWNED_TEAMS, { memberships: owned });
   }
   const revoked = membershipsWithout(owned, source.memberships);
+  const removeRevoked = async (): Promise<void> => {
+    for (const part of inParts(revoked, MEMBERSHIPS_PER_CALL)) if (await mayChange()) await remove(part);
+  };
   // Additions come first, so that a user who changes teams is never free of the denials of both.
   try {
     for (const part of inParts(missing, MEMBERSHIPS_PER_CALL)) if (await mayChange()) await add(part);
-  } finally {
-    for (const part of inParts(revoked, MEMBERSHIPS_PER_CALL)) if (await mayChange()) await remove(part);
+  } catch (error) {
+    // An addition that is rejected for good must not hold up the removals.
+    if (!isOvertaken(error) && !failureOf(error, call.signal).retriable) await removeRevoked();
+    throw error;
   }
+  await removeRevoked();
   return withheldProblems('members', withheld.map(membershipText));
 }
 

@@ -16,7 +16,7 @@ export interface UndisturbedRound extends SyncRound {
   put<T>(entry: Entry<T>, value: T): Promise<void>;
 }
 
-class Overtaken extends Error {}
+export class Overtaken extends Error {}
 
 /** Whether the error must end the attempt, so that the next one begins. The controller sends this code for an old epoch. */
 export function isOvertaken(error: unknown): boolean {

@@ -2,14 +2,16 @@ import type { RpcChannel } from '@moldau/base';
 import { Admin, Client, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { inSource, listCopies } from '../../src/cluster/topics.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
+import { syncDeclarations } from '../../src/sync/declaration-sync.ts';
 import { GROUP_CONFIG_SYNC } from '../../src/sync/group-config-sync.ts';
 import { QUOTA_SYNC } from '../../src/sync/quota-sync.ts';
 import type { StateSync, SyncRound } from '../../src/sync/state-sync.ts';
 import { USER_SYNC } from '../../src/sync/user-sync.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
-import { acl, OF_TEAM, setPassword, staff, WORLD } from './rights.ts';
+import { acl, mayRead, OF_TEAM, setPassword, staff, WIDE, WORLD } from './rights.ts';
 
 const quota = ({ admin }: Site, user: string, value: number | null) =>
   admin.alterQuotas([{ entity: { user }, values: { producer_byte_rate: value } }]);
@@ -85,7 +87,7 @@ function roundOf(store: LinkStore): SyncRound {
 }
 
 /** Runs a round whose change of the target times out on its way. Returns a function that makes the request arrive. */
-async function loseChange(world: MirrorWorld, sync: StateSync): Promise<() => Promise<unknown>> {
+async function loseChange(world: MirrorWorld, sync: Pick<StateSync, 'copy'>): Promise<() => Promise<unknown>> {
   const held: (() => Promise<unknown>)[] = [];
   await using source = world.clusters().source;
   await using target = new Client(world.ports, { bootstrap: world.west.grpc });
@@ -94,7 +96,8 @@ async function loseChange(world: MirrorWorld, sync: StateSync): Promise<() => Pr
   const any = calls.any.bind(calls);
   const holding = (real: RpcChannel): RpcChannel => {
     const call: RpcChannel['call'] = (method, request, limits) => {
-      if ((request as { guard?: unknown }).guard === undefined) return real.call(method, request, limits);
+      if ((request as { guard?: unknown }).guard === undefined || held.length > 0)
+        return real.call(method, request, limits);
       held.push(() => partsOf(world.west.client).calls.any((other, own) => other.call(method, request, own), CALL));
       return Promise.reject(new MoldauError('REQUEST_TIMED_OUT', 'the request is still on its way'));
     };
@@ -234,3 +237,72 @@ test.each(KINDS)(
     expect(stalls).toBeGreaterThan(3);
   },
 );
+
+test('late request: a user who changes teams stays in the old one until the new one has arrived', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    await startLink(world);
+    await east.admin.addTeamMembers([staff('ann')]);
+    await runRound(world, USER_SYNC);
+    await east.admin.addTeamMembers([{ team: 'guests', user: 'ann' }]);
+    await east.admin.removeTeamMembers([staff('ann')]);
+    await loseChange(world, USER_SYNC);
+    await world.sleep(100);
+    expect((await west.admin.describeTeams()).memberships).toEqual([staff('ann')]);
+  }));
+
+test('late request: the deletion of a grant that the source has restored is no revocation in the target', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    const grant = acl('ann', WIDE);
+    await east.admin.createTopics(['pay.a', 'pay.b'].map((name) => ({ name, partitions: 1 })));
+    await east.admin.createAcls([grant]);
+    await world.link();
+    const copier = world.copier();
+    await world.sleep(7_000);
+    await world.failOver(false, { step: { topics: ['pay.a'], groups: [] } });
+    copier.kill();
+    await east.admin.deleteAcls([grant]);
+    const send = await loseChange(world, ACL_SYNC);
+    await east.admin.createAcls([grant]);
+    await runRound(world, ACL_SYNC);
+    await send();
+    await runRound(world, ACL_SYNC);
+    expect(await mayRead(west, 'ann')).toBe(true);
+  }));
+
+test('late request: the declaration of a deleted queue leaves only the configs that the source has kept', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    const configsIn = async ({ admin }: Site) =>
+      (await admin.describeConfigs([{ type: 'group', name: 'q' }])).flatMap(({ entries }) =>
+        entries.flatMap(({ source, name }) => (source === 'group' ? name : [])),
+      );
+    await startLink(world);
+    const copier = world.copier();
+    await world.sleep(3_000);
+    copier.kill();
+    await east.admin.declareQueue({ name: 'q', topic: 't', orderBy: 'key' });
+    const send = await loseChange(world, {
+      async copy(clusters, round, call) {
+        const copies = await listCopies(clusters.target, round.link, call);
+        const topics = copies.map((copy) => ({ ...copy, sourceTopicId: inSource(copy).topicId }));
+        return [...(await syncDeclarations(clusters, round, topics, call)).problems];
+      },
+    });
+    await east.admin.deleteGroup('q');
+    for (const setting of await configsIn(east))
+      await east.admin.alterConfigs([{ type: 'group', name: 'q', setting, value: undefined }]);
+    await send();
+    await world.sleep(100);
+    expect(await configsIn(west)).toContain('share.order');
+    world.copier('second');
+    await world.sleep(12_000);
+    expect(await configsIn(west)).toEqual([]);
+
+    await east.admin.declareQueue({ name: 'q', topic: 't', orderBy: 'key' });
+    await world.sleep(12_000);
+    await east.admin.deleteGroup('q');
+    await world.sleep(12_000);
+    expect(await configsIn(west)).toContain('share.order');
+  }));
