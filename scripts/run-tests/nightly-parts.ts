@@ -18,6 +18,7 @@ export interface NightlyPart {
 const SEED_MINUTES = '25';
 
 export const NIGHTLY_PARTS: readonly NightlyPart[] = [
+  { name: 'kubernetes-failing-pods', pattern: /failing-pods\.kubernetes/ },
   { name: 'kubernetes-operations', pattern: /operations\.kubernetes/ },
   { name: 'kubernetes-operator', pattern: /operator\.kubernetes/ },
   { name: 'kubernetes-platform', pattern: /platform\.kubernetes/ },

@@ -3,6 +3,9 @@ import { expect } from 'vitest';
 import { type Release, TIMEOUT } from './release.ts';
 
 export const BROKERS = ['moldau-broker-0', 'moldau-broker-1', 'moldau-broker-2'];
+export const BUDGET_SAYS_NO = "violate the pod's disruption budget";
+/** Values of a role that give its pods a new template. */
+export const CHANGED = { env: [{ name: 'CHANGED', value: 'true' }] };
 
 export async function expectReplicasOn(release: Release, brokerId: number): Promise<void> {
   expect(await release.list('broker', 'drain', String(brokerId), '--dry-run')).not.toEqual([]);

@@ -6,6 +6,7 @@ import { LEVEL_9_COMMIT } from '../support/old-version.ts';
 import { absentControllers } from './absences.ts';
 import { chaosTests, SIDECAR } from './chaos-tests.ts';
 import { eventually, WAIT_SECONDS } from './cluster/eventually.ts';
+import { BUDGET_SAYS_NO } from './node-pods.ts';
 import { type Release, TIMEOUT } from './release.ts';
 import { useCluster } from './suite.ts';
 import { useTrials } from './trial.ts';
@@ -64,7 +65,7 @@ test('drain: one machine is emptied, and the budget keeps the broker of a second
       await drain(first, TIMEOUT);
       await load.progress();
       const broker = '--pod-selector=app.kubernetes.io/component=broker';
-      await expect(drain(second, broker, '--timeout=4s')).rejects.toThrow("violate the pod's disruption budget");
+      await expect(drain(second, broker, '--timeout=4s')).rejects.toThrow(BUDGET_SAYS_NO);
     } finally {
       await release.kubectl('uncordon', first, second);
     }
