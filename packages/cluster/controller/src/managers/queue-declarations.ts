@@ -50,12 +50,7 @@ export function storeQueue(image: ClusterImage, request: StoreQueueRequest): Dec
   const records = recordsOf(image, record);
   // A mirror copies the configs of the dead-letter topic with that topic.
   const changes = configChanges(image, topic.name, record).filter((each) => !copy || isOwn(each, topic.name));
-  if (copy?.isDeleted)
-    changes.push(
-      ...unusedGroupConfigs(image, topic.name, name).filter(
-        (each) => !changes.some((other) => isSameConfig(each, other)),
-      ),
-    );
+  if (copy?.isDeleted) changes.push(...unusedGroupConfigs(image, topic.name, name));
   if (copy === undefined) checkRights(image, { topic: topic.name, record, changes }, request.alterableTopics);
   records.push(...configRecords(changes));
   const after = withRecords(image, records);
@@ -205,14 +200,15 @@ function configChanges(image: ClusterImage, topic: string, record: QueueRecord):
 }
 
 /**
- * Returns the changes that remove what a copied declaration has set on its group, since the mirror may not know these configs.
- * A copy has no workers, and the mirror sets those again that the source has kept.
+ * Returns the changes that remove what a copied declaration has set on its group besides the limits. The mirror may not know
+ * these configs. A copy has no workers, and the mirror sets those again that the source has kept.
  */
 function unusedGroupConfigs(image: ClusterImage, topic: string, name: string): ConfigChange[] {
   const record = queueRecordsOf(image, topic).find((each) => each.name === name && !each.isDeleted);
   if (record === undefined || topicsOfQueue(image, name).some((each) => each !== topic)) return [];
   return requiredConfigs(image, { topic, record })
-    .filter((each) => each.resourceType === 'group' && groupConfigValue(image, name, each.name) === each.value)
+    .filter((each) => each.resourceType === 'group' && !LIMITS.test(each.name))
+    .filter((each) => groupConfigValue(image, name, each.name) === each.value)
     .map((each) => ({ ...each, value: undefined }));
 }
 
