@@ -190,6 +190,14 @@ describe('shared file', () => {
       expect(shop.sharing).toHaveLength(110);
     });
 
+    test('a stop moves none for the records that have come since', async () => {
+      const shop = await evicting(50);
+      for (const partition of shop.sharing.slice(0, 40)) shop.append(partition);
+      await shop.stop();
+      await shop.open();
+      expect(shop.sharing).toHaveLength(100);
+    });
+
     test('one checkpoint brings them down to twice the budget', async () => {
       expect((await evicting(50)).sharing).toHaveLength(100);
     });

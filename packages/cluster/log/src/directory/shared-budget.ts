@@ -9,9 +9,11 @@ const OVERDUE_LOGS_MAX = 1000;
 
 /**
  * Until checkpoints have moved enough of them to segments, the small logs in the shared file may use this many times
- * their memory limit. So neither a start nor a stop waits until thousands of logs have written segments.
+ * their memory limit. So no single checkpoint has to write the segments of thousands of logs.
  */
 const EXCESS_FACTOR = 2;
+/** The same while the broker starts or stops. It leaves room for the batches that only the journal has. */
+const HURRY_FACTOR = 3;
 
 /**
  * Decides which small logs keep their batches in memory and in the directory's shared file, and which write segments.
@@ -77,9 +79,9 @@ export class SharedBudget {
    * part, and returns those taken out. The largest ones leave first, since they free the most memory per sync.
    */
   evict(): HostedLog[] {
-    const countMax = this.#isHurried ? 0 : this.#evictedLogsMax;
+    const [countMax, factor] = this.#isHurried ? [0, HURRY_FACTOR] : [this.#evictedLogsMax, EXCESS_FACTOR];
     const evicted: HostedLog[] = [];
-    const isDone = (): boolean => this.#bytes <= this.#bytesMax * (evicted.length < countMax ? 1 : EXCESS_FACTOR);
+    const isDone = (): boolean => this.#bytes <= this.#bytesMax * (evicted.length < countMax ? 1 : factor);
     if (isDone()) return evicted;
     for (const [log] of [...this.#memory].sort((left, right) => right[1] - left[1])) {
       this.set(log, 0);
