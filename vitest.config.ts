@@ -21,6 +21,8 @@ const TIMED = [
   'packages/foundation/host/test/grpc/rpc',
   // It expects a cluster without problems, and on a busy machine brokers rightly report that they are overloaded.
   'packages/services/gateway/test/admin/admin-routes',
+  // Linux gives all containers together the processor share of one node of another test. That cannot start a cluster in time.
+  'test-e2e/deploy/containers/containers',
   'test-e2e/security/hostile-bytes',
   'test-e2e/cluster/overload/overload',
   'test-e2e/platforms/platforms',
@@ -38,7 +40,6 @@ const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };
 
 /** The files that take longest. Vitest starts large files first, so the run could end with one of these alone. */
 const LONG = [
-  'containers.process',
   'install.process',
   'rolling-upgrade.process',
   'kafka-clients.process',

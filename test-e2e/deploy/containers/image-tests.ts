@@ -23,7 +23,7 @@ const ALONE = {
 };
 /** What the image adds to its base. More means that something has slipped in. */
 const ADDED_BYTES_MAX = 40e6;
-/** The build installs packages from the registry and copies thousands of files, beside the other longest test files. */
+/** The build installs packages from the registry and copies thousands of files. */
 const BUILD_MS_MAX = 600_000;
 /** Enough for the download of the emulator, and for programs that it runs many times more slowly. */
 const EMULATED_MS_MAX = 900_000;
