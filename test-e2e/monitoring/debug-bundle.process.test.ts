@@ -117,10 +117,20 @@ async function serve(listener: RequestListener): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-test('debug bundle: parts that fail, hang or are too large are named, and the rest is written', async () => {
+test('debug bundle: a part that is too large is cut and named', async () => {
+  const directory = path.join(nodes.root, 'open');
+  await nodes.start('open', combined(await freePort(), directory)).untilSaid(/"listening","role"|"role":"combined"/);
+  const { grpc = '' } = (await readNodeInfo(directory)) ?? {};
+  const admin = await serve(({ url }, response) => response.end('x'.repeat(url === '/metrics' ? 9 * 1024 * 1024 : 1)));
+  const made = await bundle('large', ['-b', grpc, '--admin', admin]);
+  expect(made.code).toBe(1);
+  expect(made.part('problems.jsonl')).toMatch(/metrics.txt.*only the first/);
+  expect(made.part(`admin/1-${admin.replace(':', '-')}/metrics.txt`)).toHaveLength(8 * 1024 * 1024);
+});
+
+test('debug bundle: parts that fail or hang are named, and the rest is written', async () => {
   const admin = await serve(({ url }, response) => {
-    if (url === '/metrics') response.end('x'.repeat(9 * 1024 * 1024));
-    else if (url === '/livez') response.write('never ends');
+    if (url === '/livez') response.write('never ends');
     else response.writeHead(403).end();
   });
   const log = path.join(nodes.root, 'mixed.log');
@@ -131,9 +141,7 @@ test('debug bundle: parts that fail, hang or are too large are named, and the re
   expect(made.code).toBe(1);
   expect(made.all).not.toContain(PLANTED);
   expect(made.part('node/log.jsonl')).toContain('kept');
-  expect(made.part(`admin/1-${admin.replace(':', '-')}/metrics.txt`)).toHaveLength(8 * 1024 * 1024);
   for (const problem of [
-    /metrics.txt.*only the first/,
     /livez.txt.*did not answer within 2s/,
     /readyz.txt.*answered 403/,
     /admin\/2-.*ECONNREFUSED/,
