@@ -144,7 +144,7 @@ async function copyAcls(clusters: Clusters, round: ItemRound<MirroredAcls>, call
   // A failback needs these records, also of those that the target has revoked since.
   await update.record([...owned.values()].filter(movedAcls(link)));
   const absent = byKey(uncopied.map(({ acl }) => acl));
-  const wide = byKey(wanted.filter((acl) => isGrant(acl) && isWide(acl) && !absent.has(aclKey(acl))));
+  const wide = byKey(wanted.filter((acl) => isWideGrant(acl) && !absent.has(aclKey(acl))));
   // A deletion that is still on its way must not pass for a revocation in the target.
   const fresh = [...wide.keys()].filter((key) => !delivered.has(key) && !withheld.has(key));
   if (fresh.length > 0 && (await hasMirrorRepairs(target, call))) {
@@ -247,7 +247,7 @@ class AclUpdate {
 
   /** Deletes the link's ACLs that this round has not named, grants first. @throws MoldauError */
   async deleteOthers(): Promise<void> {
-    const { target, round } = this.#context;
+    const { round } = this.#context;
     const others = [...this.#owned.keys()].filter((key) => !this.#kept.has(key));
     if (others.length === 0) return;
     const existing = byKey(await this.fencedAcls());
@@ -257,7 +257,7 @@ class AclUpdate {
         revoked.filter((acl) => acl.permission === permission),
         ACLS_PER_CALL,
       ))
-        await deleteAcls(partsOf(target), part, await round.callToRemove());
+        await this.#delete(part);
     for (const key of others) this.#owned.delete(key);
     await round.put(OWNED, { acls: [...this.#owned.values()] });
   }
@@ -267,6 +267,15 @@ class AclUpdate {
     const { target, round, call } = this.#context;
     await round.fence();
     return await round.read(target.admin().describeAcls({}, call));
+  }
+
+  async #delete(acls: readonly Acl[]): Promise<void> {
+    const { target, round, call } = this.#context;
+    const guarded = await round.callToRemove();
+    // A running round may have seen these grants, and must not note them as delivered. A later one fences this call.
+    if (acls.some(isWideGrant) && (await hasMirrorRepairs(target, call)))
+      await round.put(DELIVERED, { keys: [...deliveredGrants(round)] });
+    await deleteAcls(partsOf(target), acls, guarded);
   }
 
   #noteCreated(created: readonly Acl[]): void {
@@ -299,6 +308,10 @@ function lackingGrants(
 
 function isGrant({ permission }: StoredAcl): boolean {
   return permission === 'allow';
+}
+
+function isWideGrant(acl: Acl): boolean {
+  return isGrant(acl) && isWide(acl);
 }
 
 function ownedAcls(store: LinkStore, name: string): readonly StoredAcl[] {

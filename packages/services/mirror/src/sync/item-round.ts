@@ -9,6 +9,7 @@ import type { MirrorItemKind } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import type { Entry, EntryKind } from '../link/link-store.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
+import { controlOf } from './guarded-call.ts';
 import type { SyncRound } from './state-sync.ts';
 import { Overtaken, runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 
@@ -24,11 +25,11 @@ export interface ItemRound<T> extends UndisturbedRound {
   callToRemove(): Promise<Call>;
   /**
    * Makes the target refuse all requests that are on their way to change items. The next write of the list may drop the items
-   * that the target is known to lack after this call.
+   * that the target is known to lack after this call. It does nothing until the controller has a record of the mirror (level 18).
    */
   fence(): Promise<void>;
   /**
-   * Below level 18, where {@link fence} does nothing, lists the items that the round has set once more, at the end of the
+   * Where {@link fence} does nothing, lists the items that the round has set once more, at the end of the
    * attempt. Another round may have dropped them meanwhile, because it has not found them. The last call counts.
    */
   recordAgain(add: (stored: T) => T): void;
@@ -51,10 +52,8 @@ export function runItemRound<T, Result>(
   const { link, store } = round;
   let hasEpochs = false;
   let owed: ((stored: T) => T) | undefined;
-  const guardedByEpoch = async ({ mayChange }: UndisturbedRound): Promise<Call> => {
-    // The epoch first: whoever fences a later version of the list raises it afterwards.
-    const control = await MirrorControl.open(target, link, call);
-    if (!(await mayChange())) throw control.overtaken();
+  const guardedByEpoch = async (attempt: UndisturbedRound): Promise<Call> => {
+    const control = await controlOf(target, attempt, call);
     hasEpochs = control.state.turn > 0;
     const guard = call[MIRROR_GUARD] ?? control.guarded(call)[MIRROR_GUARD];
     return { ...call, [MIRROR_GUARD]: guard && { ...guard, itemEpoch: itemEpochOf(control.state, list.kind) } };

@@ -251,17 +251,68 @@ test('late request: a user who changes teams stays in the old one until the new 
     expect((await west.admin.describeTeams()).memberships).toEqual([staff('ann')]);
   }));
 
+/** Returns a mirrored grant on two topics, of which one has failed over. */
+async function halfMovedGrant(world: MirrorWorld) {
+  const grant = acl('ann', WIDE);
+  await world.east.admin.createTopics(['pay.a', 'pay.b'].map((name) => ({ name, partitions: 1 })));
+  await world.east.admin.createAcls([grant]);
+  await world.link();
+  const copier = world.copier();
+  await world.sleep(7_000);
+  await world.failOver(false, { step: { topics: ['pay.a'], groups: [] } });
+  copier.kill();
+  return grant;
+}
+
+/** Runs a round of ACLs until its nth request. `next` lets one request through, and tells whether another has followed. */
+async function stalledRound(world: MirrorWorld, nth: number) {
+  let stalled = Promise.withResolvers<boolean>();
+  let released = Promise.withResolvers<void>();
+  let requests = 0;
+  const ended = runRound(world, ACL_SYNC, async () => {
+    if (++requests < nth) return;
+    stalled.resolve(true);
+    await released.promise;
+  }).then(() => false);
+  const next = (): Promise<boolean> => {
+    released.resolve();
+    [stalled, released] = [Promise.withResolvers(), Promise.withResolvers()];
+    return Promise.race([stalled.promise, ended]);
+  };
+  const finish = (): Promise<boolean> => {
+    released.resolve();
+    return ended;
+  };
+  return { isStalled: await Promise.race([stalled.promise, ended]), next, finish };
+}
+
+test('frozen round: its deletion of a restored grant is no revocation, wherever it falls in another round', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    const grant = await halfMovedGrant(world);
+    let deletions = 0;
+    for (let first = 1, stalls = true; stalls; first++)
+      for (let second = 1, both = true; both; second++) {
+        await east.admin.deleteAcls([grant]);
+        const deleting = await stalledRound(world, first);
+        await east.admin.createAcls([grant]);
+        const restoring = await stalledRound(world, second);
+        const wasGranted = await mayRead(west, 'ann');
+        while ((await mayRead(west, 'ann')) && (await deleting.next())) await world.sleep(100);
+        if (wasGranted && !(await mayRead(west, 'ann'))) deletions++;
+        await restoring.finish();
+        await deleting.finish();
+        await runRound(world, ACL_SYNC);
+        expect(await mayRead(west, 'ann'), `after stalls before requests ${first} and ${second}`).toBe(true);
+        [stalls, both] = [deleting.isStalled, deleting.isStalled && restoring.isStalled];
+      }
+    expect(deletions).toBeGreaterThan(3);
+  }));
+
 test('late request: the deletion of a grant that the source has restored is no revocation in the target', () =>
   MirrorWorld.run(WORLD, async (world) => {
     const { east, west } = world;
-    const grant = acl('ann', WIDE);
-    await east.admin.createTopics(['pay.a', 'pay.b'].map((name) => ({ name, partitions: 1 })));
-    await east.admin.createAcls([grant]);
-    await world.link();
-    const copier = world.copier();
-    await world.sleep(7_000);
-    await world.failOver(false, { step: { topics: ['pay.a'], groups: [] } });
-    copier.kill();
+    const grant = await halfMovedGrant(world);
     await east.admin.deleteAcls([grant]);
     const send = await loseChange(world, ACL_SYNC);
     await east.admin.createAcls([grant]);
