@@ -60,9 +60,9 @@ export function movedAcls(link: MirrorLink): (acl: StoredAcl) => boolean {
       : acl.resourceType === 'group' && isWithin(resourcesOf(acl), link.movedGroups);
 }
 
-/** Whether the ACL is for more than one name, so that a failover in steps can move only some of them. */
-export function isWide(acl: Acl): boolean {
-  return resourcesOf(acl).isPrefix;
+/** Whether the ACL is a grant on more than one name, so that a failover in steps can move only some of them. */
+export function isWideGrant(acl: Acl): boolean {
+  return isGrant(acl) && resourcesOf(acl).isPrefix;
 }
 
 /** Whether the ACL applies to a topic or a group that has moved. */
@@ -126,4 +126,12 @@ function isWithin(names: Names, patterns: readonly string[]): boolean {
 function resourcesOf({ resourceName, patternType }: StoredAcl): Names {
   const isAll = patternType === 'literal' && resourceName === ACL_WILDCARD;
   return { name: isAll ? '' : resourceName, isPrefix: isAll || patternType === 'prefixed' };
+}
+
+export function isGrant({ permission }: StoredAcl): boolean {
+  return permission === 'allow';
+}
+
+export function byKey<T extends StoredAcl>(acls: readonly T[]): Map<string, T> {
+  return new Map(acls.map((acl) => [aclKey(acl), acl]));
 }

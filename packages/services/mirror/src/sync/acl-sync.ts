@@ -1,15 +1,16 @@
-import { type Acl, type Client, PartialFailureError } from '@moldau/client';
-import { createAcls, deleteAcls, partsOf, unlessError } from '@moldau/client/parts';
-import { ALL_USERS, aclKey, aclProblem, aclText } from '@moldau/metadata';
-import { MirroredAcls, type MirrorLink, type Acl as StoredAcl } from '@moldau/proto';
-import { type Call, type Clusters, hasCode, inParts } from '../cluster/call.ts';
+import type { Acl, Client } from '@moldau/client';
+import { unlessError } from '@moldau/client/parts';
+import { ALL_USERS, aclKey, aclText } from '@moldau/metadata';
+import type { MirroredAcls, MirrorLink, Acl as StoredAcl } from '@moldau/proto';
+import { type Call, type Clusters, hasCode } from '../cluster/call.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
 import { checkSource } from '../cluster/topics.ts';
-import type { LinkStore } from '../link/link-store.ts';
 import { aclDifferences } from './acl-differences.ts';
 import {
+  byKey,
   coversMoved,
-  isWide,
+  isGrant,
+  isWideGrant,
   limitedGrants,
   matchesNoClient,
   mirroredAcls,
@@ -17,8 +18,9 @@ import {
   placeholderFor,
   wantedAcls,
 } from './acl-plan.ts';
+import { AclUpdate, OWNED, ownedAcls } from './acl-update.ts';
 import { withoutAdministrators } from './administrators.ts';
-import { type ItemList, type ItemRound, runItemRound } from './item-round.ts';
+import { type ItemRound, runItemRound } from './item-round.ts';
 import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
 import { teamsOfBoth } from './team-sync.ts';
@@ -31,11 +33,6 @@ import {
   withheldProblems,
   withhold,
 } from './withheld-rights.ts';
-
-/** Number of ACLs in one call: far below what a controller accepts. */
-const ACLS_PER_CALL = 500;
-
-const OWNED: ItemList<MirroredAcls> = { kind: 'acls', codec: MirroredAcls };
 
 export const ACL_SYNC: StateSync = {
   name: 'ACLs',
@@ -78,12 +75,6 @@ export const ACL_SYNC: StateSync = {
     await syncAcls(clusters, firstRound(reversal, call), call);
   },
 };
-
-/** An ACL of the source that the target lacks, or cannot apply. */
-interface Uncopied {
-  readonly acl: Acl;
-  readonly why: string;
-}
 
 async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
   if (!round.link.copiesAcls) return [];
@@ -192,130 +183,12 @@ async function readAcls(clusters: Clusters, { link, store, mayChange }: SyncRoun
   return { acls, wanted, wantedDenials, existing, ...planTeamDenials(wantedDenials, teams) };
 }
 
-interface UpdateContext {
-  readonly target: Client;
-  readonly round: ItemRound<MirroredAcls>;
-  readonly call: Call;
-}
-
-/** One round of changes to the target's ACLs. It records in the store which of them follow the source. */
-class AclUpdate {
-  readonly #context: UpdateContext;
-  readonly #existing: ReadonlyMap<string, Acl>;
-  readonly #owned: Map<string, StoredAcl>;
-  /** Keys of the ACLs that stay recorded. */
-  readonly #kept = new Set<string>();
-  readonly #created: Acl[] = [];
-
-  constructor(context: UpdateContext, existing: readonly Acl[]) {
-    this.#context = context;
-    this.#existing = byKey(existing);
-    this.#owned = byKey(ownedAcls(context.round.store, context.round.link.name));
-  }
-
-  /** Creates those of the ACLs that are missing, and returns the rejected ones. @throws MoldauError */
-  async ensure(acls: readonly Acl[]): Promise<Uncopied[]> {
-    const rejected: Uncopied[] = [];
-    const missing: Acl[] = [];
-    for (const [key, acl] of byKey(acls)) {
-      this.#kept.add(key);
-      if (this.#existing.has(key)) continue;
-      const why = aclProblem(acl);
-      if (why === undefined) missing.push(acl);
-      else rejected.push({ acl, why });
-    }
-    await this.record(missing);
-    for (const part of inParts(missing, ACLS_PER_CALL)) {
-      const failed = await this.#create(part);
-      rejected.push(...failed);
-      this.#noteCreated(part.filter((acl) => !failed.some((each) => each.acl === acl)));
-    }
-    // A failback deletes the originals of recorded ACLs that this cluster lacks.
-    for (const { acl } of rejected) this.#kept.delete(aclKey(acl));
-    return rejected;
-  }
-
-  /** Notes that the ACLs follow the source. @throws MoldauError */
-  async record(acls: readonly StoredAcl[]): Promise<void> {
-    const ownedBefore = this.#owned.size;
-    for (const [key, acl] of byKey(acls)) {
-      this.#owned.set(key, acl);
-      this.#kept.add(key);
-    }
-    if (this.#owned.size > ownedBefore) await this.#context.round.put(OWNED, { acls: [...this.#owned.values()] });
-  }
-
-  /** Deletes the link's ACLs that this round has not named, grants first. @throws MoldauError */
-  async deleteOthers(): Promise<void> {
-    const { round } = this.#context;
-    const others = [...this.#owned.keys()].filter((key) => !this.#kept.has(key));
-    if (others.length === 0) return;
-    const existing = byKey(await this.fencedAcls());
-    const revoked = others.flatMap((key) => existing.get(key) ?? []);
-    for (const permission of ['allow', 'deny'])
-      for (const part of inParts(
-        revoked.filter((acl) => acl.permission === permission),
-        ACLS_PER_CALL,
-      ))
-        await this.#delete(part);
-    for (const key of others) this.#owned.delete(key);
-    await round.put(OWNED, { acls: [...this.#owned.values()] });
-  }
-
-  /** Returns the ACLs of the target, which no earlier request of the mirror can change any more. @throws MoldauError */
-  async fencedAcls(): Promise<readonly Acl[]> {
-    const { target, round, call } = this.#context;
-    await round.fence();
-    return await round.read(target.admin().describeAcls({}, call));
-  }
-
-  async #delete(acls: readonly Acl[]): Promise<void> {
-    const { target, round, call } = this.#context;
-    const guarded = await round.callToRemove();
-    // A running round may have seen these grants, and must not note them as delivered. A later one fences this call.
-    if (acls.some(isWideGrant) && (await hasMirrorRepairs(target, call)))
-      await round.put(DELIVERED, { keys: [...deliveredGrants(round)] });
-    await deleteAcls(partsOf(target), acls, guarded);
-  }
-
-  #noteCreated(created: readonly Acl[]): void {
-    if (created.length === 0) return;
-    this.#created.push(...created);
-    this.#context.round.recordAgain(({ acls }) => ({ acls: [...byKey([...acls, ...this.#created]).values()] }));
-  }
-
-  async #create(acls: readonly Acl[]): Promise<Uncopied[]> {
-    try {
-      await createAcls(partsOf(this.#context.target), acls, await this.#context.round.callToSet());
-      return [];
-    } catch (error) {
-      if (!(error instanceof PartialFailureError)) throw error;
-      return acls.flatMap((acl, index) => {
-        const why = error.outcomes[index]?.error?.message;
-        return why === undefined ? [] : { acl, why };
-      });
-    }
-  }
-}
-
 function lackingGrants(
   acls: readonly StoredAcl[],
   { existing, link }: { readonly existing: readonly Acl[]; readonly link: MirrorLink },
 ): StoredAcl[] {
   const held = byKey([...existing, ...wantedAcls(existing, link)]);
   return acls.filter((acl) => isGrant(acl) && !held.has(aclKey(acl)));
-}
-
-function isGrant({ permission }: StoredAcl): boolean {
-  return permission === 'allow';
-}
-
-function isWideGrant(acl: Acl): boolean {
-  return isGrant(acl) && isWide(acl);
-}
-
-function ownedAcls(store: LinkStore, name: string): readonly StoredAcl[] {
-  return store.get(OWNED, name)?.acls ?? [];
 }
 
 /** Returns undefined for a cluster without an authorizer. */
@@ -326,8 +199,4 @@ export async function aclsOf(client: Client, call: Call): Promise<readonly Acl[]
     if (hasCode(error, 'SECURITY_DISABLED')) return undefined;
     throw error;
   }
-}
-
-function byKey<T extends StoredAcl>(acls: readonly T[]): Map<string, T> {
-  return new Map(acls.map((acl) => [aclKey(acl), acl]));
 }

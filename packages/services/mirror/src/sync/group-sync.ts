@@ -176,9 +176,10 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
   const selected = new Set(known.filter((groupId) => copiesGroup(link, groupId)));
   const copied = await eachGroup(work, [...new Set([...groups.map(({ groupId }) => groupId), ...selected])], read);
   const readers = [...copied].flatMap(([id, offsets]) => (offsets.length > 0 || selected.has(id) ? id : []));
-  const gone = new Set<string>();
   if (readers.length > 0) {
-    await changeKnown(work, { added: readers.filter((groupId) => !selected.has(groupId)), gone });
+    await changeKnown(work, { added: readers.filter((groupId) => !selected.has(groupId)) });
+    const gone = { groupIds: new Set<string>(), version: round.store.version(KNOWN, link.name) };
+    const begun: string[] = [];
     const existing = await eachGroup(work, readers, (groupId) => offsetsOf(target, groupId, call));
     const ends = await copiedEnds(clusters, topics, call);
     const waiting = new Set(unmoved(link, leftOut).map(({ name }) => name));
@@ -187,7 +188,7 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       const isEqual =
         textOf(copied.get(groupId) ?? []) === textOf(of.existing.filter(({ topic }) => topics.has(topic)));
       const mayReturn = of.existing.some(({ topic }) => waiting.has(topic));
-      if (isEqual && !mayReturn && copied.get(groupId)?.length === 0) gone.add(groupId);
+      if (isEqual && !mayReturn && copied.get(groupId)?.length === 0) gone.groupIds.add(groupId);
       if (isEqual) return;
       const wanted = await read(groupId);
       copied.set(groupId, wanted);
@@ -195,13 +196,16 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       if (selected.has(groupId)) changes.push(...(await deletionsOf(work, { ...of, wanted })));
       if (changes.length === 0 || !(await round.mayChange())) return;
       const outcomes = await commit(target, groupId, changes, call);
+      if (changes.some(({ before }, index) => before === undefined && outcomes[index] === 'stored'))
+        begun.push(groupId);
       for (const [index, change] of changes.entries()) {
         const problem = problemOf(change, outcomes[index], isLastRound(round, groupId));
         if (problem !== undefined) work.problems.push({ ...problem, groupId, at: partitionKey(change) });
       }
     });
+    // Before a first commit has arrived, another round may have found the group gone from both clusters.
+    await changeKnown(work, { added: begun, gone });
   }
-  await changeKnown(work, { added: [], gone });
   if (activity !== undefined) await checkFinal(work, { activity, groups, copied });
   return [...general, ...syncProblems('group', work.problems, round)];
 }
@@ -266,17 +270,21 @@ async function deletionsOf(
   return deletions.filter(({ topic }) => left.has(topics.get(topic)?.sourceTopicId ?? ''));
 }
 
-async function changeKnown(
-  { clusters, round, call }: Work,
-  { added, gone }: { readonly added: readonly string[]; readonly gone: ReadonlySet<string> },
-): Promise<void> {
-  if (added.length + gone.size === 0 || !(await hasMirrorRepairs(clusters.target, call))) return;
+interface KnownChange {
+  readonly added: readonly string[];
+  /** They are dropped only if the entry still has the version from before the target was read. */
+  readonly gone?: { readonly groupIds: ReadonlySet<string>; readonly version: number };
+}
+
+async function changeKnown({ clusters, round, call }: Work, { added, gone }: KnownChange): Promise<void> {
+  if (added.length + (gone?.groupIds.size ?? 0) === 0 || !(await hasMirrorRepairs(clusters.target, call))) return;
   const change = async ({ link, store, mayChange, put }: UndisturbedRound): Promise<void> => {
     if (!(await mayChange())) return;
     const all = new Set([...(store.get(KNOWN, link.name)?.groupIds ?? []), ...added]);
-    await put(KNOWN, { groupIds: [...all].filter((groupId) => !gone.has(groupId)) });
+    if (gone?.version === store.version(KNOWN, link.name)) for (const groupId of gone.groupIds) all.delete(groupId);
+    await put(KNOWN, { groupIds: [...all] });
   };
-  await runUndisturbed(round, [KNOWN], change, call);
+  await runUndisturbed(round, { target: clusters.target, entries: [KNOWN] }, change, call);
 }
 
 function problemOf(

@@ -1,6 +1,9 @@
-import type { Client } from '@moldau/client';
+import { type Client, MoldauError } from '@moldau/client';
 import { MIRROR_GUARD } from '@moldau/client/parts';
+import { movesAll } from '@moldau/metadata';
+import type { MirrorLink, MirrorTarget } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
+import { movedTopics } from '../cluster/link-scope.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
 import type { SyncRound } from './state-sync.ts';
 
@@ -21,5 +24,16 @@ export async function controlOf(target: Client, { link, mayChange }: Round, call
   // In this order: others write the link or a list before they raise the turn or its epoch.
   const control = await MirrorControl.open(target, link, call);
   if (!(await mayChange())) throw control.overtaken();
+  // A copier may have read the source long ago. It must not undo what the failover has compared.
+  if (call[MIRROR_GUARD] === undefined && hasUnseenFailover(link, control.state))
+    throw new MoldauError('POLICY_VIOLATION', 'changes wait for the running failover');
   return control;
+}
+
+/** Whether a failover is under way that the link does not show yet. */
+function hasUnseenFailover(link: MirrorLink, { phase, move }: MirrorTarget): boolean {
+  if (phase !== 'opening') return phase === 'handing-over';
+  if (move === undefined || movesAll(move)) return true;
+  const moved = movedTopics(link);
+  return move.topics.some((topic) => !moved.has(topic)) || move.groups.some((id) => !link.movedGroups.includes(id));
 }

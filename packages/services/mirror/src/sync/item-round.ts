@@ -96,7 +96,7 @@ export function runItemRound<T, Result>(
     await recordOwed(attempt);
     return result;
   };
-  return runUndisturbed(round, [list, ...entries], run, call);
+  return runUndisturbed(round, { target, entries: [list, ...entries] }, run, call);
 }
 
 /**

@@ -29,12 +29,15 @@ async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, ca
   let owned = store.get(OWNED_TEAMS, link.name)?.memberships ?? [];
   const isCopied = ({ team }: TeamMembership): boolean => !target.superTeams.includes(team);
   const added: TeamMembership[] = [];
+  let isSending = false;
   const add = async (part: readonly TeamMembership[]): Promise<void> => {
     // A rejected membership must not be recorded, or a failback would remove its original.
     await admin.addTeamMembers(part, { ...call, validateOnly: true });
     owned = [...membershipsWithout(owned, part), ...part];
     await round.put(OWNED_TEAMS, { memberships: owned });
+    isSending = true;
     await alterTeams(partsOf(clusters.target), 'additions', part, await round.callToSet());
+    isSending = false;
     added.push(...part);
     round.recordAgain(({ memberships }) => ({
       memberships: [...membershipsWithout(memberships, added), ...added],
@@ -68,8 +71,8 @@ async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, ca
   try {
     for (const part of inParts(missing, MEMBERSHIPS_PER_CALL)) if (await mayChange()) await add(part);
   } catch (error) {
-    // An addition that is rejected for good must not hold up the removals.
-    if (!isOvertaken(error) && !failureOf(error, call.signal).retriable) await removeRevoked();
+    // An addition that is rejected for good must not hold up the removals. One that is sent has passed its validation.
+    if (!isSending && !isOvertaken(error) && !failureOf(error, call.signal).retriable) await removeRevoked();
     throw error;
   }
   await removeRevoked();

@@ -2,12 +2,16 @@
  * Copiers and failovers run their rounds side by side. With an old view, a slow one would undo the work of another, such as the
  * revocation of a right. So a round begins again when another one has written one of the entries that it relies on.
  */
-import { MoldauError } from '@moldau/client';
+import { exponentialBackoffMs } from '@moldau/base';
+import { type Client, MoldauError } from '@moldau/client';
+import { delay, partsOf } from '@moldau/client/parts';
 import { type Call, hasCode } from '../cluster/call.ts';
 import type { Entry, EntryKind } from '../link/link-store.ts';
 import type { SyncRound } from './state-sync.ts';
 
 const ATTEMPTS_MAX = 10;
+/** The pauses between attempts let the other round end. */
+const BACKOFF = { msMin: 20, msMax: 2_000 };
 
 /** Its calls, and `mayChange`, end the attempt if it has been overtaken. */
 export interface UndisturbedRound extends SyncRound {
@@ -26,7 +30,7 @@ export function isOvertaken(error: unknown): boolean {
 /** @throws MoldauError */
 export async function runUndisturbed<Result>(
   round: SyncRound,
-  entries: readonly EntryKind[],
+  { target, entries }: { readonly target: Client; readonly entries: readonly EntryKind[] },
   work: (round: UndisturbedRound) => Promise<Result>,
   call: Call,
 ): Promise<Result> {
@@ -56,8 +60,9 @@ export async function runUndisturbed<Result>(
       return found;
     },
   };
-  await store.refresh(call);
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    if (attempt > 0) await delay(partsOf(target).ports.timers, exponentialBackoffMs(BACKOFF, attempt), call.signal);
+    await store.refresh(call);
     await store.secure(call);
     for (const entry of entries) versions.set(entry.kind, store.version(entry, name));
     try {

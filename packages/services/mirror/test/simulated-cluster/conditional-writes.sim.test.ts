@@ -33,7 +33,7 @@ test.each([
     await using next = await LinkStore.open(west.client, CALL);
     expect(next.get(KNOWN, LINK)).toEqual(right);
     const round = { link: MirrorLink.create({ name: LINK }), store: next, copies: [], mayChange: async () => true };
-    await runUndisturbed(round, [], () => Promise.resolve(), CALL);
+    await runUndisturbed(round, { target: west.client, entries: [] }, () => Promise.resolve(), CALL);
     expect(await lastValue(west)).toEqual(right);
   }),
 );

@@ -1,17 +1,17 @@
-import type { RpcChannel } from '@moldau/base';
-import { Admin, Client, MoldauError } from '@moldau/client';
-import { partsOf } from '@moldau/client/parts';
+import { Admin } from '@moldau/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { inSource, listCopies } from '../../src/cluster/topics.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
 import { syncDeclarations } from '../../src/sync/declaration-sync.ts';
+import { offsetsOf } from '../../src/sync/group-commits.ts';
 import { GROUP_CONFIG_SYNC } from '../../src/sync/group-config-sync.ts';
+import { GROUP_SYNC, KNOWN } from '../../src/sync/group-sync.ts';
 import { QUOTA_SYNC } from '../../src/sync/quota-sync.ts';
-import type { StateSync, SyncRound } from '../../src/sync/state-sync.ts';
 import { USER_SYNC } from '../../src/sync/user-sync.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
-import { acl, mayRead, OF_TEAM, setPassword, staff, WIDE, WORLD } from './rights.ts';
+import { acl, mayRead, OF_TEAM, setPassword, staff, WORLD } from './rights.ts';
+import { loseChange, roundOf, runRound, startLink } from './rounds.ts';
 
 const quota = ({ admin }: Site, user: string, value: number | null) =>
   admin.alterQuotas([{ entity: { user }, values: { producer_byte_rate: value } }]);
@@ -58,57 +58,6 @@ const KINDS = [
         .map(({ name }) => name),
   },
 ];
-
-async function startLink(world: MirrorWorld): Promise<void> {
-  const { east } = world;
-  await east.admin.createTopics([{ name: 't', partitions: 1 }]);
-  for (const group of ['a', 'b']) await east.admin.alterGroupOffsets(group, [{ topic: 't', partition: 0, offset: 0n }]);
-  await world.link({ copiesUsers: true });
-}
-
-/** Runs a round in a process of its own, which waits for `beforeRequest` whenever it turns to the target. */
-async function runRound(world: MirrorWorld, sync: StateSync, beforeRequest = () => Promise.resolve()): Promise<void> {
-  await using source = world.clusters().source;
-  await using target = new Client(world.ports, { bootstrap: world.west.grpc });
-  await using store = await LinkStore.open(target, CALL);
-  const delay = <T extends object>(object: T, method: keyof T): T => {
-    const real = (object[method] as (...given: unknown[]) => unknown).bind(object);
-    return Object.assign(object, { [method]: (...given: unknown[]) => beforeRequest().then(() => real(...given)) });
-  };
-  delay(partsOf(target).calls, 'any');
-  const producer = target.producer.bind(target);
-  vi.spyOn(target, 'producer').mockImplementation((options) => delay(producer(options), 'send'));
-  expect(await sync.copy({ source, target }, roundOf(store), CALL)).toEqual([]);
-}
-
-function roundOf(store: LinkStore): SyncRound {
-  const link = store.link(LINK);
-  return { link, store, copies: [], mayChange: () => store.refresh(CALL).then(() => store.isCurrent(link)) };
-}
-
-/** Runs a round whose change of the target times out on its way. Returns a function that makes the request arrive. */
-async function loseChange(world: MirrorWorld, sync: Pick<StateSync, 'copy'>): Promise<() => Promise<unknown>> {
-  const held: (() => Promise<unknown>)[] = [];
-  await using source = world.clusters().source;
-  await using target = new Client(world.ports, { bootstrap: world.west.grpc });
-  await using store = await LinkStore.open(target, CALL);
-  const { calls } = partsOf(target);
-  const any = calls.any.bind(calls);
-  const holding = (real: RpcChannel): RpcChannel => {
-    const call: RpcChannel['call'] = (method, request, limits) => {
-      if ((request as { guard?: unknown }).guard === undefined || held.length > 0)
-        return real.call(method, request, limits);
-      held.push(() => partsOf(world.west.client).calls.any((other, own) => other.call(method, request, own), CALL));
-      return Promise.reject(new MoldauError('REQUEST_TIMED_OUT', 'the request is still on its way'));
-    };
-    return { ...real, call };
-  };
-  calls.any = (attempt, options) =>
-    any((channel, limits) => attempt(holding(channel), limits), { ...options, isMadeOnce: true });
-  await Promise.allSettled([sync.copy({ source, target }, roundOf(store), CALL)]);
-  expect(held).not.toEqual([]);
-  return () => Promise.allSettled(held.map((send) => send()));
-}
 
 test.each(KINDS)(
   'late request: $kind follow the source, whenever it arrives during or after their removal',
@@ -238,88 +187,76 @@ test.each(KINDS)(
   },
 );
 
-test('late request: a user who changes teams stays in the old one until the new one has arrived', () =>
+test.each(['REQUEST_TIMED_OUT', 'POLICY_VIOLATION'] as const)(
+  'late request: a user who changes teams stays in the old one until the new one has arrived: %s',
+  (code) =>
+    MirrorWorld.run(WORLD, async (world) => {
+      const { east, west } = world;
+      await startLink(world);
+      await east.admin.addTeamMembers([staff('ann')]);
+      await runRound(world, USER_SYNC);
+      await east.admin.addTeamMembers([{ team: 'guests', user: 'ann' }]);
+      await east.admin.removeTeamMembers([staff('ann')]);
+      await loseChange(world, USER_SYNC, code);
+      await world.sleep(100);
+      expect((await west.admin.describeTeams()).memberships).toEqual([staff('ann')]);
+    }),
+);
+
+test.each([
+  { what: 'the whole mirror', options: {} },
+  { what: 'a topic', options: { step: { topics: ['pay.a'], groups: [] } } },
+])('frozen round: it deletes no restored denial, whenever it wakes in the failover of $what', async ({ options }) => {
+  for (let afterMs = 0, hasEnded = false; !hasEnded; afterMs += 8)
+    await MirrorWorld.run(WORLD, async (world) => {
+      const { east, west } = world;
+      await east.admin.createTopics([{ name: 'pay.a', partitions: 1 }]);
+      await east.admin.createAcls([acl('bob'), acl('ann'), acl('ann', { permission: 'deny' })]);
+      await world.link();
+      world.copier();
+      await world.sleep(7_000);
+      await east.admin.deleteAcls([acl('ann', { permission: 'deny' })]);
+      let requests = 0;
+      let failover: Promise<boolean> | undefined;
+      const round = runRound(world, ACL_SYNC, async () => {
+        if (++requests !== 1) return;
+        await east.admin.createAcls([acl('ann', { permission: 'deny' })]);
+        failover = world.failOver(false, options).then(() => true);
+        hasEnded = await Promise.race([failover, world.sleep(afterMs).then(() => false)]);
+      });
+      // The failover may refuse the round.
+      await Promise.allSettled([round]);
+      expect(await failover).toBe(true);
+      expect(await mayRead(west, 'ann'), `after a stall of ${afterMs} ms`).toBe(false);
+    });
+});
+
+test('frozen round: its first commit of a group that the source has deleted is deleted too', () =>
   MirrorWorld.run(WORLD, async (world) => {
     const { east, west } = world;
     await startLink(world);
-    await east.admin.addTeamMembers([staff('ann')]);
-    await runRound(world, USER_SYNC);
-    await east.admin.addTeamMembers([{ team: 'guests', user: 'ann' }]);
-    await east.admin.removeTeamMembers([staff('ann')]);
-    await loseChange(world, USER_SYNC);
-    await world.sleep(100);
-    expect((await west.admin.describeTeams()).memberships).toEqual([staff('ann')]);
-  }));
-
-/** Returns a mirrored grant on two topics, of which one has failed over. */
-async function halfMovedGrant(world: MirrorWorld) {
-  const grant = acl('ann', WIDE);
-  await world.east.admin.createTopics(['pay.a', 'pay.b'].map((name) => ({ name, partitions: 1 })));
-  await world.east.admin.createAcls([grant]);
-  await world.link();
-  const copier = world.copier();
-  await world.sleep(7_000);
-  await world.failOver(false, { step: { topics: ['pay.a'], groups: [] } });
-  copier.kill();
-  return grant;
-}
-
-/** Runs a round of ACLs until its nth request. `next` lets one request through, and tells whether another has followed. */
-async function stalledRound(world: MirrorWorld, nth: number) {
-  let stalled = Promise.withResolvers<boolean>();
-  let released = Promise.withResolvers<void>();
-  let requests = 0;
-  const ended = runRound(world, ACL_SYNC, async () => {
-    if (++requests < nth) return;
-    stalled.resolve(true);
-    await released.promise;
-  }).then(() => false);
-  const next = (): Promise<boolean> => {
-    released.resolve();
-    [stalled, released] = [Promise.withResolvers(), Promise.withResolvers()];
-    return Promise.race([stalled.promise, ended]);
-  };
-  const finish = (): Promise<boolean> => {
-    released.resolve();
-    return ended;
-  };
-  return { isStalled: await Promise.race([stalled.promise, ended]), next, finish };
-}
-
-test('frozen round: its deletion of a restored grant is no revocation, wherever it falls in another round', () =>
-  MirrorWorld.run(WORLD, async (world) => {
-    const { east, west } = world;
-    const grant = await halfMovedGrant(world);
-    let deletions = 0;
-    for (let first = 1, stalls = true; stalls; first++)
-      for (let second = 1, both = true; both; second++) {
-        await east.admin.deleteAcls([grant]);
-        const deleting = await stalledRound(world, first);
-        await east.admin.createAcls([grant]);
-        const restoring = await stalledRound(world, second);
-        const wasGranted = await mayRead(west, 'ann');
-        while ((await mayRead(west, 'ann')) && (await deleting.next())) await world.sleep(100);
-        if (wasGranted && !(await mayRead(west, 'ann'))) deletions++;
-        await restoring.finish();
-        await deleting.finish();
-        await runRound(world, ACL_SYNC);
-        expect(await mayRead(west, 'ann'), `after stalls before requests ${first} and ${second}`).toBe(true);
-        [stalls, both] = [deleting.isStalled, deleting.isStalled && restoring.isStalled];
+    const first = world.copier();
+    await world.sleep(5_000);
+    first.kill();
+    await east.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 0n }]);
+    await using store = await LinkStore.open(west.client, CALL);
+    const round = roundOf(store);
+    let asks = 0;
+    const mayChange = async () => {
+      if (++asks === 2) {
+        await east.admin.deleteGroup('g');
+        world.copier('second');
+        await world.sleep(5_000);
       }
-    expect(deletions).toBeGreaterThan(3);
-  }));
-
-test('late request: the deletion of a grant that the source has restored is no revocation in the target', () =>
-  MirrorWorld.run(WORLD, async (world) => {
-    const { east, west } = world;
-    const grant = await halfMovedGrant(world);
-    await east.admin.deleteAcls([grant]);
-    const send = await loseChange(world, ACL_SYNC);
-    await east.admin.createAcls([grant]);
-    await runRound(world, ACL_SYNC);
-    await send();
-    await runRound(world, ACL_SYNC);
-    expect(await mayRead(west, 'ann')).toBe(true);
+      return await round.mayChange();
+    };
+    const copies = await listCopies(west.client, round.link, CALL);
+    await GROUP_SYNC.copy(world.clusters(), { ...round, mayChange, copies }, CALL);
+    expect(await offsetsOf(west.client, 'g', CALL)).toHaveLength(1);
+    await world.sleep(10_000);
+    expect(await offsetsOf(west.client, 'g', CALL)).toEqual([]);
+    await store.refresh(CALL);
+    expect(store.get(KNOWN, LINK)).toEqual({ groupIds: ['a', 'b'] });
   }));
 
 test('late request: the declaration of a deleted queue leaves only the configs that the source has kept', () =>
