@@ -110,6 +110,8 @@ export class Handover {
         await control.proceed('close-groups', call);
         lag = await this.#lag(call);
       }
+      // Copiers change no topics in this turn.
+      if (lag === undefined) await this.#completeTopics(control.guarded(call));
       const problems = lag === undefined ? await this.#compare({ isFinal: true }, control.guarded(call)) : [];
       const pending = problems.find((it) => it.severity === 'pending' && (it.isOfRecords || !acceptsLoss));
       if (pending?.isOfRecords) lag = problemText(pending);

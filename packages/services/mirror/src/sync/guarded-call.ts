@@ -25,14 +25,16 @@ export async function controlOf(target: Client, { link, mayChange }: Round, call
   const control = await MirrorControl.open(target, link, call);
   if (!(await mayChange())) throw control.overtaken();
   // A copier may have read the source long ago. It must not undo what the failover has compared.
-  if (call[MIRROR_GUARD] === undefined && hasUnseenFailover(link, control.state))
+  if (call[MIRROR_GUARD] === undefined && mayBeCompared(link, control.state))
     throw new MoldauError('POLICY_VIOLATION', 'changes wait for the running failover');
   return control;
 }
 
-/** Whether a failover is under way that the link does not show yet. */
-function hasUnseenFailover(link: MirrorLink, { phase, move }: MirrorTarget): boolean {
-  if (phase !== 'opening') return phase === 'handing-over';
+/** Whether a failover that the link does not show yet may have made its last comparison. */
+function mayBeCompared(link: MirrorLink, { phase, move, wantedFence }: MirrorTarget): boolean {
+  // A whole mirror waits for its records, and then closes the groups in a new turn. Until then revocations must arrive.
+  if (phase === 'handing-over') return !(movesAll(move) && wantedFence?.state === 'closing');
+  if (phase !== 'opening') return false;
   if (move === undefined || movesAll(move)) return true;
   const moved = movedTopics(link);
   return move.topics.some((topic) => !moved.has(topic)) || move.groups.some((id) => !link.movedGroups.includes(id));

@@ -294,3 +294,20 @@ test('late request: the declaration of a deleted queue leaves only the configs t
     await world.sleep(12_000);
     expect(await configsIn(west)).toContain('share.order');
   }));
+
+test('waiting step: its topic gets a config that the source has changed meanwhile', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    await startLink(world);
+    const copier = world.copier();
+    await world.sleep(3_000);
+    copier.kill();
+    await east.send('t', ['late']);
+    const failover = world.failOver(false, { step: { topics: ['t'], groups: [] } });
+    await world.sleep(1_000);
+    await east.admin.alterConfigs([{ type: 'topic', name: 't', setting: 'retention.ms', value: '-1' }]);
+    world.copier();
+    await failover;
+    const [described] = await west.admin.describeConfigs([{ type: 'topic', name: 't' }]);
+    expect(described?.entries.find(({ name }) => name === 'retention.ms')?.value).toBe('-1');
+  }));

@@ -1,3 +1,4 @@
+import { deferred } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
 import { MirrorWorld } from './mirror-world.ts';
@@ -19,8 +20,8 @@ async function halfMovedGrant(world: MirrorWorld) {
 
 /** Runs a round of ACLs until its nth request. `next` lets one request through, and tells whether another has followed. */
 async function stalledRound(world: MirrorWorld, nth: number) {
-  let stalled = Promise.withResolvers<boolean>();
-  let released = Promise.withResolvers<void>();
+  let stalled = deferred<boolean>();
+  let released = deferred<void>();
   let requests = 0;
   const ended = runRound(world, ACL_SYNC, async () => {
     if (++requests < nth) return;
@@ -29,7 +30,7 @@ async function stalledRound(world: MirrorWorld, nth: number) {
   }).then(() => false);
   const next = (): Promise<boolean> => {
     released.resolve();
-    [stalled, released] = [Promise.withResolvers(), Promise.withResolvers()];
+    [stalled, released] = [deferred(), deferred()];
     return Promise.race([stalled.promise, ended]);
   };
   const finish = (): Promise<boolean> => {
@@ -120,4 +121,23 @@ test('two rounds: both end although they create and delete thousands of prefixed
     await east.admin.deleteAcls([{ principal: 'User:ann' }]);
     await overlap();
     expect(await count()).toBe(0);
+  }));
+
+test('waiting failover: a revocation is copied while the records are not', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    await east.admin.createAcls([acl('ann'), acl('bob')]);
+    await startLink(world);
+    const copier = world.copier();
+    await world.sleep(3_000);
+    copier.kill();
+    await east.send('t', ['late']);
+    const failover = world.failOver(false);
+    await world.sleep(1_000);
+    expect(await mayRead(west, 'ann')).toBe(true);
+    await east.admin.deleteAcls([acl('ann')]);
+    await runRound(world, ACL_SYNC);
+    expect(await mayRead(west, 'ann')).toBe(false);
+    world.copier();
+    await failover;
   }));
