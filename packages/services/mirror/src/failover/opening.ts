@@ -12,6 +12,7 @@ import { type RecoveryPoint, recoveryPoints, wholeTopics } from '../compare/reco
 import { type PartitionStatus, reportedPartitions } from '../compare/reported-partitions.ts';
 import { restoreOldCopies } from '../history/old-copies.ts';
 import { decidedLink } from '../link/adoption.ts';
+import { checkGuard } from '../link/mirror-control.ts';
 import { type Runner, topicFilter } from '../link/move.ts';
 import { noteUncopiedSchemas, reserveSchemaIds } from '../sync/schema-ids.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
@@ -34,7 +35,8 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   const reported = lastReport(runner);
   // A forced step also ends an earlier one that has failed.
   const moves = isWhole ? () => true : (topic: string) => matchesPattern(state.movedTopics, topic);
-  let [points, divergences] = [store.link(name).failoverPoints, store.link(name).divergences];
+  let { failoverPoints: points, divergences } = store.link(name);
+  points = mergedPoints(store.get(decidedLink(state), name)?.failoverPoints ?? [], points);
   let whole: readonly string[] = [];
   // Each write has all that is decided, because another command may have overwritten the one before.
   const write = async (hasEnded: boolean): Promise<MirrorLink> => {
@@ -73,7 +75,8 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
     found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets: ends.map((it) => it.endOffset) });
   });
   points = mergedPoints(points, found);
-  await write(false);
+  // The point of an open topic cannot be found again, and a late write of the link may erase it there.
+  await storeDecided(runner, await write(false), call);
 
   const [recovery] = await Promise.all([
     fenceAndCount(runner, { moves: topicFilter(move), reported, aborted, isCompared }, call),
@@ -90,10 +93,16 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
     const message = `the failover of ${name} has not ended for ${failures.length} of its topics (${failures[0]}); the others are writable. Run it again`;
     throw new MoldauError('REQUEST_TIMED_OUT', message);
   }
-  if (control.isStored) await store.put(decidedLink(state), name, link, call);
+  await storeDecided(runner, link, call);
   if (isWhole) await finishTakeover(runner, call);
   await control.proceed('opened', call);
   return recovery;
+}
+
+async function storeDecided({ control, target, store }: Runner, link: MirrorLink, call: Call): Promise<void> {
+  if (!control.isStored) return;
+  await checkGuard(target, call);
+  await store.put(decidedLink(control.state), link.name, link, call);
 }
 
 /** Calls the clients, and hands over the rest of the state. @throws MoldauError */

@@ -39,7 +39,7 @@ export async function controlOf(
   throw control.overtaken();
 }
 
-/** The link as the last failover or failback of this term has left it. */
+/** The link as the last failover or failback of this term has left it, or had it before it opened topics. */
 export function decidedLink({ term }: MirrorTarget): Entry<MirrorLink> {
   return { kind: `decided.${term}`, codec: MirrorLink };
 }

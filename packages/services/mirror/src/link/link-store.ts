@@ -219,9 +219,10 @@ export class LinkStore {
   async updateLink(name: string, change: (link: MirrorLink) => Partial<MirrorLink>, call: Call): Promise<MirrorLink> {
     await this.refresh(call);
     const link = this.link(name);
-    await this.putLink({ ...link, ...change(link) }, call);
+    const written = { ...link, ...change(link) };
+    await this.putLink(written, call);
     await this.refresh(call);
-    return this.link(name);
+    return written;
   }
 
   /** Removes all records of a link, the link itself last. @throws MoldauError */

@@ -1,6 +1,6 @@
-import { string } from '@moldau/client';
+import { MoldauError, string } from '@moldau/client';
 import { MirroredTeams, MirrorLink } from '@moldau/proto';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { KNOWN } from '../../src/sync/group-sync.ts';
 import { runItemRound } from '../../src/sync/item-round.ts';
@@ -53,4 +53,29 @@ test('conditional write: a late round adds nothing to a new mirror of the same n
       CALL,
     );
     expect(store.get(list, LINK)).toEqual({ memberships: [staff('new')] });
+  }));
+
+test('late write of the link: an interrupted failover keeps the points of the topics that it has opened', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    await east.admin.createTopics([{ name: 't', partitions: 1 }]);
+    await east.send('t', ['copied']);
+    await world.link();
+    const copier = world.copier();
+    await world.sleep(3_000);
+    copier.kill();
+    await using store = await LinkStore.open(west.client, CALL);
+    const old = store.link(LINK);
+    const { updateLink } = LinkStore.prototype;
+    using _ = vi
+      .spyOn(LinkStore.prototype, 'updateLink')
+      .mockImplementationOnce(updateLink)
+      .mockImplementationOnce(updateLink)
+      .mockRejectedValueOnce(new MoldauError('CLOSED', 'interrupted'));
+    await expect(world.failOver(true)).rejects.toThrow('interrupted');
+    await west.send('t', ['own']);
+    await store.putLink(old, CALL);
+    await world.failOver(true);
+    await store.refresh(CALL);
+    expect(store.link(LINK)).toMatchObject({ state: 'failed-over', failoverPoints: [{ topic: 't', endOffsets: [1] }] });
   }));
