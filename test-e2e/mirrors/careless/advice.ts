@@ -25,6 +25,13 @@ export async function followSimpleAdvice(stage: Stage, copiers: Copiers, { side,
 export async function followAdvice(stage: Stage, copiers: Copiers, command: Command): Promise<void> {
   await followSimpleAdvice(stage, copiers, command);
   const { side, out, err } = command;
+  if (/has deleted the mirror.*run moldau mirror open dr here/.test(err)) {
+    const there = await startCommand(stage, otherSide(side), 'mirror status dr').ended;
+    if (there.err.includes('has no mirror dr')) {
+      stage.note('advice is followed: mirror open');
+      await startCommand(stage, side, 'mirror open dr').ended;
+    }
+  }
   for (const words of new Set([...(out + err).matchAll(COMMAND)].map((match) => String(match[1])))) {
     stage.note(`advice is followed: ${words.split(' ', 2).join(' ')}`);
     const line = words.includes('failback') ? failbackLine(stage, side) : words;

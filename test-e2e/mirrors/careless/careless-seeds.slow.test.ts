@@ -9,7 +9,7 @@ import { runSeed, transcript } from './run-seed.ts';
 const SELECTED = env['CARELESS_SEEDS'];
 const [FIRST = 1, LAST = FIRST] = (SELECTED ?? '1-500').split('-').map(Number);
 const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index);
-const FIXED = [8, 16, 35, 110, 166, 217, 255, 272, 283, 317, 351, 584];
+const FIXED = [8, 16, 35, 110, 166, 217, 255, 272, 283, 317, 351, 357, 584];
 /** Seeds in which every command is refused would pass all checkers. */
 const REQUIRED = [
   'mirror failover ends with 0',

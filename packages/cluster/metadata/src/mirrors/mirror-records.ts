@@ -122,7 +122,7 @@ export function failoverProblems(
   if (fence !== undefined && isUndecided(fence) && wallMs - fence.storedMs > STALLED_MS)
     problems.push({
       summary: `a failover of mirror ${name} has closed topics here, and cluster ${peerClusterId} has not ended it`,
-      nextStep: `see moldau mirror status ${name} there. If that cluster is gone for good, run moldau mirror open ${name} here`,
+      nextStep: `see moldau mirror status ${name} there. If that cluster has deleted the mirror or is gone for good, run moldau mirror open ${name} here`,
     });
   if (target === undefined || (target.isRunning && target.failure === '' && wallMs - target.renewedMs <= STALLED_MS))
     return problems;

@@ -113,7 +113,9 @@ export async function deleteMirror(context: Context, name: string): Promise<numb
   const target = await openTarget(context);
   const { isFenceDue } = await deleteLink(target, name, { ...context.call, validateOnly: true });
   if (isFenceDue)
-    context.warn('the source has not learnt how the last failover ended, and without the mirror it never will');
+    context.warn(
+      'the source has not learnt how the last failover ended, and without the mirror it never will. If its topics stay closed, run moldau mirror open there',
+    );
   noteImportMode(context, await readLink(target, name, context.call));
   const what = `this deletes mirror ${name} and its failover points, which a failback needs`;
   const isDry = context.options.dryRun === true;
