@@ -21,7 +21,7 @@ const TIMED = [
   'packages/foundation/host/test/grpc/rpc',
   // It expects a cluster without problems, and on a busy machine brokers rightly report that they are overloaded.
   'packages/services/gateway/test/admin/admin-routes',
-  // Linux gives all containers together the processor share of one node of another test. That cannot start a cluster in time.
+  // Beside the nodes of other tests, its containers do not start a cluster in time.
   'test-e2e/deploy/containers/containers',
   'test-e2e/security/hostile-bytes',
   'test-e2e/cluster/overload/overload',
