@@ -114,7 +114,7 @@ export async function deleteMirror(context: Context, name: string): Promise<numb
   const { isFenceDue } = await deleteLink(target, name, { ...context.call, validateOnly: true });
   if (isFenceDue)
     context.warn(
-      'the source has not learnt how the last failover ended, and without the mirror it never will. If its topics stay closed, run moldau mirror open there',
+      `the source has not learnt how the last failover ended, and without the mirror it never will. If its topics stay closed, moldau mirror open ${name} opens them there. Topics that have moved are then writable in both clusters`,
     );
   noteImportMode(context, await readLink(target, name, context.call));
   const what = `this deletes mirror ${name} and its failover points, which a failback needs`;
