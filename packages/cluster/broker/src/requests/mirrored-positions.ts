@@ -1,7 +1,14 @@
 /** The broker's side of the groups and queues of a mirror (docs/reference/mirrored-groups.md). */
 import { checkCount, enforce, outcomeNumber, RequestError, requiredLevel } from '@moldau/base';
 import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState } from '@moldau/coordinators';
-import { allowsFullMirrors, allowsMirrorRepairs, closedGroups, isLevelTooLow, topicById } from '@moldau/metadata';
+import {
+  allowsFullMirrors,
+  allowsMirrorRepairs,
+  closedGroups,
+  isLatePosition,
+  isLevelTooLow,
+  topicById,
+} from '@moldau/metadata';
 import {
   type ActiveGroup,
   type ClaimPositionsRequest,
@@ -96,12 +103,14 @@ function pageOf(
 export async function mirrorOffsets(
   context: PositionsContext,
   access: Access,
-  { groupId, offsets }: MirrorOffsetsRequest,
+  { groupId, offsets, guard }: MirrorOffsetsRequest,
 ): Promise<CommitOffsetsResponse> {
   checkWriter(context, access, offsets);
   enforce(access.rejection('alterGroupOffsets', groupId));
   if (offsets.some(({ isDeleted }) => isDeleted) && isLevelTooLow(context.requests.image(), allowsMirrorRepairs))
     throw new RequestError('UNSUPPORTED_VERSION', `a mirror that deletes offsets needs ${requiredLevel(18)}`);
+  if (isLatePosition(context.requests.image(), groupId, guard))
+    return { errorCodes: offsets.map(() => outcomeNumber('INVALID_RECORD_STATE')) };
   return { errorCodes: (await context.coordinators.groups.commitMirrored(groupId, offsets)).map(outcomeNumber) };
 }
 
@@ -116,6 +125,8 @@ export async function mirrorQueue(
   enforce(access.rejection('alterGroupOffsets', key.groupId));
   if (topicById(context.requests.image(), key.topicId)?.partitions[key.partition] === undefined)
     throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', 'this broker does not know the partition of the queue');
+  if (isLatePosition(context.requests.image(), key.groupId, request.guard))
+    return { errorCode: outcomeNumber('INVALID_RECORD_STATE') };
   return await context.share.states.mirror(key, request);
 }
 

@@ -5,8 +5,8 @@ import { TAKEOVERS_CONFIG, takeoverValue } from '@moldau/settings';
 import { topicConfigValue } from '../configs/resolve.ts';
 import { type ClusterImage, mirrorKey } from '../image/cluster-image.ts';
 import { isInternalTopic, MIRRORS_TOPIC } from '../topic-name.ts';
-import { isInScope, matchesTopicPattern } from './mirror-scope.ts';
-import { itemEpochOf, movesAll } from './transitions.ts';
+import { isInScope, matchesPattern, matchesTopicPattern } from './mirror-scope.ts';
+import { awaitsRecords, itemEpochOf, movesAll } from './transitions.ts';
 
 /** Records in a cluster. The creation of a topic looks at each. */
 export const MIRRORS_MAX = 1_000;
@@ -88,6 +88,20 @@ export function checkMirrorGuard({ mirrors }: ClusterImage, guard: MirrorGuard |
   }
   if (itemEpoch !== undefined && itemEpochOf(target, itemEpoch.kind).epoch > itemEpoch.epoch)
     throw new RequestError('INVALID_UPDATE_VERSION', `mirror ${name} has read its source again since this request`);
+}
+
+/**
+ * Whether a mirror's write of a position comes too late, because a failover may have compared the group for the last time. The
+ * expected position does not show that: the source may have been reset to it since.
+ */
+export function isLatePosition({ mirrors }: ClusterImage, groupId: string, guard: MirrorGuard | undefined): boolean {
+  const target = guard && mirrors.get(mirrorKey(guard))?.target;
+  if (guard === undefined || target === undefined || target.turn <= guard.turn) return false;
+  const { phase, move, movedGroups } = target;
+  if (matchesPattern(movedGroups, groupId)) return true;
+  if (phase === 'copying' || awaitsRecords(target)) return false;
+  const isStep = (phase === 'handing-over' || phase === 'opening') && !movesAll(move);
+  return !isStep || matchesPattern(move?.groups ?? [], groupId);
 }
 
 /** Says that the peer has taken topics over from this cluster; undefined if it has not, or if a failback has begun since. */

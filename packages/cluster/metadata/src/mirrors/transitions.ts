@@ -144,6 +144,11 @@ export function isUnderWay({ phase }: MirrorTarget): boolean {
   return UNDER_WAY.includes(phase);
 }
 
+/** Whether a planned failover still waits for records, and will begin a new turn before it compares the clusters. */
+export function awaitsRecords({ phase, move, wantedFence }: MirrorTarget): boolean {
+  return phase === 'handing-over' && movesAll(move) && wantedFence?.state === 'closing';
+}
+
 export function movesAll(move: Pick<MirrorMove, 'topics' | 'groups'> | undefined): boolean {
   return move === undefined || move.topics.length + move.groups.length === 0;
 }

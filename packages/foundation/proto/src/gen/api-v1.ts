@@ -9405,16 +9405,20 @@ export const QueueState: MessageCodec<QueueState> = messageCodec<QueueState>({
 export interface MirrorOffsetsRequest {
   readonly groupId: string;
   readonly offsets: readonly OffsetToMirror[];
+  /** A copier sends turn 0. Once a failover moves the group, a request with an old turn gets INVALID_RECORD_STATE. */
+  readonly guard?: MirrorGuard | undefined;
 }
 export const MirrorOffsetsRequest: MessageCodec<MirrorOffsetsRequest> = messageCodec<MirrorOffsetsRequest>({
-  empty: () => ({ groupId: '', offsets: [] }),
+  empty: () => ({ groupId: '', offsets: [], guard: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     for (const item of m.offsets) writeNested(w, 18, OffsetToMirror, item);
+    if (m.guard !== undefined) writeNested(w, 122, MirrorGuard, m.guard);
   },
   read(r, end) {
     let groupId: string = '';
     const offsets: OffsetToMirror[] = [];
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9424,11 +9428,14 @@ export const MirrorOffsetsRequest: MessageCodec<MirrorOffsetsRequest> = messageC
         case 18:
           offsets.push(readNested(r, OffsetToMirror));
           break;
+        case 122:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, offsets };
+    return { groupId, offsets, guard };
   },
 });
 
@@ -9494,18 +9501,22 @@ export interface MirrorQueueRequest {
   readonly state: Uint8Array;
   /** -1: no state is stored. */
   readonly expectedStateEpoch: number;
+  /** As in MirrorOffsetsRequest. */
+  readonly guard?: MirrorGuard | undefined;
 }
 export const MirrorQueueRequest: MessageCodec<MirrorQueueRequest> = messageCodec<MirrorQueueRequest>({
-  empty: () => ({ topicId: '', state: NO_BYTES, expectedStateEpoch: 0 }),
+  empty: () => ({ topicId: '', state: NO_BYTES, expectedStateEpoch: 0, guard: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.state.length > 0) w.uint32(18).bytes(m.state);
     if (m.expectedStateEpoch !== 0) w.uint32(24).int32(m.expectedStateEpoch);
+    if (m.guard !== undefined) writeNested(w, 122, MirrorGuard, m.guard);
   },
   read(r, end) {
     let topicId: string = '';
     let state: Uint8Array = NO_BYTES;
     let expectedStateEpoch: number = 0;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9518,11 +9529,14 @@ export const MirrorQueueRequest: MessageCodec<MirrorQueueRequest> = messageCodec
         case 24:
           expectedStateEpoch = r.int32();
           break;
+        case 122:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, state, expectedStateEpoch };
+    return { topicId, state, expectedStateEpoch, guard };
   },
 });
 

@@ -45,7 +45,7 @@ export function mirroredAcls(acl: Acl, link: MirrorLink): Acl[] {
     const names = commonNames(resourcesOf(acl), namesOf(pattern));
     if (names === undefined) return [];
     // A denial stays, because a grant for a wider prefix also covers the excluded names.
-    if (acl.permission === 'allow' && isWithin(names, excluded)) return [];
+    if (isGrant(acl) && isWithin(names, excluded)) return [];
     if (names.name === '') return [acl];
     return [{ ...acl, resourceName: names.name, patternType: names.isPrefix ? 'prefixed' : 'literal' }];
   });

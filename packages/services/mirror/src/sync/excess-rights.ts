@@ -14,7 +14,7 @@ import {
   principalsOf,
   teamPrincipal,
 } from '@moldau/metadata';
-import { limitedGrants, matchesNoClient } from './acl-plan.ts';
+import { isGrant, limitedGrants, matchesNoClient } from './acl-plan.ts';
 
 export type Resource = Pick<Acl, 'resourceType' | 'resourceName'>;
 
@@ -41,7 +41,7 @@ export function excessRights({ resources, acls, memberships, users }: RightsOfBo
   const teamsOf = (side: 'source' | 'target', principal: string): string[] =>
     memberships[side].filter(({ user }) => userPrincipal(user) === principal).map(({ team }) => team);
   const applying = (set: AclSet): Acl[] => [...new Set(resources.flatMap((each) => aclsOn(set, each)))];
-  const grants = applying(target).filter(({ permission }) => permission === 'allow');
+  const grants = applying(target).filter(isGrant);
   const grantees = new Set(grants.map(({ principal }) => principal));
   const excess: Excess[] = [];
 
@@ -63,7 +63,7 @@ export function excessRights({ resources, acls, memberships, users }: RightsOfBo
     const isOpen = (resource: Resource): boolean => {
       const decided = decidingAcl(target, { ...denial, ...resource });
       if (typeof decided !== 'string' && decided.permission === 'deny') return false;
-      const there = aclsOn(target, resource).filter(({ permission }) => permission === 'allow');
+      const there = aclsOn(target, resource).filter(isGrant);
       return limitedGrants(there, [denial]).length > 0;
     };
     const only = setOf([denial]);
@@ -84,7 +84,7 @@ export function excessRights({ resources, acls, memberships, users }: RightsOfBo
 
 function allows(acls: AclSet, question: AccessQuestion): boolean {
   const decided = decidingAcl(acls, question);
-  return typeof decided !== 'string' && decided.permission === 'allow';
+  return typeof decided !== 'string' && isGrant(decided);
 }
 
 function aclsOn(acls: AclSet, { resourceType, resourceName }: Resource): Acl[] {

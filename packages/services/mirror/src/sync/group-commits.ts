@@ -3,7 +3,12 @@ import { errorCodeFromNumber, isRetriable, NO_ERROR, splitBySize } from '@moldau
 import type { Client, CommittedOffset, PartitionName } from '@moldau/client';
 import { Coordinator, fetchCommitted, partsOf, throwGroupError } from '@moldau/client/parts';
 import { offsetRecordBytes } from '@moldau/metadata';
-import { type CommitOffsetsResponse, type FailoverPoint, MirrorGroupsApiService } from '@moldau/proto';
+import {
+  type CommitOffsetsResponse,
+  type FailoverPoint,
+  MirrorGroupsApiService,
+  type MirrorOffsetsRequest,
+} from '@moldau/proto';
 import { type Call, failureOf, hasCode, mapConcurrently } from '../cluster/call.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 
@@ -23,7 +28,9 @@ export interface OffsetChange extends CopyPartition {
   readonly before: StoredOffset | undefined;
 }
 
-/** `foreign`: somebody else has committed the offset. `changed`: since it was read, or in an open transaction. */
+type GuardedGroup = Pick<MirrorOffsetsRequest, 'groupId' | 'guard'>;
+
+/** `foreign`: somebody else has committed the offset. `changed`: since it was read, by an open transaction or by a failover. */
 export type CommitOutcome = 'stored' | 'foreign' | 'members' | 'changed';
 
 const OUTCOMES: Readonly<Record<string, CommitOutcome>> = {
@@ -51,7 +58,7 @@ export async function offsetsOf(
 /** Commits at level 17, where the coordinator decides. Returns the outcomes in the order of the changes. */
 export async function commitMarked(
   target: Client,
-  groupId: string,
+  { groupId, guard }: GuardedGroup,
   changes: readonly OffsetChange[],
   call: Call,
 ): Promise<CommitOutcome[]> {
@@ -67,7 +74,7 @@ export async function commitMarked(
       expectedOffset: Number(it.before?.offset ?? -1),
     }));
     const { mirrorOffsets } = MirrorGroupsApiService;
-    codes.push(...(await coordinator.askUntil(mirrorOffsets, { groupId, offsets }, retriable, call)).errorCodes);
+    codes.push(...(await coordinator.askUntil(mirrorOffsets, { groupId, offsets, guard }, retriable, call)).errorCodes);
   }
   return codes.map((code) => {
     const outcome = OUTCOMES[errorCodeFromNumber(code)];
@@ -79,7 +86,7 @@ export async function commitMarked(
 /** Commits below level 17, where offsets have no mark. Consumers commit a leader epoch, and the mirror does not. */
 export async function commitUnmarked(
   target: Client,
-  groupId: string,
+  { groupId }: GuardedGroup,
   changes: readonly OffsetChange[],
   call: Call,
 ): Promise<CommitOutcome[]> {

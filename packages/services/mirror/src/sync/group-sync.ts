@@ -26,6 +26,7 @@ import {
 import { awaitStillness, removeGroupFence, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
+import { positionGuard } from './guarded-call.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 
@@ -195,7 +196,7 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       const changes = changesOf(work, { ...of, wanted });
       if (selected.has(groupId)) changes.push(...(await deletionsOf(work, { ...of, wanted })));
       if (changes.length === 0 || !(await round.mayChange())) return;
-      const outcomes = await commit(target, groupId, changes, call);
+      const outcomes = await commit(target, { groupId, guard: positionGuard(link, call) }, changes, call);
       if (changes.some(({ before }, index) => before === undefined && outcomes[index] === 'stored'))
         begun.push(groupId);
       for (const [index, change] of changes.entries()) {

@@ -1,7 +1,7 @@
 import { type Client, MoldauError } from '@moldau/client';
 import { MIRROR_GUARD } from '@moldau/client/parts';
-import { movesAll } from '@moldau/metadata';
-import type { MirrorLink, MirrorTarget } from '@moldau/proto';
+import { awaitsRecords, movesAll } from '@moldau/metadata';
+import type { MirrorGuard, MirrorLink, MirrorTarget } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import { movedTopics } from '../cluster/link-scope.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
@@ -16,11 +16,16 @@ type Round = Pick<SyncRound, 'link' | 'mayChange'>;
  * @throws MoldauError
  */
 export async function guardedCall(target: Client, round: Round, call: Call): Promise<Call> {
-  return call[MIRROR_GUARD] === undefined ? (await controlOf(target, round, call)).guarded(call) : call;
+  return call[MIRROR_GUARD] === undefined ? (await controlForRound(target, round, call)).guarded(call) : call;
+}
+
+/** Returns the guard for a write of positions. A copier names no turn, so it copies positions without the controller. */
+export function positionGuard({ name, sourceClusterId }: MirrorLink, call: Call): MirrorGuard {
+  return call[MIRROR_GUARD] ?? { name, peerClusterId: sourceClusterId, turn: 0 };
 }
 
 /** Returns the mirror's turn and epochs from a time when the round was still current. @throws MoldauError */
-export async function controlOf(target: Client, { link, mayChange }: Round, call: Call): Promise<MirrorControl> {
+export async function controlForRound(target: Client, { link, mayChange }: Round, call: Call): Promise<MirrorControl> {
   // In this order: others write the link or a list before they raise the turn or its epoch.
   const control = await MirrorControl.open(target, link, call);
   if (!(await mayChange())) throw control.overtaken();
@@ -30,12 +35,13 @@ export async function controlOf(target: Client, { link, mayChange }: Round, call
   return control;
 }
 
-/** Whether a failover that the link does not show yet may have made its last comparison. */
-function mayBeCompared(link: MirrorLink, { phase, move, wantedFence }: MirrorTarget): boolean {
-  // A whole mirror waits for its records, and then closes the groups in a new turn. Until then revocations must arrive.
-  if (phase === 'handing-over') return !(movesAll(move) && wantedFence?.state === 'closing');
+/** Whether a running failover may have compared the clusters for the last time. */
+function mayBeCompared(link: MirrorLink, state: MirrorTarget): boolean {
+  const { phase, move } = state;
+  if (phase === 'handing-over') return !awaitsRecords(state);
   if (phase !== 'opening') return false;
   if (move === undefined || movesAll(move)) return true;
+  // Once the link shows a step, the round leaves out what the step has moved.
   const moved = movedTopics(link);
   return move.topics.some((topic) => !moved.has(topic)) || move.groups.some((id) => !link.movedGroups.includes(id));
 }

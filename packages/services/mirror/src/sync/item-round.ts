@@ -9,7 +9,7 @@ import type { MirrorItemKind } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import type { Entry, EntryKind } from '../link/link-store.ts';
 import { MirrorControl } from '../link/mirror-control.ts';
-import { controlOf } from './guarded-call.ts';
+import { controlForRound } from './guarded-call.ts';
 import type { SyncRound } from './state-sync.ts';
 import { Overtaken, runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 
@@ -53,7 +53,7 @@ export function runItemRound<T, Result>(
   let hasEpochs = false;
   let owed: ((stored: T) => T) | undefined;
   const guardedByEpoch = async (attempt: UndisturbedRound): Promise<Call> => {
-    const control = await controlOf(target, attempt, call);
+    const control = await controlForRound(target, attempt, call);
     hasEpochs = control.state.turn > 0;
     const guard = call[MIRROR_GUARD] ?? control.guarded(call)[MIRROR_GUARD];
     return { ...call, [MIRROR_GUARD]: guard && { ...guard, itemEpoch: itemEpochOf(control.state, list.kind) } };

@@ -13,6 +13,7 @@ import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from '
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
+import { positionGuard } from './guarded-call.ts';
 import {
   groupIdsOf,
   hidesQueues,
@@ -182,7 +183,8 @@ async function copyQueue(
   // The target also shows a state that is not replicated yet. So the last round writes it again, and waits for that.
   if (!isLast && isSame(before, wanted) && hasPermitsOf(before, wanted)) return undefined;
   const state = KeptShareState.encode(wanted);
-  const request = { topicId: topic.topicId, state, expectedStateEpoch: before?.stateEpoch ?? -1 };
+  const guard = positionGuard(round.link, call);
+  const request = { topicId: topic.topicId, state, expectedStateEpoch: before?.stateEpoch ?? -1, guard };
   try {
     const { errorCode } = await partsOf(target).calls.any(
       (channel, limits) => channel.call(MirrorGroupsApiService.mirrorQueue, request, limits),
@@ -192,7 +194,7 @@ async function copyQueue(
     return undefined;
   } catch (error) {
     const { code, message } = failureOf(error, call.signal);
-    // Another copier was faster.
+    // Another copier or a failover was faster.
     if (code === 'INVALID_RECORD_STATE' && !isLast) return undefined;
     return { text: `its state is not copied: ${message}`, severity: 'pending' };
   }
