@@ -9,6 +9,7 @@ import { configOf, isCompacted, partitionsOf, setConfigs, sourceTopics, targetTo
 import { saveOldCopies } from '../failback/emptied-partitions.ts';
 import { handledTailWarnings } from '../failback/handled-tails.ts';
 import { finishRecreations, recreateTopic } from '../failback/recreation.ts';
+import { removalWarnings } from '../failback/removals.ts';
 import { survey } from '../failback/survey.ts';
 import { checkKept, type Means, revivalWarnings, topicWarnings } from '../failback/warnings.ts';
 import { finalEnds, stopTopics } from '../failover/promotion.ts';
@@ -120,6 +121,7 @@ export async function planFailback(
     ...found.topics.flatMap((topic) => [...topicWarnings(topic, means)]),
     ...found.warnings,
     ...(await handledTailWarnings(target, tails, call)),
+    ...(await removalWarnings(clusters, { link, oldStore }, call)),
   ];
   if (!means.keepsRecords) {
     const revoked = await mapConcurrently(

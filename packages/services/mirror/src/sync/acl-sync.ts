@@ -57,6 +57,13 @@ export const ACL_SYNC: StateSync = {
       .map((acl) => `"${aclText(acl)}"`);
   },
 
+  async listedIn(client, { link, oldStore }, call) {
+    const listed = link.copiesAcls ? ownedAcls(oldStore, link.name) : [];
+    if (listed.length === 0) return [];
+    const held = heldAcls((await aclsOf(client, call)) ?? [], link);
+    return listed.filter((acl) => held.has(aclKey(acl))).map((acl) => `"${aclText(acl)}"`);
+  },
+
   /** The ACLs that followed the old source now follow the new one. */
   async reverse(clusters, reversal, call) {
     const { link, store, oldStore } = reversal;
@@ -139,8 +146,7 @@ async function copyAcls(clusters: Clusters, round: ItemRound<MirroredAcls>, call
   // A deletion that is still on its way must not pass for a revocation in the target.
   const fresh = [...wide.keys()].filter((key) => !delivered.has(key) && !withheld.has(key));
   if (fresh.length > 0 && (await hasMirrorRepairs(target, call))) {
-    const present = await update.fencedAcls();
-    const granted = byKey([...present, ...wantedAcls(present, link)]);
+    const granted = heldAcls(await update.fencedAcls(), link);
     for (const key of fresh) if (!granted.has(key)) wide.delete(key);
   }
   await noteDelivered(target, round, [...wide.keys()], call);
@@ -183,11 +189,16 @@ async function readAcls(clusters: Clusters, { link, store, mayChange }: SyncRoun
   return { acls, wanted, wantedDenials, existing, ...planTeamDenials(wantedDenials, teams) };
 }
 
+/** Returns the ACLs by key, also as the link narrows them. */
+function heldAcls(existing: readonly Acl[], link: MirrorLink): ReadonlyMap<string, StoredAcl> {
+  return byKey([...existing, ...wantedAcls(existing, link)]);
+}
+
 function lackingGrants(
   acls: readonly StoredAcl[],
   { existing, link }: { readonly existing: readonly Acl[]; readonly link: MirrorLink },
 ): StoredAcl[] {
-  const held = byKey([...existing, ...wantedAcls(existing, link)]);
+  const held = heldAcls(existing, link);
   return acls.filter((acl) => isGrant(acl) && !held.has(aclKey(acl)));
 }
 

@@ -42,6 +42,18 @@ export const GROUP_CONFIG_SYNC: StateSync = {
     return described([...omissions, ...rejected]);
   },
 
+  async listedIn(client, { link, oldStore }, call) {
+    const configs = link.copiesQueues ? (oldStore.get(OWNED, link.name)?.configs ?? []) : [];
+    const textOf = ({ groupId, name, value }: MirroredGroupConfig): string => `${name}=${value} of ${groupId}`;
+    const listed = new Set(configs.map(textOf));
+    const groupIds = [...new Set(configs.map(({ groupId }) => groupId))];
+    const found = await mapConcurrently(groupIds, (groupId) => configsOf(client, groupId, call));
+    return found
+      .flat()
+      .map(textOf)
+      .filter((text) => listed.has(text));
+  },
+
   async reverse(_, { link, store, oldStore }, call) {
     const owned = oldStore.get(OWNED, link.name);
     if (link.copiesQueues && owned !== undefined) await store.put(OWNED, link.name, owned, call);

@@ -63,6 +63,12 @@ export const QUOTA_SYNC: StateSync = {
     }
   },
 
+  async listedIn(client, { link, oldStore }, call) {
+    const listed = new Set(oldStore.get(OWNED, link.name)?.quotas.map(quotaText));
+    if (!link.copiesQuotas || listed.size === 0) return [];
+    return (await quotasOf(client, call)).map(quotaText).filter((text) => listed.has(text));
+  },
+
   async reverse(_, { link, store, oldStore }, call) {
     const owned = oldStore.get(OWNED, link.name);
     if (link.copiesQuotas && owned !== undefined) await store.put(OWNED, link.name, owned, call);

@@ -89,18 +89,16 @@ export async function reverseTeams(target: Client, reversal: Reversal, call: Cal
   await withhold(target, reversal, { kind: 'members', keys: revoked.map(keyOf) }, call);
 }
 
-/** Names the copied memberships that only the new source still has. @throws MoldauError */
-export async function revokedMembers(
-  clusters: Clusters,
+/** Names the memberships on the old link's list that a cluster has. @throws MoldauError */
+export async function listedMembers(
+  client: Client,
   { link, oldStore }: Pick<Reversal, 'link' | 'oldStore'>,
   call: Call,
 ): Promise<string[]> {
-  const copied = new Set(oldStore.get(OWNED_TEAMS, link.name)?.memberships.map(keyOf));
-  if (copied.size === 0) return [];
-  const { source = NO_TEAMS, target = NO_TEAMS } = await teamsOfBoth(clusters, call);
-  return membershipsWithout(source.memberships, target.memberships)
-    .filter((each) => copied.has(keyOf(each)))
-    .map(membershipText);
+  const listed = new Set(oldStore.get(OWNED_TEAMS, link.name)?.memberships.map(keyOf));
+  if (listed.size === 0) return [];
+  const { memberships } = (await teamsOf(client, call)) ?? NO_TEAMS;
+  return memberships.filter((each) => listed.has(keyOf(each))).map(membershipText);
 }
 
 function keyOf({ team, user }: TeamMembership): string {

@@ -16,8 +16,8 @@ import { someNames } from '../cluster/some-names.ts';
 import { checkSource } from '../cluster/topics.ts';
 import type { RightsOfBoth } from './excess-rights.ts';
 import { compareFenced, type ItemList, type ItemRound, runItemRound } from './item-round.ts';
-import { firstRound, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
-import { reverseTeams, revokedMembers, syncTeams } from './team-sync.ts';
+import { firstRound, listedOnlyIn, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
+import { listedMembers, reverseTeams, syncTeams } from './team-sync.ts';
 import { withheldAmong, withheldEntry, withheldProblems, withhold } from './withheld-rights.ts';
 
 const OWNED: ItemList<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
@@ -88,12 +88,13 @@ export const USER_SYNC: StateSync = {
     }
   },
 
-  async revoked(clusters, of, call) {
+  revoked: ({ source, target }, of, call) => listedOnlyIn(USER_SYNC, { having: source, lacking: target }, of, call),
+
+  async listedIn(client, of, call) {
     if (!of.link.copiesUsers) return [];
-    const copied = new Set(of.oldStore.get(OWNED, of.link.name)?.users.map(({ user }) => user));
-    for (const user of await namesIn(clusters.target, call)) copied.delete(user);
-    const users = copied.size === 0 ? [] : (await namesIn(clusters.source, call)).filter((user) => copied.has(user));
-    return [...users.map((user) => `user ${user}`), ...(await revokedMembers(clusters, of, call))];
+    const listed = new Set(of.oldStore.get(OWNED, of.link.name)?.users.map(({ user }) => user));
+    const users = listed.size === 0 ? [] : (await namesIn(client, call)).filter((user) => listed.has(user));
+    return [...users.map((user) => `user ${user}`), ...(await listedMembers(client, of, call))];
   },
 
   async reverse(clusters, reversal, call) {

@@ -1,6 +1,7 @@
 import { Admin } from '@moldau/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { inSource, listCopies } from '../../src/cluster/topics.ts';
+import { planFailback } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
 import { syncDeclarations } from '../../src/sync/declaration-sync.ts';
@@ -311,3 +312,24 @@ test('waiting step: its topic gets a config that the source has changed meanwhil
     const [described] = await west.admin.describeConfigs([{ type: 'topic', name: 't' }]);
     expect(described?.entries.find(({ name }) => name === 'retention.ms')?.value).toBe('-1');
   }));
+
+test.each(KINDS)('lost request: a failback names the $kind that a forced failover has left behind', ({ sync, add }) =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    const warnings = async () => {
+      const wanted = { name: LINK, sourceAddresses: west.kafka, sourceProfile: '' };
+      return (await planFailback(world.clusters(west, east), wanted, CALL)).warnings;
+    };
+    await startLink(world);
+    await add(east, 'b');
+    const copier = world.copier();
+    await world.sleep(7_000);
+    copier.kill();
+    await add(east, 'a');
+    await loseChange(world, sync);
+    await world.failOver(true);
+    expect(await warnings()).toEqual([expect.stringMatching(/the source lacks .*\ba\b.*, and this cluster/)]);
+    await add(west, 'a');
+    expect(await warnings()).toEqual([]);
+  }),
+);
