@@ -156,7 +156,18 @@ test('mirror records: in any order of late fences, the source ends closed for ex
     let [source, target] = [empty, transit(empty, { event: 'adopt', phase: 'copying' })];
     const sent: MirrorFence[] = [];
     for (let step = 0; step < 20; step++) {
-      const event = any(['begin', 'begin', 'close-groups', 'commit', 'abort', 'abort', 'force', 'opened'] as const);
+      const event = any([
+        'begin',
+        'begin',
+        'close-groups',
+        'compare',
+        'await-records',
+        'commit',
+        'abort',
+        'abort',
+        'force',
+        'opened',
+      ] as const);
       const move = MirrorMove.create({ topics: any([[], ['t'], ['t'], ['u']]) });
       const next = attempt(() => transit(target, { event, move }));
       if (!(next instanceof RequestError)) target = next;

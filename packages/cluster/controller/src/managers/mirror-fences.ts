@@ -149,7 +149,8 @@ export function newTopicProblem(image: ClusterImage, topic: string): RequestErro
 function fenceProblem(image: ClusterImage, topic: string): RequestError | undefined {
   const [mirror] = closingMirrors(image, topic);
   if (mirror === undefined) return undefined;
-  const message = `Topic ${topic} is closed here by a failover of mirror ${mirror.name}. Use cluster ${mirror.peerClusterId}. If it has deleted the mirror or is gone for good, run moldau mirror open ${mirror.name} here.`;
+  const reason = isUndecided(mirror.fence) ? 'has deleted the mirror or is gone for good' : 'is gone for good';
+  const message = `Topic ${topic} is closed here by a failover of mirror ${mirror.name}. Use cluster ${mirror.peerClusterId}. If that ${reason}, run moldau mirror open ${mirror.name} here.`;
   return new RequestError('POLICY_VIOLATION', message);
 }
 

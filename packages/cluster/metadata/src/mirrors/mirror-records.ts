@@ -6,7 +6,7 @@ import { topicConfigValue } from '../configs/resolve.ts';
 import { type ClusterImage, mirrorKey } from '../image/cluster-image.ts';
 import { isInternalTopic, MIRRORS_TOPIC } from '../topic-name.ts';
 import { isInScope, matchesPattern, matchesTopicPattern } from './mirror-scope.ts';
-import { awaitsRecords, itemEpochOf, movesAll } from './transitions.ts';
+import { itemEpochOf, movesAll } from './transitions.ts';
 
 /** Records in a cluster. The creation of a topic looks at each. */
 export const MIRRORS_MAX = 1_000;
@@ -97,9 +97,9 @@ export function checkMirrorGuard({ mirrors }: ClusterImage, guard: MirrorGuard |
 export function isLatePosition({ mirrors }: ClusterImage, groupId: string, guard: MirrorGuard | undefined): boolean {
   const target = guard && mirrors.get(mirrorKey(guard))?.target;
   if (guard === undefined || target === undefined || target.turn <= guard.turn) return false;
-  const { phase, move, movedGroups } = target;
+  const { phase, move, movedGroups, isComparing } = target;
   if (matchesPattern(movedGroups, groupId)) return true;
-  if (phase === 'copying' || awaitsRecords(target)) return false;
+  if (phase === 'copying' || (phase === 'handing-over' && !isComparing)) return false;
   const isStep = (phase === 'handing-over' || phase === 'opening') && !movesAll(move);
   return !isStep || matchesPattern(move?.groups ?? [], groupId);
 }

@@ -56,10 +56,13 @@ const RULES: Readonly<Record<Exclude<MirrorEvent, 'unspecified'>, Rule>> = {
     change: (old, { move }, context) => ({
       ...decided({ ...old, move }, 'closing', context),
       phase: 'handing-over',
+      isComparing: false,
       deadlineMs: context.wallMs + (move?.timeoutMs ?? 0),
     }),
   },
   'close-groups': { from: ['handing-over'], change: (old, _, context) => decided(old, 'closed', context) },
+  compare: { from: ['handing-over'], change: () => ({ isComparing: true }) },
+  'await-records': { from: ['handing-over'], change: () => ({ isComparing: false }) },
   commit: {
     from: ['handing-over'],
     change: (old, _, context) => {
@@ -142,11 +145,6 @@ export function afterTransition(old: MirrorTarget, asked: MirrorTransition, cont
 /** Whether a failover or a failback has begun and not ended. */
 export function isUnderWay({ phase }: MirrorTarget): boolean {
   return UNDER_WAY.includes(phase);
-}
-
-/** Whether a planned failover still waits for records, and will begin a new turn before it compares the clusters. */
-export function awaitsRecords({ phase, move, wantedFence }: MirrorTarget): boolean {
-  return phase === 'handing-over' && movesAll(move) && wantedFence?.state === 'closing';
 }
 
 export function movesAll(move: Pick<MirrorMove, 'topics' | 'groups'> | undefined): boolean {

@@ -14,8 +14,8 @@ export type ListChange = 'unspecified' | 'append' | 'subtract';
 export const listChangeCodec: EnumCodec<ListChange> = enumCodec([[0, 'unspecified'], [1, 'append'], [2, 'subtract']]);
 
 /** packages/cluster/metadata/src/mirrors/transitions.ts has their table. */
-export type MirrorEvent = 'unspecified' | 'adopt' | 'begin' | 'close-groups' | 'commit' | 'abort' | 'force' | 'opened' | 'fail-back' | 'failed-back' | 'delete' | 'claim' | 'renew' | 'release' | 'followed' | 'leave-source' | 'raise-epoch';
-export const mirrorEventCodec: EnumCodec<MirrorEvent> = enumCodec([[0, 'unspecified'], [1, 'adopt'], [2, 'begin'], [3, 'close-groups'], [4, 'commit'], [5, 'abort'], [6, 'force'], [7, 'opened'], [8, 'fail-back'], [9, 'failed-back'], [10, 'delete'], [11, 'claim'], [12, 'renew'], [13, 'release'], [14, 'followed'], [15, 'leave-source'], [16, 'raise-epoch']]);
+export type MirrorEvent = 'unspecified' | 'adopt' | 'begin' | 'close-groups' | 'commit' | 'abort' | 'force' | 'opened' | 'fail-back' | 'failed-back' | 'delete' | 'claim' | 'renew' | 'release' | 'followed' | 'leave-source' | 'raise-epoch' | 'compare' | 'await-records';
+export const mirrorEventCodec: EnumCodec<MirrorEvent> = enumCodec([[0, 'unspecified'], [1, 'adopt'], [2, 'begin'], [3, 'close-groups'], [4, 'commit'], [5, 'abort'], [6, 'force'], [7, 'opened'], [8, 'fail-back'], [9, 'failed-back'], [10, 'delete'], [11, 'claim'], [12, 'renew'], [13, 'release'], [14, 'followed'], [15, 'leave-source'], [16, 'raise-epoch'], [17, 'compare'], [18, 'await-records']]);
 
 /** What a declaration does to a queue that has a stored one. */
 export type DeclareMode = 'unspecified' | 'create' | 'update' | 'replace' | 'advance';

@@ -1960,9 +1960,11 @@ export interface MirrorTarget {
   readonly failure: string;
   /** At most one of each kind. */
   readonly itemEpochs: readonly MirrorItemEpoch[];
+  /** Whether the handover has all records, and compares the clusters. Its runner then copies all other state in place of the copiers. */
+  readonly isComparing: boolean;
 }
 export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarget>({
-  empty: () => ({ phase: mirrorPhaseCodec.empty, turn: 0, generation: 0, takeoverGeneration: 0, term: 0, endedTakeover: 0, scope: undefined, movedTopics: [], movedGroups: [], move: undefined, deadlineMs: 0, wantedFence: undefined, isFenceDue: false, runner: '', isRunning: false, renewedMs: 0, failure: '', itemEpochs: [] }),
+  empty: () => ({ phase: mirrorPhaseCodec.empty, turn: 0, generation: 0, takeoverGeneration: 0, term: 0, endedTakeover: 0, scope: undefined, movedTopics: [], movedGroups: [], move: undefined, deadlineMs: 0, wantedFence: undefined, isFenceDue: false, runner: '', isRunning: false, renewedMs: 0, failure: '', itemEpochs: [], isComparing: false }),
   write(w, m) {
     if (m.phase !== mirrorPhaseCodec.empty) w.uint32(8).int32(mirrorPhaseCodec.number(m.phase));
     if (m.turn !== 0) int64Write(w.uint32(16), m.turn);
@@ -1982,6 +1984,7 @@ export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarge
     if (m.renewedMs !== 0) int64Write(w.uint32(128), m.renewedMs);
     if (m.failure !== '') w.uint32(138).string(m.failure);
     for (const item of m.itemEpochs) writeNested(w, 146, MirrorItemEpoch, item);
+    if (m.isComparing !== false) w.uint32(152).bool(m.isComparing);
   },
   read(r, end) {
     let phase: MirrorPhase = mirrorPhaseCodec.empty;
@@ -2002,6 +2005,7 @@ export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarge
     let renewedMs: number = 0;
     let failure: string = '';
     const itemEpochs: MirrorItemEpoch[] = [];
+    let isComparing: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2059,11 +2063,14 @@ export const MirrorTarget: MessageCodec<MirrorTarget> = messageCodec<MirrorTarge
         case 146:
           itemEpochs.push(readNested(r, MirrorItemEpoch));
           break;
+        case 152:
+          isComparing = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { phase, turn, generation, takeoverGeneration, term, endedTakeover, scope, movedTopics, movedGroups, move, deadlineMs, wantedFence, isFenceDue, runner, isRunning, renewedMs, failure, itemEpochs };
+    return { phase, turn, generation, takeoverGeneration, term, endedTakeover, scope, movedTopics, movedGroups, move, deadlineMs, wantedFence, isFenceDue, runner, isRunning, renewedMs, failure, itemEpochs, isComparing };
   },
 });
 

@@ -110,9 +110,8 @@ export class Handover {
         await control.proceed('close-groups', call);
         lag = await this.#lag(call);
       }
-      // Copiers change no topics in this turn.
-      if (lag === undefined) await this.#completeTopics(control.guarded(call));
-      const problems = lag === undefined ? await this.#compare({ isFinal: true }, control.guarded(call)) : [];
+      if (lag !== undefined && control.state.isComparing) await control.proceed('await-records', call);
+      const problems = lag === undefined ? await this.#compareAlone(call) : [];
       const pending = problems.find((it) => it.severity === 'pending' && (it.isOfRecords || !acceptsLoss));
       if (pending?.isOfRecords) lag = problemText(pending);
       // The comparison takes time, in which an operator may have opened the source.
@@ -127,6 +126,14 @@ export class Handover {
         throw handoverError(`after ${timeoutMs} ms ${obstacle}`, lag === undefined ? '--accept-loss' : '--force');
       await delay(timers, lag === undefined ? STATE_RECHECK_MS : RECHECK_MS, call.signal);
     }
+  }
+
+  /** Makes what may be the last comparison, in a turn in which no copier can undo it. */
+  async #compareAlone(call: Call): Promise<HandoverProblem[]> {
+    const { control } = this.#runner;
+    if (!control.state.isComparing) await control.proceed('compare', call);
+    await this.#completeTopics(control.guarded(call));
+    return await this.#compare({ isFinal: true }, control.guarded(call));
   }
 
   /** Returns why the copies do not have the final ends of the source yet. */

@@ -1,6 +1,6 @@
 import { type Client, MoldauError } from '@moldau/client';
 import { MIRROR_GUARD } from '@moldau/client/parts';
-import { awaitsRecords, movesAll } from '@moldau/metadata';
+import { movesAll } from '@moldau/metadata';
 import type { MirrorGuard, MirrorLink, MirrorTarget } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import { movedTopics } from '../cluster/link-scope.ts';
@@ -36,9 +36,8 @@ export async function controlForRound(target: Client, { link, mayChange }: Round
 }
 
 /** Whether a running failover may have compared the clusters for the last time. */
-function mayBeCompared(link: MirrorLink, state: MirrorTarget): boolean {
-  const { phase, move } = state;
-  if (phase === 'handing-over') return !awaitsRecords(state);
+function mayBeCompared(link: MirrorLink, { phase, move, isComparing }: MirrorTarget): boolean {
+  if (phase === 'handing-over') return isComparing;
   if (phase !== 'opening') return false;
   if (move === undefined || movesAll(move)) return true;
   // Once the link shows a step, the round leaves out what the step has moved.
