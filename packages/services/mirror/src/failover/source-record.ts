@@ -100,6 +100,8 @@ export function recordFence(runner: Runner, record: SourceRecord): SourceFence {
       try {
         // First, or another runner could commit while the source is open.
         await control.proceed('abort', call, { failure });
+        // An interrupted transition of this process may have begun another turn, which only that response has shown.
+        if (control.state.phase === 'handing-over') await control.proceed('abort', call, { failure });
         await informSource(runner, call);
       } catch (error) {
         const { message } = failureOf(error, undefined);

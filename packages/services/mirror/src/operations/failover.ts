@@ -127,9 +127,13 @@ function isDecided({ phase, move: last, movedTopics, movedGroups }: MirrorTarget
 }
 
 /** Names what a forced failover may lose besides the records in its table. */
-function warnOfLosses({ store, name, note }: Runner): void {
+function warnOfLosses({ control, store, name, note }: Runner): void {
   const { problems = [], topics = [] } = store.progress(name) ?? {};
   for (const problem of problems) note(`the copier has last reported: ${problemText(problem)}`);
+  if (control.state.phase === 'handing-over' && control.state.isComparing)
+    note(
+      'a planned failover was copying the positions of groups and queues in place of the copier. If it was stuck, their latest changes are missing: check them with moldau group describe',
+    );
   if (importsSchemas(store.link(name)) || topics.some(({ topic }) => topic === SCHEMAS_TOPIC))
     note(
       'the newest schemas of the source may be missing. Records that name them cannot be decoded here, until you import them',

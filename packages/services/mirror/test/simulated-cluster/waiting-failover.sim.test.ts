@@ -1,6 +1,9 @@
-import { defineQueue, defineTopic, string } from '@moldau/client';
+import { Client, defineQueue, defineTopic, MoldauError, string } from '@moldau/client';
+import { LinkedAbortController, partsOf } from '@moldau/client/parts';
+import type { AlterMirrorResponse } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { deleteLink } from '../../src/index.ts';
+import { deleteLink, failOver } from '../../src/index.ts';
+import { describeMirror } from '../../src/link/mirror-control.ts';
 import { offsetsOf } from '../../src/sync/group-commits.ts';
 import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
 import { acl, mayRead, start, WORLD } from './rights.ts';
@@ -103,4 +106,41 @@ test('the old source of a finished move is to be opened only if the target is go
     await expect(world.east.admin.createTopics([{ name: 'pay.c', partitions: 1 }])).rejects.toThrow(
       'If that is gone for good',
     );
+  }));
+
+test('a forced failover says that it has replaced a comparison, in which the copier copied no positions', () =>
+  MirrorWorld.run({}, async (world) => {
+    await start(world);
+    await world.east.send('pay.a', ['v']);
+    await commit(world.east, 0n);
+    await world.sleep(4_000);
+    await using member = world.east.client.consumer({ topics: ['pay.a'], group: 'g', autoCommit: false });
+    await member[Symbol.asyncIterator]().next();
+    const planned = Promise.allSettled([world.failOver(false, { step: { topics: [], groups: ['g'] } })]);
+    await world.sleep(3_000);
+    await world.failOver(true);
+    await planned;
+    expect(world.notes).toContainEqual(expect.stringContaining('in place of the copier'));
+  }));
+
+test('a step is aborted if it is interrupted while it begins its comparison', () =>
+  MirrorWorld.run({}, async (world) => {
+    await start(world);
+    const signal = new LinkedAbortController();
+    await using source = world.clusters().source;
+    await using target = new Client(world.ports, { bootstrap: world.west.grpc });
+    const { calls } = partsOf(target);
+    const any = calls.any.bind(calls);
+    calls.any = async (attempt, options) => {
+      const response = await any(attempt, options);
+      if (signal.aborted || !(response as Partial<AlterMirrorResponse>).record?.target?.isComparing) return response;
+      signal.abort(new MoldauError('CLOSED', 'interrupted'));
+      throw signal.reason;
+    };
+    const step = { topics: ['pay.a'], groups: [] };
+    const options = { name: LINK, source, target, isForced: false, step, note: () => undefined };
+    await expect(failOver(options, { ...CALL, signal })).rejects.toThrow('interrupted');
+    await world.sleep(12_000);
+    const described = await describeMirror(target, (await world.status()).link, CALL);
+    expect(described?.record?.target).toMatchObject({ phase: 'copying', movedTopics: [] });
   }));
