@@ -3,7 +3,7 @@
  * was removed there afterwards. Only the operator can tell the two apart.
  */
 import { type Call, type Clusters, failureOf, inParts, mapConcurrently } from '../cluster/call.ts';
-import { listedOnlyIn, type Reversal } from '../sync/state-sync.ts';
+import type { Reversal } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 
 /** Each item is named, and a line must stay readable. */
@@ -11,16 +11,16 @@ const ITEMS_PER_LINE = 5;
 
 /** Names the rights, quotas and configs that the old source loses by following the new one. */
 export async function removalWarnings(
-  { source, target }: Clusters,
+  clusters: Clusters,
   of: Pick<Reversal, 'link' | 'oldStore'>,
   call: Call,
 ): Promise<string[]> {
   const warnings = await mapConcurrently(STATE_SYNCS, async (sync) => {
     try {
-      const names = await listedOnlyIn(sync, { having: target, lacking: source }, of, call);
+      const names = (await sync.removed?.(clusters, of, call)) ?? [];
       return inParts(names.sort(), ITEMS_PER_LINE).map(
         (part) =>
-          `${sync.name}: the source lacks ${part.join(', ')}, and this cluster will follow it. If a forced failover has left them behind, first create them in the source`,
+          `${sync.name}: the source lacks ${part.join(', ')}, and this cluster will follow it. Unless that is intended, first set them in the source`,
       );
     } catch (error) {
       return [`${sync.name}: it is unknown which the failback removes here: ${failureOf(error, call.signal).message}`];

@@ -57,11 +57,15 @@ export const ACL_SYNC: StateSync = {
       .map((acl) => `"${aclText(acl)}"`);
   },
 
-  async listedIn(client, { link, oldStore }, call) {
-    const listed = link.copiesAcls ? ownedAcls(oldStore, link.name) : [];
-    if (listed.length === 0) return [];
-    const held = heldAcls((await aclsOf(client, call)) ?? [], link);
-    return listed.filter((acl) => held.has(aclKey(acl))).map((acl) => `"${aclText(acl)}"`);
+  async removed({ source, target }, { link, oldStore }, call) {
+    const listed = byKey(link.copiesAcls ? ownedAcls(oldStore, link.name) : []);
+    if (listed.size === 0) return [];
+    const held = heldAcls((await aclsOf(source, call)) ?? [], link);
+    const lost = ((await aclsOf(target, call)) ?? []).filter(
+      (acl) => listed.has(aclKey(acl)) && !held.has(aclKey(acl)),
+    );
+    const grants = await withoutAdministrators(target, lost.filter(isGrant), call);
+    return [...lost.filter((acl) => !isGrant(acl)), ...grants].map((acl) => `"${aclText(acl)}"`);
   },
 
   /** The ACLs that followed the old source now follow the new one. */

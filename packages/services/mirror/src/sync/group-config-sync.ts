@@ -7,6 +7,7 @@ import { copiesGroup } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, declaredQueues, sourceTopics, withConfigs } from '../cluster/topics.ts';
 import { compareFenced, type ItemList, type ItemRound, runItemRound } from './item-round.ts';
+import { listedOnlyIn } from './listed-items.ts';
 import { groupIdsOf, sourceQueues } from './queue-states.ts';
 import type { StateSync, SyncRound } from './state-sync.ts';
 import { isOvertaken } from './undisturbed-round.ts';
@@ -42,16 +43,13 @@ export const GROUP_CONFIG_SYNC: StateSync = {
     return described([...omissions, ...rejected]);
   },
 
-  async listedIn(client, { link, oldStore }, call) {
+  async removed({ source, target }, { link, oldStore }, call) {
     const configs = link.copiesQueues ? (oldStore.get(OWNED, link.name)?.configs ?? []) : [];
+    const groupIds = [...new Set(configs.map(({ groupId }) => groupId))].filter((id) => copiesGroup(link, id));
     const textOf = ({ groupId, name, value }: MirroredGroupConfig): string => `${name}=${value} of ${groupId}`;
-    const listed = new Set(configs.map(textOf));
-    const groupIds = [...new Set(configs.map(({ groupId }) => groupId))];
-    const found = await mapConcurrently(groupIds, (groupId) => configsOf(client, groupId, call));
-    return found
-      .flat()
-      .map(textOf)
-      .filter((text) => listed.has(text));
+    return await listedOnlyIn({ having: target, lacking: source }, configs.map(textOf), async (client) =>
+      (await mapConcurrently(groupIds, (groupId) => configsOf(client, groupId, call))).flat().map(textOf),
+    );
   },
 
   async reverse(_, { link, store, oldStore }, call) {

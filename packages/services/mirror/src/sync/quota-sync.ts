@@ -6,6 +6,7 @@ import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster
 import { hasFullMirrors } from '../cluster/level.ts';
 import { checkSource } from '../cluster/topics.ts';
 import { compareFenced, type ItemList, type ItemRound, runItemRound } from './item-round.ts';
+import { listedOnlyIn } from './listed-items.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 import { planValues, type ValuePlan } from './value-plan.ts';
 
@@ -63,10 +64,11 @@ export const QUOTA_SYNC: StateSync = {
     }
   },
 
-  async listedIn(client, { link, oldStore }, call) {
-    const listed = new Set(oldStore.get(OWNED, link.name)?.quotas.map(quotaText));
-    if (!link.copiesQuotas || listed.size === 0) return [];
-    return (await quotasOf(client, call)).map(quotaText).filter((text) => listed.has(text));
+  async removed({ source, target }, { link, oldStore }, call) {
+    const listed = link.copiesQuotas ? (oldStore.get(OWNED, link.name)?.quotas ?? []) : [];
+    return await listedOnlyIn({ having: target, lacking: source }, listed.map(quotaText), async (client) =>
+      (await quotasOf(client, call)).map(quotaText),
+    );
   },
 
   async reverse(_, { link, store, oldStore }, call) {

@@ -1,4 +1,3 @@
-import type { Client } from '@moldau/client';
 import type { FailoverPoint, MirrorDifference, MirrorLink, MirrorProblem } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import type { ConfiguredTopic } from '../cluster/topics.ts';
@@ -22,8 +21,8 @@ export interface StateSync {
   finish?(clusters: Omit<Clusters, 'source'>, of: Finished, call: Call): Promise<void>;
   /** Before a failback, names the rights that the old source has revoked after the last copy, and the new one still has. */
   revoked?(clusters: Clusters, of: Pick<Reversal, 'link' | 'oldStore'>, call: Call): Promise<string[]>;
-  /** Before a failback, names the items on the old link's lists that a cluster has. */
-  listedIn?(client: Client, of: Pick<Reversal, 'link' | 'oldStore'>, call: Call): Promise<string[]>;
+  /** Before a failback, names what the old source loses because the new one lacks it. */
+  removed?(clusters: Clusters, of: Pick<Reversal, 'link' | 'oldStore'>, call: Call): Promise<string[]>;
   /** In a failback, makes the state of the old source follow the new one. The topics are read-only, and have no tail. */
   reverse?(clusters: Clusters, reversal: Reversal, call: Call): Promise<void>;
 }
@@ -66,17 +65,6 @@ interface Finished extends Pick<SyncRound, 'link' | 'store'> {
 /** Returns a round for a link that a failback is about to store. A forced failover may come before its first copier. */
 export function firstRound({ link, store }: Reversal, call: Call): SyncRound {
   return { link, store, copies: [], mayChange: () => store.refresh(call).then(() => true) };
-}
-
-/** Names the items on the old link's lists that one cluster has, and the other lacks. @throws MoldauError */
-export async function listedOnlyIn(
-  sync: StateSync,
-  { having, lacking }: Readonly<Record<'having' | 'lacking', Client>>,
-  of: Pick<Reversal, 'link' | 'oldStore'>,
-  call: Call,
-): Promise<string[]> {
-  const others = new Set(await sync.listedIn?.(lacking, of, call));
-  return ((await sync.listedIn?.(having, of, call)) ?? []).filter((name) => !others.has(name));
 }
 
 export interface Reversal {

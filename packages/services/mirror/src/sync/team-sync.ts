@@ -6,6 +6,7 @@ import { MirroredTeams } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, hasCode, inParts } from '../cluster/call.ts';
 import { withoutAdministrators } from './administrators.ts';
 import { type ItemList, type ItemRound, runItemRound } from './item-round.ts';
+import { listedOnlyIn, type Sides } from './listed-items.ts';
 import type { Reversal, SyncProblem, SyncRound } from './state-sync.ts';
 import { type BothTeams, NO_TEAMS } from './team-plan.ts';
 import { isOvertaken } from './undisturbed-round.ts';
@@ -89,16 +90,16 @@ export async function reverseTeams(target: Client, reversal: Reversal, call: Cal
   await withhold(target, reversal, { kind: 'members', keys: revoked.map(keyOf) }, call);
 }
 
-/** Names the memberships on the old link's list that a cluster has. @throws MoldauError */
-export async function listedMembers(
-  client: Client,
+/** Names the copied memberships that only one cluster has. @throws MoldauError */
+export function membersOnlyIn(
+  sides: Sides,
   { link, oldStore }: Pick<Reversal, 'link' | 'oldStore'>,
   call: Call,
 ): Promise<string[]> {
-  const listed = new Set(oldStore.get(OWNED_TEAMS, link.name)?.memberships.map(keyOf));
-  if (listed.size === 0) return [];
-  const { memberships } = (await teamsOf(client, call)) ?? NO_TEAMS;
-  return memberships.filter((each) => listed.has(keyOf(each))).map(membershipText);
+  const listed = oldStore.get(OWNED_TEAMS, link.name)?.memberships.map(membershipText) ?? [];
+  return listedOnlyIn(sides, listed, async (client) =>
+    ((await teamsOf(client, call)) ?? NO_TEAMS).memberships.map(membershipText),
+  );
 }
 
 function keyOf({ team, user }: TeamMembership): string {

@@ -16,8 +16,9 @@ import { someNames } from '../cluster/some-names.ts';
 import { checkSource } from '../cluster/topics.ts';
 import type { RightsOfBoth } from './excess-rights.ts';
 import { compareFenced, type ItemList, type ItemRound, runItemRound } from './item-round.ts';
-import { firstRound, listedOnlyIn, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
-import { listedMembers, reverseTeams, syncTeams } from './team-sync.ts';
+import { listedOnlyIn, type Sides } from './listed-items.ts';
+import { firstRound, type Reversal, type StateSync, type SyncProblem, type SyncRound } from './state-sync.ts';
+import { membersOnlyIn, reverseTeams, syncTeams } from './team-sync.ts';
 import { withheldAmong, withheldEntry, withheldProblems, withhold } from './withheld-rights.ts';
 
 const OWNED: ItemList<MirroredUsers> = { kind: 'users', codec: MirroredUsers };
@@ -88,13 +89,16 @@ export const USER_SYNC: StateSync = {
     }
   },
 
-  revoked: ({ source, target }, of, call) => listedOnlyIn(USER_SYNC, { having: source, lacking: target }, of, call),
+  revoked: ({ source, target }, of, call) => usersOnlyIn({ having: source, lacking: target }, of, call),
 
-  async listedIn(client, of, call) {
-    if (!of.link.copiesUsers) return [];
-    const listed = new Set(of.oldStore.get(OWNED, of.link.name)?.users.map(({ user }) => user));
-    const users = listed.size === 0 ? [] : (await namesIn(client, call)).filter((user) => listed.has(user));
-    return [...users.map((user) => `user ${user}`), ...(await listedMembers(client, of, call))];
+  async removed({ source, target }, of, call) {
+    const listed = of.link.copiesUsers ? (of.oldStore.get(OWNED, of.link.name)?.users ?? []) : [];
+    // The list has two fingerprints until a round has seen the new keys in the target.
+    const changing = listed.filter(({ fingerprints }) => fingerprints.length > 1);
+    return [
+      ...(await usersOnlyIn({ having: target, lacking: source }, of, call)),
+      ...changing.map(({ user }) => `a confirmed copy of the newest password of ${user}`),
+    ];
   },
 
   async reverse(clusters, reversal, call) {
@@ -110,6 +114,14 @@ export const USER_SYNC: StateSync = {
     await USER_SYNC.copy(clusters, firstRound(reversal, call), call);
   },
 };
+
+/** Names the copied users and memberships that only one cluster has. */
+async function usersOnlyIn(sides: Sides, of: Pick<Reversal, 'link' | 'oldStore'>, call: Call): Promise<string[]> {
+  if (!of.link.copiesUsers) return [];
+  const listed = of.oldStore.get(OWNED, of.link.name)?.users.map(({ user }) => user) ?? [];
+  const users = await listedOnlyIn(sides, listed, (client) => namesIn(client, call));
+  return [...users.map((user) => `user ${user}`), ...(await membersOnlyIn(sides, of, call))];
+}
 
 /** Returns the users of the target whom the source lacks, and those whose password the link cannot replace. */
 export async function ownUsers(

@@ -1,7 +1,6 @@
 import { Admin } from '@moldau/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { inSource, listCopies } from '../../src/cluster/topics.ts';
-import { planFailback } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
 import { syncDeclarations } from '../../src/sync/declaration-sync.ts';
@@ -12,7 +11,7 @@ import { QUOTA_SYNC } from '../../src/sync/quota-sync.ts';
 import { USER_SYNC } from '../../src/sync/user-sync.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 import { acl, mayRead, OF_TEAM, setPassword, staff, WORLD } from './rights.ts';
-import { loseChange, roundOf, runRound, startLink } from './rounds.ts';
+import { failbackWarnings, loseChange, roundOf, runRound, startLink } from './rounds.ts';
 
 const quota = ({ admin }: Site, user: string, value: number | null) =>
   admin.alterQuotas([{ entity: { user }, values: { producer_byte_rate: value } }]);
@@ -316,10 +315,6 @@ test('waiting step: its topic gets a config that the source has changed meanwhil
 test.each(KINDS)('lost request: a failback names the $kind that a forced failover has left behind', ({ sync, add }) =>
   MirrorWorld.run(WORLD, async (world) => {
     const { east, west } = world;
-    const warnings = async () => {
-      const wanted = { name: LINK, sourceAddresses: west.kafka, sourceProfile: '' };
-      return (await planFailback(world.clusters(west, east), wanted, CALL)).warnings;
-    };
     await startLink(world);
     await add(east, 'b');
     const copier = world.copier();
@@ -328,8 +323,10 @@ test.each(KINDS)('lost request: a failback names the $kind that a forced failove
     await add(east, 'a');
     await loseChange(world, sync);
     await world.failOver(true);
-    expect(await warnings()).toEqual([expect.stringMatching(/the source lacks .*\ba\b.*, and this cluster/)]);
+    expect(await failbackWarnings(world)).toEqual([
+      expect.stringMatching(/the source lacks .*\ba\b.*, and this cluster/),
+    ]);
     await add(west, 'a');
-    expect(await warnings()).toEqual([]);
+    expect(await failbackWarnings(world)).toEqual([]);
   }),
 );

@@ -2,6 +2,7 @@ import type { RpcChannel } from '@moldau/base';
 import { Client, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { expect, vi } from 'vitest';
+import { planFailback } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import type { StateSync, SyncRound } from '../../src/sync/state-sync.ts';
 import { CALL, LINK, type MirrorWorld } from './mirror-world.ts';
@@ -63,4 +64,9 @@ export async function loseChange(
   await Promise.allSettled([sync.copy({ source, target }, roundOf(store), CALL)]);
   expect(held).not.toEqual([]);
   return () => Promise.allSettled(held.map((send) => send()));
+}
+
+export async function failbackWarnings(world: MirrorWorld): Promise<readonly string[]> {
+  const wanted = { name: LINK, sourceAddresses: world.west.kafka, sourceProfile: '' };
+  return (await planFailback(world.clusters(world.west, world.east), wanted, CALL)).warnings;
 }

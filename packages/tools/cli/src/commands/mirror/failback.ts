@@ -45,7 +45,7 @@ export async function failBackMirror(
         ? 'This cannot be undone: other records get their offsets'
         : plan.acceptsLoss
           ? 'Deleted records do not return'
-          : 'A failover undoes it';
+          : 'A failover makes them writable again';
     await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
     saved = await failBack(clusters, plan, context.call);
     for (const { topic, savedTopic, records } of saved)
