@@ -1,8 +1,9 @@
 import type { Client } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import type { MirrorDifference } from '@moldau/proto';
-import { type Call, type Clusters, failureOf, inParts } from '../cluster/call.ts';
+import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { copiesGroup, unmoved } from '../cluster/link-scope.ts';
+import { nameLists } from '../cluster/some-names.ts';
 import { sourceTopics } from '../cluster/topics.ts';
 import { wantedAcls } from './acl-plan.ts';
 import { ACL_SYNC, aclsOf } from './acl-sync.ts';
@@ -15,8 +16,6 @@ import { ownUsers, USER_SYNC } from './user-sync.ts';
 
 type Compared = Pick<SyncRound, 'link' | 'store' | 'handover'>;
 
-/** Each right is named, and a line must stay readable. */
-const RIGHTS_PER_LINE = 5;
 /** Rights that are named. Their differences are part of each report of a copier. */
 const RIGHTS_MAX = 500;
 
@@ -96,9 +95,9 @@ async function resourcesOf(source: Client, { link, handover }: Compared, call: C
 
 function differencesOf(excess: readonly Excess[]): MirrorDifference[] {
   return TEXTS.flatMap(([kind, what, remedy]) =>
-    inParts(excess.flatMap((each) => (each.kind === kind ? each.text : [])).sort(), RIGHTS_PER_LINE).map((texts) => ({
+    nameLists(excess.flatMap((each) => (each.kind === kind ? each.text : []))).map((list) => ({
       kind: 'rights',
-      message: `this cluster allows more on the mirrored names than the source, ${what}: ${texts.join(', ')}`,
+      message: `this cluster allows more on the mirrored names than the source, ${what}: ${list}`,
       remedy,
     })),
   );
