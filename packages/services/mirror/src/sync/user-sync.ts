@@ -89,15 +89,23 @@ export const USER_SYNC: StateSync = {
     }
   },
 
-  revoked: ({ source, target }, of, call) => usersOnlyIn({ having: source, lacking: target }, of, call),
+  async revoked({ source, target }, of, call) {
+    const { users, members } = await usersOnlyIn({ having: source, lacking: target }, of, call);
+    return [...users.map((user) => `user ${user}`), ...members];
+  },
 
   async removed({ source, target }, of, call) {
     const listed = of.link.copiesUsers ? (of.oldStore.get(OWNED, of.link.name)?.users ?? []) : [];
     // The list has two fingerprints until a round has seen the new keys in the target.
     const changing = listed.filter(({ fingerprints }) => fingerprints.length > 1);
+    const { users, members } = await usersOnlyIn({ having: target, lacking: source }, of, call);
+    // Whoever runs a failback need not have the right to compare keys.
     return [
-      ...(await usersOnlyIn({ having: target, lacking: source }, of, call)),
-      ...changing.map(({ user }) => `a confirmed copy of the newest password of ${user}`),
+      ...users.map((user) => `user ${user} (who stays if the password here is newer than its copy)`),
+      ...members,
+      ...changing.map(
+        ({ user }) => `the newest password of ${user} (unless its copy arrived, or you have set it since)`,
+      ),
     ];
   },
 
@@ -116,11 +124,15 @@ export const USER_SYNC: StateSync = {
 };
 
 /** Names the copied users and memberships that only one cluster has. */
-async function usersOnlyIn(sides: Sides, of: Pick<Reversal, 'link' | 'oldStore'>, call: Call): Promise<string[]> {
-  if (!of.link.copiesUsers) return [];
+async function usersOnlyIn(
+  sides: Sides,
+  of: Pick<Reversal, 'link' | 'oldStore'>,
+  call: Call,
+): Promise<Record<'users' | 'members', string[]>> {
+  if (!of.link.copiesUsers) return { users: [], members: [] };
   const listed = of.oldStore.get(OWNED, of.link.name)?.users.map(({ user }) => user) ?? [];
   const users = await listedOnlyIn(sides, listed, (client) => namesIn(client, call));
-  return [...users.map((user) => `user ${user}`), ...(await membersOnlyIn(sides, of, call))];
+  return { users, members: await membersOnlyIn(sides, of, call) };
 }
 
 /** Returns the users of the target whom the source lacks, and those whose password the link cannot replace. */
