@@ -72,7 +72,8 @@ export class Handover {
     } catch (error) {
       throw unfencedError(failureOf(error, call.signal));
     }
-    return await control.tryTo('begin', { move, generation }, call);
+    // An interruption must wait for the response. Otherwise nobody aborts the handover, and a copier commits it.
+    return await control.tryToFailOver('begin', { move, generation }, { ...call, signal: undefined });
   }
 
   /** Commits the stored handover, or aborts it. @throws MoldauError */

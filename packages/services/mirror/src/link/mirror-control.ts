@@ -32,6 +32,7 @@ export class MirrorControl {
   readonly #key: Pick<AlterMirrorRequest, 'name' | 'peerClusterId'>;
   readonly #runner: string;
   #last = AlterMirrorResponse.create({});
+  #mayHaveBegun = false;
 
   private constructor(client: Client, { name, sourceClusterId }: Named, isStored: boolean) {
     this.#client = client;
@@ -71,6 +72,11 @@ export class MirrorControl {
     return Math.abs(this.#last.nowMs - this.state.renewedMs) > LEASE_MS;
   }
 
+  /** Whether this process has asked for a failover, and has not learnt the result. */
+  get mayHaveBegun(): boolean {
+    return this.#mayHaveBegun;
+  }
+
   /** Returns a call whose changes the target refuses after the next transition. */
   guarded(call: Call): Call {
     return this.isStored ? { ...call, [MIRROR_GUARD]: { ...this.#key, turn: this.state.turn } } : call;
@@ -80,6 +86,17 @@ export class MirrorControl {
   async tryTo(event: MirrorEvent, fields: Partial<MirrorTransition>, call: Call): Promise<boolean> {
     await this.#ask(MirrorTransition.create({ ...fields, event, turn: this.state.turn, runner: this.#runner }), call);
     return this.isOwn;
+  }
+
+  /** Like {@link tryTo}, for the first transition of a failover. */
+  async tryToFailOver(event: 'begin' | 'force', fields: Partial<MirrorTransition>, call: Call): Promise<boolean> {
+    try {
+      return await this.tryTo(event, fields, call);
+    } catch (error) {
+      const { retriable, code } = failureOf(error, undefined);
+      this.#mayHaveBegun = retriable || code === 'TIMED_OUT' || call.signal?.aborted === true;
+      throw error;
+    }
   }
 
   /** Makes a transition as the runner. @throws MoldauError */

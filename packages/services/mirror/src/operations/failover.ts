@@ -57,7 +57,11 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
     const control = await controlOf({ target, store, name }, call);
     const link = store.link(name);
     if (attempts > ATTEMPTS_MAX || (isWorking(link) && link.generation > generation)) throw control.overtaken();
-    const points = await attempt({ ...options, store, control, note }, move, call);
+    const runner = { ...options, store, control, note };
+    const points = await attempt(runner, move, call).catch((error: unknown) => {
+      noteOutcome(runner, move, call);
+      throw error;
+    });
     if (points !== undefined) return points;
   }
 }
@@ -74,7 +78,7 @@ async function attempt(runner: Runner, move: MirrorMove, call: Call): Promise<Re
   if (isDecided(state, move)) return await (state.phase === 'opening' ? join : reportEnded)(runner, move, call);
   if (move.isForced) {
     warnOfLosses(runner);
-    return (await control.tryTo('force', { move }, call)) ? await advance(runner, call) : undefined;
+    return (await control.tryToFailOver('force', { move }, call)) ? await advance(runner, call) : undefined;
   }
   return await (isUnderWay(state) ? join : begin)(runner, move, call);
 }
@@ -124,6 +128,21 @@ function isDecided({ phase, move: last, movedTopics, movedGroups }: MirrorTarget
     move.topics.every((topic) => matchesPattern(movedTopics, topic)) &&
     move.groups.every((group) => movedGroups.includes(group))
   );
+}
+
+/** Says what becomes of a failover whose command ends early. An error or an interruption alone suggests that nothing moves. */
+function noteOutcome({ control, name, note }: Runner, move: MirrorMove, { signal }: Call): void {
+  const { state, mayHaveBegun, isOwn, isStored } = control;
+  const isInterrupted = signal?.aborted === true;
+  if (!(isInterrupted || mayHaveBegun || isOwn)) return;
+  const see = `see moldau mirror status ${name}`;
+  if (isDecided(state, move)) {
+    if (state.phase === 'opening')
+      note(`the failover is already decided: ${isStored ? 'a copier or ' : ''}the same command finishes it`);
+    else if (isInterrupted) note(`the failover has already happened: ${see}`);
+  } else if (isStored && (mayHaveBegun || state.phase === 'handing-over'))
+    note(`the failover may go on without this command: ${see}`);
+  else if (isInterrupted) note('the failover is aborted, and has moved nothing');
 }
 
 /** Names what a forced failover may lose besides the records in its table. */

@@ -31,6 +31,8 @@ export interface LinkStatus {
   readonly differences: readonly MirrorDifference[];
   /** After a whole failover: which cluster has taken over last, and what comes next. */
   readonly takeover?: string | undefined;
+  /** Whether a failover has begun and not ended. The link shows that only once copies are opened. */
+  readonly isFailingOver?: boolean;
 }
 
 /** Describes one link, or all. Needs only the target. @throws MoldauError */
@@ -45,7 +47,9 @@ export async function describeLinks(target: Client, name: string | undefined, ca
       message: `${it.summary}: ${it.nextStep}`,
     }));
     const takeover = status.link.state === 'failed-over' ? takeoverText(each, found?.record) : undefined;
-    return { ...status, takeover, problems: [...ofRecord, ...status.problems] };
+    const phase = found?.record?.target?.phase;
+    const isFailingOver = phase === 'handing-over' || phase === 'opening';
+    return { ...status, takeover, isFailingOver, problems: [...ofRecord, ...status.problems] };
   });
 }
 

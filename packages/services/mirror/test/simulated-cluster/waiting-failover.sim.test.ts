@@ -1,9 +1,6 @@
-import { Client, defineQueue, defineTopic, MoldauError, string } from '@moldau/client';
-import { LinkedAbortController, partsOf } from '@moldau/client/parts';
-import type { AlterMirrorResponse } from '@moldau/proto';
+import { defineQueue, defineTopic, string } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
-import { deleteLink, failOver } from '../../src/index.ts';
-import { describeMirror } from '../../src/link/mirror-control.ts';
+import { deleteLink } from '../../src/index.ts';
 import { offsetsOf } from '../../src/sync/group-commits.ts';
 import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
 import { acl, mayRead, start, WORLD } from './rights.ts';
@@ -121,26 +118,4 @@ test('a forced failover says that it has replaced a comparison, in which the cop
     await world.failOver(true);
     await planned;
     expect(world.notes).toContainEqual(expect.stringContaining('in place of the copier'));
-  }));
-
-test('a step is aborted if it is interrupted while it begins its comparison', () =>
-  MirrorWorld.run({}, async (world) => {
-    await start(world);
-    const signal = new LinkedAbortController();
-    await using source = world.clusters().source;
-    await using target = new Client(world.ports, { bootstrap: world.west.grpc });
-    const { calls } = partsOf(target);
-    const any = calls.any.bind(calls);
-    calls.any = async (attempt, options) => {
-      const response = await any(attempt, options);
-      if (signal.aborted || !(response as Partial<AlterMirrorResponse>).record?.target?.isComparing) return response;
-      signal.abort(new MoldauError('CLOSED', 'interrupted'));
-      throw signal.reason;
-    };
-    const step = { topics: ['pay.a'], groups: [] };
-    const options = { name: LINK, source, target, isForced: false, step, note: () => undefined };
-    await expect(failOver(options, { ...CALL, signal })).rejects.toThrow('interrupted');
-    await world.sleep(12_000);
-    const described = await describeMirror(target, (await world.status()).link, CALL);
-    expect(described?.record?.target).toMatchObject({ phase: 'copying', movedTopics: [] });
   }));

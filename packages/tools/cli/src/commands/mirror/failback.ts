@@ -47,7 +47,10 @@ export async function failBackMirror(
           ? 'Deleted records do not return'
           : 'A failover makes them writable again';
     await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
-    saved = await failBack(clusters, plan, context.call);
+    saved = await failBack(clusters, plan, context.call).catch((error: unknown) => {
+      if (context.call.signal.aborted) context.warn('the failback is not undone: run the same command to finish it');
+      throw error;
+    });
     for (const { topic, savedTopic, records } of saved)
       context.note(`saved ${counted(records, 'record')} of ${topic}: moldau consume ${savedTopic} --until-end`);
     if (saved.length > 0)

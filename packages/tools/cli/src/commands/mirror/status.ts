@@ -88,7 +88,9 @@ async function findLinks(context: Context, name: string | undefined): Promise<Li
   });
   if (found.length === 0) await noteClosed(context, target);
   for (const status of found) {
-    const { link, takeover, partitions } = status;
+    const { link, takeover, isFailingOver, partitions } = status;
+    if (isFailingOver)
+      context.note(`${link.name}: a failover is under way; if its command is gone, a copier goes on with it`);
     if (takeover !== undefined) context.note(takeover);
     if (partitions.length === 0 || isLagKnown(status)) continue;
     context.note(

@@ -1,0 +1,89 @@
+import { Client, MoldauError } from '@moldau/client';
+import { LinkedAbortController, partsOf } from '@moldau/client/parts';
+import type { AlterMirrorResponse, MirrorTarget } from '@moldau/proto';
+import { describe, expect, test } from 'vitest';
+import { failOver } from '../../src/index.ts';
+import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
+import { start } from './rights.ts';
+
+const STATES = {
+  begins: ({ phase }: MirrorTarget) => phase === 'handing-over',
+  compares: ({ isComparing }: MirrorTarget) => isComparing,
+  decides: ({ phase }: MirrorTarget) => phase === 'opening',
+  ends: ({ phase, movedTopics }: MirrorTarget) =>
+    phase === 'taken-over' || (phase === 'copying' && movedTopics.length > 0),
+};
+
+/** Runs a failover that is interrupted or times out while the response to a transition is on its way. Returns its notes. */
+async function endEarly(
+  world: MirrorWorld,
+  options: object,
+  when: keyof typeof STATES,
+  code: 'ABORTED' | 'TIMED_OUT',
+): Promise<string[]> {
+  await start(world);
+  const signal = new LinkedAbortController();
+  await using source = world.clusters().source;
+  await using target = new Client(world.ports, { bootstrap: world.west.grpc });
+  const { calls } = partsOf(target);
+  const any = calls.any.bind(calls);
+  let error: MoldauError | undefined;
+  calls.any = async (attempt, call) => {
+    const response = await any(attempt, call);
+    const state = (response as Partial<AlterMirrorResponse>).record?.target;
+    if (error !== undefined || state === undefined || !STATES[when](state)) return response;
+    error = new MoldauError(code, 'ended early');
+    if (code === 'ABORTED') signal.abort(error);
+    if (code === 'TIMED_OUT' || call.signal?.aborted) throw error;
+    return response;
+  };
+  const notes: string[] = [];
+  const note = (text: string) => void notes.push(text);
+  const failover = failOver({ name: LINK, source, target, isForced: false, note, ...options }, { ...CALL, signal });
+  await expect(failover).rejects.toMatchObject({ code });
+  return notes;
+}
+
+/** Gives the copier time to go on with the failover. */
+async function hasMoved(world: MirrorWorld): Promise<boolean> {
+  await world.sleep(15_000);
+  const { link, isFailingOver } = await world.status();
+  expect(isFailingOver).toBe(false);
+  return link.failoverPoints.length > 0;
+}
+
+describe.each([
+  { what: 'a planned failover', options: {} },
+  { what: 'a step', options: { step: { topics: ['pay.a'], groups: [] } } },
+  { what: 'a failover without a fence', options: { fences: false } },
+])('$what', ({ options }) => {
+  test.each(['begins', 'compares'] as const)('is aborted by an interruption while it %s', (when) =>
+    MirrorWorld.run({}, async (world) => {
+      const notes = await endEarly(world, options, when, 'ABORTED');
+      expect(await hasMoved(world)).toBe(false);
+      expect(notes).toEqual(['the failover is aborted, and has moved nothing']);
+      await world.east.send('pay.a', ['v']);
+    }),
+  );
+
+  test.each(['decides', 'ends'] as const)('says that an interruption comes too late while it %s', (when) =>
+    MirrorWorld.run({}, async (world) => {
+      expect((await endEarly(world, options, when, 'ABORTED')).at(-1)).toMatch(/already (decided|happened)/);
+      expect(await hasMoved(world)).toBe(true);
+    }),
+  );
+});
+
+test.each([
+  { isForced: false, when: 'begins', code: 'TIMED_OUT' },
+  { isForced: true, when: 'decides', code: 'TIMED_OUT' },
+  { isForced: true, when: 'decides', code: 'ABORTED' },
+] as const)(
+  'the command and the status say that a failover goes on after $code while it $when',
+  ({ isForced, when, code }) =>
+    MirrorWorld.run({}, async (world) => {
+      expect(await endEarly(world, { isForced }, when, code)).toEqual([expect.stringContaining('may go on')]);
+      expect((await world.status()).isFailingOver).toBe(true);
+      expect(await hasMoved(world)).toBe(true);
+    }),
+);
