@@ -44,7 +44,7 @@ export class MirrorControl {
   /** @throws MoldauError */
   static async open(target: Client, link: Named, call: Call): Promise<MirrorControl> {
     const control = new MirrorControl(target, link, await hasMirrorRecords(target, call));
-    await control.#ask(undefined, call);
+    await control.refresh(call);
     return control;
   }
 
@@ -75,6 +75,11 @@ export class MirrorControl {
   /** Whether this process has asked for a failover, and has not learnt the result. */
   get mayHaveBegun(): boolean {
     return this.#mayHaveBegun;
+  }
+
+  /** @throws MoldauError */
+  refresh(call: Call): Promise<void> {
+    return this.#ask(undefined, call);
   }
 
   /** Returns a call whose changes the target refuses after the next transition. */
@@ -119,7 +124,7 @@ export class MirrorControl {
         throw new MoldauError('POLICY_VIOLATION', message);
       }
       await delay(timers, WATCH_EVERY_MS, call.signal);
-      await this.#ask(undefined, call);
+      await this.refresh(call);
     }
   }
 

@@ -86,10 +86,11 @@ export async function planFailback(
         taken: [],
         warnings: [],
       };
-    throw new MoldauError(
-      'DUPLICATE_RESOURCE',
-      `this cluster has a mirror ${name} that is ${own.state}: see moldau mirror status`,
-    );
+    const isReversed = own.sourceClusterId === sourceClusterId && own.generation === old.generation;
+    const advice = isReversed
+      ? `an earlier failback has reversed it. Keep moldau mirror run ${name} running, and compare the rights of both clusters with moldau mirror check ${name}`
+      : 'see moldau mirror status';
+    throw new MoldauError('DUPLICATE_RESOURCE', `this cluster has a mirror ${name} that is ${own.state}: ${advice}`);
   }
   if (own?.sourceClusterId === sourceClusterId && own.generation > old.generation) {
     const message =

@@ -1,6 +1,6 @@
 import { type Client, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
-import { isUnderWay, matchesPattern, movesAll } from '@moldau/metadata';
+import { isUnderWay } from '@moldau/metadata';
 import { MirrorMove, type MirrorTarget } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { isWorking } from '../cluster/link-scope.ts';
@@ -8,6 +8,7 @@ import type { RecoveryPoint } from '../compare/recovery-points.ts';
 import { advance } from '../failover/advance.ts';
 import { reportEnded } from '../failover/ended-failover.ts';
 import { Handover, handoverError, problemText } from '../failover/handover.ts';
+import { isDecided, noteOutcome } from '../failover/outcome.ts';
 import { controlOf } from '../link/adoption.ts';
 import { LinkStore } from '../link/link-store.ts';
 import type { Runner } from '../link/move.ts';
@@ -58,8 +59,8 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
     const link = store.link(name);
     if (attempts > ATTEMPTS_MAX || (isWorking(link) && link.generation > generation)) throw control.overtaken();
     const runner = { ...options, store, control, note };
-    const points = await attempt(runner, move, call).catch((error: unknown) => {
-      noteOutcome(runner, move, call);
+    const points = await attempt(runner, move, call).catch(async (error: unknown) => {
+      await noteOutcome(runner, move, call);
       throw error;
     });
     if (points !== undefined) return points;
@@ -119,30 +120,6 @@ async function join(runner: Runner, move: MirrorMove, call: Call): Promise<Recov
   }
   const points = await advance(runner, call);
   return isSame(state) && state.move.isForced === move.isForced ? points : undefined;
-}
-
-function isDecided({ phase, move: last, movedTopics, movedGroups }: MirrorTarget, move: MirrorMove): boolean {
-  if (phase === 'taken-over' || (phase === 'opening' && movesAll(last))) return true;
-  return (
-    !movesAll(move) &&
-    move.topics.every((topic) => matchesPattern(movedTopics, topic)) &&
-    move.groups.every((group) => movedGroups.includes(group))
-  );
-}
-
-/** Says what becomes of a failover whose command ends early. An error or an interruption alone suggests that nothing moves. */
-function noteOutcome({ control, name, note }: Runner, move: MirrorMove, { signal }: Call): void {
-  const { state, mayHaveBegun, isOwn, isStored } = control;
-  const isInterrupted = signal?.aborted === true;
-  if (!(isInterrupted || mayHaveBegun || isOwn)) return;
-  const see = `see moldau mirror status ${name}`;
-  if (isDecided(state, move)) {
-    if (state.phase === 'opening')
-      note(`the failover is already decided: ${isStored ? 'a copier or ' : ''}the same command finishes it`);
-    else if (isInterrupted) note(`the failover has already happened: ${see}`);
-  } else if (isStored && (mayHaveBegun || state.phase === 'handing-over'))
-    note(`the failover may go on without this command: ${see}`);
-  else if (isInterrupted) note('the failover is aborted, and has moved nothing');
 }
 
 /** Names what a forced failover may lose besides the records in its table. */

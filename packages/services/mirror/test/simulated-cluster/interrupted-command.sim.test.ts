@@ -2,7 +2,7 @@ import { Client, MoldauError } from '@moldau/client';
 import { LinkedAbortController, partsOf } from '@moldau/client/parts';
 import type { AlterMirrorResponse, MirrorTarget } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { failOver } from '../../src/index.ts';
+import { failBack, failOver, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
 import { start } from './rights.ts';
 
@@ -75,15 +75,42 @@ describe.each([
 });
 
 test.each([
-  { isForced: false, when: 'begins', code: 'TIMED_OUT' },
-  { isForced: true, when: 'decides', code: 'TIMED_OUT' },
-  { isForced: true, when: 'decides', code: 'ABORTED' },
+  { isForced: false, when: 'begins', code: 'TIMED_OUT', text: 'may go on' },
+  { isForced: true, when: 'decides', code: 'TIMED_OUT', text: 'may go on' },
+  { isForced: true, when: 'decides', code: 'ABORTED', text: 'already decided' },
 ] as const)(
   'the command and the status say that a failover goes on after $code while it $when',
-  ({ isForced, when, code }) =>
+  ({ isForced, when, code, text }) =>
     MirrorWorld.run({}, async (world) => {
-      expect(await endEarly(world, { isForced }, when, code)).toEqual([expect.stringContaining('may go on')]);
+      expect(await endEarly(world, { isForced }, when, code)).toEqual([expect.stringContaining(text)]);
       expect((await world.status()).isFailingOver).toBe(true);
       expect(await hasMoved(world)).toBe(true);
     }),
 );
+
+test('an interrupted command does not call a failover aborted that another has forced meanwhile', () =>
+  MirrorWorld.run({}, async (world) => {
+    await start(world);
+    const signal = new LinkedAbortController();
+    await using source = new Client(world.ports, { bootstrap: 'kafka://unreachable:9092' });
+    const notes: string[] = [];
+    const note = (text: string) => void notes.push(text);
+    const options = { name: LINK, source, target: world.west.client, isForced: false, note };
+    const hanging = Promise.allSettled([failOver(options, { timeoutMs: 60_000, signal })]);
+    await world.sleep(1_000);
+    await world.failOver(true);
+    signal.abort(new MoldauError('ABORTED', 'interrupted'));
+    expect(await hanging).toMatchObject([{ reason: { code: 'ABORTED' } }]);
+    expect(notes).toEqual([expect.stringContaining('has already happened')]);
+  }));
+
+test('a repeated failback says that the mirror is reversed, and what remains to do', () =>
+  MirrorWorld.run({}, async (world) => {
+    await start(world);
+    await world.failOver(false);
+    const clusters = world.clusters(world.west, world.east);
+    const plan = () =>
+      planFailback(clusters, { name: LINK, sourceAddresses: world.west.kafka, sourceProfile: '' }, CALL);
+    await failBack(clusters, await plan(), CALL);
+    await expect(plan()).rejects.toThrow(/has reversed it.*mirror run.*mirror check/);
+  }));

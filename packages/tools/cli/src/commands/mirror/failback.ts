@@ -48,7 +48,8 @@ export async function failBackMirror(
           : 'A failover makes them writable again';
     await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
     saved = await failBack(clusters, plan, context.call).catch((error: unknown) => {
-      if (context.call.signal.aborted) context.warn('the failback is not undone: run the same command to finish it');
+      if (context.call.signal.aborted)
+        context.warn('the failback is not undone, and may be unfinished: run the same command again');
       throw error;
     });
     for (const { topic, savedTopic, records } of saved)
