@@ -238,6 +238,33 @@ describe('signals and pipes', () => {
     expect(await cluster.read('typed')).toEqual(['one', 'two']);
   });
 
+  test('two signals at once count as one, as when npm forwards a Ctrl-C', async (context) => {
+    needsSystem(context, 'POSIX', NO_SIGNALS);
+    await cluster.run(['topic', 'create', 'twice', '-p', '1']);
+    await cluster.send('twice', ['one']);
+    const reader = start(['consume', 'twice', '-g', 'twice']);
+    await reader.untilSaid(/^one$/m);
+    // The system merges two pending signals of the same kind.
+    for (const signal of ['SIGSTOP', 'SIGINT', 'SIGTERM', 'SIGCONT'] as const) reader.child.kill(signal);
+    expect([130, 143]).toContain(await reader.ended);
+    const described = await cluster.ask(['group', 'describe', 'twice']);
+    expect(described.items).toMatchObject([{ state: 'Empty', committedOffset: 1 }]);
+  });
+
+  test('a later Ctrl-C ends a command that cannot finish', async (context) => {
+    needsSystem(context, 'POSIX', NO_SIGNALS);
+    const value = 'x'.repeat(900_000);
+    await cluster.run(['topic', 'create', 'unread', '-p', '1']);
+    await cluster.send('unread', [value]);
+    const consume = start(['consume', 'unread']);
+    const { child } = consume;
+    child.stdout?.once('data', () => child.stdout?.pause());
+    await consume.untilSaid(/x/);
+    await until('the command has ended', () => !child.kill('SIGINT'));
+    expect(await consume.ended).toBe(130);
+    expect(consume.out.length).toBeLessThan(value.length);
+  });
+
   test.for([
     ['SIGINT', 130],
     ['SIGTERM', 143],

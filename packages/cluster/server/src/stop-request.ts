@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import { PLATFORM, type Platform, type StopSignal } from '@moldau/host/platform';
+import { PLATFORM, type Platform, SAME_SIGNAL_MS, type StopSignal } from '@moldau/host/platform';
 import { STOP_MESSAGE } from './entry-file.ts';
 
 /** Reason for a node to stop. */
@@ -21,12 +21,6 @@ export interface StoppableProcess {
   off(event: StopEvent, listener: Listener): unknown;
   exit(code: number): void;
 }
-
-/**
- * One Ctrl-C can arrive twice: from the terminal, which signals the whole process group, and from a parent process that
- * forwards it. A second signal within this time counts as the same one.
- */
-const SAME_SIGNAL_MS = 500;
 
 /**
  * Waits for the first reason to stop. At a second signal the process exits at once, and the next start recovers. When

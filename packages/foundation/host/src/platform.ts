@@ -11,6 +11,12 @@ import process from 'node:process';
 
 export type StopSignal = 'SIGINT' | 'SIGTERM' | 'SIGBREAK' | 'SIGHUP';
 
+/**
+ * One Ctrl-C can arrive twice: from the terminal, which signals the whole process group, and from a parent process that
+ * forwards it. A second signal within this time counts as the same one.
+ */
+export const SAME_SIGNAL_MS = 500;
+
 type Environment = Readonly<Record<string, string | undefined>>;
 
 export interface Platform {

@@ -1,17 +1,20 @@
 #!/usr/bin/env node
 import { fstatSync } from 'node:fs';
-import { PLATFORM } from '@moldau/host/platform';
+import { PLATFORM, SAME_SIGNAL_MS } from '@moldau/host/platform';
 import { EXIT } from './cli-error.ts';
 import { run } from './run.ts';
 
 const interrupt = new AbortController();
 let interruptedCode: number = EXIT.interrupted;
+let interruptedAtMs: number | undefined;
 
 /** The first Ctrl-C asks the command to stop, the second one ends the process. */
 function onInterrupt(signal: NodeJS.Signals): void {
-  if (interrupt.signal.aborted) process.exit(interruptedCode);
-  if (signal === 'SIGTERM') interruptedCode = EXIT.terminated;
-  interrupt.abort();
+  if (interruptedAtMs === undefined) {
+    interruptedAtMs = performance.now();
+    if (signal === 'SIGTERM') interruptedCode = EXIT.terminated;
+    interrupt.abort();
+  } else if (performance.now() - interruptedAtMs >= SAME_SIGNAL_MS) process.exit(interruptedCode);
 }
 
 let listening = false;

@@ -2,7 +2,7 @@ import { constants } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Logger } from '@moldau/base';
 import { pinoLogger } from '@moldau/host';
-import { PLATFORM } from '@moldau/host/platform';
+import { PLATFORM, SAME_SIGNAL_MS } from '@moldau/host/platform';
 import { HOST } from './cluster-plan.ts';
 import { type NodeStatus, runningSupervisor, serveControl, statusOf } from './control.ts';
 import { checkDataDirectory, DATA_DEFAULT, dataOption, ignoreInGit, isOwnDirectory } from './data-directory.ts';
@@ -178,9 +178,6 @@ interface StopSignal {
   ask(): void;
   close(): void;
 }
-
-/** One Ctrl-C can arrive twice: at the whole process group, and forwarded by the parent process. */
-const SAME_SIGNAL_MS = 500;
 
 /** The first signal requests a stop. The second one calls `now` and exits. */
 function stopSignal(now: () => Promise<void> | undefined): StopSignal {
