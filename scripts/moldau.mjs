@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import module from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { hostHas, servingEnvironment, start } from './start/start.mjs';
+import { hostHas, onParentGone, servingEnvironment, start } from './start/start.mjs';
 
 /** The first Node in which CommonJS can require an ES module. */
 const NODE_MIN = '22.12';
@@ -37,6 +37,9 @@ async function runInstalled() {
     const env = args.includes('server') ? servingEnvironment(process.env) : process.env;
     process.exitCode = await start(node, [fileURLToPath(command), ...args], { env });
   } else {
+    // Only if npm's shell waits for this command. One that a script has put into the background outlives that shell.
+    if (/^['"]?moldau\b[^&]*$/.test(process.env.npm_lifecycle_script ?? ''))
+      onParentGone(() => process.kill(process.pid, 'SIGTERM'));
     module.enableCompileCache();
     await import(command.href);
   }

@@ -2,8 +2,11 @@
 import { spawn } from 'node:child_process';
 import os from 'node:os';
 
-/** Interval at which a command under npm checks whether its parent is alive. */
-const PARENT_POLL_MS = 250;
+/**
+ * Interval at which a command under npm checks whether its parent is alive. One signal may reach both, so this is well
+ * below the time within which a command takes two signals for one.
+ */
+const PARENT_POLL_MS = 100;
 
 const windows = process.platform === 'win32';
 
@@ -50,14 +53,14 @@ export async function start(node, args, options) {
  * npm forwards a SIGTERM only to its shell, which dies without forwarding it. Without this check the command would keep
  * running.
  */
-function onParentGone(stop) {
+export function onParentGone(stop) {
   if (windows || process.env.npm_execpath === undefined) return () => undefined;
   const parent = process.ppid;
   const watch = setInterval(() => {
     if (process.ppid === parent) return;
     clearInterval(watch);
     stop();
-  }, PARENT_POLL_MS);
+  }, PARENT_POLL_MS).unref();
   return () => clearInterval(watch);
 }
 
