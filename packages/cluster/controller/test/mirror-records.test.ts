@@ -254,6 +254,22 @@ test('mirror records: a failover that has failed stays a problem while a copier 
   expect(problems).toMatchObject([{ nextStep: expect.stringContaining('--force') }]);
 });
 
+test.each([
+  { event: 'force', move: { isForced: true }, advice: 'dr --force again' },
+  { event: 'force', move: { isForced: true, fences: false }, advice: 'dr --force --no-fence again' },
+  {
+    event: 'begin',
+    move: { topics: ['t'], fences: true, acceptsLoss: true },
+    advice: 'dr --topics t --fence --accept-loss again. If the source is gone, add --force',
+  },
+] as const)('mirror records: the advice repeats a failover with its flags: $advice', ({ event, move, advice }) => {
+  let image = atLevel();
+  for (const each of ['adopt', event, 'release'] as const)
+    image = transit(image, { event: each, phase: 'copying', move: MirrorMove.create(move) });
+  const problems = [...image.mirrors.values()].flatMap((each) => failoverProblems(each, 0));
+  expect(problems).toMatchObject([{ nextStep: `run moldau mirror failover ${advice}` }]);
+});
+
 test('mirror records: opening a source includes a step from before level 18', () => {
   const changes = Object.entries({ 'mirror.state': 'stopped', 'mirror.link': 'dr' }).map(([name, value]) =>
     ConfigChange.create({ resourceType: 'topic', resourceName: 't', name, value }),

@@ -1,6 +1,6 @@
 /** What the records of mirrors mean for a cluster (docs/design/mirror.md#state). */
 import { listValue, RequestError, utcText } from '@moldau/base';
-import type { MirrorFence, MirrorGuard, MirrorRecord, MirrorTarget } from '@moldau/proto';
+import type { MirrorFence, MirrorGuard, MirrorMove, MirrorRecord, MirrorTarget } from '@moldau/proto';
 import { TAKEOVERS_CONFIG, takeoverValue } from '@moldau/settings';
 import { topicConfigValue } from '../configs/resolve.ts';
 import { type ClusterImage, mirrorKey } from '../image/cluster-image.ts';
@@ -142,13 +142,12 @@ export function failoverProblems(
     return problems;
   const { phase, failure, wantedFence, isFenceDue } = target;
   if (phase === 'handing-over' || phase === 'opening' || phase === 'failing-back') {
-    const command = phase === 'failing-back' ? 'failback' : 'failover';
-    const flags = (['topics', 'groups'] as const).map((kind) =>
-      target.move?.[kind].length ? ` --${kind} ${target.move[kind].join()}` : '',
-    );
+    const isFailback = phase === 'failing-back';
     problems.push({
-      summary: `the ${command} of mirror ${name} has not ended${failure && ` (${failure})`}`,
-      nextStep: `run moldau mirror ${command} ${name}${flags.join('')} again${phase === 'handing-over' ? '. If the source is gone, add --force' : ''}`,
+      summary: `the ${isFailback ? 'failback' : 'failover'} of mirror ${name} has not ended${failure && ` (${failure})`}`,
+      nextStep: isFailback
+        ? `run moldau mirror failback ${name} again, with the cluster that took over as --source`
+        : repeatText(name, target.move),
     });
   } else if (isFenceDue && wantedFence === undefined) {
     problems.push({
@@ -170,4 +169,16 @@ export function failoverProblems(
     );
   }
   return problems;
+}
+
+/** Names all the flags of a failover. Without them, its repetition would wait for a lost source, or be another failover. */
+function repeatText(name: string, move: MirrorMove | undefined): string {
+  const flags = [
+    ...(['topics', 'groups'] as const).map((kind) => (move?.[kind].length ? ` --${kind} ${move[kind].join()}` : '')),
+    move?.isForced ? ' --force' : '',
+    move?.fences === undefined ? '' : move.fences ? ' --fence' : ' --no-fence',
+    move?.acceptsLoss ? ' --accept-loss' : '',
+  ];
+  const otherwise = move?.isForced ? '' : '. If the source is gone, add --force';
+  return `run moldau mirror failover ${name}${flags.join('')} again${otherwise}`;
 }

@@ -137,8 +137,10 @@ export class MirrorControl {
     const renewed = this.#renew(aborter);
     const [outcome] = await Promise.allSettled([worked, renewed]);
     await renewed;
-    if (outcome.status === 'rejected' && this.isOwn && isUnderWay(this.state))
-      await this.#tell('release', { failure: failureOf(outcome.reason, undefined).message }, undefined);
+    if (outcome.status === 'rejected' && this.isOwn && isUnderWay(this.state)) {
+      const { code, message } = failureOf(outcome.reason, undefined);
+      await this.#tell('release', { failure: code === 'ABORTED' ? 'it was interrupted' : message }, undefined);
+    }
     return await worked;
   }
 

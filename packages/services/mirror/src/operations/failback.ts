@@ -54,6 +54,11 @@ export interface FailbackPlan extends Means {
   readonly warnings: readonly string[];
 }
 
+interface FailbackCall extends Call {
+  /** Gets the result before the last step. That step may succeed although its call fails, and a repetition is then refused. */
+  readonly onSaved?: (saved: readonly SavedRecords[]) => void;
+}
+
 /** Finds what a failback would save and remove. Changes nothing. @throws MoldauError */
 export async function planFailback(
   clusters: Clusters,
@@ -88,7 +93,7 @@ export async function planFailback(
       };
     const isReversed = own.sourceClusterId === sourceClusterId && own.generation === old.generation;
     const advice = isReversed
-      ? `an earlier failback has reversed it. Keep moldau mirror run ${name} running, and compare the rights of both clusters with moldau mirror check ${name}`
+      ? `an earlier failback has reversed it. If that saved records, they are in topics named __failback.*. Keep moldau mirror run ${name} running, and compare the rights of both clusters with moldau mirror check ${name}`
       : 'see moldau mirror status';
     throw new MoldauError('DUPLICATE_RESOURCE', `this cluster has a mirror ${name} that is ${own.state}: ${advice}`);
   }
@@ -140,7 +145,11 @@ export async function planFailback(
  *
  * @throws MoldauError
  */
-export async function failBack(clusters: Clusters, plan: FailbackPlan, call: Call): Promise<readonly SavedRecords[]> {
+export async function failBack(
+  clusters: Clusters,
+  plan: FailbackPlan,
+  { onSaved, ...call }: FailbackCall,
+): Promise<readonly SavedRecords[]> {
   const { target } = clusters;
   const { link, points, oldStore } = plan;
   await using store = await LinkStore.open(target, call);
@@ -170,6 +179,7 @@ export async function failBack(clusters: Clusters, plan: FailbackPlan, call: Cal
   const saved: SavedRecords[] = [];
   for (const each of saves)
     saved.push({ topic: each.original, savedTopic: each.name, records: await countSaved(target, each, call) });
+  onSaved?.(saved);
   await stopTopics(target, saves, call);
   return saved;
 }

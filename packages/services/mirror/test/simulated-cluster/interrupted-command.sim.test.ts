@@ -1,7 +1,7 @@
 import { Client, MoldauError } from '@moldau/client';
-import { LinkedAbortController, partsOf } from '@moldau/client/parts';
+import { LinkedAbortController, partsOf, unlessError } from '@moldau/client/parts';
 import type { AlterMirrorResponse, MirrorTarget } from '@moldau/proto';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { failBack, failOver, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
 import { start } from './rights.ts';
@@ -20,6 +20,7 @@ async function endEarly(
   options: object,
   when: keyof typeof STATES,
   code: 'ABORTED' | 'TIMED_OUT',
+  { isAnswered = false } = {},
 ): Promise<string[]> {
   await start(world);
   const signal = new LinkedAbortController();
@@ -34,7 +35,7 @@ async function endEarly(
     if (error !== undefined || state === undefined || !STATES[when](state)) return response;
     error = new MoldauError(code, 'ended early');
     if (code === 'ABORTED') signal.abort(error);
-    if (code === 'TIMED_OUT' || call.signal?.aborted) throw error;
+    if (!isAnswered && (code === 'TIMED_OUT' || call.signal?.aborted)) throw error;
     return response;
   };
   const notes: string[] = [];
@@ -88,6 +89,12 @@ test.each([
     }),
 );
 
+test('the status says that a forced failover was interrupted, and how to finish it', () =>
+  MirrorWorld.run({}, async (world) => {
+    await endEarly(world, { isForced: true }, 'decides', 'ABORTED', { isAnswered: true });
+    expect(await world.problems()).toContain('(it was interrupted): run moldau mirror failover dr --force again');
+  }));
+
 test('an interrupted command does not call a failover aborted that another has forced meanwhile', () =>
   MirrorWorld.run({}, async (world) => {
     await start(world);
@@ -112,5 +119,31 @@ test('a repeated failback says that the mirror is reversed, and what remains to 
     const plan = () =>
       planFailback(clusters, { name: LINK, sourceAddresses: world.west.kafka, sourceProfile: '' }, CALL);
     await failBack(clusters, await plan(), CALL);
-    await expect(plan()).rejects.toThrow(/has reversed it.*mirror run.*mirror check/);
+    await expect(plan()).rejects.toThrow(/has reversed it.*__failback.*mirror run.*mirror check/);
+  }));
+
+test('a failback names its saved records although the response to its last step is lost', () =>
+  MirrorWorld.run({}, async (world) => {
+    await start(world);
+    await world.failOver(true, { fences: false });
+    await world.east.send('pay.a', ['late']);
+    await using target = new Client(world.ports, { bootstrap: world.east.grpc });
+    const clusters = { ...world.clusters(world.west, world.east), target };
+    const plan = () =>
+      planFailback(clusters, { name: LINK, sourceAddresses: world.west.kafka, sourceProfile: '' }, CALL);
+    const planned = await plan();
+    const savedTopic = '__failback.1.pay.a';
+    const { calls } = partsOf(target);
+    const any = calls.any.bind(calls);
+    calls.any = async (attempt, call) => {
+      const response = await any(attempt, call);
+      const state = await unlessError('UNKNOWN_TOPIC_OR_PARTITION', world.east.config(savedTopic, 'mirror.state'));
+      if (state === 'stopped') throw new MoldauError('TIMED_OUT', 'the response is lost');
+      return response;
+    };
+    const onSaved = vi.fn();
+    await expect(failBack(clusters, planned, { ...CALL, onSaved })).rejects.toThrow('the response is lost');
+    expect(onSaved.mock.calls).toEqual([[[{ topic: 'pay.a', savedTopic, records: 1 }]]]);
+    calls.any = any;
+    await expect(plan()).rejects.toThrow('has reversed it');
   }));

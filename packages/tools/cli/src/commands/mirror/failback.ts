@@ -47,17 +47,12 @@ export async function failBackMirror(
           ? 'Deleted records do not return'
           : 'A failover makes them writable again';
     await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
-    saved = await failBack(clusters, plan, context.call).catch((error: unknown) => {
+    const onSaved = (all: readonly SavedRecords[]): void => noteSaved(context, all);
+    saved = await failBack(clusters, plan, { ...context.call, onSaved }).catch((error: unknown) => {
       if (context.call.signal.aborted)
         context.warn('the failback is not undone, and may be unfinished: run the same command again');
       throw error;
     });
-    for (const { topic, savedTopic, records } of saved)
-      context.note(`saved ${counted(records, 'record')} of ${topic}: moldau consume ${savedTopic} --until-end`);
-    if (saved.length > 0)
-      context.note(
-        'consumers and workers may have handled these records here: if you send them again, that work is repeated',
-      );
     context.note(`mirror ${name} is reversed: this cluster is now the standby, and its copies are read-only`);
     context.note(`to copy, keep this running: moldau mirror run ${name}`);
     context.note(`only if your programs are to move here: moldau mirror failover ${name}`);
@@ -80,4 +75,13 @@ export async function failBackMirror(
   if (items.length === 0 && context.options.output === 'table') for (const error of errors) context.tellError(error);
   else await context.show({ kind: 'DroppedRecordsList', items, columns: SURPLUS, errors });
   return errors.length === 0 ? EXIT.done : EXIT.no;
+}
+
+function noteSaved(context: Context, saved: readonly SavedRecords[]): void {
+  for (const { topic, savedTopic, records } of saved)
+    context.note(`saved ${counted(records, 'record')} of ${topic}: moldau consume ${savedTopic} --until-end`);
+  if (saved.length > 0)
+    context.note(
+      'consumers and workers may have handled these records here: if you send them again, that work is repeated',
+    );
 }
