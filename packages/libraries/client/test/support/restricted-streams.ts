@@ -44,6 +44,8 @@ export interface Restrictions {
   readonly login?: (of: { readonly address: string; readonly isFirst: boolean }) => string | undefined;
   /** Returns a response in place of the broker's, or closes the connection. */
   readonly intercept?: (request: SeenRequest) => object | 'close' | undefined;
+  /** Time for which a request stays unread before it closes the connection. */
+  readonly closeAfterMs?: number;
   /** Returns what the client gets for a response of the broker. */
   readonly rewrite?: (api: Api, response: unknown) => unknown;
 }
@@ -87,9 +89,8 @@ export function restrictedStreams(
         });
         return inner.write(parts);
       }
-      ports.timers.after(1, () =>
-        own === 'close' ? events.onClose({ code: 'ended', message: 'closed' }) : respond(own),
-      );
+      if (own !== 'close') ports.timers.after(1, () => respond(own));
+      else ports.timers.after(rules.closeAfterMs ?? 1, () => events.onClose({ code: 'ended', message: 'closed' }));
       return true;
     };
     return {

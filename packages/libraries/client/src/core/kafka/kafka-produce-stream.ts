@@ -132,6 +132,7 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
   #withSizeHint(reason: RpcCloseReason): RpcCloseReason {
     const bytes = this.#sentBytesMax;
     if (reason.code !== 'broken' || bytes < SUSPECT_BYTES_MIN || bytes <= this.#answeredBytesMax) return reason;
+    if (this.#connection.hasSessionEnded) return reason;
     const message = `${reason.message}; a request with ${bytes} bytes of records got no response. If this repeats, the broker may not accept that size: set the producer's requestBytesMax below its limit, and keep each record smaller`;
     this.#ports.warn('producer.large_request_unanswered', { address: this.#connection.address, reason: message });
     return { code: reason.code, message };

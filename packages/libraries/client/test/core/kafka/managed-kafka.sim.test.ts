@@ -265,6 +265,18 @@ test('request size: the error of a record at which the broker disconnects names 
     expect(() => client.producer({ requestBytesMax: 100 })).toThrow('at least 4096');
   }));
 
+test.for([
+  { unreadMs: SESSION_MS, reason: /session of its login had ended/, warned: [] },
+  { unreadMs: SESSION_MS / 2, reason: /requestBytesMax/, warned: ['producer.large_request_unanswered'] },
+])('request size: a disconnect after $unreadMs ms is blamed on it only within the session', (expected) => {
+  const intercept: Restrictions['intercept'] = ({ api }) => (api === produce ? 'close' : undefined);
+  return behind({ login: () => undefined, intercept, closeAfterMs: expected.unreadMs }, async (scene) => {
+    const producer = scene.client.producer({ deliveryTimeoutMs: 3 * SESSION_MS });
+    await expect(producer.send(scene.topic, { value: new Uint8Array(80_000) })).rejects.toThrow(expected.reason);
+    expect(scene.warnings()).toEqual(expected.warned);
+  });
+});
+
 test.each([
   [6, false],
   [8, true],

@@ -28,7 +28,7 @@ import {
 import { RetriedLoginError, rpcErrorOf } from '../../base/errors.ts';
 import type { Credentials } from '../../cluster/security/credentials.ts';
 import { ConnectionThrottle } from './connection-throttle.ts';
-import { logIn } from './kafka-login.ts';
+import { logIn, type Session } from './kafka-login.ts';
 import type { KafkaPorts } from './kafka-ports.ts';
 import { missingRequest } from './missing-requests.ts';
 
@@ -91,6 +91,8 @@ export class KafkaConnection {
   #state: 'opening' | 'loggingIn' | 'open' | 'loginDue' = 'opening';
   /** Ends the wait for a turn to log in, the login that runs, or the session after it. */
   #loginTimer: Timer | undefined;
+  /** Earliest time at which the broker may end the session. */
+  #sessionEndMs = Infinity;
   /** Requests that wait until the connection is open. */
   #waiting: { readonly send: () => void; readonly fail: (error: unknown) => void }[] = [];
   #versions: ReadonlyMap<number, { readonly min: number; readonly max: number }> | undefined;
@@ -133,6 +135,14 @@ export class KafkaConnection {
   /** Time in ms for which the broker still throttles this connection. A timeout must allow for it. */
   get throttledMs(): number {
     return this.#throttle.leftMs;
+  }
+
+  /**
+   * Whether the session of the last login has ended. A request that has waited at the broker until then, for example
+   * behind a throttle, makes it close the connection.
+   */
+  get hasSessionEnded(): boolean {
+    return this.#ports.clock.nowMs() >= this.#sessionEndMs;
   }
 
   /** Whether the socket accepts more data. */
@@ -313,8 +323,9 @@ export class KafkaConnection {
     this.#loginTimer = this.#ports.timers.after(LOGIN_MS_MAX + this.throttledMs, () =>
       this.#fail({ code: 'refused', message: `${login} did not end within ${LOGIN_MS_MAX} ms` }),
     );
+    const startMs = this.#ports.clock.nowMs();
     logIn(credentials, (api, request) => this.#askAtOnce(api, request)).then(
-      (sessionMs) => this.#checkCluster(() => this.#onLoggedIn(sessionMs)),
+      (session) => this.#checkCluster(() => this.#onLoggedIn(session, startMs)),
       (error: Error) => {
         const message = `${login} failed: ${error.message}`;
         if (error instanceof RpcError) this.#fail({ code: error.code, message });
@@ -343,13 +354,14 @@ export class KafkaConnection {
     });
   }
 
-  #onLoggedIn(sessionMs: number | undefined): void {
+  #onLoggedIn(session: Session | undefined, startMs: number): void {
     if (this.#closed !== undefined) return;
     this.#loginTimer?.cancel();
     this.#hasLoggedIn = true;
     this.#ports.logins.accepted(this.address);
-    if (sessionMs !== undefined) {
-      this.#loginTimer = this.#ports.timers.after(sessionMs, () => {
+    this.#sessionEndMs = startMs + (session?.lifetimeMs ?? Infinity);
+    if (session !== undefined) {
+      this.#loginTimer = this.#ports.timers.after(session.renewalMs, () => {
         this.#state = 'loginDue';
       });
     }
@@ -413,6 +425,10 @@ export class KafkaConnection {
         code: 'refused',
         message: `${this.address} closed the connection before it answered: ${hint} (${message})`,
       };
+    }
+    if (this.hasSessionEnded && this.#pending.size > 0 && (code === 'ended' || code === 'broken')) {
+      const when = 'after the session of its login had ended';
+      return { code: 'broken', message: `${this.address} closed the connection ${when} (${message})` };
     }
     if (code !== 'ended') return { code, message };
     const hint = this.#isAnswered || this.#ports.credentials ? '' : ': perhaps it wants a login (SASL)';
