@@ -52,6 +52,8 @@ class Run {
   #log: PartitionLog;
   #count = 0;
   #epoch = 0;
+  /** The highest high watermark before any stop, limited to the records that the log has kept since. */
+  #highWatermarkBeforeStops = 0;
   abortedOnDisk = 0;
 
   private constructor(world: LogWorld, directory: LogDirectory, log: PartitionLog) {
@@ -144,6 +146,7 @@ class Run {
   }
 
   async #stop(kind: 'kill' | 'power' | 'clean'): Promise<void> {
+    this.#highWatermarkBeforeStops = Math.max(this.#highWatermarkBeforeStops, this.#log.highWatermark);
     if (kind === 'clean') await this.#world.settle(this.#directory.close({ clean: true }));
     if (kind === 'power') this.#world.crash();
     else this.#world.kill();
@@ -158,25 +161,37 @@ class Run {
   /** Follows the log after a loss of records. The coordinator aborts what was open, as after the failure of a producer. */
   #follow(): void {
     this.#records.length = this.#log.endOffset;
+    this.#highWatermarkBeforeStops = Math.min(this.#highWatermarkBeforeStops, this.#log.endOffset);
     for (const record of this.#records)
       if ((record.ended?.markerOffset ?? -1) >= this.#records.length) record.ended = undefined;
-    expect(this.#log.lastStableOffset).toBe(this.#stableOffset());
+    expect(this.#stableOffsets()).toContain(this.#log.lastStableOffset);
     this.#log.beginEpoch(++this.#epoch);
     for (const { producerId: id } of this.#senders) this.#end(id, 'abort');
   }
 
-  #stableOffset(): number {
+  /**
+   * Returns the right last stable offsets: one, unless a stop has set the high watermark back. A checkpoint saves the producer
+   * state before the high watermark, so after a crash between the two the log still knows which transactions were final.
+   */
+  #stableOffsets(): number[] {
+    const { highWatermark } = this.#log;
+    const length = 1 + Math.max(0, this.#highWatermarkBeforeStops - highWatermark);
+    return Array.from({ length }, (_, index) => this.#stableOffset(highWatermark + index));
+  }
+
+  /** @param finalBelow a transaction is final if its marker lies below this offset */
+  #stableOffset(finalBelow: number): number {
     const { highWatermark, startOffset } = this.#log;
     const isOpen = ({ producerId: id, ended }: ModelRecord): boolean =>
-      id >= 0 && (ended?.markerOffset ?? highWatermark) >= highWatermark;
+      id >= 0 && (ended?.markerOffset ?? finalBelow) >= finalBelow;
     const first = this.#records.findIndex(isOpen);
     return Math.max(startOffset, first < 0 ? highWatermark : Math.min(first, highWatermark));
   }
 
   async #check(): Promise<void> {
     const log = this.#log;
-    const end = this.#stableOffset();
-    expect(log.lastStableOffset).toBe(end);
+    const end = log.lastStableOffset;
+    expect(this.#stableOffsets()).toContain(end);
     const readable = this.#records.slice(log.startOffset, end).filter(({ ended }) => ended?.outcome !== 'abort');
     const expected = readable.flatMap(({ value }) => value ?? []);
     for (const maxBytes of [1, 500, 100_000]) expect(await committed(this.#world, log, maxBytes)).toEqual(expected);
