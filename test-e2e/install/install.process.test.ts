@@ -135,7 +135,9 @@ describe.each(MADE)('installation %s', (installed) => {
 
     beforeAll(() => {
       const size = sized({ usual: ['--brokers', '1', '--controllers', '1'], nightly: [] });
-      up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...size, ...data], options);
+      // If the installation has failed, npx must not fetch a foreign package with this name.
+      const env = { npm_config_yes: 'false' };
+      up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...size, ...data], { ...options, env });
       return () => up.stop();
     });
     beforeEach(({ onTestFailed }) =>
