@@ -59,7 +59,7 @@ export function folded(
   const { listed } = run.state;
   for (const { end, due } of listed === undefined ? records : splitAt(listed, first, records)) {
     if (due === 'absent' || (listed === undefined ? due < run.state.dueMs : !hasOffset(listed, from))) {
-      if (due !== 'absent') part.passedMs = Math.max(part.passedMs, due);
+      part.passedMs = Math.max(part.passedMs, due === 'absent' ? latestAbsentMs(run.state) : due);
     } else if (end - from >= WAITING_MAX) {
       endPart(from, end);
       runs.push({ first: from, end, state: readState(due, change) });
@@ -90,6 +90,14 @@ export function folded(
     ];
   };
   return [...left(run.first, first), ...runs, ...left(from, run.end)];
+}
+
+/**
+ * Returns the latest due time that a record of this run may have if the log lacks it. Each replica compacts by itself, so
+ * the next leader may still have a record that is done, and must not take it for one that waits.
+ */
+function latestAbsentMs({ passedMs, dueMs, listed }: RecordState): number {
+  return listed === undefined ? Math.min(passedMs, dueMs - 1) : passedMs;
 }
 
 /** Splits the records from `first` on, so that each of the offsets gets an entry of its own. */

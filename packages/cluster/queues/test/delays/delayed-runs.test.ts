@@ -132,6 +132,29 @@ test('delayed runs: deleted records are counted, and the others of their run sta
   expect(queue.drain()).toEqual([4, 6]);
 });
 
+test.each([1, 2, 3, 5])(
+  'delayed runs: a leader whose replica has compacted done records does not revive them at the next, in batches of %i',
+  (batchSize) => {
+    const queue = new Queue(batchSize, { isOrderedByKey: true });
+    // Record 1 is due, but waits behind record 0.
+    queue.log.push(1e6, 0, 0, 0, 0, 1e6);
+    queue.keys.push(1, 1, 2, 3, 4, 5);
+    expect(queue.drain()).toEqual([2, 3, 4]);
+    queue.store();
+
+    for (const due of ['absent', 0] as const) {
+      queue.log.fill(due, 2, 5);
+      queue.failOver();
+      expect(queue.drain()).toEqual([]);
+      queue.store();
+    }
+    queue.wallMs = 1e6;
+    expect(queue.drain()).toEqual([0, 5]);
+    queue.store();
+    expect(queue.drain()).toEqual([1]);
+  },
+);
+
 test('delayed runs: the stored format of level 12 stays readable', () => {
   const sample =
     'AAAAAAAAAAcAAAABAAAAAAAAAAIDAAAAAAAAAAIAAAAAAAAACAUAAAMACAAAAAAAABOIAQj//////////wIIAAAAAAAAAAMAAAAAAAAACgAAAAAAAAAKAgABAQEIAAAAAAAAA4QDAAgAAAAAAAAAAwEIAAAAAAAAAAQCCAAAAAAAAAAB';

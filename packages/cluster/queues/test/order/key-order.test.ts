@@ -61,6 +61,8 @@ test.each([true, false])(
       /** The due times of the unfinished jobs, on the leader and in the stored state. */
       let [open, stored] = [new Map<number, number>(), new Map<number, number>()];
       let running: number[] = [];
+      /** The times in the headers of all jobs. */
+      const sent = new Map<number, number>();
       const isBehind = (offset: number, unfinished: number[]): boolean => {
         const key = isOrderedByKey ? queue.keys[offset] : undefined;
         return key !== undefined && unfinished.some((each) => each < offset && queue.keys[each] === key);
@@ -112,7 +114,7 @@ test.each([true, false])(
           send: () => {
             for (const { delay, key } of jobs) {
               const due = delay === 'absent' || delay === 0 ? delay : queue.wallMs + delay;
-              if (due !== 'absent') for (const each of [open, stored]) each.set(queue.log.length, due);
+              if (due !== 'absent') for (const each of [open, stored, sent]) each.set(queue.log.length, due);
               send(queue, due, key);
             }
           },
@@ -126,6 +128,8 @@ test.each([true, false])(
           store,
           'fail over': () => {
             restoredLists += Number(queue.stored.value.batches.some(({ waitingList }) => waitingList !== undefined));
+            // Each replica has compacted the finished jobs up to an offset of its own.
+            for (const [each, due] of sent) queue.log[each] = each < offset && !stored.has(each) ? 'absent' : due;
             queue.failOver();
             queue.leader.logStartsAt(logStart);
             [open, running] = [new Map(stored), []];
