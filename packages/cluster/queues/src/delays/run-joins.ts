@@ -86,7 +86,7 @@ function joinedDelayed(
   if (!isOfSameKind && !isDone(other)) return undefined;
   if (left.listed !== undefined || right.listed !== undefined) return undefined;
   // A restored run is read from its start, which must not move back.
-  if (isDone(left) && right.waiting === undefined) return undefined;
+  if (right.kind === 'delayed' && right.waiting === undefined) return undefined;
   const waitingCount = left.waitingCount + right.waitingCount;
   const dueMs = isOfSameKind ? Math.min(left.dueMs, right.dueMs) : delayed.dueMs;
   const passedMs = Math.max(left.passedMs, right.passedMs);

@@ -2,6 +2,7 @@ import { SHARE_RECORDS, type ShareStateValue } from '@moldau/coordinators';
 import { propertySeed } from '@moldau/sim-host/test-tier';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { SharePartition } from '../../src/state/share-partition.ts';
 import { EMPTY, KEY, Queue } from '../support/model-queue.ts';
 
 const step = fc.record({
@@ -154,6 +155,19 @@ test.each([1, 2, 3, 5])(
     expect(queue.drain()).toEqual([1]);
   },
 );
+
+test('delayed runs: a record is counted once when a read removes what lay between two restored runs', () => {
+  const queue = new Queue(2);
+  queue.log.push(0, 2000, 0, 2000, 0);
+  const run = { state: 'delayed', deliveryCount: 0, dueMs: 2000, passedMs: 0, waitingCount: 1 } as const;
+  const batches = [
+    { ...run, first: 0, end: 2 },
+    { ...run, first: 2, end: 3, dueMs: 1000, passedMs: undefined, waitingCount: 0 },
+    { ...run, first: 3, end: 5 },
+  ];
+  queue.leader = new SharePartition(queue.leader.rules, { ...EMPTY, batches });
+  expect([queue.drain(), queue.open()]).toEqual([[], 2]);
+});
 
 test('delayed runs: the stored format of level 12 stays readable', () => {
   const sample =
