@@ -37,6 +37,14 @@ export function readState(due: ReadRecords['due'], change = 0): RecordState {
 }
 
 /**
+ * Whether reading `[first, end)` would leave parts of a restored run on both sides, without telling how many records wait
+ * in each. That happens if the run has joined a neighbour during the read. It is read from its start later.
+ */
+export function splitsUncounted(run: Run<RecordState>, first: Offset, end: Offset): boolean {
+  return run.state.kind === 'delayed' && run.state.listed === undefined && run.first < first && end < run.end;
+}
+
+/**
  * Returns the runs that replace `run`, after its records from `first` on were read.
  *
  * @param run unread, or delayed and restored

@@ -85,8 +85,9 @@ function joinedDelayed(
   const isOfSameKind = other.kind === 'delayed' && (left.waiting === undefined) === (right.waiting === undefined);
   if (!isOfSameKind && !isDone(other)) return undefined;
   if (left.listed !== undefined || right.listed !== undefined) return undefined;
-  // A restored run is read from its start, which must not move back.
-  if (right.kind === 'delayed' && right.waiting === undefined) return undefined;
+  const isRestored = delayed.waiting === undefined;
+  // A restored run is read from its start, which must not move back to records whose keys were read.
+  if (isRestored && isDone(left)) return undefined;
   const waitingCount = left.waitingCount + right.waitingCount;
   const dueMs = isOfSameKind ? Math.min(left.dueMs, right.dueMs) : delayed.dueMs;
   const passedMs = Math.max(left.passedMs, right.passedMs);
@@ -95,12 +96,14 @@ function joinedDelayed(
   if (waitingCount > (hasRetries ? RETRIES_MAX : WAITING_MAX) || length > lengthMax) return undefined;
   // A copy of another cluster may have brought retries to a level that does not allow more of them.
   if (hasRetries && (of.rules.foldsRetries !== true || !hasRoomInLists(of.runs))) return undefined;
-  if (!hasRetries && passedMs >= dueMs && (delayed.waiting === undefined || !mayList(of))) return undefined;
+  if (!hasRetries && passedMs >= dueMs && (isRestored || !mayList(of))) return undefined;
   const waiting =
     left.waiting === undefined || right.waiting === undefined
       ? delayed.waiting
       : concatenated(left.waiting, right.waiting);
-  return { ...delayed, dueMs, passedMs, waitingCount, waiting, change: Math.max(left.change, right.change) };
+  // Restored runs that join are stored again, so that the stored state shrinks too.
+  const change = Math.max(left.change, right.change, isRestored ? of.unstoredChange : 0);
+  return { ...delayed, dueMs, passedMs, waitingCount, waiting, change };
 }
 
 function listBytes(state: RecordState): number {

@@ -9,6 +9,7 @@ import {
   fromOffset,
   type ReadRecords,
   readState,
+  splitsUncounted,
   withRecord,
   woken,
 } from '../delays/delayed-runs.ts';
@@ -305,7 +306,8 @@ export class SharePartition {
         if (each.end > from) part.push(each.end > until ? { end: until, due: each.due } : each);
         if (each.end >= until) break;
       }
-      if (needsReading(run.state)) this.#runs.set(this.#afterReading(run, from, part));
+      if (needsReading(run.state) && !splitsUncounted(run, from, until))
+        this.#runs.set(this.#afterReading(run, from, part));
       from = until;
     }
     this.#advance();

@@ -169,6 +169,55 @@ test('delayed runs: a record is counted once when a read removes what lay betwee
   expect([queue.drain(), queue.open()]).toEqual([[], 2]);
 });
 
+test('delayed runs: a record is counted once when a restored run joins the done run that is being read', () => {
+  const queue = new Queue(4);
+  for (const records of [
+    [9000, 0, 0, 0],
+    [2000, 0, 0, 0, 0, 3000, 0, 0, 0, 0],
+  ]) {
+    queue.log.push(...records);
+    queue.drain();
+    if (records.includes(3000)) expect(queue.alter(9, 'cancel')).toBe('changed');
+    queue.store();
+    queue.failOver();
+  }
+  queue.wallMs = 2000;
+  expect([queue.drain(), queue.open()]).toEqual([[4], 1]);
+  queue.store();
+  queue.failOver();
+  expect(queue.open()).toBe(1);
+  queue.wallMs = 9000;
+  expect(queue.drain()).toEqual([0]);
+});
+
+test('delayed runs: neither memory nor the stored state grows with the number of leaders', () => {
+  const queue = new Queue(1);
+  for (let round = 0; round < 300; round++) {
+    queue.log.push(1e9 + round, 0);
+    queue.drain();
+    queue.store();
+    queue.failOver();
+  }
+  expect(queue.leader.runs).toBeLessThan(5);
+  expect(queue.stored.value.batches.length).toBeLessThan(5);
+  expect(queue.open()).toBe(300);
+  queue.wallMs = 2e9;
+  expect(queue.drain()).toEqual(Array.from({ length: 300 }, (_, round) => 2 * round));
+});
+
+test('delayed runs: restored runs join when the retries between them are done', () => {
+  const queue = new Queue(1);
+  for (let round = 0; round < 100; round++) queue.log.push(1e9 + round, 0);
+  for (let taken = queue.take(1); taken !== undefined; taken = queue.take(1))
+    for (const offset of taken) queue.finish(offset, 'release', 2000);
+  queue.store();
+  queue.failOver();
+  expect(queue.leader.runs).toBe(200);
+  queue.wallMs = 2000;
+  expect(queue.drain()).toHaveLength(100);
+  expect([queue.leader.runs, queue.open()]).toEqual([1, 100]);
+});
+
 test('delayed runs: the stored format of level 12 stays readable', () => {
   const sample =
     'AAAAAAAAAAcAAAABAAAAAAAAAAIDAAAAAAAAAAIAAAAAAAAACAUAAAMACAAAAAAAABOIAQj//////////wIIAAAAAAAAAAMAAAAAAAAACgAAAAAAAAAKAgABAQEIAAAAAAAAA4QDAAgAAAAAAAAAAwEIAAAAAAAAAAQCCAAAAAAAAAAB';
