@@ -210,7 +210,7 @@ export function woken(
 
 /**
  * Returns the part of a delayed run from the offset on, and the number of records that waited below it. The number is an
- * estimate if the run was restored and not read since.
+ * estimate if the run was restored without a list, and not read since.
  */
 export function fromOffset(
   { first, end, state }: Run<RecordState>,
@@ -219,7 +219,10 @@ export function fromOffset(
 ): { readonly rest: readonly Run<RecordState>[]; readonly count: number } {
   if (offset >= end) return { rest: [], count: state.waitingCount };
   if (state.waiting === undefined) {
-    const count = Math.ceil((state.waitingCount * (offset - first)) / (end - first));
+    const count =
+      state.listed === undefined
+        ? Math.ceil((state.waitingCount * (offset - first)) / (end - first))
+        : countBelow(state.listed, offset) - countBelow(state.listed, first);
     const rest = { first: offset, end, state: { ...state, waitingCount: state.waitingCount - count, change } };
     return { rest: [rest], count };
   }

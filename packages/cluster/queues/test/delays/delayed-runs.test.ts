@@ -218,6 +218,21 @@ test('delayed runs: restored runs join when the retries between them are done', 
   expect([queue.leader.runs, queue.open()]).toEqual([1, 100]);
 });
 
+test('delayed runs: the records that are deleted from a restored run with a list are counted exactly', () => {
+  const queue = new Queue(1000, { listsWaiting: true });
+  for (let offset = 0; offset < 1000; offset++) queue.log.push(5000 + offset);
+  queue.drain();
+  for (let offset = 1; offset < 800; offset += 2) queue.alter(offset, 'cancel');
+  queue.store();
+  queue.failOver();
+  queue.leader.logStartsAt(700);
+  expect([queue.leader.totals.deleted, queue.open()]).toEqual([350, 250]);
+  queue.store();
+  queue.failOver();
+  queue.leader.logStartsAt(750);
+  expect([queue.leader.totals.deleted, queue.open()]).toEqual([375, 225]);
+});
+
 test('delayed runs: the stored format of level 12 stays readable', () => {
   const sample =
     'AAAAAAAAAAcAAAABAAAAAAAAAAIDAAAAAAAAAAIAAAAAAAAACAUAAAMACAAAAAAAABOIAQj//////////wIIAAAAAAAAAAMAAAAAAAAACgAAAAAAAAAKAgABAQEIAAAAAAAAA4QDAAgAAAAAAAAAAwEIAAAAAAAAAAQCCAAAAAAAAAAB';
