@@ -320,7 +320,8 @@ export class Queues {
       : partition.highWatermark;
     const startOffset = stored.startOffset < 0 ? firstOffset : stored.startOffset;
     const open = this.#led.get(coordinatorKey(key))?.state;
-    const state = open ?? new SharePartition(shareRules(this.#context, config), { ...stored, startOffset });
+    const state =
+      open ?? new SharePartition(shareRules(this.#context, { config, partition }), { ...stored, startOffset });
     if (open === undefined) state.recordLocks.inherit(stored, shareNow(this.#context), partition.leader.startedMs);
     state.logStartsAt(logStart);
     return {

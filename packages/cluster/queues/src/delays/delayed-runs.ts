@@ -48,12 +48,13 @@ export function splitsUncounted(run: Run<RecordState>, first: Offset, end: Offse
  * Returns the runs that replace `run`, after its records from `first` on were read.
  *
  * @param run unread, or delayed and restored
+ * @param absent the state of records that the log lacks, if they need runs of their own
  */
 export function folded(
   run: Run<RecordState>,
   first: Offset,
   records: readonly ReadRecords[],
-  change: number,
+  { change, absent }: { readonly change: number; readonly absent: RecordState | undefined },
 ): Run<RecordState>[] {
   const runs: Run<RecordState>[] = [];
   let part = { first, passedMs: UNREAD.passedMs, offsets: [] as number[], times: [] as number[] };
@@ -66,7 +67,10 @@ export function folded(
   };
   const { listed } = run.state;
   for (const { end, due } of listed === undefined ? records : splitAt(listed, first, records)) {
-    if (due === 'absent' || (listed === undefined ? due < run.state.dueMs : !hasOffset(listed, from))) {
+    if (due === 'absent' && absent !== undefined) {
+      endPart(from, end);
+      runs.push({ first: from, end, state: absent });
+    } else if (due === 'absent' || (listed === undefined ? due < run.state.dueMs : !hasOffset(listed, from))) {
       part.passedMs = Math.max(part.passedMs, due === 'absent' ? latestAbsentMs(run.state) : due);
     } else if (end - from >= WAITING_MAX) {
       endPart(from, end);

@@ -154,7 +154,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   get #rules(): ShareRules {
-    return shareRules(this.#context, this.config);
+    return shareRules(this.#context, this);
   }
 
   /** The limit that keeps newer records from the group: that of its runs, or the broker's memory for delayed records. */

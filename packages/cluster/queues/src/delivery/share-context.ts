@@ -33,13 +33,17 @@ export interface ShareOwner extends TurnTask {
   readonly hasEnded: boolean;
 }
 
-/** Returns the rules in force for a group with these configs. */
-export function shareRules({ broker }: ShareContext, config: ShareGroupConfig): ShareRules {
+/** Returns the rules in force for a group with these configs in a partition. */
+export function shareRules(
+  { broker }: ShareContext,
+  { config, partition }: Pick<ShareOwner, 'config' | 'partition'>,
+): ShareRules {
   const { features } = broker.image();
   const hasDeadLetters = config.deadLetterTopic !== '';
   return {
     ...config,
     hasDeadLetters,
+    isCompacted: partition.config.isCompacted,
     foldsDelays: allowsFoldedDelays(features),
     listsWaiting: allowsJobs(features),
     foldsRetries: allowsFoldedRetries(features),

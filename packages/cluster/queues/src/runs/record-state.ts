@@ -138,6 +138,14 @@ export function waitingState(
   return { ...UNREAD, passedMs, change, kind: 'delayed', dueMs, waitingCount: offsets.length, waiting };
 }
 
+/**
+ * Returns the state of records that end without a delivery, although the next leader's log may have them. Their due times
+ * may lie ahead, so no delayed run takes them in without a list.
+ */
+export function droppedState(change: number): RecordState {
+  return { ...UNREAD, kind: 'archived', passedMs: Number.POSITIVE_INFINITY, change };
+}
+
 /** Returns the due time that a record has again if its delivery is undone. With it, the record joins no delayed run. */
 export function dueWhileAcquired({ dueMs }: Pick<RecordState, 'dueMs'>): number {
   return dueMs <= DUE_AFTER_CRASH ? dueMs : 0;

@@ -2,7 +2,7 @@
 import type { Offset } from '@moldau/base';
 import { fromOffset } from '../delays/delayed-runs.ts';
 import type { Run } from '../runs/record-runs.ts';
-import { isFinished, needsReading, type RecordState, UNREAD } from '../runs/record-state.ts';
+import { droppedState, isFinished, needsReading, type RecordState } from '../runs/record-state.ts';
 import { unfinishedIn } from '../runs/unfinished-records.ts';
 
 /** The records `[first, end)`. */
@@ -32,8 +32,6 @@ export function purgeStep(run: Run<RecordState>, range: PurgedRange, change: num
     if (last?.end === each.first) last.end = each.end;
     else cancelled.push({ first: each.first, end: each.end });
   }
-  // Their due times may lie ahead, so no delayed run may take them in without a list.
-  const archived: RecordState = { ...UNREAD, kind: 'archived', passedMs: Number.POSITIVE_INFINITY, change };
   const rest = isDelayed ? fromOffset(run, next, change).rest : [];
-  return { next, runs: [{ first, end: next, state: archived }, ...rest], cancelled };
+  return { next, runs: [{ first, end: next, state: droppedState(change) }, ...rest], cancelled };
 }

@@ -21,6 +21,7 @@ import {
   type Claimant,
   DUE_AFTER_CRASH,
   DUE_BY_REQUEST,
+  droppedState,
   isDone,
   isFinished,
   isUnread,
@@ -125,6 +126,8 @@ export interface ShareRules {
   readonly foldsRetries?: boolean;
   /** Whether a record waits until all earlier ones with its key are finished. */
   readonly isOrderedByKey?: boolean;
+  /** Whether a later record with the same key may replace one that waits. */
+  readonly isCompacted?: boolean;
 }
 
 /** Records `[first, end)` whose headers must be read to count them. */
@@ -310,6 +313,8 @@ export class SharePartition {
         this.#runs.set(this.#afterReading(run, from, part));
       from = until;
     }
+    // The gaps of one large batch can make so many runs that lists are worth their size now.
+    if (this.#dropsAbsent) this.#runs.set([...this.#runs.within(first, end)]);
     this.#advance();
   }
 
@@ -649,14 +654,24 @@ export class SharePartition {
     return other === undefined;
   }
 
+  /**
+   * Whether records that the log lacks are stored as done. Each replica compacts by itself, and the next leader must not
+   * deliver a replaced record after its successor.
+   */
+  get #dropsAbsent(): boolean {
+    return this.rules.isOrderedByKey === true && this.rules.isCompacted === true;
+  }
+
   /** Returns the runs for the records of `run` that were read, from `first` on. */
   #afterReading(run: Run<RecordState>, first: Offset, records: readonly ReadRecords[]): Run<RecordState>[] {
     const hasDelays = this.rules.foldsDelays && records.some(({ due }) => due !== 'absent' && due > 0);
-    if (hasDelays || run.state.kind === 'delayed') return folded(run, first, records, this.#nextChange);
+    const change = this.#nextChange;
+    const absent = this.#dropsAbsent ? droppedState(change) : undefined;
+    if (hasDelays || run.state.kind === 'delayed') return folded(run, first, records, { change, absent });
     return records.map(({ end, due }, index) => ({
       first: records[index - 1]?.end ?? first,
       end,
-      state: readState(due),
+      state: due === 'absent' && absent !== undefined ? absent : readState(due),
     }));
   }
 
@@ -693,8 +708,7 @@ export class SharePartition {
       const isDelayed = run.state.kind === 'delayed';
       const [begin, until] = [isDelayed ? run.first : Math.max(from, run.first), Math.min(run.end, deletedEnd)];
       const { rest, count } = isDelayed ? fromOffset(run, until, change) : { rest: [], count: until - begin };
-      const state: RecordState = { ...UNREAD, kind: 'archived', passedMs: run.state.passedMs, change };
-      this.#runs.set([{ first: begin, end: until, state }, ...rest]);
+      this.#runs.set([{ first: begin, end: until, state: droppedState(change) }, ...rest]);
       this.#deleted += count;
       from = until;
     }

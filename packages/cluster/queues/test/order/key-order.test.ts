@@ -228,3 +228,50 @@ test('stored state: the sample of level 17 lists the records that wait', () => {
   queue.failOver();
   expect(queue.drain()).toEqual([2, 3, 6]);
 });
+
+test('order by key: a deleted job does not run at a next leader whose log begins earlier', () => {
+  const queue = new Queue(10, ORDERED);
+  queue.log.push(0, 6000, 0, 5000);
+  queue.keys.push(1, 2, 2, 3);
+  expect(queue.take(10)).toEqual([0]);
+  queue.leader.logStartsAt(2);
+  expect([queue.drain(), queue.leader.totals.deleted]).toEqual([[2], 1]);
+  queue.store();
+  queue.failOver();
+  queue.wallMs = 6000;
+  expect(queue.drain()).toEqual([0, 3]);
+});
+
+test.each([
+  ['a delayed record', [5000, 6000, 0, 5000, 0], true],
+  ['a delayed record that the first leader lacks', [5000, 6000, 0, 5000, 0], false],
+  ['a record without a delay', [0, 0, 0, 0, 0], false],
+])('order by key: %s does not run after the record that has replaced it on one replica', (_, dues, wasRead) => {
+  const queue = new Queue(10, { ...ORDERED, isCompacted: true });
+  queue.log.push(...dues);
+  queue.keys.push(1, 2, 2, 3, 2);
+  if (wasRead) {
+    expect(queue.drain()).toEqual([]);
+    queue.store();
+  }
+  queue.log.splice(1, 2, 'absent', 'absent');
+  queue.failOver();
+  expect(queue.take(10)).toContain(4);
+  queue.finish(4);
+  queue.store();
+  queue.log.splice(0, dues.length, ...dues);
+  queue.failOver();
+  queue.wallMs = 6000;
+  expect(work(queue)).toEqual([0, 3]);
+});
+
+test('order by key: the gaps of a compacted topic do not use up the runs', () => {
+  const queue = new Queue(30_000, { ...ORDERED, isCompacted: true });
+  for (let key = 0; key < 30_000; key++) {
+    send(queue, FAR_MS + key, key);
+    send(queue, 'absent');
+  }
+  send(queue, 0, -1);
+  expect(work(queue)).toEqual([60_000]);
+  expect(queue.leader.runs).toBeLessThan(500);
+});
