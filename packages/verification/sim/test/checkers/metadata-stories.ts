@@ -221,6 +221,24 @@ export const METADATA_STORIES: Readonly<Record<string, readonly Story[]>> = {
       ),
     },
     {
+      complaint: /leader 1 was elected from outside isr 2,3 and elr/,
+      // Broker 2 has a sick link to broker 1, which excuses the election of 3 alone.
+      steps: committed(
+        ...[
+          partition({ isr: [1, 2] }),
+          partition({ isr: [1, 2, 3], leader: 3, leaderEpoch: 6 }),
+          partition({ isr: [2, 3], leader: 3, leaderEpoch: 6 }),
+          partition({ isr: [1, 2, 3], leader: 1, leaderEpoch: 7 }),
+        ].map((state, index) =>
+          image(index + 1, state, [
+            brokerState(1),
+            brokerState(2, { demotion: { ...DEMOTION, part: 'link', peerIds: [1] } }),
+            brokerState(3),
+          ]),
+        ),
+      ),
+    },
+    {
       complaint: /leader 2 was elected from outside isr 1 and elr/,
       steps: committed(
         withDemoted(1, [1], partition({ isr: [1] })),

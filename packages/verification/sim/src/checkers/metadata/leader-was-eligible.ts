@@ -1,4 +1,4 @@
-import { NO_LEADER } from '@moldau/base';
+import { NO_LEADER, type NodeId } from '@moldau/base';
 import { allPartitions, isActive, isReassigning, isReplicaOffline, partitionOf, unelectedOf } from '@moldau/metadata';
 import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
@@ -8,7 +8,7 @@ export const leaderWasEligible: Invariant = {
   name: 'metadata/leader-was-eligible',
   // Limits of the check: if the entries between two checks were compacted, only the result is judged.
   sentence:
-    'A leader is in the ISR. It was elected while unfenced, from the ISR, from the ELR, or from the replicas whose joining of the ISR completed a reassignment or relieved a demoted leader. The first leader after the recovery of a quorum is elected by its log. Any other replica is elected only in an unclean election that an operator requested, and only while no member of ISR or ELR is alive.',
+    'A leader is in the ISR. It was elected while unfenced, from the ISR, from the ELR, or from the replicas whose joining of the ISR completed a reassignment or relieved a leader that is demoted or has a sick link to another replica. The first leader after the recovery of a quorum is elected by its log. Any other replica is elected only in an unclean election that an operator requested, and only while no member of ISR or ELR is alive.',
   create() {
     const check = violationReporter(leaderWasEligible.name);
     const tracker = new ImageTracker();
@@ -30,9 +30,13 @@ export const leaderWasEligible: Invariant = {
           // The entry that adds the last replica to the ISR completes a reassignment, and may elect a member that has
           // just joined.
           const hasJoined = isReassigning(before) && !isReassigning(state) && state.isr.includes(state.leader);
-          // So does the entry with which a demoted leader, which stays in the ISR, adds a healthy replica.
-          const hasRelieved =
-            after.brokers.get(before.leader)?.demotion !== undefined && state.isr.includes(before.leader);
+          // So does the entry with which a leader adds a healthy replica, if that leader stays in the ISR, and is demoted or
+          // at the other end of a demoted replica's link.
+          const demotionOf = (id: NodeId) => after.brokers.get(id)?.demotion;
+          const isHindered =
+            demotionOf(before.leader) !== undefined ||
+            before.replicas.some(({ brokerId }) => demotionOf(brokerId)?.peerIds.includes(before.leader));
+          const hasRelieved = isHindered && state.isr.includes(before.leader);
           const eligible = [...before.isr, ...before.elr];
           if (eligible.includes(state.leader) || hasJoined || hasRelieved) continue;
           check(
