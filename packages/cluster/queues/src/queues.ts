@@ -286,13 +286,13 @@ export class Queues {
   }
 
   async #storedFates(
-    { topicId, partition, leaderEpoch, log }: Partition,
+    { topicId, partition, leaderEpoch, history }: Partition,
     groupId: string,
   ): Promise<ShareFates | undefined> {
     const key = { groupId, topicId, partition };
     const open = this.#led.get(coordinatorKey(key))?.state;
     return open === undefined
-      ? (await this.states.read(key, leaderEpoch, log.epochs.entries)).fates
+      ? (await this.states.read(key, leaderEpoch, history.epochs.entries)).fates
       : open.fates.confirmed;
   }
 

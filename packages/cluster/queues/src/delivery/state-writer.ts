@@ -187,10 +187,14 @@ export class StateWriter {
   /**
    * Returns where the epochs of the log begin. After an unclean election they tell the coordinator which offsets have
    * other records now.
+   *
+   * @throws RequestError while the epochs of the records in the bucket are unknown
    */
   #epochStarts(): ShareEpochStart[] {
     const { leaderEpoch: epoch, epochStart: startOffset } = this.#leader;
-    const earlier = this.#owner.partition.log.epochs.entries.filter((each) => each.epoch < epoch);
+    const { history } = this.#owner.partition;
+    history.knownStart();
+    const earlier = history.epochs.entries.filter((each) => each.epoch < epoch);
     return [...earlier.slice(-EPOCHS_SENT_MAX), { epoch, startOffset }];
   }
 

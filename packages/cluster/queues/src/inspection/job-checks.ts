@@ -13,9 +13,9 @@ import { NO_STATE } from '../state/declared-queues.ts';
 export async function storedQueue(
   { states }: BrokerView,
   key: SharePartitionKey,
-  { topic, config, leaderEpoch, log }: Partition,
+  { topic, config, leaderEpoch, history }: Partition,
 ): Promise<StoredRecords | undefined> {
-  const stored = await states.read(key, leaderEpoch, log.epochs.entries);
+  const stored = await states.read(key, leaderEpoch, history.epochs.entries);
   if (stored.startOffset >= 0) return stored;
   if (config.queueGroups.includes(key.groupId)) return NO_STATE;
   if ((await states.list(key.groupId)).some(({ topicId }) => topicId === key.topicId)) return undefined;

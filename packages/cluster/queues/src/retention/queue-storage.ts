@@ -121,8 +121,8 @@ export class QueueStorage {
 
   /** Returns the records that a share group has not finished in a led partition. @throws RequestError */
   async unfinishedOf(key: SharePartitionKey): Promise<UnfinishedJobs> {
-    const { leaderEpoch, log, highWatermark } = this.#broker.ledPartition(key);
-    const state = await this.#broker.states.read(key, leaderEpoch, log.epochs.entries);
+    const { leaderEpoch, history, highWatermark } = this.#broker.ledPartition(key);
+    const state = await this.#broker.states.read(key, leaderEpoch, history.epochs.entries);
     return new UnfinishedJobs(state, { first: 0, end: highWatermark });
   }
 

@@ -24,7 +24,7 @@ export async function readQueues(
   if (!replica.servesReads('any replica')) return undefined;
   const { topicId, topic, partition, role, leaderEpoch, highWatermark, log, history } = replica;
   const groups = replica.config.queueGroups;
-  const epochs = [...log.epochs.entries];
+  const epochs = [...history.epochs.entries];
   const read = async (groupId: string): Promise<StoredQueue> => {
     const state = await states.read({ groupId, topicId, partition }, leaderEpoch, epochs);
     const startOffset = state.startOffset < 0 ? queueStart(replica, groupId).offset : state.startOffset;
