@@ -47,6 +47,7 @@ export {
   type PartitionInTransaction,
   type TransactionPartitions,
 } from './runtime/transaction-partitions.ts';
+export { sharedEnd } from './share/diverging-offset.ts';
 export {
   coordinatorKey,
   decodeShareRecord,

@@ -90,9 +90,8 @@ function pageOf(
   let bytes = 0;
   for (const { name, key, state } of named.sort((left, right) => (left.name < right.name ? -1 : 1))) {
     if (bytes >= PAGE_BYTES_MAX) return { states, nextPage: name };
-    const { value } = state;
-    const encoded = KeptShareState.encode(shareStates.kept(key, value));
-    const { stateEpoch, isMirrored = false } = value;
+    const encoded = KeptShareState.encode(shareStates.kept(key, state));
+    const { stateEpoch, isMirrored = false } = state.value;
     states.push({ topicId: key.topicId, state: encoded, stateEpoch, isMirrored });
     bytes += encoded.length + key.topicId.length;
   }

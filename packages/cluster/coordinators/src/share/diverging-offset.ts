@@ -1,8 +1,17 @@
 import type { Offset } from '@moldau/base';
-import type { ShareEpochStart } from '@moldau/proto';
+import type { LastShareLeader, ShareEpochStart } from '@moldau/proto';
 
 /** The number of leader epochs that a snapshot stores. Each takes 12 bytes. */
 export const EPOCHS_STORED_MAX = 64;
+
+/** Returns the offset up to which a log with these epochs has the records of the last leader of a share state. */
+export function sharedEnd(
+  { leaderEpoch, epochs: stored }: LastShareLeader,
+  current: readonly ShareEpochStart[],
+): Offset {
+  const diverging = stored.length === 0 ? Infinity : divergingOffset({ stored, current });
+  return Math.min(diverging, epochEnd(current, leaderEpoch));
+}
 
 /**
  * Returns the offset from which two logs may have different records: where their latest common epoch ends first, as
@@ -21,6 +30,6 @@ export function divergingOffset(logs: Readonly<Record<'stored' | 'current', read
 }
 
 /** Returns where the first epoch after this one begins; Infinity if there is none. */
-export function epochEnd(epochs: readonly ShareEpochStart[], epoch: number): Offset {
+function epochEnd(epochs: readonly ShareEpochStart[], epoch: number): Offset {
   return epochs.find((each) => each.epoch > epoch)?.startOffset ?? Infinity;
 }

@@ -41,7 +41,7 @@ import { Shards } from '../runtime/shards.ts';
 import { isRateWindow } from './rate-windows.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
-import { completedCount, type Writer, withoutLocks } from './share-state.ts';
+import { completedCount, type ShareState, type Writer, withoutLocks } from './share-state.ts';
 import { type ShareStateContext, ShareStateShard } from './share-state-shard.ts';
 import { DELIVERY_COUNT_MAX, type StateBatch, type StoredRecords } from './state-batch.ts';
 import { areListsValid } from './waiting-list.ts';
@@ -136,11 +136,12 @@ export class ShareStateCoordinator {
   }
 
   /** Returns a loaded state as a mirror or a deleted topic keeps it. */
-  kept(key: SharePartitionKey, records: StoredRecords): KeptShareState {
+  kept(key: SharePartitionKey, { value, lastLeader }: ShareState): KeptShareState {
     const shard = this.shards.of(coordinatorKey(key));
     return {
       ...key,
-      ...encodeRecords(withoutLocks(records)),
+      ...encodeRecords(withoutLocks(value)),
+      lastLeader,
       rateWindow: typeof shard === 'string' ? undefined : shard.rateOf(key),
     };
   }

@@ -1,7 +1,7 @@
 import type { ErrorCode, Offset } from '@moldau/base';
 import { fatesBelow, mergedFates, RESTORE_EPOCH_GAP } from '@moldau/metadata';
-import type { ShareEpochStart } from '@moldau/proto';
-import { divergingOffset, epochEnd } from './diverging-offset.ts';
+import type { LastShareLeader, ShareEpochStart } from '@moldau/proto';
+import { sharedEnd } from './diverging-offset.ts';
 import type { StateBatch, StoredRecords } from './state-batch.ts';
 
 // The stored state of one share partition, as its coordinator sees it. Pure. The log contains a snapshot of the whole
@@ -90,6 +90,12 @@ export class ShareState {
     return this.#snapshot.snapshotEpoch === 0 && !this.#hasUpdate;
   }
 
+  /** Undefined if a tool has set the offset, at an unknown epoch, and no leader has opened the state since. */
+  get lastLeader(): LastShareLeader | undefined {
+    const { leaderEpoch } = this.#update;
+    return this.isUnused ? undefined : { leaderEpoch, epochs: this.#epochsOf(leaderEpoch) ?? [] };
+  }
+
   /** Returns the error for a writer that another one has replaced. */
   fault({ stateEpoch, leaderEpoch, sequence }: Writer): ErrorCode | undefined {
     const last = this.#update;
@@ -156,12 +162,10 @@ export class ShareState {
    * it has nothing there. After an unclean election other records get those offsets, and must not count as done.
    */
   truncation(writer: Writer, epochs: readonly ShareEpochStart[]): ShareStateChange | undefined {
-    // A tool has set the offset, at an unknown epoch, and no leader has opened it since.
-    if (this.isUnused) return undefined;
+    const { lastLeader } = this;
+    if (lastLeader === undefined) return undefined;
     const value = this.valueFor(writer.leaderEpoch);
-    const stored = this.#epochsOf(value.leaderEpoch);
-    const diverging = stored === undefined ? Infinity : divergingOffset({ stored, current: epochs });
-    const end = Math.min(diverging, epochEnd(epochs, value.leaderEpoch));
+    const end = sharedEnd(lastLeader, epochs);
     if (end < 0 || (value.batches.at(-1)?.end ?? value.startOffset) <= end) return undefined;
     const batches = value.batches
       .filter(({ first }) => first < end)

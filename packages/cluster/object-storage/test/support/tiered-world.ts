@@ -19,6 +19,7 @@ import {
   ControllerService,
   type DeleteRecordsResult,
   DescribeProblemsRequest,
+  ElectLeadersRequest,
 } from '@moldau/proto';
 import { BatchBuilder, isControl, readBatchRecords, splitBatches } from '@moldau/records';
 import { SimObjectStore, SimRandom } from '@moldau/sim-host';
@@ -113,6 +114,26 @@ export class TieredWorld extends BrokerWorld {
     await this.run(500);
     await this.until(() => broker.inspect().partitions.every(({ isr }) => isr.includes(id)));
     await this.served();
+  }
+
+  async lose(id: number): Promise<void> {
+    this.kill(id);
+    this.controller.fence(id);
+    await this.run(500);
+  }
+
+  /** Loses the leader, and elects the other replica, which was down. */
+  async failOverUncleanly(to: number): Promise<void> {
+    const isr = () =>
+      this.broker(3)
+        .inspect()
+        .partitions.find(({ topic }) => topic === TIER_STATE_TOPIC)?.isr;
+    await this.lose(this.leaderId);
+    await this.startBroker(to, { seriesStepMs: 500 });
+    await this.until(() => isr()?.includes(to) === true);
+    const request = ElectLeadersRequest.create({ partitions: [{ topic: 't', partition: 0 }], unclean: true });
+    await this.call(ControllerService.electLeaders, request, this.controller.address);
+    if (this.leaderId !== to) throw new Error(`broker ${this.leaderId} was elected`);
   }
 
   async moveLeader(id: number): Promise<void> {

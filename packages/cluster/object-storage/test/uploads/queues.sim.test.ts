@@ -6,12 +6,13 @@ import { numbered, type TieredWorld } from '../support/tiered-world.ts';
 
 const QUEUE = { 'queue.groups': 'q', 'queue.id.window.ms': '1000' };
 
-/** Runs a worker of the queue until it has got so many jobs, and returns their offsets. */
-async function work(world: TieredWorld, count: number): Promise<number[]> {
+/** Runs a worker of the queue until it has got so many jobs, and then `moreMs` longer. Returns their offsets. */
+async function work(world: TieredWorld, count: number, moreMs = 0): Promise<number[]> {
   const offsets: number[] = [];
   const client = new Client(world.client, { bootstrap: ['broker-1:19100'] });
   const worker = client.worker('t', { group: 'q', value: string() }, ({ offset }) => void offsets.push(Number(offset)));
   await world.until(() => offsets.length >= count);
+  await world.run(moreMs);
   await world.settle(worker.close());
   return offsets;
 }
@@ -128,3 +129,38 @@ test('tiered queue: a cancellation by id does not download the finished jobs bet
   const { jobs } = await world.settle(client.admin().listJobs({ group: 'q', topic: 't' }));
   expect(jobs).toHaveLength(1);
 });
+
+test.each(['evicted', 'undeleted'])(
+  'tiered queue: jobs that replace finished ones in an unclean election run, although they are %s first',
+  async (kind) => {
+    const world = new ForkWorld('replaced', {});
+    await world.begin({ 'retention.ms': '-1', 'min.insync.replicas': '1', 'segment.bytes': '4096' }, [[1, 2]]);
+    world.controller.setMetadataVersion(18);
+    await world.configure({ ...QUEUE, 'remote.storage.enable': 'true' });
+    await world.write(numbered(3));
+    await work(world, 3);
+    await world.uploaded();
+    await world.lose(2);
+    world.bucket.inject({ kind: 'denied', client: 'broker-1', keyPart: 'objects' });
+    await world.write(numbered(4, 'lost'));
+    await work(world, 4);
+    await world.failOverUncleanly(2);
+    await world.served();
+    world.bucket.heal();
+    await world.startBroker(1);
+    await world.write(numbered(10, 'new'));
+    await world.until(() => world.led.isr.length === 2);
+    await world.moveLeader(1);
+    await world.write(numbered(10, 'newer'));
+    if (kind === 'evicted') {
+      await world.configure({ 'local.retention.ms': '1' });
+      await world.evicted();
+    } else {
+      await world.delete('t');
+      await world.settle(world.admin.undeleteTopic({ name: 't' }));
+      await world.turnTo('t');
+    }
+    const offsets = await work(world, 16, 2000);
+    expect(offsets.sort((left, right) => left - right)).toEqual(Array.from({ length: 20 }, (_, index) => 3 + index));
+  },
+);

@@ -1,50 +1,27 @@
 import { present, pureChecksum } from '@moldau/base';
-import { TIER_STATE_TOPIC } from '@moldau/metadata';
-import { ApiService, ControllerService, DescribeProblemsRequest, ElectLeadersRequest } from '@moldau/proto';
+import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
 import { BatchBuilder, recordBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { ForkWorld, record } from '../backups/forks/fork-world.ts';
 import { recordAt } from '../support/evicted-world.ts';
-import { numbered, type TieredWorld, tieredWorld } from '../support/tiered-world.ts';
+import { numbered, tieredWorld } from '../support/tiered-world.ts';
 
 const PAIR = { replicas: [[1, 2]], configs: { 'retention.ms': '-1', 'min.insync.replicas': '1' } };
 
-async function lose(world: TieredWorld, id: number): Promise<void> {
-  world.kill(id);
-  world.controller.fence(id);
-  await world.run(500);
-}
-
-/** Loses the leader, and elects the other replica, which was down. */
-async function failOver(world: TieredWorld, to: number): Promise<void> {
-  const from = world.leaderId;
-  const isr = () =>
-    world
-      .broker(3)
-      .inspect()
-      .partitions.find(({ topic }) => topic === TIER_STATE_TOPIC)?.isr;
-  await lose(world, from);
-  await world.startBroker(to, { seriesStepMs: 500 });
-  await world.until(() => isr()?.includes(to) === true);
-  const request = ElectLeadersRequest.create({ partitions: [{ topic: 't', partition: 0 }], unclean: true });
-  await world.call(ControllerService.electLeaders, request, world.controller.address);
-  expect(world.leaderId).toBe(to);
-}
-
 test('recovery from the bucket: two unclean elections in a row lose only what was not uploaded', async () => {
   const world = await tieredWorld('twice', PAIR);
-  await lose(world, 2);
+  await world.lose(2);
   await world.write(numbered(7, 'a'));
   await world.uploaded();
   world.bucket.inject({ kind: 'denied', client: 'broker-1', keyPart: 'objects' });
   await world.write(numbered(9, 'x'));
-  await failOver(world, 2);
+  await world.failOverUncleanly(2);
   await world.served();
   await world.write(numbered(3, 'b'));
   await world.uploaded();
   world.bucket.heal();
   // This log is longer than the bucket's copy, but has other records.
-  await failOver(world, 1);
+  await world.failOverUncleanly(1);
   await world.served();
   await world.write(['c=1']);
   await world.restart(2);
@@ -67,11 +44,11 @@ test('recovery from the bucket: a log that continues the manifest keeps its late
 
 test('recovery from the bucket: in an outage it waits and is a problem, until tiering is switched off', async () => {
   const world = await tieredWorld('waits', PAIR);
-  await lose(world, 2);
+  await world.lose(2);
   await world.write(['a=1']);
   await world.uploaded();
   world.bucket.inject({ kind: 'unavailable' });
-  await failOver(world, 2);
+  await world.failOverUncleanly(2);
   await world.run(16_000);
   expect(world.led.leader).toBeUndefined();
   expect((await world.problems())[0]).toMatchObject({ kind: 'storage-adopting', isWarning: false });
@@ -83,7 +60,7 @@ test('recovery from the bucket: in an outage it waits and is a problem, until ti
 test('recovery from the bucket: an open transaction comes back, holds eviction and is a problem, until it is aborted', async () => {
   const world = await tieredWorld('open', { ...PAIR, configs: { ...PAIR.configs, 'local.retention.bytes': '0' } });
   world.controller.setClusterConfig('group.normal.wait.ms', '1000');
-  await lose(world, 2);
+  await world.lose(2);
   await world.write(numbered(5));
   const producer = { producerId: 7, producerEpoch: 0 };
   const builder = new BatchBuilder({ producer: { ...producer, baseSequence: 0 }, transactional: true });
@@ -91,7 +68,7 @@ test('recovery from the bucket: an open transaction comes back, holds eviction a
   world.led.append(recordBatches(builder.finish(pureChecksum)), present(world.led.leader, 'a leader'));
   await world.write(numbered(12));
   await world.uploaded();
-  await failOver(world, 2);
+  await world.failOverUncleanly(2);
   await world.served();
   await world.run(3000);
   expect(world.led.log).toMatchObject({ startOffset: 5, lastStableOffset: 5, endOffset: 18 });
@@ -107,11 +84,11 @@ test('recovery from the bucket: an open transaction comes back, holds eviction a
 
 test('recovery from the bucket: a leader that has lost records unnoticed uploads nothing, until the operator has it recover', async () => {
   const world = await tieredWorld('mismatch', PAIR);
-  await lose(world, 2);
+  await world.lose(2);
   await world.write(numbered(6));
   await world.uploaded();
   await world.deleteBelow(2);
-  await lose(world, 1);
+  await world.lose(1);
   await world.startBroker(2);
   await world.until(() => world.controller.image.brokers.get(2)?.fenced === false);
   // Without the mark, as when the end of a sole replica looks like a torn write.
@@ -146,15 +123,15 @@ test('recovery from the bucket: a damaged sole replica gets its records back', a
 
 test('recovery from the bucket: a leader that fails right after it leads again by itself, and its loss costs no record', async () => {
   const world = await tieredWorld('right after', PAIR);
-  await lose(world, 2);
+  await world.lose(2);
   await world.write(numbered(7));
   await world.uploaded();
-  await failOver(world, 2);
+  await world.failOverUncleanly(2);
   await world.served();
   await world.restart(2);
   expect([world.leaderId, await world.read()]).toEqual([2, numbered(7)]);
   world.node(1).disk.wipe();
-  await failOver(world, 1);
+  await world.failOverUncleanly(1);
   await world.served();
   expect(await world.read()).toEqual(numbered(7));
 });
@@ -173,12 +150,12 @@ test.for(['delete', 'compact'])(
       stream.close();
       return offsets;
     };
-    await lose(world, 2);
+    await world.lose(2);
     expect(await send(0, 1, 2)).toEqual([0, 1, 2]);
     await world.write(['k=later']);
     await world.uploaded();
     if (policy === 'compact') await world.until(() => world.led.history.manifest?.cleanableEnd === 4);
-    await failOver(world, 2);
+    await world.failOverUncleanly(2);
     await world.served();
     expect(await send(1, 2, 3)).toEqual([1, 2, 4]);
   },
@@ -190,13 +167,13 @@ test('recovery from the bucket: a producer goes on although its last batch was n
   world.controller.setMetadataVersion(18);
   await world.configure({ 'remote.storage.enable': 'true' });
   await world.uploaded();
-  await lose(world, 2);
+  await world.lose(2);
   const producer = world.user.producer();
   await world.settle(producer.send('t', record('uploaded')));
   await world.uploaded();
   world.bucket.inject({ kind: 'denied', client: 'broker-1', keyPart: 'objects' });
   await world.settle(producer.send('t', record('lost')));
-  await failOver(world, 2);
+  await world.failOverUncleanly(2);
   await world.settle(producer.send('t', record('next')));
   expect(await world.read()).toEqual(['k=uploaded', 'k=next']);
 });

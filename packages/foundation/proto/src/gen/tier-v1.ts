@@ -5,7 +5,7 @@ import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 import { CreateBackupRequest, CreateBackupResponse, DeletedTopicInfo, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, MadeTopicResponse, PurgeDeletedTopicRequest, PurgeDeletedTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
 import { DeleteTopicsResponse } from './controller-v1.ts';
-import { ShareFates, ShareStateBatch, ShareTotals, StoredRateWindow } from './coordination-v1.ts';
+import { ShareEpochStart, ShareFates, ShareStateBatch, ShareTotals, StoredRateWindow } from './coordination-v1.ts';
 import { Acl, QueueRecord } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
@@ -852,9 +852,11 @@ export interface KeptShareState {
   readonly fates: ShareFates | undefined;
   /** From level 18, and only in partition 0. */
   readonly rateWindow: StoredRateWindow | undefined;
+  /** Only from the state's coordinator, and never stored. Absent if no leader has used the state. */
+  readonly lastLeader: LastShareLeader | undefined;
 }
 export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptShareState>({
-  empty: () => ({ groupId: '', partition: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined, rateWindow: undefined }),
+  empty: () => ({ groupId: '', partition: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined, rateWindow: undefined, lastLeader: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -863,6 +865,7 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
     if (m.totals !== undefined) writeNested(w, 42, ShareTotals, m.totals);
     if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
     if (m.rateWindow !== undefined) writeNested(w, 106, StoredRateWindow, m.rateWindow);
+    if (m.lastLeader !== undefined) writeNested(w, 114, LastShareLeader, m.lastLeader);
   },
   read(r, end) {
     let groupId: string = '';
@@ -872,6 +875,7 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
     let totals: ShareTotals | undefined = undefined;
     let fates: ShareFates | undefined = undefined;
     let rateWindow: StoredRateWindow | undefined = undefined;
+    let lastLeader: LastShareLeader | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -896,11 +900,46 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
         case 106:
           rateWindow = readNested(r, StoredRateWindow);
           break;
+        case 114:
+          lastLeader = readNested(r, LastShareLeader);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, partition, startOffset, batches, totals, fates, rateWindow };
+    return { groupId, partition, startOffset, batches, totals, fates, rateWindow, lastLeader };
+  },
+});
+
+/** The last leader that has opened a share state. An unclean election may have replaced its records since. */
+export interface LastShareLeader {
+  readonly leaderEpoch: number;
+  /** The latest epochs in its log; empty if they are unknown. */
+  readonly epochs: readonly ShareEpochStart[];
+}
+export const LastShareLeader: MessageCodec<LastShareLeader> = messageCodec<LastShareLeader>({
+  empty: () => ({ leaderEpoch: 0, epochs: [] }),
+  write(w, m) {
+    if (m.leaderEpoch !== 0) w.uint32(8).int32(m.leaderEpoch);
+    for (const item of m.epochs) writeNested(w, 18, ShareEpochStart, item);
+  },
+  read(r, end) {
+    let leaderEpoch: number = 0;
+    const epochs: ShareEpochStart[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          leaderEpoch = r.int32();
+          break;
+        case 18:
+          epochs.push(readNested(r, ShareEpochStart));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { leaderEpoch, epochs };
   },
 });
 

@@ -104,8 +104,8 @@ async function closePositions(parts: Parts, request: ClosePositionsRequest): Pro
   for (const { key, state } of serving(shareStates.shards, request.sharePartitions).flatMap((each) => [
     ...each.entries(),
   ])) {
-    const value = states.has(key.topicId) ? state.value : undefined;
-    if (value !== undefined && value.startOffset >= 0) states.get(key.topicId)?.push(shareStates.kept(key, value));
+    const ofTopic = states.get(key.topicId);
+    if (ofTopic !== undefined && state.value.startOffset >= 0) ofTopic.push(shareStates.kept(key, state));
   }
   const offsets = offsetsIn(serving(groups.shards, request.offsetsPartitions), topics);
   return {

@@ -164,9 +164,8 @@ export class Deletions {
     const { clock, timers } = this.#coordinator.context;
     let positions: GroupPositions[] | undefined;
     try {
-      const topicIds = topics.map(({ topicId }) => topicId);
       if (allowsKeptPositions(this.#image.features))
-        positions = await this.#parts.positions.close(topicIds, closure, clock.nowMs() + POSITIONS_MS_MAX);
+        positions = await this.#parts.positions.close(topics, closure, clock.nowMs() + POSITIONS_MS_MAX);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       return `the offsets of its groups cannot be read (${error.message})`;

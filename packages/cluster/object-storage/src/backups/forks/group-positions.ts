@@ -14,8 +14,14 @@ import {
   type TopicId,
 } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
-import { coordinatorKey, OFFSETS_TOPIC, partitionForKey, SHARE_STATE_TOPIC } from '@moldau/coordinators';
-import { type ClusterImage, POSITION_OVERHEAD_BYTES, shareStateWithin, topicByName } from '@moldau/metadata';
+import { coordinatorKey, OFFSETS_TOPIC, partitionForKey, SHARE_STATE_TOPIC, sharedEnd } from '@moldau/coordinators';
+import {
+  type ClusterImage,
+  POSITION_OVERHEAD_BYTES,
+  shareStateWithin,
+  type TopicImage,
+  topicByName,
+} from '@moldau/metadata';
 import {
   type ClosePositionsResponse,
   type GroupPositions,
@@ -23,6 +29,7 @@ import {
   KeptShareState,
   TierCoordinationService,
 } from '@moldau/proto';
+import { manifestName } from '../../coordinator/coordinator-records.ts';
 import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { callCoordinator, partitionsByLeader } from './coordinator-calls.ts';
 import type { Look, OpenTransactions } from './open-transactions.ts';
@@ -63,11 +70,12 @@ export class Positions {
 
   /**
    * Makes the group coordinators reject offset commits for the topics. Returns the last group offsets and share states
-   * of each topic, in the order of `topicIds`.
+   * of each topic, in their order. All their records must be in the bucket.
    *
    * @throws RequestError
    */
-  async close(topicIds: readonly TopicId[], closure: Closure, deadlineMs: number): Promise<GroupPositions[]> {
+  async close(topics: readonly TopicImage[], closure: Closure, deadlineMs: number): Promise<GroupPositions[]> {
+    const topicIds = topics.map(({ topicId }) => topicId);
     const look = async (): Promise<Look & { answers: ClosePositionsResponse[] }> => {
       const answers = await this.#insist(deadlineMs, () =>
         [...this.#coordinators()].map(([brokerId, partitions]) => {
@@ -80,10 +88,20 @@ export class Positions {
     const { answers, isSettled } = await this.#transactions.settle(look, { topics: [OFFSETS_TOPIC], deadlineMs });
     if (!isSettled)
       throw new RequestError('REQUEST_TIMED_OUT', 'a transaction that commits offsets of the topic has not ended');
-    return topicIds.map((_, at) => ({
+    return topics.map(({ tierId }, at) => ({
       offsets: answers.flatMap(({ positions }) => positions[at]?.offsets ?? []),
-      shareStates: answers.flatMap(({ positions }) => positions[at]?.shareStates ?? []),
+      shareStates: answers
+        .flatMap(({ positions }) => positions[at]?.shareStates ?? [])
+        .map((state) => this.#withoutLostRecords(tierId, state)),
     }));
+  }
+
+  /** Cuts a state that no leader has opened since an unclean election. The undeleted topic's leader could not tell that. */
+  #withoutLostRecords(tierId: string, { lastLeader, ...fields }: KeptShareState): KeptShareState {
+    const state = { ...fields, lastLeader: undefined };
+    const { manifest } =
+      this.#coordinator.state.manifests.get(manifestName({ tierId, partition: state.partition })) ?? {};
+    return lastLeader === undefined ? state : shareStateWithin(state, sharedEnd(lastLeader, manifest?.epochs ?? []));
   }
 
   /**
