@@ -9,6 +9,8 @@ import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, sourceTopics, type Topic } from '../cluster/topics.ts';
+import { epochSet } from '../history/history-entries.ts';
+import { epochEnd } from '../history/source-epochs.ts';
 import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from './declaration-sync.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
@@ -173,7 +175,10 @@ async function copyQueue(
       'the source has stored no start offset, so workers start here as share.auto.offset.reset says. Let them finish a job there, or set the offset with kafka-share-groups.sh';
     return end === 0 ? undefined : { text, severity: 'loss' };
   }
-  const wanted = shareStateWithin({ ...queue, startOffset: Math.max(queue.startOffset, 0) }, end);
+  // If no leader has opened the state since an unclean election, later epochs have other records than it has finished.
+  const epochs = round.store.members(epochSet(round.link.name, { ...queue, topicId: topic.topicId }));
+  const sharedEnd = Math.min(end, epochEnd(epochs, queue.lastLeader?.leaderEpoch ?? Infinity));
+  const wanted = shareStateWithin({ ...queue, startOffset: Math.max(queue.startOffset, 0) }, sharedEnd);
   if (before?.isMirrored === false) {
     if (isSame(before, wanted)) return undefined;
     const text =
@@ -246,7 +251,8 @@ function byKey<T extends Queue>(queues: readonly T[]): Map<string, T> {
 
 /** Compares the jobs. The window of a rate limit also changes while no job does. */
 function isSame(left: Queue | undefined, right: Queue): boolean {
-  const jobsOf = (queue: Queue): Uint8Array => KeptShareState.encode({ ...queue, rateWindow: undefined });
+  const jobsOf = (queue: Queue): Uint8Array =>
+    KeptShareState.encode({ ...queue, rateWindow: undefined, lastLeader: undefined });
   return left !== undefined && bytesEqual(jobsOf(left), jobsOf(right));
 }
 
