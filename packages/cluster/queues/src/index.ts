@@ -11,4 +11,5 @@ export { isAtJobId } from './ids/job-records.ts';
 export { coordinatedQueues, READ_MS_MAX } from './inspection/coordinated-queues.ts';
 export { Queues } from './queues.ts';
 export type { Claimant } from './runs/record-state.ts';
+export { knowsEpoch } from './state/known-epochs.ts';
 export type { Acknowledgement, AcknowledgeType } from './state/share-partition.ts';

@@ -51,6 +51,8 @@ export interface OpenedState extends Omit<Writer, 'leaderEpoch'>, StoredRecords 
   readonly startOffset: number;
   /** Whether no leader has delivered from it, although it has a start offset. */
   readonly isUnused?: boolean;
+  /** The epoch of the last leader that has used it. Only a read tells it. */
+  readonly lastLeaderEpoch?: number | undefined;
 }
 
 /** Sends the requests of this broker to the coordinators of share states, of which it may be one itself. */
@@ -254,7 +256,7 @@ function decodeState(response: OpenShareStateResponse): OpenedState {
   const records = decodeRecords(response);
   if (records === undefined)
     throw new RequestError('UNKNOWN_SERVER_ERROR', 'the stored state of a share group is invalid');
-  return { stateEpoch, sequence, isUnused, ...records };
+  return { stateEpoch, sequence, isUnused, lastLeaderEpoch: response.lastLeader?.leaderEpoch, ...records };
 }
 
 function check(errorCode: number): void {

@@ -194,10 +194,19 @@ export class ShareStateCoordinator {
   ): Promise<OpenShareStateResponse> {
     const shard = this.#shardOf(key);
     const isUnused = typeof shard !== 'string' && shard.isUnused(key);
+    const lastLeader = typeof shard === 'string' || use === 'open' ? undefined : shard.lastLeader(key);
     const value = typeof shard === 'string' ? shard : await shard[use](key, leaderEpoch, epochs);
     if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
     const { stateEpoch, sequence, firstPartitionCount = 0 } = value;
-    return { errorCode: NO_ERROR, stateEpoch, sequence, firstPartitionCount, isUnused, ...encodeRecords(value) };
+    return {
+      errorCode: NO_ERROR,
+      stateEpoch,
+      sequence,
+      firstPartitionCount,
+      isUnused,
+      lastLeader,
+      ...encodeRecords(value),
+    };
   }
 
   #list(groupId: string): ListShareStatesResponse {

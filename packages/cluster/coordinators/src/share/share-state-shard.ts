@@ -97,6 +97,11 @@ export class ShareStateShard extends Shard<ShardRecord> {
     return this.#states.get(coordinatorKey(key))?.state.isUnused === true;
   }
 
+  /** See {@link ShareState.lastLeader}. */
+  lastLeader(key: SharePartitionKey): ShareState['lastLeader'] {
+    return this.#states.get(coordinatorKey(key))?.state.lastLeader;
+  }
+
   /** Returns what {@link open} would return, as soon as that is replicated. It writes nothing. */
   async read(
     key: SharePartitionKey,

@@ -9,7 +9,7 @@ const QUEUE = { 'queue.groups': 'q', 'queue.id.window.ms': '1000' };
 /** Runs a worker of the queue until it has got so many jobs, and then `moreMs` longer. Returns their offsets. */
 async function work(world: TieredWorld, count: number, moreMs = 0): Promise<number[]> {
   const offsets: number[] = [];
-  const client = new Client(world.client, { bootstrap: ['broker-1:19100'] });
+  const client = new Client(world.client, { bootstrap: [`broker-${world.leaderId}:19100`] });
   const worker = client.worker('t', { group: 'q', value: string() }, ({ offset }) => void offsets.push(Number(offset)));
   await world.until(() => offsets.length >= count);
   await world.run(moreMs);
@@ -164,3 +164,22 @@ test.each(['evicted', 'undeleted'])(
     expect(offsets.sort((left, right) => left - right)).toEqual(Array.from({ length: 20 }, (_, index) => 3 + index));
   },
 );
+
+test('tiered queue: a new leader without a manifest delivers the jobs on its disk', async () => {
+  const world = new ForkWorld('no manifest', {});
+  await world.begin({ 'retention.ms': '-1', 'segment.bytes': '4096' });
+  world.controller.setMetadataVersion(18);
+  await world.configure({ ...QUEUE, 'remote.storage.enable': 'true', 'local.retention.ms': '20000' });
+  await world.write(numbered(3));
+  await work(world, 3);
+  await world.run(20_000);
+  await world.evicted();
+  await world.write(numbered(2));
+  const setting = { type: 'topic', setting: 'min.insync.replicas', value: '1' } as const;
+  const changes = ['t', '__share_group_state'].map((name) => ({ ...setting, name }));
+  await world.settle(world.admin.alterConfigs(changes, { force: true }));
+  for (const id of [world.leaderId, (world.leaderId % 3) + 1]) await world.lose(id);
+  await world.served();
+  expect((await work(world, 2)).sort()).toEqual([3, 4]);
+  expect(world.led.history.startOffset).toBeUndefined();
+});

@@ -12,6 +12,7 @@ import type { StoredRecords } from '@moldau/coordinators';
 import type { ShareEpochStart } from '@moldau/proto';
 import type { PartitionLeader } from '../broker-view.ts';
 import { queueStart } from '../state/declared-queues.ts';
+import { knowsEpoch } from '../state/known-epochs.ts';
 import type { SharePartition } from '../state/share-partition.ts';
 import type { Lease } from './lease.ts';
 import type { ShareContext, ShareOwner } from './share-context.ts';
@@ -103,6 +104,7 @@ export class StateWriter {
     const { leaderEpoch } = this.#leader;
     while (!this.#owner.hasEnded) {
       try {
+        if (this.#owner.partition.history.startOffset === undefined) await this.#checkEpochs();
         const sentMs = this.#context.broker.clock.nowMs();
         const opened = await states.open(this.#owner.key, leaderEpoch, this.#epochStarts());
         this.#stateEpoch = opened.stateEpoch;
@@ -184,17 +186,24 @@ export class StateWriter {
     for (const { done } of this.#responses.splice(0)) done(reason.code);
   }
 
+  /** @throws RequestError if only the manifest, which is not open, can tell whether the state must be cut */
+  async #checkEpochs(): Promise<void> {
+    const { key, partition } = this.#owner;
+    const { lastLeaderEpoch } = await this.#context.broker.states.read(
+      key,
+      this.#leader.leaderEpoch,
+      this.#epochStarts(),
+    );
+    if (lastLeaderEpoch !== undefined && !knowsEpoch(partition, lastLeaderEpoch)) partition.history.knownStart();
+  }
+
   /**
    * Returns where the epochs of the log begin. After an unclean election they tell the coordinator which offsets have
    * other records now.
-   *
-   * @throws RequestError while the epochs of the records in the bucket are unknown
    */
   #epochStarts(): ShareEpochStart[] {
     const { leaderEpoch: epoch, epochStart: startOffset } = this.#leader;
-    const { history } = this.#owner.partition;
-    history.knownStart();
-    const earlier = history.epochs.entries.filter((each) => each.epoch < epoch);
+    const earlier = this.#owner.partition.history.epochs.entries.filter((each) => each.epoch < epoch);
     return [...earlier.slice(-EPOCHS_SENT_MAX), { epoch, startOffset }];
   }
 

@@ -9079,15 +9079,17 @@ export interface DescribePositionsRequest {
   /** `next_page` of the response before; empty for the first page. */
   readonly page: string;
   readonly withDeclarations: boolean;
+  readonly comparedLeaders: readonly ComparedLeader[];
 }
 export const DescribePositionsRequest: MessageCodec<DescribePositionsRequest> = messageCodec<DescribePositionsRequest>({
-  empty: () => ({ topicIds: [], ofQueues: false, withStates: false, page: '', withDeclarations: false }),
+  empty: () => ({ topicIds: [], ofQueues: false, withStates: false, page: '', withDeclarations: false, comparedLeaders: [] }),
   write(w, m) {
     for (const item of m.topicIds) w.uint32(10).string(item);
     if (m.ofQueues !== false) w.uint32(16).bool(m.ofQueues);
     if (m.withStates !== false) w.uint32(24).bool(m.withStates);
     if (m.page !== '') w.uint32(34).string(m.page);
     if (m.withDeclarations !== false) w.uint32(40).bool(m.withDeclarations);
+    for (const item of m.comparedLeaders) writeNested(w, 50, ComparedLeader, item);
   },
   read(r, end) {
     const topicIds: string[] = [];
@@ -9095,6 +9097,7 @@ export const DescribePositionsRequest: MessageCodec<DescribePositionsRequest> = 
     let withStates: boolean = false;
     let page: string = '';
     let withDeclarations: boolean = false;
+    const comparedLeaders: ComparedLeader[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9113,11 +9116,51 @@ export const DescribePositionsRequest: MessageCodec<DescribePositionsRequest> = 
         case 40:
           withDeclarations = r.bool();
           break;
+        case 50:
+          comparedLeaders.push(readNested(r, ComparedLeader));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicIds, ofQueues, withStates, page, withDeclarations };
+    return { topicIds, ofQueues, withStates, page, withDeclarations, comparedLeaders };
+  },
+});
+
+/** The last leader of a queue's state, in one of the request's topics. */
+export interface ComparedLeader {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly leader: LastShareLeader | undefined;
+}
+export const ComparedLeader: MessageCodec<ComparedLeader> = messageCodec<ComparedLeader>({
+  empty: () => ({ topicId: '', partition: 0, leader: undefined }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.leader !== undefined) writeNested(w, 26, LastShareLeader, m.leader);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let leader: LastShareLeader | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 26:
+          leader = readNested(r, LastShareLeader);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, leader };
   },
 });
 
@@ -9135,9 +9178,14 @@ export interface DescribePositionsResponse {
   readonly hiddenTopicIds: readonly string[];
   /** Absent below level 18. */
   readonly declarations: KnownDeclarations | undefined;
+  /**
+   * For each of `compared_leaders`: the offset up to which the log still has that leader's records. It is -1 if this
+   * broker does not lead the partition, or cannot tell yet. Brokers before 0.3.0 send none.
+   */
+  readonly sharedEnds: readonly number[];
 }
 export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> = messageCodec<DescribePositionsResponse>({
-  empty: () => ({ errorCode: 0, coverage: undefined, closedTopicIds: [], active: [], states: [], nextPage: '', hiddenTopicIds: [], declarations: undefined }),
+  empty: () => ({ errorCode: 0, coverage: undefined, closedTopicIds: [], active: [], states: [], nextPage: '', hiddenTopicIds: [], declarations: undefined, sharedEnds: [] }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.coverage !== undefined) writeNested(w, 18, Coverage, m.coverage);
@@ -9147,6 +9195,11 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
     if (m.nextPage !== '') w.uint32(50).string(m.nextPage);
     for (const item of m.hiddenTopicIds) w.uint32(58).string(item);
     if (m.declarations !== undefined) writeNested(w, 66, KnownDeclarations, m.declarations);
+    if (m.sharedEnds.length > 0) {
+      w.uint32(74).fork();
+      for (const item of m.sharedEnds) int64Write(w, item);
+      w.ldelim();
+    }
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -9157,6 +9210,7 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
     let nextPage: string = '';
     const hiddenTopicIds: string[] = [];
     let declarations: KnownDeclarations | undefined = undefined;
+    const sharedEnds: number[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9184,11 +9238,17 @@ export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> 
         case 66:
           declarations = readNested(r, KnownDeclarations);
           break;
+        case 72:
+          sharedEnds.push(int64Read(r));
+          break;
+        case 74:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) sharedEnds.push(int64Read(r));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, coverage, closedTopicIds, active, states, nextPage, hiddenTopicIds, declarations };
+    return { errorCode, coverage, closedTopicIds, active, states, nextPage, hiddenTopicIds, declarations, sharedEnds };
   },
 });
 
@@ -9399,6 +9459,68 @@ export const QueueState: MessageCodec<QueueState> = messageCodec<QueueState>({
       }
     }
     return { topicId, state, stateEpoch, isMirrored };
+  },
+});
+
+/** The last leader that has opened a share state. An unclean election may have replaced its records since. */
+export interface LastShareLeader {
+  readonly leaderEpoch: number;
+  /** The latest epochs in its log; empty if they are unknown. */
+  readonly epochs: readonly ShareEpochStart[];
+}
+export const LastShareLeader: MessageCodec<LastShareLeader> = messageCodec<LastShareLeader>({
+  empty: () => ({ leaderEpoch: 0, epochs: [] }),
+  write(w, m) {
+    if (m.leaderEpoch !== 0) w.uint32(8).int32(m.leaderEpoch);
+    for (const item of m.epochs) writeNested(w, 18, ShareEpochStart, item);
+  },
+  read(r, end) {
+    let leaderEpoch: number = 0;
+    const epochs: ShareEpochStart[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          leaderEpoch = r.int32();
+          break;
+        case 18:
+          epochs.push(readNested(r, ShareEpochStart));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { leaderEpoch, epochs };
+  },
+});
+
+export interface ShareEpochStart {
+  readonly epoch: number;
+  readonly startOffset: number;
+}
+export const ShareEpochStart: MessageCodec<ShareEpochStart> = messageCodec<ShareEpochStart>({
+  empty: () => ({ epoch: 0, startOffset: 0 }),
+  write(w, m) {
+    if (m.epoch !== 0) w.uint32(8).int32(m.epoch);
+    if (m.startOffset !== 0) int64Write(w.uint32(16), m.startOffset);
+  },
+  read(r, end) {
+    let epoch: number = 0;
+    let startOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          epoch = r.int32();
+          break;
+        case 16:
+          startOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { epoch, startOffset };
   },
 });
 

@@ -3,7 +3,7 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, EndTransactionRequest, EndTransactionResponse, InitProducerIdRequest, InitProducerIdResponse, MirrorQueueRequest, MirrorQueueResponse, MissingBroker, ProduceItem, QueueCounts, SendReportsRequest, SendReportsResponse, UncheckedPart } from './api-v1.ts';
+import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, EndTransactionRequest, EndTransactionResponse, InitProducerIdRequest, InitProducerIdResponse, LastShareLeader, MirrorQueueRequest, MirrorQueueResponse, MissingBroker, ProduceItem, QueueCounts, SendReportsRequest, SendReportsResponse, ShareEpochStart, UncheckedPart } from './api-v1.ts';
 import { QueueStart } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
@@ -1132,36 +1132,6 @@ export const OpenShareStateRequest: MessageCodec<OpenShareStateRequest> = messag
   },
 });
 
-export interface ShareEpochStart {
-  readonly epoch: number;
-  readonly startOffset: number;
-}
-export const ShareEpochStart: MessageCodec<ShareEpochStart> = messageCodec<ShareEpochStart>({
-  empty: () => ({ epoch: 0, startOffset: 0 }),
-  write(w, m) {
-    if (m.epoch !== 0) w.uint32(8).int32(m.epoch);
-    if (m.startOffset !== 0) int64Write(w.uint32(16), m.startOffset);
-  },
-  read(r, end) {
-    let epoch: number = 0;
-    let startOffset: number = 0;
-    while (r.pos < end) {
-      const tag = r.uint32();
-      switch (tag) {
-        case 8:
-          epoch = r.int32();
-          break;
-        case 16:
-          startOffset = int64Read(r);
-          break;
-        default:
-          r.skipType(tag & 7);
-      }
-    }
-    return { epoch, startOffset };
-  },
-});
-
 export interface OpenShareStateResponse {
   readonly errorCode: number;
   /** Changes when the state is replaced. A write must contain the current one. */
@@ -1177,9 +1147,11 @@ export interface OpenShareStateResponse {
   readonly fates: ShareFates | undefined;
   /** Of partition 0: the partitions that the topic had when the state was created; 0 if that is not known. */
   readonly firstPartitionCount: number;
+  /** Only in the response to a read. Absent if no leader has used the state. */
+  readonly lastLeader: LastShareLeader | undefined;
 }
 export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = messageCodec<OpenShareStateResponse>({
-  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, isUnused: false, fates: undefined, firstPartitionCount: 0 }),
+  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, isUnused: false, fates: undefined, firstPartitionCount: 0, lastLeader: undefined }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.stateEpoch !== 0) w.uint32(16).int32(m.stateEpoch);
@@ -1190,6 +1162,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     if (m.isUnused !== false) w.uint32(56).bool(m.isUnused);
     if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
     if (m.firstPartitionCount !== 0) w.uint32(72).int32(m.firstPartitionCount);
+    if (m.lastLeader !== undefined) writeNested(w, 106, LastShareLeader, m.lastLeader);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -1201,6 +1174,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     let isUnused: boolean = false;
     let fates: ShareFates | undefined = undefined;
     let firstPartitionCount: number = 0;
+    let lastLeader: LastShareLeader | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1231,11 +1205,14 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
         case 72:
           firstPartitionCount = r.int32();
           break;
+        case 106:
+          lastLeader = readNested(r, LastShareLeader);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, isUnused, fates, firstPartitionCount };
+    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, isUnused, fates, firstPartitionCount, lastLeader };
   },
 });
 

@@ -3,9 +3,9 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { CreateBackupRequest, CreateBackupResponse, DeletedTopicInfo, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, MadeTopicResponse, PurgeDeletedTopicRequest, PurgeDeletedTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
+import { CreateBackupRequest, CreateBackupResponse, DeletedTopicInfo, DescribeRestoreRequest, ForkTopicRequest, LastShareLeader, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, MadeTopicResponse, PurgeDeletedTopicRequest, PurgeDeletedTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
 import { DeleteTopicsResponse } from './controller-v1.ts';
-import { ShareEpochStart, ShareFates, ShareStateBatch, ShareTotals, StoredRateWindow } from './coordination-v1.ts';
+import { ShareFates, ShareStateBatch, ShareTotals, StoredRateWindow } from './coordination-v1.ts';
 import { Acl, QueueRecord } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
@@ -908,38 +908,6 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
       }
     }
     return { groupId, partition, startOffset, batches, totals, fates, rateWindow, lastLeader };
-  },
-});
-
-/** The last leader that has opened a share state. An unclean election may have replaced its records since. */
-export interface LastShareLeader {
-  readonly leaderEpoch: number;
-  /** The latest epochs in its log; empty if they are unknown. */
-  readonly epochs: readonly ShareEpochStart[];
-}
-export const LastShareLeader: MessageCodec<LastShareLeader> = messageCodec<LastShareLeader>({
-  empty: () => ({ leaderEpoch: 0, epochs: [] }),
-  write(w, m) {
-    if (m.leaderEpoch !== 0) w.uint32(8).int32(m.leaderEpoch);
-    for (const item of m.epochs) writeNested(w, 18, ShareEpochStart, item);
-  },
-  read(r, end) {
-    let leaderEpoch: number = 0;
-    const epochs: ShareEpochStart[] = [];
-    while (r.pos < end) {
-      const tag = r.uint32();
-      switch (tag) {
-        case 8:
-          leaderEpoch = r.int32();
-          break;
-        case 18:
-          epochs.push(readNested(r, ShareEpochStart));
-          break;
-        default:
-          r.skipType(tag & 7);
-      }
-    }
-    return { leaderEpoch, epochs };
   },
 });
 
