@@ -1,6 +1,6 @@
 /** The broker's side of the groups and queues of a mirror (docs/reference/mirrored-groups.md). */
-import { checkCount, enforce, outcomeNumber, RequestError, requiredLevel } from '@moldau/base';
-import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState } from '@moldau/coordinators';
+import { checkCount, enforce, type Offset, outcomeNumber, RequestError, requiredLevel } from '@moldau/base';
+import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState, sharedEnd } from '@moldau/coordinators';
 import {
   allowsFullMirrors,
   allowsMirrorRepairs,
@@ -14,6 +14,7 @@ import {
   type ClaimPositionsRequest,
   type ClaimPositionsResponse,
   type CommitOffsetsResponse,
+  type ComparedLeader,
   type DescribePositionsRequest,
   DescribePositionsResponse,
   KeptShareState,
@@ -22,7 +23,7 @@ import {
   type MirrorQueueResponse,
   type QueueState,
 } from '@moldau/proto';
-import { coordinatedQueues, type Queues } from '@moldau/queues';
+import { coordinatedQueues, knowsEpoch, type Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
 import { knownDeclarations } from './known-declarations.ts';
 import type { RequestContext } from './request-context.ts';
@@ -42,9 +43,10 @@ export interface PositionsContext {
 export function describePositions(
   context: PositionsContext,
   access: Access,
-  { topicIds, ofQueues, withStates, withDeclarations, page }: DescribePositionsRequest,
+  { topicIds, ofQueues, withStates, withDeclarations, page, comparedLeaders }: DescribePositionsRequest,
 ): DescribePositionsResponse {
   checkCount(topicIds.length, ITEMS_MAX, 'topics');
+  checkCount(comparedLeaders.length, ITEMS_MAX, 'leaders');
   const { requests, coordinators } = context;
   const image = requests.image();
   const topics = [...new Set(topicIds)]
@@ -68,11 +70,23 @@ export function describePositions(
     hiddenTopicIds: topics.filter(({ name }) => hidden.has(name)).map(({ topicId }) => topicId),
     active: (ofQueues ? context.share.activeIn(names) : committingIn(coordinators, names)).filter(sees),
     declarations: withDeclarations ? knownDeclarations(requests, access, topics) : undefined,
+    sharedEnds: comparedLeaders.map((each) => sharedEndOf(requests, names, each)),
     ...pageOf(
       coordinators,
       queues.filter(({ key, topic }) => withStates && names.has(topic) && coordinatorKey(key) >= page && sees(key)),
     ),
   });
+}
+
+function sharedEndOf(
+  requests: RequestContext,
+  topics: ReadonlySet<string>,
+  { topicId, partition, leader }: ComparedLeader,
+): Offset {
+  const replica = requests.partition(topicId, partition);
+  if (leader === undefined || replica?.servesAsLeader() !== true || !topics.has(replica.topic)) return -1;
+  if (leader.leaderEpoch > replica.leaderEpoch || !knowsEpoch(replica, leader.leaderEpoch)) return -1;
+  return Math.min(sharedEnd(leader, replica.history.epochs.entries), replica.log.endOffset);
 }
 
 function committingIn({ groups }: Coordinators, topics: ReadonlySet<string>): ActiveGroup[] {

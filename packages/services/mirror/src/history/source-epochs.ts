@@ -14,11 +14,6 @@ export function epochBefore(epochs: readonly SourceEpoch[], end: Offset): Leader
   return epochs.reduce((last, { epoch, startOffset }) => (startOffset < end ? Math.max(last, epoch) : last), -1);
 }
 
-/** Returns where the first epoch after this one begins; Infinity if there is none. */
-export function epochEnd(epochs: readonly SourceEpoch[], epoch: LeaderEpoch): Offset {
-  return Math.min(...epochs.filter((each) => each.epoch > epoch).map(({ startOffset }) => startOffset));
-}
-
 /** Returns what must be stored before a copy with this end gets these batches. */
 export function epochChanges(
   epochs: readonly SourceEpoch[],
@@ -51,7 +46,8 @@ export function epochChanges(
  * @param diverging the source's answer to the last epoch of the copy
  */
 export function agreedOffset(epochs: readonly SourceEpoch[], copyEnd: Offset, diverging: DivergingEpoch): Offset {
-  const ownEnd = Math.min(copyEnd, epochEnd(epochs, diverging.epoch));
+  const later = epochs.filter(({ epoch }) => epoch > diverging.epoch).map(({ startOffset }) => startOffset);
+  const ownEnd = Math.min(copyEnd, ...later);
   const isShared = diverging.epoch >= 0 && epochBefore(epochs, ownEnd) === diverging.epoch;
   return isShared ? Math.min(ownEnd, diverging.endOffset) : 0;
 }

@@ -9,8 +9,6 @@ import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, sourceTopics, type Topic } from '../cluster/topics.ts';
-import { epochSet } from '../history/history-entries.ts';
-import { epochEnd } from '../history/source-epochs.ts';
 import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from './declaration-sync.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
@@ -175,10 +173,7 @@ async function copyQueue(
       'the source has stored no start offset, so workers start here as share.auto.offset.reset says. Let them finish a job there, or set the offset with kafka-share-groups.sh';
     return end === 0 ? undefined : { text, severity: 'loss' };
   }
-  // If no leader has opened the state since an unclean election, later epochs have other records than it has finished.
-  const epochs = round.store.members(epochSet(round.link.name, { ...queue, topicId: topic.topicId }));
-  const sharedEnd = Math.min(end, epochEnd(epochs, queue.lastLeader?.leaderEpoch ?? Infinity));
-  const wanted = shareStateWithin({ ...queue, startOffset: Math.max(queue.startOffset, 0) }, sharedEnd);
+  const wanted = shareStateWithin({ ...queue, startOffset: Math.max(queue.startOffset, 0) }, end);
   if (before?.isMirrored === false) {
     if (isSame(before, wanted)) return undefined;
     const text =
@@ -187,6 +182,8 @@ async function copyQueue(
   }
   // The target also shows a state that is not replicated yet. So the last round writes it again, and waits for that.
   if (!isLast && isSame(before, wanted) && hasPermitsOf(before, wanted)) return undefined;
+  if (queue.isUnconfirmed)
+    return { text: 'its state is not copied while the source has no leader', severity: 'pending' };
   const state = KeptShareState.encode(wanted);
   const guard = positionGuard(round.link, call);
   const request = { topicId: topic.topicId, state, expectedStateEpoch: before?.stateEpoch ?? -1, guard };

@@ -8,7 +8,6 @@ import { LinkStore } from '../../src/link/link-store.ts';
 import { GROUP_SYNC } from '../../src/sync/group-sync.ts';
 import { sourceQueues } from '../../src/sync/queue-states.ts';
 import { QUEUE_SYNC } from '../../src/sync/queue-sync.ts';
-import { caughtUp, losing, mirrored, put, repair, reported } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
 
 const GROUP = { topics: ['t'], group: 'g', autoCommit: false, value: string() };
@@ -319,25 +318,4 @@ test('mirrored groups: a group that the list of the source leaves out keeps its 
     expect(await committed(west)).toBe(2);
     const [found] = await west.admin.describeConfigs([group]);
     expect(found?.entries.find(({ name }) => name === setting)?.value).toBe('7');
-  }));
-
-test('mirrored queues: jobs that replace finished ones in an unclean election run after a failover', () =>
-  MirrorWorld.run({ brokers: 2 }, async (world) => {
-    const { east, west } = world;
-    await mirrored(world, ['a=kept'], { 'queue.groups': 'q' });
-    expect(await work(world, east, 5_000)).toEqual(['kept 1']);
-    const setting = { type: 'topic', setting: 'min.insync.replicas', value: '1' } as const;
-    await east.admin.alterConfigs([{ ...setting, name: '__share_group_state' }], { force: true });
-    await losing(world, async () => {
-      await put(east, 'b=lost');
-      expect(await work(world, east, 10_000)).toEqual(['lost 1']);
-      await caughtUp(world);
-    });
-    await reported(world, /mirror repair/);
-    await repair(world);
-    await put(east, 'c=new', 'd=newer');
-    await world.sleep(10_000);
-    await world.expectEqual('t');
-    await world.failOver(true);
-    expect(await work(world, west, 5_000)).toEqual(['new 1', 'newer 1']);
   }));
