@@ -79,3 +79,18 @@ test('when the deletion of a newer topic fails, the response still reports the d
   expect(await remove('new', 'known')).toEqual({ new: errorNumber('REQUEST_TIMED_OUT'), known: NO_ERROR });
   expect(remaining()).toEqual(['new']);
 });
+
+test('a slow deletion spares a topic that was deleted and created again meanwhile', async () => {
+  const { world, remove, remaining } = await worldWith('slow', ['t']);
+  world.controller.intercept(ControllerService.deleteTopics, async (_, handle) => {
+    world.controller.intercept(ControllerService.deleteTopics, undefined);
+    await new Promise<void>((resolve) => world.scheduler.after(4000, resolve));
+    const topicId = present(world.controller.image.topicIds.get('t'), 'its id');
+    world.controller.commit([{ record: { kind: 'removeTopic', value: { topicId } } }]);
+    world.controller.createTopic('t', [[1]]);
+    return handle();
+  });
+
+  expect(await remove('t')).toEqual({ t: errorNumber('NOT_CONTROLLER') });
+  expect(remaining()).toEqual(['t']);
+});

@@ -17,6 +17,9 @@ import type { Forwarding } from './forward.ts';
  */
 const TIERED_DELETION_MS_MAX = 28_000;
 
+/** After a slower response the client may have given up, deleted the topic elsewhere and created a new one. */
+const LOOK_AGAIN_MS_MAX = 1500;
+
 interface Result {
   readonly topic: DeletedTopic;
   readonly outcome: Outcome;
@@ -33,7 +36,8 @@ export async function deleteTopics(
   { names, topicIds }: DeleteTopicsRequest,
   timeoutMs: number | undefined,
 ): Promise<DeleteTopicsResponse> {
-  const { observer } = services;
+  const { observer, requests } = services;
+  const startMs = requests.clock.nowMs();
   const byName = new Map<string, Result>();
   const send = async (wanted: readonly string[], ids: readonly TopicId[]): Promise<DeleteTopicsResponse> => {
     const known = wanted.flatMap((name) => topicByName(observer.image, name) ?? []);
@@ -55,6 +59,8 @@ export async function deleteTopics(
   try {
     if (open.length > 0) {
       if (!isCurrent) throw new RequestError('NOT_CONTROLLER', 'this broker has old metadata; try again');
+      if (requests.clock.nowMs() - startMs > LOOK_AGAIN_MS_MAX)
+        throw new RequestError('NOT_CONTROLLER', 'a topic was created while its deletion was delayed; try again');
       ({ metadataOffset } = await send(open, []));
     }
   } catch (error) {
