@@ -25,7 +25,7 @@ import {
 } from './group-commits.ts';
 import { awaitStillness, removeGroupFence, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
-import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
+import { awaitsCopy, claimedTopics, copiedEnds, divergenceOf, type GroupTopic, groupTopics } from './group-topics.ts';
 import { positionGuard } from './guarded-call.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
@@ -182,7 +182,7 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
     const gone = { groupIds: new Set<string>(), version: round.store.version(KNOWN, link.name) };
     const begun: string[] = [];
     const existing = await eachGroup(work, readers, (groupId) => offsetsOf(target, groupId, call));
-    const ends = await copiedEnds(clusters, topics, call);
+    const ends = await copiedEnds(clusters, round, topics, call);
     const waiting = new Set(unmoved(link, leftOut).map(({ name }) => name));
     await eachGroup(work, [...existing.keys()], async (groupId) => {
       const of = { groupId, existing: existing.get(groupId) ?? [], ends };
@@ -248,6 +248,7 @@ function changesOf(
         severity: 'pending',
       });
     if (topic === undefined || end === undefined) return [];
+    if (before !== undefined && before.offset > divergenceOf(round.link, each)) return [];
     const offset = each.offset < end ? each.offset : BigInt(end);
     if (before?.offset === offset && before.metadata === each.metadata) return [];
     return [{ ...each, topicId: topic.topicId, offset, before, isDeleted: false }];

@@ -15,13 +15,10 @@ import { endOffsets } from '../cluster/end-offsets.ts';
 import { sourcePositions, targetPositions } from '../cluster/position-calls.ts';
 import { isOfMoldau, listTopics, type Topic, withConfigs } from '../cluster/topics.ts';
 import type { GroupProblem } from './group-problem.ts';
-import { withoutReplacedJobs } from './replaced-jobs.ts';
 
 /** The state of a queue in one partition. Its start offset is -1 if none is stored yet. */
 export interface Queue extends KeptShareState {
   readonly topic: string;
-  /** Whether no leader of the source could tell that the log still has the jobs which the state has finished. */
-  readonly isUnconfirmed?: boolean;
 }
 
 export interface StoredQueue extends Queue {
@@ -56,13 +53,8 @@ export async function sourceQueues(clusters: Clusters, topics: readonly Topic[],
   const answers = await sourcePositions(clusters, questionFor(topics), call);
   if (typeof answers !== 'string') {
     // No worker has got a job, or been told that its queue has started, while there is no start offset.
-    const started = decoded(answers, topics).filter(({ startOffset }) => startOffset >= 0);
-    return {
-      offers: 'states',
-      queues: await withoutReplacedJobs(clusters, started, call),
-      withMembers: [],
-      problems: [],
-    };
+    const queues = decoded(answers, topics).filter(({ startOffset }) => startOffset >= 0);
+    return { offers: 'states', queues, withMembers: [], problems: [] };
   }
   const listed = answers === 'no-queues' ? [] : await source.admin().listGroups(call);
   const groups = listed.filter(({ protocolType }) => protocolType === 'share');

@@ -12,7 +12,7 @@ import { listCopies, sourceTopics, type Topic } from '../cluster/topics.ts';
 import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from './declaration-sync.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
-import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
+import { awaitsCopy, claimedTopics, copiedEnds, divergenceOf, type GroupTopic, groupTopics } from './group-topics.ts';
 import { positionGuard } from './guarded-call.ts';
 import {
   groupIdsOf,
@@ -24,6 +24,7 @@ import {
   sourceQueues,
   targetQueues,
 } from './queue-states.ts';
+import { type CheckedQueue, hasDiverged, withoutReplacedJobs } from './replaced-jobs.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 
 const UNCOPIED = 'these queues are not copied, so their waiting jobs may never run here';
@@ -102,9 +103,11 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
   wanted.push(...startStates(declarations, { source: byKey(wanted), target: existing }));
   const problems = found.problems.filter(({ groupId }) => copiesGroup(link, groupId));
   if (wanted.length > 0) {
-    const ends = await copiedEnds(clusters, topics, call);
+    const ends = await copiedEnds(clusters, round, topics, call);
+    // Asked after the ends, so that the answer knows of every election whose records the copy has below them.
+    const checked = await withoutReplacedJobs(clusters, wanted, topics, call);
     if (!(await round.mayChange())) return [];
-    await mapConcurrently(wanted, async (queue) => {
+    await mapConcurrently(checked, async (queue) => {
       const at = partitionKey(queue);
       const of = { queue, before: existing.get(queueKey(queue)), topic: topics.get(queue.topic), end: ends.get(at) };
       const { groupId } = queue;
@@ -160,9 +163,9 @@ async function forgottenRetries({ target }: Clusters, queues: readonly Queue[], 
 }
 
 async function copyQueue(
-  { target }: Clusters,
+  clusters: Clusters,
   round: SyncRound,
-  of: { queue: Queue; before: StoredQueue | undefined; topic: GroupTopic | undefined; end: Offset | undefined },
+  of: { queue: CheckedQueue; before: StoredQueue | undefined; topic: GroupTopic | undefined; end: Offset | undefined },
   call: Call,
 ): Promise<Pick<GroupProblem, 'text' | 'severity'> | undefined> {
   const { queue, before, topic, end } = of;
@@ -180,15 +183,21 @@ async function copyQueue(
       'it was used or reset in this cluster, and keeps its own state. To follow the source again, stop its workers here and run moldau group delete';
     return { text, severity: Math.min(before.startOffset, wanted.startOffset) >= end ? 'harmless' : 'loss' };
   }
+  const validEnd = Math.min(queue.sharedEnd ?? Infinity, divergenceOf(round.link, queue));
+  const movesBack = before !== undefined && positionOf(before) > validEnd;
+  // A topic that has moved keeps the jobs that the source has lost.
+  if (movesBack && topic.point !== undefined) return undefined;
   // The target also shows a state that is not replicated yet. So the last round writes it again, and waits for that.
   if (!isLast && isSame(before, wanted) && hasPermitsOf(before, wanted)) return undefined;
-  if (queue.isUnconfirmed)
+  if (queue.sharedEnd === undefined && !isSame(before, wanted))
     return { text: 'its state is not copied while the source has no leader', severity: 'pending' };
   const state = KeptShareState.encode(wanted);
   const guard = positionGuard(round.link, call);
   const request = { topicId: topic.topicId, state, expectedStateEpoch: before?.stateEpoch ?? -1, guard };
   try {
-    const { errorCode } = await partsOf(target).calls.any(
+    if (!isSame(before, wanted) && (await hasDiverged(clusters, round, { queue, topic, end, movesBack }, call)))
+      return { text: 'its state is not copied, because the source has lost records of the copy', severity: 'pending' };
+    const { errorCode } = await partsOf(clusters.target).calls.any(
       (channel, limits) => channel.call(MirrorGroupsApiService.mirrorQueue, request, limits),
       call,
     );

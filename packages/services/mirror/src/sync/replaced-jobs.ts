@@ -2,39 +2,71 @@
  * After an unclean election, new jobs get the offsets of finished ones. The source cuts a state only when a worker comes, so
  * its leaders must tell how much of each state still holds.
  */
-import { type Offset, splitBySize } from '@moldau/base';
+import { type Offset, present, splitBySize } from '@moldau/base';
 import { shareStateWithin } from '@moldau/metadata';
-import { ComparedLeader, type KeptShareState } from '@moldau/proto';
+import { ComparedLeader } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { sourcePositions } from '../cluster/position-calls.ts';
+import { compareCopies } from '../history/comparison.ts';
+import { epochSet } from '../history/history-entries.ts';
+import { epochBefore } from '../history/source-epochs.ts';
+import type { GroupTopic } from './group-topics.ts';
+import type { Queue } from './queue-states.ts';
+import type { SyncRound } from './state-sync.ts';
 
 const REQUEST_BYTES_MAX = 256 * 1024;
 
-interface State extends KeptShareState {
-  readonly topicId: string;
-  readonly isUnconfirmed?: boolean;
+export interface CheckedQueue extends Queue {
+  /** The offset up to which the source still has the jobs of this state; undefined if no leader could tell. */
+  readonly sharedEnd: Offset | undefined;
 }
 
-/** Cuts the states of the source where its logs have other records now, and marks those that lack a leader. @throws MoldauError */
-export async function withoutReplacedJobs<T extends State>(
+/** Cuts the states of the source where its logs have other records now. @throws MoldauError */
+export async function withoutReplacedJobs(
   clusters: Clusters,
-  states: readonly T[],
+  queues: readonly Queue[],
+  topics: ReadonlyMap<string, GroupTopic>,
   call: Call,
-): Promise<T[]> {
-  const used = states.filter(({ lastLeader }) => lastLeader !== undefined);
-  const cut = new Map<T, T>();
-  for (const page of splitBySize(used, REQUEST_BYTES_MAX, (state) => ComparedLeader.encode(comparedOf(state)).length)) {
+): Promise<CheckedQueue[]> {
+  const comparedOf = ({ topic, partition, lastLeader }: Queue): ComparedLeader => ({
+    topicId: present(topics.get(topic), 'the topic of a queue').sourceTopicId,
+    partition,
+    leader: lastLeader,
+  });
+  const used = queues.filter(({ lastLeader }) => lastLeader !== undefined);
+  const found = new Map<Queue, Offset>();
+  for (const page of splitBySize(used, REQUEST_BYTES_MAX, (queue) => ComparedLeader.encode(comparedOf(queue)).length)) {
     const ends = await sharedEnds(clusters, page.map(comparedOf), call);
-    for (const [at, state] of page.entries()) {
-      const end = ends[at] ?? -1;
-      cut.set(state, end < 0 ? { ...state, isUnconfirmed: true } : shareStateWithin(state, end));
-    }
+    for (const [at, queue] of page.entries()) found.set(queue, ends[at] ?? -1);
   }
-  return states.map((state) => cut.get(state) ?? state);
+  return queues.map((queue) => {
+    const end = found.get(queue);
+    if (end === undefined) return { ...queue, sharedEnd: Infinity };
+    return end < 0 ? { ...queue, sharedEnd: undefined } : { ...shareStateWithin(queue, end), sharedEnd: end };
+  });
 }
 
-function comparedOf({ topicId, partition, lastLeader }: State): ComparedLeader {
-  return { topicId, partition, leader: lastLeader };
+/**
+ * Whether the copy has records that the source has lost, which a copier may not have noticed yet. The state of the source
+ * then means other jobs. The logs are compared only if an election separates that state from the copy.
+ *
+ * @param of `end` is that of the copy; `movesBack` says that the copied state reaches beyond the source's cut
+ * @throws MoldauError
+ */
+export async function hasDiverged(
+  clusters: Clusters,
+  { link: { name }, store }: SyncRound,
+  of: { readonly queue: Queue; readonly topic: GroupTopic; readonly end: Offset; readonly movesBack: boolean },
+  call: Call,
+): Promise<boolean> {
+  const { queue, topic } = of;
+  if (topic.copy === undefined) return false;
+  const at = { topic: topic.name, topicId: topic.topicId, partition: queue.partition };
+  const copiedEpoch = epochBefore(store.members(epochSet(name, at)), of.end);
+  const isNewer = copiedEpoch >= 0 && (queue.lastLeader?.leaderEpoch ?? -1) > copiedEpoch;
+  if (!of.movesBack && !isNewer) return false;
+  const compared = await compareCopies({ ...clusters, name, store }, [{ topic: topic.copy, at }], call);
+  return compared.some(({ loss }) => loss !== undefined);
 }
 
 async function sharedEnds(
