@@ -18,7 +18,7 @@ interface CopyEnd extends CopyPartition {
 }
 
 /** By {@link partitionKey}. */
-interface Losses {
+export interface Losses {
   /** The offsets from which copies differ from their source. */
   readonly offsets: ReadonlyMap<string, Offset>;
   readonly unanswered: ReadonlySet<string>;

@@ -22,6 +22,8 @@ export interface StoredOffset extends CommittedOffset {
 export interface OffsetChange extends CopyPartition {
   readonly offset: bigint;
   readonly metadata: string;
+  /** Of the last record that the group has read in the source; -1 if it is unknown. It is not copied. */
+  readonly leaderEpoch: number;
   /** From level 18: the source has no offset any more. */
   readonly isDeleted: boolean;
   /** What the target had before the source was read. */

@@ -13,6 +13,7 @@ import { copiesGroup, unmoved } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, listSource, partitionsOf, type Topic } from '../cluster/topics.ts';
+import type { Losses } from '../history/losses.ts';
 import type { Entry } from '../link/link-store.ts';
 import {
   type CommitOutcome,
@@ -25,8 +26,9 @@ import {
 } from './group-commits.ts';
 import { awaitStillness, removeGroupFence, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
-import { awaitsCopy, claimedTopics, copiedEnds, divergenceOf, type GroupTopic, groupTopics } from './group-topics.ts';
+import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import { positionGuard } from './guarded-call.ts';
+import { heldBack, lossBelowCommit, lossesBelow, UNCONFIRMED } from './lost-positions.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 
@@ -182,19 +184,25 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
     const gone = { groupIds: new Set<string>(), version: round.store.version(KNOWN, link.name) };
     const begun: string[] = [];
     const existing = await eachGroup(work, readers, (groupId) => offsetsOf(target, groupId, call));
-    const ends = await copiedEnds(clusters, round, topics, call);
+    const ends = await copiedEnds(clusters, topics, call);
     const waiting = new Set(unmoved(link, leftOut).map(({ name }) => name));
-    await eachGroup(work, [...existing.keys()], async (groupId) => {
+    const planned = await eachGroup(work, [...existing.keys()], async (groupId) => {
       const of = { groupId, existing: existing.get(groupId) ?? [], ends };
       const isEqual =
         textOf(copied.get(groupId) ?? []) === textOf(of.existing.filter(({ topic }) => topics.has(topic)));
       const mayReturn = of.existing.some(({ topic }) => waiting.has(topic));
       if (isEqual && !mayReturn && copied.get(groupId)?.length === 0) gone.groupIds.add(groupId);
-      if (isEqual) return;
+      if (isEqual) return [];
       const wanted = await read(groupId);
       copied.set(groupId, wanted);
       const changes = changesOf(work, { ...of, wanted });
       if (selected.has(groupId)) changes.push(...(await deletionsOf(work, { ...of, wanted })));
+      return changes;
+    });
+    const changed = [...planned.values()].flat().filter(movesOffset);
+    const losses = await lossesBelow(clusters, round, { changed, topics, ends }, call);
+    await eachGroup(work, [...planned.keys()], async (groupId) => {
+      const changes = (planned.get(groupId) ?? []).flatMap((change) => beforeLoss(work, { groupId, change, losses }));
       if (changes.length === 0 || !(await round.mayChange())) return;
       const outcomes = await commit(target, { groupId, guard: positionGuard(link, call) }, changes, call);
       if (changes.some(({ before }, index) => before === undefined && outcomes[index] === 'stored'))
@@ -248,11 +256,32 @@ function changesOf(
         severity: 'pending',
       });
     if (topic === undefined || end === undefined) return [];
-    if (before !== undefined && before.offset > divergenceOf(round.link, each)) return [];
     const offset = each.offset < end ? each.offset : BigInt(end);
     if (before?.offset === offset && before.metadata === each.metadata) return [];
     return [{ ...each, topicId: topic.topicId, offset, before, isDeleted: false }];
   });
+}
+
+function movesOffset({ offset, before, isDeleted }: OffsetChange): boolean {
+  return !isDeleted && offset !== before?.offset;
+}
+
+/** Lowers a change to the first record that the source has lost. An offset that is already beyond it stays. */
+function beforeLoss(
+  { round, problems }: Work,
+  { groupId, change, losses }: { readonly groupId: string; readonly change: OffsetChange; readonly losses: Losses },
+): OffsetChange[] {
+  if (!movesOffset(change)) return [change];
+  const at = partitionKey(change);
+  if (losses.unanswered.has(at)) {
+    problems.push({ ...UNCONFIRMED, groupId, at });
+    return [];
+  }
+  const lostOffset = Math.min(losses.offsets.get(at) ?? Infinity, lossBelowCommit(round, change));
+  const stored = change.before?.offset ?? -1;
+  if (change.offset <= lostOffset && stored <= lostOffset) return [change];
+  problems.push({ ...heldBack(lostOffset), groupId, at });
+  return stored >= lostOffset ? [] : [{ ...change, offset: BigInt(lostOffset) }];
 }
 
 /** Those of a topic that has moved stay: whoever tidies up the source does not mean them. */

@@ -2,13 +2,11 @@
 
 import type { Offset } from '@moldau/base';
 import { partitionKey } from '@moldau/client/parts';
-import { matchesPattern } from '@moldau/metadata';
-import type { ClaimedTopic, FailoverPoint, MirrorLink } from '@moldau/proto';
+import type { ClaimedTopic, FailoverPoint } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { findOrphans } from '../cluster/hidden-topics.ts';
 import {
-  type ConfiguredTopic,
   checkNoneFailed,
   configOf,
   inSource,
@@ -23,8 +21,6 @@ import type { SyncRound } from './state-sync.ts';
 /** A topic of the target. */
 export interface GroupTopic extends Topic {
   readonly sourceTopicId: string;
-  /** Present unless the topic has moved. */
-  readonly copy?: ConfiguredTopic;
   /** Present if the topic has moved. */
   readonly point?: FailoverPoint;
   /** The partitions that are being copied anew. They keep the positions that fit their old copy. */
@@ -56,7 +52,6 @@ export async function groupTopics(
     .map(
       (copy): GroupTopic => ({
         ...copy,
-        copy,
         sourceTopicId: inSource(copy).topicId,
         partial: [...oldCopies({ name: link.name, store }, copy).keys()],
       }),
@@ -85,30 +80,16 @@ export async function groupTopics(
  */
 export async function copiedEnds(
   { target }: Clusters,
-  { link, handover }: SyncRound,
   topics: ReadonlyMap<string, GroupTopic>,
   call: Call,
 ): Promise<ReadonlyMap<string, Offset>> {
   const copies = [...topics.values()].filter(({ point }) => point === undefined);
   const ends = new Map(copies.length === 0 ? [] : (await endOffsets(target, copies, call)).ends);
-  for (const { name: topic, point } of topics.values()) {
-    // A failover stores its points before it knows where the logs diverge.
-    if (handover === undefined && matchesPattern(link.movingTopics, topic)) continue;
-    for (const [partition, end] of point?.endOffsets.entries() ?? [])
-      ends.set(partitionKey({ topic, partition }), Math.min(end, divergenceOf(link, { topic, partition })));
-  }
+  for (const { name: topic, point } of topics.values())
+    for (const [partition, end] of point?.endOffsets.entries() ?? []) ends.set(partitionKey({ topic, partition }), end);
   for (const { name: topic, partial = [] } of copies)
     for (const partition of partial) ends.delete(partitionKey({ topic, partition }));
   return ends;
-}
-
-/**
- * Returns the offset from which a topic that has moved has other records than its source; Infinity if there is none. A
- * position in the target beyond it counts records that the source has lost, so the source must not change it.
- */
-export function divergenceOf(link: MirrorLink, at: { readonly topic: string; readonly partition: number }): Offset {
-  const found = link.divergences.find(({ topic, partition }) => topic === at.topic && partition === at.partition);
-  return found?.offset ?? Infinity;
 }
 
 /** Returns the topics of the old source in a failback. */

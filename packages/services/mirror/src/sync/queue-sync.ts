@@ -4,16 +4,18 @@ import { partitionKey, partsOf, throwGroupError } from '@moldau/client/parts';
 import { matchesPattern, shareStateWithin } from '@moldau/metadata';
 import { KeptShareState, MirrorGroupsApiService } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
-import { hasFoldedRetries, hasFullMirrors } from '../cluster/level.ts';
+import { hasFoldedRetries, hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, sourceTopics, type Topic } from '../cluster/topics.ts';
+import type { Losses } from '../history/losses.ts';
 import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from './declaration-sync.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
-import { awaitsCopy, claimedTopics, copiedEnds, divergenceOf, type GroupTopic, groupTopics } from './group-topics.ts';
+import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import { positionGuard } from './guarded-call.ts';
+import { heldBack, lossesBelow, UNCONFIRMED } from './lost-positions.ts';
 import {
   groupIdsOf,
   hidesQueues,
@@ -24,7 +26,7 @@ import {
   sourceQueues,
   targetQueues,
 } from './queue-states.ts';
-import { type CheckedQueue, hasDiverged, withoutReplacedJobs } from './replaced-jobs.ts';
+import { type CheckedQueue, withoutReplacedJobs } from './replaced-jobs.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 
 const UNCOPIED = 'these queues are not copied, so their waiting jobs may never run here';
@@ -103,9 +105,14 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
   wanted.push(...startStates(declarations, { source: byKey(wanted), target: existing }));
   const problems = found.problems.filter(({ groupId }) => copiesGroup(link, groupId));
   if (wanted.length > 0) {
-    const ends = await copiedEnds(clusters, round, topics, call);
+    const ends = await copiedEnds(clusters, topics, call);
     // Asked after the ends, so that the answer knows of every election whose records the copy has below them.
     const checked = await withoutReplacedJobs(clusters, wanted, topics, call);
+    const changed = checked.filter((queue) => {
+      const end = ends.get(partitionKey(queue));
+      return end !== undefined && !isSame(existing.get(queueKey(queue)), stateWithin(queue, end));
+    });
+    const losses = await lossesBelow(clusters, round, { changed, topics, ends }, call);
     if (!(await round.mayChange())) return [];
     await mapConcurrently(checked, async (queue) => {
       const at = partitionKey(queue);
@@ -114,7 +121,7 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
       const position = positionOf(queue);
       if (isLastRound(round, groupId) && awaitsCopy(round, of.topic, { position, end: of.end }))
         problems.push({ groupId, at, text: 'the copy lacks some of its jobs, or has no leader', severity: 'pending' });
-      const problem = await copyQueue(clusters, round, of, call);
+      const problem = await copyQueue(clusters, round, { ...of, losses }, call);
       if (problem !== undefined) problems.push({ ...problem, groupId, at });
     });
   }
@@ -162,47 +169,61 @@ async function forgottenRetries({ target }: Clusters, queues: readonly Queue[], 
   return folded.map((queue) => ({ groupId: queue.groupId, at: partitionKey(queue), text, severity: 'harmless' }));
 }
 
+function stateWithin(queue: Queue, end: Offset): Queue {
+  return shareStateWithin({ ...queue, startOffset: Math.max(queue.startOffset, 0) }, end);
+}
+
 async function copyQueue(
   clusters: Clusters,
   round: SyncRound,
-  of: { queue: CheckedQueue; before: StoredQueue | undefined; topic: GroupTopic | undefined; end: Offset | undefined },
+  of: {
+    readonly queue: CheckedQueue;
+    readonly before: StoredQueue | undefined;
+    readonly topic: GroupTopic | undefined;
+    readonly end: Offset | undefined;
+    readonly losses: Losses;
+  },
   call: Call,
 ): Promise<Pick<GroupProblem, 'text' | 'severity'> | undefined> {
-  const { queue, before, topic, end } = of;
-  if (topic === undefined || end === undefined) return undefined;
+  const { queue, before, topic, losses } = of;
+  if (topic === undefined || of.end === undefined) return undefined;
+  const lostOffset = losses.offsets.get(partitionKey(queue)) ?? Infinity;
+  const end = Math.min(of.end, lostOffset);
   const isLast = isLastRound(round, queue.groupId);
   if (queue.startOffset < 0 && !(isLast && end === 0)) {
     const text =
       'the source has stored no start offset, so workers start here as share.auto.offset.reset says. Let them finish a job there, or set the offset with kafka-share-groups.sh';
     return end === 0 ? undefined : { text, severity: 'loss' };
   }
-  const wanted = shareStateWithin({ ...queue, startOffset: Math.max(queue.startOffset, 0) }, end);
+  const wanted = stateWithin(queue, end);
+  const isCopied = isSame(before, wanted);
   if (before?.isMirrored === false) {
-    if (isSame(before, wanted)) return undefined;
+    if (isCopied) return undefined;
     const text =
       'it was used or reset in this cluster, and keeps its own state. To follow the source again, stop its workers here and run moldau group delete';
     return { text, severity: Math.min(before.startOffset, wanted.startOffset) >= end ? 'harmless' : 'loss' };
   }
-  const validEnd = Math.min(queue.sharedEnd ?? Infinity, divergenceOf(round.link, queue));
-  const movesBack = before !== undefined && positionOf(before) > validEnd;
-  // A topic that has moved keeps the jobs that the source has lost.
-  if (movesBack && topic.point !== undefined) return undefined;
+  // The target has jobs that the source has lost, and they stay finished.
+  const position = before === undefined ? 0 : positionOf(before);
+  if (position > lostOffset) return heldBack(lostOffset);
+  // A state that was cut also shows a loss. Only a copy at level 18 may have been repaired since.
+  const { sharedEnd = Infinity } = queue;
+  if (position > sharedEnd && (topic.point !== undefined || !(await hasMirrorRepairs(clusters.target, call))))
+    return heldBack(sharedEnd);
+  const held = positionOf(queue) > lostOffset ? heldBack(lostOffset) : undefined;
   // The target also shows a state that is not replicated yet. So the last round writes it again, and waits for that.
-  if (!isLast && isSame(before, wanted) && hasPermitsOf(before, wanted)) return undefined;
-  if (queue.sharedEnd === undefined && !isSame(before, wanted))
-    return { text: 'its state is not copied while the source has no leader', severity: 'pending' };
+  if (!isLast && isCopied && hasPermitsOf(before, wanted)) return held;
+  if (!isCopied && (queue.sharedEnd === undefined || losses.unanswered.has(partitionKey(queue)))) return UNCONFIRMED;
   const state = KeptShareState.encode(wanted);
   const guard = positionGuard(round.link, call);
   const request = { topicId: topic.topicId, state, expectedStateEpoch: before?.stateEpoch ?? -1, guard };
   try {
-    if (!isSame(before, wanted) && (await hasDiverged(clusters, round, { queue, topic, end, movesBack }, call)))
-      return { text: 'its state is not copied, because the source has lost records of the copy', severity: 'pending' };
     const { errorCode } = await partsOf(clusters.target).calls.any(
       (channel, limits) => channel.call(MirrorGroupsApiService.mirrorQueue, request, limits),
       call,
     );
     throwGroupError(errorCode, queue.groupId);
-    return undefined;
+    return held;
   } catch (error) {
     const { code, message } = failureOf(error, call.signal);
     // Another copier or a failover was faster.

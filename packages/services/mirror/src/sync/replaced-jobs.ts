@@ -7,12 +7,8 @@ import { shareStateWithin } from '@moldau/metadata';
 import { ComparedLeader } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { sourcePositions } from '../cluster/position-calls.ts';
-import { compareCopies } from '../history/comparison.ts';
-import { epochSet } from '../history/history-entries.ts';
-import { epochBefore } from '../history/source-epochs.ts';
 import type { GroupTopic } from './group-topics.ts';
 import type { Queue } from './queue-states.ts';
-import type { SyncRound } from './state-sync.ts';
 
 const REQUEST_BYTES_MAX = 256 * 1024;
 
@@ -44,29 +40,6 @@ export async function withoutReplacedJobs(
     if (end === undefined) return { ...queue, sharedEnd: Infinity };
     return end < 0 ? { ...queue, sharedEnd: undefined } : { ...shareStateWithin(queue, end), sharedEnd: end };
   });
-}
-
-/**
- * Whether the copy has records that the source has lost, which a copier may not have noticed yet. The state of the source
- * then means other jobs. The logs are compared only if an election separates that state from the copy.
- *
- * @param of `end` is that of the copy; `movesBack` says that the copied state reaches beyond the source's cut
- * @throws MoldauError
- */
-export async function hasDiverged(
-  clusters: Clusters,
-  { link: { name }, store }: SyncRound,
-  of: { readonly queue: Queue; readonly topic: GroupTopic; readonly end: Offset; readonly movesBack: boolean },
-  call: Call,
-): Promise<boolean> {
-  const { queue, topic } = of;
-  if (topic.copy === undefined) return false;
-  const at = { topic: topic.name, topicId: topic.topicId, partition: queue.partition };
-  const copiedEpoch = epochBefore(store.members(epochSet(name, at)), of.end);
-  const isNewer = copiedEpoch >= 0 && (queue.lastLeader?.leaderEpoch ?? -1) > copiedEpoch;
-  if (!of.movesBack && !isNewer) return false;
-  const compared = await compareCopies({ ...clusters, name, store }, [{ topic: topic.copy, at }], call);
-  return compared.some(({ loss }) => loss !== undefined);
 }
 
 async function sharedEnds(

@@ -1,7 +1,10 @@
 import { present } from '@moldau/base';
 import { Admin, string } from '@moldau/client';
 import { onTestFinished, vi } from 'vitest';
+import { listCopies } from '../../src/cluster/topics.ts';
 import { compareClusters, type NewLink, repairCopies } from '../../src/index.ts';
+import { LinkStore } from '../../src/link/link-store.ts';
+import type { SyncRound } from '../../src/sync/state-sync.ts';
 import { CALL, LINK, type MirrorWorld, type Site } from './mirror-world.ts';
 
 export const COMPACTED = {
@@ -110,4 +113,12 @@ export function pretendLevel17() {
   const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
   onTestFinished(() => spy.mockRestore());
   return spy;
+}
+
+/** Returns a round of a new copier, before it has compared the logs. */
+export async function earlyRound({ west: { client } }: MirrorWorld): Promise<SyncRound> {
+  const store = new LinkStore(client);
+  await store.refresh(CALL);
+  const link = store.link(LINK);
+  return { link, store, copies: await listCopies(client, link, CALL), mayChange: async () => true };
 }

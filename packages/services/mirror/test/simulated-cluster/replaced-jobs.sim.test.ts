@@ -1,11 +1,9 @@
 import { present } from '@moldau/base';
 import { string } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { listCopies } from '../../src/cluster/topics.ts';
-import { LinkStore } from '../../src/link/link-store.ts';
 import { QUEUE_SYNC } from '../../src/sync/queue-sync.ts';
-import { caughtUp, losing, mirrored, put, repair, reported } from './ledger.ts';
-import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
+import { caughtUp, earlyRound, losing, mirrored, pretendLevel17, put, repair, reported } from './ledger.ts';
+import { CALL, MirrorWorld, type Site } from './mirror-world.ts';
 
 async function work(world: MirrorWorld, { client }: Site, ms = 5_000): Promise<unknown[]> {
   const jobs: unknown[] = [];
@@ -133,6 +131,25 @@ test.each([
   }),
 );
 
+test('a kept copy below level 18: a new copier does not move its queue back', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { west } = world;
+    pretendLevel17();
+    const copier = await begin(world);
+    await losing(world, async () => {
+      await finishTwoJobs(world);
+      copier.kill();
+    });
+    await world.sleep(8_000);
+    const round = await earlyRound(world);
+    expect(await QUEUE_SYNC.copy(world.clusters(), round, CALL)).toContainEqual(
+      expect.objectContaining({ message: expect.stringContaining('the source has lost records') }),
+    );
+    await world.failOver(true);
+    await put(west, 'd=own');
+    expect(await work(world, west)).toEqual(['own']);
+  }));
+
 test('a topic that has moved: a later loss in the source does not move its queue back', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
     await createOtherTopic(world);
@@ -187,11 +204,7 @@ test('a kept copy: a copier that was away does not finish its jobs with those th
     await world.sleep(8_000);
     await put(east, 'x=new1', 'y=new2');
     expect(await work(world, east, 10_000)).toEqual(['new1', 'new2']);
-    // A round of the new copier, before it has compared the logs.
-    const store = new LinkStore(west.client);
-    await store.refresh(CALL);
-    const link = store.link(LINK);
-    const round = { link, store, copies: await listCopies(west.client, link, CALL), mayChange: async () => true };
+    const round = await earlyRound(world);
     expect(await QUEUE_SYNC.copy(world.clusters(), round, CALL)).toMatchObject([
       { message: expect.stringContaining('the source has lost records') },
     ]);
