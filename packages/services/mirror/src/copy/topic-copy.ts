@@ -7,10 +7,9 @@ import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
 import type { PartitionLag } from '../compare/partition-lag.ts';
 import { compareCopies, subjectsOf } from '../history/comparison.ts';
 import { copyFindings, type Finding, findingText, gapFindings, unsavedFindings } from '../history/findings.ts';
-import { epochSet, gapSet, type StoredLink } from '../history/history-entries.ts';
+import { gapSet, lastEpochOf, type StoredLink } from '../history/history-entries.ts';
 import { releaseOldCopies } from '../history/old-copies.ts';
 import { repairPartitions, savePartitions } from '../history/repair.ts';
-import { epochBefore } from '../history/source-epochs.ts';
 import type { CopiedTopic, DoubtfulCopy } from './copy-history.ts';
 import type { PartitionCopier } from './partition-copier.ts';
 
@@ -106,7 +105,7 @@ export class TopicCopy implements CopiedTopic {
     if (copy instanceof Error) return true;
     const { state, endOffset } = copy;
     await store.refresh(call);
-    const lastEpoch = epochBefore(store.members(epochSet(name, stoppedAt.at)), endOffset);
+    const lastEpoch = lastEpochOf({ name, store }, stoppedAt.at, endOffset);
     return state !== 'mirroring' || endOffset !== stoppedAt.endOffset || lastEpoch !== stoppedAt.lastEpoch;
   }
 

@@ -11,6 +11,7 @@ import { type Range, rangeOf } from '../cluster/offset-range.ts';
 import { type ConfiguredTopic, inSource, isCleaned, partitionsOf } from '../cluster/topics.ts';
 import { cleanOffsetOf, cleanSet, confirmedEpochOf, epochSet, type StoredLink, savedSet } from './history-entries.ts';
 import { followedStart, keepsRecords } from './kept-records.ts';
+import { isPlaced } from './losses.ts';
 import { judgePassed } from './passed-start.ts';
 import { continuesCopy } from './same-batch.ts';
 import { agreedOffset, epochBefore } from './source-epochs.ts';
@@ -110,9 +111,8 @@ async function compareCopy(
   if (same.isDoubtful) return { ...same, isStale: true };
   const found = await resume(of.reader, { ...sides, creditBytes: COMPARISON_CREDIT_BYTES }, call.signal);
   if ('reason' in found) {
-    // The source names its start as the end of each epoch that it has forgotten, so the loss may begin earlier.
-    const isPlaced = found.offset > (await rangeOf(of.source, subject.at, call)).start;
-    return { ...same, loss: { ...found, offset: isPlaced ? found.offset : (notedLoss(of, same) ?? 0) } };
+    const isKnown = await isPlaced(of.source, subject.at, found.offset, call);
+    return { ...same, loss: { ...found, offset: isKnown ? found.offset : (notedLoss(of, same) ?? 0) } };
   }
   try {
     if (copy.endOffset < sourceRange.end) await found.accepted(call.signal);

@@ -3,6 +3,7 @@ import type { LeaderEpoch, Offset } from '@moldau/base';
 import { CleanOffset, DoubtfulGap, SavedPartition, SourceEpoch } from '@moldau/proto';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import type { EntrySet, LinkStore } from '../link/link-store.ts';
+import { epochBefore } from './source-epochs.ts';
 
 /** A link by its name, and its store. */
 export interface StoredLink {
@@ -14,6 +15,11 @@ type OfTopic = Pick<CopyPartition, 'topicId'>;
 
 export function epochSet(name: string, { topicId, partition }: CopyPartition): EntrySet<SourceEpoch> {
   return { kind: 'epochs', scope: `${topicId}.${partition}`, name, codec: SourceEpoch, idOf: ({ epoch }) => epoch };
+}
+
+/** Returns the source's epoch of the batch of a copy that ends at this offset; -1 if none is stored. */
+export function lastEpochOf({ name, store }: StoredLink, at: CopyPartition, endOffset: Offset): LeaderEpoch {
+  return epochBefore(store.members(epochSet(name, at)), endOffset);
 }
 
 /** Has one member: the last leader of the source that has confirmed the copy, and the end of the copy at that time. */

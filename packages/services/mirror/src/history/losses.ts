@@ -1,7 +1,7 @@
 /** Asks a source by epochs alone whether it has lost records. This needs nothing of the copy but its end. */
 
 import type { LeaderEpoch, Offset } from '@moldau/base';
-import type { Client } from '@moldau/client';
+import type { Client, PartitionName } from '@moldau/client';
 import { partitionKey, partsOf } from '@moldau/client/parts';
 import type { DivergingEpoch, FailoverPoint } from '@moldau/proto';
 import { BatchReader, EpochMismatch } from '../cluster/batch-reader.ts';
@@ -19,7 +19,7 @@ interface CopyEnd extends CopyPartition {
 
 /** By {@link partitionKey}. */
 export interface Losses {
-  /** The offsets from which copies differ from their source. */
+  /** The offsets from which copies differ from their source; 0 if that is unknown. */
   readonly offsets: ReadonlyMap<string, Offset>;
   readonly unanswered: ReadonlySet<string>;
 }
@@ -55,7 +55,9 @@ export async function findLosses(
     if (!answered.has(key) || offsets.has(key) || end.lastEpoch < 0) return;
     try {
       const diverging = await divergenceAt({ source, reader }, end, call);
-      if (diverging !== undefined) offsets.set(key, agreedOffset(end.epochs, end.endOffset, diverging));
+      if (diverging === undefined) return;
+      const offset = agreedOffset(end.epochs, end.endOffset, diverging);
+      offsets.set(key, (await isPlaced(source, end, offset, call)) ? offset : 0);
     } catch (error) {
       failureOf(error, call.signal);
       unanswered.add(key);
@@ -63,6 +65,11 @@ export async function findLosses(
   });
   await Promise.all(asks).finally(() => reader.close());
   return { offsets, unanswered };
+}
+
+/** The source names its start as the end of each epoch that it has forgotten, so a loss there may begin earlier. @throws MoldauError */
+export async function isPlaced(source: Client, at: PartitionName, lostOffset: Offset, call: Call): Promise<boolean> {
+  return lostOffset > (await rangeOf(source, at, call)).start;
 }
 
 /** Returns the source's answer if the epoch does not reach the end there. Deleted records count as equal. @throws MoldauError */

@@ -13,7 +13,6 @@ import { copiesGroup, unmoved } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, listSource, partitionsOf, type Topic } from '../cluster/topics.ts';
-import type { Losses } from '../history/losses.ts';
 import type { Entry } from '../link/link-store.ts';
 import {
   type CommitOutcome,
@@ -28,7 +27,7 @@ import { awaitStillness, removeGroupFence, type SourceActivity, sourceActivity }
 import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import { positionGuard } from './guarded-call.ts';
-import { heldBack, lossBelowCommit, lossesBelow, UNCONFIRMED } from './lost-positions.ts';
+import { holdBeforeLosses } from './held-offsets.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 import { runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 
@@ -199,10 +198,10 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       if (selected.has(groupId)) changes.push(...(await deletionsOf(work, { ...of, wanted })));
       return changes;
     });
-    const changed = [...planned.values()].flat().filter(movesOffset);
-    const losses = await lossesBelow(clusters, round, { changed, topics, ends }, call);
-    await eachGroup(work, [...planned.keys()], async (groupId) => {
-      const changes = (planned.get(groupId) ?? []).flatMap((change) => beforeLoss(work, { groupId, change, losses }));
+    const held = await holdBeforeLosses(clusters, round, { planned, topics, ends }, call);
+    for (const problem of held.problems) work.problems.push(problem);
+    await eachGroup(work, [...held.changes.keys()], async (groupId) => {
+      const changes = held.changes.get(groupId) ?? [];
       if (changes.length === 0 || !(await round.mayChange())) return;
       const outcomes = await commit(target, { groupId, guard: positionGuard(link, call) }, changes, call);
       if (changes.some(({ before }, index) => before === undefined && outcomes[index] === 'stored'))
@@ -260,28 +259,6 @@ function changesOf(
     if (before?.offset === offset && before.metadata === each.metadata) return [];
     return [{ ...each, topicId: topic.topicId, offset, before, isDeleted: false }];
   });
-}
-
-function movesOffset({ offset, before, isDeleted }: OffsetChange): boolean {
-  return !isDeleted && offset !== before?.offset;
-}
-
-/** Lowers a change to the first record that the source has lost. An offset that is already beyond it stays. */
-function beforeLoss(
-  { round, problems }: Work,
-  { groupId, change, losses }: { readonly groupId: string; readonly change: OffsetChange; readonly losses: Losses },
-): OffsetChange[] {
-  if (!movesOffset(change)) return [change];
-  const at = partitionKey(change);
-  if (losses.unanswered.has(at)) {
-    problems.push({ ...UNCONFIRMED, groupId, at });
-    return [];
-  }
-  const lostOffset = Math.min(losses.offsets.get(at) ?? Infinity, lossBelowCommit(round, change));
-  const stored = change.before?.offset ?? -1;
-  if (change.offset <= lostOffset && stored <= lostOffset) return [change];
-  problems.push({ ...heldBack(lostOffset), groupId, at });
-  return stored >= lostOffset ? [] : [{ ...change, offset: BigInt(lostOffset) }];
 }
 
 /** Those of a topic that has moved stay: whoever tidies up the source does not mean them. */

@@ -3,14 +3,13 @@
  * offset must not be copied: its group would skip records after a failover. A copier may not have noticed the loss yet.
  */
 import { groupBy, type Offset, present } from '@moldau/base';
-import type { PartitionName } from '@moldau/client';
-import { partitionKey, partsOf } from '@moldau/client/parts';
+import type { Client, PartitionName } from '@moldau/client';
+import { EARLIEST, partitionKey, partsOf } from '@moldau/client/parts';
 import { type Call, type Clusters, SOURCE_MS, withDeadline } from '../cluster/call.ts';
-import { partitionsOf } from '../cluster/topics.ts';
-import { confirmedEpochOf, epochSet, savedSet } from '../history/history-entries.ts';
+import { endOffsets } from '../cluster/end-offsets.ts';
+import { partitionsOf, type Topic } from '../cluster/topics.ts';
+import { confirmedEpochOf, lastEpochOf } from '../history/history-entries.ts';
 import { findLosses, type Losses } from '../history/losses.ts';
-import { epochBefore } from '../history/source-epochs.ts';
-import type { OffsetChange } from './group-commits.ts';
 import type { GroupProblem } from './group-problem.ts';
 import type { GroupTopic } from './group-topics.ts';
 import type { SyncRound } from './state-sync.ts';
@@ -18,13 +17,16 @@ import type { SyncRound } from './state-sync.ts';
 type Problem = Pick<GroupProblem, 'text' | 'severity'>;
 
 export const UNCONFIRMED: Problem = {
-  text: 'its position is not copied until a leader in the source confirms the records of the copy',
+  text: 'its position is not copied until a leader in the source confirms the records before it',
   severity: 'pending',
 };
 
 /** The group reads records again instead of skipping any, so a failover need not wait. */
 export function heldBack(lostOffset: Offset): Problem {
-  const text = `the source has lost records from offset ${lostOffset} on, so its position is not copied beyond that offset`;
+  const text =
+    lostOffset === 0
+      ? 'its position is not copied, because the source has lost records of the copy, or has deleted all that could show a loss'
+      : `its position is not copied beyond offset ${lostOffset}, because the source has lost records from there on`;
   return { text, severity: 'harmless' };
 }
 
@@ -37,7 +39,7 @@ export function heldBack(lostOffset: Offset): Problem {
  */
 export async function lossesBelow(
   { source }: Clusters,
-  { link: { name, divergences }, store }: SyncRound,
+  { link: { name, divergences, wholeTopics }, store }: SyncRound,
   of: {
     readonly changed: readonly PartitionName[];
     readonly topics: ReadonlyMap<string, GroupTopic>;
@@ -45,41 +47,51 @@ export async function lossesBelow(
   },
   call: Call,
 ): Promise<Losses> {
-  const known = new Map(divergences.map((each) => [partitionKey(each), each.offset]));
-  const open = new Map(of.changed.map((at) => [partitionKey(at), at] as const).filter(([key]) => !known.has(key)));
-  if (open.size === 0) return { offsets: known, unanswered: new Set() };
+  const offsets = new Map(divergences.map((each) => [partitionKey(each), each.offset]));
+  if (of.changed.length === 0) return { offsets, unanswered: new Set() };
   const { metadata } = partsOf(source);
-  const byTopic = groupBy([...open.values()], ({ topic }) => topic);
+  const byTopic = groupBy([...new Map(of.changed.map((at) => [partitionKey(at), at])).values()], ({ topic }) => topic);
   await withDeadline(source, call, () => metadata.ask([...byTopic.keys()]));
   // A copier stores an epoch before it appends the first batch of it.
   await store.refresh(call);
-  const [answered, leaderless] = [new Set<string>(), new Set<string>()];
+  const [asked, leaderless] = [new Set<string>(), new Set<string>()];
   const points = [...byTopic].map(([topic, partitions]) => {
     const copy = present(of.topics.get(topic), 'the topic of a position');
-    const endOffsets = partitionsOf(copy).map((at) => of.ends.get(partitionKey(at)) ?? 0);
+    const ends = partitionsOf(copy).map((at) => of.ends.get(partitionKey(at)) ?? 0);
     for (const { partition } of partitions) {
-      const [at, end] = [{ topic, topicId: copy.topicId, partition }, endOffsets[partition] ?? 0];
-      if (epochBefore(store.members(epochSet(name, at)), end) < 0) continue;
-      const leader = metadata.leader(topic, partition);
+      const [at, end] = [{ topic, topicId: copy.topicId, partition }, ends[partition] ?? 0];
+      const [lastEpoch, leader] = [lastEpochOf({ name, store }, at, end), metadata.leader(topic, partition)];
+      if (lastEpoch < 0) continue;
       if (leader === undefined) leaderless.add(partitionKey(at));
-      else if (leader.leaderEpoch !== confirmedEpochOf({ name, store }, at, end)) answered.add(partitionKey(at));
+      else if (![lastEpoch, confirmedEpochOf({ name, store }, at, end)].includes(leader.leaderEpoch))
+        asked.add(partitionKey(at));
     }
-    return { topic, topicId: copy.topicId, sourceTopicId: copy.sourceTopicId, endOffsets };
+    return { topic, topicId: copy.topicId, sourceTopicId: copy.sourceTopicId, endOffsets: ends };
   });
-  const found = await findLosses({ source, name, store }, { points, answered }, { ...call, timeoutMs: SOURCE_MS });
-  const offsets = new Map([...found.offsets, ...known]);
-  return { offsets, unanswered: new Set([...found.unanswered, ...leaderless].filter((key) => !offsets.has(key))) };
+  const quick = { ...call, timeoutMs: SOURCE_MS };
+  const found = await findLosses({ source, name, store }, { points, answered: asked }, quick);
+  for (const [key, offset] of found.offsets) offsets.set(key, Math.min(offset, offsets.get(key) ?? Infinity));
+  const unanswered = [...found.unanswered, ...leaderless];
+  const whole = new Set(wholeTopics);
+  const moved = [...of.topics.values()].filter((topic) => topic.point !== undefined && !whole.has(topic.name));
+  // A source that has deleted all offsets of a copy shows no loss. A copy follows that start, but a moved topic keeps its records.
+  for (const [key, start] of await sourceStarts(source, moved, (it) => asked.has(it) && !offsets.has(it), quick)) {
+    if (start === undefined) unanswered.push(key);
+    else if (start >= (of.ends.get(key) ?? 0)) offsets.set(key, 0);
+  }
+  return { offsets, unanswered: new Set(unanswered.filter((key) => !offsets.has(key))) };
 }
 
-/**
- * Returns where the lost records begin that a commit counts; Infinity if it counts none. The source keeps such a commit,
- * and its consumer finds the loss by the leader epoch. The copied offset has no epoch, so it must not pass the loss.
- */
-export function lossBelowCommit({ link, store }: SyncRound, commit: OffsetChange): Offset {
-  const { partition, offset, leaderEpoch } = commit;
-  const losses = store
-    .members(savedSet(link.name, commit))
-    .filter((it) => it.partition === partition && it.lostOffset >= 0 && it.lostOffset < offset)
-    .filter(({ lastEpoch }) => leaderEpoch >= 0 && leaderEpoch <= lastEpoch);
-  return Math.min(...losses.map(({ lostOffset }) => lostOffset));
+/** Returns the log start offsets of the selected partitions, by {@link partitionKey}; undefined if no leader has answered. */
+async function sourceStarts(
+  source: Client,
+  topics: readonly GroupTopic[],
+  selects: (key: string) => boolean,
+  call: Call,
+): Promise<Map<string, Offset | undefined>> {
+  const keysOf = (topic: Topic): string[] => partitionsOf(topic).map(partitionKey).filter(selects);
+  const originals = topics.filter((it) => keysOf(it).length > 0).map((it) => ({ ...it, topicId: it.sourceTopicId }));
+  if (originals.length === 0) return new Map();
+  const { ends } = await endOffsets(source, originals, call, () => EARLIEST);
+  return new Map(originals.flatMap(keysOf).map((key) => [key, ends.get(key)]));
 }

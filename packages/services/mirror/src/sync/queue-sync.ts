@@ -4,11 +4,12 @@ import { partitionKey, partsOf, throwGroupError } from '@moldau/client/parts';
 import { matchesPattern, shareStateWithin } from '@moldau/metadata';
 import { KeptShareState, MirrorGroupsApiService } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
-import { hasFoldedRetries, hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
+import { hasFoldedRetries, hasFullMirrors } from '../cluster/level.ts';
 import { copiesGroup, copiesQueue } from '../cluster/link-scope.ts';
 import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, sourceTopics, type Topic } from '../cluster/topics.ts';
+import { lastEpochOf } from '../history/history-entries.ts';
 import type { Losses } from '../history/losses.ts';
 import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from './declaration-sync.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
@@ -206,9 +207,11 @@ async function copyQueue(
   // The target has jobs that the source has lost, and they stay finished.
   const position = before === undefined ? 0 : positionOf(before);
   if (position > lostOffset) return heldBack(lostOffset);
-  // A state that was cut also shows a loss. Only a copy at level 18 may have been repaired since.
+  // A state that was cut also shows a loss, unless the epochs of a copy have just shown that it is repaired.
   const { sharedEnd = Infinity } = queue;
-  if (position > sharedEnd && (topic.point !== undefined || !(await hasMirrorRepairs(clusters.target, call))))
+  const at = { topic: topic.name, topicId: topic.topicId, partition: queue.partition };
+  const stored = { name: round.link.name, store: round.store };
+  if (position > sharedEnd && (topic.point !== undefined || lastEpochOf(stored, at, end) < 0))
     return heldBack(sharedEnd);
   const held = positionOf(queue) > lostOffset ? heldBack(lostOffset) : undefined;
   // The target also shows a state that is not replicated yet. So the last round writes it again, and waits for that.

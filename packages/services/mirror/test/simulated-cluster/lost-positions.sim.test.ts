@@ -1,11 +1,11 @@
 import { string } from '@moldau/client';
 import { expect, test } from 'vitest';
+import { editLink } from '../../src/index.ts';
 import { GROUP_SYNC } from '../../src/sync/group-sync.ts';
 import { caughtUp, earlyRound, losing, mirrored, put, repair, reported } from './ledger.ts';
-import { CALL, MirrorWorld, type Site } from './mirror-world.ts';
+import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 
 const ONLY_T = { step: { topics: ['t'], groups: [] } };
-const ONE_REPLICA = { 'min.insync.replicas': '1' };
 
 /** Reads as group `g` for a while, and commits. */
 async function consume(world: MirrorWorld, { client }: Site): Promise<unknown[]> {
@@ -26,14 +26,32 @@ async function committed({ admin }: Site): Promise<bigint | undefined> {
   return (await admin.describeGroup('g')).partitions[0]?.committedOffset;
 }
 
-/** Mirrors two topics, and a group that has read the only record of `t`. One broker of the east is enough to commit. */
+async function createOnBroker({ admin }: Site, name: string, brokerId: number): Promise<void> {
+  const assignments = [{ partition: 0, brokerIds: [brokerId] }];
+  await admin.createTopics([{ name, assignments, configs: { 'min.insync.replicas': '1' } }]);
+}
+
+async function commitWithOneBroker({ admin }: Site): Promise<void> {
+  const change = { type: 'topic', name: '__consumer_offsets', setting: 'min.insync.replicas', value: '1' } as const;
+  await admin.alterConfigs([change], { force: true });
+}
+
+async function restartBrokers(world: MirrorWorld): Promise<void> {
+  for (const broker of world.east.brokers) {
+    broker.kill();
+    await world.sleep(8_000);
+    broker.start();
+    await world.sleep(8_000);
+  }
+}
+
+/** Mirrors two topics, and a group that has read the only record of `t`. */
 async function begin(world: MirrorWorld) {
   const { east, west } = world;
-  await east.admin.createTopics([{ name: 'u', assignments: [{ partition: 0, brokerIds: [1] }], configs: ONE_REPLICA }]);
+  await createOnBroker(east, 'u', 1);
   const copier = await mirrored(world, ['a=kept'], {});
   expect(await consume(world, east)).toEqual(['kept']);
-  const change = { type: 'topic', name: '__consumer_offsets', setting: 'min.insync.replicas', value: '1' } as const;
-  await east.admin.alterConfigs([change], { force: true });
+  await commitWithOneBroker(east);
   await world.sleep(5_000);
   expect(await committed(west)).toBe(1n);
   return copier;
@@ -61,10 +79,10 @@ test('a copier that has not compared the logs yet does not move a group past the
     const problems = await GROUP_SYNC.copy(world.clusters(), round, CALL);
     await world.failOver(true);
     expect(await consume(world, west)).toEqual(['first', 'second']);
-    expect(problems).toMatchObject([{ message: expect.stringMatching(/group g in t\/0: .*lost records.* offset 1/) }]);
+    expect(problems).toMatchObject([{ message: expect.stringMatching(/group g in t\/0: .*offset 1, .*lost records/) }]);
   }));
 
-test('a failover that could not ask the source: the group does not pass a loss that shows later', () =>
+test.each([0n, 2n, 3n])('a failover could not ask the source, whose log start moves to %s: the group stays', (before) =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
     const { east, west } = world;
     const copier = await replaceUnseen(world);
@@ -73,10 +91,23 @@ test('a failover that could not ask the source: the group does not pass a loss t
     for (const broker of east.brokers) broker.start();
     copier.start();
     await world.sleep(30_000);
+    await east.admin.deleteRecords([{ topic: 't', partition: 0, before }]);
+    await world.sleep(10_000);
     expect(await committed(west)).toBe(1n);
     await reported(world, /group g in t\/0: .*lost records/);
     await world.failOver(false);
     expect(await consume(world, west)).toEqual(['first', 'second']);
+  }),
+);
+
+test('a copier that returns when the source has deleted the start of its loss does not move a group', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const copier = await replaceUnseen(world);
+    await world.east.admin.deleteRecords([{ topic: 't', partition: 0, before: 2n }]);
+    copier.start();
+    await world.sleep(20_000);
+    await world.failOver(true);
+    expect(await consume(world, world.west)).toEqual(['first', 'second']);
   }));
 
 test('after a repair, a commit that counts lost records does not make its group skip the new ones', () =>
@@ -97,31 +128,74 @@ test('after a repair, a commit that counts lost records does not make its group 
     expect([await committed(east), await committed(west)]).toEqual([3n, 1n]);
     await reported(world, /group g in t\/0: .*lost records/);
 
-    await commit(east, 2n);
-    await world.until('a new commit is copied', async () => (await committed(west)) === 2n);
+    await east.admin.deleteRecords([{ topic: 't', partition: 0, before: 2n }]);
+    await world.until('the offset follows the log start', async () => (await committed(west)) === 2n);
+
+    await commit(east, 3n);
+    await world.until('a new commit is copied', async () => (await committed(west)) === 3n);
     await world.until('no problem is left', async () => (await world.problems()) === '');
   }));
 
-test('a clean election does not hold up the offsets of a partition that gets no records', () =>
+test('a commit that counts lost records does not make its group skip new ones in a copy that never had the lost ones', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    const copier = await begin(world);
+    copier.kill();
+    await losing(world, async () => {
+      await put(east, 'b=first', 'c=second');
+      await world.sleep(10_000);
+      expect(await consume(world, east)).toEqual(['first', 'second']);
+    });
+    await world.sleep(8_000);
+    await put(east, 'x=new1', 'y=new2', 'z=new3');
+    copier.start();
+    await caughtUp(world);
+    await world.failOver(false);
+    expect(world.notes.join()).toMatch(/group g in t\/0: .*lost records.*Reset its offset in the source/);
+    expect(await consume(world, west)).toEqual(['new1', 'new2', 'new3']);
+  }));
+
+test('a commit of an epoch that the copy has forgotten is copied if the source has its records', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    await begin(world);
+    await put(east, 'b=first');
+    await editLink(world.clusters(), LINK, { excludedGroups: ['g'] }, CALL);
+    expect(await consume(world, east)).toEqual(['first']);
+    for (let round = 0; round < 6; round++) {
+      await restartBrokers(world);
+      await put(east, 'c=later');
+    }
+    await caughtUp(world);
+    expect(await committed(west)).toBe(1n);
+    await editLink(world.clusters(), LINK, { excludedGroups: [] }, CALL);
+    await world.until('the offset is copied', async () => (await committed(west)) === 2n);
+    await world.until('no problem is left', async () => (await world.problems()) === '');
+  }));
+
+test.each([
+  { isAway: false, moves: false, deletes: true },
+  { isAway: true, moves: false, deletes: true },
+  { isAway: true, moves: true, deletes: true },
+  { isAway: true, moves: true, deletes: false },
+])('clean elections hold up no offset (copier away: $isAway, moved: $moves, deleted: $deletes)', (of) =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
     const { east, west } = world;
     const copier = await begin(world);
     await put(east, 'b=first', 'c=second');
     await caughtUp(world);
-    copier.kill();
-    await world.failOver(true, { ...ONLY_T, fences: false });
-    await east.admin.alterConfigs([{ type: 'topic', name: 't', setting: 'min.insync.replicas', value: '1' }]);
-    for (const broker of east.brokers) {
-      broker.kill();
-      await world.sleep(8_000);
-      broker.start();
-      await world.sleep(8_000);
-    }
-    copier.start();
+    if (of.moves) await world.failOver(true, { ...ONLY_T, fences: false });
+    if (of.isAway) copier.kill();
+    await restartBrokers(world);
+    if (of.deletes) await east.admin.deleteRecords([{ topic: 't', partition: 0, before: 3n }]);
+    await restartBrokers(world);
+    if (of.isAway) copier.start();
     await commit(east, 3n);
-    await world.until('the offset is copied', async () => (await committed(west)) === 3n);
-    await world.until('no problem is left', async () => (await world.problems()) === '');
-  }));
+    await world.sleep(15_000);
+    expect(await committed(west)).toBe(3n);
+    expect(await world.problems()).not.toContain('group g');
+  }),
+);
 
 test('the offsets of a topic are copied while its failover is interrupted', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
@@ -140,13 +214,10 @@ test('the offsets of a topic are copied while its failover is interrupted', () =
 test('an offset waits while its partition has no leader in the source, and the status says so', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
     const { east, west } = world;
-    await east.admin.createTopics([
-      { name: 't', assignments: [{ partition: 0, brokerIds: [2] }], configs: ONE_REPLICA },
-    ]);
+    await createOnBroker(east, 't', 2);
     await put(east, 'a=first', 'b=second');
     await commit(east, 1n);
-    const change = { type: 'topic', name: '__consumer_offsets', setting: 'min.insync.replicas', value: '1' } as const;
-    await east.admin.alterConfigs([change], { force: true });
+    await commitWithOneBroker(east);
     await world.link();
     world.copier();
     await world.sleep(10_000);
@@ -157,4 +228,23 @@ test('an offset waits while its partition has no leader in the source, and the s
     expect(await committed(west)).toBe(1n);
     east.brokers[1]?.start();
     await world.until('the offset is copied', async () => (await committed(west)) === 2n);
+  }));
+
+test('a group that has gone on in the target needs no leader in the source for the last failover', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    await createOnBroker(east, 'u', 1);
+    await createOnBroker(east, 't', 2);
+    await put(east, 'a=done');
+    await world.link();
+    world.copier();
+    expect(await consume(world, east)).toEqual(['done']);
+    await commitWithOneBroker(east);
+    await world.failOver(false, ONLY_T);
+    await put(west, 'b=own');
+    expect(await consume(world, west)).toEqual(['own']);
+    east.brokers[1]?.kill();
+    await world.sleep(15_000);
+    await world.failOver(false);
+    expect(await committed(west)).toBe((await west.range('t')).map(BigInt)[1]);
   }));

@@ -131,24 +131,28 @@ test.each([
   }),
 );
 
-test('a kept copy below level 18: a new copier does not move its queue back', () =>
-  MirrorWorld.run({ brokers: 2 }, async (world) => {
-    const { west } = world;
-    pretendLevel17();
-    const copier = await begin(world);
-    await losing(world, async () => {
-      await finishTwoJobs(world);
-      copier.kill();
-    });
-    await world.sleep(8_000);
-    const round = await earlyRound(world);
-    expect(await QUEUE_SYNC.copy(world.clusters(), round, CALL)).toContainEqual(
-      expect.objectContaining({ message: expect.stringContaining('the source has lost records') }),
-    );
-    await world.failOver(true);
-    await put(west, 'd=own');
-    expect(await work(world, west)).toEqual(['own']);
-  }));
+test.each([false, true])(
+  'a kept copy from level 17: a new copier does not move its queue back (raised: %s)',
+  (isRaised) =>
+    MirrorWorld.run({ brokers: 2 }, async (world) => {
+      const { west } = world;
+      const level = pretendLevel17();
+      const copier = await begin(world);
+      await losing(world, async () => {
+        await finishTwoJobs(world);
+        copier.kill();
+      });
+      if (isRaised) level.mockRestore();
+      await world.sleep(8_000);
+      const round = await earlyRound(world);
+      expect(await QUEUE_SYNC.copy(world.clusters(), round, CALL)).toContainEqual(
+        expect.objectContaining({ message: expect.stringContaining('the source has lost records') }),
+      );
+      await world.failOver(true);
+      await put(west, 'd=own');
+      expect(await work(world, west)).toEqual(['own']);
+    }),
+);
 
 test('a topic that has moved: a later loss in the source does not move its queue back', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
