@@ -64,7 +64,7 @@ export async function recoveryPoints(
   const sides = await compareSides(clusters, scope, call);
   const answered = sides.partitions.filter(({ relation, source }) => relation === 'pair' && source !== undefined);
   const losses = await findLosses(
-    { ...stored, source: of.isCompared ? undefined : clusters.source },
+    { ...stored, target: clusters.target, source: of.isCompared ? undefined : clusters.source },
     { points, answered: new Set(answered.map(partitionKey)) },
     { ...call, timeoutMs: SOURCE_MS },
   );
@@ -90,7 +90,8 @@ export async function recoveryPoints(
       (lostOffset === undefined && source !== undefined && source.end < end) ||
       stored.store.members(gapSet(stored.name, point)).some((gap) => gap.partition === partition);
     const unknown = compared.unknown ?? (isUnconfirmed ? 'the source has not confirmed its history' : undefined);
-    const beyond = lagRecords({ sourceEnd: source?.end ?? last?.sourceEndOffset ?? -1, copyEnd: lostOffset ?? end });
+    const copyEnd = lostOffset === undefined ? end : Math.max(lostOffset, source?.start ?? 0);
+    const beyond = lagRecords({ sourceEnd: source?.end ?? last?.sourceEndOffset ?? -1, copyEnd });
     const completeMs = missingOffsets === 0 && unknown === undefined ? askedMs : (last?.completeMs ?? null);
     return [
       {

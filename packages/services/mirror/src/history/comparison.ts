@@ -111,7 +111,7 @@ async function compareCopy(
   if (same.isDoubtful) return { ...same, isStale: true };
   const found = await resume(of.reader, { ...sides, creditBytes: COMPARISON_CREDIT_BYTES }, call.signal);
   if ('reason' in found) {
-    const isKnown = await isPlaced(of.source, subject.at, found.offset, call);
+    const isKnown = isPlaced(found.offset, (await rangeOf(of.source, subject.at, call)).start);
     return { ...same, loss: { ...found, offset: isKnown ? found.offset : (notedLoss(of, same) ?? 0) } };
   }
   try {

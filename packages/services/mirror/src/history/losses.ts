@@ -1,7 +1,7 @@
-/** Asks a source by epochs alone whether it has lost records. This needs nothing of the copy but its end. */
+/** Asks a source by epochs alone whether it has lost records. This reads no record of the copy. */
 
 import type { LeaderEpoch, Offset } from '@moldau/base';
-import type { Client, PartitionName } from '@moldau/client';
+import type { Client } from '@moldau/client';
 import { partitionKey, partsOf } from '@moldau/client/parts';
 import type { DivergingEpoch, FailoverPoint } from '@moldau/proto';
 import { BatchReader, EpochMismatch } from '../cluster/batch-reader.ts';
@@ -30,7 +30,7 @@ export interface Losses {
  * @param answered has the partitions whose leaders answer
  */
 export async function findLosses(
-  { source, name, store }: StoredLink & { readonly source: Client | undefined },
+  { source, target, name, store }: StoredLink & { readonly source: Client | undefined; readonly target: Client },
   { points, answered }: { points: readonly FailoverPoint[]; answered: ReadonlySet<string> },
   call: Call,
 ): Promise<Losses> {
@@ -56,8 +56,11 @@ export async function findLosses(
     try {
       const diverging = await divergenceAt({ source, reader }, end, call);
       if (diverging === undefined) return;
+      const { start } = await rangeOf(source, end, call);
+      // A copy that has followed the source's start ends beyond its last epoch. Neither cluster has a record that differs.
+      if (start >= end.endOffset && (await rangeOf(target, end, call)).start >= end.endOffset) return;
       const offset = agreedOffset(end.epochs, end.endOffset, diverging);
-      offsets.set(key, (await isPlaced(source, end, offset, call)) ? offset : 0);
+      offsets.set(key, isPlaced(offset, start) ? offset : 0);
     } catch (error) {
       failureOf(error, call.signal);
       unanswered.add(key);
@@ -67,9 +70,9 @@ export async function findLosses(
   return { offsets, unanswered };
 }
 
-/** The source names its start as the end of each epoch that it has forgotten, so a loss there may begin earlier. @throws MoldauError */
-export async function isPlaced(source: Client, at: PartitionName, lostOffset: Offset, call: Call): Promise<boolean> {
-  return lostOffset > (await rangeOf(source, at, call)).start;
+/** The source names its start as the end of each epoch that it has forgotten, so a loss there may begin earlier. */
+export function isPlaced(lostOffset: Offset, sourceStart: Offset): boolean {
+  return lostOffset > sourceStart;
 }
 
 /** Returns the source's answer if the epoch does not reach the end there. Deleted records count as equal. @throws MoldauError */

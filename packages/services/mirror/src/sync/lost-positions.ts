@@ -38,7 +38,7 @@ export function heldBack(lostOffset: Offset): Problem {
  * @throws MoldauError
  */
 export async function lossesBelow(
-  { source }: Clusters,
+  { source, target }: Clusters,
   { link: { name, divergences, wholeTopics }, store }: SyncRound,
   of: {
     readonly changed: readonly PartitionName[];
@@ -69,7 +69,7 @@ export async function lossesBelow(
     return { topic, topicId: copy.topicId, sourceTopicId: copy.sourceTopicId, endOffsets: ends };
   });
   const quick = { ...call, timeoutMs: SOURCE_MS };
-  const found = await findLosses({ source, name, store }, { points, answered: asked }, quick);
+  const found = await findLosses({ source, target, name, store }, { points, answered: asked }, quick);
   for (const [key, offset] of found.offsets) offsets.set(key, Math.min(offset, offsets.get(key) ?? Infinity));
   const unanswered = [...found.unanswered, ...leaderless];
   const whole = new Set(wholeTopics);

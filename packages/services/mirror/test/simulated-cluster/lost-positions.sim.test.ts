@@ -4,6 +4,7 @@ import { editLink } from '../../src/index.ts';
 import { GROUP_SYNC } from '../../src/sync/group-sync.ts';
 import { caughtUp, earlyRound, losing, mirrored, put, repair, reported } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
+import { withBucket } from './site-bucket.ts';
 
 const ONLY_T = { step: { topics: ['t'], groups: [] } };
 
@@ -106,7 +107,7 @@ test('a copier that returns when the source has deleted the start of its loss do
     await world.east.admin.deleteRecords([{ topic: 't', partition: 0, before: 2n }]);
     copier.start();
     await world.sleep(20_000);
-    await world.failOver(true);
+    expect(await world.failOver(true)).toContainEqual(expect.objectContaining({ topic: 't', missingRecords: 1 }));
     expect(await consume(world, world.west)).toEqual(['first', 'second']);
   }));
 
@@ -196,6 +197,24 @@ test.each([
     expect(await world.problems()).not.toContain('group g');
   }),
 );
+
+test('a copy that has followed the log start of a source with a bucket shows no loss', () =>
+  MirrorWorld.run({ brokers: 2, ...withBucket() }, async (world) => {
+    const { east, west } = world;
+    const copier = await mirrored(world, ['a=kept'], { 'remote.storage.enable': 'true', 'segment.ms': '1000' });
+    await consume(world, east);
+    copier.kill();
+    await restartBrokers(world);
+    await put(east, 'b=first', 'c=second');
+    await consume(world, east);
+    await east.admin.deleteRecords([{ topic: 't', partition: 0, before: 3n }]);
+    copier.start();
+    await world.sleep(25_000);
+    expect(await committed(west)).toBe(3n);
+    expect(await world.problems()).not.toContain('group g');
+    await world.failOver(true);
+    expect((await world.status()).link.divergences).toEqual([]);
+  }));
 
 test('the offsets of a topic are copied while its failover is interrupted', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
