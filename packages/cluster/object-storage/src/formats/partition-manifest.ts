@@ -50,7 +50,8 @@ export function continues(
   if (log.endOffset < manifest.end) return false;
   const last = manifest.epochs.at(-1);
   if (last === undefined || last.startOffset >= manifest.end || log.startOffset >= manifest.end) return true;
-  return log.epochs.entries.findLast(({ startOffset }) => startOffset < manifest.end)?.epoch === last.epoch;
+  // A replica learns epochs from batches, and compaction keeps the first one of each epoch but 0.
+  return (log.epochs.entries.findLast(({ startOffset }) => startOffset < manifest.end)?.epoch ?? 0) === last.epoch;
 }
 
 /** Whether a compacted partition has records of its first upload that have not been compacted in the bucket. */

@@ -1,10 +1,10 @@
 import { present, sleep, storageSecret } from '@moldau/base';
-import { LOG_CONFIG_DEFAULT, NO_PRODUCERS } from '@moldau/log';
+import { EpochHistory, LOG_CONFIG_DEFAULT, NO_PRODUCERS } from '@moldau/log';
 import { TierPage, TierRoot } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
 import { Bucket } from '../../../src/formats/bucket.ts';
 import { objectKey, type Pointer } from '../../../src/formats/object-key.ts';
-import { continues, startingAt } from '../../../src/formats/partition-manifest.ts';
+import { continues, NEW_MANIFEST, startingAt } from '../../../src/formats/partition-manifest.ts';
 import { DamagedRange } from '../../../src/reads/remote-log.ts';
 import { evictedRetainedFrom } from '../../../src/uploads/tree/retention.ts';
 import { COMPACTION, inWorld, type TreeWorld } from '../../support/tree-world.ts';
@@ -148,6 +148,18 @@ describe('manifests', () => {
       world.append(['a=1', 'b=2']);
       expect(continues(world.log, world.manifest)).toBe(false);
     }));
+
+  test.each([
+    { first: { epoch: 0, startOffset: 8 }, uploaded: 0, continues: true },
+    { first: { epoch: 1, startOffset: 8 }, uploaded: 0, continues: true },
+    { first: { epoch: 0, startOffset: 8 }, uploaded: 1, continues: false },
+    { first: { epoch: 2, startOffset: 8 }, uploaded: 1, continues: false },
+  ])('a replica of a compacted log has its first batch after the end of the manifest: %j', (of) => {
+    const epochs = new EpochHistory();
+    epochs.replaceWith([of.first]);
+    const manifest = { ...NEW_MANIFEST, end: 5, epochs: [{ epoch: of.uploaded, startOffset: 0 }] };
+    expect(continues({ startOffset: 0, endOffset: 9, epochs }, manifest)).toBe(of.continues);
+  });
 
   test('a deleted transaction that a recovering log never saw does not hold the stable end', () =>
     inWorld({}, async (world) => {
