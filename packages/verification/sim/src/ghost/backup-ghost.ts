@@ -29,6 +29,8 @@ export interface GroupPosition {
   readonly group: string;
   readonly isShared: boolean;
   readonly topic: string;
+  /** As a group has stored it with its offset. */
+  readonly topicId?: TopicId;
   readonly partition: PartitionId;
   readonly offset: Offset;
 }
@@ -60,6 +62,8 @@ interface Restored {
   readonly positions: readonly GroupPosition[];
   /** Topics that the original had at the time of the point, and deleted before the point got its metadata. */
   readonly deleted: readonly string[];
+  /** Topics that the original was bringing back: the point has their offsets, under an id that no topic had when it began. */
+  readonly returning: readonly string[];
 }
 
 /** What is known of restore points, and of the topics that are made from manifests. */

@@ -102,13 +102,18 @@ function heir(words: string, cut: Origin['cut'] = { kind: 'point', point: point(
 }
 
 function restored(own: Partial<ClusterImage> = {}, positions = [POSITION]): Harm {
-  return ({ backup }) => backup.restores.push({ point: point(), image: { ...IMAGE, ...own }, positions, deleted: [] });
+  return ({ backup }) =>
+    backup.restores.push({ point: point(), image: { ...IMAGE, ...own }, positions, deleted: [], returning: [] });
 }
 
 /** The point has an offset of a topic that it lacks. */
-function outlasted(answered: Partial<GroupPosition>, deleted: readonly string[]): Harm {
+function outlasted(
+  answered: Partial<GroupPosition>,
+  deleted: readonly string[],
+  returning: readonly string[] = [],
+): Harm {
   const gone = { ...POSITION, topic: 'gone' };
-  const restore = { point: point({ positions: [POSITION, gone] }), image: IMAGE, deleted };
+  const restore = { point: point({ positions: [POSITION, gone] }), image: IMAGE, deleted, returning };
   return ({ backup }) => backup.restores.push({ ...restore, positions: [POSITION, { ...gone, ...answered }] });
 }
 
@@ -192,6 +197,7 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/lacks topic partitions/, restored(imageOf('other'))),
     story(/lacks topic offset of g/, restored({}, [])),
     exception(/has gone offset of g in 0=2/, [outlasted({}, ['gone'])], [outlasted({}, [])]),
+    exception(/has gone offset of g in 0=4/, [outlasted({}, [], ['gone'])], [outlasted({ offset: 4 }, [], ['gone'])]),
     exception(/has gone offset of g in 0=3/, [outlasted({}, ['gone'])], [outlasted({ offset: 3 }, ['gone'])]),
     story(/producer ids begin at 0/, restored({ nextProducerId: 0 })),
     story(/has not recovered/, restored(), (ghost) => ghost.everKnown.delete(KEY)),

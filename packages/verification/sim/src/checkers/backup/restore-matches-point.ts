@@ -10,20 +10,22 @@ const CHANGED = /^retention\.ms$|^mirror\.|throttled\.replicas$|skipped\.records
 export const restoreMatchesPoint: Invariant = {
   name: 'backup/restore-matches-point',
   // Limits of the check: not `retention.ms`; share groups are compared by their records alone; a topic that was deleted
-  // during the point may keep the offsets that the point has.
+  // or undeleted during the point may keep the offsets that the point has.
   sentence:
     'A restored cluster has the partitions, configs, quotas, users, ACLs and committed offsets of its point, and gives out no producer id again. A topic that was left out has no offsets.',
   create() {
     const check = violationReporter(restoreMatchesPoint.name);
     return eachOnce(
       ({ restores }) => restores,
-      ({ point, image, positions, deleted }, { everKnown }) => {
+      ({ point, image, positions, deleted, returning }, { everKnown }) => {
         const included = new Set([...point.cuts.values()].map(({ topic }) => topic));
         const counts = ({ topic, name }: Setting): boolean =>
           !CHANGED.test(name) && (included.has(topic) || !(isInternalTopic(topic) || name === 'id'));
         const kept = point.positions.filter(({ topic, isShared }) => included.has(topic) && !isShared);
         // The offsets of a topic that was deleted during the point may outlast it, as after any change of coordinator.
-        const outlasting = point.positions.filter(({ topic }) => deleted.includes(topic)).map(asSetting);
+        // An undelete stores the offsets before it creates the topic.
+        const absent = [...deleted, ...returning];
+        const outlasting = point.positions.filter(({ topic }) => absent.includes(topic)).map(asSetting);
         const answered = positions
           .map(asSetting)
           .filter(

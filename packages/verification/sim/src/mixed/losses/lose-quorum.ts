@@ -59,7 +59,7 @@ export async function loseQuorum(stage: Stage): Promise<boolean> {
   stale.end();
   await awaitBrokers(stage);
   if (returning.length > 0) await letReturn(stage, returning);
-  await awaitLeaders(stage, stale.isBehind);
+  await awaitLeaders(stage, stale.isBehind || lacksTwoDisks(stage));
   await runUntilContent(world, world.options.healMsMax, () => controllerProblems(world));
   return true;
 }
@@ -125,14 +125,20 @@ async function letReturn(stage: Stage, old: readonly Machine<Controller>[]): Pro
   await recover(stage);
 }
 
-/** Metadata that was behind may leave a doubt. The operator then has the best logs elected, once all brokers answer. */
-async function awaitLeaders(stage: Stage, wasBehind: boolean): Promise<void> {
+/** A recovery cannot know that its metadata is the last. So a broker that is gone and a replaced disk may have had records alone. */
+function lacksTwoDisks({ world, image }: Stage): boolean {
+  const isGone = [...image.brokers.keys()].some((brokerId) => !world.brokers.has(brokerId));
+  return isGone && allUnelected(image).some(({ incomplete }) => incomplete.length > 0);
+}
+
+/** The recovery may leave a doubt. The operator then has the best logs elected, once all brokers answer. */
+async function awaitLeaders(stage: Stage, mayDoubt: boolean): Promise<void> {
   const { world } = stage;
   const waiting = (): string[] =>
     allUnelected(stage.image).map(
       ({ state }) => `${state.topicId}:${state.partition} has no leader since the recovery`,
     );
-  if (wasBehind && !(await world.runUntil(() => waiting().length === 0, ELECTION_MS))) {
+  if (mayDoubt && !(await world.runUntil(() => waiting().length === 0, ELECTION_MS))) {
     await world.runUntil(() => waiting().length === 0, Math.max(0, stage.faultsEndMs - world.nowMs) + ELECTION_MS);
     await awaitBrokers(stage);
     await recover(stage, {

@@ -100,14 +100,19 @@ export async function finishRestore(
       if (offset !== undefined) positions.push({ group, isShared: false, topic, partition, offset: Number(offset) });
   }
   const { ghost, watch } = world;
-  const atStart = original.backup.images.findLast(({ atMs }) => atMs <= point.beganMs)?.image;
+  const earlier = original.backup.images.filter(({ atMs }) => atMs <= point.beganMs);
+  const atStart = earlier.at(-1)?.image;
   const deleted = [...(atStart?.topics.values() ?? [])].flatMap(({ name }) =>
     point.image.topicIds.has(name) ? [] : name,
+  );
+  const returning = point.positions.flatMap(({ topic, topicId }) =>
+    topicId && !point.image.topicIds.has(topic) && !earlier.some(({ image }) => image.topics.has(topicId)) ? topic : [],
   );
   ghost.backup.restores.push({
     point,
     positions,
     deleted,
+    returning,
     image: present(newestImage(watch.observation), 'the metadata'),
   });
   ghost.tierCoverage.restoredOffsets += positions.length;

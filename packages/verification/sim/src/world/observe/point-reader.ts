@@ -55,7 +55,7 @@ function positionsIn(reader: BucketReader, { topic, copy, end }: PointCut, image
     if (topic === OFFSETS_TOPIC) {
       const record = decodeGroupRecord(key, value);
       return record?.kind === 'offset' && record.value
-        ? { ...record, isShared: false, offset: Number(record.value.offset) }
+        ? { ...record, isShared: false, topicId: record.value.topicId, offset: Number(record.value.offset) }
         : [];
     }
     const record = decodeShareRecord(key, value);
