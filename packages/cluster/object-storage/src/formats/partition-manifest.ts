@@ -44,7 +44,7 @@ export function purgeOffsetWith(
  * both log and manifest know the leader epoch of the last uploaded record, they must agree on it.
  */
 export function continues(
-  log: Pick<PartitionLog, 'startOffset' | 'endOffset' | 'epochs'>,
+  log: Pick<PartitionLog, 'startOffset' | 'endOffset'> & { readonly epochs: Pick<PartitionLog['epochs'], 'entries'> },
   manifest: PartitionManifest,
 ): boolean {
   if (log.endOffset < manifest.end) return false;

@@ -1,5 +1,5 @@
 import { present, sleep, storageSecret } from '@moldau/base';
-import { EpochHistory, LOG_CONFIG_DEFAULT, NO_PRODUCERS } from '@moldau/log';
+import { LOG_CONFIG_DEFAULT, NO_PRODUCERS } from '@moldau/log';
 import { TierPage, TierRoot } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
 import { Bucket } from '../../../src/formats/bucket.ts';
@@ -155,8 +155,7 @@ describe('manifests', () => {
     { first: { epoch: 0, startOffset: 8 }, uploaded: 1, continues: false },
     { first: { epoch: 2, startOffset: 8 }, uploaded: 1, continues: false },
   ])('a replica of a compacted log has its first batch after the end of the manifest: %j', (of) => {
-    const epochs = new EpochHistory();
-    epochs.replaceWith([of.first]);
+    const epochs = { entries: [of.first] };
     const manifest = { ...NEW_MANIFEST, end: 5, epochs: [{ epoch: of.uploaded, startOffset: 0 }] };
     expect(continues({ startOffset: 0, endOffset: 9, epochs }, manifest)).toBe(of.continues);
   });
