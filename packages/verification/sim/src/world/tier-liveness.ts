@@ -10,6 +10,8 @@ import type { World } from './world.ts';
 const TIERING_MS_MAX = 40_000;
 /** Members of groups may commit without a pause. Their commits of this last part of the time need not be saved. */
 const GROUPS_LAG_MS_MAX = 5_000;
+/** Time of one step of a compaction in the bucket, which reads half of `roundBytes`. */
+const COMPACTION_STEP_MS = 250;
 const LOOK_MS = 100;
 
 /** Runs until everything is saved, and evicted where the disks are to keep nothing. @throws InvariantViolation */
@@ -31,7 +33,21 @@ export function dueEnds(deadlineMs: number): DueEnd {
 
 /** Runs until the disks have all records of the topics without a local retention. @throws InvariantViolation */
 export function awaitCopies(world: World): Promise<void> {
-  return awaitNone(world, 'copies', () => [...shortReplicas(world.watch.observation, world.wallMs)]);
+  const complain = (): string[] => [...shortReplicas(world.watch.observation, world.wallMs)];
+  return awaitNone(world, 'copies', complain, TIERING_MS_MAX + firstCompactionsMs(world));
+}
+
+/** A replica downloads nothing before the first compaction in the bucket. A leader does one at a time, and reads each copy twice. */
+function firstCompactionsMs({ ghost, watch, options: { tiering } }: World): number {
+  const image = newestImage(watch.observation);
+  if (image === undefined || tiering?.roundBytes === undefined) return 0;
+  let bytes = 0;
+  for (const { key, topicId } of partitionsOf(image)) {
+    const manifest = ghost.promised(key)?.uploaded?.manifest;
+    if (manifest === undefined || !topicConfig(image, image.topics.get(topicId)?.name ?? '').isCompacted) continue;
+    if (Math.max(manifest.start, manifest.compactedEnd) < manifest.firstCopyEnd) bytes += manifest.bytes;
+  }
+  return ((2 * bytes) / (tiering.roundBytes / 2)) * COMPACTION_STEP_MS;
 }
 
 /** Runs until these objects are deleted or in use. @throws InvariantViolation */
@@ -106,9 +122,14 @@ function lacksOnlyExpiredJobs(
   return hasExpiredBelow({ startOffset: expiredEnd, endOffset: known.committedEnd, wallMs }, known, limits);
 }
 
-async function awaitNone(world: World, kind: keyof BucketGhost['overdue'], complain: () => string[]): Promise<void> {
+async function awaitNone(
+  world: World,
+  kind: keyof BucketGhost['overdue'],
+  complain: () => string[],
+  timeoutMs = TIERING_MS_MAX,
+): Promise<void> {
   if (world.bucket === undefined) return;
-  const untilMs = world.nowMs + TIERING_MS_MAX;
+  const untilMs = world.nowMs + timeoutMs;
   while (complain().length > 0 && world.nowMs < untilMs) await world.runFor(LOOK_MS);
   world.ghost.bucket.overdue[kind] = complain();
   world.ghost.isAlarmed = true;

@@ -9,7 +9,8 @@ const OVERHEAD_BYTES = 100;
 export const disksKeepTheirCopies: Invariant = {
   name: 'tier/disks-keep-their-copies',
   // Limits of the check: the lowest local retention that the topic ever had counts, and sizes are estimated from above;
-  // not for topics with retention; short replicas are judged on the healed cluster.
+  // not for topics with retention; short replicas are judged on the healed cluster, which has 40 s and the time for
+  // the first compactions that are due in the bucket.
   sentence:
     'The start of a log rises only over records that retention, local retention or a request lets go. Without a local retention, every member of the ISR comes to hold all records, also a new, moved or repaired one.',
   create() {
