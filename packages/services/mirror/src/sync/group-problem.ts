@@ -2,13 +2,16 @@ import { groupBy } from '@moldau/base';
 import { someNames } from '../cluster/some-names.ts';
 import type { SyncProblem, SyncRound } from './state-sync.ts';
 
+export interface Problem {
+  readonly text: string;
+  readonly severity: SyncProblem['severity'];
+}
+
 /** A problem of a group or a queue. */
-export interface GroupProblem {
+export interface GroupProblem extends Problem {
   readonly groupId: string;
   /** The partition, if the problem has one. */
   readonly at?: string;
-  readonly text: string;
-  readonly severity: SyncProblem['severity'];
 }
 
 /** Returns one problem for all partitions of a group that have the same. A group that stays holds up no failover. */

@@ -24,7 +24,7 @@ import {
   type StoredOffset,
 } from './group-commits.ts';
 import { awaitStillness, removeGroupFence, type SourceActivity, sourceActivity } from './group-fence.ts';
-import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
+import { type GroupProblem, isLastRound, type Problem, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import { positionGuard } from './guarded-call.ts';
 import { holdBeforeLosses } from './held-offsets.ts';
@@ -299,7 +299,7 @@ function problemOf(
   { offset, before, isDeleted }: OffsetChange,
   outcome: CommitOutcome | undefined,
   isLast: boolean,
-): Pick<GroupProblem, 'text' | 'severity'> | undefined {
+): Problem | undefined {
   // The group now lives in the target alone.
   if (isDeleted && outcome === 'members') return undefined;
   if (outcome === 'members') {

@@ -6,7 +6,7 @@ import { type Call, type Clusters, failureOf, SOURCE_MS } from '../cluster/call.
 import { lastEpochOf } from '../history/history-entries.ts';
 import { divergenceAt, type Losses } from '../history/losses.ts';
 import type { OffsetChange } from './group-commits.ts';
-import type { GroupProblem } from './group-problem.ts';
+import type { GroupProblem, Problem } from './group-problem.ts';
 import type { GroupTopic } from './group-topics.ts';
 import { heldBack, lossesBelow, UNCONFIRMED } from './lost-positions.ts';
 import type { SyncRound } from './state-sync.ts';
@@ -28,12 +28,12 @@ export async function holdBeforeLosses(
   of: { readonly planned: ChangesByGroup; readonly topics: Topics; readonly ends: ReadonlyMap<string, Offset> },
   call: Call,
 ): Promise<{ readonly changes: ChangesByGroup; readonly problems: readonly GroupProblem[] }> {
-  const changed = [...of.planned.values()].flat().filter(movesOffset);
+  const changed = [...of.planned.values()].flat().filter(({ isDeleted }) => !isDeleted);
   const losses = await lossesBelow(clusters, round, { ...of, changed }, call);
   const epochs = await epochEnds(clusters, round, { commits: changed, topics: of.topics }, call);
   const problems: GroupProblem[] = [];
   const allowed = (groupId: string, change: OffsetChange): OffsetChange[] => {
-    const hold = movesOffset(change) ? holdOf(change, losses, epochs.get(change) ?? Infinity) : undefined;
+    const hold = change.isDeleted ? undefined : holdOf(change, losses, epochs.get(change) ?? Infinity);
     if (hold === undefined) return [change];
     problems.push({ ...hold.problem, groupId, at: partitionKey(change) });
     // An offset that is already beyond a loss stays.
@@ -41,10 +41,6 @@ export async function holdBeforeLosses(
   };
   const changes = new Map([...of.planned].map(([id, planned]) => [id, planned.flatMap((it) => allowed(id, it))]));
   return { changes, problems };
-}
-
-function movesOffset({ offset, before, isDeleted }: OffsetChange): boolean {
-  return !isDeleted && offset !== before?.offset;
 }
 
 function storedOffset({ before }: OffsetChange): Offset {
@@ -56,7 +52,7 @@ function holdOf(
   change: OffsetChange,
   losses: Losses,
   epochEnd: EpochEnd,
-): { readonly offset: Offset; readonly problem: Pick<GroupProblem, 'text' | 'severity'> } | undefined {
+): { readonly offset: Offset; readonly problem: Problem } | undefined {
   const [at, stored] = [partitionKey(change), storedOffset(change)];
   // An offset that moves back skips nothing.
   if ((losses.unanswered.has(at) || epochEnd === 'unanswered') && change.offset > stored)

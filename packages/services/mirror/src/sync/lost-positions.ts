@@ -10,11 +10,9 @@ import { endOffsets } from '../cluster/end-offsets.ts';
 import { partitionsOf, type Topic } from '../cluster/topics.ts';
 import { confirmedEpochOf, lastEpochOf } from '../history/history-entries.ts';
 import { findLosses, type Losses } from '../history/losses.ts';
-import type { GroupProblem } from './group-problem.ts';
+import type { Problem } from './group-problem.ts';
 import type { GroupTopic } from './group-topics.ts';
 import type { SyncRound } from './state-sync.ts';
-
-type Problem = Pick<GroupProblem, 'text' | 'severity'>;
 
 export const UNCONFIRMED: Problem = {
   text: 'its position is not copied until a leader in the source confirms the records before it',

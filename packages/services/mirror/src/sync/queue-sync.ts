@@ -13,7 +13,7 @@ import { lastEpochOf } from '../history/history-entries.ts';
 import type { Losses } from '../history/losses.ts';
 import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from './declaration-sync.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
-import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
+import { type GroupProblem, isLastRound, type Problem, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import { positionGuard } from './guarded-call.ts';
 import { heldBack, lossesBelow, UNCONFIRMED } from './lost-positions.ts';
@@ -185,7 +185,7 @@ async function copyQueue(
     readonly losses: Losses;
   },
   call: Call,
-): Promise<Pick<GroupProblem, 'text' | 'severity'> | undefined> {
+): Promise<Problem | undefined> {
   const { queue, before, topic, losses } = of;
   if (topic === undefined || of.end === undefined) return undefined;
   const lostOffset = losses.offsets.get(partitionKey(queue)) ?? Infinity;

@@ -1,6 +1,7 @@
 import { string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { editLink } from '../../src/index.ts';
+import { offsetsOf } from '../../src/sync/group-commits.ts';
 import { GROUP_SYNC } from '../../src/sync/group-sync.ts';
 import { caughtUp, earlyRound, losing, mirrored, put, repair, reported } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
@@ -19,8 +20,8 @@ async function consume(world: MirrorWorld, { client }: Site): Promise<unknown[]>
   return values;
 }
 
-function commit({ admin }: Site, offset: bigint): Promise<unknown> {
-  return admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset }]);
+function commit({ admin }: Site, offset: bigint, metadata = ''): Promise<unknown> {
+  return admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset, metadata }]);
 }
 
 async function committed({ admin }: Site): Promise<bigint | undefined> {
@@ -135,6 +136,24 @@ test('after a repair, a commit that counts lost records does not make its group 
     await commit(east, 3n);
     await world.until('a new commit is copied', async () => (await committed(west)) === 3n);
     await world.until('no problem is left', async () => (await world.problems()) === '');
+  }));
+
+test('an offset that was copied before a loss does not get the metadata of the records that replace the lost ones', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    await begin(world);
+    await losing(world, async () => {
+      await put(east, 'b=first', 'c=second');
+      await commit(east, 3n, 'after second');
+      await world.until('the offset is copied', async () => (await committed(west)) === 3n);
+    });
+    await reported(world, /mirror repair/);
+    await world.failOver(true, { ...ONLY_T, fences: false });
+    await put(east, 'x=new1', 'y=new2');
+    await commit(east, 3n, 'after new2');
+    await world.sleep(10_000);
+    expect(await offsetsOf(west.client, 'g', CALL)).toMatchObject([{ offset: 3n, metadata: 'after second' }]);
+    await reported(world, /group g in t\/0: .*offset 1, .*lost records/);
   }));
 
 test('a commit that counts lost records does not make its group skip new ones in a copy that never had the lost ones', () =>
