@@ -34,20 +34,21 @@ export function dueEnds(deadlineMs: number): DueEnd {
 /** Runs until the disks have all records of the topics without a local retention. @throws InvariantViolation */
 export function awaitCopies(world: World): Promise<void> {
   const complain = (): string[] => [...shortReplicas(world.watch.observation, world.wallMs)];
-  return awaitNone(world, 'copies', complain, TIERING_MS_MAX + firstCompactionsMs(world));
+  const backlogMs = firstCompactionsMs(world.watch.observation, world.options.tiering?.roundBytes);
+  return awaitNone(world, 'copies', complain, TIERING_MS_MAX + backlogMs);
 }
 
 /** A replica downloads nothing before the first compaction in the bucket. A leader does one at a time, and reads each copy twice. */
-function firstCompactionsMs({ ghost, watch, options: { tiering } }: World): number {
-  const image = newestImage(watch.observation);
-  if (image === undefined || tiering?.roundBytes === undefined) return 0;
+export function firstCompactionsMs(observation: Observation, roundBytes: number | undefined): number {
+  const image = newestImage(observation);
+  if (image === undefined || roundBytes === undefined) return 0;
   let bytes = 0;
   for (const { key, topicId } of partitionsOf(image)) {
-    const manifest = ghost.promised(key)?.uploaded?.manifest;
+    const manifest = observation.ghost.promised(key)?.uploaded?.manifest;
     if (manifest === undefined || !topicConfig(image, image.topics.get(topicId)?.name ?? '').isCompacted) continue;
     if (Math.max(manifest.start, manifest.compactedEnd) < manifest.firstCopyEnd) bytes += manifest.bytes;
   }
-  return ((2 * bytes) / (tiering.roundBytes / 2)) * COMPACTION_STEP_MS;
+  return ((2 * bytes) / (roundBytes / 2)) * COMPACTION_STEP_MS;
 }
 
 /** Runs until these objects are deleted or in use. @throws InvariantViolation */

@@ -5,7 +5,7 @@
  *
  * No disk of a broker is harmed, so the ghost excuses no record.
  */
-import { RequestError, RpcError } from '@moldau/base';
+import { type NodeId, RequestError, RpcError } from '@moldau/base';
 import {
   type Controller,
   type RecoveryOptions,
@@ -13,7 +13,7 @@ import {
   type RecoveryPlan,
   recoverQuorum,
 } from '@moldau/controller';
-import { allUnelected } from '@moldau/metadata';
+import { allUnelected, type ClusterImage } from '@moldau/metadata';
 import { shuffled } from '../../pick.ts';
 import { runUntilContent } from '../../world/guarantee.ts';
 import { controllerProblems } from '../../world/liveness.ts';
@@ -59,7 +59,7 @@ export async function loseQuorum(stage: Stage): Promise<boolean> {
   stale.end();
   await awaitBrokers(stage);
   if (returning.length > 0) await letReturn(stage, returning);
-  await awaitLeaders(stage, stale.isBehind || lacksTwoDisks(stage));
+  await awaitLeaders(stage, stale.isBehind || lacksTwoDisks(stage.image, [...world.brokers.keys()]));
   await runUntilContent(world, world.options.healMsMax, () => controllerProblems(world));
   return true;
 }
@@ -126,8 +126,8 @@ async function letReturn(stage: Stage, old: readonly Machine<Controller>[]): Pro
 }
 
 /** A recovery cannot know that its metadata is the last. So a broker that is gone and a replaced disk may have had records alone. */
-function lacksTwoDisks({ world, image }: Stage): boolean {
-  const isGone = [...image.brokers.keys()].some((brokerId) => !world.brokers.has(brokerId));
+export function lacksTwoDisks(image: ClusterImage, existing: readonly NodeId[]): boolean {
+  const isGone = [...image.brokers.keys()].some((brokerId) => !existing.includes(brokerId));
   return isGone && allUnelected(image).some(({ incomplete }) => incomplete.length > 0);
 }
 

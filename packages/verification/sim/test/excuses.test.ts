@@ -1,0 +1,40 @@
+/** The simulator waits longer, or accepts a loss, only in the cases that call for it. */
+import { NO_LEADER } from '@moldau/base';
+import { type ClusterImage, type ConfigResource, configResourceKey } from '@moldau/metadata';
+import { TierManifest } from '@moldau/proto';
+import { expect, test } from 'vitest';
+import { Ghost } from '../src/ghost/ghost.ts';
+import { lacksTwoDisks } from '../src/mixed/losses/lose-quorum.ts';
+import { topicGhosts } from '../src/world/observe/topic-ghosts.ts';
+import { firstCompactionsMs } from '../src/world/tier-liveness.ts';
+import { image, KEY, node, observation, partition } from './checkers/states.ts';
+
+function configured(bare: ClusterImage, resource: ConfigResource, values: Record<string, string>): ClusterImage {
+  const entry = { ...resource, values: new Map(Object.entries(values)) };
+  return { ...bare, configs: new Map([[configResourceKey(resource), entry]]) };
+}
+
+test.each([
+  { copy: 'awaits its first compaction', policy: 'compact', progress: { compactedEnd: 9 }, extraMs: 5_000 },
+  { copy: 'has had its first compaction', policy: 'compact', progress: { compactedEnd: 10 }, extraMs: 0 },
+  { copy: 'has lost its first upload to retention', policy: 'compact', progress: { start: 10 }, extraMs: 0 },
+  { copy: 'is not compacted', policy: 'delete', progress: {}, extraMs: 0 },
+])('short replicas get $extraMs ms more if the copy $copy', ({ policy, progress, extraMs }) => {
+  const latest = configured(image(9, partition()), { type: 'topic', name: 'topic' }, { 'cleanup.policy': policy });
+  const ghost = new Ghost();
+  const seen = observation({ ghost, quorum: [node(11, { image: latest })] });
+  topicGhosts(ghost, () => undefined)(seen);
+  const manifest = TierManifest.create({ end: 20, firstCopyEnd: 10, bytes: 5_000, ...progress });
+  Object.assign(ghost.partition(KEY) ?? {}, { uploaded: { manifest } });
+  expect(firstCompactionsMs(seen, 1_000)).toBe(extraMs);
+});
+
+test.each([
+  { lost: 'a broker and a disk', existing: [1, 2], incomplete: '2', accepts: true },
+  { lost: 'only a broker', existing: [1, 2], incomplete: '', accepts: false },
+  { lost: 'only a disk', existing: [1, 2, 3], incomplete: '2', accepts: false },
+])('the operator who has lost the quorum and $lost accepts a loss: $accepts', ({ existing, incomplete, accepts }) => {
+  const leaderless = image(9, partition({ leader: NO_LEADER, leaderEpoch: 0, isr: [] }));
+  const recovered = configured(leaderless, { type: 'founding', name: 'unelected' }, { 'T/0': `1,2,3;${incomplete}` });
+  expect(lacksTwoDisks(recovered, existing)).toBe(accepts);
+});
