@@ -8,7 +8,7 @@ import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import type { Range } from '../cluster/offset-range.ts';
 import { readRange } from '../cluster/read-range.ts';
 import { failedText } from '../cluster/topics.ts';
-import { gapSet, type StoredLink } from '../history/history-entries.ts';
+import { gapSet, isUnseenBy, type StoredLink } from '../history/history-entries.ts';
 import { findLosses } from '../history/losses.ts';
 import { type ComparedPartition, HIDDEN, lacksCopy, SILENT } from './judgement.ts';
 import { lagRecords } from './partition-lag.ts';
@@ -78,6 +78,14 @@ export async function recoveryPoints(
     if (of.aborted.has(partitionKey(at)) || !ids.has(topicId) || target === undefined || start < target.start) return;
     marked.set(partitionKey(at), await countAborts(clusters.target, at, { start, end: target.end }, call));
   });
+  const whole = new Set(link.wholeTopics);
+  /** A source that has deleted all offsets of a copy shows no loss, although it may have had one in an election. */
+  const mayHideLoss = ({ source, target }: ComparedPartition, at: CopyPartition, end: number): boolean => {
+    if (of.isCompared || clusters.source === undefined || whole.has(at.topic)) return false;
+    if (source === undefined || source.start < end || (target?.start ?? 0) >= end) return false;
+    const leader = partsOf(clusters.source).metadata.leader(at.topic, at.partition);
+    return leader === undefined || isUnseenBy(leader.leaderEpoch, stored, at, end);
+  };
   const rowsOf = (compared: ComparedPartition): RecoveryPoint[] => {
     const { topic, partition, source, missingOffsets, relation } = compared;
     const [key, point] = [partitionKey(compared), pointed.get(topic)];
@@ -88,6 +96,7 @@ export async function recoveryPoints(
     const isUnconfirmed =
       losses.unanswered.has(key) ||
       (lostOffset === undefined && source !== undefined && source.end < end) ||
+      (lostOffset === undefined && mayHideLoss(compared, { topic, topicId: point.topicId, partition }, end)) ||
       stored.store.members(gapSet(stored.name, point)).some((gap) => gap.partition === partition);
     const unknown = compared.unknown ?? (isUnconfirmed ? 'the source has not confirmed its history' : undefined);
     const copyEnd = lostOffset === undefined ? end : Math.max(lostOffset, source?.start ?? 0);

@@ -32,6 +32,17 @@ export function confirmedEpochOf({ name, store }: StoredLink, at: CopyPartition,
   return store.members(leaderSet(name, at)).find(({ startOffset }) => startOffset <= endOffset)?.epoch ?? -1;
 }
 
+/** Whether the source's leader of this epoch has neither sent nor confirmed the last batch of a copy that has stored its epochs. */
+export function isUnseenBy(
+  leaderEpoch: LeaderEpoch,
+  stored: StoredLink,
+  at: CopyPartition,
+  endOffset: Offset,
+): boolean {
+  const lastEpoch = lastEpochOf(stored, at, endOffset);
+  return lastEpoch >= 0 && ![lastEpoch, confirmedEpochOf(stored, at, endOffset)].includes(leaderEpoch);
+}
+
 export function cleanSet(name: string, { topicId, partition }: CopyPartition): EntrySet<CleanOffset> {
   return { kind: 'clean', scope: `${topicId}.${partition}`, name, codec: CleanOffset, idOf: ({ offset }) => offset };
 }

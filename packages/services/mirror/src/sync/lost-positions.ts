@@ -8,7 +8,7 @@ import { EARLIEST, partitionKey, partsOf } from '@moldau/client/parts';
 import { type Call, type Clusters, SOURCE_MS, withDeadline } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { partitionsOf, type Topic } from '../cluster/topics.ts';
-import { confirmedEpochOf, lastEpochOf } from '../history/history-entries.ts';
+import { isUnseenBy, lastEpochOf } from '../history/history-entries.ts';
 import { findLosses, type Losses } from '../history/losses.ts';
 import type { Problem } from './group-problem.ts';
 import type { GroupTopic } from './group-topics.ts';
@@ -58,11 +58,10 @@ export async function lossesBelow(
     const ends = partitionsOf(copy).map((at) => of.ends.get(partitionKey(at)) ?? 0);
     for (const { partition } of partitions) {
       const [at, end] = [{ topic, topicId: copy.topicId, partition }, ends[partition] ?? 0];
-      const [lastEpoch, leader] = [lastEpochOf({ name, store }, at, end), metadata.leader(topic, partition)];
-      if (lastEpoch < 0) continue;
+      if (lastEpochOf({ name, store }, at, end) < 0) continue;
+      const leader = metadata.leader(topic, partition);
       if (leader === undefined) leaderless.add(partitionKey(at));
-      else if (![lastEpoch, confirmedEpochOf({ name, store }, at, end)].includes(leader.leaderEpoch))
-        asked.add(partitionKey(at));
+      else if (isUnseenBy(leader.leaderEpoch, { name, store }, at, end)) asked.add(partitionKey(at));
     }
     return { topic, topicId: copy.topicId, sourceTopicId: copy.sourceTopicId, endOffsets: ends };
   });
@@ -73,23 +72,29 @@ export async function lossesBelow(
   const whole = new Set(wholeTopics);
   const moved = [...of.topics.values()].filter((topic) => topic.point !== undefined && !whole.has(topic.name));
   // A source that has deleted all offsets of a copy shows no loss. A copy follows that start, but a moved topic keeps its records.
-  for (const [key, start] of await sourceStarts(source, moved, (it) => asked.has(it) && !offsets.has(it), quick)) {
+  const originals = moved.map((topic) => ({ ...topic, topicId: topic.sourceTopicId }));
+  const passed = new Set<string>();
+  for (const [key, start] of await logStarts(source, originals, (it) => asked.has(it) && !offsets.has(it), quick)) {
     if (start === undefined) unanswered.push(key);
-    else if (start >= (of.ends.get(key) ?? 0)) offsets.set(key, 0);
+    else if (start >= (of.ends.get(key) ?? 0)) passed.add(key);
+  }
+  for (const [key, start] of await logStarts(target, moved, (it) => passed.has(it), quick)) {
+    if (start === undefined) unanswered.push(key);
+    else if (start < (of.ends.get(key) ?? 0)) offsets.set(key, 0);
   }
   return { offsets, unanswered: new Set(unanswered.filter((key) => !offsets.has(key))) };
 }
 
 /** Returns the log start offsets of the selected partitions, by {@link partitionKey}; undefined if no leader has answered. */
-async function sourceStarts(
-  source: Client,
-  topics: readonly GroupTopic[],
+async function logStarts(
+  client: Client,
+  topics: readonly Topic[],
   selects: (key: string) => boolean,
   call: Call,
 ): Promise<Map<string, Offset | undefined>> {
   const keysOf = (topic: Topic): string[] => partitionsOf(topic).map(partitionKey).filter(selects);
-  const originals = topics.filter((it) => keysOf(it).length > 0).map((it) => ({ ...it, topicId: it.sourceTopicId }));
-  if (originals.length === 0) return new Map();
-  const { ends } = await endOffsets(source, originals, call, () => EARLIEST);
-  return new Map(originals.flatMap(keysOf).map((key) => [key, ends.get(key)]));
+  const selected = topics.filter((it) => keysOf(it).length > 0);
+  if (selected.length === 0) return new Map();
+  const { ends } = await endOffsets(client, selected, call, () => EARLIEST);
+  return new Map(selected.flatMap(keysOf).map((key) => [key, ends.get(key)]));
 }

@@ -73,6 +73,21 @@ async function replaceUnseen(world: MirrorWorld) {
   return copier;
 }
 
+/** While the copier is away, a source with a bucket has elections, gets two records, and deletes all three. */
+async function followStart(world: MirrorWorld, beforeDeletion?: () => Promise<unknown>) {
+  const { east } = world;
+  const copier = await mirrored(world, ['a=kept'], { 'remote.storage.enable': 'true', 'segment.ms': '1000' });
+  await consume(world, east);
+  copier.kill();
+  await restartBrokers(world);
+  await put(east, 'b=first', 'c=second');
+  await beforeDeletion?.();
+  await east.admin.deleteRecords([{ topic: 't', partition: 0, before: 3n }]);
+  copier.start();
+  await world.sleep(25_000);
+  return copier;
+}
+
 test('a copier that has not compared the logs yet does not move a group past the records that the source has lost', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
     const { west } = world;
@@ -101,6 +116,40 @@ test.each([0n, 2n, 3n])('a failover could not ask the source, whose log start mo
     expect(await consume(world, west)).toEqual(['first', 'second']);
   }),
 );
+
+test('a source that has deleted all that could show its loss confirms no forced failover, and the group stays', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const copier = await replaceUnseen(world);
+    await world.east.admin.deleteRecords([{ topic: 't', partition: 0, before: 3n }]);
+    expect(await world.failOver(true, ONLY_T)).toMatchObject([{ topic: 't', isExact: false }]);
+    copier.start();
+    await reported(world, /group g in t\/0: .*deleted all that could show a loss/);
+    await world.failOver(false);
+    expect(await consume(world, world.west)).toEqual(['first', 'second']);
+  }));
+
+test.each([
+  { isAway: false, elects: true },
+  { isAway: true, elects: false },
+])('a source that has deleted all confirms a forced failover (copier away: $isAway, election: $elects)', (of) =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const copier = await begin(world);
+    if (of.isAway) copier.kill();
+    if (of.elects) await restartBrokers(world);
+    await world.east.admin.deleteRecords([{ topic: 't', partition: 0, before: 1n }]);
+    expect(await world.failOver(true, ONLY_T)).toMatchObject([{ topic: 't', missingRecords: 0, isExact: true }]);
+  }),
+);
+
+test('a topic that has moved whole stays confirmed when its source has an election and deletes all', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const copier = await begin(world);
+    await world.failOver(true, { ...ONLY_T, fences: false });
+    copier.kill();
+    await restartBrokers(world);
+    await world.east.admin.deleteRecords([{ topic: 't', partition: 0, before: 1n }]);
+    expect(await world.failOver(true)).toContainEqual(expect.objectContaining({ topic: 't', isExact: true }));
+  }));
 
 test('a copier that returns when the source has deleted the start of its loss does not move a group', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {
@@ -220,19 +269,26 @@ test.each([
 test('a copy that has followed the log start of a source with a bucket shows no loss', () =>
   MirrorWorld.run({ brokers: 2, ...withBucket() }, async (world) => {
     const { east, west } = world;
-    const copier = await mirrored(world, ['a=kept'], { 'remote.storage.enable': 'true', 'segment.ms': '1000' });
-    await consume(world, east);
-    copier.kill();
-    await restartBrokers(world);
-    await put(east, 'b=first', 'c=second');
-    await consume(world, east);
-    await east.admin.deleteRecords([{ topic: 't', partition: 0, before: 3n }]);
-    copier.start();
-    await world.sleep(25_000);
+    await followStart(world, () => consume(world, east));
     expect(await committed(west)).toBe(3n);
     expect(await world.problems()).not.toContain('group g');
     await world.failOver(true);
     expect((await world.status()).link.divergences).toEqual([]);
+  }));
+
+test('a copy that has followed the log start of its source, and has moved with a record missing, gets its offsets', () =>
+  MirrorWorld.run({ brokers: 2, ...withBucket() }, async (world) => {
+    const { east, west } = world;
+    await createOnBroker(east, 'u', 1);
+    const copier = await followStart(world);
+    copier.kill();
+    await put(east, 'd=missing');
+    await commit(east, 3n);
+    await world.failOver(true, ONLY_T);
+    expect(await committed(west)).toBe(1n);
+    copier.start();
+    await world.until('the offset is copied', async () => (await committed(west)) === 3n);
+    expect(await world.problems()).not.toContain('group g');
   }));
 
 test('the offsets of a topic are copied while its failover is interrupted', () =>
