@@ -63,6 +63,8 @@ interface Lock {
 export interface HeldRecord extends SharedRecord {
   from: PushSource;
   deliveryCount: number;
+  /** Whether the group allows no delivery after this one. */
+  isAtLimit: boolean;
   lock: Lock;
   /** Whether its broker can take it back without counting the delivery. */
   readonly mayHandBack: boolean;
@@ -86,6 +88,7 @@ interface Delivery {
   readonly from: PushSource;
   readonly lockedMs: number;
   readonly isLastAttempt: boolean;
+  readonly isAtLimit: boolean;
 }
 
 interface HeldEvents {
@@ -150,7 +153,7 @@ export class HeldRecords {
   }
 
   /** Returns the job to start; undefined if this worker runs it already, or has just finished it. */
-  add(shared: SharedRecord, { push, from, lockedMs, isLastAttempt }: Delivery): HeldRecord | undefined {
+  add(shared: SharedRecord, { push, from, lockedMs, isLastAttempt, isAtLimit }: Delivery): HeldRecord | undefined {
     if (this.#isClosed) return undefined;
     const { offset, deliveryCount, record } = shared;
     const { lockMs, claimEpoch, mayHandBack, isRateLimited } = push;
@@ -161,7 +164,7 @@ export class HeldRecords {
     if (earlier !== undefined && hasEnded(from)) return undefined;
     this.#checkLater(lockMs);
     if (earlier?.from.topicId === from.topicId && standsFor(earlier, shared)) {
-      Object.assign(earlier, { from, deliveryCount, lock });
+      Object.assign(earlier, { from, deliveryCount, isAtLimit, lock });
       earlier.attempt.regain();
       if (earlier.outcome !== undefined) this.#send(earlier);
       return undefined;
@@ -169,6 +172,7 @@ export class HeldRecords {
     const held: HeldRecord = {
       offset,
       deliveryCount,
+      isAtLimit,
       record,
       from,
       lock,

@@ -411,7 +411,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         this.#exclusive -= Number(mayBeLast);
         for (const record of records) {
           const isLastAttempt = this.#deliveryLimit.runsAlone(push, deliveriesMax, from.partition, record);
-          const held = this.#held.add(record, { push, from, lockedMs, isLastAttempt });
+          const isAtLimit = record.deliveryCount >= deliveriesMax;
+          const held = this.#held.add(record, { push, from, lockedMs, isLastAttempt, isAtLimit });
           if (held?.record === 'absent') this.#held.settle(held, ACCEPTED);
           else if (held !== undefined) (isLastAttempt ? this.#lastAttempts : this.#waiting).push(held);
         }
@@ -471,7 +472,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       const read = typeof held.record === 'string' ? undefined : this.#readFields?.(at, held.record);
       message = this.#decode(held, read instanceof Promise ? await read : read);
     } catch (err) {
-      return this.#attemptFailed(held, err, 'worker.bad_record', await this.#attemptsOfUnreadable(held));
+      const attemptsMax = await this.#attemptsOfUnreadable(held);
+      return this.#attemptFailed(held, err, 'worker.bad_record', attempt >= attemptsMax);
     }
     if (this.#isOfQueue && message.value === null) {
       const at = { topic: this.#of.topic, partition: held.from.partition };
@@ -501,7 +503,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         // The program has closed a producer or another client before this worker had ended.
         this.#warnThrottled('worker.job_interrupted', { ...this.#fieldsOf(held), err });
         this.#handBack(held);
-      } else this.#attemptFailed(held, err, 'worker.handler_failed', this.#settings.attemptsMax);
+      } else {
+        // The run may have taken the lock of a later delivery. It keeps its retry if the group allows another one.
+        const { attemptsMax } = this.#settings;
+        const isLast = held.deliveryCount >= attemptsMax && (attempt >= attemptsMax || held.isAtLimit);
+        this.#attemptFailed(held, err, 'worker.handler_failed', isLast);
+      }
     }
   }
 
@@ -518,8 +525,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     return Math.max(attemptsMax, await this.#declaredAttempts);
   }
 
-  #attemptFailed(held: HeldRecord, err: unknown, event: string, attemptsMax: number): void {
-    if (held.deliveryCount >= attemptsMax) {
+  #attemptFailed(held: HeldRecord, err: unknown, event: string, isLast: boolean): void {
+    if (isLast) {
       this.#giveUp(held, err);
       return;
     }

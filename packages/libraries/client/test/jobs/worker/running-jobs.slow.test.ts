@@ -1,6 +1,6 @@
 import { type Ports, present } from '@moldau/base';
 import { BROKER_IDS, bootstrapKafka, brokerHost, clientMachine, GroupWorld, sleep } from '@moldau/sim';
-import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, expect, type MockInstance, test, vi } from 'vitest';
 import {
   type Codec,
   defineQueue,
@@ -245,6 +245,30 @@ test('without claims: a worker does not start a job that it still runs', async (
   await restart(leader, 'stop');
   await queue.expectAllDone(2);
   expect(starts).toEqual(['a long 1', 'a next 1']);
+});
+
+test.each([
+  { limit: '5', runs: ['job 1', 'job 3'], isGivenUp: false },
+  { limit: '2', runs: ['job 1'], isGivenUp: true },
+])('a run that takes the lock of a second delivery keeps its retry, up to the limit of $limit', async (of) => {
+  const name = `second-lock-${of.limit}`;
+  const queue = await openQueue(name, { retries: 1 });
+  const limit = { type: 'group', name, setting: 'share.delivery.count.limit', value: of.limit } as const;
+  await world.asAdmin((client) => client.admin().alterConfigs([limit]));
+  await queue.send('job');
+  let errors: MockInstance | undefined;
+  const { machine } = queue.startWorker({ isKafka: true, retries: 1, concurrency: 2 }, async ({ attempt }, ports) => {
+    if (attempt > 1) return;
+    errors = vi.spyOn(ports.logger, 'error');
+    await sleep(ports, 45_000);
+    throw new Error('not yet');
+  });
+  await untilStarts(1);
+  machine.process.stall(35_000);
+  await world.run(55_000);
+  expect(starts).toEqual(of.runs);
+  expect(errors?.mock.calls.map(([event]) => event)).toEqual(of.isGivenUp ? ['worker.gave_up'] : []);
+  expect(await queue.counts()).toMatchObject({ waiting: 0, running: 0, failed: Number(of.isGivenUp) });
 });
 
 test('computing job: it runs once, although its connection ends and its leader changes', async () => {
