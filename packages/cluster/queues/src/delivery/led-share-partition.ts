@@ -117,7 +117,10 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   /** The requests of members that wait for records. */
-  get requests(): Pick<WaitingRequests, 'add' | 'cancel' | 'prepares' | 'lastAttempt' | 'isRateLimited'> {
+  get requests(): Pick<
+    WaitingRequests,
+    'add' | 'cancel' | 'prepares' | 'awaitsLease' | 'lastAttempt' | 'isRateLimited'
+  > {
     return this.#requests;
   }
 

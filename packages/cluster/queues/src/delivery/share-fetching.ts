@@ -14,6 +14,11 @@ import type { SharedPartition } from './share-sessions.ts';
 
 /** Maximum wait for records, in ms. After it the response is empty, and the client asks again. */
 const WAIT_MS_MAX = 60_000;
+/**
+ * Further wait for records that lack only the lease. A renewal does not cover the next request, so without this wait a
+ * slow coordinator would stop all deliveries.
+ */
+const LEASE_WAIT_MS_MAX = 3_000;
 
 export interface ShareFetchBounds {
   readonly waitMs: number;
@@ -52,7 +57,7 @@ export class SharedFetch implements RecordsRequest {
   }
 
   passedOver(): void {
-    this.#owner.endHeadStart();
+    this.#owner.passedOver();
   }
 
   failed(rejected: { readonly code: ErrorCode; readonly message: string }): void {
@@ -71,6 +76,8 @@ export class ShareFetching implements TurnTask {
   #bytes = 0;
   #hasNews = false;
   #isOver = false;
+  /** Whether the client's time has passed, and the request waits only for a delivery that has begun. */
+  #isOverdue = false;
   #timer: Timer | undefined;
   #done: (() => void) | undefined;
   /** Ends the head start of the first partition; undefined outside of it. */
@@ -110,7 +117,12 @@ export class ShareFetching implements TurnTask {
     }).then(() => this.#askOthers());
   }
 
-  endHeadStart(): void {
+  passedOver(): void {
+    this.#endHeadStart();
+    if (this.#isOverdue && !this.partitions.some((each) => each.led?.requests.prepares(each))) this.changed();
+  }
+
+  #endHeadStart(): void {
     this.#resume?.();
     this.#resume = undefined;
   }
@@ -120,14 +132,20 @@ export class ShareFetching implements TurnTask {
       if (this.wanted() === undefined) break;
       each.led?.requests.add(each);
     }
-    if (this.#isOver || this.#hasNews || this.#bounds.waitMs <= 0 || this.partitions.length === 0) {
-      this.end();
-      return undefined;
-    }
-    this.#timer = this.#ports.timers.after(Math.min(this.#bounds.waitMs, WAIT_MS_MAX), () => this.end());
+    const { waitMs } = this.#bounds;
+    if (this.#isOver || this.#hasNews || this.partitions.length === 0) this.end();
+    else if (waitMs <= 0) this.#timeIsUp();
+    else this.#timer = this.#ports.timers.after(Math.min(waitMs, WAIT_MS_MAX), () => this.#timeIsUp());
+    if (this.#isOver) return undefined;
     return new Promise((resolve) => {
       this.#done = resolve;
     });
+  }
+
+  #timeIsUp(): void {
+    this.#isOverdue = this.partitions.some((each) => each.led?.requests.awaitsLease(each));
+    if (this.#isOverdue) this.#timer = this.#ports.timers.after(LEASE_WAIT_MS_MAX, () => this.end());
+    else this.end();
   }
 
   /** Returns what still fits into the response; undefined when nothing does. */
@@ -146,7 +164,7 @@ export class ShareFetching implements TurnTask {
 
   changed(): void {
     this.#hasNews = true;
-    this.endHeadStart();
+    this.#endHeadStart();
     if (this.#done !== undefined) this.#ports.turn.send(this);
   }
 
@@ -160,7 +178,7 @@ export class ShareFetching implements TurnTask {
     this.#isOver = true;
     this.#timer?.cancel();
     for (const each of this.partitions) each.led?.requests.cancel(each);
-    this.endHeadStart();
+    this.#endHeadStart();
     this.#done?.();
   }
 }

@@ -127,6 +127,11 @@ export class WaitingRequests {
     return this.#isPreparing && this.#queue.has(request);
   }
 
+  /** Whether the request waits for the write that renews the lease. */
+  awaitsLease(request: RecordsRequest): boolean {
+    return this.#lease.isRenewing && this.#queue.has(request);
+  }
+
   cancel(request: RecordsRequest): void {
     this.#queue.delete(request);
   }

@@ -58,6 +58,22 @@ describe('share groups', () => {
     expect(await b.fetch()).toEqual([{ offset: 1, text: '1', deliveryCount: 2 }]);
   });
 
+  test.each([
+    { maxWaitMs: 0, writeMs: 2_000, records: 1, answerMs: 2_000 },
+    { maxWaitMs: 500, writeMs: 2_000, records: 1, answerMs: 2_000 },
+    { maxWaitMs: 500, writeMs: 4_500, records: 0, answerMs: 4_000 },
+  ])('a fetch of $maxWaitMs ms gets $records records if the coordinator needs $writeMs ms', async (of) => {
+    const world = await openWorld('share slow coordinator');
+    const member = await firstMember(world);
+    await world.producer(world.leader).produce(world.topicId, ['0']);
+    await world.run(1_000);
+    const sentMs = world.scheduler.nowMs;
+    for (const id of [1, 2, 3]) world.scheduler.after(of.writeMs, world.node(id).disk.hang());
+    expect(await member.fetch({ maxWaitMs: of.maxWaitMs })).toHaveLength(of.records);
+    expect(world.scheduler.nowMs - sentMs).toBeGreaterThanOrEqual(of.answerMs);
+    expect(world.scheduler.nowMs - sentMs).toBeLessThan(of.answerMs + 300);
+  });
+
   test('version 1 has no way to renew a lock', async () => {
     const world = await openWorld('share version 1');
     const client = world.kafka(world.leader);
