@@ -9,6 +9,7 @@ import { type BrokerEpoch, exponentialBackoffMs, type NodeId, present } from '@m
 import {
   type ClusterImage,
   countCopies,
+  countDomains,
   domainsIn,
   isActive,
   isDemotedIn,
@@ -48,6 +49,8 @@ interface Observed {
   stalls: Stalls;
   /** When its link with each other broker was last reported to stall. */
   readonly linkStalledMs: Map<NodeId, number>;
+  /** When it last reported a stall of its metadata. */
+  metadataStalledMs?: number;
   /** Since when its heartbeats have said that they get no response. */
   unansweredSinceMs?: number | undefined;
   suspectedUntilMs: number;
@@ -113,6 +116,7 @@ export class Demotions {
     const observed = this.#of({ brokerId, brokerEpoch });
     observed.heardMs = this.#nowMs;
     observed.stalls = stalls;
+    if (stalls.metadataMs > 0) observed.metadataStalledMs = this.#nowMs;
     for (const peer of stalls.peers) {
       observed.linkStalledMs.set(peer.brokerId, this.#nowMs);
       this.#observed.get(peer.brokerId)?.linkStalledMs.set(brokerId, this.#nowMs);
@@ -145,6 +149,7 @@ export class Demotions {
   #witnesses(image: ClusterImage): Witness[] {
     for (const brokerId of this.#observed.keys()) if (!image.brokers.has(brokerId)) this.#observed.delete(brokerId);
     const witnesses: Witness[] = [];
+    const excusedMs = this.#isMetadataSlow(image) ? this.#limitMs : 0;
     for (const broker of image.brokers.values()) {
       const observed = this.#of(broker);
       for (const [peerId, atMs] of observed.linkStalledMs)
@@ -152,7 +157,7 @@ export class Demotions {
       if (isActive(broker))
         witnesses.push({
           brokerId: broker.brokerId,
-          stalls: this.#isLate(observed) ? undefined : this.#stallsOf(observed),
+          stalls: this.#isLate(observed) ? undefined : this.#stallsOf(observed, excusedMs),
           isDemoted: broker.demotion !== undefined,
           latelyStalledIds: [...observed.linkStalledMs.keys()],
         });
@@ -161,9 +166,17 @@ export class Demotions {
     return witnesses;
   }
 
+  /** If most brokers have lately waited for metadata, this controller is the likely cause, and one is first by chance. */
+  #isMetadataSlow(image: ClusterImage): boolean {
+    const fromMs = this.#nowMs - stallWindowMs(this.#limitMs);
+    const active = [...image.brokers.values()].filter(isActive);
+    const waiting = active.filter((broker) => (this.#of(broker).metadataStalledMs ?? -Infinity) > fromMs);
+    return waiting.length > 0 && 2 * countDomains(waiting) > countDomains(active);
+  }
+
   /** A broker that hears no controller cannot know of the metadata that it lacks, and its lease ends. */
-  #stallsOf({ stalls, unansweredSinceMs }: Observed): Stalls {
-    const waitedMs = Math.max(stalls.metadataMs, this.#nowMs - (unansweredSinceMs ?? this.#nowMs));
+  #stallsOf({ stalls, unansweredSinceMs }: Observed, excusedMs: number): Stalls {
+    const waitedMs = Math.max(stalls.metadataMs - excusedMs, this.#nowMs - (unansweredSinceMs ?? this.#nowMs));
     return { ...stalls, metadataMs: Math.max(0, waitedMs - this.#patienceMs) };
   }
 

@@ -66,6 +66,18 @@ test('demotions: a second broker of three is demoted only in place of one that i
   expect(watched.run(100, { 3: HANGS })).toEqual(['+2', '-3 2000']);
 });
 
+test.each([
+  { others: { 3: { metadataMs: 500 } }, agoMs: 1000, limitMs: 4000 },
+  { others: { 3: { metadataMs: 500 } }, agoMs: 5000, limitMs: 2000 },
+  { others: {}, agoMs: 1000, limitMs: 2000 },
+])('demotions: a wait for metadata has a limit of $limitMs ms, $agoMs ms after $others', (of) => {
+  const watched = new Watched();
+  watched.run(100, of.others);
+  watched.run(of.agoMs);
+  expect(watched.run(200, { 1: { metadataMs: of.limitMs - 100 } })).toEqual([]);
+  expect(watched.run(100, { 1: { metadataMs: of.limitMs } })).toEqual(['-1 2000']);
+});
+
 const lost = (...ids: number[]): Partial<Stalls> => ({ peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000 })) });
 
 test('demotions: the same end of a bad link stays demoted, and gets a new reason if more links fail', () => {
