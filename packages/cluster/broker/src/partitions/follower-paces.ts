@@ -18,6 +18,8 @@ const FALL_WEIGHT = 1 / 2;
 const RETURN_DELAY = { msMin: 1000, msMax: 60_000 } as const;
 /** The delay starts again at its minimum for a follower that has stayed this long. */
 const FORGIVEN_AFTER_MS = 600_000;
+/** The limit of a demoted follower where no other follower leaves for being slow. */
+const DEMOTED_SLOW_MS_MAX = 300;
 
 class Pace {
   /** The lag of most records. It does not fade while no records come, because a distance does not. */
@@ -40,7 +42,7 @@ export class FollowerPaces {
   #stallPeakMs = 0;
   #tickedMs = Number.NEGATIVE_INFINITY;
 
-  /** @param slowMsMax returns `replica.slow.time.max.ms`; 0 if no follower leaves for being slow */
+  /** @param slowMsMax returns `replica.slow.time.max.ms`; 0 if only demoted followers leave for being slow */
   constructor(slowMsMax: () => number) {
     this.#slowMsMax = slowMsMax;
   }
@@ -48,15 +50,15 @@ export class FollowerPaces {
   /** Returns how long acknowledgements may wait for this follower alone. What is usual for a demoted one is no excuse. */
   limitMs(brokerId: NodeId, isDemoted = false): number {
     const slowMsMax = this.#slowMsMax();
+    if (isDemoted) return slowMsMax || DEMOTED_SLOW_MS_MAX;
     if (slowMsMax === 0) return Number.POSITIVE_INFINITY;
-    if (isDemoted) return slowMsMax;
     const { typicalMs = 0, peakMs } = this.#pace(brokerId);
     return Math.max(slowMsMax, TOLERANCE * Math.max(typicalMs, peakMs, this.#stallPeakMs));
   }
 
   /** Whether a follower that has left for being slow must still stay outside. */
-  isDelayed(brokerId: NodeId, nowMs: number): boolean {
-    return this.#slowMsMax() > 0 && nowMs < this.#pace(brokerId).returnMs;
+  isDelayed(brokerId: NodeId, nowMs: number, isDemoted = false): boolean {
+    return (isDemoted || this.#slowMsMax() > 0) && nowMs < this.#pace(brokerId).returnMs;
   }
 
   /** Returns the delay that follows the follower's last departure. */

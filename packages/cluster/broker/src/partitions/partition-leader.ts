@@ -392,7 +392,9 @@ export class PartitionLeader {
     // A slow or demoted follower returns at once if it is needed.
     const isDelayed = (id: NodeId): boolean =>
       (this.#isKeptOut(id) && !needsDemoted) ||
-      (this.#followers.get(id)?.wasSlow === true && this.#paces.isDelayed(id, nowMs) && this.#isSafe(staying));
+      (this.#followers.get(id)?.wasSlow === true &&
+        this.#paces.isDelayed(id, nowMs, this.#demotionOf(id) !== 'none') &&
+        this.#isSafe(staying));
     const candidates =
       nowMs < this.#restUntilMs
         ? []
@@ -444,10 +446,10 @@ export class PartitionLeader {
     if (this.#propose({ staying, joining: [] }, brokers) === undefined) return undefined;
     follower.wasSlow = true;
     const isNew = this.#paces.left(brokerId, nowMs);
-    const when = isDemoted
-      ? 'when its broker is reinstated'
-      : `${secondsText(this.#paces.returnDelayMs(brokerId))} after its next report`;
-    const cause = `acknowledgements waited ${secondsText(limitMs)} for it alone (replica.slow.time.max.ms); it may return ${when}`;
+    const waited = `acknowledgements waited ${secondsText(limitMs)} for it alone`;
+    const cause = isDemoted
+      ? `${waited}; it may return when its broker is reinstated`
+      : `${waited} (replica.slow.time.max.ms); it may return ${secondsText(this.#paces.returnDelayMs(brokerId))} after its next report`;
     this.#proposedChanges = [{ brokerId, hasJoined: false, cause, isSlow: true }];
     return { brokerId, cause, isNew };
   }

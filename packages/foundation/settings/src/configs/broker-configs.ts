@@ -28,7 +28,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
     type: long(0, INT32_MAX),
     defaultValue: '300',
     scopes: ['broker', 'cluster'],
-    doc: 'A follower for which alone acknowledgements have waited this many ms, and three times as long as usual, leaves the ISR if two copies and the minimums remain. 0: never. The default does not apply where replica.lag.time.max.ms is set.',
+    doc: 'A follower for which alone acknowledgements have waited this many ms, and three times as long as usual, leaves the ISR if two copies and the minimums remain. 0: only if its broker is demoted. The default does not apply where replica.lag.time.max.ms is set.',
   },
   {
     name: 'replica.selector.class',
