@@ -224,7 +224,7 @@ function wireControllerLink(
   const witness = new Witness(ports, {
     nodeId,
     disks: basics.disks,
-    onlinePaths: () => basics.directories.online.map(({ path }) => path),
+    onlineDirectories: () => basics.directories.online,
     metadata: observer,
     lacksController: () => lease.lacksController(clock.nowMs()),
     isRenewalLate: () => lease.isRenewalLate(clock.nowMs()),
@@ -438,6 +438,8 @@ function wireReplication(
     quotas,
     partition: (topicId, partition) => replicas.get(topicId, partition),
     peerLost: (id) => departures.doubt(id),
+    // A follower reconnects at once, so connections that keep breaking may cause no wait that is long enough.
+    streamBroke: (id) => parts.witness.awaited(id),
     peerConnected: (id) => departures.endDoubt(id),
     ledPartitions: () => replicas.led(),
     brokerAddress,

@@ -20,6 +20,13 @@ const TEST_PAUSE_MS = 200;
  */
 const QUERY_HANG_MS = 60_000;
 
+/** An open data directory. */
+export interface OnlineDirectory {
+  readonly path: string;
+  /** Whether flushes wait for a new file of the journal. That takes several operations, which count as one wait. */
+  readonly isRollingJournal: boolean;
+}
+
 /** Operations that began at about the same time. */
 interface Cohort {
   count: number;
@@ -37,6 +44,12 @@ class Operations {
   /** The least age of the older operations. */
   #olderMs = 0;
   #isOverdue = false;
+  readonly #isHeld: () => boolean;
+
+  /** @param isHeld whether the work waits for more than these operations, so that their ends are no progress */
+  constructor(isHeld: () => boolean = () => false) {
+    this.#isHeld = isHeld;
+  }
 
   get count(): number {
     return this.#newer.count + this.#older.count;
@@ -56,13 +69,13 @@ class Operations {
       this.#olderMs = 0;
     }
     this.#isOverdue = this.#olderMs >= tick.limitMs;
-    this.meter.tick(this.count > 0, tick);
+    this.meter.tick(this.count > 0 || this.#isHeld(), tick);
   }
 
   #cohort(): Cohort {
     const ended = (): void => {
       cohort.count--;
-      if (!this.#isOverdue || this.#older.count === 0) this.meter.progressed();
+      if ((!this.#isOverdue || this.#older.count === 0) && !this.#isHeld()) this.meter.progressed();
     };
     const cohort = { count: 0, ended };
     return cohort;
@@ -88,6 +101,8 @@ export class DiskWatch {
   readonly #throttle: LogThrottle;
   /** Longest path first, because one data directory may lie within another. */
   readonly #directories: readonly Directory[];
+  /** As of the last tick. */
+  #online: readonly OnlineDirectory[] = [];
 
   constructor(ports: Pick<Ports, 'disk' | 'timers' | 'stopProcess'>, logger: Logger, paths: readonly string[]) {
     this.#stopProcess = ports.stopProcess;
@@ -97,7 +112,7 @@ export class DiskWatch {
       .toSorted((left, right) => right.length - left.length)
       .map((path) => {
         const operations = {
-          flushes: new Operations(),
+          flushes: new Operations(() => this.#online.some((each) => each.isRollingJournal && each.path === path)),
           reads: new Operations(),
           queries: new Operations(),
           others: new Operations(),
@@ -115,19 +130,20 @@ export class DiskWatch {
   /**
    * Called periodically. Returns the directory that has stalled most.
    *
-   * @param online the paths that count. The replicas of the others are offline already
+   * @param online the directories that count. The replicas of the others are offline already
    * @param tick.tests the directories that are tested: all, those whose other work stalls, or none
    */
   tick(
-    online: readonly string[],
+    online: readonly OnlineDirectory[],
     tick: { readonly elapsedMs: number; readonly limitMs: number; readonly tests: 'all' | 'stalled' | 'none' },
   ): { readonly path: string; readonly stalledMs: number } {
+    this.#online = online;
     let worst = { path: '', stalledMs: 0 };
     for (const directory of this.#directories) {
       const { path, flushes, reads, queries, others } = directory;
       for (const operations of [flushes, reads, queries, others]) operations.tick(tick);
       this.#noteWait(directory, tick.limitMs);
-      if (!online.includes(path)) continue;
+      if (!online.some((each) => each.path === path)) continue;
       const stalledMs = this.stalledMs(path);
       if (stalledMs > worst.stalledMs) worst = { path, stalledMs };
       if (directory.test !== undefined || tick.tests === 'none') continue;

@@ -1,7 +1,7 @@
 import type { MetadataOffset, NodeId, Ports, RpcHandler } from '@moldau/base';
 import { type ClusterImage, longWaitMs, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
 import type { HeartbeatResponse, PeerStall, Stalls } from '@moldau/proto';
-import type { DiskWatch } from './disk-watch.ts';
+import type { DiskWatch, OnlineDirectory } from './disk-watch.ts';
 import { PeerPings, type PingTests } from './peer-pings.ts';
 
 /** Keeps a heartbeat within one small packet, which arrives also where large ones are lost. */
@@ -20,7 +20,7 @@ type Tests = Pick<HeartbeatResponse, 'stallLimitMs' | 'suspectIds' | 'testsDisks
 interface WitnessContext {
   readonly nodeId: NodeId;
   readonly disks: DiskWatch;
-  readonly onlinePaths: () => readonly string[];
+  readonly onlineDirectories: () => readonly OnlineDirectory[];
   readonly metadata: { readonly image: ClusterImage; readonly lag: number };
   readonly isRenewalLate: () => boolean;
   readonly lacksController: () => boolean;
@@ -95,7 +95,7 @@ export class Witness {
     this.#tests = tests;
   }
 
-  /** A follower keeps acknowledgements of this leader waiting. */
+  /** A follower keeps acknowledgements of this leader waiting, or its stream has broken. */
   awaited(brokerId: NodeId): void {
     if (this.#tests.stallLimitMs > 0) this.#awaited.set(brokerId, AWAITED_MS);
   }
@@ -133,12 +133,12 @@ export class Witness {
     peers: readonly PeerStall[],
     tick: { readonly elapsedMs: number; readonly limitMs: number },
   ): Stalls | undefined {
-    const { disks, metadata, onlinePaths } = this.#context;
+    const { disks, metadata, onlineDirectories } = this.#context;
     const { offset } = metadata.image;
     if (offset > this.#appliedOffset) this.#metadata.progressed();
     this.#appliedOffset = offset;
     this.#metadata.tick(metadata.lag > 0, tick);
-    const disk = disks.tick(onlinePaths(), { ...tick, tests: this.#tests.testsDisks ? 'all' : 'stalled' });
+    const disk = disks.tick(onlineDirectories(), { ...tick, tests: this.#tests.testsDisks ? 'all' : 'stalled' });
     const metadataMs = this.#metadata.stalledMs;
     if (disk.stalledMs + metadataMs + peers.length + this.#awaited.size === 0) return undefined;
     return {

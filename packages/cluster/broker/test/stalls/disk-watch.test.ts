@@ -3,6 +3,8 @@ import { Scheduler, SimRandom } from '@moldau/sim-host';
 import { expect, test, vi } from 'vitest';
 import { DiskWatch } from '../../src/stalls/disk-watch.ts';
 
+const ONLINE = [{ path: '/data', isRollingJournal: false }];
+
 /** Starts a read at each of 50 ticks, and returns the stall at the end. */
 async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
   const reads: Deferred<number>[] = Array.from({ length: 50 }, () => deferred());
@@ -15,7 +17,7 @@ async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
     started.push(file.read(now, new Uint8Array()));
     for (const [index, read] of reads.entries()) if (index + ticksOf(index) <= now) read.resolve(0);
     await Promise.all(started.filter((_, index) => index + ticksOf(index) <= now));
-    worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
+    worst = watch.tick(ONLINE, { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
   }
   return worst.stalledMs;
 }
@@ -34,6 +36,24 @@ test('disk watch: one read that hangs is a stall, although the others end', asyn
   expect(await stalledMs((read) => (read === 3 ? Infinity : 1))).toBeGreaterThanOrEqual(2000);
 });
 
+test.each([
+  [true, 1000],
+  [false, 0],
+])('disk watch: short operations add up if they roll the journal: %s', async (isRollingJournal, expectedMs) => {
+  const disk = { open: async () => ({ sync: () => Promise.resolve() }) };
+  const watch = new DiskWatch({ disk } as unknown as Ports, {} as Logger, ['/data', '/other']);
+  const file = await watch.disk.open('/data/journal', { lane: 'journal', mode: 'existing' });
+  const online = [
+    { path: '/data', isRollingJournal },
+    { path: '/other', isRollingJournal: false },
+  ];
+  for (let passedMs = 0; passedMs < 1000; passedMs += 100) {
+    watch.tick(online, { elapsedMs: 100, limitMs: 2000, tests: 'none' });
+    await file.sync();
+  }
+  expect([watch.stalledMs('/data'), watch.stalledMs('/other')]).toEqual([expectedMs, 0]);
+});
+
 /** A disk whose free space arrives only with `answer`. `pass` returns the stall at its end. */
 function withHangingSpace(writeDurably: () => Promise<void>) {
   const answer = deferred<void>();
@@ -47,7 +67,7 @@ function withHangingSpace(writeDurably: () => Promise<void>) {
     let worst = { stalledMs: 0 };
     for (let passedMs = 0; passedMs < ms; passedMs += 100) {
       await scheduler.run({});
-      worst = watch.tick(['/data'], { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
+      worst = watch.tick(ONLINE, { elapsedMs: 100, limitMs: 2000, tests: 'stalled' });
     }
     return worst.stalledMs;
   };

@@ -38,7 +38,7 @@ test.each([
     const witness = new Witness(world.client, {
       nodeId: 2,
       disks: new DiskWatch(world.client, world.client.logger, []),
-      onlinePaths: () => [],
+      onlineDirectories: () => [],
       metadata: { image: world.controller.image, lag: 0 },
       isRenewalLate: () => false,
       lacksController: () => false,

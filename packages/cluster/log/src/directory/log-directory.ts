@@ -169,6 +169,11 @@ export class LogDirectory {
     }
   }
 
+  /** Whether flushes wait for a new file of the journal. */
+  get isRollingJournal(): boolean {
+    return this.#core.frames.isRolling;
+  }
+
   /** Whether the controller knows the {@link verdict}: what this start found out about the last run. */
   get isReported(): boolean {
     return this.#isReported;

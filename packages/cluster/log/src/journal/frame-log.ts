@@ -108,6 +108,7 @@ export class FrameLog {
   #following: FlushGroup | undefined;
   #failure: unknown;
   #closed = false;
+  #isRolling = false;
 
   private constructor(
     ports: FrameLogPorts,
@@ -166,6 +167,11 @@ export class FrameLog {
   /** Bytes of the frames that wait for a flush. */
   get waitingBytes(): number {
     return this.#waitingBytes;
+  }
+
+  /** Whether a flush waits for a new file. */
+  get isRolling(): boolean {
+    return this.#isRolling;
   }
 
   /** Total size of the frames and headers on the disk. */
@@ -275,7 +281,7 @@ export class FrameLog {
         // durable.
         const isNamingDue = frames.length === 0 && this.#namedEnd < this.#writtenEnd;
         const hasRoom = this.#endBytes < this.#fileBytesMax && !isNamingDue && !this.#isDirectIoDue;
-        const file = (hasRoom ? this.#file : undefined) ?? (await this.#startFile());
+        const file = (hasRoom ? this.#file : undefined) ?? (await this.#roll());
         if (frames.length > 0) await this.#writeAll(file, frames);
       } catch (error) {
         this.#fail(error);
@@ -344,6 +350,15 @@ export class FrameLog {
       await (this.#blocks?.append(file, this.#endBytes, parts, 'direct') ?? file.writeDurably(this.#endBytes, parts));
     }
     this.#endBytes += bytes;
+  }
+
+  async #roll(): Promise<DiskFile> {
+    this.#isRolling = true;
+    try {
+      return await this.#startFile();
+    } finally {
+      this.#isRolling = false;
+    }
   }
 
   /** Starts a new file. Its header and name are durable before its first frame is written. */
