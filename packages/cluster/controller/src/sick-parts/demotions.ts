@@ -9,7 +9,6 @@ import { type BrokerEpoch, exponentialBackoffMs, type NodeId, present } from '@m
 import {
   type ClusterImage,
   countCopies,
-  countDomains,
   domainsIn,
   isActive,
   isDemotedIn,
@@ -50,7 +49,9 @@ interface Observed {
   /** When its link with each other broker was last reported to stall. */
   readonly linkStalledMs: Map<NodeId, number>;
   /** When it last reported a stall of its metadata. */
-  metadataStalledMs?: number;
+  metadataStalledMs: number;
+  /** That of its last heartbeat. */
+  patienceMs: number;
   /** Since when its heartbeats have said that they get no response. */
   unansweredSinceMs?: number | undefined;
   suspectedUntilMs: number;
@@ -112,10 +113,11 @@ export class Demotions {
     return this.#nowMs - firstMs >= this.#limitMs * CLEARED_FACTOR;
   }
 
-  heard({ brokerId, brokerEpoch, stalls = NO_STALLS, unanswered }: HeartbeatRequest): void {
+  heard({ brokerId, brokerEpoch, stalls = NO_STALLS, unanswered, patienceMs }: HeartbeatRequest): void {
     const observed = this.#of({ brokerId, brokerEpoch });
     observed.heardMs = this.#nowMs;
     observed.stalls = stalls;
+    observed.patienceMs = patienceMs;
     if (stalls.metadataMs > 0) observed.metadataStalledMs = this.#nowMs;
     for (const peer of stalls.peers) {
       observed.linkStalledMs.set(peer.brokerId, this.#nowMs);
@@ -149,7 +151,6 @@ export class Demotions {
   #witnesses(image: ClusterImage): Witness[] {
     for (const brokerId of this.#observed.keys()) if (!image.brokers.has(brokerId)) this.#observed.delete(brokerId);
     const witnesses: Witness[] = [];
-    const excusedMs = this.#isMetadataSlow(image) ? this.#limitMs : 0;
     for (const broker of image.brokers.values()) {
       const observed = this.#of(broker);
       for (const [peerId, atMs] of observed.linkStalledMs)
@@ -157,26 +158,20 @@ export class Demotions {
       if (isActive(broker))
         witnesses.push({
           brokerId: broker.brokerId,
-          stalls: this.#isLate(observed) ? undefined : this.#stallsOf(observed, excusedMs),
+          stalls: this.#isLate(observed) ? undefined : this.#stallsOf(observed),
           isDemoted: broker.demotion !== undefined,
           latelyStalledIds: [...observed.linkStalledMs.keys()],
+          hasLatelyAwaitedMetadata: this.#nowMs - observed.metadataStalledMs < stallWindowMs(this.#limitMs),
+          patienceMs: observed.patienceMs,
         });
       else Object.assign(observed, { suspectedUntilMs: 0, trustedMs: this.#nowMs, unwellMs: this.#nowMs });
     }
     return witnesses;
   }
 
-  /** If most brokers have lately waited for metadata, this controller is the likely cause, and one is first by chance. */
-  #isMetadataSlow(image: ClusterImage): boolean {
-    const fromMs = this.#nowMs - stallWindowMs(this.#limitMs);
-    const active = [...image.brokers.values()].filter(isActive);
-    const waiting = active.filter((broker) => (this.#of(broker).metadataStalledMs ?? -Infinity) > fromMs);
-    return waiting.length > 0 && 2 * countDomains(waiting) > countDomains(active);
-  }
-
   /** A broker that hears no controller cannot know of the metadata that it lacks, and its lease ends. */
-  #stallsOf({ stalls, unansweredSinceMs }: Observed, excusedMs: number): Stalls {
-    const waitedMs = Math.max(stalls.metadataMs - excusedMs, this.#nowMs - (unansweredSinceMs ?? this.#nowMs));
+  #stallsOf({ stalls, unansweredSinceMs }: Observed): Stalls {
+    const waitedMs = Math.max(stalls.metadataMs, this.#nowMs - (unansweredSinceMs ?? this.#nowMs));
     return { ...stalls, metadataMs: Math.max(0, waitedMs - this.#patienceMs) };
   }
 
@@ -263,6 +258,8 @@ export class Demotions {
       brokerEpoch,
       stalls: NO_STALLS,
       linkStalledMs: new Map<NodeId, number>(),
+      metadataStalledMs: Number.NEGATIVE_INFINITY,
+      patienceMs: 0,
       suspectedUntilMs: 0,
       trustedMs: this.#nowMs,
       alone: undefined,

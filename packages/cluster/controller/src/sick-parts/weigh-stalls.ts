@@ -3,7 +3,8 @@
  *
  * A broker tells the truth about its own disks and metadata. An unanswered ping only shows that one of two brokers, or
  * the way between them, is sick. So the broker with the most such links is blamed, and its links no longer count
- * against anybody. This repeats until no link is left. No broker is found sick on the word of one other.
+ * against anybody. This repeats until no link is left. No broker is found sick on the word of one other, unless it
+ * reports an overload that explains the stall.
  *
  * Leaders and coordinators must reach each other, so one end of a single bad link has to give up leading too. That is an
  * end which itself reports the link, unless the other end has lately had more bad links: where connections break now
@@ -26,6 +27,9 @@ export interface Witness {
   readonly isDemoted: boolean;
   /** The brokers with which its pings have lately stalled, in either direction. */
   readonly latelyStalledIds?: readonly NodeId[];
+  readonly hasLatelyAwaitedMetadata?: boolean;
+  /** How much longer than usual it waits for others, because it is overloaded. */
+  readonly patienceMs?: number;
 }
 
 export type Sickness = Pick<Demotion, 'part' | 'evidence'> & Partial<Pick<Demotion, 'peerIds'>>;
@@ -51,13 +55,18 @@ interface Scale {
   readonly limitMs: number;
   /** Pings become frequent when a wait has become long, so they have only the rest of the limit. */
   readonly nearLimitMs: number;
+  readonly metadataLimitMs: number;
 }
 
 export function weighStalls(witnesses: readonly Witness[], limitMs: number, domainOf: DomainOf): Weighing {
+  // If most brokers wait for metadata, the controller is the likely cause. Their waits still reach the limit one by one.
+  const waiting = witnesses.filter(({ hasLatelyAwaitedMetadata }) => hasLatelyAwaitedMetadata);
+  const isMetadataSlow = countDomains(waiting, domainOf) > demotedDomainsMax(witnesses, domainOf);
   const above = (floorMs: number): Scale => ({
     floorMs,
     limitMs: floorMs + limitMs,
     nearLimitMs: floorMs + limitMs - longWaitMs(limitMs),
+    metadataLimitMs: (isMetadataSlow ? limitMs : floorMs) + limitMs,
   });
   const first = weigh(witnesses, above(0), domainOf);
   if (first.sick.size > 0) return first;
@@ -70,7 +79,8 @@ export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: Domai
   return Math.floor(countDomains(witnesses, domainOf) / 2);
 }
 
-function weigh(witnesses: readonly Witness[], { floorMs, limitMs, nearLimitMs }: Scale, domainOf: DomainOf): Weighing {
+function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf): Weighing {
+  const { floorMs, limitMs, nearLimitMs } = scale;
   const links = linksOf(witnesses, floorMs);
   const sick = new Map<NodeId, Sickness>();
   const unwell = new Set<NodeId>();
@@ -83,16 +93,22 @@ function weigh(witnesses: readonly Witness[], { floorMs, limitMs, nearLimitMs }:
   };
   const accusers = ({ brokerId }: Witness, stalledMsMin = 0): NodeId[] =>
     [...(links.get(brokerId) ?? [])].filter(([, ms]) => ms >= stalledMsMin).map(([peer]) => peer);
-  const weightOf = (witness: Witness, stalledMsMin = 0): number =>
-    countCopies(accusers(witness, stalledMsMin), domainOf) + Number(isLate(witness));
+  const weightOf = (witness: Witness): number => countCopies(accusers(witness), domainOf) + Number(isLate(witness));
   const lostPeers = ({ brokerId, stalls }: Witness): NodeId[] =>
     (stalls?.peers ?? [])
       .filter((peer) => peer.stalledMs >= limitMs && links.get(brokerId)?.has(peer.brokerId))
       .map((peer) => peer.brokerId);
-  const contactSickness = (witness: Witness): Sickness | undefined =>
-    weightOf(witness, nearLimitMs) < WITNESSES_MIN
-      ? undefined
-      : { part: 'contact', evidence: contactEvidence(accusers(witness, nearLimitMs), nearLimitMs, isLate(witness)) };
+  const isOverloaded = ({ patienceMs = 0 }: Witness): boolean => patienceMs >= limitMs;
+  const contactSickness = (witness: Witness): Sickness | undefined => {
+    const accuserIds = accusers(witness, nearLimitMs);
+    if (countCopies(accuserIds, domainOf) + Number(isLate(witness) || isOverloaded(witness)) < WITNESSES_MIN)
+      return undefined;
+    const evidence = contactEvidence(accuserIds, nearLimitMs, isLate(witness));
+    return {
+      part: 'contact',
+      evidence: isOverloaded(witness) ? `${evidence}, and said that it is overloaded` : evidence,
+    };
+  };
   const linkSickness = (witness: Witness): Sickness | undefined =>
     lostPeers(witness).length === 0 || countDomains(witnesses, domainOf) < LINK_DOMAINS_MIN
       ? undefined
@@ -106,10 +122,11 @@ function weigh(witnesses: readonly Witness[], { floorMs, limitMs, nearLimitMs }:
     const evidence = `pings of broker ${witness.brokerId} to it went unanswered for ${secondsText(limitMs)}, and its other links have lately stalled too`;
     return [peer.brokerId, { part: 'link', evidence, peerIds: [witness.brokerId] }];
   };
-  // Of two ends with the same weight, the demoted one keeps the blame. Otherwise the choice should settle most links.
+  // Of two ends with the same weight, the demoted or overloaded one has the blame. Otherwise the choice should settle most links.
   const byBlame = (left: Witness, right: Witness): number =>
     weightOf(left) - weightOf(right) ||
     Number(left.isDemoted) - Number(right.isDemoted) ||
+    Number(isOverloaded(left)) - Number(isOverloaded(right)) ||
     lostPeers(left).length - lostPeers(right).length ||
     accusers(left).length - accusers(right).length;
 
@@ -118,7 +135,7 @@ function weigh(witnesses: readonly Witness[], { floorMs, limitMs, nearLimitMs }:
     // A healthy broker has shorter waits for metadata, until it has replaced the stream of a sick controller.
     if (stalls === undefined || (stalls.diskMs <= floorMs && stalls.metadataMs < nearLimitMs)) continue;
     unwell.add(brokerId);
-    blame(brokerId, contactSickness(witness) ?? ownSickness(stalls, limitMs));
+    blame(brokerId, contactSickness(witness) ?? ownSickness(stalls, scale));
   }
   const domainsMax = demotedDomainsMax(witnesses, domainOf);
   let open = witnesses.filter((witness) => weightOf(witness) > 0);
@@ -155,12 +172,15 @@ function linksOf(witnesses: readonly Witness[], floorMs: number): Links {
   return links;
 }
 
-function ownSickness({ diskMs, diskPath, metadataMs }: Stalls, limitMs: number): Sickness | undefined {
+function ownSickness(
+  { diskMs, diskPath, metadataMs }: Stalls,
+  { limitMs, metadataLimitMs }: Scale,
+): Sickness | undefined {
   if (diskMs >= limitMs) {
     const evidence = `its data directory ${diskPath} kept writes or reads waiting for ${secondsText(diskMs)}`;
     return { part: 'disk', evidence };
   }
-  if (metadataMs < limitMs) return undefined;
+  if (metadataMs < metadataLimitMs) return undefined;
   return { part: 'metadata', evidence: `it waited ${secondsText(metadataMs)} for changes of the metadata` };
 }
 

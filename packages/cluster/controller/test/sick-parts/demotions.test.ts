@@ -78,6 +78,13 @@ test.each([
   expect(watched.run(100, { 1: { metadataMs: of.limitMs } })).toEqual(['-1 2000']);
 });
 
+test('demotions: a broker that waits for metadata stays demoted and suspected, also while most others wait', () => {
+  const watched = new Watched();
+  watched.run(100, { 2: HANGS });
+  expect(watched.run(10_000, { 2: { metadataMs: 1900 }, 3: { metadataMs: 500 } })).toEqual([]);
+  expect(watched.demotions.suspectIds).toEqual([2, 3]);
+});
+
 const lost = (...ids: number[]): Partial<Stalls> => ({ peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000 })) });
 
 test('demotions: the same end of a bad link stays demoted, and gets a new reason if more links fail', () => {

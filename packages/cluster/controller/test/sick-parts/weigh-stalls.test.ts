@@ -5,7 +5,14 @@ import { weighStalls } from '../../src/sick-parts/weigh-stalls.ts';
 const LONG = 2000;
 const SHORT = 500;
 
-type Report = 'late' | { readonly disk?: number; readonly metadata?: number; readonly pings?: Record<number, number> };
+type Report =
+  | 'late'
+  | {
+      readonly disk?: number;
+      readonly metadata?: number;
+      readonly patience?: number;
+      readonly pings?: Record<number, number>;
+    };
 
 /** The brokers are numbered from 1. Returns the sick ones, each with its part. */
 function sickOf(reports: readonly Report[], domainOf = (brokerId: number) => brokerId): string {
@@ -13,7 +20,7 @@ function sickOf(reports: readonly Report[], domainOf = (brokerId: number) => bro
     if (report === 'late') return { brokerId: index + 1, stalls: undefined, isDemoted: false };
     const peers = Object.entries(report.pings ?? {}).map(([id, stalledMs]) => ({ brokerId: Number(id), stalledMs }));
     const stalls = Stalls.create({ diskMs: report.disk ?? 0, metadataMs: report.metadata ?? 0, peers });
-    return { brokerId: index + 1, stalls, isDemoted: false };
+    return { brokerId: index + 1, stalls, isDemoted: false, patienceMs: report.patience ?? 0 };
   });
   return [...weighStalls(witnesses, LONG, domainOf).sick].map(([id, { part }]) => `${id} ${part}`).join(', ');
 }
@@ -38,6 +45,14 @@ test.each<[string, Report[], string]>([
   ['it is not found among others that exceed the limit', [{}, { disk: 2 * LONG }, { disk: LONG + 100 }], ''],
   ['the active controller is a witness', [{ pings: { 2: LONG } }, 'late', {}], '2 contact'],
   ['it is not enough alone', [{}, 'late', {}], ''],
+  ['an overloaded broker is a witness against itself', [{ pings: { 2: 1500 } }, { patience: LONG }, {}], '2 contact'],
+  ['a slight overload is none', [{ pings: { 2: 1500 } }, { patience: LONG - 100 }, {}], ''],
+  ['an overload is not enough alone', [{ pings: { 2: SHORT } }, { patience: 10 * LONG }, {}], ''],
+  [
+    'it does not count against a broker whose peer is sick',
+    [{ pings: { 3: LONG } }, { patience: LONG, pings: { 3: LONG } }, {}],
+    '3 contact',
+  ],
   ['nobody is sick if most heartbeats are late', [{ pings: { 2: LONG, 3: LONG } }, 'late', 'late'], ''],
   [
     'the first report of a slow network blames nobody',

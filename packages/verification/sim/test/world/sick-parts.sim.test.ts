@@ -246,6 +246,20 @@ test('sick broker: an idle one that loses large packets is found', async () => {
   expect(await cluster.msUntilReplaced()).toBeLessThan(3_500);
 });
 
+test('sick broker: the short waits for a new file of the journal add up', async () => {
+  // The files of the journal have this size too.
+  const cluster = await SickWorld.open({}, { segmentBytes: 2_001 });
+  cluster.broker(SICK).disk.slowDown('', 280);
+  expect(await cluster.msUntilReplaced()).toBeLessThan(10_000);
+});
+
+test('sick broker: one whose replication streams break is found, although its followers are back at once', async () => {
+  const cluster = await SickWorld.open();
+  for (const id of HEALTHY)
+    cluster.world.network.setQuality(brokerHost(SICK), brokerHost(id), { resetProbability: 0.07 });
+  expect(await cluster.msUntilReplaced()).toBeLessThan(5_000);
+});
+
 test('sick broker: an overloaded active controller finds a hanging disk', async () => {
   const cluster = await SickWorld.open();
   const { world, activeId = -1 } = cluster;
@@ -292,20 +306,23 @@ test('sick link: where one end is the only replica of its zone, the broker that 
   expect(cluster.partitions.map(({ leader }) => leader)).toEqual([3, 3, 3]);
 });
 
-test('sick broker: a demoted follower that works takes the place of one that hangs', async () => {
-  // Worlds with reassignments have five brokers.
-  const cluster = await SickWorld.open({}, { reassignEveryMs: 1 });
-  const { brokers, network } = cluster.world;
-  const [first = -1, second = -1, third] = present(cluster.partitions[0], 'a partition').isr;
-  for (const id of brokers.keys())
-    if (![first, second, third].includes(id)) network.partition(brokerHost(first), brokerHost(id));
-  await cluster.until(() => cluster.partitions[0]?.isr.length === 2, 'the first demotion');
-  cluster.broker(second).disk.hang();
-  expect(await cluster.msUntilWritten()).toBeLessThan(4_500);
-  const settled = cluster.partitions[0];
-  await cluster.run(3_000);
-  expect(cluster.partitions[0]).toEqual(settled);
-});
+test.each([300, 0])(
+  'sick broker: a demoted follower replaces one that hangs, with a slow time of %i ms',
+  async (ms) => {
+    // Worlds with reassignments have five brokers.
+    const cluster = await SickWorld.open({}, { reassignEveryMs: 1, slowFollowerMs: ms });
+    const { brokers, network } = cluster.world;
+    const [first = -1, second = -1, third] = present(cluster.partitions[0], 'a partition').isr;
+    for (const id of brokers.keys())
+      if (![first, second, third].includes(id)) network.partition(brokerHost(first), brokerHost(id));
+    await cluster.until(() => cluster.partitions[0]?.isr.length === 2, 'the first demotion');
+    cluster.broker(second).disk.hang();
+    expect(await cluster.msUntilWritten()).toBeLessThan(4_500);
+    const settled = cluster.partitions[0];
+    await cluster.run(3_000);
+    expect(cluster.partitions[0]).toEqual(settled);
+  },
+);
 
 test('sick broker: a new partition gets a healthy leader', async () => {
   const cluster = await SickWorld.open();
