@@ -116,6 +116,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       random: ports.random,
       partitionsMax: config.partitionsMax,
       bestLogOf: (partition) => this.#elections?.bestOf(partition),
+      flappingIds: () => this.#watch?.flappingIds() ?? [],
     };
     this.space = new SpaceReports(ports.clock);
     this.writer = new MetadataWriter(ports, this.log, this);
@@ -302,6 +303,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     });
     this.#balancer = new Balancer(this.#ports, this.#times, {
       image: () => this.projected,
+      flappingIds: () => this.#watch?.flappingIds() ?? [],
       write: (records, cause) => this.#write(records, cause),
     });
     this.#voters = new VoterRepair(this.#ports, this.#config, this.writer, (voter) =>

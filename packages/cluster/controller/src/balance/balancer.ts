@@ -1,4 +1,4 @@
-import type { Ports, Timer } from '@moldau/base';
+import type { NodeId, Ports, Timer } from '@moldau/base';
 import {
   balanceConfig,
   type ClusterImage,
@@ -24,6 +24,7 @@ const THROTTLE_IDLE_MS_MAX = 10_000;
 /** The cluster as the active controller has decided it. */
 export interface BalancedCluster {
   image(): ClusterImage;
+  flappingIds(): readonly NodeId[];
   write(records: readonly MetadataRecord[], cause?: string): void;
 }
 
@@ -91,7 +92,7 @@ export class Balancer {
   #checkLeaders(): void {
     const { offset } = this.#cluster.image();
     const count = offset === this.#leadersEvenOffset ? 0 : this.#moveLeaders();
-    if (count === 0) this.#leadersEvenOffset = offset;
+    if (count === 0 && this.#cluster.flappingIds().length === 0) this.#leadersEvenOffset = offset;
     if (count < BALANCED_PER_BATCH_MAX) this.#leaders = undefined;
     else this.#checkLeadersAfter(LEADERS_PAUSE_MS);
     this.#schedule();
@@ -115,6 +116,7 @@ export class Balancer {
         `a better zone has an in-sync replica, by ${PREFERRED_ZONES} and ${DRAINED_ZONES}`,
       );
     if (zoned.length === BALANCED_PER_BATCH_MAX || !balanceConfig(image).balancesLeaders) return zoned.length;
+    if (this.#cluster.flappingIds().length > 0) return zoned.length;
     const changes = balanceLeaders(this.#cluster.image());
     if (changes.length > 0)
       this.#cluster.write(

@@ -135,6 +135,7 @@ export class BrokerWatch {
     const { brokerId, brokerEpoch } = broker;
     const nowMs = this.#ports.clock.nowMs();
     this.#liveness.heard(brokerId, brokerEpoch, nowMs);
+    if (!broker.fenced) this.#backoff.heard(broker, nowMs);
     this.#demotions.heard(request);
     this.#cluster.handover.heard(request);
     this.#cluster.space.heard(request);
@@ -169,6 +170,13 @@ export class BrokerWatch {
 
   clears(brokerId: NodeId): boolean {
     return this.#demotions.clears(brokerId);
+  }
+
+  /** Returns the brokers that are likely to be fenced again, and might not learn that they have become leaders. */
+  flappingIds(): NodeId[] {
+    const nowMs = this.#ports.clock.nowMs();
+    const brokers = [...this.#cluster.projected.brokers.values()];
+    return brokers.filter((broker) => this.#backoff.isFlapping(broker, nowMs)).map(({ brokerId }) => brokerId);
   }
 
   disconnected(stream: RpcStream<HeartbeatResponse>): void {

@@ -20,6 +20,8 @@ interface Expiries extends Run {
   readonly steadyMs: number;
   heardMs: number;
   returnMs: number;
+  /** When its heartbeats last resumed after a gap that did not end its session. */
+  resumedMs: number;
 }
 
 export class FencingBackoff {
@@ -30,7 +32,7 @@ export class FencingBackoff {
     const known = this.#expiries.get(brokerId);
     const count = known?.brokerEpoch === brokerEpoch && nowMs - known.lastMs < FORGIVEN_AFTER_MS ? known.count + 1 : 1;
     const steadyMs = count === 1 ? 0 : exponentialBackoffMs(STEADY, count - 1);
-    const times = { lastMs: nowMs, heardMs: nowMs, returnMs: nowMs + steadyMs };
+    const times = { lastMs: nowMs, heardMs: nowMs, returnMs: nowMs + steadyMs, resumedMs: Number.NEGATIVE_INFINITY };
     this.#expiries.set(brokerId, { brokerId, brokerEpoch, count, steadyMs, ...times });
     return steadyMs;
   }
@@ -42,6 +44,21 @@ export class FencingBackoff {
     if (nowMs - known.heardMs > GAP_MS_MAX) known.returnMs = nowMs + known.steadyMs;
     known.heardMs = nowMs;
     return nowMs >= known.returnMs || isNeeded(image, brokerId);
+  }
+
+  /** Records a heartbeat of a broker that is not fenced. */
+  heard({ brokerId, brokerEpoch }: Run, nowMs: number): void {
+    const known = this.#expiries.get(brokerId);
+    if (known?.brokerEpoch !== brokerEpoch) return;
+    if (nowMs - known.heardMs > GAP_MS_MAX) known.resumedMs = nowMs;
+    known.heardMs = nowMs;
+  }
+
+  /** Whether a broker has returned from an expired session, and its heartbeats have just had a gap again. */
+  isFlapping({ brokerId, brokerEpoch, fenced }: BrokerState, nowMs: number): boolean {
+    const known = this.#expiries.get(brokerId);
+    if (fenced || known?.brokerEpoch !== brokerEpoch || nowMs - known.lastMs >= FORGIVEN_AFTER_MS) return false;
+    return nowMs - known.heardMs > GAP_MS_MAX || nowMs - known.resumedMs < STEADY.msMax;
   }
 }
 

@@ -116,8 +116,9 @@ export function reportReplicas(image: ClusterImage, request: ReportReplicasReque
 export function electLeaders(
   image: ClusterImage,
   request: ElectLeadersRequest,
-  { random, bestLogOf }: DecisionContext,
+  { random, bestLogOf, flappingIds }: DecisionContext,
 ): Decision<ElectLeadersResponse> {
+  const flapping = flappingIds?.() ?? [];
   const respond =
     (outcomes: readonly Outcome[]) =>
     (metadataOffset: number): ElectLeadersResponse => ({ metadataOffset, outcomes });
@@ -126,12 +127,13 @@ export function electLeaders(
       const message = 'An unclean election can lose records, so it is made for named partitions only. Name them.';
       return { records: [], respond: respond([rejection('INVALID_REQUEST', message)]) };
     }
+    const changes = partitionsToPreferredLeaders(image, electable(image));
     return {
-      records: partitionChanges(partitionsToPreferredLeaders(image, electable(image))),
+      records: partitionChanges(changes.filter(({ leader = NO_LEADER }) => !flapping.includes(leader))),
       respond: respond([]),
     };
   }
-  if (!request.unclean) return decideEach(request.partitions, (name) => electPreferred(image, name));
+  if (!request.unclean) return decideEach(request.partitions, (name) => electPreferred(image, name, flapping));
   const renewed = new Set<TopicId>();
   const elections = decideEach(request.partitions, (name) => {
     const [topic, change] = [topicByName(image, name.topic), electUnclean(image, name, bestLogOf)];
@@ -154,7 +156,11 @@ function beginsNewHistory({ restoreId }: ClusterImage, { name, partitions }: Top
   );
 }
 
-function electPreferred(image: ClusterImage, name: PartitionName): PartitionChangeRecord | Outcome {
+function electPreferred(
+  image: ClusterImage,
+  name: PartitionName,
+  flappingIds: readonly NodeId[],
+): PartitionChangeRecord | Outcome {
   const partition = namedPartition(image, name);
   if (partition === undefined) return unknownPartition(name);
   const context = partitionContext(image, name.topic, electable(image));
@@ -162,6 +168,11 @@ function electPreferred(image: ClusterImage, name: PartitionName): PartitionChan
   if (partition.leader === preferred)
     return rejection('ELECTION_NOT_NEEDED', `Broker ${preferred} is already the leader.`);
   const change = changePartition(partition, { election: 'preferred' }, context);
+  if (change?.leader !== undefined && flappingIds.includes(change.leader))
+    return rejection(
+      'PREFERRED_LEADER_NOT_AVAILABLE',
+      `Broker ${change.leader} was fenced lately, and its heartbeats have gaps again. Check its processor and its network.`,
+    );
   // While the preferred leader cannot lead, a replica in the next zone stands in.
   if (change?.leader !== undefined) return change;
   if (preferred !== undefined && (isDemotedIn(image, preferred) || partition.isr.includes(preferred)))
