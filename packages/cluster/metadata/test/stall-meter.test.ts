@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { StallMeter } from '../src/index.ts';
 
 /** Each character is a tick of 100 ms: `w` waits, `p` waits after progress, and `.` is idle. */
-function stalledMs(ticks: string): number {
+function meterAfter(ticks: string): StallMeter {
   const meter = new StallMeter();
   for (const tick of ticks) {
     if (tick === 'p') meter.progressed();
     meter.tick(tick !== '.', { elapsedMs: 100, limitMs: 2000 });
   }
-  return meter.stalledMs;
+  return meter;
 }
 
 test.each([
@@ -23,5 +23,15 @@ test.each([
   ['one earlier hang does not make a wait chronic', `${'w'.repeat(100)}${'.'.repeat(40)}wwwww`, 1000],
   ['a hang counts up to the window', 'w'.repeat(500), 5000],
 ])('stall meter: %s', (_, ticks, expectedMs) => {
-  expect(stalledMs(ticks)).toBe(expectedMs);
+  expect(meterAfter(ticks).stalledMs).toBe(expectedMs);
+});
+
+test.each([
+  ['wwwww', false],
+  [`wwwww${'.'.repeat(9)}`, false],
+  [`wwwww${'.'.repeat(10)}`, true],
+  [`wwwww${'pwww'.repeat(3)}`, true],
+  [`wwwww${'.'.repeat(10)}wwwww`, false],
+])('stall meter: after %s, the stall is over: %s', (ticks, isOver) => {
+  expect(meterAfter(ticks).isOver).toBe(isOver);
 });

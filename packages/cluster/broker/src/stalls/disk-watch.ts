@@ -164,6 +164,13 @@ export class DiskWatch {
     return Math.max(directory.flushes.meter.stalledMs, directory.reads.meter.stalledMs, queryHangMs(directory));
   }
 
+  /** Whether the data directory with this path has worked for a while since its last stall. */
+  isStallOver(path: string): boolean {
+    const directory = this.#directoryOf(path);
+    if (directory === undefined) return true;
+    return directory.flushes.meter.isOver && directory.reads.meter.isOver && queryHangMs(directory) === 0;
+  }
+
   /** Returns the length of the current wait for this data directory, once it has reached the limit. */
   unansweredMs(path: string): number | undefined {
     return this.#directoryOf(path)?.unansweredMs;

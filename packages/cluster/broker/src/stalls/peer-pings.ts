@@ -79,8 +79,8 @@ export class PeerPings {
     for (const [brokerId, peer] of this.#peers) {
       peer.meter.tick(peer.isAwaited, { elapsedMs, limitMs: limitMs(tests) });
       peer.sinceSentMs += elapsedMs;
-      const { stalledMs } = peer.meter;
-      if (stalledMs > 0) stalls.push({ brokerId, stalledMs });
+      const { stalledMs, isOver } = peer.meter;
+      if (stalledMs > 0) stalls.push({ brokerId, stalledMs, isOver });
     }
     this.#routineMs += elapsedMs;
     this.#begin(tests);

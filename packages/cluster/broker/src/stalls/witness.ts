@@ -144,7 +144,9 @@ export class Witness {
     return {
       diskMs: Math.round(disk.stalledMs),
       diskPath: disk.path.slice(-PATH_LENGTH_MAX),
+      isDiskStallOver: disks.isStallOver(disk.path),
       metadataMs: Math.round(metadataMs),
+      isMetadataStallOver: this.#metadata.isOver,
       peers: peers.slice(0, PEERS_MAX).map((each) => ({ ...each, stalledMs: Math.round(each.stalledMs) })),
       awaitedIds: [...this.#awaited.keys()].slice(0, PEERS_MAX),
     };

@@ -172,7 +172,8 @@ export class Demotions {
   /** A broker that hears no controller cannot know of the metadata that it lacks, and its lease ends. */
   #stallsOf({ stalls, unansweredSinceMs }: Observed): Stalls {
     const waitedMs = Math.max(stalls.metadataMs, this.#nowMs - (unansweredSinceMs ?? this.#nowMs));
-    return { ...stalls, metadataMs: Math.max(0, waitedMs - this.#patienceMs) };
+    const isMetadataStallOver = stalls.isMetadataStallOver && unansweredSinceMs === undefined;
+    return { ...stalls, metadataMs: Math.max(0, waitedMs - this.#patienceMs), isMetadataStallOver };
   }
 
   #isLate({ heardMs }: Observed): boolean {

@@ -14,10 +14,12 @@
  * fault that strikes all brokers arrive at slightly different times, and the first must not be taken for the only one.
  * If most brokers are troubled, the stalls are weighed once more by how far they exceed the limit. So a disk that hangs
  * is found among busy ones.
+ *
+ * A stall that is over makes a broker troubled, but not sick. It would else be blamed when the others' stalls have faded.
  */
 import type { NodeId } from '@moldau/base';
 import { brokersText, countCopies, type DomainOf, longWaitMs, secondsText } from '@moldau/metadata';
-import type { Demotion, Stalls } from '@moldau/proto';
+import type { Demotion, PeerStall, Stalls } from '@moldau/proto';
 
 /** A broker that is not fenced. */
 export interface Witness {
@@ -81,7 +83,8 @@ export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: Domai
 
 function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf): Weighing {
   const { floorMs, limitMs, nearLimitMs } = scale;
-  const links = linksOf(witnesses, floorMs);
+  const links = linksOf(witnesses, floorMs, () => true);
+  const openLinks = linksOf(witnesses, floorMs, ({ isOver }) => !isOver);
   const sick = new Map<NodeId, Sickness>();
   const unwell = new Set<NodeId>();
   const troubled: NodeId[] = [];
@@ -96,13 +99,14 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
   const weightOf = (witness: Witness): number => countCopies(accusers(witness), domainOf) + Number(isLate(witness));
   const lostPeers = ({ brokerId, stalls }: Witness): NodeId[] =>
     (stalls?.peers ?? [])
-      .filter((peer) => peer.stalledMs >= limitMs && links.get(brokerId)?.has(peer.brokerId))
+      .filter((peer) => peer.stalledMs >= limitMs && !peer.isOver && links.get(brokerId)?.has(peer.brokerId))
       .map((peer) => peer.brokerId);
   const isOverloaded = ({ patienceMs = 0 }: Witness): boolean => patienceMs >= limitMs;
   const contactSickness = (witness: Witness): Sickness | undefined => {
     const accuserIds = accusers(witness, nearLimitMs);
     if (countCopies(accuserIds, domainOf) + Number(isLate(witness) || isOverloaded(witness)) < WITNESSES_MIN)
       return undefined;
+    if (!accuserIds.some((id) => openLinks.get(witness.brokerId)?.has(id))) return undefined;
     const evidence = contactEvidence(accuserIds, nearLimitMs, isLate(witness));
     return {
       part: 'contact',
@@ -159,10 +163,10 @@ function countDomains(witnesses: readonly Witness[], domainOf: DomainOf): number
   return new Set(witnesses.map(({ brokerId }) => domainOf(brokerId))).size;
 }
 
-function linksOf(witnesses: readonly Witness[], floorMs: number): Links {
+function linksOf(witnesses: readonly Witness[], floorMs: number, counts: (stall: PeerStall) => boolean): Links {
   const links = new Map(witnesses.map(({ brokerId }) => [brokerId, new Map<NodeId, number>()]));
   for (const { brokerId, stalls } of witnesses) {
-    for (const { brokerId: peer, stalledMs } of stalls?.peers ?? []) {
+    for (const { brokerId: peer, stalledMs } of stalls?.peers.filter(counts) ?? []) {
       if (peer === brokerId || stalledMs <= floorMs || !links.has(peer)) continue;
       const longestMs = Math.max(stalledMs, links.get(peer)?.get(brokerId) ?? 0);
       links.get(peer)?.set(brokerId, longestMs);
@@ -172,15 +176,13 @@ function linksOf(witnesses: readonly Witness[], floorMs: number): Links {
   return links;
 }
 
-function ownSickness(
-  { diskMs, diskPath, metadataMs }: Stalls,
-  { limitMs, metadataLimitMs }: Scale,
-): Sickness | undefined {
-  if (diskMs >= limitMs) {
+function ownSickness(stalls: Stalls, { limitMs, metadataLimitMs }: Scale): Sickness | undefined {
+  const { diskMs, diskPath, metadataMs } = stalls;
+  if (diskMs >= limitMs && !stalls.isDiskStallOver) {
     const evidence = `its data directory ${diskPath} kept writes or reads waiting for ${secondsText(diskMs)}`;
     return { part: 'disk', evidence };
   }
-  if (metadataMs < metadataLimitMs) return undefined;
+  if (metadataMs < metadataLimitMs || stalls.isMetadataStallOver) return undefined;
   return { part: 'metadata', evidence: `it waited ${secondsText(metadataMs)} for changes of the metadata` };
 }
 

@@ -85,7 +85,29 @@ test('demotions: a broker that waits for metadata stays demoted and suspected, a
   expect(watched.demotions.suspectIds).toEqual([2, 3]);
 });
 
-const lost = (...ids: number[]): Partial<Stalls> => ({ peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000 })) });
+const lost = (...ids: number[]): Partial<Stalls> => ({
+  peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000, isOver: false })),
+});
+
+test.each<[string, (isOver: boolean) => Partial<Stalls>]>([
+  ['a disk', (isOver) => ({ ...HANGS, isDiskStallOver: isOver })],
+  ['the metadata', (isOver) => ({ metadataMs: 2000, isMetadataStallOver: isOver })],
+  ['one link', (isOver) => ({ peers: [{ brokerId: 1, stalledMs: 2000, isOver }] })],
+  [
+    'two links',
+    (isOver) => ({
+      peers: [
+        { brokerId: 1, stalledMs: 2000, isOver: true },
+        { brokerId: 3, stalledMs: 2000, isOver },
+      ],
+    }),
+  ],
+])('demotions: a stall of %s that is over begins no demotion, and ends none', (_, stall) => {
+  const watched = new Watched();
+  expect(watched.run(3000, { 2: stall(true) })).toEqual([]);
+  expect(watched.run(100, { 2: stall(false) })).toEqual(['-2 2000']);
+  expect(watched.run(3000, { 2: stall(true) })).toEqual([]);
+});
 
 test('demotions: the same end of a bad link stays demoted, and gets a new reason if more links fail', () => {
   const watched = new Watched();

@@ -18,7 +18,11 @@ type Report =
 function sickOf(reports: readonly Report[], domainOf = (brokerId: number) => brokerId): string {
   const witnesses = reports.map((report, index) => {
     if (report === 'late') return { brokerId: index + 1, stalls: undefined, isDemoted: false };
-    const peers = Object.entries(report.pings ?? {}).map(([id, stalledMs]) => ({ brokerId: Number(id), stalledMs }));
+    const peers = Object.entries(report.pings ?? {}).map(([id, stalledMs]) => ({
+      brokerId: Number(id),
+      stalledMs,
+      isOver: false,
+    }));
     const stalls = Stalls.create({ diskMs: report.disk ?? 0, metadataMs: report.metadata ?? 0, peers });
     return { brokerId: index + 1, stalls, isDemoted: false, patienceMs: report.patience ?? 0 };
   });

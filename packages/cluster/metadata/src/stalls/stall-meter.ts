@@ -13,6 +13,8 @@ export const DISK_HANG_MS = 10_000;
 const LONG_WAIT_SHARE = 1 / 4;
 /** Waits are remembered for this many times the limit. */
 const WINDOW_FACTOR = 2.5;
+/** A stall is over when no wait has been long for this share of the limit. */
+const OVER_SHARE = 1 / 2;
 /** Waits that are too sparse for that window reach the limit too, if they fill this share of a longer one. */
 const CHRONIC = { windowFactor: 10, share: 1 / 5 } as const;
 
@@ -30,12 +32,18 @@ export class StallMeter {
   #nowMs = 0;
   #waitedMs = 0;
   #stalledMs = 0;
+  #overMs = 0;
   /** The long waits within the longer window, oldest first. */
   #stalls: { readonly startMs: number; readonly endMs: number }[] = [];
 
   /** The sum of the long waits within the window. At least the limit during a wait that keeps coming back. */
   get stalledMs(): number {
     return this.#stalledMs;
+  }
+
+  /** Whether the part has worked for a while, although {@link stalledMs} may still remember its waits. */
+  get isOver(): boolean {
+    return this.#nowMs >= this.#overMs;
   }
 
   /** The time since the last progress; 0 if nothing waits. */
@@ -52,6 +60,7 @@ export class StallMeter {
     this.#nowMs += elapsedMs;
     this.#waitedMs = isWaiting ? this.#waitedMs + elapsedMs : 0;
     const isLong = isWaiting && this.#waitedMs >= longWaitMs(limitMs);
+    if (isLong) this.#overMs = this.#nowMs + limitMs * OVER_SHARE;
     if (!isLong && this.#stalls.length === 0) return;
     const keptMs = limitMs * CHRONIC.windowFactor;
     const startMs = this.#nowMs - this.#waitedMs;

@@ -387,9 +387,12 @@ export interface Stalls {
   readonly peers: readonly PeerStall[];
   /** Followers for which this leader waits or has just waited. */
   readonly awaitedIds: readonly number[];
+  /** Whether the last long wait for that directory, or for metadata, ended at least half of the limit ago. */
+  readonly isDiskStallOver: boolean;
+  readonly isMetadataStallOver: boolean;
 }
 export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
-  empty: () => ({ diskMs: 0, diskPath: '', metadataMs: 0, peers: [], awaitedIds: [] }),
+  empty: () => ({ diskMs: 0, diskPath: '', metadataMs: 0, peers: [], awaitedIds: [], isDiskStallOver: false, isMetadataStallOver: false }),
   write(w, m) {
     if (m.diskMs !== 0) w.uint32(8).uint32(m.diskMs);
     if (m.diskPath !== '') w.uint32(18).string(m.diskPath);
@@ -400,6 +403,8 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
       for (const item of m.awaitedIds) w.int32(item);
       w.ldelim();
     }
+    if (m.isDiskStallOver !== false) w.uint32(48).bool(m.isDiskStallOver);
+    if (m.isMetadataStallOver !== false) w.uint32(56).bool(m.isMetadataStallOver);
   },
   read(r, end) {
     let diskMs: number = 0;
@@ -407,6 +412,8 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
     let metadataMs: number = 0;
     const peers: PeerStall[] = [];
     const awaitedIds: number[] = [];
+    let isDiskStallOver: boolean = false;
+    let isMetadataStallOver: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -428,27 +435,37 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
         case 42:
           for (const until = lengthDelimitedEnd(r); r.pos < until; ) awaitedIds.push(r.int32());
           break;
+        case 48:
+          isDiskStallOver = r.bool();
+          break;
+        case 56:
+          isMetadataStallOver = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { diskMs, diskPath, metadataMs, peers, awaitedIds };
+    return { diskMs, diskPath, metadataMs, peers, awaitedIds, isDiskStallOver, isMetadataStallOver };
   },
 });
 
 export interface PeerStall {
   readonly brokerId: number;
   readonly stalledMs: number;
+  /** Whether the last long wait ended at least half of the limit ago. */
+  readonly isOver: boolean;
 }
 export const PeerStall: MessageCodec<PeerStall> = messageCodec<PeerStall>({
-  empty: () => ({ brokerId: 0, stalledMs: 0 }),
+  empty: () => ({ brokerId: 0, stalledMs: 0, isOver: false }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.stalledMs !== 0) w.uint32(16).uint32(m.stalledMs);
+    if (m.isOver !== false) w.uint32(24).bool(m.isOver);
   },
   read(r, end) {
     let brokerId: number = 0;
     let stalledMs: number = 0;
+    let isOver: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -458,11 +475,14 @@ export const PeerStall: MessageCodec<PeerStall> = messageCodec<PeerStall>({
         case 16:
           stalledMs = r.uint32();
           break;
+        case 24:
+          isOver = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, stalledMs };
+    return { brokerId, stalledMs, isOver };
   },
 });
 
