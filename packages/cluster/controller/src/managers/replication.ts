@@ -1,5 +1,13 @@
 /** ISR changes, reports of damaged replicas, and requested elections. */
-import { type ErrorCode, errorNumber, NO_ERROR, NO_LEADER, type TopicId, topicPartitionKey } from '@moldau/base';
+import {
+  type ErrorCode,
+  errorNumber,
+  NO_ERROR,
+  NO_LEADER,
+  type NodeId,
+  type TopicId,
+  topicPartitionKey,
+} from '@moldau/base';
 import {
   type ClusterImage,
   changePartition,

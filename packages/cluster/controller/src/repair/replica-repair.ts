@@ -17,7 +17,7 @@ const REPORTS_WAIT_MS_MAX = 5_000;
 /** Copies that come no closer to their end for this time are reported. */
 const STUCK_MS = 600_000;
 
-interface RepairedCluster extends Omit<BalancedCluster, 'image'> {
+interface RepairedCluster extends Pick<BalancedCluster, 'write'> {
   readonly context: DecisionContext;
   readonly times: BrokerTimes;
   readonly space: SpaceReports;

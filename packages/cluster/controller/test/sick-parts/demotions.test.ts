@@ -165,7 +165,7 @@ test.for([
   { pauseMs: 60_000, change: '-2 2000' },
 ])('demotions: of a bad link, the end whose other link stalled $pauseMs ms ago: $change', ({ pauseMs, change }) => {
   const watched = new Watched();
-  watched.run(100, { 3: { peers: [{ brokerId: 1, stalledMs: 500 }] } });
+  watched.run(100, { 3: { peers: [{ brokerId: 1, stalledMs: 500, isOver: false }] } });
   watched.run(pauseMs);
   expect(watched.run(120_000, { 2: lost(1) })).toEqual([change]);
 });
