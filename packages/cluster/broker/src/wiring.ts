@@ -410,7 +410,7 @@ function wireReplicas(
 
 function wireReplication(
   { ports, logger, config: { nodeId }, clusterId, turn, diskReads, departures }: Basics,
-  parts: Parts<'observer' | 'registration' | 'quotas' | 'partitions' | 'replicas' | 'timeline'>,
+  parts: Parts<'observer' | 'registration' | 'quotas' | 'partitions' | 'replicas' | 'timeline' | 'witness'>,
 ): Parts<'client' | 'server'> {
   const { observer, registration, quotas, partitions, replicas } = parts;
   const { clock, timers, rpc } = ports;
@@ -438,8 +438,7 @@ function wireReplication(
     quotas,
     partition: (topicId, partition) => replicas.get(topicId, partition),
     peerLost: (id) => departures.doubt(id),
-    // A follower reconnects at once, so connections that keep breaking may cause no wait that is long enough.
-    streamBroke: (id) => parts.witness.awaited(id),
+    streamBroke: (id) => parts.witness.streamBroke(id),
     peerConnected: (id) => departures.endDoubt(id),
     ledPartitions: () => replicas.led(),
     brokerAddress,

@@ -30,7 +30,7 @@ interface Peer {
   /** Whether it has answered the last ping, and did not say that it lacks a controller. Older versions cannot. */
   hasController: boolean;
   isOpen: boolean;
-  /** Whether a ping was sent since the last answer. */
+  /** Whether a ping was sent, or a failure was counted, since the last answer. */
   isAwaited: boolean;
   /** Time since the last ping was sent. A pause after a late answer would hide a part of the next stall. */
   sinceSentMs: number;
@@ -85,6 +85,12 @@ export class PeerPings {
     this.#routineMs += elapsedMs;
     this.#begin(tests);
     return stalls;
+  }
+
+  /** Begins a wait for this peer, as a ping that fails does. */
+  countFailure(brokerId: NodeId): void {
+    const peer = this.#peers.get(brokerId);
+    if (peer !== undefined) peer.isAwaited = true;
   }
 
   /** Returns the peers that have not answered for the limit. */

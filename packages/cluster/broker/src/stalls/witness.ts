@@ -95,9 +95,14 @@ export class Witness {
     this.#tests = tests;
   }
 
-  /** A follower keeps acknowledgements of this leader waiting, or its stream has broken. */
+  /** A follower keeps acknowledgements of this leader waiting. */
   awaited(brokerId: NodeId): void {
     if (this.#tests.stallLimitMs > 0) this.#awaited.set(brokerId, AWAITED_MS);
+  }
+
+  /** A follower reconnects at once, and the few pings may all get through. So a broken stream counts as a failed ping. */
+  streamBroke(brokerId: NodeId): void {
+    if (this.#tests.stallLimitMs > 0) this.#pings.countFailure(brokerId);
   }
 
   /** @param elapsedMs the planned time since the last tick */

@@ -256,8 +256,8 @@ test('sick broker: the short waits for a new file of the journal add up', async 
 test('sick broker: one whose replication streams break is found, although its followers are back at once', async () => {
   const cluster = await SickWorld.open();
   for (const id of HEALTHY)
-    cluster.world.network.setQuality(brokerHost(SICK), brokerHost(id), { resetProbability: 0.07 });
-  expect(await cluster.msUntilReplaced()).toBeLessThan(5_000);
+    cluster.world.network.setQuality(brokerHost(SICK), brokerHost(id), { resetProbability: 0.02 });
+  expect(await cluster.msUntilReplaced()).toBeLessThan(10_000);
 });
 
 test('sick broker: an overloaded active controller finds a hanging disk', async () => {

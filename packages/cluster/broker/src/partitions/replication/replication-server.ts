@@ -30,7 +30,7 @@ export interface ReplicationServerContext {
   readonly partition: (topicId: string, partition: number) => Partition | undefined;
   /** The last live stream of a broker has ended; a live stream of it has begun. */
   readonly peerLost: (brokerId: NodeId) => void;
-  /** A stream of this follower has ended although neither side closed it. */
+  /** The live stream of this follower has broken. Catch-up streams do not count: followers close them all the time. */
   readonly streamBroke: (brokerId: NodeId) => void;
   readonly peerConnected: (brokerId: NodeId) => void;
   readonly ledPartitions: () => Iterable<Partition>;
@@ -88,7 +88,7 @@ export class ReplicationServer {
     if (!this.#streams.delete(stream) || this.#closed) return;
     const { brokerId, kind } = stream;
     this.#context.logger.info('stream of a follower ended', { followerId: brokerId, kind, reason: reason.code });
-    if (reason.code === 'broken') this.#context.streamBroke(brokerId);
+    if (kind === 'live' && reason.code === 'broken') this.#context.streamBroke(brokerId);
     // The catch-up stream of a dead process may end last, so every end leads to a check.
     if (this.#isLive(brokerId)) return;
     this.#context.peerLost(brokerId);
