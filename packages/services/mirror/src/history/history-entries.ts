@@ -32,7 +32,10 @@ export function confirmedEpochOf({ name, store }: StoredLink, at: CopyPartition,
   return store.members(leaderSet(name, at)).find(({ startOffset }) => startOffset <= endOffset)?.epoch ?? -1;
 }
 
-/** Whether the source's leader of this epoch has neither sent nor confirmed the last batch of a copy that has stored its epochs. */
+/**
+ * Whether the source's leader of this epoch may lack the last batch of a copy: it has not sent that batch, and has not
+ * confirmed it. False for a copy without stored epochs.
+ */
 export function isUnseenBy(
   leaderEpoch: LeaderEpoch,
   stored: StoredLink,
