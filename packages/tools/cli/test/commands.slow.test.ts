@@ -243,6 +243,18 @@ describe('leaders', () => {
     expect(cluster.changes).toEqual([]);
   });
 
+  test('leader elect --all: exit code 4 names a preferred leader that is in sync, and was passed over', async () => {
+    const cluster = withTopics();
+    cluster.onChange = () => ({ metadataOffset: 2, outcomes: [] });
+    Object.assign(cluster.topics.get('orders')?.[1] ?? {}, { leaderId: 2, isr: [1, 2, 3] });
+    const skipped = await cluster.run(['leader', 'elect', '--all', '-q']);
+    expect(skipped).toMatchObject({
+      code: 4,
+      err: expect.stringContaining('cannot lead now in 1 partition: orders/1'),
+    });
+    expect((await cluster.run(['leader', 'elect', '--all', '--dry-run'])).code).toBe(0);
+  });
+
   test('leader elect --all: exit code 4 names the partitions whose preferred leader is not in sync', async () => {
     const cluster = withTopics();
     cluster.onChange = () => ({ metadataOffset: 2, outcomes: [] });

@@ -41,11 +41,8 @@ export async function electLeaders(context: Context, given: readonly string[], o
     ? rows.filter(({ leaderBefore, leaderId }) => leaderBefore !== leaderId)
     : rows.filter((row) => named.some((each) => keyOf(each) === keyOf(row)));
   context.note(`${counted(rows.filter((row) => row.leaderBefore !== row.leaderId).length, 'leader')} changed`);
-  const skipped = all ? withoutPreferred({ ...(await admin.describeCluster(context.call)), topics: after }) : [];
-  if (skipped.length > 0)
-    context.warn(
-      `the preferred leader is not in sync in ${counted(skipped.length, 'partition')}: ${shortened(skipped.join(', '))}`,
-    );
+  const skipped = all ? skipWarnings(context, { ...(await admin.describeCluster(context.call)), topics: after }) : [];
+  for (const warning of skipped) context.warn(warning);
   const code = await context.show({
     kind: 'LeaderElectionList',
     items,
@@ -60,11 +57,19 @@ export async function electLeaders(context: Context, given: readonly string[], o
   return code === EXIT.done && skipped.length > 0 ? EXIT.incomplete : code;
 }
 
-/** The controller passes over these when it elects all. A partition that moves gets its leader at the end of the move. */
-function withoutPreferred({ brokers, topics }: Cluster): readonly string[] {
-  return unpreferredPartitions(brokers, topics)
-    .filter((each) => !isMoving(each) && !each.isr.includes(each.preferredId))
-    .map(keyOf);
+/** Names what the controller passes over when it elects all. A partition that moves gets its leader at the end of the move. */
+function skipWarnings({ options }: Context, { brokers, topics }: Cluster): readonly string[] {
+  const left = unpreferredPartitions(brokers, topics).filter((each) => !isMoving(each));
+  const behind = left.filter((each) => !each.isr.includes(each.preferredId));
+  const refused = options.dryRun === true ? [] : left.filter((each) => each.isr.includes(each.preferredId));
+  const named = (some: typeof left): string =>
+    `${counted(some.length, 'partition')}: ${shortened(some.map(keyOf).join(', '))}`;
+  return [
+    ...(behind.length > 0 ? [`the preferred leader is not in sync in ${named(behind)}`] : []),
+    ...(refused.length > 0
+      ? [`the preferred leader cannot lead now in ${named(refused)}. Elect one by name to see why`]
+      : []),
+  ];
 }
 
 async function elect(
