@@ -36,8 +36,8 @@ export async function holdBeforeLosses(
     const hold = change.isDeleted ? undefined : holdOf(change, losses, epochs.get(change) ?? Infinity);
     if (hold === undefined) return [change];
     problems.push({ ...hold.problem, groupId, at: partitionKey(change) });
-    // An offset that is already beyond a loss stays.
-    return storedOffset(change) >= hold.offset ? [] : [{ ...change, offset: BigInt(hold.offset) }];
+    // An offset that is already beyond a loss stays. The metadata of the commit describes another offset.
+    return storedOffset(change) >= hold.offset ? [] : [{ ...change, offset: BigInt(hold.offset), metadata: '' }];
   };
   const changes = new Map([...of.planned].map(([id, planned]) => [id, planned.flatMap((it) => allowed(id, it))]));
   return { changes, problems };

@@ -342,3 +342,22 @@ test('a group that has gone on in the target needs no leader in the source for t
     await world.failOver(false);
     expect(await committed(west)).toBe((await west.range('t')).map(BigInt)[1]);
   }));
+
+test('an offset that is lowered to a loss does not get the metadata of the commit beyond it', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    await begin(world);
+    await commit(east, 0n, 'nothing read');
+    await world.until('the offset is copied', async () => (await committed(west)) === 0n);
+    await losing(world, async () => {
+      await put(east, 'b=first', 'c=second');
+      await caughtUp(world);
+    });
+    await reported(world, /mirror repair/);
+    await world.failOver(true, { ...ONLY_T, fences: false });
+    await put(east, 'x=new1', 'y=new2');
+    await commit(east, 3n, 'after new2');
+    await world.sleep(10_000);
+    const [copied] = await offsetsOf(west.client, 'g', CALL);
+    expect(copied).toMatchObject({ offset: 1n, metadata: '' });
+  }));
