@@ -15,7 +15,8 @@ export class Lease {
   #endMs = Number.NEGATIVE_INFINITY;
   #predecessorEndMs = Number.NEGATIVE_INFINITY;
   #predecessorEndWallMs = 0;
-  #isRenewing = false;
+  /** Since when a delivery has waited for a renewal. */
+  #awaitedSinceMs: number | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -23,7 +24,12 @@ export class Lease {
 
   /** Whether a delivery waits for a write that renews the lease. */
   get isRenewing(): boolean {
-    return this.#isRenewing;
+    return this.#awaitedSinceMs !== undefined;
+  }
+
+  /** For how long it has waited; undefined if none waits. */
+  get renewingMs(): number | undefined {
+    return this.#awaitedSinceMs === undefined ? undefined : this.#clock.nowMs() - this.#awaitedSinceMs;
   }
 
   get predecessorMayDeliver(): boolean {
@@ -50,14 +56,14 @@ export class Lease {
 
   /** Notes that a delivery waits for the next write. The caller must cause one. */
   awaitRenewal(): void {
-    this.#isRenewing = true;
+    this.#awaitedSinceMs ??= this.#clock.nowMs();
   }
 
   /** Renews the lease, after the coordinator has accepted a write that was sent at `sentMs`. Returns whether a delivery has waited for it. */
   renew(sentMs: number): boolean {
-    const wasAwaited = this.#isRenewing;
+    const wasAwaited = this.isRenewing;
     this.#endMs = sentMs + LEASE_MS;
-    this.#isRenewing = false;
+    this.#awaitedSinceMs = undefined;
     return wasAwaited;
   }
 }

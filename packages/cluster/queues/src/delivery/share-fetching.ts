@@ -16,7 +16,8 @@ import type { SharedPartition } from './share-sessions.ts';
 const WAIT_MS_MAX = 60_000;
 /**
  * Further wait for records that lack only the lease. A renewal does not cover the next request, so without this wait a
- * slow coordinator would stop all deliveries.
+ * slow coordinator would stop all deliveries. No request waits for a renewal that is older than this: its coordinator
+ * is unavailable, and the client needs the connection for other partitions.
  */
 const LEASE_WAIT_MS_MAX = 3_000;
 
@@ -143,7 +144,7 @@ export class ShareFetching implements TurnTask {
   }
 
   #timeIsUp(): void {
-    this.#isOverdue = this.partitions.some((each) => each.led?.requests.awaitsLease(each));
+    this.#isOverdue = this.partitions.some((each) => each.led?.requests.awaitsLease(each, LEASE_WAIT_MS_MAX));
     if (this.#isOverdue) this.#timer = this.#ports.timers.after(LEASE_WAIT_MS_MAX, () => this.end());
     else this.end();
   }

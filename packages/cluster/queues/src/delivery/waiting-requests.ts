@@ -127,9 +127,9 @@ export class WaitingRequests {
     return this.#isPreparing && this.#queue.has(request);
   }
 
-  /** Whether the request waits for the write that renews the lease. */
-  awaitsLease(request: RecordsRequest): boolean {
-    return this.#lease.isRenewing && this.#queue.has(request);
+  /** Whether the request waits for the write that renews the lease, and that write is younger than `ageMsMax`. */
+  awaitsLease(request: RecordsRequest, ageMsMax: number): boolean {
+    return (this.#lease.renewingMs ?? ageMsMax) < ageMsMax && this.#queue.has(request);
   }
 
   cancel(request: RecordsRequest): void {

@@ -74,6 +74,18 @@ describe('share groups', () => {
     expect(world.scheduler.nowMs - sentMs).toBeLessThan(of.answerMs + 300);
   });
 
+  test('later fetches do not wait for a coordinator that stays away', async () => {
+    const world = await openWorld('share slow coordinator');
+    const member = await firstMember(world);
+    await world.producer(world.leader).produce(world.topicId, ['0']);
+    await world.run(1_000);
+    for (const id of [1, 2, 3]) world.node(id).disk.hang();
+    await member.fetch({ maxWaitMs: 500 });
+    const sentMs = world.scheduler.nowMs;
+    expect(await member.fetch({ maxWaitMs: 500 })).toEqual([]);
+    expect(world.scheduler.nowMs - sentMs).toBeLessThan(1_300);
+  });
+
   test('version 1 has no way to renew a lock', async () => {
     const world = await openWorld('share version 1');
     const client = world.kafka(world.leader);
