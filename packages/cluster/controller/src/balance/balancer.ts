@@ -16,7 +16,7 @@ import { throttleRecord, throttlingConfigs } from './throttle.ts';
 
 /** Time between two checks of a throttle. A check visits all partitions. */
 const CHECK_INTERVAL_MS = 5_000;
-/** Time after a full batch of leaders until the next. */
+/** Time until the next check after a full batch of leaders, and while a broker is flapping. */
 const LEADERS_PAUSE_MS = 1_000;
 /** Longest time that a throttle stays without moves. A client sets it first, and may need several requests. */
 const THROTTLE_IDLE_MS_MAX = 10_000;
@@ -90,9 +90,13 @@ export class Balancer {
   }
 
   #checkLeaders(): void {
+    if (this.#cluster.flappingIds().length > 0) {
+      this.#checkLeadersAfter(LEADERS_PAUSE_MS);
+      return;
+    }
     const { offset } = this.#cluster.image();
     const count = offset === this.#leadersEvenOffset ? 0 : this.#moveLeaders();
-    if (count === 0 && this.#cluster.flappingIds().length === 0) this.#leadersEvenOffset = offset;
+    if (count === 0) this.#leadersEvenOffset = offset;
     if (count < BALANCED_PER_BATCH_MAX) this.#leaders = undefined;
     else this.#checkLeadersAfter(LEADERS_PAUSE_MS);
     this.#schedule();
@@ -116,7 +120,6 @@ export class Balancer {
         `a better zone has an in-sync replica, by ${PREFERRED_ZONES} and ${DRAINED_ZONES}`,
       );
     if (zoned.length === BALANCED_PER_BATCH_MAX || !balanceConfig(image).balancesLeaders) return zoned.length;
-    if (this.#cluster.flappingIds().length > 0) return zoned.length;
     const changes = balanceLeaders(this.#cluster.image());
     if (changes.length > 0)
       this.#cluster.write(

@@ -143,7 +143,8 @@ export class Demotions {
       for (const { brokerId } of witnesses) present(this.#observed.get(brokerId), 'a witness').isNeeded = true;
     this.#witnessCount = witnesses.length;
     this.#suspect(image, witnesses);
-    if (this.#limitMs > 0) return this.#suspectIds.length > 0 ? this.#decide(image, witnesses) : [];
+    if (this.#limitMs > 0)
+      return this.#suspectIds.length > 0 && this.#hasHeardAll(witnesses) ? this.#decide(image, witnesses) : [];
     const demoted = [...image.brokers.keys()].filter((brokerId) => isDemotedIn(image, brokerId));
     return demoted.map((brokerId) => ({ brokerId, demotion: undefined, cause: `${STALL_TIME} is 0` }));
   }
@@ -158,7 +159,7 @@ export class Demotions {
       if (isActive(broker))
         witnesses.push({
           brokerId: broker.brokerId,
-          stalls: this.#isLate(observed) ? undefined : this.#stallsOf(observed),
+          ...(this.#isLate(observed) ? { stalls: undefined } : this.#reportOf(observed)),
           isDemoted: broker.demotion !== undefined,
           latelyStalledIds: [...observed.linkStalledMs.keys()],
           hasLatelyAwaitedMetadata: this.#nowMs - observed.metadataStalledMs < stallWindowMs(this.#limitMs),
@@ -169,11 +170,20 @@ export class Demotions {
     return witnesses;
   }
 
-  /** A broker that hears no controller cannot know of the metadata that it lacks, and its lease ends. */
-  #stallsOf({ stalls, unansweredSinceMs }: Observed): Stalls {
-    const waitedMs = Math.max(stalls.metadataMs, this.#nowMs - (unansweredSinceMs ?? this.#nowMs));
-    const isMetadataStallOver = stalls.isMetadataStallOver && unansweredSinceMs === undefined;
-    return { ...stalls, metadataMs: Math.max(0, waitedMs - this.#patienceMs), isMetadataStallOver };
+  /** Returns the report of a broker, without the waits that the patience of this controller excuses. */
+  #reportOf({ stalls, unansweredSinceMs = this.#nowMs }: Observed): Pick<Witness, 'stalls' | 'unansweredMs'> {
+    const unexcused = (ms: number): number => Math.max(0, ms - this.#patienceMs);
+    return {
+      stalls: { ...stalls, metadataMs: unexcused(stalls.metadataMs) },
+      unansweredMs: unexcused(this.#nowMs - unansweredSinceMs),
+    };
+  }
+
+  /** Whether each broker has reported, or is late. Otherwise the first to report a dead peer would be blamed for it. */
+  #hasHeardAll(witnesses: readonly Witness[]): boolean {
+    return witnesses.every(
+      ({ brokerId, stalls }) => stalls === undefined || this.#observed.get(brokerId)?.heardMs !== undefined,
+    );
   }
 
   #isLate({ heardMs }: Observed): boolean {
@@ -184,9 +194,10 @@ export class Demotions {
   #suspect(image: ClusterImage, witnesses: readonly Witness[]): void {
     const named = new Set<NodeId>();
     this.#hasSlowDisk = false;
-    for (const { brokerId, stalls, isDemoted } of witnesses) {
+    for (const { brokerId, stalls, unansweredMs = 0, isDemoted } of witnesses) {
       const { diskMs, metadataMs, awaitedIds, peers } = stalls ?? NO_STALLS;
-      if (stalls === undefined || isDemoted || diskMs + metadataMs + awaitedIds.length > 0) named.add(brokerId);
+      if (stalls === undefined || isDemoted || diskMs + metadataMs + unansweredMs + awaitedIds.length > 0)
+        named.add(brokerId);
       for (const id of awaitedIds) named.add(id);
       // Either end may be at fault, unless one is known to be.
       for (const { brokerId: peerId } of isDemoted ? [] : peers)

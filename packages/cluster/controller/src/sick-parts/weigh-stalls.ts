@@ -15,7 +15,8 @@
  * If most brokers are troubled, the stalls are weighed once more by how far they exceed the limit. So a disk that hangs
  * is found among busy ones.
  *
- * A stall that is over makes a broker troubled, but not sick. It would else be blamed when the others' stalls have faded.
+ * A stall that is over makes a broker troubled, but not sick. Otherwise it would be blamed as soon as the
+ * stalls of the others have faded.
  */
 import type { NodeId } from '@moldau/base';
 import { brokersText, countCopies, type DomainOf, longWaitMs, secondsText } from '@moldau/metadata';
@@ -26,6 +27,8 @@ export interface Witness {
   readonly brokerId: NodeId;
   /** Its last report. Undefined if its heartbeats are late, which makes the active controller a witness against it. */
   readonly stalls: Stalls | undefined;
+  /** For how long its heartbeats have got no response. It cannot know of the metadata that it lacks, and its lease ends. */
+  readonly unansweredMs?: number;
   readonly isDemoted: boolean;
   /** The brokers with which its pings have lately stalled, in either direction. */
   readonly latelyStalledIds?: readonly NodeId[];
@@ -57,7 +60,8 @@ interface Scale {
   readonly limitMs: number;
   /** Pings become frequent when a wait has become long, so they have only the rest of the limit. */
   readonly nearLimitMs: number;
-  readonly metadataLimitMs: number;
+  /** The part of each wait for metadata that the controller has likely caused. */
+  readonly excusedMs: number;
 }
 
 export function weighStalls(witnesses: readonly Witness[], limitMs: number, domainOf: DomainOf): Weighing {
@@ -68,7 +72,7 @@ export function weighStalls(witnesses: readonly Witness[], limitMs: number, doma
     floorMs,
     limitMs: floorMs + limitMs,
     nearLimitMs: floorMs + limitMs - longWaitMs(limitMs),
-    metadataLimitMs: (isMetadataSlow ? limitMs : floorMs) + limitMs,
+    excusedMs: isMetadataSlow ? limitMs : 0,
   });
   const first = weigh(witnesses, above(0), domainOf);
   if (first.sick.size > 0) return first;
@@ -82,7 +86,7 @@ export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: Domai
 }
 
 function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf): Weighing {
-  const { floorMs, limitMs, nearLimitMs } = scale;
+  const { floorMs, limitMs, nearLimitMs, excusedMs } = scale;
   const links = linksOf(witnesses, floorMs, () => true);
   const openLinks = linksOf(witnesses, floorMs, ({ isOver }) => !isOver);
   const sick = new Map<NodeId, Sickness>();
@@ -135,11 +139,12 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
     accusers(left).length - accusers(right).length;
 
   for (const witness of witnesses) {
-    const { brokerId, stalls } = witness;
+    const { brokerId, stalls, unansweredMs = 0 } = witness;
+    if (stalls === undefined) continue;
     // A healthy broker has shorter waits for metadata, until it has replaced the stream of a sick controller.
-    if (stalls === undefined || (stalls.diskMs <= floorMs && stalls.metadataMs < nearLimitMs)) continue;
-    unwell.add(brokerId);
-    blame(brokerId, contactSickness(witness) ?? ownSickness(stalls, scale));
+    const isTroubled = stalls.diskMs > floorMs || Math.max(stalls.metadataMs - excusedMs, unansweredMs) >= nearLimitMs;
+    if (isTroubled || stalls.metadataMs >= nearLimitMs) unwell.add(brokerId);
+    if (isTroubled) blame(brokerId, contactSickness(witness) ?? ownSickness(stalls, unansweredMs, scale));
   }
   const domainsMax = demotedDomainsMax(witnesses, domainOf);
   let open = witnesses.filter((witness) => weightOf(witness) > 0);
@@ -176,14 +181,15 @@ function linksOf(witnesses: readonly Witness[], floorMs: number, counts: (stall:
   return links;
 }
 
-function ownSickness(stalls: Stalls, { limitMs, metadataLimitMs }: Scale): Sickness | undefined {
+function ownSickness(stalls: Stalls, unansweredMs: number, { limitMs, excusedMs }: Scale): Sickness | undefined {
   const { diskMs, diskPath, metadataMs } = stalls;
   if (diskMs >= limitMs && !stalls.isDiskStallOver) {
     const evidence = `its data directory ${diskPath} kept writes or reads waiting for ${secondsText(diskMs)}`;
     return { part: 'disk', evidence };
   }
-  if (metadataMs < metadataLimitMs || stalls.isMetadataStallOver) return undefined;
-  return { part: 'metadata', evidence: `it waited ${secondsText(metadataMs)} for changes of the metadata` };
+  if (unansweredMs < limitMs && (metadataMs - excusedMs < limitMs || stalls.isMetadataStallOver)) return undefined;
+  const waitedMs = Math.max(metadataMs, unansweredMs);
+  return { part: 'metadata', evidence: `it waited ${secondsText(waitedMs)} for changes of the metadata` };
 }
 
 function contactEvidence(accusers: readonly NodeId[], stalledMs: number, wasLate: boolean): string {

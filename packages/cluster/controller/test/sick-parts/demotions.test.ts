@@ -11,6 +11,9 @@ class Watched {
   image = cluster(3);
   limitMs = 2000;
   patienceMs = 0;
+  /** The brokers that send no heartbeats, and the one that gets no responses. */
+  silentIds: number[] = [];
+  unansweredId = -1;
   readonly demotions = new Demotions(300);
 
   /** Returns the changes of this time: `-2 4000` is a demotion with its delay, and `+2` a reinstatement. */
@@ -18,8 +21,10 @@ class Watched {
     const changes: string[] = [];
     for (let tick = 0; tick < ms / 100; tick++) {
       for (const { brokerId, brokerEpoch } of this.image.brokers.values()) {
+        if (this.silentIds.includes(brokerId)) continue;
+        const unanswered = brokerId === this.unansweredId;
         const own = Stalls.create(stalls[brokerId] ?? {});
-        this.demotions.heard(HeartbeatRequest.create({ brokerId, brokerEpoch, stalls: own }));
+        this.demotions.heard(HeartbeatRequest.create({ brokerId, brokerEpoch, stalls: own, unanswered }));
       }
       for (const { brokerId, demotion } of this.demotions.tick(this.image, {
         elapsedMs: 100,
@@ -87,6 +92,29 @@ test('demotions: a broker that waits for metadata stays demoted and suspected, a
 
 const lost = (...ids: number[]): Partial<Stalls> => ({
   peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000, isOver: false })),
+});
+
+test.each([
+  ['a disk that hangs', { metadataMs: 1600 }, HANGS],
+  ['a frozen broker', { metadataMs: 1600, ...lost(2) }, {}],
+])('demotions: %s is found at the limit while the others wait for metadata', (_, others, own) => {
+  expect(new Watched().run(100, { 1: others, 2: own, 3: others })).toEqual(['-2 2000']);
+});
+
+test('demotions: slow metadata excuses no broker that hears no controller', () => {
+  const watched = new Watched();
+  watched.run(100, { 1: { metadataMs: 500 }, 3: { metadataMs: 500 } });
+  watched.unansweredId = 2;
+  expect(watched.run(2000)).toEqual(['-2 2000']);
+});
+
+test('demotions: a new controller does not blame the first broker that reports its dead peers', () => {
+  const watched = new Watched();
+  watched.image = cluster(5);
+  watched.silentIds = [1, 2, 4, 5];
+  expect(watched.run(200, { 3: lost(2, 5) })).toEqual([]);
+  watched.silentIds = [2, 5];
+  expect(watched.run(100, { 1: lost(2, 5), 3: lost(2, 5), 4: lost(2, 5) })).toEqual(['-2 2000', '-5 2000']);
 });
 
 test.each<[string, (isOver: boolean) => Partial<Stalls>]>([

@@ -2,6 +2,7 @@ import { type NodeId, present, topicPartitionKey } from '@moldau/base';
 import { string } from '@moldau/client';
 import { TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
+import { PREFERRED_ZONES } from '@moldau/settings';
 import { expect, test } from 'vitest';
 import { newestImage } from '../../src/checkers/partition-state.ts';
 import { starve } from '../../src/faults/process-faults.ts';
@@ -324,27 +325,31 @@ test.each([300, 0])(
   },
 );
 
-test('flapping broker: it gets its partitions back only when its heartbeats are steady', async () => {
-  const cluster = await SickWorld.open();
-  const { network } = cluster.world;
-  const name = { topic: 't', partition: cluster.partitions.findIndex(({ leader }) => leader === SICK) };
-  const state = () => present(cluster.partitions[name.partition], 'the partition');
-  const cutFor = async (ms: number): Promise<void> => {
-    for (const id of CONTROLLER_IDS) network.partition(brokerHost(SICK), controllerHost(id));
-    await cluster.run(ms);
-    for (const id of CONTROLLER_IDS) network.heal(brokerHost(SICK), controllerHost(id));
-  };
-  await cutFor(6_000);
-  await cluster.until(() => state().isr.includes(SICK), 'the return to the ISR');
-  await cutFor(2_000);
-  await expect(cluster.asAdmin((client) => client.admin().electLeaders([name]))).rejects.toThrow('have gaps again');
-  await cluster.asAdmin((client) => client.admin().electLeaders('all'));
-  await cluster.set({ 'auto.leader.rebalance.enable': 'true' });
-  // The interval of the balancing in a simulated cluster.
-  await cluster.run(5_000);
-  expect(state().leader).not.toBe(SICK);
-  await cluster.until(() => state().leader === SICK, 'the preferred leader');
-});
+test.each([{ 'auto.leader.rebalance.enable': 'true' }, { [PREFERRED_ZONES]: 'a' }])(
+  'flapping broker: with %j, it leads again only when its heartbeats are steady',
+  async (configs) => {
+    const racks = new Map(BROKER_IDS.map((id) => [id, id === SICK ? 'a' : 'b']));
+    const cluster = await SickWorld.open({}, { racks });
+    const { network } = cluster.world;
+    const name = { topic: 't', partition: cluster.partitions.findIndex(({ leader }) => leader === SICK) };
+    const state = () => present(cluster.partitions[name.partition], 'the partition');
+    const cutFor = async (ms: number): Promise<void> => {
+      for (const id of CONTROLLER_IDS) network.partition(brokerHost(SICK), controllerHost(id));
+      await cluster.run(ms);
+      for (const id of CONTROLLER_IDS) network.heal(brokerHost(SICK), controllerHost(id));
+    };
+    await cutFor(6_000);
+    await cluster.until(() => state().isr.includes(SICK), 'the return to the ISR');
+    await cutFor(2_000);
+    await expect(cluster.asAdmin((client) => client.admin().electLeaders([name]))).rejects.toThrow('have gaps again');
+    await cluster.asAdmin((client) => client.admin().electLeaders('all'));
+    await cluster.set(configs);
+    // The interval of the balancing in a simulated cluster.
+    await cluster.run(5_000);
+    expect(state().leader).not.toBe(SICK);
+    await cluster.until(() => state().leader === SICK, 'the preferred leader');
+  },
+);
 
 test('sick broker: a new partition gets a healthy leader', async () => {
   const cluster = await SickWorld.open();
