@@ -233,10 +233,8 @@ export class BrokerWatch {
       if (lateMs > TICK_LATE_MS_MAX + this.#cluster.patienceMs) this.#liveness.delay(lateMs, nowMs);
       this.#tickAfter(TICK_MS);
       this.#judgeStalls();
-      // A handover may make the fencing needless.
-      const handoverMs = this.#cluster.handover.isComparing ? HANDOVER_WAIT_MS : 0;
       // Read everything that has arrived before fencing a broker.
-      const extraMs = this.#cluster.stallMsMax + this.#patienceMs() + handoverMs;
+      const extraMs = this.#cluster.stallMsMax + this.#patienceMs() + this.#handoverMs();
       const byMs = nowMs - extraMs;
       if (this.#liveness.expired(byMs).length > 0) this.#ports.timers.afterPoll(() => this.#expire({ byMs, extraMs }));
     });
@@ -250,6 +248,7 @@ export class BrokerWatch {
       elapsedMs: TICK_MS,
       limitMs: this.#stallLimitMs(),
       patienceMs: cluster.patienceMs,
+      handoverMs: this.#handoverMs(),
     });
     for (const { brokerId, demotion, cause } of changes) {
       if (demotion === undefined) logger.info('broker reinstated', { brokerId, cause });
@@ -276,6 +275,11 @@ export class BrokerWatch {
     const { committed, stallMsMax } = this.#cluster;
     const limitMs = allowsDemotions(committed.features) ? stallTimeMsMax(committed) : 0;
     return limitMs === 0 ? 0 : Math.round(limitMs + stallMsMax + this.#brokersPatienceMs());
+  }
+
+  /** Returns how long to wait for a handover, which may make a fencing or a demotion needless. */
+  #handoverMs(): number {
+    return this.#cluster.handover.isComparing ? HANDOVER_WAIT_MS : 0;
   }
 
   #patienceMs(): number {

@@ -40,6 +40,15 @@ export interface DemotionChange {
   readonly cause: string;
 }
 
+interface Tick {
+  readonly elapsedMs: number;
+  readonly limitMs: number;
+  /** That of this controller. It excuses late heartbeats and metadata, but no disk and no ping. */
+  readonly patienceMs: number;
+  /** Further time for a broker that gets no responses, because this controller may be about to hand over. */
+  readonly handoverMs?: number;
+}
+
 /** One run of a broker. */
 interface Observed {
   readonly brokerEpoch: BrokerEpoch;
@@ -75,6 +84,7 @@ export class Demotions {
   /** The limits of the last window that no later one has reached, highest first. */
   #pastLimits: { readonly limitMs: number; readonly atMs: number }[] = [];
   #patienceMs = 0;
+  #handoverMs = 0;
   #suspectIds: readonly NodeId[] = [];
   #hasSlowDisk = false;
   #witnessCount = 0;
@@ -126,13 +136,10 @@ export class Demotions {
     observed.unansweredSinceMs = unanswered ? (observed.unansweredSinceMs ?? this.#nowMs) : undefined;
   }
 
-  /**
-   * Returns the changes that are due. One that is not written is returned again.
-   *
-   * @param tick.patienceMs that of this controller. It excuses late heartbeats and metadata, but no disk and no ping
-   */
-  tick(image: ClusterImage, tick: Readonly<Record<'elapsedMs' | 'limitMs' | 'patienceMs', number>>): DemotionChange[] {
+  /** Returns the changes that are due. One that is not written is returned again. */
+  tick(image: ClusterImage, tick: Tick): DemotionChange[] {
     this.#patienceMs = tick.patienceMs;
+    this.#handoverMs = tick.handoverMs ?? 0;
     this.#nowMs += tick.elapsedMs;
     this.#limitMs = tick.limitMs;
     const fromMs = this.#nowMs - stallWindowMs(tick.limitMs);
@@ -170,12 +177,12 @@ export class Demotions {
     return witnesses;
   }
 
-  /** Returns the report of a broker, without the waits that the patience of this controller excuses. */
+  /** Returns the report of a broker, without the waits that this controller may have caused. */
   #reportOf({ stalls, unansweredSinceMs = this.#nowMs }: Observed): Pick<Witness, 'stalls' | 'unansweredMs'> {
     const unexcused = (ms: number): number => Math.max(0, ms - this.#patienceMs);
     return {
       stalls: { ...stalls, metadataMs: unexcused(stalls.metadataMs) },
-      unansweredMs: unexcused(this.#nowMs - unansweredSinceMs),
+      unansweredMs: unexcused(this.#nowMs - unansweredSinceMs - this.#handoverMs),
     };
   }
 

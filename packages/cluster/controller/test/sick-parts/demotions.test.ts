@@ -11,6 +11,7 @@ class Watched {
   image = cluster(3);
   limitMs = 2000;
   patienceMs = 0;
+  handoverMs = 0;
   /** The brokers that send no heartbeats, and the one that gets no responses. */
   silentIds: number[] = [];
   unansweredId = -1;
@@ -30,6 +31,7 @@ class Watched {
         elapsedMs: 100,
         limitMs: this.limitMs,
         patienceMs: this.patienceMs,
+        handoverMs: this.handoverMs,
       })) {
         changes.push(demotion ? `-${brokerId} ${demotion.delayMs}` : `+${brokerId}`);
         this.image = apply(this.image, setDemotion(this.image, brokerId, demotion && { ...demotion, sinceMs: tick }));
@@ -106,6 +108,12 @@ test('demotions: slow metadata excuses no broker that hears no controller', () =
   watched.run(100, { 1: { metadataMs: 500 }, 3: { metadataMs: 500 } });
   watched.unansweredId = 2;
   expect(watched.run(2000)).toEqual(['-2 2000']);
+});
+
+test('demotions: a broker that hears no controller gets more time while a handover may help it', () => {
+  const watched = Object.assign(new Watched(), { unansweredId: 2, handoverMs: 2000 });
+  expect(watched.run(3900)).toEqual([]);
+  expect(watched.run(100)).toEqual(['-2 2000']);
 });
 
 test('demotions: a new controller does not blame the first broker that reports its dead peers', () => {
