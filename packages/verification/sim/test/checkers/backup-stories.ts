@@ -94,10 +94,10 @@ function made(own?: Partial<PointGhost>, cut?: Partial<PointCut>): Harm {
   return ({ backup }) => backup.points.push(point(own, cut));
 }
 
-function heir(words: string, cut: Origin['cut'] = { kind: 'point', point: point() }): Harm {
+function heir(words: string, cut: Origin['cut'] = { kind: 'point', point: point() }, start = 0): Harm {
   return (ghost) => {
     ghost.backup.origins.set('heir', { ghost, topicId: 'T', cut });
-    ghost.backup.heirs.push({ topic: 'heir', partition: 0, copy: copyOf(words) });
+    ghost.backup.heirs.push({ topic: 'heir', partition: 0, copy: copyOf(words, start) });
   };
 }
 
@@ -184,6 +184,17 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
       /lacks the records up to 4/,
       [recovering('a b open |abort reset'), heir('a b open |abort reset')],
       [recovering('a b abort abort |reset'), heir('a b |reset')],
+    ),
+    exception(
+      /\[abort 7,abort \d+\] follow/,
+      [
+        (ghost) => replicate(ghost, KEY, 'open a b').deletionAsked(1, 3),
+        heir('- a b abort reset', { kind: 'deletion' }, 1),
+      ],
+      [
+        (ghost) => replicate(ghost, KEY, 'open commit b').deletionAsked(2, 3),
+        heir('- - b abort reset', { kind: 'deletion' }, 2),
+      ],
     ),
   ],
   'backup/points-keep-coming': [

@@ -1,4 +1,4 @@
-import type { Offset } from '@moldau/base';
+import type { Offset, ProducerId } from '@moldau/base';
 import { RESET_PRODUCER_ID } from '@moldau/records';
 import type { Heir, Origin } from '../../ghost/backup-ghost.ts';
 import type { BucketCopy } from '../../ghost/bucket-ghost.ts';
@@ -76,13 +76,17 @@ function endBeforeRepeatedMarkers(source: PartitionGhost, sourceEnd: Offset): Of
 function cutFault(copy: BucketCopy, end: Offset, source: PartitionGhost): string | undefined {
   const records = [...copy.log.records()];
   const { open } = outcomesOf(records.filter(({ offset }) => offset < end));
-  const expected = (end === copy.manifest.start ? [] : [...open, RESET_PRODUCER_ID]).map((id) => `abort ${id}`);
+  const abortsOf = (ids: readonly ProducerId[]): string[] =>
+    end === copy.manifest.start ? [] : ids.map((id) => `abort ${id}`);
+  const expected = abortsOf([...open, RESET_PRODUCER_ID]);
+  // A transaction is still open when all its records are deleted. It may be aborted, but no reader needs that.
+  const optional = abortsOf(outcomesOf(source.pastWithin({ start: 0, end })).open.filter((id) => !open.includes(id)));
   const found = records
     .filter(({ offset }) => offset >= end)
     .map(({ transaction, value }) =>
       transaction?.outcome ? `${transaction.outcome} ${transaction.producerId}` : value,
     );
-  if (String(found) !== String(expected))
+  if (String(found.filter((each) => !optional.some((abort) => abort === each))) !== String(expected))
     return `[${found}] follow the truncation point at ${end} instead of [${expected}]`;
   return prefixFault(copy, end, source);
 }
