@@ -188,11 +188,11 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
     exception(
       /\[abort 7,abort \d+\] follow/,
       [
-        (ghost) => replicate(ghost, KEY, 'open a b').deletionAsked(1, 3),
+        (ghost) => Object.assign(replicate(ghost, KEY, 'open a b'), { firstOffset: 1 }),
         heir('- a b abort reset', { kind: 'deletion' }, 1),
       ],
       [
-        (ghost) => replicate(ghost, KEY, 'open commit b').deletionAsked(2, 3),
+        (ghost) => Object.assign(replicate(ghost, KEY, 'open commit b'), { firstOffset: 2 }),
         heir('- - b abort reset', { kind: 'deletion' }, 2),
       ],
     ),
