@@ -1057,8 +1057,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'sick-broker-is-reinstated': [
     {
       file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',
-      find: 'unwell.add(brokerId); blame(',
-      replace: 'blame(',
+      find: 'unwell.add(brokerId); if (isTroubled) blame(',
+      replace: 'void 0; if (isTroubled) blame(',
     },
   ],
   'controller-stays-without-brokers': [
