@@ -6,9 +6,10 @@
  * long on a healthy disk. When it does, a small write tests whether a flush would have to wait too.
  * A query, such as that of the free space, also counts after {@link QUERY_HANG_MS}.
  */
-import { type Disk, DiskError, type DiskFile, type DiskLane, type Logger, LogThrottle, type Ports } from '@moldau/base';
-import { DISK_HANG_MS, longWaitMs, StallMeter } from '@moldau/metadata';
+import { type Disk, DiskError, type Logger, LogThrottle, type Ports } from '@moldau/base';
+import { DISK_HANG_MS, longWaitMs } from '@moldau/metadata';
 import { abandonableDisk, DiskWaits } from './abandonable-disk.ts';
+import { type Kind, Operations, watchedDisk } from './disk-operations.ts';
 
 const TEST_FILE_NAME = 'disk-test';
 const TEST_BYTES = 512;
@@ -26,64 +27,6 @@ export interface OnlineDirectory {
   /** Whether flushes wait for a new file of the journal. That takes several operations, which count as one wait. */
   readonly isRollingJournal: boolean;
 }
-
-/** Operations that began at about the same time. */
-interface Cohort {
-  count: number;
-  readonly ended: () => void;
-}
-
-/**
- * The operations of one kind in one directory. The end of any of them is progress, because a busy disk has a queue.
- * That does not hold while one has waited for a whole limit, as the read of a bad sector does.
- */
-class Operations {
-  readonly meter = new StallMeter();
-  #newer = this.#cohort();
-  #older = this.#cohort();
-  /** The least age of the older operations. */
-  #olderMs = 0;
-  #isOverdue = false;
-  readonly #isHeld: () => boolean;
-
-  /** @param isHeld whether the work waits for more than these operations, so that their ends are no progress */
-  constructor(isHeld: () => boolean = () => false) {
-    this.#isHeld = isHeld;
-  }
-
-  get count(): number {
-    return this.#newer.count + this.#older.count;
-  }
-
-  /** Returns the same promise. Its caller handles a failure. */
-  watch<T>(operation: Promise<T>): Promise<T> {
-    this.#newer.count++;
-    operation.then(this.#newer.ended, this.#newer.ended);
-    return operation;
-  }
-
-  tick(tick: { readonly elapsedMs: number; readonly limitMs: number }): void {
-    this.#olderMs += tick.elapsedMs;
-    if (this.#older.count === 0) {
-      [this.#older, this.#newer] = [this.#newer, this.#older];
-      this.#olderMs = 0;
-    }
-    this.#isOverdue = this.#olderMs >= tick.limitMs;
-    this.meter.tick(this.count > 0 || this.#isHeld(), tick);
-  }
-
-  #cohort(): Cohort {
-    const ended = (): void => {
-      cohort.count--;
-      if ((!this.#isOverdue || this.#older.count === 0) && !this.#isHeld()) this.meter.progressed();
-    };
-    const cohort = { count: 0, ended };
-    return cohort;
-  }
-}
-
-/** Queries are kept apart: a frozen file system still answers them, which is no progress of the other work. */
-type Kind = 'flushes' | 'reads' | 'queries' | 'others';
 
 interface Directory extends Readonly<Record<Kind, Operations>> {
   readonly path: string;
@@ -104,7 +47,11 @@ export class DiskWatch {
   /** As of the last tick. */
   #online: readonly OnlineDirectory[] = [];
 
-  constructor(ports: Pick<Ports, 'disk' | 'timers' | 'stopProcess'>, logger: Logger, paths: readonly string[]) {
+  constructor(
+    ports: Pick<Ports, 'clock' | 'disk' | 'timers' | 'stopProcess'>,
+    logger: Logger,
+    paths: readonly string[],
+  ) {
     this.#stopProcess = ports.stopProcess;
     this.#logger = logger;
     this.#throttle = new LogThrottle(ports.timers);
@@ -112,10 +59,12 @@ export class DiskWatch {
       .toSorted((left, right) => right.length - left.length)
       .map((path) => {
         const operations = {
-          flushes: new Operations(() => this.#online.some((each) => each.isRollingJournal && each.path === path)),
-          reads: new Operations(),
-          queries: new Operations(),
-          others: new Operations(),
+          flushes: new Operations(ports.clock, () =>
+            this.#online.some((each) => each.isRollingJournal && each.path === path),
+          ),
+          reads: new Operations(ports.clock),
+          queries: new Operations(ports.clock),
+          others: new Operations(ports.clock),
         };
         const waits = new DiskWaits((err) => {
           if (err instanceof DiskError) logger.warn('a file on an abandoned disk cannot be closed', { path, err });
@@ -148,13 +97,19 @@ export class DiskWatch {
       if (stalledMs > worst.stalledMs) worst = { path, stalledMs };
       if (directory.test !== undefined || tick.tests === 'none') continue;
       directory.pausedMs += tick.elapsedMs;
-      const waitedMs = Math.max(queries.meter.waitedMs, others.meter.waitedMs);
+      const waitedMs = Math.max(queries.waitedMs, others.waitedMs);
       const isWanted = tick.tests === 'all' || waitedMs >= longWaitMs(tick.limitMs);
       // A test that ends would count as progress of a flush that still waits.
       if (isWanted && flushes.count === 0 && directory.pausedMs >= TEST_PAUSE_MS)
         directory.test = this.#test(directory).catch(this.#stopProcess);
     }
     return worst;
+  }
+
+  /** For the slowest directory that counts: how long its flushes lately take, or its current wait if that is longer. */
+  get latencyMs(): number {
+    const online = this.#directories.filter(({ path }) => this.#online.some((each) => each.path === path));
+    return Math.max(0, ...online.map((each) => Math.max(each.flushes.flushMs, currentWaitMs(each))));
   }
 
   /** Returns for how long the data directory with this path has stalled lately. */
@@ -199,8 +154,8 @@ export class DiskWatch {
   }
 
   #noteWait(directory: Directory, limitMs: number): void {
-    const { path, flushes, reads, waits, unansweredMs: beforeMs } = directory;
-    const waitedMs = Math.round(Math.max(flushes.meter.waitedMs, reads.meter.waitedMs, queryHangMs(directory)));
+    const { path, waits, unansweredMs: beforeMs } = directory;
+    const waitedMs = Math.round(currentWaitMs(directory));
     // The limit grows with the load, which does not end a wait.
     const isLong = waitedMs >= Math.min(limitMs, beforeMs ?? limitMs);
     directory.unansweredMs = isLong ? waitedMs : undefined;
@@ -234,45 +189,10 @@ export class DiskWatch {
   }
 }
 
-function queryHangMs({ queries: { meter } }: Directory): number {
-  return meter.waitedMs >= QUERY_HANG_MS ? meter.waitedMs : 0;
+function currentWaitMs(directory: Directory): number {
+  return Math.max(directory.flushes.waitedMs, directory.reads.waitedMs, queryHangMs(directory));
 }
 
-function kindOf(lane: DiskLane): Kind {
-  return lane === 'journal' ? 'flushes' : lane === 'read' ? 'reads' : 'others';
-}
-
-function watchedDisk(disk: Disk, operationsOf: (path: string, kind: Kind) => Operations | undefined): Disk {
-  const watch = <T>(path: string, operation: Promise<T>, kind: Kind = 'others'): Promise<T> =>
-    operationsOf(path, kind)?.watch(operation) ?? operation;
-  return {
-    open(path, options) {
-      const operations = operationsOf(path, kindOf(options.lane));
-      const opening = disk.open(path, options);
-      return operations?.watch(opening).then((file) => watchedFile(file, operations)) ?? opening;
-    },
-    makeDirectory: (path) => watch(path, disk.makeDirectory(path)),
-    list: (path) => watch(path, disk.list(path)),
-    rename: (source, target) => watch(target, disk.rename(source, target)),
-    removeFile: (path) => watch(path, disk.removeFile(path)),
-    removeDirectory: (path) => watch(path, disk.removeDirectory(path)),
-    syncDirectory: (path) => watch(path, disk.syncDirectory(path)),
-    lock: (path, options) => disk.lock(path, options),
-    space: (path) => watch(path, disk.space(path), 'queries'),
-    hasOtherNames: (path) => watch(path, disk.hasOtherNames?.(path) ?? Promise.resolve(false), 'queries'),
-    identify: (path) => watch(path, disk.identify?.(path) ?? Promise.resolve(undefined), 'queries'),
-  };
-}
-
-function watchedFile(file: DiskFile, operations: Operations): DiskFile {
-  return {
-    path: file.path,
-    size: () => operations.watch(file.size()),
-    read: (position, into) => operations.watch(file.read(position, into)),
-    write: (position, parts) => operations.watch(file.write(position, parts)),
-    sync: () => operations.watch(file.sync()),
-    writeDurably: (position, parts, io) => operations.watch(file.writeDurably(position, parts, io)),
-    truncate: (size) => operations.watch(file.truncate(size)),
-    close: () => operations.watch(file.close()),
-  };
+function queryHangMs({ queries: { waitedMs } }: Directory): number {
+  return waitedMs >= QUERY_HANG_MS ? waitedMs : 0;
 }

@@ -9,6 +9,8 @@ const PEERS_MAX = 32;
 const PATH_LENGTH_MAX = 300;
 /** A heartbeat is sent at once when a stall has changed by this share of the limit. */
 const STEP_SHARE = 1 / 8;
+/** Flushes below this share of the limit are too short to add up to a long wait. */
+const LATENCY_SHARE_MIN = 1 / 32;
 /** A follower that was awaited stays in the report for this long, so that one heartbeat may be lost. */
 const AWAITED_MS = 1_000;
 /** After this many limits, the controller has demoted a broker even among busy ones, if it can. */
@@ -48,7 +50,7 @@ export class Witness {
     this.#pings = new PeerPings(ports, context.nodeId);
   }
 
-  /** Undefined if nothing has stalled. */
+  /** Undefined if nothing has stalled, and the disks are fast. */
   get stalls(): Stalls | undefined {
     return this.#stalls;
   }
@@ -145,10 +147,13 @@ export class Witness {
     this.#metadata.tick(metadata.lag > 0, tick);
     const disk = disks.tick(onlineDirectories(), { ...tick, tests: this.#tests.testsDisks ? 'all' : 'stalled' });
     const metadataMs = this.#metadata.stalledMs;
-    if (disk.stalledMs + metadataMs + peers.length + this.#awaited.size === 0) return undefined;
+    const { latencyMs } = disks;
+    const diskLatencyMs = latencyMs < tick.limitMs * LATENCY_SHARE_MIN ? 0 : Math.round(latencyMs);
+    if (disk.stalledMs + diskLatencyMs + metadataMs + peers.length + this.#awaited.size === 0) return undefined;
     return {
       diskMs: Math.round(disk.stalledMs),
       diskPath: disk.path.slice(-PATH_LENGTH_MAX),
+      diskLatencyMs,
       isDiskStallOver: disks.isStallOver(disk.path),
       metadataMs: Math.round(metadataMs),
       isMetadataStallOver: this.#metadata.isOver,

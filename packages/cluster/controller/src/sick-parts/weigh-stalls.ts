@@ -16,11 +16,11 @@
  * is found among busy ones.
  *
  * A stall that is over makes a broker troubled, but not sick. Otherwise it would be blamed as soon as the
- * stalls of the others have faded.
+ * stalls of the others have faded. Nor is a disk sick if most are about as slow: of equal disks, only the busy ones stall.
  */
 import type { NodeId } from '@moldau/base';
 import { brokersText, countCopies, type DomainOf, longWaitMs, secondsText } from '@moldau/metadata';
-import type { Demotion, PeerStall, Stalls } from '@moldau/proto';
+import type { Demotion, Stalls } from '@moldau/proto';
 
 /** A broker that is not fenced. */
 export interface Witness {
@@ -50,6 +50,8 @@ const WITNESSES_MIN = 2;
 /** It takes a third failure domain to tell a bad link from a bad broker. */
 const LINK_DOMAINS_MIN = 3;
 const NAMED_WITNESSES_MAX = 5;
+/** Latencies of disks count as alike within this factor, because single flushes vary. */
+const DISK_LATENCY_FACTOR = 4;
 
 /** For each broker, the longer of the stalls that it and each peer have reported of one another. */
 type Links = ReadonlyMap<NodeId, Map<NodeId, number>>;
@@ -65,7 +67,7 @@ interface Scale {
 }
 
 export function weighStalls(witnesses: readonly Witness[], limitMs: number, domainOf: DomainOf): Weighing {
-  // If most brokers wait for metadata, the controller is the likely cause. Their waits still reach the limit one by one.
+  // If most brokers wait for metadata, the controller is the likely cause. The first to reach the limit is then not sick.
   const waiting = witnesses.filter(({ hasLatelyAwaitedMetadata }) => hasLatelyAwaitedMetadata);
   const isMetadataSlow = countDomains(waiting, domainOf) > demotedDomainsMax(witnesses, domainOf);
   const above = (floorMs: number): Scale => ({
@@ -87,8 +89,8 @@ export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: Domai
 
 function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf): Weighing {
   const { floorMs, limitMs, nearLimitMs, excusedMs } = scale;
-  const links = linksOf(witnesses, floorMs, () => true);
-  const openLinks = linksOf(witnesses, floorMs, ({ isOver }) => !isOver);
+  const links = linksOf(witnesses, floorMs);
+  const domainsMax = demotedDomainsMax(witnesses, domainOf);
   const sick = new Map<NodeId, Sickness>();
   const unwell = new Set<NodeId>();
   const troubled: NodeId[] = [];
@@ -106,11 +108,23 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
       .filter((peer) => peer.stalledMs >= limitMs && !peer.isOver && links.get(brokerId)?.has(peer.brokerId))
       .map((peer) => peer.brokerId);
   const isOverloaded = ({ patienceMs = 0 }: Witness): boolean => patienceMs >= limitMs;
+  const stillStalls = (fromId: NodeId, toId: NodeId): boolean =>
+    (witnesses.find(({ brokerId }) => brokerId === fromId)?.stalls?.peers ?? []).some(
+      (peer) => peer.brokerId === toId && peer.stalledMs > floorMs && !peer.isOver,
+    );
+  const diskSickness = ({ diskMs, diskPath, isDiskStallOver, diskLatencyMs }: Stalls): Sickness | undefined => {
+    if (diskMs < limitMs || isDiskStallOver) return undefined;
+    const asSlow = witnesses.filter(({ stalls }) => (stalls?.diskLatencyMs ?? 0) * DISK_LATENCY_FACTOR > diskLatencyMs);
+    if (countDomains(asSlow, domainOf) > domainsMax) return undefined;
+    const evidence = `its data directory ${diskPath} kept writes or reads waiting for ${secondsText(diskMs)}`;
+    return { part: 'disk', evidence };
+  };
   const contactSickness = (witness: Witness): Sickness | undefined => {
     const accuserIds = accusers(witness, nearLimitMs);
     if (countCopies(accuserIds, domainOf) + Number(isLate(witness) || isOverloaded(witness)) < WITNESSES_MIN)
       return undefined;
-    if (!accuserIds.some((id) => openLinks.get(witness.brokerId)?.has(id))) return undefined;
+    if (!accuserIds.some((id) => stillStalls(id, witness.brokerId) || stillStalls(witness.brokerId, id)))
+      return undefined;
     const evidence = contactEvidence(accuserIds, nearLimitMs, isLate(witness));
     return {
       part: 'contact',
@@ -144,9 +158,12 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
     // A healthy broker has shorter waits for metadata, until it has replaced the stream of a sick controller.
     const isTroubled = stalls.diskMs > floorMs || Math.max(stalls.metadataMs - excusedMs, unansweredMs) >= nearLimitMs;
     if (isTroubled || stalls.metadataMs >= nearLimitMs) unwell.add(brokerId);
-    if (isTroubled) blame(brokerId, contactSickness(witness) ?? ownSickness(stalls, unansweredMs, scale));
+    if (isTroubled)
+      blame(
+        brokerId,
+        contactSickness(witness) ?? diskSickness(stalls) ?? metadataSickness(stalls, unansweredMs, scale),
+      );
   }
-  const domainsMax = demotedDomainsMax(witnesses, domainOf);
   let open = witnesses.filter((witness) => weightOf(witness) > 0);
   while (countCopies(troubled, domainOf) <= domainsMax) {
     if (open.length === 0) return { sick, unwell };
@@ -168,10 +185,10 @@ function countDomains(witnesses: readonly Witness[], domainOf: DomainOf): number
   return new Set(witnesses.map(({ brokerId }) => domainOf(brokerId))).size;
 }
 
-function linksOf(witnesses: readonly Witness[], floorMs: number, counts: (stall: PeerStall) => boolean): Links {
+function linksOf(witnesses: readonly Witness[], floorMs: number): Links {
   const links = new Map(witnesses.map(({ brokerId }) => [brokerId, new Map<NodeId, number>()]));
   for (const { brokerId, stalls } of witnesses) {
-    for (const { brokerId: peer, stalledMs } of stalls?.peers.filter(counts) ?? []) {
+    for (const { brokerId: peer, stalledMs } of stalls?.peers ?? []) {
       if (peer === brokerId || stalledMs <= floorMs || !links.has(peer)) continue;
       const longestMs = Math.max(stalledMs, links.get(peer)?.get(brokerId) ?? 0);
       links.get(peer)?.set(brokerId, longestMs);
@@ -181,12 +198,8 @@ function linksOf(witnesses: readonly Witness[], floorMs: number, counts: (stall:
   return links;
 }
 
-function ownSickness(stalls: Stalls, unansweredMs: number, { limitMs, excusedMs }: Scale): Sickness | undefined {
-  const { diskMs, diskPath, metadataMs } = stalls;
-  if (diskMs >= limitMs && !stalls.isDiskStallOver) {
-    const evidence = `its data directory ${diskPath} kept writes or reads waiting for ${secondsText(diskMs)}`;
-    return { part: 'disk', evidence };
-  }
+function metadataSickness(stalls: Stalls, unansweredMs: number, { limitMs, excusedMs }: Scale): Sickness | undefined {
+  const { metadataMs } = stalls;
   if (unansweredMs < limitMs && (metadataMs - excusedMs < limitMs || stalls.isMetadataStallOver)) return undefined;
   const waitedMs = Math.max(metadataMs, unansweredMs);
   return { part: 'metadata', evidence: `it waited ${secondsText(waitedMs)} for changes of the metadata` };

@@ -9,6 +9,7 @@ type Report =
   | 'late'
   | {
       readonly disk?: number;
+      readonly latency?: number;
       readonly metadata?: number;
       readonly patience?: number;
       readonly pings?: Record<number, number>;
@@ -23,7 +24,12 @@ function sickOf(reports: readonly Report[], domainOf = (brokerId: number) => bro
       stalledMs,
       isOver: false,
     }));
-    const stalls = Stalls.create({ diskMs: report.disk ?? 0, metadataMs: report.metadata ?? 0, peers });
+    const stalls = Stalls.create({
+      diskMs: report.disk ?? 0,
+      diskLatencyMs: report.latency ?? 0,
+      metadataMs: report.metadata ?? 0,
+      peers,
+    });
     return { brokerId: index + 1, stalls, isDemoted: false, patienceMs: report.patience ?? 0 };
   });
   return [...weighStalls(witnesses, LONG, domainOf).sick].map(([id, { part }]) => `${id} ${part}`).join(', ');
@@ -35,6 +41,9 @@ test.each<[string, Report[], string]>([
   ['a shorter stall is not enough', [{}, { disk: LONG - 100 }, {}], ''],
   ['so is a broker that gets no metadata', [{ metadata: LONG }, {}, {}], '1 metadata'],
   ['nobody is sick if most disks are slow', [{ disk: SHORT }, { disk: LONG }, {}], ''],
+  ['a busy disk is not sick beside an idle one as slow', [{ latency: 200 }, { disk: LONG, latency: 400 }, {}], ''],
+  ['it is if it takes far longer', [{ latency: 200 }, { disk: LONG, latency: 800 }, { latency: 200 }], '2 disk'],
+  ['it is if most are fast', [{ latency: 400 }, { disk: LONG, latency: 400 }, {}, {}, {}], '2 disk'],
   ['a broker that two others cannot reach is sick', [{ pings: { 2: LONG } }, {}, { pings: { 2: LONG } }], '2 contact'],
   ['a broker that blames all others is the sick one', [{}, { pings: { 1: LONG, 3: LONG } }, {}], '2 contact'],
   ['one end of a single bad link gives way', [{ pings: { 2: LONG } }, { pings: { 1: LONG } }, {}], '1 link'],

@@ -390,9 +390,11 @@ export interface Stalls {
   /** Whether the last long wait for that directory, or for metadata, ended at least half of the limit ago. */
   readonly isDiskStallOver: boolean;
   readonly isMetadataStallOver: boolean;
+  /** How long a flush lately takes on the slowest data directory, or its current wait if that is longer. 0 if it is short. */
+  readonly diskLatencyMs: number;
 }
 export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
-  empty: () => ({ diskMs: 0, diskPath: '', metadataMs: 0, peers: [], awaitedIds: [], isDiskStallOver: false, isMetadataStallOver: false }),
+  empty: () => ({ diskMs: 0, diskPath: '', metadataMs: 0, peers: [], awaitedIds: [], isDiskStallOver: false, isMetadataStallOver: false, diskLatencyMs: 0 }),
   write(w, m) {
     if (m.diskMs !== 0) w.uint32(8).uint32(m.diskMs);
     if (m.diskPath !== '') w.uint32(18).string(m.diskPath);
@@ -405,6 +407,7 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
     }
     if (m.isDiskStallOver !== false) w.uint32(48).bool(m.isDiskStallOver);
     if (m.isMetadataStallOver !== false) w.uint32(56).bool(m.isMetadataStallOver);
+    if (m.diskLatencyMs !== 0) w.uint32(64).uint32(m.diskLatencyMs);
   },
   read(r, end) {
     let diskMs: number = 0;
@@ -414,6 +417,7 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
     const awaitedIds: number[] = [];
     let isDiskStallOver: boolean = false;
     let isMetadataStallOver: boolean = false;
+    let diskLatencyMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -441,11 +445,14 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
         case 56:
           isMetadataStallOver = r.bool();
           break;
+        case 64:
+          diskLatencyMs = r.uint32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { diskMs, diskPath, metadataMs, peers, awaitedIds, isDiskStallOver, isMetadataStallOver };
+    return { diskMs, diskPath, metadataMs, peers, awaitedIds, isDiskStallOver, isMetadataStallOver, diskLatencyMs };
   },
 });
 

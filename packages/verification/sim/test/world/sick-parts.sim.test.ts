@@ -396,6 +396,32 @@ test.each<[string, (cluster: SickWorld) => unknown]>([
   await cluster.staysCalm(10_000);
 });
 
+test.each([250, 320, 380, 500])('no storms: busy brokers stay if all disks are %d times slower', async (factor) => {
+  // A cluster with reassignments has five brokers, so most are idle.
+  const cluster = await SickWorld.open({}, { reassignEveryMs: 1 });
+  await cluster.stopProducing();
+  const topic = {
+    name: 'busy',
+    assignments: [{ partition: 0, brokerIds: [1, SICK] }],
+    configs: { durability: 'flushed' },
+  };
+  await cluster.asAdmin((client) => client.admin().createTopics([topic]));
+  for (const { disk } of cluster.world.brokers.values()) disk.slowDown('', factor);
+  clientMachine(cluster.world, 'busy', (client, ports) => {
+    const producer = client.producer({ value: string() });
+    const fail = (error: unknown) => cluster.world.fail(error);
+    const send = (): void => {
+      producer.send('busy', { value: Array.from({ length: 200 }, () => ports.random.uint32()).join() }).catch(fail);
+      ports.timers.after(100, send);
+    };
+    send();
+  }).start();
+  await cluster.staysCalm(60_000);
+
+  cluster.broker(SICK).disk.hang();
+  expect(await cluster.world.runUntil(() => cluster.demotedIds.includes(SICK), 5_000)).toBe(true);
+});
+
 test.each([[BROKER_IDS], [[SICK]]])(
   'sick controller: it hands over if the brokers %j reach only its peers',
   async (ids) => {

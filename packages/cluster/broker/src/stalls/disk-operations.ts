@@ -1,0 +1,138 @@
+import type { Clock, Disk, DiskFile, DiskLane } from '@moldau/base';
+import { StallMeter } from '@moldau/metadata';
+
+/** The mean duration of flushes covers about this much time. */
+const FLUSH_MEAN_MS = 2_000;
+
+/** Queries are kept apart: a frozen file system still answers them, which is no progress of the other work. */
+export type Kind = 'flushes' | 'reads' | 'queries' | 'others';
+
+/** Operations that began at about the same time. */
+interface Cohort {
+  count: number;
+  readonly ended: () => void;
+}
+
+/**
+ * The operations of one kind in one directory. The end of any of them is progress, because a busy disk has a queue.
+ * That does not hold while one has waited for a whole limit, as the read of a bad sector does.
+ */
+export class Operations {
+  readonly meter = new StallMeter();
+  readonly #clock: Clock;
+  readonly #isHeld: () => boolean;
+  #newer = this.#cohort();
+  #older = this.#cohort();
+  /** The least age of the older operations. */
+  #olderMs = 0;
+  #isOverdue = false;
+  #waitedMs = 0;
+  #flushMs = 0;
+  #flushedAtMs = Number.NEGATIVE_INFINITY;
+
+  /** @param isHeld whether the work waits for more than these operations, so that the meter sees no progress in their ends */
+  constructor(clock: Clock, isHeld: () => boolean = () => false) {
+    this.#clock = clock;
+    this.#isHeld = isHeld;
+  }
+
+  get count(): number {
+    return this.#newer.count + this.#older.count;
+  }
+
+  /** The time since the disk last answered; 0 if nothing waits. */
+  get waitedMs(): number {
+    return this.#waitedMs;
+  }
+
+  /** The mean duration of the recent flushes. */
+  get flushMs(): number {
+    return this.#flushMs;
+  }
+
+  /** Returns the same promise. Its caller handles a failure. */
+  watch<T>(operation: Promise<T>): Promise<T> {
+    this.#newer.count++;
+    operation.then(this.#newer.ended, this.#newer.ended);
+    return operation;
+  }
+
+  /** As {@link watch}, and measures the duration. */
+  watchFlush<T>(flush: Promise<T>): Promise<T> {
+    const cohort = this.#newer;
+    const startMs = this.#clock.nowMs();
+    const ended = (): void => {
+      const endMs = this.#clock.nowMs();
+      // Each flush stands for the time since the one before, so a single test tells of an idle disk.
+      const weight = Math.min(1, (endMs - this.#flushedAtMs) / FLUSH_MEAN_MS);
+      this.#flushMs += weight * (endMs - startMs - this.#flushMs);
+      this.#flushedAtMs = endMs;
+      cohort.ended();
+    };
+    cohort.count++;
+    flush.then(ended, ended);
+    return flush;
+  }
+
+  tick(tick: { readonly elapsedMs: number; readonly limitMs: number }): void {
+    this.#olderMs += tick.elapsedMs;
+    if (this.#older.count === 0) {
+      [this.#older, this.#newer] = [this.#newer, this.#older];
+      this.#olderMs = 0;
+    }
+    this.#isOverdue = this.#olderMs >= tick.limitMs;
+    this.#waitedMs = this.count > 0 ? this.#waitedMs + tick.elapsedMs : 0;
+    this.meter.tick(this.count > 0 || this.#isHeld(), tick);
+  }
+
+  #cohort(): Cohort {
+    const ended = (): void => {
+      cohort.count--;
+      if (this.#isOverdue && this.#older.count > 0) return;
+      this.#waitedMs = 0;
+      if (!this.#isHeld()) this.meter.progressed();
+    };
+    const cohort = { count: 0, ended };
+    return cohort;
+  }
+}
+
+function kindOf(lane: DiskLane): Kind {
+  return lane === 'journal' ? 'flushes' : lane === 'read' ? 'reads' : 'others';
+}
+
+/** Returns a disk that counts its operations. */
+export function watchedDisk(disk: Disk, operationsOf: (path: string, kind: Kind) => Operations | undefined): Disk {
+  const watch = <T>(path: string, operation: Promise<T>, kind: Kind = 'others'): Promise<T> =>
+    operationsOf(path, kind)?.watch(operation) ?? operation;
+  return {
+    open(path, options) {
+      const operations = operationsOf(path, kindOf(options.lane));
+      const opening = disk.open(path, options);
+      return operations?.watch(opening).then((file) => watchedFile(file, operations)) ?? opening;
+    },
+    makeDirectory: (path) => watch(path, disk.makeDirectory(path)),
+    list: (path) => watch(path, disk.list(path)),
+    rename: (source, target) => watch(target, disk.rename(source, target)),
+    removeFile: (path) => watch(path, disk.removeFile(path)),
+    removeDirectory: (path) => watch(path, disk.removeDirectory(path)),
+    syncDirectory: (path) => watch(path, disk.syncDirectory(path)),
+    lock: (path, options) => disk.lock(path, options),
+    space: (path) => watch(path, disk.space(path), 'queries'),
+    hasOtherNames: (path) => watch(path, disk.hasOtherNames?.(path) ?? Promise.resolve(false), 'queries'),
+    identify: (path) => watch(path, disk.identify?.(path) ?? Promise.resolve(undefined), 'queries'),
+  };
+}
+
+function watchedFile(file: DiskFile, operations: Operations): DiskFile {
+  return {
+    path: file.path,
+    size: () => operations.watch(file.size()),
+    read: (position, into) => operations.watch(file.read(position, into)),
+    write: (position, parts) => operations.watch(file.write(position, parts)),
+    sync: () => operations.watchFlush(file.sync()),
+    writeDurably: (position, parts, io) => operations.watchFlush(file.writeDurably(position, parts, io)),
+    truncate: (size) => operations.watch(file.truncate(size)),
+    close: () => operations.watch(file.close()),
+  };
+}
