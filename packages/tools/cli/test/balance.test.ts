@@ -1,4 +1,4 @@
-import { RequestError } from '@moldau/base';
+import { present, RequestError } from '@moldau/base';
 import {
   type AlterConfigsRequest,
   type AlterPartitionReassignmentsRequest,
@@ -17,7 +17,9 @@ function fourBrokers(isSlow = false): ScriptedCluster {
   cluster.brokerIds = [1, 2, 3, 4];
   cluster.configs = [];
   const partitions = cluster.addTopic('orders', 4);
-  cluster.onChange = (_, request) => {
+  cluster.onChange = (path, request) => {
+    if (path.endsWith('/ElectLeaders'))
+      for (const each of partitions) Object.assign(each, { leaderId: each.replicas[0], isr: each.replicas });
     const { reassignments = [] } = request as Partial<AlterPartitionReassignmentsRequest>;
     for (const { partition, replicas } of reassignments) {
       const to = replicas?.brokerIds ?? [];
@@ -62,6 +64,18 @@ describe('cluster balance', () => {
     expect(await cluster.run(['cluster', 'balance'])).toMatchObject({
       code: 0,
       err: 'the plan leaves out disk space: a broker has not told its free space\nthere is nothing to move\n',
+    });
+  });
+
+  test('exit code 4 names the partitions whose preferred leader the election has passed over', async () => {
+    const cluster = fourBrokers();
+    await cluster.run(['cluster', 'balance', '-y']);
+    const passed = present(cluster.topics.get('orders')?.[1], 'the partition');
+    Object.assign(passed, { leaderId: passed.replicas[1] });
+    cluster.onChange = () => ({ metadataOffset: 2, outcomes: [] });
+    expect(await cluster.run(['cluster', 'balance', '-y'])).toMatchObject({
+      code: 4,
+      err: expect.stringContaining('cannot lead now in 1 partition: orders/1'),
     });
   });
 

@@ -16,6 +16,7 @@ import type { Context } from '../../context.ts';
 import { durationMs } from '../../input/duration.ts';
 import { describeAll, type MoveOptions, runMoves, showPlan, UNDO_MOVES } from '../../moves/move-run.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
+import { skipWarnings } from '../../partitions/skipped-leaders.ts';
 
 /**
  * Evens out the replicas, leaders, bytes and traffic of brokers, waits, and elects the preferred leaders. Reassignments
@@ -39,8 +40,11 @@ export async function balanceCluster(
   const ongoing = new Set([...partitionsByKey(cluster.topics)].flatMap(([key, each]) => (isMoving(each) ? [key] : [])));
   const exitCode = await runMoves(context, admin, { moves, ongoing, wait: true, rate });
   await admin.electLeaders('all', context.call);
+  const skipped = skipWarnings(context, await describeAll(context, admin));
+  for (const warning of skipped) context.warn(warning);
   // Free space only limits the plan. The other parts are what it was to even out.
-  return exitCode === EXIT.done && gaps.some(({ part }) => part !== 'disk space') ? EXIT.incomplete : exitCode;
+  const isPartial = skipped.length > 0 || gaps.some(({ part }) => part !== 'disk space');
+  return exitCode === EXIT.done && isPartial ? EXIT.incomplete : exitCode;
 }
 
 /** What each broker has before and after the moves. */

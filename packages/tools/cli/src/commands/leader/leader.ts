@@ -1,11 +1,11 @@
-import { type Cluster, isMoving, unpreferredPartitions } from '@moldau/admin-plans';
-import { counted, shortened } from '@moldau/base';
+import { counted } from '@moldau/base';
 import type { Admin, PartitionName, TopicDescription } from '@moldau/client';
 import { EXIT, usageError } from '../../cli-error.ts';
 import { type Context, itemErrors } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
 import { confirmLoss, isWholeTopic, keyOf, partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
 import { planOf } from '../../partitions/plan-file.ts';
+import { skipWarnings } from '../../partitions/skipped-leaders.ts';
 
 export interface ElectOptions {
   readonly all?: boolean;
@@ -55,21 +55,6 @@ export async function electLeaders(context: Context, given: readonly string[], o
     errors,
   });
   return code === EXIT.done && skipped.length > 0 ? EXIT.incomplete : code;
-}
-
-/** Names what the controller passes over when it elects all. A partition that moves gets its leader at the end of the move. */
-function skipWarnings({ options }: Context, { brokers, topics }: Cluster): readonly string[] {
-  const left = unpreferredPartitions(brokers, topics).filter((each) => !isMoving(each));
-  const behind = left.filter((each) => !each.isr.includes(each.preferredId));
-  const refused = options.dryRun === true ? [] : left.filter((each) => each.isr.includes(each.preferredId));
-  const named = (some: typeof left): string =>
-    `${counted(some.length, 'partition')}: ${shortened(some.map(keyOf).join(', '))}`;
-  return [
-    ...(behind.length > 0 ? [`the preferred leader is not in sync in ${named(behind)}`] : []),
-    ...(refused.length > 0
-      ? [`the preferred leader cannot lead now in ${named(refused)}. Elect one by name to see why`]
-      : []),
-  ];
 }
 
 async function elect(
