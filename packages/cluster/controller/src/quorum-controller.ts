@@ -116,7 +116,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       random: ports.random,
       partitionsMax: config.partitionsMax,
       bestLogOf: (partition) => this.#elections?.bestOf(partition),
-      flappingIds: () => this.#watch?.flappingIds() ?? [],
+      unsteadyIds: () => this.#watch?.unsteadyIds() ?? [],
     };
     this.space = new SpaceReports(ports.clock);
     this.writer = new MetadataWriter(ports, this.log, this);
@@ -129,6 +129,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#drain = new ZoneDrain(ports, {
       zone: config.rack ?? '',
       quorum: () => this.writer.quorum,
+      unsteadyIds: () => this.#watch?.unsteadyIds() ?? [],
       write: (records, cause) => this.#write(records, cause),
     });
     this.#idleAfter();
@@ -303,7 +304,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     });
     this.#balancer = new Balancer(this.#ports, this.#times, {
       image: () => this.projected,
-      flappingIds: () => this.#watch?.flappingIds() ?? [],
+      unsteadyIds: () => this.#watch?.unsteadyIds() ?? [],
       write: (records, cause) => this.#write(records, cause),
     });
     this.#voters = new VoterRepair(this.#ports, this.#config, this.writer, (voter) =>

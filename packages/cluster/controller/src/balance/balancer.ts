@@ -16,7 +16,7 @@ import { throttleRecord, throttlingConfigs } from './throttle.ts';
 
 /** Time between two checks of a throttle. A check visits all partitions. */
 const CHECK_INTERVAL_MS = 5_000;
-/** Time until the next check after a full batch of leaders, and while a broker is flapping. */
+/** Time until the next check after a full batch of leaders, and while the heartbeats of a broker are unsteady. */
 const LEADERS_PAUSE_MS = 1_000;
 /** Longest time that a throttle stays without moves. A client sets it first, and may need several requests. */
 const THROTTLE_IDLE_MS_MAX = 10_000;
@@ -24,7 +24,7 @@ const THROTTLE_IDLE_MS_MAX = 10_000;
 /** The cluster as the active controller has decided it. */
 export interface BalancedCluster {
   image(): ClusterImage;
-  flappingIds(): readonly NodeId[];
+  unsteadyIds(): readonly NodeId[];
   write(records: readonly MetadataRecord[], cause?: string): void;
 }
 
@@ -90,7 +90,7 @@ export class Balancer {
   }
 
   #checkLeaders(): void {
-    if (this.#cluster.flappingIds().length > 0) {
+    if (this.#cluster.unsteadyIds().length > 0) {
       this.#checkLeadersAfter(LEADERS_PAUSE_MS);
       return;
     }

@@ -173,10 +173,10 @@ export class BrokerWatch {
   }
 
   /** Returns the brokers that are likely to be fenced again, and might not learn that they have become leaders. */
-  flappingIds(): NodeId[] {
+  unsteadyIds(): NodeId[] {
     const nowMs = this.#ports.clock.nowMs();
     const brokers = [...this.#cluster.projected.brokers.values()];
-    return brokers.filter((broker) => this.#backoff.isFlapping(broker, nowMs)).map(({ brokerId }) => brokerId);
+    return brokers.filter((broker) => this.#backoff.isUnsteady(broker, nowMs)).map(({ brokerId }) => brokerId);
   }
 
   disconnected(stream: RpcStream<HeartbeatResponse>): void {

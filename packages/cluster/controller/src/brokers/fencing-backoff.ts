@@ -55,7 +55,7 @@ export class FencingBackoff {
   }
 
   /** Whether a broker has returned from an expired session, and its heartbeats have just had a gap again. */
-  isFlapping({ brokerId, brokerEpoch, fenced }: BrokerState, nowMs: number): boolean {
+  isUnsteady({ brokerId, brokerEpoch, fenced }: BrokerState, nowMs: number): boolean {
     const known = this.#expiries.get(brokerId);
     if (fenced || known?.brokerEpoch !== brokerEpoch || nowMs - known.lastMs >= FORGIVEN_AFTER_MS) return false;
     return nowMs - known.heardMs > GAP_MS_MAX || nowMs - known.resumedMs < STEADY.msMax;

@@ -28,8 +28,8 @@ export interface DecisionContext {
   readonly partitionsMax?: number | undefined;
   /** See `LogElections.bestOf`. */
   readonly bestLogOf?: (partition: PartitionState) => NodeId | undefined;
-  /** See `BrokerWatch.flappingIds`. */
-  readonly flappingIds?: () => readonly NodeId[];
+  /** See `BrokerWatch.unsteadyIds`. */
+  readonly unsteadyIds?: () => readonly NodeId[];
 }
 
 export const OK: Outcome = { errorCode: NO_ERROR, message: '' };

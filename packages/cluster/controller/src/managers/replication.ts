@@ -124,9 +124,9 @@ export function reportReplicas(image: ClusterImage, request: ReportReplicasReque
 export function electLeaders(
   image: ClusterImage,
   request: ElectLeadersRequest,
-  { random, bestLogOf, flappingIds }: DecisionContext,
+  { random, bestLogOf, unsteadyIds }: DecisionContext,
 ): Decision<ElectLeadersResponse> {
-  const flapping = flappingIds?.() ?? [];
+  const avoided = unsteadyIds?.() ?? [];
   const respond =
     (outcomes: readonly Outcome[]) =>
     (metadataOffset: number): ElectLeadersResponse => ({ metadataOffset, outcomes });
@@ -135,13 +135,10 @@ export function electLeaders(
       const message = 'An unclean election can lose records, so it is made for named partitions only. Name them.';
       return { records: [], respond: respond([rejection('INVALID_REQUEST', message)]) };
     }
-    const changes = partitionsToPreferredLeaders(image, electable(image));
-    return {
-      records: partitionChanges(changes.filter(({ leader = NO_LEADER }) => !flapping.includes(leader))),
-      respond: respond([]),
-    };
+    const changes = partitionsToPreferredLeaders(image, electable(image), { avoided });
+    return { records: partitionChanges(changes), respond: respond([]) };
   }
-  if (!request.unclean) return decideEach(request.partitions, (name) => electPreferred(image, name, flapping));
+  if (!request.unclean) return decideEach(request.partitions, (name) => electPreferred(image, name, avoided));
   const renewed = new Set<TopicId>();
   const elections = decideEach(request.partitions, (name) => {
     const [topic, change] = [topicByName(image, name.topic), electUnclean(image, name, bestLogOf)];
@@ -167,7 +164,7 @@ function beginsNewHistory({ restoreId }: ClusterImage, { name, partitions }: Top
 function electPreferred(
   image: ClusterImage,
   name: PartitionName,
-  flappingIds: readonly NodeId[],
+  unsteadyIds: readonly NodeId[],
 ): PartitionChangeRecord | Outcome {
   const partition = namedPartition(image, name);
   if (partition === undefined) return unknownPartition(name);
@@ -175,14 +172,14 @@ function electPreferred(
   const preferred = preferredLeader(partition, context.rankOf);
   if (partition.leader === preferred)
     return rejection('ELECTION_NOT_NEEDED', `Broker ${preferred} is already the leader.`);
-  const change = changePartition(partition, { election: 'preferred' }, context);
-  if (change?.leader !== undefined && flappingIds.includes(change.leader))
-    return rejection(
-      'PREFERRED_LEADER_NOT_AVAILABLE',
-      `Broker ${change.leader} was fenced lately, and its heartbeats have gaps again. Check its processor and its network.`,
-    );
+  const change = changePartition(partition, { election: 'preferred', avoided: unsteadyIds }, context);
   // While the preferred leader cannot lead, a replica in the next zone stands in.
   if (change?.leader !== undefined) return change;
+  if (preferred !== undefined && unsteadyIds.includes(preferred))
+    return rejection(
+      'PREFERRED_LEADER_NOT_AVAILABLE',
+      `Broker ${preferred} was fenced lately, and its heartbeats have gaps again. Check its processor and its network.`,
+    );
   if (preferred !== undefined && (isDemotedIn(image, preferred) || partition.isr.includes(preferred)))
     return rejection(
       'PREFERRED_LEADER_NOT_AVAILABLE',
@@ -226,7 +223,7 @@ function namedPartition(image: ClusterImage, { topic, partition }: PartitionName
 
 /** Moves some partitions back to their preferred leaders, which restores the intended distribution of load. */
 export function balanceLeaders(image: ClusterImage): PartitionChangeRecord[] {
-  return partitionsToPreferredLeaders(image, electable(image), BALANCED_PER_BATCH_MAX);
+  return partitionsToPreferredLeaders(image, electable(image), { changesMax: BALANCED_PER_BATCH_MAX });
 }
 
 /** Partition counts for metrics. */

@@ -1,6 +1,6 @@
 import { exponentialBackoffMs, type NodeId, type Ports, RequestError } from '@moldau/base';
-import { drainedZones, partitionsToBetterZones, zonesIn } from '@moldau/metadata';
-import type { ClusterProblem } from '@moldau/proto';
+import { type ClusterImage, drainedZones, partitionsToBetterZones, zonesIn } from '@moldau/metadata';
+import type { ClusterProblem, PartitionChangeRecord } from '@moldau/proto';
 import type { BalancedCluster } from '../balance/balancer.ts';
 import { electable, partitionChanges } from '../managers/decision.ts';
 import { BALANCED_PER_BATCH_MAX } from '../managers/replication.ts';
@@ -12,7 +12,7 @@ const REST = { msMin: 10_000, msMax: 3_600_000 } as const;
 
 type DrainPorts = Pick<Ports, 'clock' | 'logger' | 'stopProcess'>;
 
-interface DrainingNode extends Pick<BalancedCluster, 'write'> {
+interface DrainingNode extends Pick<BalancedCluster, 'unsteadyIds' | 'write'> {
   /** Empty if unknown. */
   readonly zone: string;
   readonly quorum: () => Pick<QuorumNode, 'voterStates' | 'transferLeadership'>;
@@ -40,13 +40,7 @@ export class ZoneDrain implements RepairPart {
   /** Reports nothing, because `zone-findings.ts` judges what is committed. */
   turn({ image }: RepairTurn): readonly ClusterProblem[] {
     this.#drained = drainedZones(image);
-    if (this.#drained.length > 0 && image.offset !== this.#doneOffset) {
-      const zoneOf = zonesIn(image);
-      const gives = (id: NodeId): boolean => this.#drained.includes(zoneOf(id));
-      const changes = partitionsToBetterZones(image, electable(image), { changesMax: BALANCED_PER_BATCH_MAX, gives });
-      if (changes.length === 0) this.#doneOffset = image.offset;
-      else this.#node.write(partitionChanges(changes), "the leader's zone is drained");
-    }
+    if (this.#drained.length > 0 && image.offset !== this.#doneOffset) this.#moveLeaders(image);
     const isResting = this.#rest !== undefined && this.#ports.clock.nowMs() < this.#rest.untilMs;
     if (!this.#drained.includes(this.#node.zone)) this.#rest = undefined;
     else if (image.offset === this.#doneOffset && !isResting && !this.#isHandingOver)
@@ -57,6 +51,18 @@ export class ZoneDrain implements RepairPart {
   end(): void {
     this.#drained = [];
     this.#doneOffset = -1;
+  }
+
+  #moveLeaders(image: ClusterImage): void {
+    const zoneOf = zonesIn(image);
+    const gives = (id: NodeId): boolean => this.#drained.includes(zoneOf(id));
+    const movesWithout = (avoided: readonly NodeId[]): PartitionChangeRecord[] =>
+      partitionsToBetterZones(image, electable(image), { changesMax: BALANCED_PER_BATCH_MAX, avoided, gives });
+    const unsteadyIds = this.#node.unsteadyIds();
+    const changes = movesWithout(unsteadyIds);
+    if (changes.length > 0) this.#node.write(partitionChanges(changes), "the leader's zone is drained");
+    // Heartbeats become steady without a new image.
+    else if (unsteadyIds.length === 0 || movesWithout([]).length === 0) this.#doneOffset = image.offset;
   }
 
   async #handOver(): Promise<void> {

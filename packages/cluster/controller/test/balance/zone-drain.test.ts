@@ -18,6 +18,7 @@ const voter = (nodeId: number, rack?: string, isCaughtUp = true): VoterState => 
 function drained(voters: readonly VoterState[], outcome: 'fails' | 'comes back' = 'comes back') {
   const model = new RepairModel('abc').set(DRAINED_ZONES, 'a');
   const handovers: string[] = [];
+  const unsteadyIds: number[] = [];
   const scheduler = new Scheduler(new SimRandom(1));
   let second = 0;
   const ports = {
@@ -29,6 +30,7 @@ function drained(voters: readonly VoterState[], outcome: 'fails' | 'comes back' 
   };
   const drain: ZoneDrain = new ZoneDrain(ports, {
     zone: 'a',
+    unsteadyIds: () => unsteadyIds,
     write: (records) => void model.write(records),
     quorum: () => ({
       voterStates: () => Promise.resolve([voter(11, 'a'), ...voters]),
@@ -47,7 +49,7 @@ function drained(voters: readonly VoterState[], outcome: 'fails' | 'comes back' 
     }
     return handovers.splice(0);
   };
-  return { model, run };
+  return { model, run, unsteadyIds };
 }
 
 test.each(['fails', 'comes back'] as const)(
@@ -61,6 +63,18 @@ test.each(['fails', 'comes back'] as const)(
     expect(await run(120)).toEqual(['101:12', '111:12']);
   },
 );
+
+test('zone drain: an unsteady broker takes over a leader only when its heartbeats are steady', async () => {
+  const { model, run, unsteadyIds } = drained([voter(12, 'b')]);
+  model.set(DRAINED_ZONES, '').create('123').create('12', 'pairs').set(DRAINED_ZONES, 'a');
+  const leaders = (): number[] => model.partitions.map(({ leader }) => leader);
+  unsteadyIds.push(2);
+  expect(await run(5)).toEqual([]);
+  expect(leaders()).toEqual([3, 1]);
+  unsteadyIds.pop();
+  expect(await run(10)).toEqual(['6:12']);
+  expect(leaders()).toEqual([3, 2]);
+});
 
 test('zone drain: the role goes to a voter that is caught up, and if possible known to be elsewhere', async () => {
   const unfit = [voter(12, 'a'), voter(13, 'b', false)];

@@ -181,29 +181,34 @@ export function partitionsAfterMinIsrChange(
   );
 }
 
-/** Moves leadership to the preferred replica where it is in the ISR and does not lead, `changesMax` times at most. */
+/** Limits for moves of leaders that can wait. */
+interface LeaderMoves extends Pick<PartitionChangeRequest, 'avoided'> {
+  readonly changesMax?: number;
+}
+
+/** Moves leadership to the preferred replica where it is in the ISR and does not lead. */
 export function partitionsToPreferredLeaders(
   image: ClusterImage,
   isActive: IsActive,
-  changesMax?: number,
+  { changesMax, avoided = [] }: LeaderMoves = {},
 ): PartitionChangeRecord[] {
   const ranksOf = ranksByTopic(image);
   const request = (partition: PartitionState, topic: TopicImage): PartitionChangeRequest | undefined =>
-    partition.leader !== preferredLeader(partition, ranksOf(topic)) ? { election: 'preferred' } : undefined;
+    partition.leader !== preferredLeader(partition, ranksOf(topic)) ? { election: 'preferred', avoided } : undefined;
   return changePartitions(image, isActive, request, changesMax);
 }
 
-/** Moves leadership to zones that rank better, `changesMax` times at most. @param gives default: all brokers do */
+/** Moves leadership to zones that rank better. @param gives default: all brokers do */
 export function partitionsToBetterZones(
   image: ClusterImage,
   isActive: IsActive,
-  { changesMax, gives }: { readonly changesMax: number; readonly gives?: (leaderId: NodeId) => boolean },
+  { changesMax, avoided = [], gives }: LeaderMoves & { readonly gives?: (leaderId: NodeId) => boolean },
 ): PartitionChangeRecord[] {
   const ranksOf = ranksByTopic(image);
   const request = ({ leader, isr }: PartitionState, topic: TopicImage): PartitionChangeRequest | undefined => {
     if (gives?.(leader) === false) return undefined;
     const rankOf = ranksOf(topic);
-    return isr.some((id) => rankOf(id) < rankOf(leader)) ? { election: 'better-zone' } : undefined;
+    return isr.some((id) => rankOf(id) < rankOf(leader)) ? { election: 'better-zone', avoided } : undefined;
   };
   return changePartitions(image, isActive, request, changesMax);
 }

@@ -45,6 +45,8 @@ export interface PartitionChangeRequest {
   readonly election: ElectionKind;
   /** The replica that the elections `preferred` and `unclean` choose. Default: the first in the order of election. */
   readonly preferred?: NodeId;
+  /** Replicas that do not take the leadership, unless no other member of the ISR can lead. */
+  readonly avoided?: readonly NodeId[];
   /** The ISR after the change. Default: unchanged. */
   readonly isr?: readonly NodeId[];
   /** Replicas that may have lost records. They leave ISR and ELR. */
@@ -160,12 +162,14 @@ interface Candidates {
 
 function elect(
   partition: PartitionState,
-  { election, preferred: chosen }: PartitionChangeRequest,
+  { election, preferred: chosen, avoided }: PartitionChangeRequest,
   { order, rankOf, isr, known, addingReplicas, isActive, isDemoted, reachesTooFew, isInStoppedUnit }: Candidates,
 ): { readonly leader: NodeId; readonly unclean: boolean } {
   const isHealthy = (id: NodeId): boolean => isActive(id) && !isDemoted(id);
   let inSync = order.filter((id) => isr.includes(id) && isHealthy(id));
   if (!inSync.every(reachesTooFew)) inSync = inSync.filter((id) => !reachesTooFew(id));
+  const isAvoided = (id: NodeId): boolean => id !== partition.leader && avoided?.includes(id) === true;
+  if (avoided !== undefined && !inSync.every(isAvoided)) inSync = inSync.filter((id) => !isAvoided(id));
   if (inSync.length === 0) {
     const eligible = known.find((id) => partition.elr.includes(id) && isHealthy(id));
     inSync = order.filter((id) => isr.includes(id) && isActive(id));

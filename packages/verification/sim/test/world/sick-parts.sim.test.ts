@@ -326,7 +326,7 @@ test.each([300, 0])(
 );
 
 test.each([{ 'auto.leader.rebalance.enable': 'true' }, { [PREFERRED_ZONES]: 'a' }])(
-  'flapping broker: with %j, it leads again only when its heartbeats are steady',
+  'unsteady broker: with %j, it leads again only when its heartbeats are steady',
   async (configs) => {
     const racks = new Map(BROKER_IDS.map((id) => [id, id === SICK ? 'a' : 'b']));
     const cluster = await SickWorld.open({}, { racks });
