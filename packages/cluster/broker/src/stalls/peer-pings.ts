@@ -10,6 +10,7 @@ import {
 } from '@moldau/base';
 import { type ClusterImage, isActive, longWaitMs, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
 import { type PeerStall, type PingMessage, ReplicationService } from '@moldau/proto';
+import { StreamBreaks } from './stream-breaks.ts';
 
 /** Larger than a jumbo frame, and small enough for the first window of a TCP connection. */
 const PADDING = new Uint8Array(10_000);
@@ -22,6 +23,7 @@ const ROUTINE_MS = 1_000;
 /** Another broker. */
 interface Peer {
   readonly meter: StallMeter;
+  readonly breaks: StreamBreaks;
   channel: RpcChannel;
   /** Whether a ping has got through the handshake of this channel. */
   isConnected: boolean;
@@ -30,7 +32,7 @@ interface Peer {
   /** Whether it has answered the last ping, and did not say that it lacks a controller. Older versions cannot. */
   hasController: boolean;
   isOpen: boolean;
-  /** Whether a ping was sent, or a failure was counted, since the last answer. */
+  /** Whether a ping was sent since the last answer. */
   isAwaited: boolean;
   /** Time since the last ping was sent. A pause after a late answer would hide a part of the next stall. */
   sinceSentMs: number;
@@ -76,21 +78,23 @@ export class PeerPings {
   tick(brokers: ClusterImage['brokers'], tests: PingTests, elapsedMs: number): PeerStall[] {
     this.#follow(brokers);
     const stalls: PeerStall[] = [];
+    const tick = { elapsedMs, limitMs: limitMs(tests) };
     for (const [brokerId, peer] of this.#peers) {
-      peer.meter.tick(peer.isAwaited, { elapsedMs, limitMs: limitMs(tests) });
+      const { meter, breaks } = peer;
+      meter.tick(peer.isAwaited, tick);
+      breaks.tick(tick);
       peer.sinceSentMs += elapsedMs;
-      const { stalledMs, isOver } = peer.meter;
-      if (stalledMs > 0) stalls.push({ brokerId, stalledMs, isOver });
+      const [stalledMs, breaksMs] = [meter.stalledMs, breaks.stalledMs];
+      if (stalledMs + breaksMs > 0)
+        stalls.push({ brokerId, stalledMs, breaksMs, isOver: meter.isOver && breaks.isOver });
     }
     this.#routineMs += elapsedMs;
     this.#begin(tests);
     return stalls;
   }
 
-  /** Begins a wait for this peer, as a ping that fails does. */
-  countFailure(brokerId: NodeId): void {
-    const peer = this.#peers.get(brokerId);
-    if (peer !== undefined) peer.isAwaited = true;
+  streamBroke(brokerId: NodeId): void {
+    this.#peers.get(brokerId)?.breaks.add();
   }
 
   /** Returns the peers that have not answered for the limit. */
@@ -152,7 +156,8 @@ export class PeerPings {
         isAwaited: false,
         sinceSentMs: Number.POSITIVE_INFINITY,
       };
-      this.#peers.set(brokerId, { meter: new StallMeter(), channel: this.#connect(broker.grpcAddress), ...idle });
+      const meters = { meter: new StallMeter(), breaks: new StreamBreaks() };
+      this.#peers.set(brokerId, { ...meters, channel: this.#connect(broker.grpcAddress), ...idle });
     }
   }
 

@@ -102,9 +102,9 @@ export class Witness {
     if (this.#tests.stallLimitMs > 0) this.#awaited.set(brokerId, AWAITED_MS);
   }
 
-  /** A follower reconnects at once, and the few pings may all get through. So a broken stream counts as a failed ping. */
+  /** The replication stream of a follower has broken. */
   streamBroke(brokerId: NodeId): void {
-    if (this.#tests.stallLimitMs > 0) this.#pings.countFailure(brokerId);
+    if (this.#tests.stallLimitMs > 0) this.#pings.streamBroke(brokerId);
   }
 
   /** @param elapsedMs the planned time since the last tick */
@@ -165,6 +165,6 @@ export class Witness {
 
 /** Returns a text that changes only when a stall has changed by a step. */
 function coarseText({ diskMs, metadataMs, peers, awaitedIds }: Stalls, stepMs: number): string {
-  const longestMs = [diskMs, metadataMs, ...peers.map(({ stalledMs }) => stalledMs)];
+  const longestMs = [diskMs, metadataMs, ...peers.map(({ stalledMs, breaksMs }) => stalledMs + breaksMs)];
   return `${longestMs.map((ms) => Math.floor(ms / stepMs)).join()} ${awaitedIds.join()}`;
 }

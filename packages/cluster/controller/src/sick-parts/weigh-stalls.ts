@@ -20,7 +20,7 @@
  */
 import type { NodeId } from '@moldau/base';
 import { brokersText, countCopies, type DomainOf, longWaitMs, secondsText } from '@moldau/metadata';
-import type { Demotion, Stalls } from '@moldau/proto';
+import type { Demotion, PeerStall, Stalls } from '@moldau/proto';
 
 /** A broker that is not fenced. */
 export interface Witness {
@@ -76,8 +76,8 @@ export function weighStalls(witnesses: readonly Witness[], limitMs: number, doma
     nearLimitMs: floorMs + limitMs - longWaitMs(limitMs),
     excusedMs: isMetadataSlow ? limitMs : 0,
   });
-  const first = weigh(witnesses, above(0), domainOf);
-  if (first.sick.size > 0) return first;
+  const first = weigh(withBreaks(witnesses, domainOf), above(0), domainOf);
+  if (first.sick.size > 0) return { ...first, sick: namingBreaks(first.sick, witnesses) };
   const second = weigh(witnesses, above(limitMs), domainOf);
   return second.sick.size > 0 ? second : first;
 }
@@ -85,6 +85,24 @@ export function weighStalls(witnesses: readonly Witness[], limitMs: number, doma
 /** Returns how many failure domains may have demoted brokers: half of them. */
 export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: DomainOf): number {
   return Math.floor(countDomains(witnesses, domainOf) / 2);
+}
+
+/**
+ * Adds the breaks of both streams of a link to its stalls. If most links have lately stalled, some link would reach
+ * the limit by chance. Its breaks then count as the shortest stall, which makes a broker troubled, but not sick.
+ */
+function withBreaks(witnesses: readonly Witness[], domainOf: DomainOf): Witness[] {
+  const domainsMax = demotedDomainsMax(witnesses, domainOf);
+  const shaky = witnesses.filter(({ latelyStalledIds = [] }) => countCopies(latelyStalledIds, domainOf) > domainsMax);
+  const breaksMsMax = countDomains(shaky, domainOf) > domainsMax ? 1 : Number.POSITIVE_INFINITY;
+  const peersOf = new Map(witnesses.map(({ brokerId, stalls }) => [brokerId, stalls?.peers ?? []]));
+  return witnesses.map((witness) => {
+    const added = (peer: PeerStall): PeerStall => {
+      const back = peersOf.get(peer.brokerId)?.find(({ brokerId }) => brokerId === witness.brokerId);
+      return { ...peer, stalledMs: peer.stalledMs + Math.min(breaksMsMax, peer.breaksMs + (back?.breaksMs ?? 0)) };
+    };
+    return { ...witness, stalls: witness.stalls && { ...witness.stalls, peers: witness.stalls.peers.map(added) } };
+  });
 }
 
 function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf): Weighing {
@@ -203,6 +221,18 @@ function metadataSickness(stalls: Stalls, unansweredMs: number, { limitMs, excus
   if (unansweredMs < limitMs && (metadataMs - excusedMs < limitMs || stalls.isMetadataStallOver)) return undefined;
   const waitedMs = Math.max(metadataMs, unansweredMs);
   return { part: 'metadata', evidence: `it waited ${secondsText(waitedMs)} for changes of the metadata` };
+}
+
+/** Says in the evidence against a contact or a link if not only pings have counted. */
+function namingBreaks(sick: Weighing['sick'], witnesses: readonly Witness[]): Weighing['sick'] {
+  const endIds = witnesses.flatMap(({ brokerId, stalls }) =>
+    (stalls?.peers ?? []).flatMap((peer) => (peer.breaksMs > 0 ? [brokerId, peer.brokerId] : [])),
+  );
+  const named = (brokerId: NodeId, sickness: Sickness): Sickness =>
+    endIds.includes(brokerId) && (sickness.part === 'contact' || sickness.part === 'link')
+      ? { ...sickness, evidence: `${sickness.evidence}; broken replication streams have counted as waits too` }
+      : sickness;
+  return new Map([...sick].map(([brokerId, sickness]) => [brokerId, named(brokerId, sickness)]));
 }
 
 function contactEvidence(accusers: readonly NodeId[], stalledMs: number, wasLate: boolean): string {

@@ -93,7 +93,7 @@ test('demotions: a broker that waits for metadata stays demoted and suspected, a
 });
 
 const lost = (...ids: number[]): Partial<Stalls> => ({
-  peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000, isOver: false })),
+  peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000, breaksMs: 0, isOver: false })),
 });
 
 test.each([
@@ -128,13 +128,13 @@ test('demotions: a new controller does not blame the first broker that reports i
 test.each<[string, (isOver: boolean) => Partial<Stalls>]>([
   ['a disk', (isOver) => ({ ...HANGS, isDiskStallOver: isOver })],
   ['the metadata', (isOver) => ({ metadataMs: 2000, isMetadataStallOver: isOver })],
-  ['one link', (isOver) => ({ peers: [{ brokerId: 1, stalledMs: 2000, isOver }] })],
+  ['one link', (isOver) => ({ peers: [{ brokerId: 1, stalledMs: 2000, breaksMs: 0, isOver }] })],
   [
     'two links',
     (isOver) => ({
       peers: [
-        { brokerId: 1, stalledMs: 2000, isOver: true },
-        { brokerId: 3, stalledMs: 2000, isOver },
+        { brokerId: 1, stalledMs: 2000, breaksMs: 0, isOver: true },
+        { brokerId: 3, stalledMs: 2000, breaksMs: 0, isOver },
       ],
     }),
   ],
@@ -201,7 +201,7 @@ test.for([
   { pauseMs: 60_000, change: '-2 2000' },
 ])('demotions: of a bad link, the end whose other link stalled $pauseMs ms ago: $change', ({ pauseMs, change }) => {
   const watched = new Watched();
-  watched.run(100, { 3: { peers: [{ brokerId: 1, stalledMs: 500, isOver: false }] } });
+  watched.run(100, { 3: { peers: [{ brokerId: 1, stalledMs: 500, breaksMs: 0, isOver: false }] } });
   watched.run(pauseMs);
   expect(watched.run(120_000, { 2: lost(1) })).toEqual([change]);
 });

@@ -22,6 +22,7 @@ function sickOf(reports: readonly Report[], domainOf = (brokerId: number) => bro
     const peers = Object.entries(report.pings ?? {}).map(([id, stalledMs]) => ({
       brokerId: Number(id),
       stalledMs,
+      breaksMs: 0,
       isOver: false,
     }));
     const stalls = Stalls.create({

@@ -28,6 +28,11 @@ export function stallWindowMs(limitMs: number): number {
   return limitMs * WINDOW_FACTOR;
 }
 
+/** Returns for how long a part must work until its stall is over. */
+export function stallEndMs(limitMs: number): number {
+  return limitMs * OVER_SHARE;
+}
+
 export class StallMeter {
   #nowMs = 0;
   #waitedMs = 0;
@@ -60,7 +65,7 @@ export class StallMeter {
     this.#nowMs += elapsedMs;
     this.#waitedMs = isWaiting ? this.#waitedMs + elapsedMs : 0;
     const isLong = isWaiting && this.#waitedMs >= longWaitMs(limitMs);
-    if (isLong) this.#overMs = this.#nowMs + limitMs * OVER_SHARE;
+    if (isLong) this.#overMs = this.#nowMs + stallEndMs(limitMs);
     if (!isLong && this.#stalls.length === 0) return;
     const keptMs = limitMs * CHRONIC.windowFactor;
     const startMs = this.#nowMs - this.#waitedMs;

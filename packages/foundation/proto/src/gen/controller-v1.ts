@@ -461,18 +461,22 @@ export interface PeerStall {
   readonly stalledMs: number;
   /** Whether the last long wait ended at least half of the limit ago. */
   readonly isOver: boolean;
+  /** The recent breaks of its replication stream, each counted as a short wait. Not part of stalled_ms. */
+  readonly breaksMs: number;
 }
 export const PeerStall: MessageCodec<PeerStall> = messageCodec<PeerStall>({
-  empty: () => ({ brokerId: 0, stalledMs: 0, isOver: false }),
+  empty: () => ({ brokerId: 0, stalledMs: 0, isOver: false, breaksMs: 0 }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.stalledMs !== 0) w.uint32(16).uint32(m.stalledMs);
     if (m.isOver !== false) w.uint32(24).bool(m.isOver);
+    if (m.breaksMs !== 0) w.uint32(32).uint32(m.breaksMs);
   },
   read(r, end) {
     let brokerId: number = 0;
     let stalledMs: number = 0;
     let isOver: boolean = false;
+    let breaksMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -485,11 +489,14 @@ export const PeerStall: MessageCodec<PeerStall> = messageCodec<PeerStall>({
         case 24:
           isOver = r.bool();
           break;
+        case 32:
+          breaksMs = r.uint32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, stalledMs, isOver };
+    return { brokerId, stalledMs, isOver, breaksMs };
   },
 });
 

@@ -259,6 +259,22 @@ test('sick broker: one whose replication streams break is found, although its fo
   for (const id of HEALTHY)
     cluster.world.network.setQuality(brokerHost(SICK), brokerHost(id), { resetProbability: 0.02 });
   expect(await cluster.msUntilReplaced()).toBeLessThan(10_000);
+  expect(cluster.image.brokers.get(SICK)?.demotion?.evidence).toContain('broken replication streams');
+});
+
+test.each([2_000, 5_000, 10_000])('no storms: rare resets demote nobody, with a limit of %d ms', async (limitMs) => {
+  const cluster = await SickWorld.open({ 'broker.stall.time.max.ms': `${limitMs}` });
+  for (let count = 0; count < 8; count++) {
+    for (const id of HEALTHY) cluster.world.network.reset(brokerHost(SICK), brokerHost(id));
+    await cluster.staysCalm(5_000);
+  }
+});
+
+test('no storms: nobody is demoted if connections break now and then on all links', async () => {
+  const cluster = await SickWorld.open();
+  for (const id of BROKER_IDS)
+    cluster.world.network.setQuality(brokerHost(id), brokerHost((id % 3) + 1), { resetProbability: 0.01 });
+  await cluster.staysCalm(60_000);
 });
 
 test('sick broker: an overloaded active controller finds a hanging disk', async () => {
