@@ -21,6 +21,7 @@ import {
 import { SILENT } from '../compare/judgement.ts';
 import { PartitionLag } from '../compare/partition-lag.ts';
 import type { LinkStore } from '../link/link-store.ts';
+import { AwaitedCommits } from '../sync/awaited-commits.ts';
 import { guardedCall } from '../sync/guarded-call.ts';
 import type { StateSync } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
@@ -70,6 +71,7 @@ export class LinkRun {
   /** The tasks whose last round got no response. */
   readonly #unanswered = new Set<string>();
   readonly #tasks = new Set<Promise<void>>();
+  readonly #awaitedCommits = new AwaitedCommits();
   #blocked: ReadonlyMap<string, TopicPlan['blocked'][number]['why']> = new Map();
   /** The ids of the copies that have findings, and whose original is gone. */
   #orphans: ReadonlySet<string> = new Set();
@@ -208,7 +210,7 @@ export class LinkRun {
     const copies = [...this.#copies.values()].filter((copy) => copy.unnoted === undefined).map(({ topic }) => topic);
     const halted = [...this.#copies.values()].filter((copy) => copy.unnoted !== undefined).map(({ topic }) => topic);
     const round = { link: this.#link, store: this.#state.store, copies, halted, mayChange: this.#mayChange };
-    return sync.copy(this.#clusters, round, this.#call);
+    return sync.copy(this.#clusters, { ...round, awaitedCommits: this.#awaitedCommits }, this.#call);
   }
 
   /** Finds the copies in the target. They are copied even if the topics of the source cannot be compared. */

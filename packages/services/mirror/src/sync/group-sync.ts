@@ -14,6 +14,7 @@ import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listCopies, listSource, partitionsOf, type Topic } from '../cluster/topics.ts';
 import type { Entry } from '../link/link-store.ts';
+import { AwaitedCommits } from './awaited-commits.ts';
 import {
   type CommitOutcome,
   claimUnmarked,
@@ -143,17 +144,19 @@ interface Work {
   readonly topics: ReadonlyMap<string, GroupTopic>;
   readonly call: Call;
   readonly problems: GroupProblem[];
+  readonly awaitedCommits: AwaitedCommits;
 }
 
 type OffsetsByGroup = ReadonlyMap<string, readonly StoredOffset[]>;
 
 async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
   const { source, target } = clusters;
-  const { link, handover } = round;
+  const { link, handover, awaitedCommits = new AwaitedCommits() } = round;
   if (link.groups.length === 0) return [];
   const { topics, leftOut } = await groupTopics(clusters, round, call);
   if (topics.size === 0) return [];
-  const work: Work = { clusters, round, topics, call, problems: [] };
+  const work: Work = { clusters, round, topics, call, problems: [], awaitedCommits };
+  awaitedCommits.beginRound();
   const commit = (await marksOffsets(work, leftOut)) ? commitMarked : commitUnmarked;
   const activity = handover?.isFinal ? await sourceActivity(clusters, { kind: 'groups', topics }, call) : undefined;
   const general = [...(activity?.problems ?? [])];
@@ -234,7 +237,7 @@ async function marksOffsets(
 }
 
 function changesOf(
-  { round, topics, problems }: Work,
+  { round, topics, problems, awaitedCommits }: Work,
   of: {
     readonly groupId: string;
     readonly wanted: readonly StoredOffset[];
@@ -256,8 +259,10 @@ function changesOf(
       });
     if (topic === undefined || end === undefined) return [];
     const offset = each.offset < end ? each.offset : BigInt(end);
-    if (before?.offset === offset && before.metadata === each.metadata) return [];
-    return [{ ...each, topicId: topic.topicId, offset, before, isDeleted: false }];
+    const key = `${topic.sourceTopicId} ${each.partition} ${groupId}`;
+    const metadata = awaitedCommits.metadataFor({ key, wanted: each, before, copiedEnd: end });
+    if (before?.offset === offset && before.metadata === metadata) return [];
+    return [{ ...each, topicId: topic.topicId, offset, metadata, before, isDeleted: false }];
   });
 }
 

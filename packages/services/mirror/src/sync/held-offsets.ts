@@ -33,11 +33,15 @@ export async function holdBeforeLosses(
   const epochs = await epochEnds(clusters, round, { commits: changed, topics: of.topics }, call);
   const problems: GroupProblem[] = [];
   const allowed = (groupId: string, change: OffsetChange): OffsetChange[] => {
-    const hold = change.isDeleted ? undefined : holdOf(change, losses, epochs.get(change) ?? Infinity);
-    if (hold === undefined) return [change];
+    if (change.isDeleted) return [change];
+    const epochEnd = epochs.get(change) ?? Infinity;
+    const hold = holdOf(change, losses, epochEnd);
+    // An offset that moves back skips nothing, but its metadata may describe records that replace lost ones.
+    if (hold === undefined) return [isUnconfirmed(change, losses, epochEnd) ? { ...change, metadata: '' } : change];
     problems.push({ ...hold.problem, groupId, at: partitionKey(change) });
-    // An offset that is already beyond a loss stays. The metadata of the commit describes another offset.
-    return storedOffset(change) >= hold.offset ? [] : [{ ...change, offset: BigInt(hold.offset), metadata: '' }];
+    // An offset that is already beyond a loss stays. The metadata of the commit describes records beyond it.
+    if (storedOffset(change) >= hold.offset) return [];
+    return [{ ...change, offset: BigInt(hold.offset), metadata: change.before?.metadata ?? '' }];
   };
   const changes = new Map([...of.planned].map(([id, planned]) => [id, planned.flatMap((it) => allowed(id, it))]));
   return { changes, problems };
@@ -47,6 +51,10 @@ function storedOffset({ before }: OffsetChange): Offset {
   return Number(before?.offset ?? -1);
 }
 
+function isUnconfirmed(change: OffsetChange, losses: Losses, epochEnd: EpochEnd): boolean {
+  return losses.unanswered.has(partitionKey(change)) || epochEnd === 'unanswered';
+}
+
 /** Returns the offset that a change must not pass, and why. */
 function holdOf(
   change: OffsetChange,
@@ -54,8 +62,7 @@ function holdOf(
   epochEnd: EpochEnd,
 ): { readonly offset: Offset; readonly problem: Problem } | undefined {
   const [at, stored] = [partitionKey(change), storedOffset(change)];
-  // An offset that moves back skips nothing.
-  if ((losses.unanswered.has(at) || epochEnd === 'unanswered') && change.offset > stored)
+  if (isUnconfirmed(change, losses, epochEnd) && change.offset >= stored)
     return { offset: stored, problem: UNCONFIRMED };
   const lostOffset = losses.offsets.get(at) ?? Infinity;
   if (epochEnd !== 'unanswered' && epochEnd < lostOffset && change.offset > epochEnd) {

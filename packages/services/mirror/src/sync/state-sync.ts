@@ -2,6 +2,7 @@ import type { FailoverPoint, MirrorDifference, MirrorLink, MirrorProblem } from 
 import type { Call, Clusters } from '../cluster/call.ts';
 import type { ConfiguredTopic } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
+import type { AwaitedCommits } from './awaited-commits.ts';
 
 /** Copies one kind of state besides topics, such as ACLs. Every method can be repeated, and throws MoldauError. */
 export interface StateSync {
@@ -36,6 +37,8 @@ export interface SyncRound {
   readonly halted?: readonly ConfiguredTopic[];
   /** Is asked before each change. False if the link has changed since, for example by a failover. */
   readonly mayChange: () => Promise<boolean>;
+  /** Present in the rounds of a copier, which share it. */
+  readonly awaitedCommits?: AwaitedCommits;
   /** Present in the rounds of a planned failover. */
   readonly handover?: Handover;
 }

@@ -359,5 +359,53 @@ test('an offset that is lowered to a loss does not get the metadata of the commi
     await commit(east, 3n, 'after new2');
     await world.sleep(10_000);
     const [copied] = await offsetsOf(west.client, 'g', CALL);
-    expect(copied).toMatchObject({ offset: 1n, metadata: '' });
+    expect(copied).toMatchObject({ offset: 1n, metadata: 'nothing read' });
+  }));
+
+test.each([
+  [3n, 'after second'],
+  [2n, ''],
+])('a commit of offset %d that the source cannot confirm brings no metadata', (offset, metadata) =>
+  MirrorWorld.run({ brokers: 3 }, async (world) => {
+    const { east, west } = world;
+    const assignments = [{ partition: 0, brokerIds: [1, 2] }];
+    await east.admin.createTopics([{ name: 't', assignments, configs: { 'min.insync.replicas': '1' } }]);
+    await put(east, 'a=kept');
+    await commit(east, 1n);
+    await commitWithOneBroker(east);
+    await world.link();
+    const copier = world.copier();
+    await caughtUp(world);
+    await losing(world, async () => {
+      await put(east, 'b=first', 'c=second');
+      await commit(east, 3n, 'after second');
+      await world.until('the offset is copied', async () => (await committed(west)) === 3n);
+      copier.kill();
+    });
+    await world.sleep(10_000);
+    await put(east, 'x=new1', 'y=new2');
+    await commit(east, offset, 'after a new record');
+    for (const broker of east.brokers.slice(0, 2)) {
+      broker.kill();
+      await world.sleep(10_000);
+    }
+    copier.start();
+    await world.sleep(40_000);
+    expect(await offsetsOf(west.client, 'g', CALL)).toMatchObject([{ offset, metadata }]);
+  }),
+);
+
+test('an offset that is lowered to the end of the copy does not get the metadata of the commit beyond it', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    const copier = await begin(world);
+    await commit(east, 1n, 'after kept');
+    await world.sleep(10_000);
+    copier.kill();
+    await put(east, 'b=first', 'c=second');
+    await commit(east, 3n, 'after second');
+    await world.failOver(true, ONLY_T);
+    copier.start();
+    await world.sleep(20_000);
+    expect(await offsetsOf(west.client, 'g', CALL)).toMatchObject([{ offset: 1n, metadata: 'after kept' }]);
   }));
