@@ -18,7 +18,7 @@ interface Cohort {
  * That does not hold while one has waited for a whole limit, as the read of a bad sector does.
  */
 export class Operations {
-  readonly meter = new StallMeter();
+  readonly meter: StallMeter = new StallMeter();
   readonly #clock: Clock;
   readonly #isHeld: () => boolean;
   #newer = this.#cohort();
