@@ -24,14 +24,14 @@ export class AwaitedCommits {
     [this.#earlier, this.#current] = [this.#current, new Map()];
   }
 
-  /** Returns the metadata of the last known commit that does not lie beyond the copy. */
+  /** Returns the metadata of a recent commit that does not lie beyond the copy. */
   metadataFor({ key, wanted, before, copiedEnd }: Position): string {
     if (wanted.offset <= copiedEnd || wanted.metadata === '') return wanted.metadata;
     const awaited = this.#earlier.get(key);
     const isAhead = awaited !== undefined && awaited.offset > copiedEnd && awaited.offset <= wanted.offset;
     this.#current.set(key, isAhead ? awaited : wanted);
-    // Another copier may have stored a later commit since.
-    const isReached = awaited !== undefined && awaited.offset <= copiedEnd && awaited.offset > (before?.offset ?? -1n);
+    // The offset in the target says nothing about the age of its metadata: another copier may have advanced it.
+    const isReached = awaited !== undefined && awaited.offset <= copiedEnd;
     return (isReached ? awaited : before)?.metadata ?? '';
   }
 }
