@@ -36,8 +36,8 @@ export class Operations {
     this.#isHeld = isHeld;
   }
 
-  get count(): number {
-    return this.#newer.count + this.#older.count;
+  get isWaiting(): boolean {
+    return this.#newer.count + this.#older.count > 0 || this.#isHeld();
   }
 
   /** The time since the disk last answered; 0 if nothing waits. */
@@ -81,8 +81,9 @@ export class Operations {
       this.#olderMs = 0;
     }
     this.#isOverdue = this.#olderMs >= tick.limitMs;
-    this.#waitedMs = this.count > 0 ? this.#waitedMs + tick.elapsedMs : 0;
-    this.meter.tick(this.count > 0 || this.#isHeld(), tick);
+    const { isWaiting } = this;
+    this.#waitedMs = isWaiting ? this.#waitedMs + tick.elapsedMs : 0;
+    this.meter.tick(isWaiting, tick);
   }
 
   #cohort(): Cohort {

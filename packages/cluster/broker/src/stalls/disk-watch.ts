@@ -100,7 +100,7 @@ export class DiskWatch {
       const waitedMs = Math.max(queries.waitedMs, others.waitedMs);
       const isWanted = tick.tests === 'all' || waitedMs >= longWaitMs(tick.limitMs);
       // A test that ends would count as progress of a flush that still waits.
-      if (isWanted && flushes.count === 0 && directory.pausedMs >= TEST_PAUSE_MS)
+      if (isWanted && !flushes.isWaiting && directory.pausedMs >= TEST_PAUSE_MS)
         directory.test = this.#test(directory).catch(this.#stopProcess);
     }
     return worst;

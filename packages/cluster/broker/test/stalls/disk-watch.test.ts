@@ -67,6 +67,16 @@ test('disk watch: a disk that answers during a long roll of the journal does not
   expect(watch.unansweredMs('/data')).toBeUndefined();
 });
 
+test('disk watch: a roll of the journal hangs if it waits for its directory, and no test hides that', async () => {
+  const disk = { syncDirectory: () => deferred().promise, open: vi.fn() };
+  const watch = new DiskWatch({ disk, clock } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
+  void watch.disk.syncDirectory('/data/journal');
+  for (let passedMs = 0; passedMs < 12_000; passedMs += 100)
+    watch.tick([{ path: '/data', isRollingJournal: true }], { elapsedMs: 100, limitMs: 2000, tests: 'all' });
+  expect([watch.hangs('/data'), watch.latencyMs]).toEqual([true, 12_000]);
+  expect(disk.open).not.toHaveBeenCalled();
+});
+
 test('disk watch: the latency is the mean of the recent flushes, or a longer wait', async () => {
   let nowMs = 0;
   let flushed = deferred<void>();
