@@ -1,7 +1,9 @@
 import { stallEndMs, stallWindowMs } from '@moldau/metadata';
 
 /** A break counts as a wait of this length. If that grew with the limit, a higher one would be reached by rarer breaks. */
-const BREAK_MS = 250;
+const BREAK_MS_MAX = 250;
+/** Nor does a break count for more than this share of the limit, so that two breaks are not enough for a low one. */
+const BREAK_SHARE_MAX = 1 / 8;
 
 /**
  * Counts the recent breaks of the replication stream of one follower. The follower reconnects at once, and the few pings
@@ -14,7 +16,7 @@ export class StreamBreaks {
   #timesMs: number[] = [];
 
   get stalledMs(): number {
-    return this.#timesMs.length * BREAK_MS;
+    return this.#timesMs.length * Math.min(BREAK_MS_MAX, Math.floor(this.#limitMs * BREAK_SHARE_MAX));
   }
 
   get isOver(): boolean {
@@ -22,7 +24,7 @@ export class StreamBreaks {
   }
 
   add(): void {
-    if (this.#sinceLastMs >= BREAK_MS) this.#timesMs.push(this.#nowMs);
+    if (this.#sinceLastMs >= BREAK_MS_MAX) this.#timesMs.push(this.#nowMs);
   }
 
   tick({ elapsedMs, limitMs }: { readonly elapsedMs: number; readonly limitMs: number }): void {

@@ -17,7 +17,7 @@ import {
 } from '@moldau/metadata';
 import { type Demotion, type HeartbeatRequest, Stalls } from '@moldau/proto';
 import { STALL_TIME } from '@moldau/settings';
-import { demotedDomainsMax, type Sickness, type Witness, weighStalls } from './weigh-stalls.ts';
+import { demotedDomainsMax, type PastBreaks, type Sickness, type Witness, weighStalls } from './weigh-stalls.ts';
 
 /** The time of health before a broker is reinstated. It doubles with each demotion. */
 const DELAY = { msMin: 2_000, msMax: 60_000 } as const;
@@ -29,7 +29,7 @@ const SUSPECTS_MAX = 32;
 const CLEARED_FACTOR = 1.5;
 /** Above the interval of heartbeats, whatever the limit is. */
 const LATE_MS_MIN = 750;
-/** Time for which a stall of a link counts against its ends, when one end of another link must be chosen. */
+/** Time for which the stalls of a link are remembered, to compare it with other links. */
 const LINK_MEMORY_MS = 60_000;
 const NO_STALLS = Stalls.create({});
 
@@ -57,6 +57,7 @@ interface Observed {
   stalls: Stalls;
   /** When its link with each other broker was last reported to stall. */
   readonly linkStalledMs: Map<NodeId, number>;
+  readonly pastBreaks: Map<NodeId, PastBreaks>;
   /** When it last reported a stall of its metadata. */
   metadataStalledMs: number;
   /** That of its last heartbeat. */
@@ -145,7 +146,7 @@ export class Demotions {
     const fromMs = this.#nowMs - stallWindowMs(tick.limitMs);
     this.#pastLimits = this.#pastLimits.filter(({ limitMs, atMs }) => limitMs > tick.limitMs && atMs > fromMs);
     this.#pastLimits.push({ limitMs: tick.limitMs, atMs: this.#nowMs });
-    const witnesses = this.#limitMs === 0 ? [] : this.#witnesses(image);
+    const witnesses = this.#limitMs === 0 ? [] : this.#witnesses(image, tick.elapsedMs);
     if (witnesses.length < this.#witnessCount)
       for (const { brokerId } of witnesses) present(this.#observed.get(brokerId), 'a witness').isNeeded = true;
     this.#witnessCount = witnesses.length;
@@ -156,25 +157,42 @@ export class Demotions {
     return demoted.map((brokerId) => ({ brokerId, demotion: undefined, cause: `${STALL_TIME} is 0` }));
   }
 
-  #witnesses(image: ClusterImage): Witness[] {
+  #witnesses(image: ClusterImage, elapsedMs: number): Witness[] {
     for (const brokerId of this.#observed.keys()) if (!image.brokers.has(brokerId)) this.#observed.delete(brokerId);
     const witnesses: Witness[] = [];
     for (const broker of image.brokers.values()) {
       const observed = this.#of(broker);
-      for (const [peerId, atMs] of observed.linkStalledMs)
-        if (this.#nowMs - atMs >= LINK_MEMORY_MS) observed.linkStalledMs.delete(peerId);
+      this.#rememberLinks(observed, elapsedMs);
       if (isActive(broker))
         witnesses.push({
           brokerId: broker.brokerId,
           ...(this.#isLate(observed) ? { stalls: undefined } : this.#reportOf(observed)),
           isDemoted: broker.demotion !== undefined,
           latelyStalledIds: [...observed.linkStalledMs.keys()],
+          pastBreaks: observed.pastBreaks,
           hasLatelyAwaitedMetadata: this.#nowMs - observed.metadataStalledMs < stallWindowMs(this.#limitMs),
           patienceMs: observed.patienceMs,
         });
       else Object.assign(observed, { suspectedUntilMs: 0, trustedMs: this.#nowMs, unwellMs: this.#nowMs });
     }
     return witnesses;
+  }
+
+  #rememberLinks(observed: Observed, elapsedMs: number): void {
+    const { linkStalledMs, pastBreaks } = observed;
+    // The last report of a broker that is gone must not go on counting.
+    const { peers } = this.#isLate(observed) ? NO_STALLS : observed.stalls;
+    for (const [peerId, atMs] of linkStalledMs) {
+      const breaksMs = peers.find(({ brokerId }) => brokerId === peerId)?.breaksMs ?? 0;
+      const { meanMs = 0, reportedMs = 0 } = pastBreaks.get(peerId) ?? {};
+      pastBreaks.set(peerId, {
+        meanMs: meanMs + ((breaksMs - meanMs) * elapsedMs) / LINK_MEMORY_MS,
+        reportedMs: breaksMs > 0 ? reportedMs + elapsedMs : 0,
+      });
+      if (this.#nowMs - atMs < LINK_MEMORY_MS) continue;
+      linkStalledMs.delete(peerId);
+      pastBreaks.delete(peerId);
+    }
   }
 
   /** Returns the report of a broker, without the waits that this controller may have caused. */
@@ -277,6 +295,7 @@ export class Demotions {
       brokerEpoch,
       stalls: NO_STALLS,
       linkStalledMs: new Map<NodeId, number>(),
+      pastBreaks: new Map<NodeId, PastBreaks>(),
       metadataStalledMs: Number.NEGATIVE_INFINITY,
       patienceMs: 0,
       suspectedUntilMs: 0,

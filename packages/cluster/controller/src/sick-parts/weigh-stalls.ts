@@ -19,7 +19,7 @@
  * stalls of the others have faded. Nor is a disk sick if most are about as slow: of equal disks, only the busy ones stall.
  */
 import type { NodeId } from '@moldau/base';
-import { brokersText, countCopies, type DomainOf, longWaitMs, secondsText } from '@moldau/metadata';
+import { brokersText, countCopies, type DomainOf, longWaitMs, secondsText, stallEndMs } from '@moldau/metadata';
 import type { Demotion, PeerStall, Stalls } from '@moldau/proto';
 
 /** A broker that is not fenced. */
@@ -32,9 +32,19 @@ export interface Witness {
   readonly isDemoted: boolean;
   /** The brokers with which its pings have lately stalled, in either direction. */
   readonly latelyStalledIds?: readonly NodeId[];
+  /** By follower. */
+  readonly pastBreaks?: ReadonlyMap<NodeId, PastBreaks>;
   readonly hasLatelyAwaitedMetadata?: boolean;
   /** How much longer than usual it waits for others, because it is overloaded. */
   readonly patienceMs?: number;
+}
+
+/** What a broker has lately reported about the breaks of one replication stream. */
+export interface PastBreaks {
+  /** A moving average of the reports. */
+  readonly meanMs: number;
+  /** For how long each report has had breaks. */
+  readonly reportedMs: number;
 }
 
 export type Sickness = Pick<Demotion, 'part' | 'evidence'> & Partial<Pick<Demotion, 'peerIds'>>;
@@ -52,6 +62,8 @@ const LINK_DOMAINS_MIN = 3;
 const NAMED_WITNESSES_MAX = 5;
 /** Latencies of disks count as alike within this factor, because single flushes vary. */
 const DISK_LATENCY_FACTOR = 4;
+/** The same for the rates at which streams break. They vary more, because they rest on few breaks. */
+const BREAK_RATE_FACTOR = 8;
 
 /** For each broker, the longer of the stalls that it and each peer have reported of one another. */
 type Links = ReadonlyMap<NodeId, Map<NodeId, number>>;
@@ -76,7 +88,7 @@ export function weighStalls(witnesses: readonly Witness[], limitMs: number, doma
     nearLimitMs: floorMs + limitMs - longWaitMs(limitMs),
     excusedMs: isMetadataSlow ? limitMs : 0,
   });
-  const first = weigh(withBreaks(witnesses, domainOf), above(0), domainOf);
+  const first = weigh(withBreaks(witnesses, limitMs, domainOf), above(0), domainOf);
   if (first.sick.size > 0) return { ...first, sick: namingBreaks(first.sick, witnesses) };
   const second = weigh(witnesses, above(limitMs), domainOf);
   return second.sick.size > 0 ? second : first;
@@ -88,19 +100,40 @@ export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: Domai
 }
 
 /**
- * Adds the breaks of both streams of a link to its stalls. If most links have lately stalled, some link would reach
- * the limit by chance. Its breaks then count as the shortest stall, which makes a broker troubled, but not sick.
+ * Adds the breaks of both streams of a link to its stalls. They only count as the shortest stall, which makes a broker
+ * troubled but not sick, in two cases. They may be one burst that is shorter than the limit. Or most links
+ * break about as often, so that one would reach the limit by chance.
  */
-function withBreaks(witnesses: readonly Witness[], domainOf: DomainOf): Witness[] {
-  const domainsMax = demotedDomainsMax(witnesses, domainOf);
-  const shaky = witnesses.filter(({ latelyStalledIds = [] }) => countCopies(latelyStalledIds, domainOf) > domainsMax);
-  const breaksMsMax = countDomains(shaky, domainOf) > domainsMax ? 1 : Number.POSITIVE_INFINITY;
-  const peersOf = new Map(witnesses.map(({ brokerId, stalls }) => [brokerId, stalls?.peers ?? []]));
-  return witnesses.map((witness) => {
-    const added = (peer: PeerStall): PeerStall => {
-      const back = peersOf.get(peer.brokerId)?.find(({ brokerId }) => brokerId === witness.brokerId);
-      return { ...peer, stalledMs: peer.stalledMs + Math.min(breaksMsMax, peer.breaksMs + (back?.breaksMs ?? 0)) };
+function withBreaks(witnesses: readonly Witness[], limitMs: number, domainOf: DomainOf): Witness[] {
+  const byId = new Map(witnesses.map((witness) => [witness.brokerId, witness]));
+  const pastOf = (leftId: NodeId, rightId: NodeId): PastBreaks => {
+    const [out, back] = [byId.get(leftId)?.pastBreaks?.get(rightId), byId.get(rightId)?.pastBreaks?.get(leftId)];
+    return {
+      meanMs: (out?.meanMs ?? 0) + (back?.meanMs ?? 0),
+      reportedMs: Math.max(out?.reportedMs ?? 0, back?.reportedMs ?? 0),
     };
+  };
+  const domainsMax = demotedDomainsMax(witnesses, domainOf);
+  const reachedByMost = (ids: Iterable<NodeId>, msOf: (brokerId: NodeId) => number): number => {
+    const domainsMs = new Map<NodeId, number>();
+    for (const id of ids) domainsMs.set(domainOf(id), Math.max(msOf(id), domainsMs.get(domainOf(id)) ?? 0));
+    return [...domainsMs.values()].sort((left, right) => right - left)[domainsMax] ?? 0;
+  };
+  const usualMs = reachedByMost(byId.keys(), (id) =>
+    reachedByMost(byId.get(id)?.latelyStalledIds ?? [], (peerId) => pastOf(id, peerId).meanMs),
+  );
+  const breaksMsOf = ({ brokerId, isDemoted }: Witness, peer: PeerStall): number => {
+    const other = byId.get(peer.brokerId);
+    const breaksMs = peer.breaksMs + (other?.stalls?.peers.find((each) => each.brokerId === brokerId)?.breaksMs ?? 0);
+    const isRare = peer.stalledMs === 0 && breaksMs <= longWaitMs(limitMs);
+    // Rare resets are usual on some networks, and must not keep a broker demoted.
+    if (isRare && (isDemoted || other?.isDemoted)) return 0;
+    const { meanMs, reportedMs } = pastOf(brokerId, peer.brokerId);
+    const mayBeBurst = reportedMs < limitMs + stallEndMs(limitMs);
+    return mayBeBurst || meanMs < usualMs * BREAK_RATE_FACTOR ? Math.min(1, breaksMs) : breaksMs;
+  };
+  return witnesses.map((witness) => {
+    const added = (peer: PeerStall): PeerStall => ({ ...peer, stalledMs: peer.stalledMs + breaksMsOf(witness, peer) });
     return { ...witness, stalls: witness.stalls && { ...witness.stalls, peers: witness.stalls.peers.map(added) } };
   });
 }

@@ -95,6 +95,12 @@ class SickWorld extends GroupWorld {
     });
   }
 
+  /** Resets the connections between the sick broker and the others now, and for ever if there is an interval. */
+  resetLinks(everyMs?: number): void {
+    for (const id of HEALTHY) this.world.network.reset(brokerHost(SICK), brokerHost(id));
+    if (everyMs !== undefined) this.world.scheduler.after(everyMs, () => this.resetLinks(everyMs));
+  }
+
   cutFromBrokers(): void {
     for (const id of HEALTHY) this.world.network.partition(brokerHost(SICK), brokerHost(id));
   }
@@ -264,10 +270,37 @@ test('sick broker: one whose replication streams break is found, although its fo
 
 test.each([2_000, 5_000, 10_000])('no storms: rare resets demote nobody, with a limit of %d ms', async (limitMs) => {
   const cluster = await SickWorld.open({ 'broker.stall.time.max.ms': `${limitMs}` });
-  for (let count = 0; count < 8; count++) {
-    for (const id of HEALTHY) cluster.world.network.reset(brokerHost(SICK), brokerHost(id));
-    await cluster.staysCalm(5_000);
+  cluster.resetLinks(5_000);
+  await cluster.staysCalm(40_000);
+});
+
+test.each([
+  [3, 300, 2_000],
+  [2, 2_000, 1_000],
+])('no storms: %d resets %d ms apart demote nobody, with a limit of %d ms', async (count, apartMs, limitMs) => {
+  const cluster = await SickWorld.open({ 'broker.stall.time.max.ms': `${limitMs}` });
+  for (let done = 0; done < count; done++) {
+    cluster.resetLinks();
+    await cluster.staysCalm(apartMs);
   }
+  await cluster.staysCalm(6_000);
+});
+
+test('sick broker: a reset between the healthy ones does not excuse streams that keep breaking', async () => {
+  const cluster = await SickWorld.open();
+  cluster.world.network.reset(brokerHost(1), brokerHost(3));
+  await cluster.run(10_000);
+  cluster.resetLinks(500);
+  expect(await cluster.msUntilReplaced()).toBeLessThan(10_000);
+});
+
+test('sick broker: rare resets do not keep it demoted', async () => {
+  const cluster = await SickWorld.open();
+  cluster.resetLinks(4_000);
+  const heal = cluster.broker(SICK).disk.hang();
+  await cluster.msUntilReplaced();
+  heal();
+  expect(await cluster.world.runUntil(() => cluster.demotedIds.length === 0, 15_000)).toBe(true);
 });
 
 test('no storms: nobody is demoted if connections break now and then on all links', async () => {
