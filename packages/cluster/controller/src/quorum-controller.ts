@@ -202,7 +202,9 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   /** Empty unless this node is the active controller. */
   get zoneProblems(): readonly ClusterProblem[] {
-    return this.writer.leading ? zoneFindings(this.committed, this.#config) : [];
+    if (!this.writer.leading) return [];
+    const { nodeId, rack } = this.#config;
+    return zoneFindings(this.committed, { nodeId, rack, unsteadyIds: this.#watch?.unsteadyIds() ?? [] });
   }
 
   /** Undefined unless this node is the active controller. */

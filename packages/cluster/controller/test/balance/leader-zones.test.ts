@@ -23,8 +23,8 @@ import { RepairModel } from '../repair/repair-model.ts';
 
 const leaders = (model: RepairModel): string => model.partitions.map(({ leader }) => leader).join('');
 const balanced = (model: RepairModel): string => leaders(model.write(partitionChanges(balanceLeaders(model.image))));
-const findings = ({ image }: RepairModel, rack = 'z'): string =>
-  zoneFindings(image, { nodeId: 11, rack })
+const findings = ({ image }: RepairModel, rack = 'z', unsteadyIds: number[] = []): string =>
+  zoneFindings(image, { nodeId: 11, rack, unsteadyIds })
     .map(({ kind, summary, cause }) => `${kind}: ${summary}: ${cause}`)
     .join('\n');
 
@@ -62,6 +62,14 @@ describe('leader zones: elections', () => {
     expect([leaders(model), balanced(model), countPartitions(model.image).outranked]).toEqual(['22', '22', 2]);
     expect(findings(model)).toContain('leader-zone-unmet');
     expect([balanced(model.write(setDemotion(model.image, 3, undefined))), findings(model)]).toEqual(['33', '']);
+  });
+
+  test('a drain that waits for unsteady brokers says so', () => {
+    const model = preferring().set(DRAINED_ZONES, 'c');
+    expect(findings(model, 'z', [2])).toMatch(
+      /^zone-still-leads.*is moving them\nleader-zone-unmet.*zone b.*gaps again$/,
+    );
+    expect(findings(model, 'c', [1, 2])).toMatch(/^zone-still-leads.*gaps again\n.*when the leaders have moved\n/);
   });
 
   test("a drain overrules the topic's preference, and health overrules the drain", () => {
