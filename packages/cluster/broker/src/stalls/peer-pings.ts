@@ -8,7 +8,14 @@ import {
   type RpcHandler,
   unaryHandler,
 } from '@moldau/base';
-import { type ClusterImage, isActive, longWaitMs, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  isActive,
+  longWaitMs,
+  REPORTED_STALL_MS,
+  StallMeter,
+  stallWindowMs,
+} from '@moldau/metadata';
 import { type PeerStall, type PingMessage, ReplicationService } from '@moldau/proto';
 import { StreamBreaks } from './stream-breaks.ts';
 
@@ -19,6 +26,8 @@ const INTERVAL_MS_MIN = 200;
 const INTERVAL_MS_PER_BROKER = 20;
 /** Time between two routine pings, which go to one broker after the other. */
 const ROUTINE_MS = 1_000;
+/** A ping is slow after this share of the limit. By default, that is the time in which TCP repeats a lost packet. */
+const SLOW_SHARE = 1 / 10;
 
 /** Another broker. */
 interface Peer {
@@ -36,6 +45,8 @@ interface Peer {
   isAwaited: boolean;
   /** Time since the last ping was sent. A pause after a late answer would hide a part of the next stall. */
   sinceSentMs: number;
+  /** Time since a ping was last slow. */
+  sinceSlowMs: number;
 }
 
 /** What the active controller has asked for, and the state of this broker. */
@@ -84,6 +95,7 @@ export class PeerPings {
       meter.tick(peer.isAwaited, tick);
       breaks.tick(tick);
       peer.sinceSentMs += elapsedMs;
+      peer.sinceSlowMs = meter.waitedMs >= tick.limitMs * SLOW_SHARE ? 0 : peer.sinceSlowMs + elapsedMs;
       const [stalledMs, breaksMs] = [meter.stalledMs, breaks.stalledMs];
       if (stalledMs + breaksMs > 0)
         stalls.push({ brokerId, stalledMs, breaksMs, isOver: meter.isOver && breaks.isOver });
@@ -95,6 +107,11 @@ export class PeerPings {
 
   streamBroke(brokerId: NodeId): void {
     this.#peers.get(brokerId)?.breaks.add();
+  }
+
+  /** Returns the peers whose pings have lately been slow. */
+  slowIds(limitMs: number): NodeId[] {
+    return [...this.#peers].filter(([, { sinceSlowMs }]) => sinceSlowMs < stallWindowMs(limitMs)).map(([id]) => id);
   }
 
   /** Returns the peers that have not answered for the limit. */
@@ -155,6 +172,7 @@ export class PeerPings {
         isOpen: false,
         isAwaited: false,
         sinceSentMs: Number.POSITIVE_INFINITY,
+        sinceSlowMs: Number.POSITIVE_INFINITY,
       };
       const meters = { meter: new StallMeter(), breaks: new StreamBreaks() };
       this.#peers.set(brokerId, { ...meters, channel: this.#connect(broker.grpcAddress), ...idle });

@@ -50,7 +50,7 @@ export class Witness {
     this.#pings = new PeerPings(ports, context.nodeId);
   }
 
-  /** Undefined if nothing has stalled, and the disks are fast. */
+  /** Undefined if nothing has stalled, and the disks and pings are fast. */
   get stalls(): Stalls | undefined {
     return this.#stalls;
   }
@@ -149,7 +149,9 @@ export class Witness {
     const metadataMs = this.#metadata.stalledMs;
     const { latencyMs } = disks;
     const diskLatencyMs = latencyMs < tick.limitMs * LATENCY_SHARE_MIN ? 0 : Math.round(latencyMs);
-    if (disk.stalledMs + diskLatencyMs + metadataMs + peers.length + this.#awaited.size === 0) return undefined;
+    const slowIds = this.#pings.slowIds(tick.limitMs).slice(0, PEERS_MAX);
+    const peerCount = peers.length + slowIds.length + this.#awaited.size;
+    if (disk.stalledMs + diskLatencyMs + metadataMs + peerCount === 0) return undefined;
     return {
       diskMs: Math.round(disk.stalledMs),
       diskPath: disk.path.slice(-PATH_LENGTH_MAX),
@@ -159,6 +161,7 @@ export class Witness {
       isMetadataStallOver: this.#metadata.isOver,
       peers: peers.slice(0, PEERS_MAX).map((each) => ({ ...each, stalledMs: Math.round(each.stalledMs) })),
       awaitedIds: [...this.#awaited.keys()].slice(0, PEERS_MAX),
+      slowIds,
     };
   }
 }

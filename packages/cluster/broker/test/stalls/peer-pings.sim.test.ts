@@ -51,7 +51,7 @@ test.each([
       await world.run(10);
       witness.tick(TICK_MS);
     }
-    expect(witness.stalls !== undefined).toBe(isStall);
+    expect(witness.stalls).toMatchObject({ peers: isStall ? [{ brokerId: 1 }] : [], awaitedIds: [], slowIds: [1] });
   },
 );
 

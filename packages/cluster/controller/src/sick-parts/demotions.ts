@@ -29,8 +29,8 @@ const SUSPECTS_MAX = 32;
 const CLEARED_FACTOR = 1.5;
 /** Above the interval of heartbeats, whatever the limit is. */
 const LATE_MS_MIN = 750;
-/** Time for which the stalls of a link are remembered, to compare it with other links. */
-const LINK_MEMORY_MS = 60_000;
+/** Time for which the stalls of links and metadata are remembered, to compare one broker with the others. */
+const MEMORY_MS = 60_000;
 const NO_STALLS = Stalls.create({});
 
 /** A demotion, or without one the end of a demotion. */
@@ -170,7 +170,7 @@ export class Demotions {
           isDemoted: broker.demotion !== undefined,
           latelyStalledIds: [...observed.linkStalledMs.keys()],
           pastBreaks: observed.pastBreaks,
-          hasLatelyAwaitedMetadata: this.#nowMs - observed.metadataStalledMs < stallWindowMs(this.#limitMs),
+          hasLatelyAwaitedMetadata: this.#nowMs - observed.metadataStalledMs < MEMORY_MS,
           patienceMs: observed.patienceMs,
         });
       else Object.assign(observed, { suspectedUntilMs: 0, trustedMs: this.#nowMs, unwellMs: this.#nowMs });
@@ -186,10 +186,10 @@ export class Demotions {
       const breaksMs = peers.find(({ brokerId }) => brokerId === peerId)?.breaksMs ?? 0;
       const { meanMs = 0, reportedMs = 0 } = pastBreaks.get(peerId) ?? {};
       pastBreaks.set(peerId, {
-        meanMs: meanMs + ((breaksMs - meanMs) * elapsedMs) / LINK_MEMORY_MS,
+        meanMs: meanMs + ((breaksMs - meanMs) * elapsedMs) / MEMORY_MS,
         reportedMs: breaksMs > 0 ? reportedMs + elapsedMs : 0,
       });
-      if (this.#nowMs - atMs < LINK_MEMORY_MS) continue;
+      if (this.#nowMs - atMs < MEMORY_MS) continue;
       linkStalledMs.delete(peerId);
       pastBreaks.delete(peerId);
     }

@@ -7,8 +7,8 @@
  * reports an overload that explains the stall.
  *
  * Leaders and coordinators must reach each other, so one end of a single bad link has to give up leading too. That is an
- * end which itself reports the link, unless the other end has lately had more bad links: where connections break now
- * and then, one link reaches the limit first by chance.
+ * end which itself reports the link, unless the other end has lately had more bad links, or else more slow ones: where
+ * connections break or lose packets now and then, one link reaches the limit first by chance.
  *
  * Any stall is enough to count a broker as troubled, but it takes nearly the whole limit to find it sick. Reports of a
  * fault that strikes all brokers arrive at slightly different times, and the first must not be taken for the only one.
@@ -61,7 +61,7 @@ const WITNESSES_MIN = 2;
 const LINK_DOMAINS_MIN = 3;
 const NAMED_WITNESSES_MAX = 5;
 /** Latencies of disks count as alike within this factor, because single flushes vary. */
-const DISK_LATENCY_FACTOR = 4;
+const DISK_LATENCY_FACTOR = 3;
 /** The same for the rates at which streams break. They vary more, because they rest on few breaks. */
 const BREAK_RATE_FACTOR = 8;
 
@@ -187,12 +187,18 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
       ? undefined
       : { part: 'link', evidence: linkEvidence(lostPeers(witness), limitMs), peerIds: lostPeers(witness) };
   const pastWeightOf = ({ latelyStalledIds = [] }: Witness): number => countCopies(latelyStalledIds, domainOf);
+  const slowWeightOf = ({ brokerId, stalls }: Witness): number => {
+    const reporterIds = witnesses.flatMap((each) => (each.stalls?.slowIds.includes(brokerId) ? each.brokerId : []));
+    return countCopies([...reporterIds, ...(stalls?.slowIds ?? [])], domainOf);
+  };
+  const hasWorseLinks = (left: Witness, right: Witness): boolean =>
+    (pastWeightOf(left) - pastWeightOf(right) || slowWeightOf(left) - slowWeightOf(right)) > 0;
   const verdictOn = (witness: Witness): [NodeId, Sickness | undefined] => {
     const sickness = contactSickness(witness) ?? linkSickness(witness);
     const peerId = sickness?.peerIds?.length === 1 && !witness.isDemoted ? sickness.peerIds[0] : undefined;
     const peer = witnesses.find(({ brokerId }) => brokerId === peerId);
-    if (peer === undefined || pastWeightOf(peer) <= pastWeightOf(witness)) return [witness.brokerId, sickness];
-    const evidence = `pings of broker ${witness.brokerId} to it went unanswered for ${secondsText(limitMs)}, and its other links have lately stalled too`;
+    if (peer === undefined || !hasWorseLinks(peer, witness)) return [witness.brokerId, sickness];
+    const evidence = `pings of broker ${witness.brokerId} to it went unanswered for ${secondsText(limitMs)}, and its other links have lately been slow too`;
     return [peer.brokerId, { part: 'link', evidence, peerIds: [witness.brokerId] }];
   };
   // Of two ends with the same weight, the demoted or overloaded one has the blame. Otherwise the choice should settle most links.

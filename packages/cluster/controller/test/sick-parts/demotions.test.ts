@@ -75,7 +75,8 @@ test('demotions: a second broker of three is demoted only in place of one that i
 
 test.each([
   { others: { 3: { metadataMs: 500 } }, agoMs: 1000, limitMs: 4000 },
-  { others: { 3: { metadataMs: 500 } }, agoMs: 5000, limitMs: 2000 },
+  { others: { 3: { metadataMs: 500 } }, agoMs: 10_000, limitMs: 4000 },
+  { others: { 3: { metadataMs: 500 } }, agoMs: 60_000, limitMs: 2000 },
   { others: {}, agoMs: 1000, limitMs: 2000 },
 ])('demotions: a wait for metadata has a limit of $limitMs ms, $agoMs ms after $others', (of) => {
   const watched = new Watched();

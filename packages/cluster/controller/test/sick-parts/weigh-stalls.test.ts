@@ -12,6 +12,7 @@ type Report =
       readonly latency?: number;
       readonly metadata?: number;
       readonly patience?: number;
+      readonly slow?: number[];
       readonly pings?: Record<number, number>;
     };
 
@@ -30,6 +31,7 @@ function sickOf(reports: readonly Report[], domainOf = (brokerId: number) => bro
       diskLatencyMs: report.latency ?? 0,
       metadataMs: report.metadata ?? 0,
       peers,
+      slowIds: report.slow ?? [],
     });
     return { brokerId: index + 1, stalls, isDemoted: false, patienceMs: report.patience ?? 0 };
   });
@@ -44,11 +46,14 @@ test.each<[string, Report[], string]>([
   ['nobody is sick if most disks are slow', [{ disk: SHORT }, { disk: LONG }, {}], ''],
   ['a busy disk is not sick beside an idle one as slow', [{ latency: 200 }, { disk: LONG, latency: 400 }, {}], ''],
   ['it is if it takes far longer', [{ latency: 200 }, { disk: LONG, latency: 800 }, { latency: 200 }], '2 disk'],
+  ['three times as long is enough', [{ latency: 250 }, { disk: LONG, latency: 750 }, {}], '2 disk'],
   ['it is if most are fast', [{ latency: 400 }, { disk: LONG, latency: 400 }, {}, {}, {}], '2 disk'],
   ['a broker that two others cannot reach is sick', [{ pings: { 2: LONG } }, {}, { pings: { 2: LONG } }], '2 contact'],
   ['a broker that blames all others is the sick one', [{}, { pings: { 1: LONG, 3: LONG } }, {}], '2 contact'],
   ['one end of a single bad link gives way', [{ pings: { 2: LONG } }, { pings: { 1: LONG } }, {}], '1 link'],
   ['one witness is believed only about itself', [{}, { pings: { 1: LONG } }, {}], '2 link'],
+  ['the end with another slow link gives way', [{}, { pings: { 1: LONG }, slow: [1] }, { slow: [1] }], '1 link'],
+  ['a third broker that is far from both changes nothing', [{}, { pings: { 1: LONG } }, { slow: [1, 2] }], '2 link'],
   ['two brokers alone cannot tell a bad link from a bad peer', [{}, { pings: { 1: LONG } }], ''],
   [
     'a link is not blamed if a second witness doubts its other end',

@@ -392,9 +392,11 @@ export interface Stalls {
   readonly isMetadataStallOver: boolean;
   /** How long a flush lately takes on the slowest data directory, or its current wait if that is longer. 0 if it is short. */
   readonly diskLatencyMs: number;
+  /** Brokers that have lately answered a ping slowly, also if that was no long wait. */
+  readonly slowIds: readonly number[];
 }
 export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
-  empty: () => ({ diskMs: 0, diskPath: '', metadataMs: 0, peers: [], awaitedIds: [], isDiskStallOver: false, isMetadataStallOver: false, diskLatencyMs: 0 }),
+  empty: () => ({ diskMs: 0, diskPath: '', metadataMs: 0, peers: [], awaitedIds: [], isDiskStallOver: false, isMetadataStallOver: false, diskLatencyMs: 0, slowIds: [] }),
   write(w, m) {
     if (m.diskMs !== 0) w.uint32(8).uint32(m.diskMs);
     if (m.diskPath !== '') w.uint32(18).string(m.diskPath);
@@ -408,6 +410,11 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
     if (m.isDiskStallOver !== false) w.uint32(48).bool(m.isDiskStallOver);
     if (m.isMetadataStallOver !== false) w.uint32(56).bool(m.isMetadataStallOver);
     if (m.diskLatencyMs !== 0) w.uint32(64).uint32(m.diskLatencyMs);
+    if (m.slowIds.length > 0) {
+      w.uint32(74).fork();
+      for (const item of m.slowIds) w.int32(item);
+      w.ldelim();
+    }
   },
   read(r, end) {
     let diskMs: number = 0;
@@ -418,6 +425,7 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
     let isDiskStallOver: boolean = false;
     let isMetadataStallOver: boolean = false;
     let diskLatencyMs: number = 0;
+    const slowIds: number[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -448,11 +456,17 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
         case 64:
           diskLatencyMs = r.uint32();
           break;
+        case 72:
+          slowIds.push(r.int32());
+          break;
+        case 74:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) slowIds.push(r.int32());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { diskMs, diskPath, metadataMs, peers, awaitedIds, isDiskStallOver, isMetadataStallOver, diskLatencyMs };
+    return { diskMs, diskPath, metadataMs, peers, awaitedIds, isDiskStallOver, isMetadataStallOver, diskLatencyMs, slowIds };
   },
 });
 

@@ -303,7 +303,7 @@ test('sick broker: rare resets do not keep it demoted', async () => {
   expect(await cluster.world.runUntil(() => cluster.demotedIds.length === 0, 15_000)).toBe(true);
 });
 
-test('no storms: nobody is demoted if connections break now and then on all links', async () => {
+test('no storms: connections that break now and then on all links demote nobody', async () => {
   const cluster = await SickWorld.open();
   for (const id of BROKER_IDS)
     cluster.world.network.setQuality(brokerHost(id), brokerHost((id % 3) + 1), { resetProbability: 0.01 });
