@@ -6,10 +6,10 @@ import type { Replica } from './broker-access.ts';
 // coordinator is asked first whether the transaction is open. A marker that is appended before the response arrives wins:
 //
 //   first batch ──> coordinator: add or verify ──> no marker since the question? ──> append
-//                         └──rejected                    └──marker: ask once more, then the producer sends the batch again
-
-/** The marker is usually that of the previous transaction, for which the coordinator has waited before its answer. */
-const QUESTIONS_MAX = 2;
+//                         └──rejected                    └──marker: the producer sends the batch again
+//
+// Where the question adds the partition, the marker is usually that of the previous transaction, for which the coordinator
+// has waited. So it is asked once more. That is safe, because these producers have a new epoch in each transaction.
 
 /** An open transaction, as its producer names it. */
 interface OpenTransaction {
@@ -38,12 +38,11 @@ export async function joinTransaction(
   { topicId, partition, log }: Replica,
   transaction: OpenTransaction,
 ): Promise<{ readonly error: ErrorCode } | { readonly error: undefined; readonly joinedAfter: Offset }> {
-  for (let questions = 1; ; questions++) {
+  for (let isLast = transaction.verifyOnly; ; isLast = true) {
     const joinedAfter = log.lastMarkerEnd(transaction.producerId);
     const error = await coordinators.add({ ...transaction, topicId, partition });
     if (error !== undefined) return { error };
-    if (questions === QUESTIONS_MAX || joinedAfter === log.lastMarkerEnd(transaction.producerId))
-      return { error, joinedAfter };
+    if (isLast || joinedAfter === log.lastMarkerEnd(transaction.producerId)) return { error, joinedAfter };
   }
 }
 

@@ -215,27 +215,21 @@ test('transactions: later batches of the producer wait for the response in order
   expect(world.coordinator.asked).toHaveLength(1);
 });
 
-/**
- * A batch of an old producer, which keeps its epoch, waits for the coordinator while markers arrive: one before each of
- * the first answers, which all say that the transaction is open.
- */
-async function overtakenBatch(world: PartitionTransactionWorld, markers: number, then?: ErrorCode): Promise<number> {
+/** A late batch of an old producer, which keeps its epoch, arrives together with the marker of its transaction. */
+async function lateBatch(world: PartitionTransactionWorld): Promise<number> {
   await world.start();
   let respond = (_: ErrorCode | undefined): void => undefined;
   world.coordinator.respond = () => new Promise((resolve) => (respond = resolve));
   const late = world.send(batch(0), 9);
-  for (let count = 0; count < markers; count++) {
-    await world.run(50);
-    expect(await world.mark(0, false, true)).toBe(0);
-    respond(undefined);
-  }
-  world.coordinator.respond = () => Promise.resolve(then);
+  await world.run(50);
+  expect(await world.mark(0, false, true)).toBe(0);
+  respond(undefined);
   return late();
 }
 
 test('transactions: a marker that arrives before the response wins over the batch', async () => {
   const world = new PartitionTransactionWorld('guard');
-  expect(await overtakenBatch(world, 1, 'INVALID_TXN_STATE')).toBe(errorNumber('INVALID_TXN_STATE'));
+  expect(await lateBatch(world)).toBe(errorNumber('NOT_ENOUGH_REPLICAS'));
   expect(world.replica(1, world.topicId)).toMatchObject({
     endOffset: 1,
     lastStableOffset: 1,
@@ -243,15 +237,21 @@ test('transactions: a marker that arrives before the response wins over the batc
   });
 });
 
-test('transactions: a batch that two markers overtake must be sent again', async () => {
-  const world = new PartitionTransactionWorld('guard');
-  expect(await overtakenBatch(world, 2)).toBe(errorNumber('NOT_ENOUGH_REPLICAS'));
-  expect(world.replica(1, world.topicId)).toMatchObject({ log: { openTransactions: [] } });
-});
-
-test('transactions: the late marker of the previous transaction costs the next one no error', async () => {
-  const world = new PartitionTransactionWorld('guard');
-  expect(await overtakenBatch(world, 1)).toBe(0);
+test.each([
+  { markers: 1, expected: 0 },
+  { markers: 2, expected: errorNumber('NOT_ENOUGH_REPLICAS') },
+])('transactions: a new producer gets $expected after $markers late markers of its last transaction', async (of) => {
+  const world = new PartitionTransactionWorld('previous');
+  await world.start();
+  let respond = (_: ErrorCode | undefined): void => undefined;
+  world.coordinator.respond = () => new Promise((resolve) => (respond = resolve));
+  const sent = world.send(batch(0));
+  for (let question = 0; question < 2; question++) {
+    await world.run(50);
+    if (question < of.markers) expect(await world.mark(0, true)).toBe(0);
+    respond(undefined);
+  }
+  expect(await sent()).toBe(of.expected);
   expect(world.coordinator.asked).toHaveLength(2);
 });
 

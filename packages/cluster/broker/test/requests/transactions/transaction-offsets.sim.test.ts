@@ -141,11 +141,8 @@ test('transaction offsets: a commit that a marker has overtaken is rejected, and
   const request = { ...PRODUCER, ...member, transactionalId: 'app', verifyOnly: true, offsets };
   const overtaken = groups.commitInTransaction('g', request);
   // Clients of the old protocol keep their epoch, so the marker does not fence the commit.
-  for (let question = 0; question < 2; question++) {
-    await world.end(PRODUCER.producerId, PRODUCER.producerEpoch, 'commit');
-    responses.shift()?.();
-    await world.run(10);
-  }
+  await world.end(PRODUCER.producerId, PRODUCER.producerEpoch, 'commit');
+  responses.shift()?.();
   expect(await world.settle(overtaken)).toEqual(['COORDINATOR_NOT_AVAILABLE']);
   expect(stable(groups)).toBeUndefined();
   expect(groups.inspect(0)?.replica.log.openTransactions).toEqual([]);
