@@ -232,7 +232,7 @@ export class Registration {
           this.#answered(response, sentMs);
         },
         told: (response) => {
-          this.#lease.told(response);
+          this.#lease.told(response, this.#ports.clock.nowMs());
           if (response.visitsVoters) this.#link.visitAll();
           this.#events.told(response);
         },
@@ -244,6 +244,7 @@ export class Registration {
       });
     });
     this.#session = undefined;
+    this.#lease.disconnected();
     if (end === 'void') {
       this.#logger.warn('registration is void', { brokerEpoch });
       this.#brokerEpoch = undefined;

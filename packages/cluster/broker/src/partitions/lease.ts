@@ -1,5 +1,8 @@
 import type { MetadataOffset } from '@moldau/base';
 
+/** Above the interval of heartbeats, and below the time after which the controller demotes a silent broker. */
+const SILENCE_MS_MAX = 750;
+
 /**
  * Tells whether the controller may have moved this broker's leadership. The lease counts from the *sending* of the
  * heartbeat that was answered. The controller's session began later than that, so the lease ends first.
@@ -11,6 +14,7 @@ export class Lease {
   #unfencedMs = Number.NEGATIVE_INFINITY;
   #isDemoted = false;
   #demotedOffset: MetadataOffset = 0;
+  #toldMs = Number.NEGATIVE_INFINITY;
 
   /** Renews the lease after a response. `fenced` is the state that the controller had when it answered. */
   renewed(echo: { readonly sentMs: number; readonly sessionTimeoutMs: number; readonly fenced: boolean }): void {
@@ -21,9 +25,23 @@ export class Lease {
   }
 
   /** Follows a response. A demotion moves leadership although the lease runs. */
-  told({ demoted, committedOffset }: { readonly demoted: boolean; readonly committedOffset: MetadataOffset }): void {
+  told(
+    { demoted, committedOffset }: { readonly demoted: boolean; readonly committedOffset: MetadataOffset },
+    nowMs: number,
+  ): void {
+    this.#toldMs = nowMs;
     if (demoted && !this.#isDemoted) this.#demotedOffset = committedOffset;
     this.#isDemoted = demoted;
+  }
+
+  /** The heartbeats have lost their controller. The next one may demote this broker soon. */
+  disconnected(): void {
+    this.#toldMs = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Whether a controller may have fenced or demoted this broker, and no response has told of it. */
+  mayMissChange(nowMs: number): boolean {
+    return this.lacksController(nowMs) || nowMs - this.#toldMs >= SILENCE_MS_MAX;
   }
 
   /** A metadata offset that includes the last demotion of which a response has told. */

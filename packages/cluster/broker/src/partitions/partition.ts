@@ -256,7 +256,7 @@ export class Partition implements TurnTask {
   /** Whether this leader lacks the contact with the controllers, or with an in-sync follower, that would show a successor. */
   mayBeDeposed(): boolean {
     const { lease, clock } = this.#context;
-    return lease.over(clock.nowMs()) || this.leader?.isrStreamDown() === true;
+    return lease.mayMissChange(clock.nowMs()) || this.leader?.isrStreamDown() === true;
   }
 
   /**

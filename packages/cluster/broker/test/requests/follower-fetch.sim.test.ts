@@ -217,6 +217,15 @@ test('follower fetch: a follower rejects its readers when it leaves the ISR or i
   expect(only(await reader.answer(fetch, 12, next)).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
 });
 
+test('fetch: a leader that is cut off calls no offset out of range, also while its lease runs', async () => {
+  const [world, topicId] = await racks('demoted');
+  for (const host of ['controller', 'broker-2', 'broker-3']) world.network.partition('broker-1', host);
+  await world.run(1000);
+  expect(world.broker(1).inspect().leaseOver).toBe(false);
+  expect(world.replica(1, topicId)).toMatchObject({ serves: true, isrStreamDown: false });
+  expect((await ask(world, 1, { offset: 1 }, 4)).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
+});
+
 test('fetch: a leader that was deposed without noticing does not call an offset of its successor out of range', async () => {
   const [world, topicId] = await racks('deposed');
   expect((await ask(world, 1, { offset: 1 }, 4)).errorCode).toBe(errorNumber('OFFSET_OUT_OF_RANGE'));
