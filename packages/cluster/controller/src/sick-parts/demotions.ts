@@ -167,6 +167,7 @@ export class Demotions {
         witnesses.push({
           brokerId: broker.brokerId,
           ...(this.#isLate(observed) ? { stalls: undefined } : this.#reportOf(observed)),
+          maySearch: this.#nowMs < this.#lateAfterMs,
           isDemoted: broker.demotion !== undefined,
           latelyStalledIds: [...observed.linkStalledMs.keys()],
           pastBreaks: observed.pastBreaks,
@@ -213,7 +214,11 @@ export class Demotions {
 
   #isLate({ heardMs }: Observed): boolean {
     if (heardMs === undefined) return this.#nowMs >= this.#connectGraceMs;
-    return this.#nowMs - heardMs >= Math.max(LATE_MS_MIN, (this.#limitMs + this.#patienceMs) / 2);
+    return this.#nowMs - heardMs >= this.#lateAfterMs;
+  }
+
+  get #lateAfterMs(): number {
+    return Math.max(LATE_MS_MIN, (this.#limitMs + this.#patienceMs) / 2);
   }
 
   #suspect(image: ClusterImage, witnesses: readonly Witness[]): void {

@@ -27,6 +27,8 @@ export interface Witness {
   readonly brokerId: NodeId;
   /** Its last report. Undefined if its heartbeats are late, which makes the active controller a witness against it. */
   readonly stalls: Stalls | undefined;
+  /** Whether it is late only because it may still be searching for a new active controller, which is no witness then. */
+  readonly maySearch?: boolean;
   /** For how long its heartbeats have got no response. It cannot know of the metadata that it lacks, and its lease ends. */
   readonly unansweredMs?: number;
   readonly isDemoted: boolean;
@@ -172,8 +174,8 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
   };
   const contactSickness = (witness: Witness): Sickness | undefined => {
     const accuserIds = accusers(witness, nearLimitMs);
-    if (countCopies(accuserIds, domainOf) + Number(isLate(witness) || isOverloaded(witness)) < WITNESSES_MIN)
-      return undefined;
+    const hasOtherWitness = (isLate(witness) && !witness.maySearch) || isOverloaded(witness);
+    if (countCopies(accuserIds, domainOf) + Number(hasOtherWitness) < WITNESSES_MIN) return undefined;
     if (!accuserIds.some((id) => stillStalls(id, witness.brokerId) || stillStalls(witness.brokerId, id)))
       return undefined;
     const evidence = contactEvidence(accuserIds, nearLimitMs, isLate(witness));

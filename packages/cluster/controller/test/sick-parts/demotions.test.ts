@@ -126,6 +126,12 @@ test('demotions: a new controller does not blame the first broker that reports i
   expect(watched.run(100, { 1: lost(2, 5), 3: lost(2, 5), 4: lost(2, 5) })).toEqual(['-2 2000', '-5 2000']);
 });
 
+test('demotions: a new controller is a witness against a silent broker only after the usual time', () => {
+  const watched = Object.assign(new Watched(), { silentIds: [2] });
+  expect(watched.run(900, { 1: lost(2) })).toEqual([]);
+  expect(watched.run(100, { 1: lost(2) })).toEqual(['-2 2000']);
+});
+
 test.each<[string, (isOver: boolean) => Partial<Stalls>]>([
   ['a disk', (isOver) => ({ ...HANGS, isDiskStallOver: isOver })],
   ['the metadata', (isOver) => ({ metadataMs: 2000, isMetadataStallOver: isOver })],
