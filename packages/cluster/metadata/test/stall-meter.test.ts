@@ -19,7 +19,9 @@ test.each([
   ['it fades as it leaves the window', `${'w'.repeat(10)}${'.'.repeat(45)}`, 500],
   ['it is forgotten', `${'w'.repeat(10)}${'.'.repeat(50)}`, 0],
   ['sparse waits reach the limit if they keep coming', `${'.'.repeat(24)}${'w'.repeat(8)}`.repeat(5), 2000],
-  ['they do not if they fill under a fifth of the time', `${'.'.repeat(33)}${'w'.repeat(6)}`.repeat(20), 1200],
+  ['they do so with pauses nearly as long as the window', `${'.'.repeat(45)}${'w'.repeat(11)}`.repeat(3), 2000],
+  ['they do not with longer pauses', `${'.'.repeat(51)}${'w'.repeat(14)}`.repeat(20), 1400],
+  ['they do not if they fill only an eighth of the time', `${'.'.repeat(35)}${'w'.repeat(5)}`.repeat(20), 1000],
   ['one earlier hang does not make a wait chronic', `${'w'.repeat(100)}${'.'.repeat(40)}wwwww`, 1000],
   ['a hang counts up to the window', 'w'.repeat(500), 5000],
 ])('stall meter: %s', (_, ticks, expectedMs) => {

@@ -16,7 +16,7 @@ const WINDOW_FACTOR = 2.5;
 /** A stall is over when no wait has been long for this share of the limit. */
 const OVER_SHARE = 1 / 2;
 /** Waits that are too sparse for that window reach the limit too, if they fill this share of a longer one. */
-const CHRONIC = { windowFactor: 10, share: 1 / 5 } as const;
+const CHRONIC = { windowFactor: 10, share: 0.15 } as const;
 
 /** Returns the length from which a wait counts as a stall. */
 export function longWaitMs(limitMs: number): number {
@@ -72,8 +72,9 @@ export class StallMeter {
     this.#stalls = this.#stalls.filter(({ endMs }) => endMs > this.#nowMs - keptMs && !(isLong && endMs > startMs));
     if (isLong) this.#stalls.push({ startMs, endMs: this.#nowMs });
     const recentMs = this.#sumMs({ windowMs: stallWindowMs(limitMs), eachMsMax: Number.POSITIVE_INFINITY });
-    // The wait before this one must be recent, so that the meters of other parts still show a fault that all share.
-    const isRepeated = isLong && recentMs - this.#waitedMs >= longWaitMs(limitMs);
+    // The pause before this wait must be short, so that the meters of other parts still show a fault that all share.
+    const pauseMs = startMs - (this.#stalls.at(-2)?.endMs ?? Number.NEGATIVE_INFINITY);
+    const isRepeated = isLong && pauseMs < stallWindowMs(limitMs);
     const isChronic = isRepeated && this.#sumMs({ windowMs: keptMs, eachMsMax: limitMs }) >= keptMs * CHRONIC.share;
     this.#stalledMs = isChronic ? Math.max(recentMs, limitMs) : recentMs;
   }
