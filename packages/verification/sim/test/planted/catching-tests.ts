@@ -379,7 +379,7 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
   {
     bug: 'most-are-demoted',
     file: 'verification/sim/test/world/sick-parts.sim.test.ts',
-    name: 'nobody is demoted if',
+    name: 'are not both demoted',
     failure: /few-are-demoted/,
   },
   {

@@ -445,6 +445,13 @@ test.each<[string, (cluster: SickWorld) => unknown]>([
   await cluster.staysCalm(10_000);
 });
 
+test('no storms: two brokers of three that are sick in different ways are not both demoted', async () => {
+  const cluster = await SickWorld.open();
+  cluster.broker(1).disk.hang();
+  cluster.cutFromBrokers();
+  expect(await cluster.world.runUntil(() => cluster.demotedIds.length > 1, 10_000)).toBe(false);
+});
+
 test.each([250, 320, 380, 500])('no storms: busy brokers stay if all disks are %d times slower', async (factor) => {
   // A cluster with reassignments has five brokers, so most are idle.
   const cluster = await SickWorld.open({}, { reassignEveryMs: 1 });
