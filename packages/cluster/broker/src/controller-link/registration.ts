@@ -232,7 +232,7 @@ export class Registration {
           this.#answered(response, sentMs);
         },
         told: (response) => {
-          this.#lease.told(response, this.#ports.clock.nowMs());
+          this.#lease.told(response);
           if (response.visitsVoters) this.#link.visitAll();
           this.#events.told(response);
         },
@@ -259,7 +259,7 @@ export class Registration {
   }
 
   #answered(response: HeartbeatResponse, sentMs: number): void {
-    this.#lease.renewed({ sentMs, sessionTimeoutMs: response.sessionTimeoutMs, fenced: response.fenced });
+    this.#lease.renewed({ ...response, sentMs });
     this.#events.committed(response.committedOffset);
     if (response.mayShutDown && this.#wantsShutdown) this.#onShutdown?.(response.committedOffset);
   }

@@ -1,7 +1,17 @@
 import type { MetadataOffset } from '@moldau/base';
+import { longWaitMs } from '@moldau/metadata';
 
 /** Above the interval of heartbeats, and below the time after which the controller demotes a silent broker. */
-const SILENCE_MS_MAX = 750;
+const CONFIRMED_MS_MIN = 750;
+
+/** The response to a heartbeat, and when that heartbeat was sent. */
+interface Echo {
+  readonly sentMs: number;
+  readonly sessionTimeoutMs: number;
+  readonly stallLimitMs: number;
+  /** The state that the controller had when it answered. */
+  readonly fenced: boolean;
+}
 
 /**
  * Tells whether the controller may have moved this broker's leadership. The lease counts from the *sending* of the
@@ -14,10 +24,12 @@ export class Lease {
   #unfencedMs = Number.NEGATIVE_INFINITY;
   #isDemoted = false;
   #demotedOffset: MetadataOffset = 0;
-  #toldMs = Number.NEGATIVE_INFINITY;
+  /** Until when a demotion is unlikely, unless a response has told of it. */
+  #confirmedUntilMs = Number.NEGATIVE_INFINITY;
 
-  /** Renews the lease after a response. `fenced` is the state that the controller had when it answered. */
-  renewed(echo: { readonly sentMs: number; readonly sessionTimeoutMs: number; readonly fenced: boolean }): void {
+  /** Renews the lease after a response. */
+  renewed(echo: Echo): void {
+    this.#confirmedUntilMs = echo.sentMs + Math.max(CONFIRMED_MS_MIN, longWaitMs(echo.stallLimitMs));
     this.#endMs = Math.max(this.#endMs, echo.sentMs + echo.sessionTimeoutMs);
     this.#halfOverMs = this.#endMs - echo.sessionTimeoutMs / 2;
     // Metadata may show the unfencing before the response to an earlier heartbeat arrives. That response is outdated.
@@ -25,23 +37,19 @@ export class Lease {
   }
 
   /** Follows a response. A demotion moves leadership although the lease runs. */
-  told(
-    { demoted, committedOffset }: { readonly demoted: boolean; readonly committedOffset: MetadataOffset },
-    nowMs: number,
-  ): void {
-    this.#toldMs = nowMs;
+  told({ demoted, committedOffset }: { readonly demoted: boolean; readonly committedOffset: MetadataOffset }): void {
     if (demoted && !this.#isDemoted) this.#demotedOffset = committedOffset;
     this.#isDemoted = demoted;
   }
 
   /** The heartbeats have lost their controller. The next one may demote this broker soon. */
   disconnected(): void {
-    this.#toldMs = Number.NEGATIVE_INFINITY;
+    this.#confirmedUntilMs = Number.NEGATIVE_INFINITY;
   }
 
   /** Whether a controller may have fenced or demoted this broker, and no response has told of it. */
   mayMissChange(nowMs: number): boolean {
-    return this.lacksController(nowMs) || nowMs - this.#toldMs >= SILENCE_MS_MAX;
+    return this.over(nowMs) || nowMs >= this.#confirmedUntilMs;
   }
 
   /** A metadata offset that includes the last demotion of which a response has told. */
