@@ -20,6 +20,7 @@ test.each([
   ['it is forgotten', `${'w'.repeat(10)}${'.'.repeat(50)}`, 0],
   ['sparse waits reach the limit if they keep coming', `${'.'.repeat(24)}${'w'.repeat(8)}`.repeat(5), 2000],
   ['they do so with pauses nearly as long as the window', `${'.'.repeat(45)}${'w'.repeat(11)}`.repeat(3), 2000],
+  ['after such a pause, a wait must first last half of the limit', `${'.'.repeat(45)}${'w'.repeat(9)}`.repeat(6), 900],
   ['they do not with longer pauses', `${'.'.repeat(51)}${'w'.repeat(14)}`.repeat(20), 1400],
   ['they do not if they fill only an eighth of the time', `${'.'.repeat(35)}${'w'.repeat(5)}`.repeat(20), 1000],
   ['one earlier hang does not make a wait chronic', `${'w'.repeat(100)}${'.'.repeat(40)}wwwww`, 1000],

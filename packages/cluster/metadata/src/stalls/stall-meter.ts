@@ -72,11 +72,22 @@ export class StallMeter {
     this.#stalls = this.#stalls.filter(({ endMs }) => endMs > this.#nowMs - keptMs && !(isLong && endMs > startMs));
     if (isLong) this.#stalls.push({ startMs, endMs: this.#nowMs });
     const recentMs = this.#sumMs({ windowMs: stallWindowMs(limitMs), eachMsMax: Number.POSITIVE_INFINITY });
-    // The pause before this wait must be short, so that the meters of other parts still show a fault that all share.
-    const pauseMs = startMs - (this.#stalls.at(-2)?.endMs ?? Number.NEGATIVE_INFINITY);
-    const isRepeated = isLong && pauseMs < stallWindowMs(limitMs);
-    const isChronic = isRepeated && this.#sumMs({ windowMs: keptMs, eachMsMax: limitMs }) >= keptMs * CHRONIC.share;
+    const isChronic =
+      isLong &&
+      this.#isRepeated(limitMs) &&
+      this.#sumMs({ windowMs: keptMs, eachMsMax: limitMs }) >= keptMs * CHRONIC.share;
     this.#stalledMs = isChronic ? Math.max(recentMs, limitMs) : recentMs;
+  }
+
+  /**
+   * Whether the current long wait has followed another one within the window. If all parts share the fault, their meters
+   * must show it too by then: they still remember the earlier wait, or have had the time to notice this one.
+   */
+  #isRepeated(limitMs: number): boolean {
+    const sinceLastMs = this.#nowMs - (this.#stalls.at(-2)?.endMs ?? Number.NEGATIVE_INFINITY);
+    const [windowMs, marginMs] = [stallWindowMs(limitMs), longWaitMs(limitMs)];
+    if (sinceLastMs <= windowMs - marginMs) return true;
+    return sinceLastMs - this.#waitedMs < windowMs && this.#waitedMs >= longWaitMs(limitMs) + marginMs;
   }
 
   #sumMs({ windowMs, eachMsMax }: Readonly<Record<'windowMs' | 'eachMsMax', number>>): number {
