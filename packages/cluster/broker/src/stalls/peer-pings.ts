@@ -26,7 +26,10 @@ const INTERVAL_MS_MIN = 200;
 const INTERVAL_MS_PER_BROKER = 20;
 /** Time between two routine pings, which go to one broker after the other. */
 const ROUTINE_MS = 1_000;
-/** A ping is slow after this share of the limit. By default, that is the time in which TCP repeats a lost packet. */
+/**
+ * A ping is slow if it takes this share of the limit longer than the one before, so distance does not count. By default,
+ * that is the time in which TCP repeats a lost packet.
+ */
 const SLOW_SHARE = 1 / 10;
 
 /** Another broker. */
@@ -45,6 +48,8 @@ interface Peer {
   isAwaited: boolean;
   /** Time since the last ping was sent. A pause after a late answer would hide a part of the next stall. */
   sinceSentMs: number;
+  /** The wait for the last answer. */
+  roundTripMs: number;
   /** Time since a ping was last slow. */
   sinceSlowMs: number;
 }
@@ -95,7 +100,8 @@ export class PeerPings {
       meter.tick(peer.isAwaited, tick);
       breaks.tick(tick);
       peer.sinceSentMs += elapsedMs;
-      peer.sinceSlowMs = meter.waitedMs >= tick.limitMs * SLOW_SHARE ? 0 : peer.sinceSlowMs + elapsedMs;
+      const isSlow = meter.waitedMs >= peer.roundTripMs + tick.limitMs * SLOW_SHARE;
+      peer.sinceSlowMs = isSlow ? 0 : peer.sinceSlowMs + elapsedMs;
       const [stalledMs, breaksMs] = [meter.stalledMs, breaks.stalledMs];
       if (stalledMs + breaksMs > 0)
         stalls.push({ brokerId, stalledMs, breaksMs, isOver: meter.isOver && breaks.isOver });
@@ -172,6 +178,7 @@ export class PeerPings {
         isOpen: false,
         isAwaited: false,
         sinceSentMs: Number.POSITIVE_INFINITY,
+        roundTripMs: 0,
         sinceSlowMs: Number.POSITIVE_INFINITY,
       };
       const meters = { meter: new StallMeter(), breaks: new StreamBreaks() };
@@ -208,6 +215,7 @@ export class PeerPings {
     peer.hasController = isAnswered && response?.lacksController !== true;
     if (isAnswered) {
       peer.isConnected = true;
+      peer.roundTripMs = peer.meter.waitedMs;
       peer.meter.progressed();
       return;
     }

@@ -51,9 +51,25 @@ test.each([
       await world.run(10);
       witness.tick(TICK_MS);
     }
-    expect(witness.stalls).toMatchObject({ peers: isStall ? [{ brokerId: 1 }] : [], awaitedIds: [], slowIds: [1] });
+    expect(witness.stalls?.peers.map(({ brokerId }) => brokerId) ?? []).toEqual(isStall ? [1] : []);
   },
 );
+
+test('pings: a distant peer is slow only when a ping takes longer than usual', async () => {
+  const world = new BrokerWorld('distant');
+  await world.open(1);
+  const pings = new PeerPings(world.client, 2);
+  const slowIdsAfter = async (durationMs: number, oneWayMs: number): Promise<number[]> => {
+    world.network.setQuality('client', 'broker-1', { startMs: oneWayMs, endMs: oneWayMs + 1 });
+    for (let ms = 0; ms < durationMs; ms += TICK_MS) {
+      pings.tick(world.controller.image.brokers, TESTS, TICK_MS);
+      await world.run(TICK_MS);
+    }
+    return pings.slowIds(TESTS.stallLimitMs);
+  };
+  expect(await slowIdsAfter(10_000, 110)).toEqual([]);
+  expect(await slowIdsAfter(2000, 400)).toEqual([1]);
+});
 
 test('pings: a peer that does not know them is not silent', async () => {
   const world = new BrokerWorld('older');

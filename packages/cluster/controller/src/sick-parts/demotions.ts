@@ -60,6 +60,8 @@ interface Observed {
   readonly pastBreaks: Map<NodeId, PastBreaks>;
   /** When it last reported a stall of its metadata. */
   metadataStalledMs: number;
+  /** A moving average of these reports. */
+  metadataMeanMs: number;
   /** That of its last heartbeat. */
   patienceMs: number;
   /** Since when its heartbeats have said that they get no response. */
@@ -162,7 +164,7 @@ export class Demotions {
     const witnesses: Witness[] = [];
     for (const broker of image.brokers.values()) {
       const observed = this.#of(broker);
-      this.#rememberLinks(observed, elapsedMs);
+      this.#remember(observed, elapsedMs);
       if (isActive(broker))
         witnesses.push({
           brokerId: broker.brokerId,
@@ -172,6 +174,7 @@ export class Demotions {
           latelyStalledIds: [...observed.linkStalledMs.keys()],
           pastBreaks: observed.pastBreaks,
           hasLatelyAwaitedMetadata: this.#nowMs - observed.metadataStalledMs < MEMORY_MS,
+          metadataMeanMs: observed.metadataMeanMs,
           patienceMs: observed.patienceMs,
         });
       else Object.assign(observed, { suspectedUntilMs: 0, trustedMs: this.#nowMs, unwellMs: this.#nowMs });
@@ -179,15 +182,17 @@ export class Demotions {
     return witnesses;
   }
 
-  #rememberLinks(observed: Observed, elapsedMs: number): void {
+  #remember(observed: Observed, elapsedMs: number): void {
     const { linkStalledMs, pastBreaks } = observed;
     // The last report of a broker that is gone must not go on counting.
-    const { peers } = this.#isLate(observed) ? NO_STALLS : observed.stalls;
+    const { peers, metadataMs } = this.#isLate(observed) ? NO_STALLS : observed.stalls;
+    const moved = (meanMs: number, ms: number): number => meanMs + ((ms - meanMs) * elapsedMs) / MEMORY_MS;
+    observed.metadataMeanMs = moved(observed.metadataMeanMs, metadataMs);
     for (const [peerId, atMs] of linkStalledMs) {
       const breaksMs = peers.find(({ brokerId }) => brokerId === peerId)?.breaksMs ?? 0;
       const { meanMs = 0, reportedMs = 0 } = pastBreaks.get(peerId) ?? {};
       pastBreaks.set(peerId, {
-        meanMs: meanMs + ((breaksMs - meanMs) * elapsedMs) / MEMORY_MS,
+        meanMs: moved(meanMs, breaksMs),
         reportedMs: breaksMs > 0 ? reportedMs + elapsedMs : 0,
       });
       if (this.#nowMs - atMs < MEMORY_MS) continue;
@@ -302,6 +307,7 @@ export class Demotions {
       linkStalledMs: new Map<NodeId, number>(),
       pastBreaks: new Map<NodeId, PastBreaks>(),
       metadataStalledMs: Number.NEGATIVE_INFINITY,
+      metadataMeanMs: 0,
       patienceMs: 0,
       suspectedUntilMs: 0,
       trustedMs: this.#nowMs,

@@ -7,7 +7,7 @@
  * reports an overload that explains the stall.
  *
  * Leaders and coordinators must reach each other, so one end of a single bad link has to give up leading too. That is an
- * end which itself reports the link, unless the other end has lately had more bad links, or else more slow ones: where
+ * end which itself reports the link, unless the other end has more slow links, or else has lately had more bad ones: where
  * connections break or lose packets now and then, one link reaches the limit first by chance.
  *
  * Any stall is enough to count a broker as troubled, but it takes nearly the whole limit to find it sick. Reports of a
@@ -37,6 +37,8 @@ export interface Witness {
   /** By follower. */
   readonly pastBreaks?: ReadonlyMap<NodeId, PastBreaks>;
   readonly hasLatelyAwaitedMetadata?: boolean;
+  /** A moving average of the waits for metadata that it has reported. */
+  readonly metadataMeanMs?: number;
   /** How much longer than usual it waits for others, because it is overloaded. */
   readonly patienceMs?: number;
 }
@@ -66,6 +68,8 @@ const NAMED_WITNESSES_MAX = 5;
 const DISK_LATENCY_FACTOR = 3;
 /** The same for the rates at which streams break. They vary more, because they rest on few breaks. */
 const BREAK_RATE_FACTOR = 8;
+/** The same for the averages of the waits for metadata. */
+const METADATA_WAIT_FACTOR = 6;
 
 /** For each broker, the longer of the stalls that it and each peer have reported of one another. */
 type Links = ReadonlyMap<NodeId, Map<NodeId, number>>;
@@ -76,19 +80,17 @@ interface Scale {
   readonly limitMs: number;
   /** Pings become frequent when a wait has become long, so they have only the rest of the limit. */
   readonly nearLimitMs: number;
-  /** The part of each wait for metadata that the controller has likely caused. */
-  readonly excusedMs: number;
+  /** The part of a broker's wait for metadata that the controller has likely caused. */
+  readonly excusedMsOf: (witness: Witness) => number;
 }
 
 export function weighStalls(witnesses: readonly Witness[], limitMs: number, domainOf: DomainOf): Weighing {
-  // If most brokers wait for metadata, the controller is the likely cause. The first to reach the limit is then not sick.
-  const waiting = witnesses.filter(({ hasLatelyAwaitedMetadata }) => hasLatelyAwaitedMetadata);
-  const isMetadataSlow = countDomains(waiting, domainOf) > demotedDomainsMax(witnesses, domainOf);
+  const excusedMsOf = metadataExcuse(witnesses, limitMs, domainOf);
   const above = (floorMs: number): Scale => ({
     floorMs,
     limitMs: floorMs + limitMs,
     nearLimitMs: floorMs + limitMs - longWaitMs(limitMs),
-    excusedMs: isMetadataSlow ? limitMs : 0,
+    excusedMsOf,
   });
   const first = weigh(withBreaks(witnesses, limitMs, domainOf), above(0), domainOf);
   if (first.sick.size > 0) return { ...first, sick: namingBreaks(first.sick, witnesses) };
@@ -99,6 +101,28 @@ export function weighStalls(witnesses: readonly Witness[], limitMs: number, doma
 /** Returns how many failure domains may have demoted brokers: half of them. */
 export function demotedDomainsMax(witnesses: readonly Witness[], domainOf: DomainOf): number {
   return Math.floor(countDomains(witnesses, domainOf) / 2);
+}
+
+/** Returns the highest value that brokers in more failure domains than `domainsMax` reach. */
+function reachedByMost(values: readonly (readonly [NodeId, number])[], domainsMax: number, domainOf: DomainOf): number {
+  const highest = new Map<NodeId, number>();
+  for (const [id, value] of values) highest.set(domainOf(id), Math.max(value, highest.get(domainOf(id)) ?? 0));
+  return [...highest.values()].sort((left, right) => right - left)[domainsMax] ?? 0;
+}
+
+/**
+ * If most brokers have lately waited for metadata, the controller is the likely cause, and the first to reach the limit is
+ * not sick. But their past waits do not excuse a broker that keeps waiting far more than they did.
+ */
+function metadataExcuse(witnesses: readonly Witness[], limitMs: number, domainOf: DomainOf): Scale['excusedMsOf'] {
+  const domainsMax = demotedDomainsMax(witnesses, domainOf);
+  const isTrueOfMost = (isTrue: (witness: Witness) => boolean): boolean =>
+    countDomains(witnesses.filter(isTrue), domainOf) > domainsMax;
+  if (!isTrueOfMost(({ hasLatelyAwaitedMetadata = false }) => hasLatelyAwaitedMetadata)) return () => 0;
+  if (isTrueOfMost(({ stalls }) => (stalls?.metadataMs ?? 0) > 0)) return () => limitMs;
+  const meansMs = witnesses.map(({ brokerId, metadataMeanMs = 0 }) => [brokerId, metadataMeanMs] as const);
+  const meanMsMax = Math.max(longWaitMs(limitMs), reachedByMost(meansMs, domainsMax, domainOf) * METADATA_WAIT_FACTOR);
+  return ({ metadataMeanMs = 0 }) => (metadataMeanMs < meanMsMax ? limitMs : 0);
 }
 
 /**
@@ -116,14 +140,12 @@ function withBreaks(witnesses: readonly Witness[], limitMs: number, domainOf: Do
     };
   };
   const domainsMax = demotedDomainsMax(witnesses, domainOf);
-  const reachedByMost = (ids: Iterable<NodeId>, msOf: (brokerId: NodeId) => number): number => {
-    const domainsMs = new Map<NodeId, number>();
-    for (const id of ids) domainsMs.set(domainOf(id), Math.max(msOf(id), domainsMs.get(domainOf(id)) ?? 0));
-    return [...domainsMs.values()].sort((left, right) => right - left)[domainsMax] ?? 0;
+  const usualMsOf = ({ brokerId, latelyStalledIds = [] }: Witness): number => {
+    const linksMs = latelyStalledIds.map((peerId) => [peerId, pastOf(brokerId, peerId).meanMs] as const);
+    return reachedByMost(linksMs, domainsMax, domainOf);
   };
-  const usualMs = reachedByMost(byId.keys(), (id) =>
-    reachedByMost(byId.get(id)?.latelyStalledIds ?? [], (peerId) => pastOf(id, peerId).meanMs),
-  );
+  const brokersMs = witnesses.map((witness) => [witness.brokerId, usualMsOf(witness)] as const);
+  const usualMs = reachedByMost(brokersMs, domainsMax, domainOf);
   const breaksMsOf = ({ brokerId, isDemoted }: Witness, peer: PeerStall): number => {
     const other = byId.get(peer.brokerId);
     const breaksMs = peer.breaksMs + (other?.stalls?.peers.find((each) => each.brokerId === brokerId)?.breaksMs ?? 0);
@@ -141,7 +163,7 @@ function withBreaks(witnesses: readonly Witness[], limitMs: number, domainOf: Do
 }
 
 function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf): Weighing {
-  const { floorMs, limitMs, nearLimitMs, excusedMs } = scale;
+  const { floorMs, limitMs, nearLimitMs, excusedMsOf } = scale;
   const links = linksOf(witnesses, floorMs);
   const domainsMax = demotedDomainsMax(witnesses, domainOf);
   const sick = new Map<NodeId, Sickness>();
@@ -194,7 +216,7 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
     return countCopies([...reporterIds, ...(stalls?.slowIds ?? [])], domainOf);
   };
   const hasWorseLinks = (left: Witness, right: Witness): boolean =>
-    (pastWeightOf(left) - pastWeightOf(right) || slowWeightOf(left) - slowWeightOf(right)) > 0;
+    (slowWeightOf(left) - slowWeightOf(right) || pastWeightOf(left) - pastWeightOf(right)) > 0;
   const verdictOn = (witness: Witness): [NodeId, Sickness | undefined] => {
     const sickness = contactSickness(witness) ?? linkSickness(witness);
     const peerId = sickness?.peerIds?.length === 1 && !witness.isDemoted ? sickness.peerIds[0] : undefined;
@@ -214,13 +236,16 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
   for (const witness of witnesses) {
     const { brokerId, stalls, unansweredMs = 0 } = witness;
     if (stalls === undefined) continue;
+    const excusedMs = excusedMsOf(witness);
     // A healthy broker has shorter waits for metadata, until it has replaced the stream of a sick controller.
     const isTroubled = stalls.diskMs > floorMs || Math.max(stalls.metadataMs - excusedMs, unansweredMs) >= nearLimitMs;
     if (isTroubled || stalls.metadataMs >= nearLimitMs) unwell.add(brokerId);
     if (isTroubled)
       blame(
         brokerId,
-        contactSickness(witness) ?? diskSickness(stalls) ?? metadataSickness(stalls, unansweredMs, scale),
+        contactSickness(witness) ??
+          diskSickness(stalls) ??
+          metadataSickness(stalls, unansweredMs, { limitMs, excusedMs }),
       );
   }
   let open = witnesses.filter((witness) => weightOf(witness) > 0);
@@ -257,7 +282,11 @@ function linksOf(witnesses: readonly Witness[], floorMs: number): Links {
   return links;
 }
 
-function metadataSickness(stalls: Stalls, unansweredMs: number, { limitMs, excusedMs }: Scale): Sickness | undefined {
+function metadataSickness(
+  stalls: Stalls,
+  unansweredMs: number,
+  { limitMs, excusedMs }: Readonly<Record<'limitMs' | 'excusedMs', number>>,
+): Sickness | undefined {
   const { metadataMs } = stalls;
   if (unansweredMs < limitMs && (metadataMs - excusedMs < limitMs || stalls.isMetadataStallOver)) return undefined;
   const waitedMs = Math.max(metadataMs, unansweredMs);

@@ -86,6 +86,21 @@ test.each([
   expect(watched.run(100, { 1: { metadataMs: of.limitMs } })).toEqual(['-1 2000']);
 });
 
+test.each([
+  { othersMs: 0, changes: ['-1 2000'] },
+  { othersMs: 1000, changes: [] },
+])('demotions: metadata that keeps stuttering leads to $changes while others wait $othersMs ms at times', (of) => {
+  const watched = new Watched();
+  watched.run(5000, { 3: { metadataMs: 1000 } });
+  const stutters = { 1: { metadataMs: 3000 } };
+  const round = () => [
+    ...watched.run(8000, stutters),
+    ...watched.run(12_000, { ...stutters, 2: { metadataMs: of.othersMs } }),
+  ];
+  watched.run(10_000, { 2: { metadataMs: of.othersMs } });
+  expect([...round(), ...round()]).toEqual(of.changes);
+});
+
 test('demotions: a broker that waits for metadata stays demoted and suspected, also while most others wait', () => {
   const watched = new Watched();
   watched.run(100, { 2: HANGS });

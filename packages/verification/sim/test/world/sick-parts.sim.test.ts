@@ -87,11 +87,11 @@ class SickWorld extends GroupWorld {
   }
 
   /** Starts and ends a fault in turns, for ever. */
-  stutter(begin: () => () => void): void {
+  stutter(begin: () => () => void, times = { faultMs: 1_500, pauseMs: 50 }): void {
     const end = begin();
-    this.world.scheduler.after(1_500, () => {
+    this.world.scheduler.after(times.faultMs, () => {
       end();
-      this.world.scheduler.after(50, () => this.stutter(begin));
+      this.world.scheduler.after(times.pauseMs, () => this.stutter(begin, times));
     });
   }
 
@@ -443,6 +443,31 @@ test.each<[string, (cluster: SickWorld) => unknown]>([
   const cluster = await SickWorld.open();
   strike(cluster);
   await cluster.staysCalm(10_000);
+});
+
+test.each([4_600, 4_800])('no storms: outages of the whole network %d ms apart demote nobody', async (pauseMs) => {
+  const cluster = await SickWorld.open();
+  const { network } = cluster.world;
+  const cutAll = () => {
+    for (const id of BROKER_IDS) network.partition(brokerHost(id), brokerHost((id % 3) + 1));
+    return () => network.healAll();
+  };
+  cluster.stutter(cutAll, { faultMs: 1_500, pauseMs });
+  await cluster.staysCalm(40_000);
+});
+
+test('sick link: a distant broker is not blamed for the flapping links of another', async () => {
+  const cluster = await SickWorld.open();
+  const { network } = cluster.world;
+  for (const id of [SICK, 3]) network.setQuality(brokerHost(1), brokerHost(id), { startMs: 110, endMs: 115 });
+  await cluster.run(6_000);
+  const cut = () => {
+    cluster.cutFromBrokers();
+    return () => network.healAll();
+  };
+  cluster.stutter(cut, { faultMs: 350, pauseMs: 900 });
+  await cluster.until(() => cluster.demotedIds.length > 0, 'a demotion');
+  expect(cluster.demotedIds).toEqual([SICK]);
 });
 
 test('no storms: two brokers of three that are sick in different ways are not both demoted', async () => {
