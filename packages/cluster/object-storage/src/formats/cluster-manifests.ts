@@ -66,6 +66,12 @@ export class OvertakenManifest extends ForeignFolder {
   }
 }
 
+/**
+ * The error for a save that has met another one. That may be the late upload of this cluster's own failed save. The next
+ * attempt either succeeds, or shows that another cluster has the folder.
+ */
+export class SimultaneousSave extends ForeignFolder {}
+
 export function nextClusterManifestName(previous: string, random: Random): string {
   return `${String(sequenceOf(previous) + 1).padStart(SEQUENCE_DIGITS, '0')}-${randomUuid(random)}`;
 }
@@ -114,6 +120,7 @@ export async function putClusterManifest(
   if (isWhole && after.has(previous) === before.has(previous) && ![...after.keys()].some(isRival))
     return [...after.values()].flat().slice(0, OBJECT_KEYS_MAX);
   await access.bucket.delete(keys);
+  if (isWhole) throw new SimultaneousSave('another cluster manifest has arrived in the bucket at the same time');
   throw new ForeignFolder(
     'another storage coordinator has saved a cluster manifest at the same time, or the bucket does not list new objects at once',
   );

@@ -11,6 +11,7 @@ import {
 } from '@moldau/proto';
 import { Scheduler, SimObjectStore, SimProcess, SimRandom, SimTimers, simCrypto } from '@moldau/sim-host';
 import { expect, test, vi } from 'vitest';
+import { answering } from '../../src/backups/points/point-access.ts';
 import { BlobWriter } from '../../src/formats/blob-writer.ts';
 import { Bucket } from '../../src/formats/bucket.ts';
 import { FOLDERS_MAX, listFolders, viewFolder } from '../../src/formats/cluster-folders.ts';
@@ -71,6 +72,21 @@ async function writeTree(out: BlobWriter) {
   const entries = pages.map((at, index) => TierEntry.create({ at, height: 1, base: 2 * index, end: 2 * index + 2 }));
   return { extents, pages, root: await out.packed('root', TierRoot.encode(TierRoot.create({ entries }))) };
 }
+
+test('cluster manifests: a save that meets the late upload of a failed one may be tried again', async () => {
+  const { access, random, secretId, settle } = setUp();
+  const save = (name: string) =>
+    putClusterManifest(access, ClusterManifestPart.create({}), { previous: '', name, tried: [name], secretId });
+  const put = access.bucket.put.bind(access.bucket);
+  const late = nextClusterManifestName('', random);
+  vi.spyOn(access.bucket, 'put').mockImplementationOnce(async (key, ...rest) => {
+    await put(key.replace(/[^/]+$/, late), ...rest);
+    return put(key, ...rest);
+  });
+  const attempt = () => settle(answering(() => save(nextClusterManifestName('', random))));
+  await expect(attempt()).rejects.toMatchObject({ code: 'COORDINATOR_NOT_AVAILABLE' });
+  expect(await attempt()).toEqual([expect.stringContaining(late)]);
+});
 
 test('cluster manifests: of clusters with copies of the same disks, only one ever collects garbage', async () => {
   let swept = 0;

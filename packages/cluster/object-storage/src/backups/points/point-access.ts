@@ -7,6 +7,7 @@ import { entryChange } from '../../coordinator/coordinator-records.ts';
 import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { MissingSecret } from '../../formats/bucket.ts';
 import { type FolderView, isFolderId, viewFolder } from '../../formats/cluster-folders.ts';
+import { SimultaneousSave } from '../../formats/cluster-manifests.ts';
 import { LENDER_ENTRIES, POINT_ENTRIES } from '../../formats/manifest-entries.ts';
 import type { PartitionManifest } from '../../formats/partition-manifest.ts';
 import { readPoint } from '../../formats/point-objects.ts';
@@ -155,6 +156,8 @@ export async function answering<T>(work: () => Promise<T>): Promise<T> {
     if (!isStorageError(cause)) throw cause;
     if (cause instanceof ObjectStoreError && cause.mayPass)
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', `the bucket is unavailable: ${cause.message}`, { cause });
+    if (cause instanceof SimultaneousSave)
+      throw new RequestError('COORDINATOR_NOT_AVAILABLE', `${cause.message}; try again`, { cause });
     const remedy = cause instanceof MissingSecret ? ' Give all brokers the secrets of the cluster that wrote it.' : '';
     throw new RequestError('INVALID_REQUEST', `The cluster folder cannot be used: ${cause.message}.${remedy}`, {
       cause,
