@@ -4,6 +4,8 @@ import { clusterConfigValue } from '../configs/resolve.ts';
 import { allowsDemotions } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 
+/** The longest interval between the heartbeats of a broker. */
+export const HEARTBEAT_MS_MAX = 500;
 /** Brokers send two heartbeats a second, and the controller suspects one that is silent for half of the limit. */
 const STALL_TIME_MS_MIN = 1000;
 

@@ -41,7 +41,10 @@ export class StallMeter {
   /** The long waits within the longer window, oldest first. */
   #stalls: { readonly startMs: number; readonly endMs: number }[] = [];
 
-  /** The sum of the long waits within the window. At least the limit during a wait that keeps coming back. */
+  /**
+   * The sum of the long waits within the window. At least the limit during a wait that keeps coming back, and at least 1
+   * for a while after repeated waits.
+   */
   get stalledMs(): number {
     return this.#stalledMs;
   }
@@ -72,22 +75,19 @@ export class StallMeter {
     this.#stalls = this.#stalls.filter(({ endMs }) => endMs > this.#nowMs - keptMs && !(isLong && endMs > startMs));
     if (isLong) this.#stalls.push({ startMs, endMs: this.#nowMs });
     const recentMs = this.#sumMs({ windowMs: stallWindowMs(limitMs), eachMsMax: Number.POSITIVE_INFINITY });
-    const isChronic =
-      isLong &&
-      this.#isRepeated(limitMs) &&
-      this.#sumMs({ windowMs: keptMs, eachMsMax: limitMs }) >= keptMs * CHRONIC.share;
-    this.#stalledMs = isChronic ? Math.max(recentMs, limitMs) : recentMs;
+    const pauseMs = startMs - (this.#stalls.at(-2)?.endMs ?? Number.NEGATIVE_INFINITY);
+    const isRepeated = isLong && pauseMs < stallWindowMs(limitMs);
+    const isChronic = isRepeated && this.#sumMs({ windowMs: keptMs, eachMsMax: limitMs }) >= keptMs * CHRONIC.share;
+    this.#stalledMs = Math.max(recentMs, isChronic ? limitMs : Number(this.#mayReturn(limitMs)));
   }
 
   /**
-   * Whether the current long wait has followed another one within the window. If all parts share the fault, their meters
-   * must show it too by then: they still remember the earlier wait, or have had the time to notice this one.
+   * Whether repeated waits may soon go on. If all parts share the fault, one meter notices that first and reaches the limit.
+   * The others must then still show a trace of it.
    */
-  #isRepeated(limitMs: number): boolean {
-    const sinceLastMs = this.#nowMs - (this.#stalls.at(-2)?.endMs ?? Number.NEGATIVE_INFINITY);
-    const [windowMs, marginMs] = [stallWindowMs(limitMs), longWaitMs(limitMs)];
-    if (sinceLastMs <= windowMs - marginMs) return true;
-    return sinceLastMs - this.#waitedMs < windowMs && this.#waitedMs >= longWaitMs(limitMs) + marginMs;
+  #mayReturn(limitMs: number): boolean {
+    const [earlier, last] = [this.#stalls.at(-2), this.#stalls.at(-1)];
+    return earlier !== undefined && last !== undefined && this.#nowMs - last.endMs < stallWindowMs(limitMs) + limitMs;
   }
 
   #sumMs({ windowMs, eachMsMax }: Readonly<Record<'windowMs' | 'eachMsMax', number>>): number {
