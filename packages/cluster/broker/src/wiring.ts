@@ -47,6 +47,7 @@ import { BrokerCounters } from './partitions/counters.ts';
 import { Cordons } from './partitions/disk-moves/cordons.ts';
 import { DiskMoves } from './partitions/disk-moves/disk-moves.ts';
 import { BUCKET_READS_MAX, DirectoryReads, DiskReads } from './partitions/disk-reads.ts';
+import { DoubtedPositions } from './partitions/doubted-positions.ts';
 import { FollowerPaces } from './partitions/follower-paces.ts';
 import { Lease } from './partitions/lease.ts';
 import type { Partition } from './partitions/partition.ts';
@@ -312,6 +313,7 @@ function wirePartitionContext(
     clock: ports.clock,
     turn,
     lease,
+    doubtedPositions: new DoubtedPositions(ports.clock, lease, () => observer.image.offset),
     peerSilence,
     counters,
     events: timeline.events,

@@ -21,6 +21,7 @@ import {
   type Timers,
   WrappingNumbers,
 } from '@moldau/base';
+import { HEARTBEAT_MS_MAX } from '@moldau/metadata';
 import {
   ControllerService,
   HeartbeatRequest,
@@ -39,7 +40,6 @@ import type { ActiveController, ControllerLink } from './controller-link.ts';
 //       └────── stream or controller lost (same epoch) <─────────────┤
 //                                        └── registration void ──────┘ (new incarnation, new epoch)
 
-const HEARTBEAT_MS_MAX = 500;
 /** Minimum interval between heartbeats, whatever session timeout the controller returns. */
 const HEARTBEAT_MS_MIN = 50;
 /** Interval before the first response tells the session timeout. Every session is longer than this. */
@@ -259,7 +259,7 @@ export class Registration {
   }
 
   #answered(response: HeartbeatResponse, sentMs: number): void {
-    this.#lease.renewed({ ...response, sentMs });
+    this.#lease.renewed({ ...response, sentMs, isSuspect: response.suspectIds.includes(this.#brokerId) });
     this.#events.committed(response.committedOffset);
     if (response.mayShutDown && this.#wantsShutdown) this.#onShutdown?.(response.committedOffset);
   }

@@ -1,16 +1,16 @@
 import type { MetadataOffset } from '@moldau/base';
-import { longWaitMs } from '@moldau/metadata';
 
 /** Above the interval of heartbeats, and below the time after which the controller demotes a silent broker. */
-const CONFIRMED_MS_MIN = 750;
+const SILENCE_MS_MAX = 750;
 
 /** The response to a heartbeat, and when that heartbeat was sent. */
 interface Echo {
   readonly sentMs: number;
   readonly sessionTimeoutMs: number;
-  readonly stallLimitMs: number;
+  readonly committedOffset: MetadataOffset;
   /** The state that the controller had when it answered. */
   readonly fenced: boolean;
+  readonly isSuspect: boolean;
 }
 
 /**
@@ -24,12 +24,12 @@ export class Lease {
   #unfencedMs = Number.NEGATIVE_INFINITY;
   #isDemoted = false;
   #demotedOffset: MetadataOffset = 0;
-  /** Until when a demotion is unlikely, unless a response has told of it. */
-  #confirmedUntilMs = Number.NEGATIVE_INFINITY;
+  /** The last one from the current stream of heartbeats. */
+  #echo: Echo | undefined;
 
   /** Renews the lease after a response. */
   renewed(echo: Echo): void {
-    this.#confirmedUntilMs = echo.sentMs + Math.max(CONFIRMED_MS_MIN, longWaitMs(echo.stallLimitMs));
+    this.#echo = echo;
     this.#endMs = Math.max(this.#endMs, echo.sentMs + echo.sessionTimeoutMs);
     this.#halfOverMs = this.#endMs - echo.sessionTimeoutMs / 2;
     // Metadata may show the unfencing before the response to an earlier heartbeat arrives. That response is outdated.
@@ -44,12 +44,22 @@ export class Lease {
 
   /** The heartbeats have lost their controller. The next one may demote this broker soon. */
   disconnected(): void {
-    this.#confirmedUntilMs = Number.NEGATIVE_INFINITY;
+    this.#echo = undefined;
   }
 
   /** Whether a controller may have fenced or demoted this broker, and no response has told of it. */
   mayMissChange(nowMs: number): boolean {
-    return this.over(nowMs) || nowMs >= this.#confirmedUntilMs;
+    return this.#echo === undefined || this.over(nowMs) || nowMs - this.#echo.sentMs >= SILENCE_MS_MAX;
+  }
+
+  /** Whether the controller has this broker examined. A demotion may then come at any time. */
+  get isSuspect(): boolean {
+    return this.#echo?.isSuspect === true;
+  }
+
+  /** Whether metadata up to this offset has all that the controller had decided at this time. */
+  knowsChangesUntil(atMs: number, appliedOffset: MetadataOffset): boolean {
+    return this.#echo !== undefined && this.#echo.sentMs > atMs && this.#echo.committedOffset <= appliedOffset;
   }
 
   /** A metadata offset that includes the last demotion of which a response has told. */

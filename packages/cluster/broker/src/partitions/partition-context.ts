@@ -2,6 +2,7 @@ import type { Clock, NodeId, PartitionId } from '@moldau/base';
 import type { DemotionScope, DomainOf, ZoneOf } from '@moldau/metadata';
 import type { Turn } from '../turn.ts';
 import type { BrokerCounters } from './counters.ts';
+import type { DoubtedPositions } from './doubted-positions.ts';
 import type { FollowerPaces } from './follower-paces.ts';
 import type { Lease } from './lease.ts';
 import type { Partition } from './partition.ts';
@@ -14,6 +15,7 @@ export interface PartitionContext {
   readonly clock: Clock;
   readonly turn: Turn;
   readonly lease: Lease;
+  readonly doubtedPositions: DoubtedPositions;
   readonly peerSilence: PeerSilence;
   readonly counters: BrokerCounters;
   /** Records events on the timeline. */

@@ -253,10 +253,15 @@ export class Partition implements TurnTask {
     );
   }
 
-  /** Whether this leader lacks the contact with the controllers, or with an in-sync follower, that would show a successor. */
-  mayBeDeposed(): boolean {
-    const { lease, clock } = this.#context;
-    return lease.mayMissChange(clock.nowMs()) || this.leader?.isrStreamDown() === true;
+  /**
+   * Whether a client may have reached this position at a successor. This leader then lacks the contact with the controllers,
+   * or with an in-sync follower, that would show one.
+   */
+  mayBeOfSuccessor(position: string): boolean {
+    if (this.leader?.isrStreamDown()) return true;
+    return this.#context.doubtedPositions.mayBeOfSuccessor(`${this.topicId} ${this.partition} ${position}`, {
+      hasOtherReplicas: this.#state.replicas.length > 1,
+    });
   }
 
   /**

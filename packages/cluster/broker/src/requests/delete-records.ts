@@ -85,7 +85,7 @@ function offsetOf({ beforeOffset }: DeleteRecordsItem, partition: LedPartition):
   }
   if (beforeOffset === ALL) return highWatermark;
   if (beforeOffset >= 0 && beforeOffset <= highWatermark) return beforeOffset;
-  const elsewhere = beforeOffset > highWatermark ? aheadOfDeposed(partition) : undefined;
+  const elsewhere = beforeOffset > highWatermark ? aheadOfDeposed(partition, `delete ${beforeOffset}`) : undefined;
   if (elsewhere !== undefined) throw new RequestError(elsewhere.code, elsewhere.message);
   const start = history.startOffset === undefined ? '' : `; the log starts at ${history.startOffset}`;
   const message = `records can be deleted up to offset ${highWatermark}, not ${beforeOffset}${start}`;

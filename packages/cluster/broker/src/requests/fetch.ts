@@ -115,7 +115,7 @@ function onlyAtLeader(offset: Offset, { leader, history }: Partition): Fault | u
 function readAtSuccessor({ offset, lastFetchedEpoch }: FetchAsk, partition: Partition): Fault | undefined {
   const { leader, log } = partition;
   const isAhead = leader !== undefined && (offset > log.endOffset || lastFetchedEpoch > leader.leaderEpoch);
-  return isAhead ? aheadOfDeposed(partition) : undefined;
+  return isAhead ? aheadOfDeposed(partition, `fetch ${offset} ${lastFetchedEpoch}`) : undefined;
 }
 
 /** Checks whether the log diverges from what the consumer has read (KIP-320). */

@@ -109,9 +109,11 @@ export function notLedHere(context: RequestContext, { topicId, partition }: Part
 /**
  * Returns the rejection for a client that is ahead of this leader, if the leader may be deposed. The client may have come
  * that far at the successor, so a final error from this log would be wrong.
+ *
+ * @param position is the same in the client's retries
  */
-export function aheadOfDeposed(partition: Partition): ElsewhereRejection | undefined {
-  if (!partition.mayBeDeposed()) return undefined;
+export function aheadOfDeposed(partition: Partition, position: string): ElsewhereRejection | undefined {
+  if (!partition.mayBeOfSuccessor(position)) return undefined;
   return { code: 'NOT_LEADER_OR_FOLLOWER', message: 'the client is ahead of this broker, which may no longer lead' };
 }
 

@@ -19,7 +19,8 @@ export function explainRejection(
   rejection: ProduceRejection,
 ): ProduceRejection | Promise<ProduceRejection> {
   if (rejection.code !== 'OUT_OF_ORDER_SEQUENCE_NUMBER') return rejection;
-  const outOfOrder = { ...rejection, ...aheadOfDeposed(partition) };
+  const position = `produce ${header?.producerId} ${header?.producerEpoch} ${header?.baseSequence}`;
+  const outOfOrder = { ...rejection, ...aheadOfDeposed(partition, position) };
   if (!mayBeForeign(partition, header) || !isTransactional(header)) return outOfOrder;
   return foreignTransactionRejection(context, partition, header, ask).then((foreign) => foreign ?? outOfOrder);
 }

@@ -226,20 +226,17 @@ test('fetch: a leader that is cut off calls no offset out of range, also while i
   expect((await ask(world, 1, { offset: 1 }, 4)).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
 });
 
-test.each([
-  { roundTripMs: 300, codes: ['NOT_LEADER_OR_FOLLOWER', 'OFFSET_OUT_OF_RANGE'] },
-  { roundTripMs: 1000, codes: ['NOT_LEADER_OR_FOLLOWER'] },
-] as const)('fetch: responses to heartbeats that take $roundTripMs ms lead to $codes', async (of) => {
+test('fetch: a leader with a slow link to the controller calls an offset out of range only on a retry', async () => {
   const [world] = await racks('late responses');
-  const startMs = of.roundTripMs / 2;
-  world.network.setQuality('broker-1', 'controller', { startMs, endMs: startMs + 1 });
+  world.network.setQuality('broker-1', 'controller', { startMs: 500, endMs: 501 });
   await world.run(2000);
-  const codes = new Set<number>();
-  for (let round = 0; round < 50; round++) {
-    codes.add((await ask(world, 1, { offset: 1 }, 4)).errorCode);
-    await world.run(20);
-  }
-  expect(codes).toEqual(new Set(of.codes.map(errorNumber)));
+  const codeOf = async (offset: number) => (await ask(world, 1, { offset }, 4)).errorCode;
+  expect(await codeOf(1)).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
+  await world.run(900);
+  expect(await codeOf(1)).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
+  await world.run(700);
+  expect(await codeOf(1)).toBe(errorNumber('OFFSET_OUT_OF_RANGE'));
+  expect(await codeOf(2)).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
 });
 
 test('fetch: a leader that was deposed without noticing does not call an offset of its successor out of range', async () => {
