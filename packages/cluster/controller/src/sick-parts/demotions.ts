@@ -10,6 +10,7 @@ import {
   type ClusterImage,
   countCopies,
   domainsIn,
+  HEARTBEAT_MS_MAX,
   isActive,
   isDemotedIn,
   secondsText,
@@ -31,6 +32,8 @@ const CLEARED_FACTOR = 1.5;
 const LATE_MS_MIN = 750;
 /** Time for which the stalls of links and metadata are remembered, to compare one broker with the others. */
 const MEMORY_MS = 60_000;
+/** A link counts as lost during a stall of this share of the limit. */
+const LOST_SHARE = 1 / 2;
 const NO_STALLS = Stalls.create({});
 
 /** A demotion, or without one the end of a demotion. */
@@ -54,9 +57,13 @@ interface Observed {
   readonly brokerEpoch: BrokerEpoch;
   /** Undefined before its first heartbeat in this term. */
   heardMs: number | undefined;
+  /** When a heartbeat last ended a gap that had made it late. */
+  returnedMs: number;
   stalls: Stalls;
   /** When its link with each other broker was last reported to stall. */
   readonly linkStalledMs: Map<NodeId, number>;
+  /** When each link was last reported to be lost. */
+  readonly linkLostMs: Map<NodeId, number>;
   readonly pastBreaks: Map<NodeId, PastBreaks>;
   /** When it last reported a stall of its metadata. */
   metadataStalledMs: number;
@@ -128,13 +135,18 @@ export class Demotions {
 
   heard({ brokerId, brokerEpoch, stalls = NO_STALLS, unanswered, patienceMs }: HeartbeatRequest): void {
     const observed = this.#of({ brokerId, brokerEpoch });
+    if (observed.heardMs !== undefined && this.#isLate(observed)) observed.returnedMs = this.#nowMs;
     observed.heardMs = this.#nowMs;
     observed.stalls = stalls;
     observed.patienceMs = patienceMs;
     if (stalls.metadataMs > 0) observed.metadataStalledMs = this.#nowMs;
     for (const peer of stalls.peers) {
+      const other = this.#observed.get(peer.brokerId);
       observed.linkStalledMs.set(peer.brokerId, this.#nowMs);
-      this.#observed.get(peer.brokerId)?.linkStalledMs.set(brokerId, this.#nowMs);
+      other?.linkStalledMs.set(brokerId, this.#nowMs);
+      if (peer.stalledMs + peer.breaksMs < this.#limitMs * LOST_SHARE) continue;
+      observed.linkLostMs.set(peer.brokerId, this.#nowMs);
+      other?.linkLostMs.set(brokerId, this.#nowMs);
     }
     observed.unansweredSinceMs = unanswered ? (observed.unansweredSinceMs ?? this.#nowMs) : undefined;
   }
@@ -162,6 +174,7 @@ export class Demotions {
   #witnesses(image: ClusterImage, elapsedMs: number): Witness[] {
     for (const brokerId of this.#observed.keys()) if (!image.brokers.has(brokerId)) this.#observed.delete(brokerId);
     const witnesses: Witness[] = [];
+    const allHeardMs = this.#allHeardMs(image);
     for (const broker of image.brokers.values()) {
       const observed = this.#of(broker);
       this.#remember(observed, elapsedMs);
@@ -169,9 +182,13 @@ export class Demotions {
         witnesses.push({
           brokerId: broker.brokerId,
           ...(this.#isLate(observed) ? { stalls: undefined } : this.#reportOf(observed)),
-          maySearch: this.#nowMs < this.#lateAfterMs,
+          // Brokers need time to find a new controller. Later, the others must have been heard since this one was due.
+          mayLackController:
+            this.#nowMs < this.#lateAfterMs ||
+            (observed.heardMs ?? Number.NEGATIVE_INFINITY) + HEARTBEAT_MS_MAX >= allHeardMs,
           isDemoted: broker.demotion !== undefined,
           latelyStalledIds: [...observed.linkStalledMs.keys()],
+          latelyLostIds: [...observed.linkLostMs.keys()],
           pastBreaks: observed.pastBreaks,
           hasLatelyAwaitedMetadata: this.#nowMs - observed.metadataStalledMs < MEMORY_MS,
           metadataMeanMs: observed.metadataMeanMs,
@@ -182,8 +199,24 @@ export class Demotions {
     return witnesses;
   }
 
+  /**
+   * Returns until when this controller is known to have heard all brokers that are not late. A cut of its own links makes
+   * them late one after the other, and they also return one after the other.
+   */
+  #allHeardMs(image: ClusterImage): number {
+    let allHeardMs = this.#nowMs;
+    for (const broker of image.brokers.values()) {
+      const observed = this.#of(broker);
+      if (!isActive(broker) || this.#isLate(observed)) continue;
+      if (this.#nowMs - observed.returnedMs < this.#lateAfterMs) return Number.NEGATIVE_INFINITY;
+      allHeardMs = Math.min(allHeardMs, observed.heardMs ?? allHeardMs);
+    }
+    return allHeardMs;
+  }
+
   #remember(observed: Observed, elapsedMs: number): void {
-    const { linkStalledMs, pastBreaks } = observed;
+    const { linkStalledMs, linkLostMs, pastBreaks } = observed;
+    for (const [peerId, atMs] of linkLostMs) if (this.#nowMs - atMs >= MEMORY_MS) linkLostMs.delete(peerId);
     // The last report of a broker that is gone must not go on counting.
     const { peers, metadataMs } = this.#isLate(observed) ? NO_STALLS : observed.stalls;
     const moved = (meanMs: number, ms: number): number => meanMs + ((ms - meanMs) * elapsedMs) / MEMORY_MS;
@@ -305,9 +338,11 @@ export class Demotions {
       brokerEpoch,
       stalls: NO_STALLS,
       linkStalledMs: new Map<NodeId, number>(),
+      linkLostMs: new Map<NodeId, number>(),
       pastBreaks: new Map<NodeId, PastBreaks>(),
       metadataStalledMs: Number.NEGATIVE_INFINITY,
       metadataMeanMs: 0,
+      returnedMs: Number.NEGATIVE_INFINITY,
       patienceMs: 0,
       suspectedUntilMs: 0,
       trustedMs: this.#nowMs,

@@ -7,8 +7,9 @@
  * reports an overload that explains the stall.
  *
  * Leaders and coordinators must reach each other, so one end of a single bad link has to give up leading too. That is an
- * end which itself reports the link, unless the other end has more slow links, or else has lately had more bad ones: where
- * connections break or lose packets now and then, one link reaches the limit first by chance.
+ * end which itself reports the link, unless the other links of the other end are worse: where connections break or lose
+ * packets now and then, one link reaches the limit first by chance. Outages of the last minute count first, then links
+ * that are slow now, and then the short stalls of the last minute, which a handshake with a distant peer causes too.
  *
  * Any stall is enough to count a broker as troubled, but it takes nearly the whole limit to find it sick. Reports of a
  * fault that strikes all brokers arrive at slightly different times, and the first must not be taken for the only one.
@@ -27,13 +28,15 @@ export interface Witness {
   readonly brokerId: NodeId;
   /** Its last report. Undefined if its heartbeats are late, which makes the active controller a witness against it. */
   readonly stalls: Stalls | undefined;
-  /** Whether it is late only because it may still be searching for a new active controller, which is no witness then. */
-  readonly maySearch?: boolean;
+  /** Whether the active controller may be the reason that it is late, and so is no witness. */
+  readonly mayLackController?: boolean;
   /** For how long its heartbeats have got no response. It cannot know of the metadata that it lacks, and its lease ends. */
   readonly unansweredMs?: number;
   readonly isDemoted: boolean;
   /** The brokers with which its pings have lately stalled, in either direction. */
   readonly latelyStalledIds?: readonly NodeId[];
+  /** Those of them with a stall of at least half of the limit. */
+  readonly latelyLostIds?: readonly NodeId[];
   /** By follower. */
   readonly pastBreaks?: ReadonlyMap<NodeId, PastBreaks>;
   readonly hasLatelyAwaitedMetadata?: boolean;
@@ -196,7 +199,7 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
   };
   const contactSickness = (witness: Witness): Sickness | undefined => {
     const accuserIds = accusers(witness, nearLimitMs);
-    const hasOtherWitness = (isLate(witness) && !witness.maySearch) || isOverloaded(witness);
+    const hasOtherWitness = (isLate(witness) && !witness.mayLackController) || isOverloaded(witness);
     if (countCopies(accuserIds, domainOf) + Number(hasOtherWitness) < WITNESSES_MIN) return undefined;
     if (!accuserIds.some((id) => stillStalls(id, witness.brokerId) || stillStalls(witness.brokerId, id)))
       return undefined;
@@ -210,13 +213,16 @@ function weigh(witnesses: readonly Witness[], scale: Scale, domainOf: DomainOf):
     lostPeers(witness).length === 0 || countDomains(witnesses, domainOf) < LINK_DOMAINS_MIN
       ? undefined
       : { part: 'link', evidence: linkEvidence(lostPeers(witness), limitMs), peerIds: lostPeers(witness) };
+  const lostWeightOf = ({ latelyLostIds = [] }: Witness): number => countCopies(latelyLostIds, domainOf);
   const pastWeightOf = ({ latelyStalledIds = [] }: Witness): number => countCopies(latelyStalledIds, domainOf);
   const slowWeightOf = ({ brokerId, stalls }: Witness): number => {
     const reporterIds = witnesses.flatMap((each) => (each.stalls?.slowIds.includes(brokerId) ? each.brokerId : []));
     return countCopies([...reporterIds, ...(stalls?.slowIds ?? [])], domainOf);
   };
   const hasWorseLinks = (left: Witness, right: Witness): boolean =>
-    (slowWeightOf(left) - slowWeightOf(right) || pastWeightOf(left) - pastWeightOf(right)) > 0;
+    (lostWeightOf(left) - lostWeightOf(right) ||
+      slowWeightOf(left) - slowWeightOf(right) ||
+      pastWeightOf(left) - pastWeightOf(right)) > 0;
   const verdictOn = (witness: Witness): [NodeId, Sickness | undefined] => {
     const sickness = contactSickness(witness) ?? linkSickness(witness);
     const peerId = sickness?.peerIds?.length === 1 && !witness.isDemoted ? sickness.peerIds[0] : undefined;

@@ -141,6 +141,20 @@ test('demotions: a new controller does not blame the first broker that reports i
   expect(watched.run(100, { 1: lost(2, 5), 3: lost(2, 5), 4: lost(2, 5) })).toEqual(['-2 2000', '-5 2000']);
 });
 
+test('demotions: a controller that is cut off is no witness against the first broker that it misses', () => {
+  const watched = new Watched();
+  const stalls = { 1: { peers: [{ brokerId: 2, stalledMs: 1500, breaksMs: 0, isOver: false }] } };
+  watched.run(2000);
+  watched.silentIds = [2];
+  watched.run(400);
+  watched.silentIds = [2, 3];
+  expect(watched.run(2000, stalls)).toEqual([]);
+  watched.silentIds = [2];
+  // After the cut, TCP brings the connections back at different times.
+  expect(watched.run(900, stalls)).toEqual([]);
+  expect(watched.run(100, stalls)).toEqual(['-2 2000']);
+});
+
 test('demotions: a new controller is a witness against a silent broker only after the usual time', () => {
   const watched = Object.assign(new Watched(), { silentIds: [2] });
   expect(watched.run(900, { 1: lost(2) })).toEqual([]);
@@ -175,6 +189,17 @@ test('demotions: the same end of a bad link stays demoted, and gets a new reason
   expect(watched.run(10_000, { 1: lost(2), 2: lost(1) })).toEqual([]);
   expect(watched.run(1000, { 1: lost(2), 3: lost(2) })).toEqual(['-2 4000']);
   expect(watched.image.brokers.get(2)?.demotion?.part).toBe('contact');
+});
+
+test.each([
+  { stalledMs: 1000, blamed: '-2 2000' },
+  { stalledMs: 500, blamed: '-1 2000' },
+])('demotions: an earlier stall of $stalledMs ms against a slow link now gives $blamed', ({ stalledMs, blamed }) => {
+  const watched = new Watched();
+  watched.run(100);
+  watched.run(100, { 2: { peers: [{ brokerId: 3, stalledMs, breaksMs: 0, isOver: false }] } });
+  watched.run(10_000);
+  expect(watched.run(1000, { 1: lost(2), 3: { slowIds: [1] } })).toEqual([blamed]);
 });
 
 test('demotions: the other end of a bad link takes the blame when a second witness loses it', () => {
