@@ -45,13 +45,18 @@ test.each([
       patienceMs: () => 0,
       changed: () => undefined,
     });
+    const reportedSlowIds = new Set<number>();
     for (let ms = 0; ms < 15_000; ms += TICK_MS) {
       await world.run(TICK_MS - 10);
       witness.told({ ...TESTS, testsDisks: false });
       await world.run(10);
       witness.tick(TICK_MS);
+      for (const id of witness.stalls?.slowIds ?? []) reportedSlowIds.add(id);
     }
-    expect(witness.stalls?.peers.map(({ brokerId }) => brokerId) ?? []).toEqual(isStall ? [1] : []);
+    // Only the first ping is slower than the one before it.
+    expect([...reportedSlowIds]).toEqual([1]);
+    if (isStall) expect(witness.stalls).toMatchObject({ peers: [{ brokerId: 1 }], awaitedIds: [], slowIds: [] });
+    else expect(witness.stalls).toBeUndefined();
   },
 );
 
