@@ -63,6 +63,9 @@ const RELEASE_0_2_LEVEL = 17;
 /** Level of all formats that are new in release 0.3. The functions that compare with it say what they are. */
 const RELEASE_0_3_LEVEL = 18;
 
+/** Level of all formats that are new in release 0.4. The functions that compare with it say what they are. */
+const RELEASE_0_4_LEVEL = 19;
+
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
@@ -71,10 +74,11 @@ const RELEASE_0_3_LEVEL = 18;
  * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}. Level 12: {@link allowsFoldedDelays}.
  * Level 13: {@link allowsFormatValidation}. Level 14: {@link allowsDiskMoves}. Level 15: {@link allowsTiering}.
  * Level 16: {@link allowsBackups}. Level 17: {@link RELEASE_0_2_LEVEL}. Level 18: {@link RELEASE_0_3_LEVEL}.
+ * Level 19: {@link RELEASE_0_4_LEVEL}.
  * A release adds one level, for all its records, fields and frames that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: RELEASE_0_3_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: RELEASE_0_4_LEVEL },
 ];
 
 /**
@@ -86,7 +90,7 @@ export const SHARD_FEATURES: readonly FeatureRange[] = SUPPORTED_FEATURES.map((r
 );
 
 /** The level with which a new cluster starts. */
-export const METADATA_VERSION_DEFAULT: number = RELEASE_0_3_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = RELEASE_0_4_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
