@@ -30,6 +30,7 @@ export * from './decimal.ts';
 export { type Deferred, deferred } from './deferred.ts';
 export { parseDurationMs } from './duration.ts';
 export * from './errors.ts';
+export { Fifo } from './fifo.ts';
 export { getOrCreate, groupBy } from './get-or-create.ts';
 export * from './ids.ts';
 export { ENCODINGS, type Encoding, inUtf8, utf8Text, windows1252Decode } from './input/encodings.ts';

@@ -1,9 +1,10 @@
 import { assert } from './assert.ts';
+import { Fifo } from './fifo.ts';
 
 /** Runs at most `runningMax` tasks at a time, in the order of the calls. Callers limit the number of waiting tasks. */
 export class Semaphore {
   readonly #runningMax: number;
-  readonly #waiting: (() => void)[] = [];
+  readonly #waiting = new Fifo<() => void>();
   #running = 0;
 
   constructor(runningMax: number) {

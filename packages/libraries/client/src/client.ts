@@ -563,7 +563,8 @@ export class Client {
    * records; their handlers and bodies get `timeoutMs` to end, and can still send; consumers commit and leave; producers
    * deliver their records; the connections end. With `drain: false` it waits for none of that.
    *
-   * @throws MoldauError INVALID_ARGUMENT
+   * @throws MoldauError INVALID_ARGUMENT; when all is closed, the failure of a record from `enqueue` that neither `flush`
+   * nor `onDelivery` has reported
    */
   close(options: CloseOptions = {}): Promise<void> {
     checkCloseOptions(this.#ports.logger, 'client.close', options);
@@ -589,6 +590,7 @@ export class Client {
     this.#calls.close();
     this.#source.standby?.close();
     this.#connections.close();
+    if (drain && this.#producers.untold !== undefined) throw this.#producers.untold;
   }
 
   #throwIfClosed(): void {

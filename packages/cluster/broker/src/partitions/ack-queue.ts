@@ -51,7 +51,7 @@ export class AckQueue<T extends WaitingAck> {
       done(item);
     }
     if (this.size === 0) this.#clear();
-    else if (this.#first >= COMPACT_AT) this.#compact(this.#items.slice(this.#first));
+    else if (this.#first >= Math.max(COMPACT_AT, this.size)) this.#compact(this.#items.slice(this.#first));
   }
 
   /** Removes all entries whose deadline has passed and passes them to `done`. */

@@ -116,7 +116,7 @@ export class Tail {
     const oldest = this.#chunks[this.#head];
     if (oldest === undefined || oldest.endOffset > writtenEnd) return 0;
     this.#chunks[this.#head++] = DROPPED;
-    if (this.#head > DROPPED_MAX || this.#head === this.#chunks.length) {
+    if (this.#head > Math.max(DROPPED_MAX, this.count) || this.#head === this.#chunks.length) {
       this.#chunks = this.#chunks.slice(this.#head);
       this.#head = 0;
     }

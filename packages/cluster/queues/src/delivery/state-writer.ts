@@ -4,6 +4,7 @@ import {
   type Denial,
   deferred,
   type ErrorCode,
+  Fifo,
   type Offset,
   RequestError,
   sleep,
@@ -71,7 +72,7 @@ export class StateWriter {
   readonly #firstEnd: Offset;
   /** The result for which requests wait while the state is being opened, and their deadline. */
   #opening: (Deferred<Denial | undefined> & { readonly deadlineMs: number }) | undefined;
-  readonly #responses: WaitingResponse[] = [];
+  readonly #responses = new Fifo<WaitingResponse>();
   #stateEpoch = 0;
   #sequence = 0;
   #isWriting = false;
@@ -171,7 +172,7 @@ export class StateWriter {
 
   /** Answers those who have waited too long, or only for the predecessor's lease. Must be called periodically. */
   tick(state: SharePartition | undefined, nowMs: number): void {
-    while (this.#responses[0] !== undefined && this.#responses[0].deadlineMs <= nowMs) {
+    while (this.#responses.first !== undefined && this.#responses.first.deadlineMs <= nowMs) {
       this.#responses.shift()?.done('REQUEST_TIMED_OUT');
     }
     if (this.#opening !== undefined && this.#opening.deadlineMs <= nowMs) {
@@ -183,7 +184,7 @@ export class StateWriter {
   /** Fails all who wait. */
   end(reason: Denial): void {
     this.#endOpening(reason);
-    for (const { done } of this.#responses.splice(0)) done(reason.code);
+    for (const { done } of this.#responses.remove()) done(reason.code);
   }
 
   /** @throws RequestError if only the manifest, which is not open, can tell whether the state must be cut */
@@ -262,7 +263,7 @@ export class StateWriter {
 
   #answer(state: SharePartition): void {
     if (this.#lease.predecessorMayDeliver) return;
-    while (this.#responses[0] !== undefined && state.isStored(this.#responses[0].change)) {
+    while (this.#responses.first !== undefined && state.isStored(this.#responses.first.change)) {
       const response = this.#responses.shift();
       if (response === undefined) return;
       this.#context.counters.acknowledgements += response.count;

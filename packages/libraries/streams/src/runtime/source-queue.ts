@@ -1,3 +1,4 @@
+import { Fifo } from '@moldau/base';
 import type { Message, PartitionName } from '@moldau/client';
 import type { DropReason } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
@@ -25,7 +26,11 @@ export class SourceQueue implements PartitionName {
   metadata: string;
   /** Its records that steps have dropped, also before this task began. */
   readonly dropped: Map<DropReason, number>;
-  readonly #batches: { readonly messages: readonly Message[]; readonly bytes: number; readonly knownMs: number }[] = [];
+  readonly #batches = new Fifo<{
+    readonly messages: readonly Message[];
+    readonly bytes: number;
+    readonly knownMs: number;
+  }>();
   readonly #endAtStart: bigint;
   #index = 0;
   /** The records below `end` were in the partition at that time. So one check of another source covers a whole backlog. */
@@ -46,12 +51,12 @@ export class SourceQueue implements PartitionName {
   }
 
   get head(): Message | undefined {
-    return this.#batches[0]?.messages[this.#index];
+    return this.#batches.first?.messages[this.#index];
   }
 
   /** A time at which its first record was in the partition already. */
   get headKnownMs(): number {
-    return this.#batches[0]?.knownMs ?? 0;
+    return this.#batches.first?.knownMs ?? 0;
   }
 
   /** Whether it is empty, and records for it are on their way. */
@@ -60,7 +65,7 @@ export class SourceQueue implements PartitionName {
   }
 
   get count(): number {
-    return this.#batches.reduce((sum, { messages }) => sum + messages.length, -this.#index);
+    return [...this.#batches].reduce((sum, { messages }) => sum + messages.length, -this.#index);
   }
 
   push(messages: readonly Message[], end: bigint, nowMs: number): void {
@@ -74,7 +79,7 @@ export class SourceQueue implements PartitionName {
 
   /** Removes the first record. */
   shift(): void {
-    const [batch] = this.#batches;
+    const batch = this.#batches.first;
     this.headTimeMs = undefined;
     if (batch === undefined || ++this.#index < batch.messages.length) return;
     this.offset = (batch.messages.at(-1)?.offset ?? 0n) + 1n;
@@ -86,11 +91,11 @@ export class SourceQueue implements PartitionName {
   /** Forgets the records from this offset on, which the log has lost. */
   truncate(offset: bigint): void {
     const kept = this.#batches
+      .remove()
       .flatMap(({ messages }) => messages)
       .slice(this.#index)
       .filter((each) => each.offset < offset);
     this.#known.end = offset;
-    this.#batches.length = 0;
     this.#index = 0;
     this.headTimeMs = undefined;
     this.bytes = bytesOf(kept);

@@ -1,4 +1,4 @@
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, Fifo } from '@moldau/base';
 import type { MoldauError } from '../base/errors.ts';
 import { InFlightBatches } from './in-flight-batches.ts';
 import type { ProducerBatch, ProducerIdentity } from './producer-batch.ts';
@@ -25,7 +25,7 @@ export class PartitionQueue {
   /** Whether the sequence waits for its renewal because of rejected records. That is no reason for a backoff. */
   hasRejectedRecords = false;
   gathering: ProducerBatch | undefined;
-  readonly closed: ProducerBatch[] = [];
+  readonly closed: Fifo<ProducerBatch> = new Fifo();
   /** Address of the broker that received the batches in flight. */
   sentTo = '';
   sentEpoch = -1;
@@ -51,7 +51,7 @@ export class PartitionQueue {
 
   /** Earliest deadline. Batches are created in order, so the first one expires first. */
   get firstDeadlineMs(): number {
-    const first = this.sent.batches[0] ?? this.closed[0] ?? this.gathering;
+    const first = this.sent.batches[0] ?? this.closed.first ?? this.gathering;
     return first?.deadlineMs ?? Infinity;
   }
 
@@ -75,9 +75,13 @@ export class PartitionQueue {
    * split first.
    */
   nextClosed(): ProducerBatch | undefined {
-    const batch = this.closed.shift();
-    this.closed.unshift(...(batch?.split(this.batchBytesMax) ?? []));
-    return this.closed[0];
+    const batch = this.closed.first;
+    const parts = batch?.split(this.batchBytesMax) ?? [];
+    if (parts[0] !== batch) {
+      this.closed.shift();
+      this.closed.unshift(parts);
+    }
+    return parts[0];
   }
 
   /** Closes the batch that gathers records. */
@@ -91,8 +95,9 @@ export class PartitionQueue {
   /** Removes a batch that the owner gives up. */
   remove(batch: ProducerBatch): void {
     if (this.gathering === batch) this.gathering = undefined;
-    else if (this.closed.includes(batch)) this.closed.splice(this.closed.indexOf(batch), 1);
-    else this.sent.forget(batch);
+    else if (this.sent.batches.includes(batch)) this.sent.forget(batch);
+    else if (this.closed.first === batch) this.closed.shift();
+    else this.closed.remove((each) => each === batch);
   }
 
   /** Returns the time at which the gathering batch must be sent, if it is not closed before. */

@@ -81,8 +81,8 @@ export interface ProducerLimits {
    */
   readonly deliveryTimeoutMs: number;
   /**
-   * Whether `deliveryTimeoutMs` leaves out the time in which a broker throttles the producer, so that a quota slows it
-   * down and fails no record. Default true, but false if `deliveryTimeoutMs` is given.
+   * Whether `deliveryTimeoutMs` leaves out the time in which a broker throttles the producer, or a send waits behind
+   * records that get through. A quota or a slow link then fails no record. Default true, but false if `deliveryTimeoutMs` is given.
    */
   readonly waitsForQuota: boolean;
   /** Time without a response or a throttle after which an attempt has failed and is repeated, in ms; default 30,000. */

@@ -13,7 +13,7 @@ import { partitionOfKey } from '@moldau/records';
 import { SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
 import { checkTopicName } from '../base/topic-name.ts';
-import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
+import { abortable, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { KnownTopic } from '../cluster/cluster-metadata.ts';
 import { connectionHealth, type Health, health } from '../cluster/health.ts';
@@ -59,6 +59,7 @@ import type { SenderPools } from './sender-context.ts';
 import type { TopicQueues } from './sequence-pool.ts';
 import type { StartingWorkers } from './starting-workers.ts';
 import { acceptTraced } from './traced-record.ts';
+import { WaitingSends } from './waiting-sends.ts';
 
 /** What the producers of a client have in common. */
 export interface ProducerPools extends SenderPools {
@@ -86,14 +87,6 @@ export interface ProducerContext extends ClientParts {
 interface UnknownTopic {
   readonly records: Unplaced[];
   readonly placed: Promise<void>;
-}
-
-/** A record that waits for free space in the buffer. It enters as soon as there is space, before any later record. */
-interface WaitingForRoom {
-  readonly bytes: number;
-  readonly deadlineMs: number;
-  readonly enter: () => void;
-  readonly room: Deferred<void>;
 }
 
 /** Number of first batches that take only the memory that they need. A producer for one request never reuses a buffer. */
@@ -124,12 +117,12 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #transactions: Transactions<K, V> | undefined;
   readonly #unknown = new Map<string, UnknownTopic>();
   readonly #pending: PendingRecords;
-  readonly #waiting: WaitingForRoom[] = [];
+  readonly #waiting: WaitingSends;
   readonly #settledListeners = new Set<() => void>();
   readonly #failureLog: LogThrottle;
   /** Ends all waiting operations. */
   readonly #aborter = new LinkedAbortController();
-  #waitTimer: Timer | undefined;
+  readonly #fits = (bytes: number): boolean => this.#bufferedBytes + bytes <= this.#limits.bufferBytesMax;
   #bufferedBytes = 0;
   #batchCount = 0;
   /** Whether the timer of the failure log runs. */
@@ -156,6 +149,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     }
     this.#pool = new BufferPool(this.#limits);
     this.#deliveryClock = new DeliveryClock(context.ports.clock);
+    this.#waiting = new WaitingSends(context.ports, this.#deliveryClock, this.#limits.deliveryTimeoutMs);
     this.#missingMs = options.topicTimeoutMs;
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
@@ -340,8 +334,9 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     throwIfAborted(options.signal);
     this.#throwIfClosed();
     if (this.#hasRoom(this.#rejectedBytes)) return;
-    const room = this.#roomFor(this.#rejectedBytes, Infinity, () => undefined);
-    await abortable(room, options.signal);
+    const { promise, resolve, reject } = deferred<void>();
+    this.#waiting.add({ bytes: this.#rejectedBytes, timesOut: false, enter: resolve, fail: reject });
+    await abortable(promise, options.signal);
   }
 
   /**
@@ -354,9 +349,15 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     warnOfUnknownOptions(this.#context.ports.logger, 'producer.flush', options, SIGNAL_OPTIONS);
     throwIfAborted(options.signal);
     await abortable(this.#flushed(), options.signal);
+    this.#throwEnqueueFailure();
+  }
+
+  #throwEnqueueFailure(): void {
     const failure = this.#enqueueFailure;
+    if (failure === undefined) return;
     this.#enqueueFailure = undefined;
-    if (failure !== undefined) throw failure;
+    if (this.#onDelivery === undefined) this.#context.busyProducers?.told();
+    throw failure;
   }
 
   /**
@@ -364,11 +365,19 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    *
    * @param options `timeoutMs`: maximum time for the delivery, default 30,000. Records that remain then fail with
    * CLOSED or OUTCOME_UNKNOWN. `drain: false` is the same as 0.
+   * @throws MoldauError the failure of a record from `enqueue` that neither `flush` nor `onDelivery` has reported, unless
+   * `drain` is false
    */
-  close(options: { readonly timeoutMs?: number; readonly drain?: boolean } = {}): Promise<void> {
+  async close(options: { readonly timeoutMs?: number; readonly drain?: boolean } = {}): Promise<void> {
     warnOfUnknownOptions(this.#context.ports.logger, 'producer.close', options, {
       names: { timeoutMs: true, drain: true },
     });
+    await this.end(options);
+    if (options.drain !== false && this.#onDelivery === undefined) this.#throwEnqueueFailure();
+  }
+
+  /** @internal Closes for the client, which reports failures itself when it has disconnected. */
+  end(options: { readonly timeoutMs?: number; readonly drain?: boolean }): Promise<void> {
     this.#closing ??= this.#close(options.drain === false ? 0 : (options.timeoutMs ?? CLOSE_TIMEOUT_MS));
     return this.#closing;
   }
@@ -381,7 +390,6 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   async #close(timeoutMs: number): Promise<void> {
     this.#closed = true;
     if (timeoutMs > 0 && this.#bufferedBytes > 0) await this.#flushedWithin(timeoutMs);
-    this.#waitTimer?.cancel();
     const error = new MoldauError('CLOSED', 'the producer is closed');
     if (timeoutMs > 0) await this.#transactions?.close(error);
     this.#dropUnbatched(error);
@@ -396,8 +404,6 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   #leaveIfIdle(): void {
     const isBusy = this.#bufferedBytes > 0 || !this.#sender.isIdle || this.#transactions?.isOpen || this.#isLogging;
     if (isBusy || this.#closed) return;
-    this.#waitTimer?.cancel();
-    this.#waitTimer = undefined;
     this.#context.busyProducers?.delete(this);
   }
 
@@ -412,7 +418,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   /** Fails the records that are in no batch. Those that wait for room go first, or they would enter the freed space. */
   #dropUnbatched(error: MoldauError): void {
-    for (const { room } of this.#waiting.splice(0)) room.reject(error);
+    this.#waiting.drop(error);
     this.#pending.drop(error);
     for (const [topic, { records }] of this.#unknown) this.#failUnplaced(topic, records.splice(0), error);
   }
@@ -434,12 +440,12 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   async #flushed(): Promise<void> {
-    const needsRoom = this.#waiting.length > 0;
+    const needsRoom = !this.#waiting.isEmpty;
     if (needsRoom) {
       this.#roomFlushCount++;
       this.#hurry();
     }
-    await Promise.allSettled(this.#waiting.map(({ room }) => room.promise));
+    await this.#waiting.flushed();
     if (needsRoom) this.#roomFlushCount--;
     if (!this.#pending.isEmpty) await this.#pending.flushed();
     await Promise.all([...this.#unknown.values()].map(({ placed }) => placed));
@@ -550,35 +556,15 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    * order.
    */
   #hasRoom(bytesMax: number): boolean {
-    return this.#waiting.length === 0 && this.#bufferedBytes + bytesMax <= this.#limits.bufferBytesMax;
+    return this.#waiting.isEmpty && this.#fits(bytesMax);
   }
 
   #acceptLater(topic: string, record: EncodedRecord, settlement: RecordSettlement): void {
-    const deadlineMs = this.#deliveryClock.nowMs() + this.#limits.deliveryTimeoutMs;
-    const room = this.#roomFor(record.bytesMax, deadlineMs, () => this.#accept(topic, record, settlement));
-    room.catch((error: unknown) => settlement?.reject(error));
-  }
-
-  #roomFor(bytesMax: number, deadlineMs: number, enter: () => void): Promise<void> {
-    const room = deferred<void>();
-    this.#waiting.push({ bytes: bytesMax, deadlineMs, enter, room });
-    if (deadlineMs < Infinity) this.#watchWaiting();
-    return room.promise;
-  }
-
-  /** One timer is enough: the record that waits longest expires first. */
-  #watchWaiting(): void {
-    const first = this.#waiting.find((each) => each.deadlineMs < Infinity);
-    if (this.#waitTimer !== undefined || first === undefined) return;
-    const { clock, timers } = this.#context.ports;
-    this.#waitTimer = timers.after(Math.max(this.#deliveryClock.realMs(first.deadlineMs) - clock.nowMs(), 0), () => {
-      this.#waitTimer = undefined;
-      const nowMs = this.#deliveryClock.nowMs();
-      const late = this.#waiting.filter((each) => each.deadlineMs <= nowMs);
-      for (const each of late) this.#waiting.splice(this.#waiting.indexOf(each), 1);
-      const message = `the buffer had no free space within ${this.#limits.deliveryTimeoutMs} ms, because its records cannot be delivered`;
-      for (const { room } of late) room.reject(new MoldauError('TIMED_OUT', message));
-      this.#watchWaiting();
+    this.#waiting.add({
+      bytes: record.bytesMax,
+      timesOut: true,
+      enter: () => this.#accept(topic, record, settlement),
+      fail: (error) => settlement?.reject(error),
     });
   }
 
@@ -720,6 +706,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
           topicId: queue.topicId,
           offset: Number(baseOffset) + recordCount,
         });
+      if (error === undefined && this.#limits.waitsForQuota) this.#waiting.delivered();
       this.#release(batch.reservedBytes);
       if (this.#onDelivery !== undefined) {
         const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;
@@ -750,8 +737,11 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   #enqueuedFailed(error: MoldauError, recordCount: number): void {
-    if (this.#transactions === undefined) this.#enqueueFailure ??= error;
-    else this.#transactions.enqueuedFailed(error);
+    if (this.#transactions !== undefined) this.#transactions.enqueuedFailed(error);
+    else if (this.#enqueueFailure === undefined) {
+      this.#enqueueFailure = error;
+      if (this.#onDelivery === undefined) this.#context.busyProducers?.failed(error);
+    }
     const { code, message: reason, topic, partition } = error;
     const { logger } = this.#context.ports;
     const log = (count: number): void =>
@@ -762,13 +752,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   #release(reservedBytes: number): void {
     this.#bufferedBytes -= reservedBytes;
     assert(this.#bufferedBytes >= 0, 'the buffer releases only reserved bytes', { bufferedBytes: this.#bufferedBytes });
-    for (;;) {
-      const first = this.#waiting[0];
-      if (first === undefined || this.#bufferedBytes + first.bytes > this.#limits.bufferBytesMax) return;
-      this.#waiting.shift();
-      first.enter();
-      first.room.resolve();
-    }
+    this.#waiting.admit(this.#fits);
   }
 }
 

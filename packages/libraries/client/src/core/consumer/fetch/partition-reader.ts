@@ -1,4 +1,4 @@
-import { assert, type Checksum, type LeaderEpoch, MalformedBytesError, type Offset } from '@moldau/base';
+import { assert, type Checksum, Fifo, type LeaderEpoch, MalformedBytesError, type Offset } from '@moldau/base';
 import type { AbortedTransaction } from '@moldau/proto';
 import {
   BATCH_HEADER_BYTES,
@@ -85,7 +85,7 @@ export class PartitionReader {
   readonly #passedEpochs = new PassedEpochs();
   #receiveOffset: Offset = 0;
   #receiveEpoch: LeaderEpoch = -1;
-  #waiting: WaitingBatch[] = [];
+  #waiting = new Fifo<WaitingBatch>();
   #waitingBytes = 0;
   /** The position at the last failover. Places up to it have the leader epochs of another cluster. */
   #movedAt: Offset = -1;
@@ -161,7 +161,7 @@ export class PartitionReader {
 
   /** Whether the next batch can be read. */
   get isReady(): boolean {
-    return this.#waiting[0] !== undefined && isReadable(this.#waiting[0]);
+    return this.#waiting.first !== undefined && isReadable(this.#waiting.first);
   }
 
   /** Whether delivery is stopped. */
@@ -312,8 +312,9 @@ export class PartitionReader {
 
   /** Decompresses the next batches. Calls `ready` when one can be read, or has failed. */
   prepare(ports: CompressionPorts, ready: () => void): void {
-    for (const batch of this.#waiting.slice(0, DECOMPRESSED_AHEAD)) {
-      if (batch.content.kind !== 'compressed') continue;
+    for (let index = 0; index < DECOMPRESSED_AHEAD; index++) {
+      const batch = this.#waiting.at(index);
+      if (batch?.content.kind !== 'compressed') continue;
       batch.content = { kind: 'decompressing' };
       const done = (content: Content): void => {
         batch.content = content;
@@ -334,7 +335,7 @@ export class PartitionReader {
    */
   peek(): BatchRecord | undefined {
     for (;;) {
-      const batch = this.#waiting[0];
+      const batch = this.#waiting.first;
       if (batch === undefined || !isReadable(batch)) return undefined;
       if (batch.header.baseOffset >= this.end) return this.#stopAtEnd();
       batch.records ??= this.#read(batch);
@@ -355,7 +356,7 @@ export class PartitionReader {
 
   /** Moves past the record that {@link peek} returned. */
   pass(record: BatchRecord): void {
-    const batch = this.#waiting[0];
+    const batch = this.#waiting.first;
     assert(batch?.records?.[batch.recordNext] === record, 'the record that is passed is the next one');
     batch.recordNext++;
     this.#advance(record.offset + 1, batch.header.leaderEpoch);
@@ -366,7 +367,7 @@ export class PartitionReader {
    * {@link peek} returned. A seek ends the suspension with the batch.
    */
   suspend(followingMax: number): { readonly following: readonly BatchRecord[]; readonly resume: () => void } {
-    const batch = this.#waiting[0];
+    const batch = this.#waiting.first;
     assert(batch?.records !== undefined, 'a batch is suspended while it is read');
     batch.isSuspended = true;
     const resume = (): void => {
@@ -377,7 +378,7 @@ export class PartitionReader {
 
   /** Whether the current batch has more records before {@link end}. */
   get inBatch(): boolean {
-    const batch = this.#waiting[0];
+    const batch = this.#waiting.first;
     const next = batch?.records?.[batch.recordNext];
     return next !== undefined && next.offset < this.end;
   }
@@ -414,7 +415,7 @@ export class PartitionReader {
   }
 
   #drop(): void {
-    this.#waiting = [];
+    this.#waiting = new Fifo();
     this.#waitingBytes = 0;
   }
 }

@@ -1,0 +1,60 @@
+/**
+ * A queue whose first item leaves in constant time. Use it for every queue that can hold thousands of items:
+ * `Array.shift` moves all items of a large array, so emptying one takes quadratic time.
+ */
+export class Fifo<T> implements Iterable<T> {
+  /** The items before `#head` have left, and are cleared so that they can be collected. */
+  #items: (T | undefined)[] = [];
+  #head = 0;
+
+  get length(): number {
+    return this.#items.length - this.#head;
+  }
+
+  get first(): T | undefined {
+    return this.#items[this.#head];
+  }
+
+  /** Returns the item with this many before it. */
+  at(index: number): T | undefined {
+    return this.#items[this.#head + index];
+  }
+
+  push(item: T): void {
+    this.#items.push(item);
+  }
+
+  /** Puts items before the first one. Like {@link remove}, this copies the whole queue. */
+  unshift(items: readonly T[]): void {
+    this.#items = [...items, ...this];
+    this.#head = 0;
+  }
+
+  /** Removes and returns the first item. */
+  shift(): T | undefined {
+    if (this.length === 0) return undefined;
+    const item = this.#items[this.#head];
+    this.#items[this.#head++] = undefined;
+    // Each copied item is paid for by one that has left.
+    if (this.#head >= this.length) {
+      this.#items = this.#items.slice(this.#head);
+      this.#head = 0;
+    }
+    return item;
+  }
+
+  /** Removes and returns the items that match, or all. The others keep their order. */
+  remove(matches: (item: T) => boolean = () => true): T[] {
+    const removed: T[] = [];
+    const kept: T[] = [];
+    for (const item of this) (matches(item) ? removed : kept).push(item);
+    this.#items = kept;
+    this.#head = 0;
+    return removed;
+  }
+
+  /** Iterates over a copy, so the queue may change meanwhile. */
+  [Symbol.iterator](): Iterator<T> {
+    return (this.#items.slice(this.#head) as T[]).values();
+  }
+}
