@@ -19,6 +19,21 @@ export function parseDecimal(text: string): Decimal | undefined {
   return { unscaled: BigInt(`${sign}${whole}${places}`), scale: places.length - Number(exponent) };
 }
 
+/** Whether two texts spell the same number, such as `1500.0` and `1.5e3`. */
+export function isSameDecimal(left: string, right: string): boolean {
+  return normalized(left) === normalized(right);
+}
+
+/** Returns the same text for all spellings of a number, and other text as it is. */
+function normalized(text: string): string {
+  const decimal = parseDecimal(text);
+  if (decimal === undefined || decimal.unscaled === 0n) return decimal ? '0' : text;
+  const digits = String(decimal.unscaled);
+  let end = digits.length;
+  while (digits[end - 1] === '0') end--;
+  return `${digits.slice(0, end)}e${digits.length - end - decimal.scale}`;
+}
+
 /** Returns the digits of a decimal at another scale, or undefined if places would be lost. */
 export function unscaledAt({ unscaled, scale }: Decimal, to: number): bigint | undefined {
   const factor = 10n ** BigInt(Math.abs(to - scale));

@@ -46,6 +46,7 @@ export { parseIsoTime, parsePrintedTime } from './iso-time.ts';
 export { indentJson } from './json/indent-json.ts';
 export { checkedJsonText, jsonPathText, jsonTextOrLoss } from './json/json-loss.ts';
 export { childTexts, memberTexts, stringEnd, tokenAt, valueEnd, withoutComments } from './json/json-tokens.ts';
+export { type JsonReadings, parseJsonReadings } from './json/large-integers.ts';
 export { isOpaque } from './json/opaque.ts';
 export { setOwnProperty } from './json/own-property.ts';
 export {

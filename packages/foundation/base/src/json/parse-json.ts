@@ -26,11 +26,15 @@ export class JsonError extends Error {
   readonly kind: 'syntax' | 'several' | 'depth' | 'number';
   /** Index of the character in the text. */
   readonly index: number;
+  /** Its line and column, as text. */
+  readonly place: string;
   /** The message without the place. */
   readonly problem: string;
 
   constructor(problem: string, kind: JsonError['kind'], text: string, index: number) {
-    super(`not valid JSON at ${lineAndColumn(text, index)}: ${problem}`);
+    const place = lineAndColumn(text, index);
+    super(`not valid JSON at ${place}: ${problem}`);
+    this.place = place;
     this.problem = problem;
     this.kind = kind;
     this.index = index;

@@ -1,6 +1,6 @@
 /** A schema gets parsed JSON, whose numbers are doubles. A number with more digits must not be stored as another one. */
 
-import { parseDecimal, parseJson } from '@moldau/base';
+import { isSameDecimal, parseJson } from '@moldau/base';
 import { MisfitError, type Schema } from '@moldau/schemas';
 
 /** Matches each text with a number that a double may change: one of 16 digits, or with a large exponent. */
@@ -36,7 +36,7 @@ function roundedNumbers(text: string): Map<number, number> {
   const rounded = new Map<number, number>();
   const read = (literal: string): number => {
     const double = Number(literal);
-    if (!EXACT.test(literal) && normalized(String(double)) !== normalized(literal))
+    if (!EXACT.test(literal) && !isSameDecimal(String(double), literal))
       rounded.set(double, (rounded.get(double) ?? 0) + 1);
     return double;
   };
@@ -58,14 +58,4 @@ function checkOnlyFloats(decoded: unknown, rounded: Map<number, number>): void {
   const { path } = strings.find(({ double }) => (rounded.get(double) ?? 0) > 0) ?? {};
   if (path !== undefined)
     throw new MisfitError({ path, reason: 'The number does not fit into a double. Put a decimal in quotes.' });
-}
-
-/** Returns the same text for all spellings of a number, and other text as it is. */
-function normalized(text: string): string {
-  const decimal = parseDecimal(text);
-  if (decimal === undefined || decimal.unscaled === 0n) return decimal ? '0' : text;
-  const digits = String(decimal.unscaled);
-  let end = digits.length;
-  while (digits[end - 1] === '0') end--;
-  return `${digits.slice(0, end)}e${digits.length - end - decimal.scale}`;
 }

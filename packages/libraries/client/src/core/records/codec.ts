@@ -3,8 +3,10 @@ import {
   checkedJsonText,
   checkedText,
   isBytes,
+  JsonError,
   kindOf,
   MalformedBytesError,
+  parseJsonReadings,
   utf8Decode,
   utf8Encode,
 } from '@moldau/base';
@@ -52,19 +54,27 @@ function encodeText(value: unknown): Uint8Array {
 
 /**
  * Codec for JSON in UTF-8. It rejects what `JSON.stringify` would lose, such as NaN or a Map. A Date comes back as text.
- * The codec does not check that a received value is a `T`.
+ * An integer beyond 2^53 that would be rounded is a bad record. The codec does not check that a received value is a `T`.
  */
 export function json<T>(): Codec<T> {
   return {
     encode: encodeJson,
     decode(encoded) {
       try {
-        return JSON.parse(utf8Decode(encoded)) as T;
+        const { withNumbers } = parseJsonReadings(utf8Decode(encoded));
+        if (withNumbers instanceof JsonError) throw new RangeError(largeNumberText(withNumbers));
+        return withNumbers as T;
       } catch (error) {
         throw explainFrame(encoded, error);
       }
     },
   };
+}
+
+function largeNumberText({ place }: JsonError): string {
+  const remedy =
+    'read the topic with a schema that takes it as a bigint, such as z.coerce.bigint(), or have it sent as text';
+  return `the JSON has a number at ${place} that is too large to keep its digits: ${remedy}`;
 }
 
 function encodeJson(value: unknown): Uint8Array {
@@ -77,7 +87,7 @@ export function int32(): Codec<number> {
     write(view, value) {
       if (typeof value !== 'number') throw wrongType('int32', 'Number', value);
       if (!Number.isInteger(value) || value < -(2 ** 31) || value >= 2 ** 31)
-        throw new RangeError(`${value} is no int32: give a whole number of 32 bits, or use int64() or float64()`);
+        throw new RangeError('the number is no int32: give a whole number of 32 bits, or use int64() or float64()');
       view.setInt32(0, value);
     },
     read: (view) => view.getInt32(0),
@@ -90,7 +100,7 @@ export function int64(): Codec<bigint> {
     write(view, value) {
       if (typeof value !== 'bigint') throw wrongType('int64', 'BigInt', value);
       if (BigInt.asIntN(64, value) !== value)
-        throw new RangeError(`${value} is no int64: send a bigint of more than 64 bits as text`);
+        throw new RangeError('the bigint is no int64: send a bigint of more than 64 bits as text');
       view.setBigInt64(0, value);
     },
     read: (view) => view.getBigInt64(0),

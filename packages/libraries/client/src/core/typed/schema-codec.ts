@@ -3,10 +3,11 @@
  * run the same schema with its defaults and transforms. The producer validates the JSON that it writes, and not the
  * given object: what it accepts, a consumer accepts too.
  */
-import { jsonTextOrLoss, utf8Decode, utf8Encode } from '@moldau/base';
+import { jsonTextOrLoss, parseJsonReadings, utf8Decode, utf8Encode } from '@moldau/base';
 import { frame, unframe } from '@moldau/registry-client/framing';
 import { MoldauError } from '../base/errors.ts';
 import { withoutUnknown } from './closed-objects.ts';
+import { validateExactly } from './exact-integers.ts';
 import { fittedInput, isSameOutput } from './fitted-input.ts';
 import { type Misfit, misfitOf } from './misfit.ts';
 import type { Registration } from './registrations.ts';
@@ -75,7 +76,7 @@ export function readJson<Output>(
   // JSON cannot begin with the zero byte of a frame.
   const framed = unframe(bytes);
   try {
-    return validate(schema, JSON.parse(utf8Decode(framed?.payload ?? bytes)), field);
+    return validateExactly(schema, parseJsonReadings(utf8Decode(framed?.payload ?? bytes)), field);
   } catch (cause) {
     const other = framed?.id ? `, but has the frame of schema ${framed.id}, which may be Avro or Protobuf` : '';
     return badField(field, `is not JSON${other}`, cause);

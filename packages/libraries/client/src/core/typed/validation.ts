@@ -17,14 +17,22 @@ const ISSUES_IN_MESSAGE_MAX = 5;
 export class ValidationError extends MoldauError {
   override readonly name = 'ValidationError';
   readonly part: 'key' | 'value';
-  readonly issues: readonly ValidationIssue[];
+  readonly #issues: readonly ValidationIssue[];
 
-  constructor(field: FieldPlace, issues: readonly ValidationIssue[]) {
-    const told = issues.slice(0, ISSUES_IN_MESSAGE_MAX).map(({ path, message }) => `${jsonPathText(path)}: ${message}`);
+  /** @param mayQuote whether the messages of the issues may quote the value. The error's message then has only their paths */
+  constructor(field: FieldPlace, issues: readonly ValidationIssue[], mayQuote = false) {
+    const told = issues
+      .slice(0, ISSUES_IN_MESSAGE_MAX)
+      .map(({ path, message }) => (mayQuote ? jsonPathText(path) : `${jsonPathText(path)}: ${message}`));
     if (issues.length > told.length) told.push(`and ${issues.length - told.length} more`);
     super('BAD_RECORD', `${fieldText(field)} does not fit the schema: ${told.join('; ')}`, detailsOf(field));
     this.part = field.part;
-    this.issues = issues;
+    this.#issues = issues;
+  }
+
+  /** What does not fit. Some libraries quote the value here, so loggers do not list this property. */
+  get issues(): readonly ValidationIssue[] {
+    return this.#issues;
   }
 }
 
@@ -45,8 +53,10 @@ export function validate<Output>(
   value: unknown,
   field: FieldPlace,
 ): Validated<Output> | Promise<Validated<Output>> {
+  // The messages of valibot and ArkType quote the value, and errors reach logs. Those of zod name only its type.
+  const mayQuote = schema['~standard'].vendor !== 'zod';
   const outcomeOf = (result: StandardResult<Output>): Validated<Output> =>
-    result.issues ? new ValidationError(field, Array.from(result.issues, issueOf)) : { output: result.value };
+    result.issues ? new ValidationError(field, Array.from(result.issues, issueOf), mayQuote) : { output: result.value };
   const thrown = (cause: unknown): MoldauError => badField(field, 'made its schema throw', cause);
   try {
     const result = schema['~standard'].validate(value);

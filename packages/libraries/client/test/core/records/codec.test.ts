@@ -36,7 +36,7 @@ describe('codecs', () => {
         /frame of a schema registry.*id 200.*defineTopic/,
       );
     expect(() => int32().decode(int64().encode(5n))).toThrow('a number of 4 bytes is expected');
-    expect(() => json().decode(string().encode('{'))).toThrow(SyntaxError);
+    expect(() => json().decode(string().encode('{'))).toThrow(/^not valid JSON at line 1, column 2/);
   });
 
   test('a value outside the range of the type is rejected, not truncated', () => {

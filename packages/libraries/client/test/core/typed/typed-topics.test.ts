@@ -62,7 +62,7 @@ describe('typed producer', () => {
     const topic = defineTopic('t', { value: doubling((value) => (value === -1 ? undefined : later())) });
     const producer = client.producer();
     expect(() => producer.enqueue(topic, { value: -1 })).toThrow(
-      'the value for topic t does not fit the schema: $["a b"][0].c: is negative',
+      'the value for topic t does not fit the schema: $["a b"][0].c',
     );
     for (const value of [1, -2, 3]) expect(producer.enqueue(topic, { value })).toBe(true);
     const error = { name: 'ValidationError', code: 'BAD_RECORD', part: 'value', issues: [{ path: ['a b', 0, 'c'] }] };
