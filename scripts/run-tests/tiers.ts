@@ -54,7 +54,7 @@ export function installNotice(mayInstallSystemPackages: boolean): string {
   const system = 'docker.io and iproute2 of Debian, if they are missing and this is root';
   return `The tests download what they need once, into ~/.cache/moldau/downloads or TEST_DOWNLOADS_DIR:
   npm          Kafka clients, NestJS, package managers, bundlers, Jest, Bun, Deno, versions of Node,
-               the dependencies of four old versions of Moldau
+               the dependencies of five old versions of Moldau
   PyPI         Kafka clients, pyarrow, fastavro, kubernetes-validate
   Maven        Apache Kafka, Keycloak
   conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS, Kubernetes, etcd, CoreDNS, Traefik

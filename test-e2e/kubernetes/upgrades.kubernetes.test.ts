@@ -79,15 +79,15 @@ test('level: the status asks for the raise, and after it the old image is refuse
   const paste = (line: string) => release.kubectl('exec', 'deploy/moldau-admin', '--', 'sh', '-c', `${line} 2>&1`);
   expect(await upgrade()).toContain(raise);
   await release.settle();
-  await release.untilStatus('message', new RegExp(`level 17, and all nodes support 18: .* ${raise}$`));
-  expect(await paste('moldau cluster metadata-version')).toContain(`to raise it to 18: ${raise}`);
+  await release.untilStatus('message', new RegExp(`level 17, and all nodes support 19: .* ${raise}$`));
+  expect(await paste('moldau cluster metadata-version')).toContain(`to raise it to 19: ${raise}`);
   const before = await release.processes();
   const { image } = await release.cluster.load(LEVEL_17_COMMIT);
   await underLoad('the raise, and a refused way back', async () => {
     await paste(`${raise} --yes`);
-    await release.untilStatus('metadataVersion', /^18$/);
+    await release.untilStatus('metadataVersion', /^19$/);
     await release.untilStatus('message', /declare them$/);
-    await expect(upgrade({ image })).rejects.toThrow('level 18, and this image supports only up to 17');
+    await expect(upgrade({ image })).rejects.toThrow('level 19, and this image supports only up to 17');
   });
   expect(await release.processes()).toEqual(before);
 });

@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { freePort } from '@moldau/harness';
 import { expect, test } from 'vitest';
-import { commandIn, installOld, LEVEL_17_COMMIT } from '../support/old-version.ts';
+import { commandIn, installOld, LEVEL_18_COMMIT } from '../support/old-version.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
 import { PageRun } from './page-run.ts';
 
@@ -20,8 +20,8 @@ async function startNodes(page: PageRun, text: string, command = 'npx moldau ser
 test('upgrade: the guides start a cluster of the last version, upgrade it and stop it', {
   timeout: 3 * START_TIMEOUT_MS,
 }, async (context) => {
-  const old = await installOld(LEVEL_17_COMMIT);
-  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_17_COMMIT} cannot be installed: ${old.missing}`);
+  const old = await installOld(LEVEL_18_COMMIT);
+  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_18_COMMIT} cannot be installed: ${old.missing}`);
   await using operate = new PageRun('docs/guide/operate.md');
   await using upgrade = new PageRun('docs/guide/upgrade.md', { folder: operate.folder });
   const ports = FIRST_PORTS.flatMap((port) => [port, port + 1, port + 2]);

@@ -6,7 +6,7 @@ import { createClient, string } from '@moldau/client';
 import { freePort } from '@moldau/harness';
 import { startRegistry } from '@moldau/registry';
 import { RegistryClient } from '@moldau/registry-client';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, type TestContext, test, vi } from 'vitest';
 import { openClient, whyMissing } from '../interop/clients.ts';
 import { installClients } from '../interop/install.ts';
 import { type CommandProcess, moldau } from '../support/command.ts';
@@ -17,6 +17,7 @@ import {
   LEVEL_9_COMMIT,
   LEVEL_16_COMMIT,
   LEVEL_17_COMMIT,
+  LEVEL_18_COMMIT,
   OLD_COMMIT,
   OLD_VERSION,
   RELEASED_COMMITS,
@@ -38,7 +39,7 @@ const GROUP = { group: 'readers', topic: TOPIC, sessionMs: 10_000, heartbeatMs: 
 const SEND_EVERY_MS = 20;
 /** For checks that ask all brokers. */
 const POLL_MS = 200;
-const LEVEL = 18;
+const LEVEL = 19;
 
 // Nodes of the old version take these variables of the command line for unknown settings.
 for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE']) vi.stubEnv(name, undefined);
@@ -284,11 +285,18 @@ test(
   },
 );
 
-// It restarts nodes 14 times, and each of its five evictions waits up to 30 s for a checkpoint.
-test('upgrade: a cluster of level 16 goes forward and back with its bucket, its points and a deleted topic', async (context) => {
-  const old = await installOld(LEVEL_16_COMMIT);
-  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_16_COMMIT} cannot be installed: ${old.missing}`);
-  const oldVersion = folderOf(LEVEL_16_COMMIT);
+const WITH_BUCKET = 'goes forward and back with its bucket, its points and a deleted topic';
+const LONG = { timeout: 600_000 };
+test(`upgrade: a cluster of level 16 ${WITH_BUCKET}`, { ...NIGHTLY, ...LONG }, (context) =>
+  withBucket(LEVEL_16_COMMIT, context),
+);
+test(`upgrade: a cluster of level 18 ${WITH_BUCKET}`, LONG, (context) => withBucket(LEVEL_18_COMMIT, context));
+
+/** Restarts nodes 14 times, and each of its five evictions waits up to 30 s for a checkpoint. */
+async function withBucket(commit: string, context: TestContext): Promise<void> {
+  const old = await installOld(commit);
+  if (old.missing !== undefined) return context.skip(`commit ${commit} cannot be installed: ${old.missing}`);
+  const oldVersion = folderOf(commit);
   const { grpc, client, admin, change, untilHealthy } = await startOld(oldVersion, { hasBucket: true });
   const run = async (line: string): Promise<string> => {
     const { code, out, err } = await moldau(['-b', grpc.join(), ...line.split(' ')]);
@@ -334,7 +342,7 @@ test('upgrade: a cluster of level 16 goes forward and back with its bucket, its 
   await untilHealthy();
   await exercise('back');
   await run('topic undelete deleted');
-  await expect(admin.updateFeatures('metadata.version', LEVEL), 'four nodes have only level 16').rejects.toThrow();
+  await expect(admin.updateFeatures('metadata.version', LEVEL), 'four nodes have the old version').rejects.toThrow();
 
   for (const id of [11, ...BROKERS]) await change(id, THIS_VERSION);
   await untilHealthy();
@@ -342,45 +350,49 @@ test('upgrade: a cluster of level 16 goes forward and back with its bucket, its 
   expect((await admin.describeFeatures()).levels).toEqual([{ name: 'metadata.version', level: LEVEL }]);
   await exercise('raised');
   expect(await run('consume deleted --until-end')).toBe('comes back\n');
-}, 600_000);
+}
 
-test('upgrade: a cluster of level 17 goes forward and back, with a broker that misses a deletion', async (context) => {
-  const old = await installOld(LEVEL_17_COMMIT);
-  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_17_COMMIT} cannot be installed: ${old.missing}`);
-  const { grpc, client, admin, change, untilHealthy } = await startOld(old.folder);
-  const run = (line: string) => moldau(['-b', grpc.join(), ...line.split(' ')]);
-  await admin.alterConfigs([{ type: 'cluster', name: '', setting: 'log.cleaner.backoff.ms', value: '100' }]);
-  const quick = { 'segment.ms': '1', 'delete.retention.ms': '0', 'min.cleanable.dirty.ratio': '0' };
-  const assignments = [{ partition: 0, brokerIds: [2, 3, 1] }];
-  await admin.createTopics([{ name: 'table', assignments, configs: { 'cleanup.policy': 'compact', ...quick } }]);
-  const producer = client.producer({ key: string(), value: string() });
-  for (const key of ['kept', 'deleted']) await producer.send('table', { key, value: 'value' });
-  const lastValues = async () => {
-    const from = [{ topic: 'table', from: 'earliest' as const }];
-    await using consumer = client.consumer({ assignments: from, until: 'end', key: string(), value: string() });
-    const found = new Map<string | null, string | null>();
-    for await (const { key, value } of consumer) found.set(key, value);
-    return found;
-  };
-  const purge = async (): Promise<void> => {
-    await producer.send('table', { key: 'deleted', value: null });
-    const isGone = async (): Promise<boolean> => {
-      await producer.send('table', { key: 'tick', value: 'closes a segment' });
-      return !(await lastValues()).has('deleted');
+test.for([LEVEL_17_COMMIT, LEVEL_18_COMMIT])(
+  'upgrade: a cluster of commit %s goes forward and back, with a broker that misses a deletion',
+  LONG,
+  async (commit, context) => {
+    const old = await installOld(commit);
+    if (old.missing !== undefined) return context.skip(`commit ${commit} cannot be installed: ${old.missing}`);
+    const { grpc, client, admin, change, untilHealthy } = await startOld(old.folder);
+    const run = (line: string) => moldau(['-b', grpc.join(), ...line.split(' ')]);
+    await admin.alterConfigs([{ type: 'cluster', name: '', setting: 'log.cleaner.backoff.ms', value: '100' }]);
+    const quick = { 'segment.ms': '1', 'delete.retention.ms': '0', 'min.cleanable.dirty.ratio': '0' };
+    const assignments = [{ partition: 0, brokerIds: [2, 3, 1] }];
+    await admin.createTopics([{ name: 'table', assignments, configs: { 'cleanup.policy': 'compact', ...quick } }]);
+    const producer = client.producer({ key: string(), value: string() });
+    for (const key of ['kept', 'deleted']) await producer.send('table', { key, value: 'value' });
+    const lastValues = async () => {
+      const from = [{ topic: 'table', from: 'earliest' as const }];
+      await using consumer = client.consumer({ assignments: from, until: 'end', key: string(), value: string() });
+      const found = new Map<string | null, string | null>();
+      for await (const { key, value } of consumer) found.set(key, value);
+      return found;
     };
-    await until('the tombstone is dropped', isGone, { pollMs: 1000, deadlineMs: 2 * START_TIMEOUT_MS });
-  };
+    const purge = async (): Promise<void> => {
+      await producer.send('table', { key: 'deleted', value: null });
+      const isGone = async (): Promise<boolean> => {
+        await producer.send('table', { key: 'tick', value: 'closes a segment' });
+        return !(await lastValues()).has('deleted');
+      };
+      await until('the tombstone is dropped', isGone, { pollMs: 1000, deadlineMs: 2 * START_TIMEOUT_MS });
+    };
 
-  for (const id of [...CONTROLLERS, 2, 3]) await change(id, THIS_VERSION);
-  await change(1, THIS_VERSION, purge);
-  await untilHealthy();
-  expect(await run('replica compare table')).toMatchObject({ code: 0 });
+    for (const id of [...CONTROLLERS, 2, 3]) await change(id, THIS_VERSION);
+    await change(1, THIS_VERSION, purge);
+    await untilHealthy();
+    expect(await run('replica compare table')).toMatchObject({ code: 0 });
 
-  // Broker 1 has replaced its log, and broker 2 has dropped tombstones.
-  for (const version of [old.folder, THIS_VERSION]) for (const id of [1, 2, 11]) await change(id, version);
-  await untilHealthy();
-  await admin.updateFeatures('metadata.version', LEVEL);
-  expect(await run('replica compare --all')).toMatchObject({ code: 0 });
-  // The present leader may still have the tombstone.
-  expect([...(await lastValues())].flatMap(([key, value]) => (value === null ? [] : key))).toEqual(['kept', 'tick']);
-}, 600_000);
+    // Broker 1 has replaced its log, and broker 2 has dropped tombstones.
+    for (const version of [old.folder, THIS_VERSION]) for (const id of [1, 2, 11]) await change(id, version);
+    await untilHealthy();
+    await admin.updateFeatures('metadata.version', LEVEL);
+    expect(await run('replica compare --all')).toMatchObject({ code: 0 });
+    // The present leader may still have the tombstone.
+    expect([...(await lastValues())].flatMap(([key, value]) => (value === null ? [] : key))).toEqual(['kept', 'tick']);
+  },
+);

@@ -4,5 +4,5 @@ import { createClient } from '@moldau/client';
 
 await using client = createClient({ bootstrap: (process.argv[2] ?? '').split(',') });
 const admin = client.admin();
-await admin.updateFeatures('metadata.version', 18);
+await admin.updateFeatures('metadata.version', 19);
 await admin.alterConfigs([{ type: 'cluster', name: '', setting: 'min.insync.zones', value: '2' }]);

@@ -8,7 +8,8 @@ import { allCommands } from './all-commands.ts';
 const pageOf = (name: string): string => readFileSync(new URL(`../../../../${name}`, import.meta.url), 'utf8');
 
 test.each(['docs/guide/upgrade.md', 'CHANGELOG.md'])('levels: the steps in %s name the highest one', (name) => {
-  const page = pageOf(name);
+  // The changelog's sections on earlier versions name their own levels.
+  const [page = ''] = pageOf(name).split(/(?<=\n## .*)\n## \d+\.\d+\.\d+\n/s);
   const named = [...page.matchAll(/(?:raise `metadata\.version` to |metadata\.version=)(\d+)/gi)];
   expect(new Set(named.map(([, level]) => Number(level)))).toEqual(new Set([METADATA_VERSION_DEFAULT]));
   expect(page).toContain(RAISE_LEVEL_COMMAND);

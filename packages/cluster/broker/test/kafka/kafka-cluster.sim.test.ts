@@ -249,7 +249,7 @@ describe('UpdateFeatures', () => {
     const software = { clientSoftwareName: 'test', clientSoftwareVersion: '1' };
     const { supportedFeatures, finalizedFeatures } = await client.ask(apiVersions, 4, software);
     expect(supportedFeatures.map(({ name, minVersion, maxVersion }) => [name, minVersion, maxVersion])).toEqual([
-      [METADATA_VERSION, 1, 18],
+      [METADATA_VERSION, 1, 19],
       ['kraft.version', 0, 1],
       ['eligible.leader.replicas.version', 0, 1],
       ['transaction.version', 0, 2],
