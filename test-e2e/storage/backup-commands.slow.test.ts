@@ -40,6 +40,24 @@ test('backup: looking at a cluster without backups changes nothing, and changes 
   await expectRefused(cluster, 'backup restore -y', 'no other cluster in the bucket has a restore point');
 });
 
+test('backup delete: asks first, takes ids or a time, and deletes nothing for an unknown id', async () => {
+  await using cluster = await startCluster({ topics: ['orders'] });
+  await done(cluster, 'cluster config set backup.enable=true -y');
+  const admin = cluster.client().admin();
+  const [first, second] = [await admin.createBackup(), await admin.createBackup()];
+  await expectRefused(cluster, 'backup delete -y', 'name the restore points');
+  await expectRefused(cluster, `backup delete ${first.id}`, 'needs a confirmation');
+  await expectRefused(cluster, `backup delete ${first.id} nope -y`, 'no restore point nope');
+  await expectRefused(cluster, 'backup delete --before 2999-01-01 -y', 'in the future');
+  expect(await done(cluster, `backup delete ${first.id} --dry-run`)).toMatchObject([{ id: first.id }]);
+  expect(await done(cluster, 'backup delete --before -1d -y')).toEqual([]);
+  expect(await done(cluster, `backup delete ${first.id} -y`)).toMatchObject([{ id: first.id }]);
+  expect(await done(cluster, 'backup delete --before -0s -y')).toContainEqual(
+    expect.objectContaining({ id: second.id }),
+  );
+  expect(await done(cluster, 'backup list')).not.toContainEqual(expect.objectContaining({ id: second.id }));
+});
+
 test('topic: a fork ends at its time and is writable, and a deleted topic comes back', async () => {
   await using cluster = await startCluster();
   await done(cluster, 'topic create orders -p 1 -c remote.storage.enable=true');

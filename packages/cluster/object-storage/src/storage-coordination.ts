@@ -4,6 +4,8 @@ import { identifyHandler } from '@moldau/coordinators';
 import { BackupKeeperService, type DiskPlace } from '@moldau/proto';
 import { coordinationHandlers } from './backups/forks/coordination-handlers.ts';
 import { forkHandlers } from './backups/forks/fork-handlers.ts';
+import { deletePoints } from './backups/points/delete-points.ts';
+import { answering } from './backups/points/point-access.ts';
 import { RestorePoints } from './backups/points/restore-points.ts';
 import { restoreHandlers } from './backups/restore/restore-handlers.ts';
 import { isOfCluster, placesOf } from './coordinator/disk-places.ts';
@@ -45,6 +47,9 @@ export class StorageCoordination {
       unaryHandler(BackupKeeperService.createBackup, async ({ metadataOffset }) => ({
         point: await (await points(metadataOffset)).create(),
       })),
+      unaryHandler(BackupKeeperService.deleteBackups, (request) =>
+        answering(async () => deletePoints(await this.coordinator.active(request.metadataOffset), request)),
+      ),
       identifyHandler(nodeId, async (asker) => (isOfCluster(metadata.image(), asker) ? await ownPlaces() : [])),
     ];
   }

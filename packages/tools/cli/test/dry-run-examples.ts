@@ -8,6 +8,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'acl delete': '--user ann',
   'acl list': '',
   'backup create': '',
+  'backup delete': '--before -1ms',
   'backup list': '--all',
   'backup restore': '--store OTHER_STORE',
   'backup retire': '--force -- OTHER_STORE',

@@ -31,6 +31,11 @@ export function backupHandlers(services: Services, storageClient: StorageCoordin
       call.needsStore('A restore point needs a topic, and the cluster config backup.enable=true.');
       return call.change('createBackup', 'restore point', Coordinator.createBackup, request);
     }),
+    handler(Api.deleteBackups, (call, request) => {
+      call.needs('deleteBackups');
+      call.needsStore('So it has no restore point.');
+      return call.change('deleteBackups', 'restore points', Coordinator.deleteBackups, request);
+    }),
     handler(Api.verifyBackup, (call, request) => {
       call.needs('verifyBackup');
       if (request.storeId === '') call.needsStore('So it has no restore point.');

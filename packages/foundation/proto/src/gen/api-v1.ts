@@ -7477,6 +7477,69 @@ export const CreateBackupResponse: MessageCodec<CreateBackupResponse> = messageC
   },
 });
 
+export interface DeleteBackupsRequest {
+  readonly metadataOffset: number;
+  /** If one of them is unknown, nothing is deleted. */
+  readonly pointIds: readonly string[];
+  /** Also all points from before this time. 0: none. */
+  readonly beforeMs: number;
+}
+export const DeleteBackupsRequest: MessageCodec<DeleteBackupsRequest> = messageCodec<DeleteBackupsRequest>({
+  empty: () => ({ metadataOffset: 0, pointIds: [], beforeMs: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    for (const item of m.pointIds) w.uint32(18).string(item);
+    if (m.beforeMs !== 0) int64Write(w.uint32(24), m.beforeMs);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const pointIds: string[] = [];
+    let beforeMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          pointIds.push(r.string());
+          break;
+        case 24:
+          beforeMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, pointIds, beforeMs };
+  },
+});
+
+export interface DeleteBackupsResponse {
+  /** The deleted points, the oldest first. */
+  readonly points: readonly BackupPoint[];
+}
+export const DeleteBackupsResponse: MessageCodec<DeleteBackupsResponse> = messageCodec<DeleteBackupsResponse>({
+  empty: () => ({ points: [] }),
+  write(w, m) {
+    for (const item of m.points) writeNested(w, 10, BackupPoint, item);
+  },
+  read(r, end) {
+    const points: BackupPoint[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          points.push(readNested(r, BackupPoint));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { points };
+  },
+});
+
 export interface VerifyBackupRequest {
   readonly metadataOffset: number;
   /** Empty: that of this cluster. */
@@ -11744,6 +11807,8 @@ export const BackupApiService: {
   readonly listBackups: UnaryMethod<ListBackupsRequest, ListBackupsResponse>;
   /** Answers when the bucket has a point that began after the request. */
   readonly createBackup: UnaryMethod<CreateBackupRequest, CreateBackupResponse>;
+  /** Deletes points of this cluster. Answers when the bucket no longer lists them. */
+  readonly deleteBackups: UnaryMethod<DeleteBackupsRequest, DeleteBackupsResponse>;
   /** Reads the next part of a point. */
   readonly verifyBackup: UnaryMethod<VerifyBackupRequest, VerifyBackupResponse>;
   /** Answers when the request is stored. A repetition gets the state of that restore. */
@@ -11760,6 +11825,7 @@ export const BackupApiService: {
 } = {
   listBackups: { kind: 'unary', path: '/moldau.api.v1.BackupApi/ListBackups', request: ListBackupsRequest, response: ListBackupsResponse },
   createBackup: { kind: 'unary', path: '/moldau.api.v1.BackupApi/CreateBackup', request: CreateBackupRequest, response: CreateBackupResponse },
+  deleteBackups: { kind: 'unary', path: '/moldau.api.v1.BackupApi/DeleteBackups', request: DeleteBackupsRequest, response: DeleteBackupsResponse },
   verifyBackup: { kind: 'unary', path: '/moldau.api.v1.BackupApi/VerifyBackup', request: VerifyBackupRequest, response: VerifyBackupResponse },
   restoreBackup: { kind: 'unary', path: '/moldau.api.v1.BackupApi/RestoreBackup', request: RestoreBackupRequest, response: RestoreResponse },
   describeRestore: { kind: 'unary', path: '/moldau.api.v1.BackupApi/DescribeRestore', request: DescribeRestoreRequest, response: RestoreResponse },

@@ -3,7 +3,7 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { CreateBackupRequest, CreateBackupResponse, DeletedTopicInfo, DescribeRestoreRequest, ForkTopicRequest, LastShareLeader, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, MadeTopicResponse, PurgeDeletedTopicRequest, PurgeDeletedTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
+import { CreateBackupRequest, CreateBackupResponse, DeleteBackupsRequest, DeleteBackupsResponse, DeletedTopicInfo, DescribeRestoreRequest, ForkTopicRequest, LastShareLeader, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, MadeTopicResponse, PurgeDeletedTopicRequest, PurgeDeletedTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
 import { DeleteTopicsResponse } from './controller-v1.ts';
 import { ShareFates, ShareStateBatch, ShareTotals, StoredRateWindow } from './coordination-v1.ts';
 import { Acl, QueueRecord } from './metadata-v1.ts';
@@ -2968,6 +2968,7 @@ export const ScrubCursor: MessageCodec<ScrubCursor> = messageCodec<ScrubCursor>(
 export const BackupKeeperService: {
   readonly listBackups: UnaryMethod<ListBackupsRequest, ListBackupsResponse>;
   readonly createBackup: UnaryMethod<CreateBackupRequest, CreateBackupResponse>;
+  readonly deleteBackups: UnaryMethod<DeleteBackupsRequest, DeleteBackupsResponse>;
   readonly verifyBackup: UnaryMethod<VerifyBackupRequest, VerifyBackupResponse>;
   readonly restoreBackup: UnaryMethod<RestoreBackupRequest, RestoreResponse>;
   readonly describeRestore: UnaryMethod<DescribeRestoreRequest, RestoreResponse>;
@@ -2981,6 +2982,7 @@ export const BackupKeeperService: {
 } = {
   listBackups: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ListBackups', request: ListBackupsRequest, response: ListBackupsResponse },
   createBackup: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/CreateBackup', request: CreateBackupRequest, response: CreateBackupResponse },
+  deleteBackups: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/DeleteBackups', request: DeleteBackupsRequest, response: DeleteBackupsResponse },
   verifyBackup: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/VerifyBackup', request: VerifyBackupRequest, response: VerifyBackupResponse },
   restoreBackup: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/RestoreBackup', request: RestoreBackupRequest, response: RestoreResponse },
   describeRestore: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/DescribeRestore', request: DescribeRestoreRequest, response: RestoreResponse },

@@ -29,6 +29,7 @@ import { describedMetadata } from '../core/cluster/described-metadata.ts';
 import type { Isolation } from '../core/cluster/isolation.ts';
 import {
   createBackup,
+  deleteBackups,
   describeRestore,
   forkTopic,
   listBackups,
@@ -45,6 +46,7 @@ import type {
   ForkSpec,
   MadeTopic,
   PointChoice,
+  PointDeletion,
   RestoreDescription,
   RestorePoint,
   RestoreSpec,
@@ -404,6 +406,15 @@ export class Admin {
   async createBackup(options: AdminOptions = {}): Promise<RestorePoint> {
     this.#checkChange('createBackup', options, CALL_OPTIONS);
     return await createBackup(this.#source, options);
+  }
+
+  /**
+   * Deletes restore points of this cluster, and returns them. The objects that only they kept leave the bucket within two
+   * garbage collections. @throws MoldauError RESOURCE_NOT_FOUND
+   */
+  async deleteBackups(deletion: PointDeletion, options: AdminOptions = {}): Promise<readonly RestorePoint[]> {
+    this.#checkChange('deleteBackups', options, CALL_OPTIONS);
+    return await deleteBackups(this.#source, deletion, options);
   }
 
   /** Has the cluster read and check every byte of a point, part by part. `timeoutMs` applies to each part. */

@@ -18,6 +18,7 @@ const PATH_VALUES = {
   consumer_group_id: z.string(),
   consumer_id: z.string(),
   queue_id: z.string(),
+  point_id: z.string(),
   user_name: z.string(),
   transactional_id: z.string(),
   name: z.string(),

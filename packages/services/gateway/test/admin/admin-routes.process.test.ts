@@ -439,6 +439,9 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     await soon('/topics/back/summary').toMatchObject({ records_count: expect.toSatisfy((count) => count >= 10) });
     await api.ok('DELETE', `/deleted-topics/at-point?topic_id=${topic_id}`);
     expect((await api.get('/deleted-topics')).data).toEqual([]);
+    await api.ok('DELETE', `/backups/${point.id}`);
+    expect((await api.get('/backups')).data).not.toContainEqual(point);
+    expect((await api.ask('DELETE', `/backups/${point.id}`)).status).toBe(404);
     await api.ok('DELETE', '/broker-configs/backup.enable');
   });
 
@@ -467,6 +470,7 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
             'removeTeamMembers',
             'listBackups',
             'createBackup',
+            'deleteBackup',
             'forkTopic',
             'listDeletedTopics',
             'undeleteTopic',

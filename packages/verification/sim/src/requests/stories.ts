@@ -108,7 +108,7 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
     'MirrorApi/AppendMirrored', 'MirrorApi/AppendMirrored', 'MirrorApi/AppendMirrored', config('topic', 'mirror.state', 'stopped'),
     ALTER, 'MirrorApi/PromoteMirrored', undo, ALTER, ...USE_TOPIC, everywhere('DeleteTopics')],
   [config('cluster', 'backup.enable', 'true'), 'Api/AlterConfigs', PRODUCE, backup('CreateBackup'), backup('ListBackups'),
-    backup('VerifyBackup'), backup('RestoreBackup'), undo, 'Api/AlterConfigs'],
+    backup('VerifyBackup'), backup('RestoreBackup'), backup('DeleteBackups'), undo, 'Api/AlterConfigs'],
   [PRODUCE, backup('ForkTopic'), toFork, 200, ...USE_TOPIC, 'Api/DeleteTopics', backup('ListDeletedTopics'),
     backup('UndeleteTopic'), 200, ...USE_TOPIC, 'Api/DeleteTopics', backup('PurgeDeletedTopic')],
   [shareGroup, 'ShareCoordination/OpenShareState', 'ShareCoordination/WriteShareState', 'ShareCoordination/ListShareStates',

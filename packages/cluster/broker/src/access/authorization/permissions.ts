@@ -83,6 +83,7 @@ export const PERMISSIONS = {
   resetStorage: { operation: 'alter', on: 'cluster' },
   describeBackups: { operation: 'describe', on: 'cluster' },
   createBackup: { operation: 'alter', on: 'cluster' },
+  deleteBackups: { operation: 'alter', on: 'cluster' },
   verifyBackup: { operation: 'alter', on: 'cluster' },
   restoreBackup: { operation: 'alter', on: 'cluster' },
   retireStore: { operation: 'alter', on: 'cluster' },

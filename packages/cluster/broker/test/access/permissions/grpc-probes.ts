@@ -515,6 +515,11 @@ export const GRPC_PROBES: readonly Probe[] = [
   ['ListBackups', ({ world }) => world.call(BackupApiService.listBackups, {})],
   ['DescribeRestore', ({ world }) => world.call(BackupApiService.describeRestore, {})],
   ['CreateBackup', ({ world }) => world.call(BackupApiService.createBackup, {}), { gets: 'INVALID_REQUEST' }],
+  [
+    'DeleteBackups',
+    ({ world }) => world.call(BackupApiService.deleteBackups, { pointIds: ['none'] }),
+    { gets: 'RESOURCE_NOT_FOUND' },
+  ],
   ['VerifyBackup', ({ world }) => world.call(BackupApiService.verifyBackup, {}), { gets: 'RESOURCE_NOT_FOUND' }],
   ['RestoreBackup', ({ world }) => world.call(BackupApiService.restoreBackup, {}), { gets: 'RESOURCE_NOT_FOUND' }],
   ['RetireStore', ({ world }) => world.call(BackupApiService.retireStore, {}), { gets: 'INVALID_REQUEST' }],

@@ -101,7 +101,7 @@ export async function holdPoint(
     return () => {
       coordinator.checkReady();
       if (!coordinator.state.entriesOf(POINT_ENTRIES).has(entry.id))
-        throw new RequestError('RESOURCE_NOT_FOUND', `The restore point ${entry.id} has just expired.`);
+        throw new RequestError('RESOURCE_NOT_FOUND', `The restore point ${entry.id} has just been deleted.`);
     };
   }
   const { recoveryId } = coordinator.state.summary;

@@ -208,7 +208,9 @@ export class RestorePoints implements CoordinatorTask {
     const point = this.#unsaved;
     this.#unsaved = undefined;
     if (!coordinator.state.entriesOf(POINT_ENTRIES).has(point.id))
-      throw abandoned('the storage coordinator has reloaded its state from the bucket; try again');
+      throw abandoned(
+        'the new restore point was deleted, or the storage coordinator has reloaded its state; try again',
+      );
     this.#made = { attempt: this.#begun, point };
     coordinator.context.logger.info('a restore point is saved', {
       point: point.id,

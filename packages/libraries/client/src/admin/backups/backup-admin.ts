@@ -1,8 +1,16 @@
 /** The admin's calls for backups, forks and deleted topics. They reject a misspelt field, which would choose other records. */
 
-import { findUnknownOption, type KnownOptions, type OptionName, present, withoutUnit } from '@moldau/base';
+import {
+  findUnknownOption,
+  type KnownOptions,
+  type OptionName,
+  present,
+  unixMsProblem,
+  withoutUnit,
+} from '@moldau/base';
 import {
   BackupApiService,
+  type DeleteBackupsRequest,
   type ForkTopicRequest,
   type PurgeDeletedTopicRequest,
   type RestoreBackupRequest,
@@ -11,7 +19,7 @@ import {
   type VerifyBackupRequest,
   type VerifyBackupResponse,
 } from '@moldau/proto';
-import { checkNumber, checkObject, checkText } from '../../core/base/checks.ts';
+import { checkList, checkNumber, checkObject, checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { checkTopicName } from '../../core/base/topic-name.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
@@ -23,6 +31,7 @@ import type {
   ForkSpec,
   MadeTopic,
   PointChoice,
+  PointDeletion,
   RestoreDescription,
   RestorePoint,
   RestoreSpec,
@@ -37,6 +46,7 @@ const POINT: KnownOptions<keyof PointChoice> = {
   names: { storeId: true, pointId: true },
   renamed: { store: 'storeId', point: 'pointId' },
 };
+const DELETION: KnownOptions<keyof PointDeletion> = { names: { pointIds: true, beforeMs: true } };
 const RESTORE: KnownOptions<keyof RestoreSpec> = {
   ...POINT,
   names: { ...POINT.names, partial: true, keepsProtection: true },
@@ -64,6 +74,14 @@ export async function createBackup(source: ClientParts, options: AdminOptions): 
     (await askStorageCoordinator(source, BackupApiService.createBackup, {}, options)).point,
     'the new point',
   );
+}
+
+export async function deleteBackups(
+  source: ClientParts,
+  deletion: PointDeletion,
+  options: AdminOptions,
+): Promise<readonly RestorePoint[]> {
+  return (await askStorageCoordinator(source, BackupApiService.deleteBackups, wireDeletion(deletion), options)).points;
 }
 
 export async function verifyBackup(
@@ -181,6 +199,24 @@ async function verifyInParts(
   return sum;
 }
 
+function wireDeletion(deletion: PointDeletion): Unversioned<DeleteBackupsRequest> {
+  checkFields('deleteBackups', deletion, DELETION);
+  const { pointIds = [], beforeMs } = deletion;
+  if (deletion.pointIds === undefined && beforeMs === undefined)
+    throw new MoldauError('INVALID_ARGUMENT', 'deleteBackups needs pointIds or beforeMs');
+  checkList('pointIds', pointIds);
+  for (const id of pointIds) checkText('an id in pointIds', id);
+  checkTime('beforeMs', beforeMs);
+  const problem = beforeMs === undefined ? undefined : unixMsProblem(beforeMs);
+  if (problem !== undefined) throw new MoldauError('INVALID_ARGUMENT', `beforeMs: ${problem}`);
+  return { pointIds: [...pointIds], beforeMs: beforeMs ?? 0 };
+}
+
+function checkTime(name: string, timeMs: number | undefined): void {
+  if (timeMs !== undefined && !(Number.isSafeInteger(timeMs) && timeMs >= 0))
+    throw new MoldauError('INVALID_ARGUMENT', `${name} must be a Unix time in whole milliseconds, not ${timeMs}`);
+}
+
 function wireRestore(spec: RestoreSpec): Unversioned<RestoreBackupRequest> {
   checkFields('restoreBackup', spec, RESTORE);
   checkText('storeId', spec.storeId);
@@ -197,8 +233,7 @@ function wireFork(spec: ForkSpec): Unversioned<ForkTopicRequest> {
   checkTopicName(source);
   checkTopicName(name);
   checkNumber('replicationFactor', replicationFactor);
-  if (timeMs !== undefined && !(Number.isSafeInteger(timeMs) && timeMs >= 0))
-    throw new MoldauError('INVALID_ARGUMENT', `timeMs must be a Unix time in whole milliseconds, not ${timeMs}`);
+  checkTime('timeMs', timeMs);
   return {
     ...wirePoint(spec),
     source,

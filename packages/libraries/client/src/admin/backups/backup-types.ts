@@ -136,3 +136,11 @@ export interface DeletedTopic {
   /** Whether the offsets of its groups are kept too. That needs level 17 of `metadata.version` at the deletion. */
   readonly hasGroupOffsets: boolean;
 }
+
+/** The restore points to delete. At least one field is needed. */
+export interface PointDeletion {
+  /** If one of them is unknown, nothing is deleted. */
+  readonly pointIds?: readonly string[] | undefined;
+  /** All points from before this Unix time in ms. */
+  readonly beforeMs?: number | undefined;
+}

@@ -24,6 +24,7 @@ const NOT_REPEATABLE: ReadonlySet<string> = new Set(
     ApiService.resetStorage,
     ApiService.addVoter,
     ApiService.removeVoter,
+    BackupApiService.deleteBackups,
     BackupApiService.forkTopic,
     BackupApiService.undeleteTopic,
     BackupApiService.purgeDeletedTopic,

@@ -40,6 +40,12 @@ export function backupRoutes(): Route[] {
       async ({ admin }) => pointData(await admin.createBackup(SLOW_CALL)),
     ),
     adminRoute(
+      { method: 'delete', path: '/backups/{point_id}', id: 'deleteBackup', summary: 'Delete a restore point' },
+      async ({ admin, path }) => {
+        await admin.deleteBackups({ pointIds: [path.point_id] }, SLOW_CALL);
+      },
+    ),
+    adminRoute(
       {
         method: 'post',
         path: '/topics/{topic_name}/fork',

@@ -1,6 +1,7 @@
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS, READS } from '../../declarations.ts';
 import { nonEmpty } from '../../input/option-values.ts';
+import { TIME_HELP } from '../../input/time.ts';
 
 const PARTIAL_POINT = 'exit with 0 even if the point has left out topics that you have not excluded';
 
@@ -18,6 +19,14 @@ export function addBackup(program: CliCommand): void {
     .description('make a restore point now, such as before a deployment')
     .option('--partial', PARTIAL_POINT)
     .runs(PREVIEWS, async (context, options) => (await points()).createPoint(context, options));
+  backup
+    .command('delete')
+    .description('delete restore points, and the records that only they keep; it asks first')
+    .argument('[points...]', 'their ids, from backup list')
+    .option('--before <time>', `all points from before this time: -1d for a day ago; ${TIME_HELP}`)
+    .runs(PREVIEWS, async (context, pointIds: string[], options) =>
+      (await import('./delete.ts')).deletePoints(context, pointIds, options),
+    );
   backup
     .command('verify')
     .description('read and check every byte of a restore point')
