@@ -134,7 +134,7 @@ export interface LogDirectoryConfig {
   readonly openSegmentsMax: number;
   /** Producer state expires when the producer has not appended for this long. Default 1 day. */
   readonly producerExpiryMs: number;
-  /** Obsolete replicas under `stray/` are deleted after this time. Default 7 days. */
+  /** Obsolete replicas under `stray/`, and the damaged files of repaired logs, are deleted after this time. Default 7 days. */
   readonly strayMs: number;
   /** Time between two scrubs. A scrub reads all segments again to find damage. Default 1 day. */
   readonly scrubMs: number;

@@ -47,7 +47,7 @@ test('bounds: superseded values go as ever, but the time of a tombstone runs onl
 test('bounds: a running compaction is cancelled when tiering begins', async () => {
   const world = new LogWorld('begins');
   const log = await createLog(world, await world.open());
-  const { isCurrent } = hosted(log).openForCompaction();
+  const { isCurrent } = hosted(log).openForCompaction(0);
   expect(isCurrent()).toBe(true);
   log.setConfig({ ...COMPACTED, isTiered: true });
   expect(isCurrent()).toBe(false);

@@ -114,7 +114,7 @@ describe('a recycled segment', () => {
       return directory.checkpoint();
     };
     for (let count = 0; count < 3; count++) await world.settle(addSegment());
-    const target = { ...hosted(log).openForCompaction(), segmentBytesMax: 1e7 };
+    const target = { ...hosted(log).openForCompaction(0), segmentBytesMax: 1e7 };
     const host: CompactionHost = {
       nowMs: () => 0,
       mapBytesMax: 1e5,

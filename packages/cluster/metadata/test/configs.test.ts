@@ -48,7 +48,7 @@ test("configs: a topic's value takes precedence over the cluster's, and that ove
     mirrorState: 'none',
     cleanableDirtyRatioMin: 0.5,
     compactionLagMsMin: 0,
-    compactionLagMsMax: Number.MAX_SAFE_INTEGER,
+    compactionLagMsMax: 604_800_000,
     deleteRetentionMs: 86_400_000,
     retentionMs: 604_800_000,
     retentionBytes: -1,

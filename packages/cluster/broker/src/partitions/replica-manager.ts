@@ -610,10 +610,12 @@ function isOfTier({ tierId, isRecoveringFromBucket }: Partition): boolean {
 function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): LogConfig {
   // Below that level the coordinators trim their topics themselves.
   const isCompacted = config.isCompacted && (!isInternalTopic(topic) || allowsTransactions(image.features));
+  const { compactionLagMsMin: lagMsMin, compactionLagMsMax: lagMsMax } = config;
   const compaction = {
     dirtyRatioMin: config.cleanableDirtyRatioMin,
-    lagMsMin: config.compactionLagMsMin,
-    lagMsMax: config.compactionLagMsMax,
+    lagMsMin,
+    // Otherwise each segment would be overdue when it reaches the minimum, and cause a compaction of the whole log.
+    lagMsMax: lagMsMax > lagMsMin ? lagMsMax : lagMsMin + lagMsMax,
     tombstoneMs: config.deleteRetentionMs,
   };
   const groups = config.queueGroups;
@@ -621,7 +623,7 @@ function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): L
     durability: config.durability,
     segmentBytesMax: config.segmentBytes,
     // Only closed segments are compacted.
-    segmentMsMax: isCompacted ? Math.min(config.segmentMs, config.compactionLagMsMax) : config.segmentMs,
+    segmentMsMax: isCompacted ? Math.min(config.segmentMs, lagMsMax) : config.segmentMs,
     retentionMs: config.localRetentionMs,
     retentionBytes: config.localRetentionBytes,
     compaction: isCompacted ? compaction : undefined,

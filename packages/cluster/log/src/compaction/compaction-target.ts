@@ -53,7 +53,7 @@ export interface CompactionTarget {
   /** Reports damage that the compaction has found, as a read does. */
   readonly damaged: (offset: Offset) => void;
   /** See {@link SegmentStore.replace}. */
-  readonly replace: (sources: readonly Segment[], compacted: SegmentFacts | undefined) => readonly Segment[];
+  readonly replace: (sources: readonly Segment[], compacted: SegmentFacts | undefined) => void;
   /** Called before segments are replaced. */
   readonly removed: (removals: Removals) => void;
   /** Called when all segments before this offset are compacted. */

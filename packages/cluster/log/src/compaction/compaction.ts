@@ -38,8 +38,7 @@ export interface CompactionHost {
   /** Whether the disk has room for compacted copies of segments of this size. */
   readonly hasSpace: (bytes: number) => Promise<boolean>;
   /**
-   * Durably replaces old segments with their compacted copies, and removes the files of the old ones. Returns false
-   * when the compaction was cancelled.
+   * Replaces old segments with their compacted copies. Returns false when the compaction was cancelled.
    *
    * @param compactedEnd the new end of the compacted part of the log; set only in the last swap of a compaction
    */
@@ -223,7 +222,7 @@ export class Compaction {
         return true;
       });
       // A segment with gaps needs parities, also if it was copied from a leader or compacted by an earlier version.
-      const hasGaps = source.baseOffset + offsetCount < (segments.next(source)?.baseOffset ?? 0);
+      const hasGaps = source.baseOffset + offsetCount < (segments.next(source)?.baseOffset ?? this.#plan.end);
       isChanged ||= hasParities && hasGaps && !isChecked;
     }
     return { compacted, isChanged };

@@ -1,4 +1,5 @@
 import type { Offset } from '@moldau/base';
+import { isWithin } from '../age-clock.ts';
 import type { CompactionConfig } from '../log-config.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { UnfinishedRecords } from './unfinished-records.ts';
@@ -11,7 +12,17 @@ export interface CompactibleLog {
   /** Records from this offset on may still be truncated, or belong to an open transaction. */
   readonly stableEnd: Offset;
   readonly compactedEnd: Offset;
+  /** End offset of the last segment; undefined while a write extends it. */
+  readonly writtenEnd: Offset | undefined;
+  /** When a compaction last reached the end of its plan; undefined if none has in this run. */
+  readonly compactedMs: number | undefined;
 }
+
+/**
+ * After a compaction, a log is not overdue for this share of `max.compaction.lag.ms`. A new replica gets old segments
+ * for hours, and would otherwise compact its whole log again for each of them.
+ */
+const REST_SHARE = 1 / 32;
 
 /** The plan for the next compaction of a log. */
 export interface CompactionPlan {
@@ -32,18 +43,20 @@ export interface CompactionPlan {
 }
 
 /**
- * Plans the compaction of a log as Kafka does. Only whole segments are compacted, and never the last one, which takes
- * the appends. The plan also ends before the first segment that reaches beyond `stableEnd`, or that has a record
- * younger than `lagMsMin`.
+ * Plans the compaction of a log. Only whole segments are compacted. The last one takes the appends, and is left alone
+ * until {@link closingMs}. The plan also ends before the first segment that reaches beyond `stableEnd`, or that has a
+ * record younger than `lagMsMin`.
  *
  * @param nowMs the current time of the age clock, which retention and compaction use
  */
 export function compactionPlan(log: CompactibleLog, config: CompactionConfig, nowMs: number): CompactionPlan {
   const dirtyStart = Math.max(log.startOffset, log.compactedEnd);
+  const isResting = isWithin(log.compactedMs, nowMs, config.lagMsMax * REST_SHARE);
   let end = dirtyStart;
   let [cleanBytes, dirtyBytes, isOverdue] = [0, 0, false];
   for (const [index, segment] of log.segments.entries()) {
-    const segmentEnd = log.segments[index + 1]?.baseOffset;
+    const isClosing = !isResting && index === log.segments.length - 1 && closingMs(segment, config) <= nowMs;
+    const segmentEnd = isClosing ? log.writtenEnd : log.segments[index + 1]?.baseOffset;
     if (segmentEnd === undefined || segmentEnd > log.stableEnd) break;
     if (segmentEnd <= dirtyStart) {
       cleanBytes += segment.sizeBytes;
@@ -51,12 +64,20 @@ export function compactionPlan(log: CompactibleLog, config: CompactionConfig, no
     }
     if (config.lagMsMin > 0 && segment.newestMs > nowMs - config.lagMsMin) break;
     dirtyBytes += segment.sizeBytes;
-    isOverdue ||= segment.createdMs < nowMs - config.lagMsMax;
+    isOverdue ||= isClosing || (!isResting && segment.createdMs < nowMs - config.lagMsMax);
     end = segmentEnd;
   }
   const dirtyRatio = dirtyBytes === 0 ? 0 : dirtyBytes / (cleanBytes + dirtyBytes);
   const isDue = dirtyBytes > 0 && (isOverdue || dirtyRatio > config.dirtyRatioMin);
   return { dirtyStart, end, dirtyRatio, isOverdue, isDue, tombstoneMs: config.tombstoneMs };
+}
+
+/**
+ * Returns the time at which a compaction closes the last segment of a log. Otherwise only the next append would close
+ * it, and a quiet log would keep its deleted values for ever.
+ */
+export function closingMs(last: Segment, { lagMsMin, lagMsMax }: CompactionConfig): number {
+  return Math.max(last.openedMs + lagMsMax, last.newestMs + lagMsMin);
 }
 
 /** Orders compaction plans by urgency: overdue ones first, then those with the highest share of uncompacted bytes. */

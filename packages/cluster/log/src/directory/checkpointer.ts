@@ -33,6 +33,7 @@ export class Checkpointer {
   readonly #nextLogNumber: () => LogNumber;
   #queue: Promise<void> = Promise.resolve();
   #isAsked = false;
+  #isJournalRenewalAsked = false;
   #isStopping = false;
   #isStopped = false;
   #count = 0;
@@ -67,6 +68,15 @@ export class Checkpointer {
     if (when === 'always' || this.#sharedFile.garbageBytes > 0) this.#sharedFile.askForRenewal();
   }
 
+  /**
+   * Makes the next checkpoint remove all files of the journal that have earlier batches. A quiet directory would keep
+   * them in its current file, and a busy one in a spare file, long after the logs have deleted their records. Does
+   * nothing while the disk is full.
+   */
+  renewJournal(): void {
+    if (!this.#core.isFull) this.#isJournalRenewalAsked = true;
+  }
+
   get count(): number {
     return this.#count;
   }
@@ -93,6 +103,9 @@ export class Checkpointer {
   /** Runs a checkpoint as {@link run} does, for a caller that is already inside {@link withoutCheckpoint}. */
   async runLocked(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
     if (this.#core.isOffline || this.#isStopped) return;
+    const renewsJournal = this.#isJournalRenewalAsked && !this.#isStopping;
+    this.#isJournalRenewalAsked = false;
+    if (renewsJournal) await this.#core.frames.renew();
     await this.#core.checkpointPrepares();
     const isHurried = options.isHurried || this.#isStopping;
     const capture = this.#newCapture(isHurried);
@@ -108,7 +121,8 @@ export class Checkpointer {
     const isEarly = nowMs < this.#earlyUntilMs;
     if (!isEarly) this.#earlyUntilMs = nowMs + this.#core.config.checkpointMs / 2;
     // Do not keep trimmed journal files for reuse on a full disk, which needs their space.
-    await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull, isEarly });
+    const reuse = this.#core.isPoolingAllowed && !this.#core.isFull && !renewsJournal;
+    await this.#core.frames.trim(sequence, { reuse, isEarly });
     // Measure the free space again, because other programs write to the disk too.
     await this.#core.space.measure();
     if (this.#budget.isExceeded && !isHurried && !this.#isStopping) this.ask();

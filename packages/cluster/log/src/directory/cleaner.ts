@@ -9,7 +9,7 @@ import type { CompactionTarget, Removals } from '../compaction/compaction-target
 import { type CompactionPlan, compareUrgency } from '../compaction/plan.ts';
 import { UNCOMPACTABLE_EVENT } from '../compaction/tombstone-guard.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
-import type { Segment } from '../segment/segment.ts';
+import type { SegmentStore } from '../segment/segment-store.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
 import { WorkRate } from './work-rate.ts';
@@ -38,8 +38,33 @@ interface Task {
   readonly plan: CompactionPlan;
 }
 
+interface Completed {
+  readonly log: HostedLog;
+  readonly summary: CompactionSummary;
+  readonly durationMs: number;
+}
+
 /** Free space that a compaction needs per byte of a segment. A batch that is encoded again may grow a little. */
 const COPY_FACTOR = 1.1;
+
+/**
+ * Small logs are compacted in rounds of at most this many logs and bytes, which share one search for due logs and one
+ * checkpoint. Both take time for every log of the directory, and thousands of quiet logs may become due together.
+ */
+const ROUND_LOGS_MAX = 500;
+const ROUND_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Compactions that run one after the other, and become durable together. */
+interface Round {
+  /** The logs whose compaction has begun. Nothing else may use their files until the round has ended. */
+  readonly logs: Set<HostedLog>;
+  /** The segments of the logs that have changed since the round's last checkpoint. */
+  readonly unsaved: Set<SegmentStore>;
+  /** The completed compactions, which are reported when they are durable. */
+  readonly completed: Completed[];
+  /** Whether other work waits for the end of the round. */
+  isAwaited: boolean;
+}
 
 /**
  * Compacts the logs of a data directory, one at a time, the one with the highest share of new bytes first. It removes records for
@@ -54,8 +79,8 @@ export class Cleaner {
   readonly #rate: WorkRate;
   #limits: (() => CleanerLimits) | undefined;
   #running: Promise<void> = Promise.resolve();
-  /** The log that is being compacted, and a promise that settles when this compaction ends. */
-  #current: { readonly log: HostedLog; readonly done: Promise<unknown> } | undefined;
+  /** The running round, and a promise that settles when it ends. */
+  #current: { readonly round: Round; readonly done: Promise<unknown> } | undefined;
   /** The logs for which no compaction may begin, because other work uses their files; see {@link without}. */
   readonly #held = new Set<HostedLog>();
   #timer: Timer | undefined;
@@ -92,7 +117,8 @@ export class Cleaner {
    * directory.
    */
   async leave(log: HostedLog): Promise<void> {
-    if (this.#current?.log !== log) return;
+    if (this.#current?.round.logs.has(log) !== true) return;
+    this.#current.round.isAwaited = true;
     this.#rate.endPause();
     // Ignore a failure of the compaction here, because `#run` handles it.
     await this.#current.done.catch(() => undefined);
@@ -103,7 +129,7 @@ export class Cleaner {
    * log is being compacted.
    */
   without<T>(log: HostedLog, work: () => Promise<T>): Promise<T> | undefined {
-    if (this.#current?.log === log) return undefined;
+    if (this.#current?.round.logs.has(log)) return undefined;
     this.#held.add(log);
     return work().finally(() => this.#held.delete(log));
   }
@@ -135,14 +161,39 @@ export class Cleaner {
     // same reason.
     const cancelled = new Set<HostedLog>();
     while (!this.#isOver) {
-      const [task] = this.#plans()
+      const due = this.#plans()
         .filter(({ log, plan }) => plan.isDue && !cancelled.has(log) && !this.#held.has(log))
         .sort((left, right) => compareUrgency(left.plan, right.plan));
-      if (task === undefined || this.#core.isFull) {
+      if (due.length === 0 || this.#core.isFull) {
         cancelled.clear();
         await this.#sleep(limits().backoffMs);
-      } else if (!(await this.#compact(task, limits()))) cancelled.add(task.log);
+        continue;
+      }
+      const round: Round = { logs: new Set(), unsaved: new Set(), completed: [], isAwaited: false };
+      const done = this.#compactAll(round, due.slice(0, ROUND_LOGS_MAX), limits());
+      this.#current = { round, done };
+      const unfinished = await done.finally(() => {
+        this.#current = undefined;
+      });
+      for (const log of unfinished) cancelled.add(log);
     }
+  }
+
+  /** Compacts the first log, and the next ones as far as they fit into the round. Returns those that were cancelled. */
+  async #compactAll(round: Round, due: readonly Task[], limits: CleanerLimits): Promise<HostedLog[]> {
+    const cancelled: HostedLog[] = [];
+    let bytes = 0;
+    for (const { log } of due) {
+      bytes += log.sizeBytes;
+      if (this.#isOver || round.isAwaited || (round.logs.size > 0 && bytes > ROUND_BYTES_MAX)) break;
+      // Plan again, since the log may have changed during the earlier compactions.
+      const plan = log.isIn(this.#core) && !this.#held.has(log) ? log.planCompaction() : undefined;
+      round.logs.add(log);
+      if (plan?.isDue !== true || !(await this.#compact(round, { log, plan }, limits))) cancelled.push(log);
+    }
+    await this.#save(round);
+    for (const completed of round.completed) this.#report(completed);
+    return cancelled;
   }
 
   #plans(): Task[] {
@@ -153,25 +204,21 @@ export class Cleaner {
   }
 
   /** Compacts one log. Returns false when the compaction was cancelled. */
-  async #compact({ log, plan }: Task, limits: CleanerLimits): Promise<boolean> {
-    const target = this.#withStickyCancel(log.openForCompaction());
+  async #compact(round: Round, { log, plan }: Task, limits: CleanerLimits): Promise<boolean> {
+    const target = this.#withStickyCancel(log.openForCompaction(plan.end));
     const host: CompactionHost = {
       nowMs: () => this.#core.ageClock.nowMs(),
       mapBytesMax: limits.mapBytesMax,
       throttle: (bytes) => this.#rate.throttle(bytes),
       hasSpace: (bytes) => this.#hasSpace(log, bytes * COPY_FACTOR),
-      swap: (...swapped) => this.#swap(log, target, ...swapped),
+      swap: (...swapped) => this.#swap(round, { log, target }, ...swapped),
     };
     const startedMs = this.#core.ports.clock.nowMs();
-    const done = new Compaction(this.#core.ports, host, target, plan).run();
-    this.#current = { log, done };
-    const summary = await done.finally(() => {
-      this.#current = undefined;
-    });
+    const summary = await new Compaction(this.#core.ports, host, target, plan).run();
     const durationMs = this.#core.ports.clock.nowMs() - startedMs;
     if (summary === undefined)
       this.#core.logger.debug('compaction cancelled', { directory: log.directory, durationMs });
-    else this.#report(log, summary, durationMs);
+    else round.completed.push({ log, summary, durationMs });
     return summary !== undefined;
   }
 
@@ -206,31 +253,40 @@ export class Cleaner {
   }
 
   async #swap(
-    log: HostedLog,
-    target: CompactionTarget,
+    round: Round,
+    { log, target }: { readonly log: HostedLog; readonly target: CompactionTarget },
     replacements: readonly FinishedReplacement[],
     compactedEnd: Offset | undefined,
     removals: Removals,
   ): Promise<boolean> {
-    const replaced: Segment[] = [];
     let isCancelled = false;
     await this.#checkpoints.withoutCheckpoint(async () => {
       isCancelled = !target.isCurrent();
       if (isCancelled) return;
       target.removed(removals);
-      for (const { sources, compacted } of replacements) replaced.push(...target.replace(sources, compacted));
+      for (const { sources, compacted } of replacements) target.replace(sources, compacted);
+      round.unsaved.add(target.segments);
       if (compactedEnd !== undefined) target.compactedTo(compactedEnd);
       this.#core.observer?.compacted(log);
     });
-    if (isCancelled) return false;
-    await this.#checkpoints.run();
-    // Remove the replaced segments only after the checkpoint is durable. If the checkpoint failed, the next recovery
-    // decides which files are needed.
-    if (!this.#core.isOffline) await target.segments.discard(replaced);
-    return true;
+    // A compaction that goes on needs the space of the replaced segments.
+    if (!isCancelled && compactedEnd === undefined) await this.#save(round);
+    return !isCancelled;
   }
 
-  #report(log: HostedLog, summary: CompactionSummary, durationMs: number): void {
+  /** Makes the swaps of the round durable, and removes the files of the replaced segments. */
+  async #save({ unsaved }: Round): Promise<void> {
+    if (unsaved.size === 0) return;
+    await this.#checkpoints.run();
+    // If the checkpoint failed, the next recovery decides which files are needed.
+    for (const segments of unsaved)
+      await this.#checkpoints.withoutCheckpoint(async () => {
+        if (!this.#core.isOffline) await segments.discardReplaced();
+      });
+    unsaved.clear();
+  }
+
+  #report({ log, summary, durationMs }: Completed): void {
     const { endOffset, sourceBytes, keptBytes, mapUtilization, uncompactable } = summary;
     this.#compactionCount++;
     this.#removedBytes += Math.max(0, sourceBytes - keptBytes);

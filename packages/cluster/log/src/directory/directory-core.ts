@@ -316,6 +316,8 @@ export class DirectoryCore implements LogHost {
       if (this.#isClosed || this.isOffline || log.isClosed || !log.isIn(this)) return;
       log.applyRetention();
       this.census.schedule(log, log.retentionDueMs);
+      // Check last: if the time to close the log's last segment has just passed, no further visit is scheduled for it.
+      this.census.checkCompactable(log);
     }).catch((error: unknown) => this.report(error));
   }
 

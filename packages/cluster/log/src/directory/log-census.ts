@@ -72,7 +72,7 @@ export class LogCensus {
     return unsaved;
   }
 
-  /** The logs that use compaction and have closed segments with records that are not compacted yet. */
+  /** The logs that use compaction and have segments that the cleaner may compact. */
   get compactable(): ReadonlySet<HostedLog> {
     this.#update();
     return this.#compactable;
@@ -108,13 +108,18 @@ export class LogCensus {
     this.#retentionDueMsMin = Math.min(this.#retentionDueMsMin, dueMs);
   }
 
+  /** Updates {@link compactable} for a log, which may join it by its age alone. */
+  checkCompactable(log: HostedLog): void {
+    if (log.hasUncompactedSegments) this.#compactable.add(log);
+    else this.#compactable.delete(log);
+  }
+
   #update(): void {
     this.#updateTimer?.cancel();
     this.#updateTimer = undefined;
     for (const log of this.#changed) {
       this.#unsaved.add(log);
-      if (log.hasUncompactedSegments) this.#compactable.add(log);
-      else this.#compactable.delete(log);
+      this.checkCompactable(log);
       const { sizeBytes, producerCount } = log.isClosed ? NOTHING : log;
       const before = this.#counted.get(log) ?? NOTHING;
       this.#totals.sizeBytes += sizeBytes - before.sizeBytes;

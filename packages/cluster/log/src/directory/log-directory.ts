@@ -48,8 +48,8 @@ import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdic
 const LOG_NUMBER_END = 2 ** 32 - 1;
 
 /**
- * How often unneeded batches in the shared file of small logs are deleted. A checkpoint
- * runs at least this often too.
+ * How often unneeded batches in the journal and in the shared file of small logs are deleted. A checkpoint runs at
+ * least this often too.
  */
 const HOUR_MS = 60 * 60 * 1000;
 
@@ -428,6 +428,7 @@ export class LogDirectory {
     if (nowMs < this.#hourEndsMs) return;
     this.#hourEndsMs = nowMs + HOUR_MS;
     this.#checkpoints.renewSharedFile('garbage');
+    this.#checkpoints.renewJournal();
     // Request a checkpoint even without appends, because the next start continues the age clock from the time in it.
     this.#checkpoints.ask();
   }

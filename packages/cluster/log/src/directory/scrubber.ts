@@ -2,6 +2,7 @@ import { DiskError, randomFraction, type Timer } from '@moldau/base';
 import type { HostedLog } from '../partition/hosted-log.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
+import { expireSetAside } from './set-aside.ts';
 
 /**
  * Maximum rate at which the scrub reads segments to find damage. It is low compared with the speed of a disk; one
@@ -17,7 +18,7 @@ const START_MS = 60_000;
  * has the records.
  *
  * Damaged records are reported as by any other read ({@link HostedLog.damagedAt}). Files that can be rebuilt from
- * the records are repaired.
+ * the records are repaired, and damaged files that are no longer needed expire.
  */
 export class Scrubber {
   readonly #core: DirectoryCore;
@@ -100,8 +101,15 @@ export class Scrubber {
         if (isHere() || !(error instanceof DiskError)) throw error;
       }
       await check.repair(withoutCheckpoint);
+      await withoutCheckpoint(async () => {
+        if (!log.isClosed && log.damagedAt === undefined) await expireSetAside(this.#core, log.directory);
+      });
     }
-    await this.#withoutCheckpoint(this.#repairDirectory);
+    await this.#withoutCheckpoint(async () => {
+      await this.#repairDirectory();
+      const isWhole = [...this.#logs.values()].every(({ damagedAt }) => damagedAt === undefined);
+      if (isWhole) await expireSetAside(this.#core, this.#core.path);
+    });
     if (this.#isOver) return;
     // Request a checkpoint. It rewrites the checkpoint file, the shared file and the files that the scrub found
     // outdated.

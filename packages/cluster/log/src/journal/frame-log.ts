@@ -109,6 +109,9 @@ export class FrameLog {
   #failure: unknown;
   #closed = false;
   #isRolling = false;
+  /** Whether the current file was a spare one, and has its old content after the frames. */
+  #isReused = false;
+  #isRenewalAsked = false;
 
   private constructor(
     ports: FrameLogPorts,
@@ -236,6 +239,19 @@ export class FrameLog {
     await this.#spares.retire(trimmed, options);
   }
 
+  /**
+   * Removes the spare files, and goes on in a file without earlier content. A {@link trim} without reuse can then remove
+   * every byte that was written before this call. Must not run during a trim.
+   *
+   * @throws DiskError
+   */
+  async renew(): Promise<void> {
+    await this.#spares.removeAll();
+    if (this.#failure !== undefined) throw this.#failure;
+    this.#isRenewalAsked = true;
+    await this.#nextGroup();
+  }
+
   /** Flushes the waiting frames and closes the file. Closing a failed log only closes the file. */
   async close(): Promise<void> {
     if (this.#closed) return;
@@ -280,8 +296,12 @@ export class FrameLog {
         // If settle() asks for a flush without frames, start a new file. Its header records that all earlier frames are
         // durable.
         const isNamingDue = frames.length === 0 && this.#namedEnd < this.#writtenEnd;
-        const hasRoom = this.#endBytes < this.#fileBytesMax && !isNamingDue && !this.#isDirectIoDue;
+        const isRenewing = this.#isRenewalAsked;
+        this.#isRenewalAsked = false;
+        const isLeft = this.#hasFrames && (isRenewing || this.#isDirectIoDue);
+        const hasRoom = this.#endBytes < this.#fileBytesMax && !isNamingDue && !isLeft;
         const file = (hasRoom ? this.#file : undefined) ?? (await this.#roll());
+        if (isRenewing && this.#isReused) await this.#dropOldContent(file);
         if (frames.length > 0) await this.#writeAll(file, frames);
       } catch (error) {
         this.#fail(error);
@@ -292,9 +312,22 @@ export class FrameLog {
     }
   }
 
-  /** Whether direct I/O waits for a new file. A file without frames has the name that the next one would get. */
+  /** A file without frames cannot be left, since it has the name that the next one would get. */
+  get #hasFrames(): boolean {
+    return this.#endBytes > FILE_HEADER_BYTES;
+  }
+
+  /** Whether direct I/O waits for a new file. */
   get #isDirectIoDue(): boolean {
-    return this.#blockBytes !== undefined && this.#blocks === undefined && this.#endBytes > FILE_HEADER_BYTES;
+    return this.#blockBytes !== undefined && this.#blocks === undefined;
+  }
+
+  /** Cuts a reused file that has no frames yet down to its header. */
+  async #dropOldContent(file: DiskFile): Promise<void> {
+    assert(!this.#hasFrames, 'only a file without frames is cut');
+    await file.truncate(FILE_HEADER_BYTES);
+    await file.sync();
+    this.#isReused = false;
   }
 
   #fail(error: unknown): void {
@@ -373,6 +406,7 @@ export class FrameLog {
     const path = `${this.#directory}/${fileName(this.#writtenEnd)}`;
     const salt = random.uint32();
     const spare = this.#spares.take();
+    this.#isReused = spare !== undefined;
     if (this.#blockBytes !== undefined) this.#blocks = new BlockWriter(this.#blockBytes, this.#fileBytesMax);
     const isPadded = spare !== undefined || this.#blocks !== undefined;
     const header = { firstSequence: this.#writtenEnd, previousCrc: this.#endCrc, salt, isPadded };

@@ -69,6 +69,13 @@ export class SpareFiles {
     return this.#paths.pop();
   }
 
+  /** Removes the files that were kept for reuse. Durable when resolved. */
+  async removeAll(): Promise<void> {
+    const paths = this.#paths.splice(0);
+    for (const path of paths) await this.#disk.removeFile(path);
+    if (paths.length > 0) await this.#disk.syncDirectory(this.#directory);
+  }
+
   /**
    * Takes the trimmed files out of the frame log, in their order: each is kept for reuse or removed. Without `reuse`,
    * it also removes the files that were kept before. Durable when resolved.

@@ -1,3 +1,4 @@
+import type { Offset } from '@moldau/base';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import type { CompactionPlan } from '../compaction/plan.ts';
 import type { LogNumber, ReplicaName } from '../journal/partition-frames.ts';
@@ -52,7 +53,10 @@ export interface HostedLog extends ObservedLog {
   /** The time, by the age clock, before which {@link applyRetention} has nothing to do unless the log changes. */
   readonly retentionDueMs: number;
 
-  /** Whether closed segments may have work for the cleaner: records that no compaction has covered, or finished jobs. */
+  /**
+   * Whether segments may have work for the cleaner: records that no compaction has covered, or finished jobs. Without a
+   * change of the log, it becomes true only at {@link retentionDueMs}.
+   */
   readonly hasUncompactedSegments: boolean;
 
   /** Whether the log belongs to this data directory now. */
@@ -91,8 +95,12 @@ export interface HostedLog extends ObservedLog {
    */
   planCompaction(): CompactionPlan | undefined;
 
-  /** Returns the interface through which one compaction reads and changes the log. */
-  openForCompaction(): CompactionTarget;
+  /**
+   * Returns the interface through which one compaction reads and changes the log.
+   *
+   * @param end the end of its plan, which must be from this turn of the event loop. Segments below it are closed.
+   */
+  openForCompaction(end: Offset): CompactionTarget;
 
   /**
    * Returns the interface through which one refill puts earlier records from the bucket before the log. Returns

@@ -19,7 +19,7 @@ import {
   splitBatches,
 } from '@moldau/records';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
-import { type CompactionPlan, compactionPlan } from '../compaction/plan.ts';
+import { type CompactionPlan, closingMs, compactionPlan } from '../compaction/plan.ts';
 import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import { changesFiles, type LogNumber, type PartitionFrame, type ReplicaName } from '../journal/partition-frames.ts';
@@ -107,6 +107,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   /** Undefined unless the topic has declared queues. */
   #hold: QueueHold | undefined;
   #compactedEnd: Offset;
+  #compactedMs: number | undefined;
   #compactableEnd: Offset | undefined;
   #lineage: Lineage;
   #tombstonesNeededFrom: (() => Offset) | undefined;
@@ -651,7 +652,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const sharedMs = sinceMs === undefined ? Number.POSITIVE_INFINITY : this.writer.sharedUntilMs(sinceMs);
     const { segments } = this.#segments;
     const isHeld = (segments[1]?.baseOffset ?? this.#at.written) > this.#deletableEnd;
-    return Math.min(isHeld ? Infinity : expiryMs(segments, this.#config), producersMs, sharedMs);
+    const closesMs = this.#closingMs > this.ageNowMs ? this.#closingMs : Infinity;
+    return Math.min(isHeld ? Infinity : expiryMs(segments, this.#config), producersMs, sharedMs, closesMs);
   }
 
   get isSharing(): boolean {
@@ -665,7 +667,18 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   get hasUncompactedSegments(): boolean {
     if (this.#hold !== undefined) return !this.#isClosed && this.segmentCount > 1;
     if (this.#config.compaction === undefined || this.#isClosed) return false;
-    return (this.#segments.segments.at(-1)?.baseOffset ?? 0) > Math.max(this.#at.start, this.#compactedEnd);
+    return (this.#segments.segments.at(-1)?.baseOffset ?? 0) > this.#dirtyStart || this.#closingMs <= this.ageNowMs;
+  }
+
+  get #dirtyStart(): Offset {
+    return Math.max(this.#at.start, this.#compactedEnd);
+  }
+
+  /** When a compaction is to close the last segment; Infinity if that has no records to compact. */
+  get #closingMs(): number {
+    const [{ compaction }, last] = [this.#config, this.#segments.segments.at(-1)];
+    if (compaction === undefined || last === undefined || this.#at.written <= this.#dirtyStart) return Infinity;
+    return closingMs(last, compaction);
   }
 
   planCompaction(): CompactionPlan | undefined {
@@ -681,11 +694,16 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       if (this.bounds !== undefined) return undefined;
       return this.#hold?.plan(segments, { ...queues, expiredEnd: this.retainedFrom(this.#config, stableEnd) });
     }
-    const log = { segments, startOffset: this.#at.start, stableEnd, compactedEnd: this.#compactedEnd };
+    const { start: startOffset, captured, written } = this.#at;
+    const writtenEnd = captured === written ? written : undefined;
+    const compacted = { compactedEnd: this.#compactedEnd, compactedMs: this.#compactedMs };
+    const log = { segments, startOffset, stableEnd, writtenEnd, ...compacted };
     return compaction && compactionPlan(log, compaction, this.#host.ageClock.nowMs());
   }
 
-  openForCompaction(): CompactionTarget {
+  openForCompaction(end: Offset): CompactionTarget {
+    const last = this.#segments.segments.at(-1);
+    if (last !== undefined && last.baseOffset < end) last.isClosed = true;
     const generation = this.#generation;
     const bound = (): Offset => this.bounds?.cleanableEnd ?? Infinity;
     const cleanableEnd = bound();
@@ -725,6 +743,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
           }),
         }),
       compactedTo: (endOffset) => {
+        if (endOffset === end) this.#compactedMs = this.ageNowMs;
         // A thinning has not looked at keys. A later compaction must do that.
         if (hold === undefined) this.#compactedEnd = endOffset;
         else hold.thinned = { end: endOffset, count: unfinished?.count({ first: 0, end: endOffset }) ?? 0 };
@@ -927,12 +946,12 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return Math.min(this.#at.highWatermark, this.lastStableOffset, this.#at.written);
   }
 
-  #replace(sources: readonly Segment[], compacted: SegmentFacts | undefined): readonly Segment[] {
-    const last = sources.at(-1);
-    const end = last === undefined ? 0 : (this.#segments.next(last)?.baseOffset ?? 0);
-    const replaced = this.#segments.replace(sources, compacted);
+  #replace(sources: readonly Segment[], compacted: SegmentFacts | undefined): void {
+    const { segments } = this.#segments;
+    const at = segments.findLastIndex((segment) => sources.includes(segment));
+    const end = at < 0 ? 0 : (segments[at + 1]?.baseOffset ?? this.#at.written);
+    this.#segments.replace(sources, compacted);
     this.#replacedBelow(end);
-    return replaced;
   }
 
   #prepend(prefix: LogPrefix): void {

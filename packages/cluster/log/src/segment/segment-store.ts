@@ -79,6 +79,7 @@ const WRITE_BYTES_MAX = 4 * 1024 * 1024;
 const WRITE_PARTS_MAX = 1024;
 /** A scan for parities pauses after this many bytes, the size of one of its reads. */
 const PACED_BYTES = 1024 * 1024;
+const NO_SEGMENTS: readonly Segment[] = [];
 
 /**
  * The segment files of one log. Checkpoints change them, one at a time, and other writes extend the last one between
@@ -112,6 +113,8 @@ export class SegmentStore {
   /** When that old content was deleted. */
   #recycledMs: number | undefined;
   #spares: SpareSegments | undefined;
+  /** The segments that a compaction has replaced, until a checkpoint lists the new ones and their files may go. */
+  #replaced: readonly Segment[] = NO_SEGMENTS;
 
   constructor(
     ports: { readonly disk: Disk; readonly checksum: Checksum },
@@ -322,21 +325,26 @@ export class SegmentStore {
   /**
    * Puts a compacted segment, whose files are durable, in the place of its source segments. `compacted` is undefined if
    * the sources had no record left. Sources that retention has removed in the meantime are ignored. Must not run during
-   * a checkpoint, which lists the segments.
-   *
-   * @returns the segments whose files the caller removes with {@link discard} after the next checkpoint: the sources,
-   *   or the new segment if no source was left
+   * a checkpoint, which lists the segments. Call {@link discardReplaced} after the next one.
    */
-  replace(sources: readonly Segment[], compacted: SegmentFacts | undefined): readonly Segment[] {
+  replace(sources: readonly Segment[], compacted: SegmentFacts | undefined): void {
     const replacement = compacted === undefined ? [] : [segmentAt(this.#directory, compacted)];
     const left = sources.filter((source) => this.#segments.includes(source));
     const [first] = left;
-    if (first === undefined) return replacement;
+    this.#replaced = this.#replaced.concat(first === undefined ? replacement : left);
+    if (first === undefined) return;
     const at = this.#segments.indexOf(first);
     const isInOrder = left.every((source, index) => this.#segments[at + index] === source);
-    assert(isInOrder && at + left.length < this.#segments.length, 'compaction replaces segments before the last one');
+    const isFinal = at + left.length < this.#segments.length || left.at(-1)?.isClosed === true;
+    assert(isInOrder && isFinal, 'compaction replaces neighbouring segments that take no appends');
     this.#segments.splice(at, left.length, ...replacement);
-    return left;
+  }
+
+  /** Removes the files that {@link replace} has taken out of the log. Must not run during a checkpoint. */
+  async discardReplaced(): Promise<void> {
+    const replaced = this.#replaced;
+    this.#replaced = NO_SEGMENTS;
+    await this.discard(replaced);
   }
 
   /** Puts segments with durable files before the others. Must not run during a checkpoint. */
@@ -594,6 +602,12 @@ export class SegmentStore {
     };
     const segment = segmentAt(this.#directory, facts);
     segment.openedMs = task.nowMs;
+    // After a truncation or a reset, the new segment may get the name of a replaced one whose files are still there.
+    const namesake = this.#replaced.find(({ path }) => path === segment.path);
+    if (namesake !== undefined) {
+      this.#replaced = this.#replaced.filter((each) => each !== namesake);
+      await this.#remove(namesake);
+    }
     this.#segments.push(segment);
     await this.#create(segment);
   }
@@ -841,9 +855,7 @@ interface Location {
 function hasRoom(segment: Segment, { bytes, maxTimestamp }: Added, sizeBytes: number, task: WriteTask): boolean {
   const { limits, nowMs } = task;
   if (sizeBytes === 0) return true;
-  // Never append to a compacted segment, which may be the last one after a truncation. It must hold only batches that
-  // this replica has compacted.
-  if (segment.generation > 0) return false;
+  if (segment.isClosed) return false;
   if (sizeBytes + bytes > limits.segmentBytesMax) return false;
   return nowMs - segment.openedMs < limits.segmentMsMax && !isAfterPeriod(segment, maxTimestamp, task);
 }

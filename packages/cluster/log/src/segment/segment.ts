@@ -24,6 +24,11 @@ export interface Segment {
    */
   openedMs: number;
   /**
+   * Whether the segment takes no more appends, even as the last one. A compaction closes the segments that it reads.
+   * Those that it writes are closed too, since they must hold only batches that this replica has compacted.
+   */
+  isClosed: boolean;
+  /**
    * Time of the newest record. A record without a timestamp, or with one in the future, has the time of its write.
    */
   newestMs: number;
@@ -67,6 +72,7 @@ export function segmentAt(directory: string, facts: SegmentFacts): Segment {
   return {
     ...facts,
     openedMs: facts.createdMs,
+    isClosed: facts.generation > 0,
     path: `${stem}.log`,
     indexPath: `${stem}.index`,
     abortedPath: `${stem}.aborted`,

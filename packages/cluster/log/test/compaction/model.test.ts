@@ -250,7 +250,7 @@ class Run {
     const [, ...later] = hosted(this.#log).segmentFacts();
     if (!later.some(({ baseOffset }) => baseOffset === plan.end)) return;
     // Later appends may have made batches of producers obsolete, which a second compaction removes.
-    const target = { ...hosted(this.#log).openForCompaction(), producerEnds: new AllOffsets() };
+    const target = { ...hosted(this.#log).openForCompaction(0), producerEnds: new AllOffsets() };
     const host = {
       nowMs: () => 0,
       mapBytesMax: 100_000,

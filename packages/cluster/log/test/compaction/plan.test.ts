@@ -19,7 +19,15 @@ function logOf(changes: Partial<CompactibleLog> = {}): CompactibleLog {
     };
     return segmentAt('/log', { baseOffset: index * 10, ...facts });
   });
-  return { segments, startOffset: 0, stableEnd: 45, compactedEnd: 0, ...changes };
+  return {
+    segments,
+    startOffset: 0,
+    stableEnd: 45,
+    compactedEnd: 0,
+    writtenEnd: 45,
+    compactedMs: undefined,
+    ...changes,
+  };
 }
 
 test.each<[string, Partial<CompactibleLog>, Partial<typeof CONFIG>, object]>([
@@ -38,6 +46,14 @@ test.each<[string, Partial<CompactibleLog>, Partial<typeof CONFIG>, object]>([
   ['is not due without new segments', { compactedEnd: 40 }, { dirtyRatioMin: 0 }, { dirtyRatio: 0, isDue: false }],
   ['ends before a young segment', {}, { lagMsMin: 700 }, { end: 20 }],
   ['is due for an old segment', { compactedEnd: 20 }, { lagMsMax: 600 }, { isOverdue: true, isDue: true }],
+  ['takes the last segment when it is overdue', { compactedEnd: 40 }, { lagMsMax: 500 }, { end: 45, isDue: true }],
+  ['leaves the last segment until then', { compactedEnd: 40 }, { lagMsMax: 501 }, { end: 40, isDue: false }],
+  ['leaves it during a write', { compactedEnd: 40, writtenEnd: undefined }, { lagMsMax: 1 }, { isDue: false }],
+  ['leaves it until it is replicated', { compactedEnd: 40, stableEnd: 44 }, { lagMsMax: 1 }, { isDue: false }],
+  ['leaves it while it has a young record', { compactedEnd: 40 }, { lagMsMin: 451, lagMsMax: 1 }, { isDue: false }],
+  ['rests after a compaction', { compactedEnd: 30, compactedMs: NOW - 9 }, { lagMsMax: 320 }, { isDue: false }],
+  ['is overdue after the rest', { compactedEnd: 30, compactedMs: NOW - 10 }, { lagMsMax: 320 }, { isDue: true }],
+  ['takes it only once', { compactedEnd: 45 }, { lagMsMax: 1 }, { isDue: false }],
   [
     'ignores the age of compacted segments',
     { compactedEnd: 20 },

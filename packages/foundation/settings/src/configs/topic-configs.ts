@@ -102,9 +102,9 @@ const COMPACTION: readonly ConfigDefinition[] = [
     name: 'max.compaction.lag.ms',
     defaultName: 'log.cleaner.max.compaction.lag.ms',
     type: long(1),
-    defaultValue: INT64_MAX,
+    defaultValue: String(WEEK_MS),
     scopes: TOPIC_AND_CLUSTER,
-    doc: 'A segment is closed, and its log compacted, when its first record is older than this many ms, whatever min.cleanable.dirty.ratio says. The last segment is closed by the next record.',
+    doc: 'How many ms after a record its log is compacted at the latest, whatever min.cleanable.dirty.ratio says, and even if no record follows. This removes the values that the record replaces or deletes. min.compaction.lag.ms adds to that time.',
   },
   {
     name: 'delete.retention.ms',

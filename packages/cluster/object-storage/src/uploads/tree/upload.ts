@@ -107,6 +107,8 @@ async function merged(
   const movesAll = place === 'alone' || task.repacks;
   const period = (timeMs: number): number => Math.floor(timeMs / mergeMs);
   const joins = (earlier: TreeEntry, later: TreeEntry): boolean => {
+    // New records must not take over the age of compacted ones, or their compaction would be overdue at once.
+    if (task.config.compaction !== undefined && earlier.end === remote.manifest.compactedEnd) return false;
     const own = period(later.uploadedMs);
     const isDue = own === period(earlier.uploadedMs) && own < period(task.wallMs);
     return (isDue || movesAll || loose.length >= looseMax) && mayJoin({ earlier, later }, task.config, task.wallMs);
