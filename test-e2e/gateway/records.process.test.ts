@@ -230,35 +230,35 @@ describe('gateway beside the REST Proxy', () => {
     const { name, read } = await newTopic();
     const { json } = await by.post(`/v3/clusters/-/topics/${name}/records${query}`, { value });
     const [hex] = valuesOf(await api.get(`${read}?value_format=hex`));
-    return { warnings: [], ...json, payload: String(hex).slice(10) };
+    return { ...json, payload: String(hex).slice(10) };
   }
 
   test.for([
     ['abcd', 'bytes', '0861626364', '0669b71d'],
     ['09', decimal, '043039', '040384'],
-  ])('%s has the bytes of the named encoding, and a warning without one', async ([f, type, confluent, readable]) => {
+  ])('%s has the bytes of the named encoding, and is refused without one', async ([f, type, confluent, readable]) => {
     const value = { ...avro(type), data: { f } };
     expect(await written(value)).toMatchObject({
-      payload: readable,
-      warnings: [expect.stringContaining('encoding=confluent')],
+      error_code: 422,
+      message: expect.stringContaining('encoding=confluent'),
     });
-    expect(await written(value, '?encoding=confluent')).toMatchObject({ payload: confluent, warnings: [] });
+    expect(await written(value, '?encoding=confluent')).toMatchObject({ payload: confluent });
     const proxy = await startApi({
       client: { bootstrap: cluster.bootstrap },
       registry: { url: registry.url },
       v3Encoding: 'confluent',
     });
     onTestFinished(() => proxy.close());
-    expect(await written(value, '', proxy)).toMatchObject({ payload: confluent, warnings: [] });
-    expect(await written(value, '?encoding=readable', proxy)).toMatchObject({ payload: readable, warnings: [] });
+    expect(await written(value, '', proxy)).toMatchObject({ payload: confluent });
+    expect(await written(value, '?encoding=readable', proxy)).toMatchObject({ payload: readable });
   });
 
-  test('a value that only the other encoding reads is rejected with its name, and a plain one has no warning', async () => {
+  test('a value that only the other encoding reads is rejected with its name, and a plain one is written', async () => {
     expect(await written({ ...avro('bytes'), data: { f: 'ÿ!' } })).toMatchObject({
       error_code: 422,
       message: expect.stringContaining('encoding=confluent'),
     });
-    expect(await written({ ...avro('string'), data: { f: 'a' } })).toMatchObject({ payload: '0261', warnings: [] });
+    expect(await written({ ...avro('string'), data: { f: 'a' } })).toMatchObject({ payload: '0261' });
   });
 
   test('a batch reports each entry by its id, and writes nothing if the ids are wrong', async () => {

@@ -46,7 +46,7 @@ export interface GatewayAppOptions {
   readonly ownClient?: Client | undefined;
   /** A consumer without a request leaves its group after this time. Default 60,000. */
   readonly consumerIdleMs?: number | undefined;
-  /** How the v3 route reads data with a schema, unless the request says. Default: `readable`, with warnings. */
+  /** How the v3 route reads data with a schema, unless the request says. Default: `readable`, but ambiguous data is refused. */
   readonly v3Encoding?: Encoding | undefined;
   /** Routes of the server beside this app, for the OpenAPI document. */
   readonly alsoServed?: readonly RouteDefinition[];

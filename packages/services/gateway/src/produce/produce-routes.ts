@@ -1,5 +1,5 @@
 import { z } from '@hono/zod-openapi';
-import { childTexts, InputError, JsonError, memberTexts, RecentlyUsed } from '@moldau/base';
+import { childTexts, InputError, JsonError, memberTexts } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
 import {
   HttpError,
@@ -39,8 +39,6 @@ import { typedRecord } from './typed-records.ts';
 /** Records of a request whose response is made whole. */
 const RECORDS_MAX = 10_000;
 const STREAM_BYTES_MAX = 2 ** 40;
-/** The log has one warning about the encoding for each of so many topics. */
-const WARNED_TOPICS_MAX = 1_000;
 const LINES = 'application/x-ndjson';
 const KINDS: ReadonlyMap<string, 'json' | 'lines' | 'bytes'> = new Map([
   ['application/json', 'json'],
@@ -73,7 +71,6 @@ interface Parts {
 }
 
 export function produceRoutes(parts: Parts): Route[] {
-  const warnedTopics = new RecentlyUsed<string, true>({ entriesMax: WARNED_TOPICS_MAX });
   const responses = { ...jsonContent(z.union([Written, Outcomes])), [LINES]: { schema: Outcome } };
   return [
     route(
@@ -125,7 +122,7 @@ export function produceRoutes(parts: Parts): Route[] {
           },
         },
       },
-      async (request) => produceTyped(request, await typedDrafts(request, parts, warnedTopics), parts),
+      async (request) => produceTyped(request, await typedDrafts(request, parts), parts),
     ),
     route(
       {
@@ -141,7 +138,7 @@ export function produceRoutes(parts: Parts): Route[] {
           207: { description: 'The report or the error of each entry.', content: jsonContent(BatchReport) },
         },
       },
-      async (request) => produceBatch(request, await typedDrafts(request, parts, warnedTopics)),
+      async (request) => produceBatch(request, await typedDrafts(request, parts)),
     ),
   ];
 }
@@ -212,11 +209,7 @@ async function produceBatch(request: TypedRequest, draftOf: TypedDrafts): Promis
 }
 
 /** Checks a request in Confluent's form, and returns what makes its records. @throws HttpError */
-async function typedDrafts(
-  scope: TypedRequest,
-  { v3Encoding }: Parts,
-  warnedTopics: RecentlyUsed<string, true>,
-): Promise<TypedDrafts> {
+async function typedDrafts(scope: TypedRequest, { v3Encoding }: Parts): Promise<TypedDrafts> {
   const { c, client, signal } = scope;
   const { cluster_id: wanted, topic_name } = scope.params;
   const encoding = scope.query.encoding ?? v3Encoding;
@@ -228,11 +221,6 @@ async function typedDrafts(
   const encoder = new SchemaEncoder(scope, topic_name);
   return (text) => async () => {
     const { record, notes } = await typedRecord(text, { encoder, encoding });
-    // Programs that were written for the REST Proxy do not read the warnings of a report.
-    if (notes.warnings !== undefined && !warnedTopics.get(topic_name)) {
-      warnedTopics.set(topic_name, true);
-      c.env.logger.warn('gateway.ambiguous_encoding', { topic: topic_name, reason: notes.warnings.join('; ') });
-    }
     return {
       record,
       report: ({ partition, offset, timestamp }) => ({

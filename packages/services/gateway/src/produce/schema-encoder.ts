@@ -126,19 +126,15 @@ export function encodeBy(
 }
 
 /** Like {@link encodeBy}, for a caller who has named no encoding and may mean Confluent's. @throws HttpError */
-export function encodeWarily(
-  chosen: ChosenSchema,
-  value: JsonPart,
-  part: string,
-): { readonly bytes: Uint8Array; readonly warning?: string } {
+export function encodeWarily(chosen: ChosenSchema, value: JsonPart, part: string): Uint8Array {
   // JSON has the same bytes in both.
-  if (chosen.schema.type === 'JSON') return { bytes: encodeBy(chosen, value, part) };
+  if (chosen.schema.type === 'JSON') return encodeBy(chosen, value, part);
   const [bytes, theirs] = [framed(chosen, value, 'readable'), framed(chosen, value, 'confluent')];
   if (bytes instanceof MisfitError)
     throw misfit(chosen, part, bytes, theirs instanceof MisfitError ? '' : ' without ?encoding=confluent');
-  if (theirs instanceof MisfitError || Buffer.compare(bytes, theirs) === 0) return { bytes };
+  if (theirs instanceof MisfitError || Buffer.compare(bytes, theirs) === 0) return bytes;
   const advice = 'add ?encoding=confluent or ?encoding=readable, or start the gateway with --v3-encoding';
-  return { bytes, warning: `Confluent's REST Proxy would write other bytes for this ${part}: ${advice}` };
+  throw badRecord(`the ${part} has two meanings, and Confluent's REST Proxy would write other bytes: ${advice}`);
 }
 
 function framed(

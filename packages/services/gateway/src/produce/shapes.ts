@@ -109,7 +109,6 @@ export const DeliveryReport = z
     timestamp: z.string().openapi({ format: 'date-time' }),
     key: TypedSize.optional(),
     value: TypedSize.optional(),
-    warnings: z.array(z.string()).optional(),
   })
   .openapi('ProduceResponse');
 export type DeliveryReport = z.infer<typeof DeliveryReport>;

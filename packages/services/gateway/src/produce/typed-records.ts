@@ -10,7 +10,6 @@ import { type DeliveryReport, type Encoding, TypedData, TypedRecord } from './sh
 interface EncodedPart {
   readonly bytes: Uint8Array | null;
   readonly report: DeliveryReport['key'];
-  readonly warning?: string | undefined;
 }
 
 interface Reading {
@@ -26,7 +25,7 @@ const SCHEMA_TYPES = { AVRO: 'AVRO', JSONSCHEMA: 'JSON', PROTOBUF: 'PROTOBUF' } 
 export async function typedRecord(
   text: string,
   reading: Reading,
-): Promise<{ readonly record: ProducerRecord; readonly notes: Pick<DeliveryReport, 'key' | 'value' | 'warnings'> }> {
+): Promise<{ readonly record: ProducerRecord; readonly notes: Pick<DeliveryReport, 'key' | 'value'> }> {
   const json = parseJson(text);
   const given = parseRequestPart(TypedRecord, json, 'the record');
   for (const name of ['key', 'value']) checkHasData(name, Object(json)[name] ?? {});
@@ -42,10 +41,9 @@ export async function typedRecord(
     value: data === null || data === undefined ? null : bytesOfString(data, 'base64', `header ${index + 1}`),
   }));
   const timestamp = typeof given.timestamp === 'string' ? timeOf(given.timestamp) : undefined;
-  const warnings = [key, value].flatMap(({ warning }) => warning ?? []);
   return {
     record: { key: key.bytes, value: value.bytes, headers, partition: given.partition_id ?? undefined, timestamp },
-    notes: { key: key.report, value: value.report, ...(warnings.length > 0 && { warnings }) },
+    notes: { key: key.report, value: value.report },
   };
 }
 
@@ -82,12 +80,10 @@ async function encodePart(
   }
   const chosen = await encoder.choose({ part, ...choice, type: type ? SCHEMA_TYPES[type] : undefined });
   const sent = { json: data, text: dataText };
-  const { bytes, warning } = encoding
-    ? { bytes: encodeBy(chosen, sent, part, encoding) }
-    : encodeWarily(chosen, sent, part);
+  const bytes = encoding ? encodeBy(chosen, sent, part, encoding) : encodeWarily(chosen, sent, part);
   const { schema, subject, id: schema_id, version: schema_version } = chosen;
   const found = schema.type === 'JSON' ? 'JSONSCHEMA' : schema.type;
-  return { bytes, warning, report: { type: found, size: bytes.length, subject, schema_id, schema_version } };
+  return { bytes, report: { type: found, size: bytes.length, subject, schema_id, schema_version } };
 }
 
 function timeOf(text: string): number {
