@@ -153,7 +153,7 @@ test('configs: those of a node are read-only, and show the given value and the d
   const of = (name: string) => configs.find((config) => config.name === name);
   expect(of('group.max.size')).toMatchObject({ value: '7', source: 'static', isReadOnly: true });
   expect(of('group.max.size')?.synonyms.map(({ value }) => value)).toEqual(['7', '5000']);
-  expect(of('offsets.retention.minutes')).toMatchObject({ value: '10080', source: 'default' });
+  expect(of('offsets.retention.minutes')).toMatchObject({ value: '2147483647', source: 'default' });
   expect(of('broker.rack')).toMatchObject({ value: undefined, source: 'default', synonyms: [] });
 });
 

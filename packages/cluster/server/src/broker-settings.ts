@@ -18,6 +18,7 @@ export function groupSettings(settings: Settings): Partial<GroupSettings> {
     shareGroupSizeMax: settings.integer('group.share.max.size'),
     offsetMetadataBytesMax: settings.integer('offset.metadata.max.bytes'),
     offsetsRetentionMs: settings.integer('offsets.retention.minutes') * 60_000,
+    offsetsRetentionBytes: settings.integer('offsets.retention.bytes'),
     offsetsRetentionCheckMs: settings.integer('offsets.retention.check.interval.ms'),
     commitTimeoutMs: settings.integer('offsets.commit.timeout.ms'),
     topicPartitions: settings.integer('offsets.topic.num.partitions'),

@@ -233,6 +233,7 @@ test('broker settings: settings of the coordinators are passed to the broker, wi
     shareGroupSizeMax: 200,
     offsetMetadataBytesMax: 4096,
     offsetsRetentionMs: 300_000,
+    offsetsRetentionBytes: 134_217_728,
     offsetsRetentionCheckMs: 600_000,
     commitTimeoutMs: 5000,
     topicPartitions: 12,
@@ -241,7 +242,7 @@ test('broker settings: settings of the coordinators are passed to the broker, wi
   });
   expect(transactionSettings(settings)).toEqual({
     timeoutMsMax: 900_000,
-    idExpirationMs: 604_800_000,
+    idExpirationMs: Number.MAX_SAFE_INTEGER,
     topicPartitions: 12,
     topicReplicationFactor: 3,
     topicMinIsr: 2,

@@ -1,3 +1,4 @@
+import type { Happening } from '@moldau/metadata';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import type { GroupCounters } from './group-counters.ts';
 import type { GroupSettings } from './group-settings.ts';
@@ -12,10 +13,11 @@ export interface GroupContext extends CoordinatorPorts {
   readonly timesOf: (type: ModernGroupType, groupId: string) => MemberTimes;
   readonly counters: GroupCounters;
   /** Records events on the timeline. */
-  readonly events: { rebalanced(groupId: string, rebalance: Rebalance): void };
+  readonly events: {
+    rebalanced(groupId: string, rebalance: Rebalance): void;
+    evicted(groupId: string, texts: Pick<Happening, 'summary' | 'cause'>): void;
+  };
   readonly patterns: TopicPatterns;
-  /** Whether the offsets of a group never expire. */
-  readonly isLasting: (groupId: string) => boolean;
   /** Whether this broker may coordinate another group. */
   readonly hasRoom: () => boolean;
 }

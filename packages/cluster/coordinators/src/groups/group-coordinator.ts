@@ -31,6 +31,7 @@ import { Shards } from '../runtime/shards.ts';
 import { joinTransaction, type TransactionPartitions } from '../runtime/transaction-partitions.ts';
 import type { Group, MemberInGeneration } from './group.ts';
 import { type GroupActivity, groupActivity } from './group-activity.ts';
+import { evictGroups } from './group-budget.ts';
 import type { GroupContext } from './group-context.ts';
 import { GroupCounters } from './group-counters.ts';
 import { groupSamples } from './group-metrics.ts';
@@ -56,7 +57,6 @@ import type { ModernGroupType } from './modern/modern-records.ts';
 import { TopicPatterns } from './modern/topic-patterns.ts';
 import { offsetsTopic } from './offsets-topic.ts';
 import type { OffsetEntry } from './records.ts';
-import { marksLastingLetters } from './resent-group.ts';
 import { StuckRecords } from './stuck-records.ts';
 
 /** A record key must hold a group id and a topic name. In UTF-8 one UTF-16 unit takes up to three bytes. */
@@ -190,11 +190,16 @@ export class GroupCoordinator {
       counters: this.#counters,
       events,
       patterns: this.#patterns,
-      isLasting: (groupId) => marksLastingLetters(topic.image, groupId),
       hasRoom: () => this.shards.size < settings.groupsMax,
     };
     const create = (of: ShardPartition): GroupShard => new GroupShard(this.#context, of);
-    this.shards = new Shards({ clock: ports.clock, topic, expiryCheckMs: settings.offsetsRetentionCheckMs, create });
+    this.shards = new Shards({
+      clock: ports.clock,
+      topic,
+      expiryCheckMs: settings.offsetsRetentionCheckMs,
+      create,
+      evict: (shards) => evictGroups(shards, this.#context, topic.image),
+    });
   }
 
   // Called by the broker.

@@ -50,8 +50,13 @@ export interface GroupSettings {
   readonly offsetMetadataBytesMax: number;
   /** Maximum number of partitions with a committed offset per group. Default 100,000. */
   readonly offsetsPerGroupMax: number;
-  /** `offsets.retention.minutes`, in ms: time that unused offsets are kept. Default 7 days. */
+  /** `offsets.retention.minutes`, in ms: time that unused offsets are kept. Default unlimited (Kafka: 7 days). */
   readonly offsetsRetentionMs: number;
+  /**
+   * `offsets.retention.bytes`: heap for the offsets on this broker, above which idle groups are deleted. Default 128 MiB,
+   * an eighth of the heap that the Helm chart gives a broker.
+   */
+  readonly offsetsRetentionBytes: number;
   /** `offsets.retention.check.interval.ms`. Default 10 min. */
   readonly offsetsRetentionCheckMs: number;
   /**
@@ -92,7 +97,8 @@ export const GROUP_SETTINGS_DEFAULT: GroupSettings = {
   groupMetadataBytesMax: 4 * 1024 * 1024,
   offsetMetadataBytesMax: 4096,
   offsetsPerGroupMax: 100_000,
-  offsetsRetentionMs: 7 * 24 * 60 * 60_000,
+  offsetsRetentionMs: Number.MAX_SAFE_INTEGER,
+  offsetsRetentionBytes: 128 * 1024 * 1024,
   offsetsRetentionCheckMs: 10 * 60_000,
   commitTimeoutMs: 5000,
   topicPartitions: 12,

@@ -1,4 +1,6 @@
 import { assert, type ErrorCode, type ProducerId } from '@moldau/base';
+import { topicOfResentGroup } from '@moldau/records';
+import { unnotedMsMax } from '../runtime/budget.ts';
 import type { CoordinatorWrite, JoinedProducer, RecordPlace } from '../runtime/coordinator-log.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { Group, type MemberInGeneration } from './group.ts';
@@ -24,11 +26,6 @@ import { GROUP_RECORDS, type GroupRecord, isOfGroup, type OffsetEntry } from './
 /** Maximum number of records in a batch of deletions. They are rejected or lost together. */
 const DELETIONS_PER_BATCH = 1000;
 /**
- * The time is written to the log after this part of the retention time. A change of the coordinator then loses at most
- * this much, so unused offsets expire even if the coordinator changes often.
- */
-const TIME_NOTES_PER_RETENTION = 100;
-/**
  * Time that an empty group without offsets is kept. If it were deleted, its generations would start at 1 again, and a
  * restarting member could find a generation number that it had before.
  */
@@ -39,6 +36,7 @@ export interface CommittedOffset extends NamedPartition {
   readonly entry: OffsetEntry;
 }
 
+type OffsetPlace = Pick<RecordPlace, 'offset' | 'producerId'>;
 type Outcome = (error: ErrorCode | undefined) => void;
 
 /**
@@ -236,47 +234,53 @@ export class GroupShard extends Shard<GroupRecord> {
     this.#trim.step();
   }
 
-  /** Deletes expired offsets, and groups that have nothing left. */
+  /** Deletes the offsets for which an operator or a client has set a time, and groups that have nothing left. */
   deleteExpired(): void {
     if (this.fault !== undefined) return;
-    const { offsetsRetentionMs: retentionMs } = this.#context.settings;
-    const of = { nowMs: this.ageMs, retentionMs };
-    for (const [groupId, group] of this.groups)
-      this.log.step(isOfGroup(groupId), () => this.#expireClassic(groupId, group, of));
+    for (const [groupId, group] of this.groups) {
+      const emptySinceMs = group.state === 'Empty' ? group.stateSinceMs : undefined;
+      this.log.step(isOfGroup(groupId), () => this.#expire(groupId, expiryRule(group), emptySinceMs));
+    }
     for (const [groupId, group] of this.modern.groups)
-      this.log.step(isOfGroup(groupId), () => this.#expireModern(groupId, group, of));
-    if (this.log.unnotedMs >= retentionMs / TIME_NOTES_PER_RETENTION) this.#noteTime();
+      this.log.step(isOfGroup(groupId), () => this.#expire(groupId, this.modern.expiryOf(group), group.emptySinceMs));
+    if (this.log.unnotedMs >= unnotedMsMax(this.#context.settings.offsetsRetentionMs)) this.#noteTime();
   }
 
-  #expireClassic(groupId: string, group: Group, of: { readonly nowMs: number; readonly retentionMs: number }): void {
+  #expire(groupId: string, rule: ExpiryRule, emptySinceMs: number | undefined): void {
     const offsets = this.offsets.get(groupId);
-    if (offsets !== undefined && this.#context.isLasting(groupId)) return;
-    const expired = offsets?.expired(expiryRule(group), of) ?? [];
+    // These offsets are no position. Without them, the next resend would repeat every dead letter.
+    if (offsets !== undefined && topicOfResentGroup(groupId) !== undefined) return;
+    const { ageMs: nowMs } = this;
+    const expired = offsets?.expired(rule, { nowMs, retentionMs: this.#context.settings.offsetsRetentionMs }) ?? [];
     // A rejected deletion is repeated at the next check.
     const done: Outcome = (error) => {
       if (error === undefined) this.#context.counters.expirations += expired.length;
     };
     const isOver =
-      offsets === undefined ? this.ageMs - group.stateSinceMs >= BLANK_MS_MAX : expired.length === offsets.size;
-    if (group.state === 'Empty' && isOver) this.delete(groupId, undefined, done);
+      emptySinceMs !== undefined &&
+      (offsets === undefined ? nowMs - emptySinceMs >= BLANK_MS_MAX : expired.length === offsets.size);
+    if (isOver) this.delete(groupId, undefined, done);
     else if (expired.length > 0) this.delete(groupId, expired, done);
   }
 
-  #expireModern(
-    groupId: string,
-    group: ModernGroup,
-    of: { readonly nowMs: number; readonly retentionMs: number },
-  ): void {
+  /** Returns the time since the group last had a member or a commit. An open transaction counts as a member. */
+  idleMs(groupId: string): number {
+    const [classic, modern] = [this.groups.get(groupId), this.modern.groups.get(groupId)];
     const offsets = this.offsets.get(groupId);
-    const expired = offsets?.expired(this.modern.expiryOf(group), of) ?? [];
-    const done: Outcome = (error) => {
-      if (error === undefined) this.#context.counters.expirations += expired.length;
-    };
-    const { emptySinceMs } = group;
-    const isOver =
-      offsets === undefined ? of.nowMs - (emptySinceMs ?? of.nowMs) >= BLANK_MS_MAX : expired.length === offsets.size;
-    if (emptySinceMs !== undefined && isOver) this.delete(groupId, undefined, done);
-    else if (expired.length > 0) this.delete(groupId, expired, done);
+    const emptySinceMs = classic?.state === 'Empty' ? classic.stateSinceMs : modern?.emptySinceMs;
+    if (emptySinceMs === undefined || offsets?.hasPending === true) return 0;
+    let usedMs = emptySinceMs;
+    for (const { entry } of offsets?.latest() ?? []) usedMs = Math.max(usedMs, entry.committedMs);
+    return usedMs < 0 ? 0 : Math.max(0, this.ageMs - usedMs);
+  }
+
+  /** Deletes an idle group with its offsets. A rejected deletion is repeated at the next check. */
+  evict(groupId: string, deleted: () => void): void {
+    this.log.step(isOfGroup(groupId), () =>
+      this.delete(groupId, undefined, (error) => {
+        if (error === undefined) deleted();
+      }),
+    );
   }
 
   /** Writes an existing record again unchanged, because the timestamp of its batch stores the current time. */
@@ -358,7 +362,7 @@ export class GroupShard extends Shard<GroupRecord> {
 
   protected replayed(record: GroupRecord, place: RecordPlace): void {
     if (record.kind === 'offset') this.#applyOffset(record, place);
-    else if (record.kind === 'modern') this.modern.apply(record);
+    else if (record.kind === 'modern') this.modern.apply(record, place.writtenMs);
     else if (record.value === null) this.snapshots.delete(record.group);
     else this.snapshots.set(record.group, record.value);
   }
@@ -367,22 +371,24 @@ export class GroupShard extends Shard<GroupRecord> {
     if (record.kind === 'offset' && producer !== undefined)
       this.#pendingOffsetsOf(record.group, producer.producerId).appendPending(record, producer.producerId);
     else if (record.kind === 'offset') this.#offsetsOf(record.group).append(record, record.value);
-    else if (record.kind === 'modern') this.modern.apply(record);
+    else if (record.kind === 'modern') this.modern.apply(record, this.ageMs);
     else if (record.value === null) this.snapshots.delete(record.group);
     else this.snapshots.set(record.group, record.value);
   }
 
-  #apply(record: GroupRecord, place: RecordPlace): void {
+  #apply(record: GroupRecord, place: OffsetPlace): void {
     if (record.kind !== 'offset') return;
     const { group } = record;
     if (record.value === null) this.#context.counters.deletions++;
     else this.#context.counters.commits++;
     this.#applyOffset(record, place);
-    // The group was deleted while this commit was on its way, and the commit comes after the deletion in the log.
-    if (record.value !== null && !this.#has(group)) this.groups.set(group, new Group(this.#context.settings));
+    if (record.value === null || this.#has(group)) return;
+    // The group was deleted while this commit was on its way. It returns, unless the log deletes the offset later.
+    const stays = place.producerId !== undefined || this.offsets.get(group)?.last(record, record.value.topicId);
+    if (stays) this.groups.set(group, new Group(this.#context.settings));
   }
 
-  #applyOffset(record: GroupRecord & { readonly kind: 'offset' }, { offset, producerId }: RecordPlace): void {
+  #applyOffset(record: GroupRecord & { readonly kind: 'offset' }, { offset, producerId }: OffsetPlace): void {
     const { group, value } = record;
     if (producerId === undefined || value === null) this.#offsetsOf(group).apply(record, value, offset);
     else this.#pendingOffsetsOf(group, producerId).applyPending(record, producerId, value, offset);

@@ -32,7 +32,7 @@ export function pendingProducersIn(shards: readonly GroupShard[], topics: readon
 
 /**
  * Stores the offsets of one group, except where it has committed one for this topic. They name the topic's id, so no other
- * topic of that name gets them. Their retention begins again. Returns false if the group cannot take them.
+ * topic of that name gets them. They count as committed now. Returns false if the group cannot take them.
  */
 export async function restoreOffsets(
   { shards, settings }: { readonly shards: Shards<GroupShard>; readonly settings: GroupSettings },

@@ -65,6 +65,8 @@ export interface RecordPlace {
   readonly offset: Offset;
   /** The record takes effect when this producer's transaction commits. Undefined outside of transactions. */
   readonly producerId: ProducerId | undefined;
+  /** When it was written, by {@link CoordinatorLog.ageMs}. */
+  readonly writtenMs: number;
 }
 
 /** Why a coordinator cannot answer now. COORDINATOR_NOT_AVAILABLE: it is out of service. */
@@ -539,7 +541,9 @@ export class CoordinatorLog<R> implements ReplicaListener {
         const producerId = isTransactional(header) ? header.producerId : undefined;
         for (const { offset, key, value } of readBatchRecords(bytes, header, position)) {
           if (offset < from || key === null) continue;
-          attempt(offset, () => this.#replayRecord({ key, value }, { offset, producerId }));
+          attempt(offset, () =>
+            this.#replayRecord({ key, value }, { offset, producerId, writtenMs: header.maxTimestamp }),
+          );
         }
       });
     }

@@ -12,6 +12,8 @@ interface ShardsOptions<S> {
   readonly topic: InternalTopic;
   /** Interval between the calls of {@link AnyShard.deleteExpired}. */
   readonly expiryCheckMs: number;
+  /** Called after them, for a budget that all shards share. */
+  readonly evict?: (shards: readonly S[]) => void;
   readonly create: (of: ShardPartition) => S;
 }
 
@@ -68,6 +70,7 @@ export class Shards<S extends AnyShard> {
     if (nowMs < this.#nextExpiryMs) return;
     this.#nextExpiryMs = nowMs + expiryCheckMs;
     for (const shard of this) shard.deleteExpired();
+    this.#options.evict?.([...this]);
   }
 
   /** Forgets a shard that has ended. A newer shard of the partition stays. */

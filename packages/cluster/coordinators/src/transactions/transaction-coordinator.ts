@@ -37,6 +37,7 @@ import {
   type TransactionState,
   verifyPartition,
 } from './transaction.ts';
+import { evictIds } from './transaction-budget.ts';
 import type { TransactionContext } from './transaction-context.ts';
 import { TransactionCounters } from './transaction-counters.ts';
 import { transactionSamples } from './transaction-metrics.ts';
@@ -126,7 +127,8 @@ export class TransactionCoordinator {
       hasRoom: () => this.shards.size < settings.idsMax,
     };
     const create = (of: ShardPartition): TransactionShard => new TransactionShard(context, of);
-    this.shards = new Shards({ clock: ports.clock, topic, expiryCheckMs: EXPIRY_CHECK_MS, create });
+    const evict = (shards: readonly TransactionShard[]): void => evictIds(shards, context);
+    this.shards = new Shards({ clock: ports.clock, topic, expiryCheckMs: EXPIRY_CHECK_MS, create, evict });
   }
 
   // Called by the broker.

@@ -2,7 +2,7 @@
 export interface TransactionSettings {
   /** `transaction.max.timeout.ms`: longer transaction timeouts are rejected. Default 15 min. */
   readonly timeoutMsMax: number;
-  /** `transactional.id.expiration.ms`: time that an unused transactional id is kept. Default 7 days. */
+  /** `transactional.id.expiration.ms`: time that an unused transactional id is kept. Default unlimited (Kafka: 7 days), because a producer that only pauses would be fenced. */
   readonly idExpirationMs: number;
   /**
    * `transaction.state.log.num.partitions`. Default 12: each partition has its own coordinator, and Kafka's 50 would be
@@ -23,7 +23,7 @@ export interface TransactionSettings {
 
 export const TRANSACTION_SETTINGS_DEFAULT: TransactionSettings = {
   timeoutMsMax: 15 * 60_000,
-  idExpirationMs: 7 * 24 * 60 * 60_000,
+  idExpirationMs: Number.MAX_SAFE_INTEGER,
   topicPartitions: 12,
   topicReplicationFactor: 3,
   topicMinIsr: 2,

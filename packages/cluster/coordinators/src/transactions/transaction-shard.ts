@@ -1,4 +1,5 @@
 import { assert, type ErrorCode, isRetriable, type ProducerId, present } from '@moldau/base';
+import { unnotedMsMax } from '../runtime/budget.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { complete, type Decision, type DecisionContext, fence, type Transaction } from './transaction.ts';
 import type { TransactionContext } from './transaction-context.ts';
@@ -8,11 +9,6 @@ import { TRANSACTION_RECORDS, type TransactionRecord } from './transaction-recor
 const WRITE_TIMEOUT_MS = 5000;
 /** Maximum number of records in a batch of deletions. */
 const DELETIONS_PER_BATCH = 1000;
-/**
- * The time is written to the log after this part of the expiration time. A change of the coordinator then loses at most
- * this much.
- */
-const TIME_NOTES_PER_EXPIRATION = 100;
 /** A record that changes no state: it deletes the empty transactional id, which no producer can have. */
 const NO_CHANGE: TransactionRecord = { transactionalId: '', value: null };
 
@@ -24,6 +20,11 @@ interface Entry {
   appended: Transaction | undefined;
   /** Number of records that are not replicated yet. */
   pending: number;
+}
+
+interface IdleId {
+  readonly transactionalId: string;
+  readonly idleMs: number;
 }
 
 type Decide = (transaction: Transaction | undefined, context: DecisionContext) => Decision;
@@ -195,24 +196,33 @@ export class TransactionShard extends Shard<TransactionRecord> {
   deleteExpired(): void {
     if (this.fault !== undefined) return;
     const { idExpirationMs } = this.#context.settings;
+    this.deleteIdle(this.idle().filter(({ idleMs }) => idleMs >= idExpirationMs));
+    // The timestamp of the batch stores the time. A rejected write is repeated at the next check.
+    if (this.size > 0 && this.log.unnotedMs >= unnotedMsMax(idExpirationMs)) this.#write([NO_CHANGE]);
+  }
+
+  /** Returns the transactional ids without an open transaction. */
+  idle(): IdleId[] {
     const { ageMs } = this;
-    const expired: TransactionRecord[] = [];
-    for (const [transactionalId, { replicated, pending }] of this.#entries) {
-      if (replicated === undefined || pending > 0 || ageMs - replicated.updatedMs < idExpirationMs) continue;
-      const { state } = replicated;
-      if (state === 'Empty' || state === 'CompleteCommit' || state === 'CompleteAbort')
-        expired.push({ transactionalId, value: null });
-    }
-    for (let at = 0; at < expired.length; at += DELETIONS_PER_BATCH) {
-      const records = expired.slice(at, at + DELETIONS_PER_BATCH);
-      // A rejected deletion is repeated at the next check.
+    return [...this.#entries].flatMap(([transactionalId, { replicated, pending }]) => {
+      if (replicated === undefined || pending > 0) return [];
+      const { state, updatedMs } = replicated;
+      const isIdle = state === 'Empty' || state === 'CompleteCommit' || state === 'CompleteAbort';
+      return isIdle ? { transactionalId, idleMs: ageMs - updatedMs } : [];
+    });
+  }
+
+  /** Deletes some of the ids that {@link idle} has just returned. A rejected deletion is repeated at the next check. */
+  deleteIdle(ids: readonly IdleId[]): void {
+    for (let at = 0; at < ids.length; at += DELETIONS_PER_BATCH) {
+      const records = ids
+        .slice(at, at + DELETIONS_PER_BATCH)
+        .map(({ transactionalId }) => ({ transactionalId, value: null }));
       const concerns = (record: TransactionRecord): boolean =>
         records.some(({ transactionalId }) => transactionalId === record.transactionalId);
       if (this.log.step(concerns, () => this.#write(records) === undefined) !== true) return;
       this.#context.counters.expirations += records.length;
     }
-    // The timestamp of the batch stores the time. A rejected write is repeated at the next check.
-    if (this.size > 0 && this.log.unnotedMs >= idExpirationMs / TIME_NOTES_PER_EXPIRATION) this.#write([NO_CHANGE]);
   }
 
   protected dropState(): void {

@@ -39,6 +39,7 @@ export type EventKind =
   | 'disk-move-failed'
   | 'node-overloaded'
   | 'group-rebalanced'
+  | 'group-evicted'
   | 'client-throttled'
   | 'replication-throttled';
 

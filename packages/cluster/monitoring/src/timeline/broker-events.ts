@@ -75,6 +75,10 @@ export class BrokerEvents {
     this.#timeline.record({ kind: 'group-rebalanced', summary, cause, nodeIds: [this.#nodeId], groupId });
   }
 
+  evicted(groupId: string, { summary, cause }: Pick<Happening, 'summary' | 'cause'>): void {
+    this.#timeline.record({ kind: 'group-evicted', summary, cause, nodeIds: [this.#nodeId], groupId });
+  }
+
   diskFailed({ path, reason }: { readonly path: string; readonly reason: string }): void {
     const summary = `the data directory ${path} of broker ${this.#nodeId} is offline`;
     this.#timeline.record({ kind: 'disk-failed', summary, cause: reason, nodeIds: [this.#nodeId] });

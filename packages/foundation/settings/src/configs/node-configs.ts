@@ -1,5 +1,5 @@
 import { INT32_MAX } from '@moldau/base';
-import { type ConfigDefinition, type ConfigType, int, long, ofNode, short } from './config-definition.ts';
+import { type ConfigDefinition, type ConfigType, INT64_MAX, int, long, ofNode, short } from './config-definition.ts';
 import { SASL_CONFIGS } from './sasl-configs.ts';
 import { STORAGE_CONFIGS } from './storage-configs.ts';
 import { TLS_CONFIGS } from './tls-configs.ts';
@@ -279,14 +279,20 @@ const GROUPS: readonly ConfigDefinition[] = [
   ofNode(
     'offsets.retention.minutes',
     int(1),
-    '10080',
-    'How many minutes offsets stay once their group is empty, or its members no longer read the topic.',
+    String(INT32_MAX),
+    'How many minutes offsets stay once their group is empty, or its members no longer read the topic. By default they stay as long as their topic.',
+  ),
+  ofNode(
+    'offsets.retention.bytes',
+    long(0),
+    String(128 * 1024 * 1024),
+    'Memory for the offsets that a broker coordinates. An offset counts 400 bytes, and two for each character of its metadata. Above this, the broker deletes groups that have been idle for over a week, the longest idle first.',
   ),
   ofNode(
     'offsets.retention.check.interval.ms',
     long(1000, INT32_MAX),
     '600000',
-    'How often a broker looks for offsets that have expired, in ms.',
+    'How often a broker looks for offsets and groups to delete, in ms.',
   ),
   ofNode(
     'offsets.commit.timeout.ms',
@@ -324,9 +330,9 @@ const TRANSACTIONS: readonly ConfigDefinition[] = [
   ),
   ofNode(
     'transactional.id.expiration.ms',
-    int(1000),
-    '604800000',
-    'A transactional id is deleted when it has not been used for this many ms.',
+    long(1000),
+    INT64_MAX,
+    'A transactional id is deleted when it has not been used for this many ms. A broker with over 90,000 ids also deletes those that have been idle for over a week, the longest idle first.',
   ),
   ofNode(
     'transaction.state.log.num.partitions',

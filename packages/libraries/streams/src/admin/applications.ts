@@ -25,7 +25,7 @@ export interface ApplicationTopic {
 /** An application, as the topology that last started has described it. */
 export interface ApplicationDescription {
   readonly applicationId: string;
-  /** The group of the instances. undefined if the application has never run, or if its offsets have expired. */
+  /** The group of the instances. undefined if the application has never run, or if its group was deleted. */
   readonly group: GroupDescription | undefined;
   readonly topics: readonly ApplicationTopic[];
 }

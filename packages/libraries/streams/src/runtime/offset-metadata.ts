@@ -1,5 +1,7 @@
 // The metadata of a committed offset is fields `name=<decimal>` with spaces between them. `streamTimeMs` comes first,
 // because older versions read only that, and only there. Other programs may have committed any other text.
+
+import { STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import type { HistoryMark } from '@moldau/client';
 import { DROP_REASONS, type DropReason } from '../task/task.ts';
 import type { TimeReport } from '../task/time-report.ts';
@@ -23,7 +25,7 @@ export function encodeMetadata({
   dropped,
   ...history
 }: OffsetMetadata): string {
-  let text = `streamTimeMs=${streamTimeMs}`;
+  let text = `${STREAMS_OFFSET_PREFIX}${streamTimeMs}`;
   if (timeMs !== undefined) text += ` timeMs=${timeMs}`;
   if (setBackMs > 0) text += ` setBackMs=${setBackMs}`;
   for (const [tag, progressMs] of progress) text += ` ${PROGRESS_PREFIX}${tag}=${progressMs}`;
@@ -34,7 +36,7 @@ export function encodeMetadata({
 
 /** Ignores the fields that it does not know. */
 export function decodeMetadata(text: string): OffsetMetadata {
-  const pairs = text.startsWith('streamTimeMs=') ? [...text.matchAll(/(?<=^| )([\w.-]+)=(-1|\d{1,16})\b/g)] : [];
+  const pairs = text.startsWith(STREAMS_OFFSET_PREFIX) ? [...text.matchAll(/(?<=^| )([\w.-]+)=(-1|\d{1,16})\b/g)] : [];
   const fields = pairs.map(([, name = '', value]) => [name, Number(value)] as const);
   const numberOf = (wanted: string): number | undefined => fields.find(([name]) => name === wanted)?.[1];
   const progress = fields.flatMap(([name, value]) =>

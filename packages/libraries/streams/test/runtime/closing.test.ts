@@ -11,3 +11,15 @@ test.each(['grpc', 'kafka'])('closing: an application commits before its client 
   expect([app.state, logged('streams.failed')]).toEqual(['closed', []]);
   await until(totals).toEqual({ a: 2, b: 1 });
 });
+
+test('closing: an application that returns after eight days counts each record once', async () => {
+  const { run, say, totals, cluster } = await stage({ settings: { 'log.retention.ms': -1 } });
+  await say('aab');
+  const app = await run(counting());
+  await until(totals).toEqual({ a: 2, b: 1 });
+  await app.close();
+  await cluster.clock.advance(8 * 86_400_000);
+  await say('b');
+  await run(counting());
+  await until(totals).toEqual({ a: 2, b: 2 });
+});

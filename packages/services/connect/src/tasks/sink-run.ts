@@ -3,7 +3,7 @@
  * gathered there, or a slice of it. The loop and the callbacks of rebalances take turns in calling the connector.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Semaphore } from '@moldau/base';
+import { Semaphore, SINK_OFFSET_METADATA } from '@moldau/base';
 import {
   type Consumer,
   LogTruncatedError,
@@ -255,7 +255,7 @@ export class SinkRun {
     this.#consumer.seek(topic, partition, offset);
     await this.#attempt.link.notices.during(
       'the cluster to commit offsets',
-      this.#consumer.commit([{ topic, partition, offset }]),
+      this.#consumer.commit([{ topic, partition, offset, metadata: SINK_OFFSET_METADATA }]),
     );
     await this.#assign(task, [{ topic, partition }]);
   }
@@ -350,7 +350,8 @@ export class SinkRun {
       return offset === progress.committed ? [] : [{ ...progress, offset }];
     });
     if (offsets.length === 0) return;
-    await notices.during('the cluster to commit offsets', this.#consumer.commit(offsets));
+    const marked = offsets.map((each) => ({ ...each, metadata: SINK_OFFSET_METADATA }));
+    await notices.during('the cluster to commit offsets', this.#consumer.commit(marked));
     this.#attempt.progressed();
     for (const each of offsets) this.#progress.set(partitionKey(each), { ...each, committed: each.offset });
     this.#attempt.link.counters.commits++;

@@ -183,6 +183,20 @@ test.each(['classic', 'consumer'])(
   },
 );
 
+test('server-side assignment: the next coordinator knows since when a group is empty', async () => {
+  const world = new World('empty since');
+  await world.start(3);
+  await world.joins('a');
+  await world.beat({ memberEpoch: -1 });
+  await world.run(30_000);
+  // The log learns the time from any later write.
+  await world.settle(world.commit(await world.coordinator('g'), 'g', 7));
+  const next = ((await world.coordinatorId('g')) % 3) + 1;
+  world.controller.moveLeader(world.controller.image.topicIds.get(OFFSETS_TOPIC) ?? '', world.partitionOf('g'), next);
+  await world.run(1000);
+  expect(world.broker(next).groups.activity('g')?.emptyMs).toBeGreaterThanOrEqual(30_000);
+});
+
 test('server-side assignment: subscriptions with regular expressions follow the topics', async () => {
   const world = new World('pattern');
   await world.start(1);

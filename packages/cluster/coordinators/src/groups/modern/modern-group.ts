@@ -127,10 +127,7 @@ export class ModernGroup {
     return this.stored.members.size;
   }
 
-  /**
-   * Age-clock time at which the last member left, or at which the group was loaded without members; undefined if it has
-   * members.
-   */
+  /** Age-clock time at which the last member left; undefined if the group has members. */
   get emptySinceMs(): number | undefined {
     return this.#emptySinceMs;
   }
@@ -152,7 +149,7 @@ export class ModernGroup {
       this.touch(memberId, now);
       if (this.stored.current(memberId).state === 'unrevoked') this.setRebalanceDeadline(memberId, now);
     }
-    if (this.size === 0) this.#emptySinceMs = now.ageMs;
+    if (this.size === 0) this.#emptySinceMs = Math.min(this.#emptySinceMs ?? now.ageMs, now.ageMs);
     this.isOutdated = true;
     this.#outdatedBy = 'a new coordinator has loaded the group, and its assignment was not current';
   }

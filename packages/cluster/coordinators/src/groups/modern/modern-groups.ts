@@ -64,14 +64,14 @@ export class ModernGroups {
   }
 
   /** Applies a record that was appended or read from the log. */
-  apply(record: ModernRecord): void {
+  apply(record: ModernRecord, writtenMs: number): void {
     let group = this.groups.get(record.group);
     if (group === undefined) {
       if (record.value === null) return;
       group = this.#newGroup(record.type, record.group);
       this.groups.set(record.group, group);
     }
-    group.apply(record, this.#now());
+    group.apply(record, { ms: this.#context.clock.nowMs(), ageMs: writtenMs });
     if (record.part !== 'epoch' || record.value !== null) return;
     this.groups.delete(record.group);
     this.#writes.delete(record.group);

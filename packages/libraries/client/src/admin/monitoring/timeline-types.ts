@@ -6,7 +6,7 @@
  * - Of nodes: `controller-elected`, `voter-replaced`, `broker-registered`, `broker-unfenced`, `broker-fenced`, `broker-demoted`,
  *   `broker-reinstated`, `broker-stopping`, `broker-stopped`, `broker-unregistered`, `disk-failed`,
  *   `disk-move-failed`, `node-overloaded`.
- * - Of groups: `group-rebalanced`, at the start of a rebalance.
+ * - Of groups: `group-rebalanced`, at the start of a rebalance; `group-evicted`, when an idle group is deleted to make room.
  * - Of quotas: `client-throttled`, `replication-throttled`.
  */
 export type ClusterEventKind = (typeof CLUSTER_EVENT_KINDS)[number];
@@ -36,6 +36,7 @@ export const CLUSTER_EVENT_KINDS = [
   'disk-move-failed',
   'node-overloaded',
   'group-rebalanced',
+  'group-evicted',
   'client-throttled',
   'replication-throttled',
 ] as const;

@@ -1,0 +1,6 @@
+// Metadata of committed offsets by which a coordinator knows the groups that it must never delete to make room.
+
+/** The metadata of each offset of a stream application begins with this. */
+export const STREAMS_OFFSET_PREFIX = 'streamTimeMs=';
+/** The metadata of each offset of a sink connector. Its group can have any name. */
+export const SINK_OFFSET_METADATA = 'moldau-connect';

@@ -1,0 +1,85 @@
+import { type Client, string } from '@moldau/client';
+import { expect, test } from 'vitest';
+import { type Cluster, startCluster } from '../src/index.ts';
+
+const DAY_MS = 86_400_000;
+const TOPICS = [{ name: 'orders', partitions: 1, configs: { 'retention.ms': '-1' } }];
+const CODECS = { key: string(), value: string() };
+
+async function pass(cluster: Cluster, days: number): Promise<void> {
+  await cluster.clock.advance(days * DAY_MS);
+}
+
+function commit(client: Client, group: string, metadata = ''): Promise<unknown> {
+  return client.admin().alterGroupOffsets(group, [{ topic: 'orders', partition: 0, offset: 0n, metadata }]);
+}
+
+async function groupsOf(client: Client): Promise<string[]> {
+  return (await client.admin().listGroups()).map(({ groupId }) => groupId).sort();
+}
+
+/** Reads until a record has come. */
+async function read(cluster: Cluster, groupProtocol: 'classic' | 'consumer'): Promise<unknown[]> {
+  await using client = cluster.client();
+  const consumer = client.consumer({ group: groupProtocol, groupProtocol, topics: ['orders'], ...CODECS });
+  const values: unknown[] = [];
+  const running = consumer.run(({ value }) => void values.push(value));
+  await expect.poll(() => values.length, { timeout: 30_000 }).toBeGreaterThan(0);
+  await consumer.close();
+  await running;
+  return values;
+}
+
+test('idle groups: groups and a transactional producer continue after 40 days', async () => {
+  await using cluster = await startCluster({ topics: TOPICS });
+  const producer = cluster.client().producer({ transactionalId: 'shop', ...CODECS });
+  const send = (value: string) => producer.transaction((each) => each.send('orders', { value }));
+  await send('first');
+  expect([await read(cluster, 'classic'), await read(cluster, 'consumer')]).toEqual([['first'], ['first']]);
+  await pass(cluster, 40);
+  await send('second');
+  expect([await read(cluster, 'classic'), await read(cluster, 'consumer')]).toEqual([['second'], ['second']]);
+});
+
+test('idle groups: a retention that is set applies, but not to the marks of resent letters', async () => {
+  await using cluster = await startCluster({ topics: TOPICS, settings: { 'offsets.retention.minutes': 60 } });
+  const client = cluster.client();
+  for (const group of ['reader', 'moldau-resent-orders']) await commit(client, group);
+  await pass(cluster, 1);
+  await expect.poll(() => groupsOf(client)).toEqual(['moldau-resent-orders']);
+});
+
+test('idle groups: above the budget the longest idle go with an event, and only as many as needed', async () => {
+  await using cluster = await startCluster({ topics: TOPICS, settings: { 'offsets.retention.bytes': 1_000 } });
+  const client = cluster.client();
+  for (const group of ['oldest', 'older', 'old']) {
+    await commit(client, group);
+    await pass(cluster, 1);
+  }
+  expect(await groupsOf(client)).toEqual(['old', 'older', 'oldest']);
+  await pass(cluster, 10);
+  await expect.poll(() => groupsOf(client)).toEqual(['old', 'older']);
+  expect((await client.admin().describeEvents({ kinds: ['group-evicted'] })).events).toMatchObject([
+    {
+      groupId: 'oldest',
+      summary: 'the group was deleted with 1 offset, after 13 days without use',
+      cause: 'its coordinator had more offsets than offsets.retention.bytes=1000',
+    },
+  ]);
+});
+
+test('idle groups: the budget spares groups in use, and those on which something else depends', async () => {
+  const topics = [...TOPICS, 'java-app-word-counts-changelog'];
+  await using cluster = await startCluster({ topics, settings: { 'offsets.retention.bytes': 0 } });
+  const client = cluster.client();
+  for (const group of ['connect-sink', 'java-app', 'moldau-resent-orders', 'plain', 'recent'])
+    await commit(client, group);
+  await commit(client, 'named-sink', 'moldau-connect');
+  await commit(client, 'stateless-app', 'streamTimeMs=5');
+  await pass(cluster, 5);
+  await commit(client, 'recent');
+  await pass(cluster, 5);
+  await expect
+    .poll(() => groupsOf(client))
+    .toEqual(['connect-sink', 'java-app', 'moldau-resent-orders', 'named-sink', 'recent', 'stateless-app']);
+});
