@@ -1,4 +1,5 @@
 import type { Clock } from '@moldau/base';
+import type { AgeNow } from './record-age.ts';
 
 /**
  * The clock by which the ages of segments, producers and stray replicas are measured. It follows the wall clock as far
@@ -34,9 +35,13 @@ export class AgeClock {
     return Math.floor(this.#ageMs);
   }
 
+  now(): AgeNow {
+    return { nowMs: this.nowMs(), wallMs: Math.floor(this.#clock.wallMs()) };
+  }
+
   /**
    * Sets the age clock back to the last time that was known before the broker started, if the clock is ahead of it. A
-   * new data directory has stored no such time, so its broker passes the time that the cluster knows. Timestamps after
+   * new data directory has stored no such time, so its broker passes the time that the cluster knows. Appends after
    * that time are treated as if the wall clock had been set back.
    */
   continueFrom(lastKnownMs: number): void {

@@ -45,6 +45,7 @@ export {
 } from './partition/producer-state.ts';
 export type { ReadLimits } from './partition/tail.ts';
 export { type FoundByTimestamp, firstOf, foundInBatch, type TimestampedOffset } from './partition/timestamps.ts';
+export { type AppendAges, agesFromMs, isFarAhead } from './record-age.ts';
 export type { RefillOutcome, RefillPart, RefillSource } from './refill/refill-types.ts';
 export { type AbortedTransaction, abortedBy, addTouching } from './segment/aborted-transactions.ts';
 export { isAborted } from './segment/is-aborted.ts';

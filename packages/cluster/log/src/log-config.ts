@@ -1,7 +1,5 @@
 /** Log configuration of a topic. It applies to each of the topic's logs. */
 export interface LogConfig {
-  /** Set for a recovered log until it gets the config of its topic, which may have age limits. */
-  readonly isProvisional?: boolean;
   /**
    * When appends are flushed. `flushed`: at the end of the turn of the event loop in which they were made.
    * `replicated`: after 1 MiB or 100 ms, as with Kafka's flush settings. The broker, not the log, decides whether an
@@ -12,9 +10,9 @@ export interface LogConfig {
    * Maximum size of a segment in bytes. A new segment begins before it is exceeded. Default 1 GiB; at most 2^32 - 1.
    */
   readonly segmentBytesMax: number;
-  /** Age at which a new segment is rolled, counted from the segment's first record or write. Default 7 days. */
+  /** Age at which a new segment is rolled, counted from the segment's first append. Default 7 days. */
   readonly segmentMsMax: number;
-  /** Age of a segment's newest record above which retention deletes the segment; -1: unlimited. Default 7 days. */
+  /** Age of a segment's newest record (`record-age.ts`) above which the segment is deleted; -1: unlimited. Default 7 days. */
   readonly retentionMs: number;
   /**
    * Retention deletes the oldest segments while the remaining ones hold at least this many bytes; -1: unlimited.

@@ -13,6 +13,7 @@ import {
   SimTimers,
 } from '@moldau/sim-host';
 import {
+  type AppendAges,
   LOG_CONFIG_DEFAULT,
   LOG_DIRECTORY_CONFIG_DEFAULT,
   LogDirectory,
@@ -185,10 +186,11 @@ export function followed(
   log: PartitionLog,
   batch: Uint8Array,
   leaderEpoch = 0,
+  ages?: AppendAges,
 ): { baseOffset: number; endOffset: number } {
   const baseOffset = log.endOffset;
   const batches = assignBatches(batch, splitBatches(batch), { baseOffset, leaderEpoch });
-  return { baseOffset, ...log.appendAsFollower({ bytes: batch, batches }) };
+  return { baseOffset, ...log.appendAsFollower({ bytes: batch, batches }, ages) };
 }
 
 /** Returns the same object with some of its methods replaced. */

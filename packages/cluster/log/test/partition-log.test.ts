@@ -571,6 +571,8 @@ describe('retention with a wrong wall clock', () => {
     ({ directory, log } = await restarted(world, directory));
     await passDays(world, directory, 3);
     expect(log.startOffset).toBe(0);
+    // While the clock is behind, the timestamps are later than the appends.
+    world.errorMs = Math.max(after, 0);
     await passDays(world, directory, 2);
     expect(log.startOffset).toBe(10);
   });
@@ -588,16 +590,44 @@ describe('retention with a wrong wall clock', () => {
     log?.setHighWatermark(5);
     await passDays(world, directory, 6);
     expect(log?.startOffset).toBe(0);
+    world.errorMs = Math.max(after, 0);
     await passDays(world, directory, 2);
     expect(log?.startOffset).toBe(5);
   });
 
-  test('uses the timestamps of old records that are copied from elsewhere', async () => {
+  test.each([
+    ['a month old', START_MS - 30 * DAY, 7],
+    ['missing', -1, 7],
+    ['three days ahead', START_MS + 3 * DAY, 10],
+    ['in microseconds', START_MS * 1_000, 7],
+  ])('counts from the append or from a later timestamp: one that is %s', async (_, timestampMs, keptDays) => {
     const world = new WrongClock(5);
-    const { directory, log } = await written(world, START_MS - 8 * DAY);
+    const { directory, log } = await written(world, timestampMs);
     log.setHighWatermark(5);
-    directory.applyRetention();
+    await passDays(world, directory, keptDays - 0.25);
+    expect(log.startOffset).toBe(0);
+    await passDays(world, directory, 0.5);
     expect(log.startOffset).toBe(5);
+  });
+
+  test('does not take a downtime for a later timestamp', async () => {
+    const world = new WrongClock(5);
+    const before = await opened(world, WEEK_LOG);
+    world.errorMs = 30 * DAY;
+    const { directory, log } = await restarted(world, before.directory);
+    append(log, START_MS + 30 * DAY);
+    log.setHighWatermark(5);
+    await passDays(world, directory, 7.25);
+    expect(log.startOffset).toBe(5);
+  });
+
+  test('keeps the producer of an import with old timestamps for a day', async () => {
+    const world = new WrongClock(5);
+    const { directory, log } = await opened(world, WEEK_LOG);
+    const batch = () => batchOf(['a'], { producerId: 9, timestampMs: START_MS - 30 * DAY });
+    log.setHighWatermark(appended(log, batch()));
+    await passDays(world, directory, 0.75);
+    expect(log.appendAsLeader(recordBatches(batch()), log.epochs.latest).kind).toBe('duplicate');
   });
 
   test('does not expire producer state early', async () => {

@@ -309,9 +309,9 @@ describe('space in the shared file', () => {
     expect(shop.sharing).toEqual(PARTITIONS);
     await passHours(0.2);
     expect([shop.sharing, shop.files('/shared-')]).toEqual([[], []]);
-    await passHours(9.5);
+    await passHours(9.3);
     expect(await shop.counts()).toEqual([1, 1, 1]);
-    await passHours(0.5);
+    await passHours(0.3);
     expect([await shop.counts(), shop.files('.log')]).toEqual([[0, 0, 0], []]);
   });
 

@@ -105,16 +105,10 @@ test.each([
   expect(await produce(options, input)).toEqual({ code: 2, err: expect.stringMatching(message), records: [] });
 });
 
-test.each([
-  [
-    Date.UTC(2020, 0),
-    'a record of 2020-01-01T00:00:00.000Z is older than retention.ms=604800000 of prices, and may be deleted at once\n',
-  ],
-  [Date.now(), ''],
-])('produce: a note tells of a record that retention deletes (%#)', async (timestamp, note) => {
-  const stdin = JSON.stringify({ value: 'a', timestamp });
+test('produce: a record with an old timestamp needs no note', async () => {
+  const stdin = JSON.stringify({ value: 'a', timestamp: Date.UTC(2020, 0) });
   const { err } = await (await RealCluster.start()).run(['produce', 'prices', '--input', 'jsonl'], { stdin });
-  expect(err).toBe(`${note}1 record to prices\n`);
+  expect(err).toBe('1 record to prices\n');
 });
 
 test('CSV: each cell comes back as it was before it was quoted', () => {

@@ -75,7 +75,7 @@ class FetchSubscription implements PartitionReader {
     this.awaitsPush = request.confirm;
     const on = { read: () => stream.dirty(this), fault: (error: unknown) => stream.faulted(this, error) };
     this.isCommittedOnly = request.readCommitted;
-    this.cursor = new LogCursor(partition.history, request.offset, on, request.readCommitted);
+    this.cursor = new LogCursor(partition.history, request.offset, on, { withAborted: request.readCommitted });
     this.#keepsTombstones = request.keepsTombstones;
     this.#cleanOffset = partition.history.purge.cleanOffset;
     partition.addConsumer(this);

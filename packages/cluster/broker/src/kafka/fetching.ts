@@ -230,7 +230,7 @@ export class Fetching implements TurnTask {
       this.dirty(of);
     };
     const on = { read: () => this.dirty(of), fault };
-    return new LogCursor(partition.history, of.wanted.offset, on, this.#bounds.isCommittedOnly);
+    return new LogCursor(partition.history, of.wanted.offset, on, { withAborted: this.#bounds.isCommittedOnly });
   }
 
   runTurn(): void {

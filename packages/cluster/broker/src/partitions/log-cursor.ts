@@ -1,8 +1,10 @@
 import { assert, type Offset } from '@moldau/base';
-import type { PartitionLog, ReadResult } from '@moldau/log';
+import type { PartitionLog, ReadLimits, ReadResult } from '@moldau/log';
 
 /** A log, or the history of its partition. */
 type Readable = Pick<PartitionLog, 'read' | 'memoryStart'>;
+
+type CursorLimits = Pick<ReadLimits, 'withAborted' | 'spanMsMax'>;
 
 /**
  * The position of a reader in one log. Batches in memory are returned at once. Batches on the disk or in the bucket
@@ -13,24 +15,25 @@ export class LogCursor {
   readonly #onRead: () => void;
   readonly #onFault: (error: unknown) => void;
   readonly #withAborted: boolean;
+  readonly #spanMsMax: number;
   #position: Offset;
   #read: ReadResult | undefined;
   #reading = false;
   #closed = false;
   #afterRead: (() => void)[] = [];
 
-  /** @param withAborted also returns the aborted transactions, for a consumer with `read_committed` */
   constructor(
     log: Readable,
     position: Offset,
     on: { readonly read: () => void; readonly fault: (error: unknown) => void },
-    withAborted = false,
+    { withAborted = false, spanMsMax = Infinity }: CursorLimits,
   ) {
     this.#log = log;
     this.#position = position;
     this.#onRead = on.read;
     this.#onFault = on.fault;
     this.#withAborted = withAborted;
+    this.#spanMsMax = spanMsMax;
   }
 
   /** Everything below this offset was returned. */
@@ -69,6 +72,7 @@ export class LogCursor {
       end,
       minOneBatch,
       withAborted: this.#withAborted,
+      spanMsMax: this.#spanMsMax,
     });
     if (!(read instanceof Promise)) return this.#taken(read);
     this.#reading = true;

@@ -19,7 +19,7 @@ import {
   type PartitionState,
   type TopicConfig,
 } from '@moldau/metadata';
-import type { Accepted, LeaderLineage, Push, StartAt } from '@moldau/proto';
+import type { Accepted, Push, StartAt } from '@moldau/proto';
 import { batchEndOffset, type RecordBatches } from '@moldau/records';
 import type { TurnTask } from '../turn.ts';
 import { AckQueue, type WaitingAck } from './ack-queue.ts';
@@ -438,11 +438,12 @@ export class Partition implements TurnTask {
   }
 
   /** Appends whole batches from the leader, with its offsets and epochs. */
-  appendAsFollower(records: RecordBatches, lineage: LeaderLineage | undefined): void {
+  appendAsFollower(records: RecordBatches, push: Pick<Push, 'lineage' | 'ageMsMin' | 'ageMsMax'>): void {
+    const { lineage } = push;
     assert(this.#role.kind === 'follower', 'only a follower appends batches of a leader');
     const last = records.batches.at(-1);
     if (last !== undefined) inheritLineage(this.fedLog, lineage, batchEndOffset(last.header));
-    this.fedLog.appendAsFollower(records);
+    this.fedLog.appendAsFollower(records, push);
     this.#context.counters.replicationBytesIn += records.bytes.length;
   }
 

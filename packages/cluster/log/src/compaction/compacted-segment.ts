@@ -3,7 +3,7 @@ import { type BatchHeader, parseBatchHeader } from '@moldau/records';
 import { writeCheckedFile } from '../checked-file.ts';
 import { type AbortedTransaction, abortedBy, encodeAborted } from '../segment/aborted-transactions.ts';
 import { OffsetParities } from '../segment/offset-parities.ts';
-import { factsOf, newestMsOf, parityPathOf, type Segment, type SegmentFacts, segmentAt } from '../segment/segment.ts';
+import { factsOf, parityPathOf, type Segment, type SegmentFacts, segmentAt } from '../segment/segment.ts';
 import { SegmentIndex } from '../segment/segment-index.ts';
 
 const MIB = 1024 * 1024;
@@ -66,7 +66,7 @@ export class CompactedSegment {
     this.#indexedTimestamp = Math.max(this.#indexedTimestamp, header.maxTimestamp);
     if (header.recordCount > 0) {
       segment.maxTimestamp = Math.max(segment.maxTimestamp, header.maxTimestamp);
-      segment.newestMs = Math.max(segment.newestMs, newestMsOf(header.maxTimestamp, source.newestMs));
+      segment.newestMs = Math.max(segment.newestMs, source.newestMs);
     }
     if (this.#waiting.position >= WRITE_BYTES) await this.#write();
   }

@@ -1,6 +1,7 @@
 import type { Offset } from '@moldau/base';
 import { isWithin } from '../age-clock.ts';
 import type { CompactionConfig } from '../log-config.ts';
+import { type AgeNow, agesFromMs } from '../record-age.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { UnfinishedRecords } from './unfinished-records.ts';
 
@@ -46,10 +47,9 @@ export interface CompactionPlan {
  * Plans the compaction of a log. Only whole segments are compacted. The last one takes the appends, and is left alone
  * until {@link closingMs}. The plan also ends before the first segment that reaches beyond `stableEnd`, or that has a
  * record younger than `lagMsMin`.
- *
- * @param nowMs the current time of the age clock, which retention and compaction use
  */
-export function compactionPlan(log: CompactibleLog, config: CompactionConfig, nowMs: number): CompactionPlan {
+export function compactionPlan(log: CompactibleLog, config: CompactionConfig, now: AgeNow): CompactionPlan {
+  const { nowMs } = now;
   const dirtyStart = Math.max(log.startOffset, log.compactedEnd);
   const isResting = isWithin(log.compactedMs, nowMs, config.lagMsMax * REST_SHARE);
   let end = dirtyStart;
@@ -62,7 +62,7 @@ export function compactionPlan(log: CompactibleLog, config: CompactionConfig, no
       cleanBytes += segment.sizeBytes;
       continue;
     }
-    if (config.lagMsMin > 0 && segment.newestMs > nowMs - config.lagMsMin) break;
+    if (config.lagMsMin > 0 && agesFromMs(segment, now) > nowMs - config.lagMsMin) break;
     dirtyBytes += segment.sizeBytes;
     isOverdue ||= isClosing || (!isResting && segment.createdMs < nowMs - config.lagMsMax);
     end = segmentEnd;
@@ -77,7 +77,7 @@ export function compactionPlan(log: CompactibleLog, config: CompactionConfig, no
  * it, and a quiet log would keep its deleted values for ever.
  */
 export function closingMs(last: Segment, { lagMsMin, lagMsMax }: CompactionConfig): number {
-  return Math.max(last.openedMs + lagMsMax, last.newestMs + lagMsMin);
+  return Math.max(last.createdMs + lagMsMax, last.newestMs + lagMsMin);
 }
 
 /** Orders compaction plans by urgency: overdue ones first, then those with the highest share of uncompacted bytes. */

@@ -33,7 +33,7 @@ export interface RecoveryPorts {
  * registered, which may take long. Nothing may expire before then, because the topic may keep its records for longer
  * than the default.
  */
-const UNTIL_CONFIGURED: LogConfig = { ...LOG_CONFIG_DEFAULT, retentionMs: -1, retentionBytes: -1, isProvisional: true };
+const UNTIL_CONFIGURED: LogConfig = { ...LOG_CONFIG_DEFAULT, retentionMs: -1, retentionBytes: -1 };
 
 /** The result of reading the segments up to their end, or up to the first damaged batch. */
 interface ScanResult {

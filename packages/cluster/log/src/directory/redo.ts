@@ -13,7 +13,7 @@ import { type Lineage, NO_LINEAGE, truncatedLineage } from '../lineage.ts';
 import { endOf } from '../partition/append-checks.ts';
 import type { RedoOperation } from '../partition/log-types.ts';
 import { sliceBatches } from '../partition/tail.ts';
-import { newestMsOf, type SegmentFacts } from '../segment/segment.ts';
+import type { SegmentFacts } from '../segment/segment.ts';
 import type { Checkpoint, CheckpointedLog, SharedRecords } from './checkpoint-file.ts';
 import type { FoundExtents } from './shared-file.ts';
 
@@ -216,7 +216,7 @@ function written(log: LogRedo, frame: WrittenFrame, nowMs: number): void {
   const grown = {
     ...last,
     sizeBytes: last.sizeBytes + frame.sizeBytes,
-    newestMs: Math.max(last.newestMs, newestMsOf(frame.maxTimestamp, nowMs)),
+    newestMs: Math.max(last.newestMs, nowMs),
     maxTimestamp: Math.max(last.maxTimestamp, frame.maxTimestamp),
   };
   log.segments = [...log.segments.slice(0, -1), grown];

@@ -2,7 +2,6 @@ import { assert, type Offset } from '@moldau/base';
 import type { EpochEntry } from '../epoch-history.ts';
 import type { Departure } from '../move/departure.ts';
 import type { Chunk } from '../segment/chunk.ts';
-import type { Segment } from '../segment/segment.ts';
 import type { SegmentStore, WriteTask } from '../segment/segment-store.ts';
 import { type Extension, extended } from './extension.ts';
 import type { HostedLog } from './hosted-log.ts';
@@ -113,7 +112,7 @@ export class LogWriter {
   /** The log's `takenBytes` minus {@link backlogBytes}: the appended bytes that a write to a file has already taken. */
   #takenAtBacklog = 0;
   /**
-   * When this log's batches entered the shared file of small logs, by the age clock; undefined if it has none there.
+   * When this log's first batch in the shared file of small logs was appended; undefined if it has none there.
    */
   #sharedSinceMs: number | undefined;
   /**
@@ -371,7 +370,7 @@ export class LogWriter {
   // The methods for the shared file, in which the small logs of a data directory keep batches instead of in segments.
 
   /**
-   * When this log's batches entered the shared file of small logs, by the age clock; undefined if it has none there.
+   * When this log's first batch in the shared file of small logs was appended; undefined if it has none there.
    */
   get sharedSinceMs(): number | undefined {
     return this.#sharedSinceMs;
@@ -428,7 +427,7 @@ export class LogWriter {
     const { written, captured, end, sharedEnd } = this.#at;
     assert(!this.#areFilesBehind && captured === written, 'the files of a log in the shared file are current');
     const chunks = this.#tail.from(sharedEnd ?? written);
-    const sinceMs = Math.min(this.#sharedSinceMs ?? nowMs, nowMs);
+    const sinceMs = Math.min(this.#sharedSinceMs ?? chunks[0]?.firstAppendMs ?? nowMs, nowMs);
     // Tell retention about a changed time, because retention decides when the log must leave the shared file.
     if (sinceMs !== this.#sharedSinceMs) this.#log.host.expiryChanged(this.#log);
     this.#setShared({ endOffset: end, sinceMs });
@@ -455,7 +454,7 @@ export class LogWriter {
   /** Whether the last segment is too full or too old for the appends that wait. Only a checkpoint starts a new one. */
   get isRollDue(): boolean {
     // The last append stands for all, since each flush asks. A roll that this misses waits for the next checkpoint.
-    const added = { bytes: this.backlogBytes, maxTimestamp: this.#tail.lastTimestamp };
+    const added = { bytes: this.backlogBytes, lastAppendMs: this.#tail.lastAppendMs };
     return this.#log.segments.isFullFor(added, this.#writeTask());
   }
 
@@ -471,7 +470,7 @@ export class LogWriter {
     const { captured, end: endOffset, flushed: durableEnd } = this.#at;
     const chunks = this.#tail.from(captured);
     const task = this.#writeTask();
-    const segment = this.#segmentToExtend(chunks, task);
+    const segment = log.segments.segmentWithRoom(chunks, task);
     if (segment === undefined) return false;
     const { positionBytes, sizeBytes, crc, maxTimestamp } = extended(
       segment,
@@ -516,7 +515,7 @@ export class LogWriter {
     const log = this.#log;
     const chunks = this.#tail.within({ from: this.#at.captured, to: this.#at.flushed }, bytesMax);
     const task = this.#writeTask();
-    const segment = this.#segmentToExtend(chunks, task);
+    const segment = log.segments.segmentWithRoom(chunks, task);
     const last = chunks.at(-1);
     if (segment === undefined || last === undefined) return undefined;
     this.#unrecorded = extended(segment, this.#unrecorded, chunks, log.host.checksum);
@@ -524,11 +523,6 @@ export class LogWriter {
     const backlogBytes = this.#tail.from(last.endOffset).reduce((sum, chunk) => sum + chunk.bytes.length, 0);
     this.#takenAtBacklog = log.takenBytes - backlogBytes;
     return log.segments.extend(segment, 'checkpoint', chunks, task).then(() => this.#extended(chunks, 0));
-  }
-
-  /** The journal gets only the highest timestamp of these appends. After a crash, a batch without one would expire by it. */
-  #segmentToExtend(chunks: readonly Chunk[], task: WriteTask): Segment | undefined {
-    return chunks.some(({ hasUntimed }) => hasUntimed) ? undefined : this.#log.segments.segmentWithRoom(chunks, task);
   }
 
   /**

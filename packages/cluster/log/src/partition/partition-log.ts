@@ -5,6 +5,8 @@ import type { EpochEntry } from '../epoch-history.ts';
 import type { ReplicaName } from '../journal/partition-frames.ts';
 import type { Lineage } from '../lineage.ts';
 import type { LogConfig } from '../log-config.ts';
+import type { AppendAges } from '../record-age.ts';
+import type { OffsetRange } from '../segment/aborted-transactions.ts';
 import type { AppendResult, LogBounds, LogEpochs, ReadResult } from './log-types.ts';
 import type { ProducerDescription, TransactionEnd } from './producer-state.ts';
 import type { RecordCount } from './record-tally.ts';
@@ -127,10 +129,14 @@ export interface PartitionLog extends LogStatus {
   /**
    * Appends a leader's batches unchanged, with their offsets and epochs. Gaps are allowed.
    *
+   * @param ages what {@link appendAges} of the leader's log has returned for them. Default: they are new.
    * @throws RequestError KAFKA_STORAGE_ERROR when the disk rejects appends; CORRUPT_MESSAGE when the batches do not
    *   continue the log
    */
-  appendAsFollower(records: RecordBatches): { endOffset: Offset };
+  appendAsFollower(records: RecordBatches, ages?: AppendAges): { endOffset: Offset };
+
+  /** Returns how long ago a leader appended the records of this range. On the disk it is known only for whole segments. */
+  appendAges(range: OffsetRange): AppendAges;
 
   /**
    * Whether the batch is the next one that its producer may append. False for a duplicate, and after a gap in the

@@ -26,8 +26,9 @@ import { changesFiles, type LogNumber, type PartitionFrame, type ReplicaName } f
 import { isSameLineage, type Lineage, NO_LINEAGE, truncatedLineage } from '../lineage.ts';
 import type { LogConfig } from '../log-config.ts';
 import type { Departure, Freeze } from '../move/departure.ts';
+import type { AppendAges } from '../record-age.ts';
 import type { LogPrefix, RefillTarget } from '../refill/refill-types.ts';
-import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
+import { type AbortedTransaction, abortedBy, type OffsetRange } from '../segment/aborted-transactions.ts';
 import { type Chunk, chunkOf } from '../segment/chunk.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
@@ -72,6 +73,7 @@ import {
 import { type ReadLimits, Tail } from './tail.ts';
 import type { FoundByTimestamp } from './timestamps.ts';
 
+const JUST_APPENDED: AppendAges = { ageMsMin: 0, ageMsMax: 0 };
 const KEEP_ALL: LogBounds = { evictableEnd: 0, cleanableEnd: 0 };
 
 /**
@@ -396,13 +398,25 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return this.appendAsLeader(recordBatches(batch), leaderEpoch);
   }
 
-  appendAsFollower({ bytes, batches }: RecordBatches): { endOffset: Offset } {
+  appendAsFollower({ bytes, batches }: RecordBatches, ages?: AppendAges): { endOffset: Offset } {
     const rejection = this.#host.rejection();
     if (rejection !== undefined) throw new RequestError(rejection.code, rejection.message);
     const fault = followerFault(batches, { offset: this.#at.end, epoch: this.#epochs.epochAt(this.#at.end - 1) });
     if (fault !== undefined) throw new RequestError('CORRUPT_MESSAGE', fault);
-    if (batches.length > 0) this.#append(copyIfOversized(bytes), batches);
+    if (batches.length > 0) this.#append(copyIfOversized(bytes), batches, ages);
     return { endOffset: this.#at.end };
+  }
+
+  appendAges(range: OffsetRange): AppendAges {
+    let { firstAppendMs, lastAppendMs } = this.#tail.appendTimes(range);
+    if (range.from < this.memoryStart) {
+      const written = this.#segments.appendTimes(range);
+      firstAppendMs = Math.min(firstAppendMs, written.firstAppendMs);
+      lastAppendMs = Math.max(lastAppendMs, written.lastAppendMs);
+    }
+    if (firstAppendMs === Infinity) return JUST_APPENDED;
+    const nowMs = this.ageNowMs;
+    return { ageMsMin: Math.max(nowMs - lastAppendMs, 0), ageMsMax: Math.max(nowMs - firstAppendMs, 0) };
   }
 
   setHighWatermark(offset: Offset): void {
@@ -533,7 +547,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     ageMsMin: number | undefined = this.#config.queues?.ageMsMin,
   ): Offset {
     const limits = {
-      nowMs: this.#host.ageClock.nowMs(),
+      ...this.#host.ageClock.now(),
       endOffset: Math.min(end, this.#at.highWatermark),
       writtenEnd: this.#at.written,
       unwrittenBytes: this.#tail.sizeFrom(this.#sizedEnd).bytes,
@@ -551,12 +565,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
 
   /**
    * The offset below which the sizes of the segments include the batches. A running write adds to these sizes before
-   * it raises `written`. An append that it has written in part counts as written: bytes that count twice would make
-   * `retention.bytes` delete too much.
+   * it raises `written`. Bytes that count twice would make `retention.bytes` delete too much.
    */
   get #sizedEnd(): Offset {
-    const end = Math.min(this.#segments.endOffset, this.#at.captured);
-    return end > this.#at.written ? this.#tail.appendBoundaryFrom(end) : this.#at.written;
+    return Math.max(Math.min(this.#segments.endOffset, this.#at.captured), this.#at.written);
   }
 
   // HostedLog: the members for the data directory.
@@ -698,7 +710,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const writtenEnd = captured === written ? written : undefined;
     const compacted = { compactedEnd: this.#compactedEnd, compactedMs: this.#compactedMs };
     const log = { segments, startOffset, stableEnd, writtenEnd, ...compacted };
-    return compaction && compactionPlan(log, compaction, this.#host.ageClock.nowMs());
+    return compaction && compactionPlan(log, compaction, this.#host.ageClock.now());
   }
 
   openForCompaction(end: Offset): CompactionTarget {
@@ -839,11 +851,13 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   replay({ operations, startOffset, end, shared }: LogReplay): void {
     const bytes = operations.reduce((sum, each) => sum + (each.kind === 'append' ? each.batches.length : 0), 0);
     this.writer.replayStarts(shared, bytes);
+    // Neither file has the time of each append. The batches count as new, and so are kept too long rather than too briefly.
+    const ages = shared && { ageMsMin: 0, ageMsMax: Math.max(this.ageNowMs - shared.sinceMs, 0) };
     for (const operation of operations) {
       if (operation.kind === 'epoch') this.#epochs.begin(operation.epoch, operation.startOffset);
       else {
         // Copy the batches, because a view would keep the whole journal file in memory.
-        this.#take(copyIfOversized(operation.batches), splitBatches(operation.batches));
+        this.#take(copyIfOversized(operation.batches), splitBatches(operation.batches), ages);
         this.#host.replayed(this, operation.batches.length, operation.endOffset <= (shared?.endOffset ?? -1));
       }
     }
@@ -898,12 +912,12 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.#host.foundDamage(this);
   }
 
-  #append(bytes: Uint8Array, batches: readonly BatchAt[]): void {
+  #append(bytes: Uint8Array, batches: readonly BatchAt[], ages?: AppendAges): void {
     const baseOffset = batches[0]?.header.baseOffset ?? this.#at.end;
     assert(!this.#isClosed, 'appends need an open log');
     assert(baseOffset >= this.#at.end, 'an append starts at or after the log end', { baseOffset, end: this.#at.end });
     const durableEnd = this.#at.flushed;
-    this.#take(bytes, batches);
+    this.#take(bytes, batches, ages);
     const endOffset = this.#at.end;
     const frame: AppendFrame = { kind: 'append', log: this.number, durableEnd, baseOffset, endOffset, batches: bytes };
     this.#host.changed(this);
@@ -912,7 +926,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.#host.appended(this, frame);
   }
 
-  #take(bytes: Uint8Array, batches: readonly BatchAt[]): void {
+  #take(bytes: Uint8Array, batches: readonly BatchAt[], { ageMsMin, ageMsMax }: AppendAges = JUST_APPENDED): void {
     const nowMs = this.#host.ageClock.nowMs();
     for (const { header, position } of batches) {
       this.#epochs.observe(header.leaderEpoch, header.baseOffset, this.#at.end);
@@ -922,7 +936,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       this.#at.end = batchEndOffset(header);
     }
     if (batches.length === 0) return;
-    this.#tail.push(chunkOf(bytes, batches));
+    this.#tail.push(chunkOf(bytes, batches, { firstAppendMs: nowMs - ageMsMax, lastAppendMs: nowMs - ageMsMin }));
     this.#takenBytes += bytes.length;
   }
 
@@ -969,8 +983,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.#replacedCount++;
     this.#tally.forget(this.#at.start, this.#at.end);
     // Drop the replaced range from memory, because reads from there would still return the removed records.
-    // A segment may end within an append, which then goes as a whole.
-    this.writer.dropFromMemory(end < this.#at.written ? this.#tail.appendBoundaryFrom(end) : end);
+    this.writer.dropFromMemory(end);
     // Make the next checkpoint save the producer state, because it can no longer be rebuilt from the removed batches.
     this.writer.markStateBehind();
   }

@@ -1,10 +1,9 @@
 import type { Offset } from '@moldau/base';
 import type { LogConfig } from '../log-config.ts';
+import { type AgeNow, agesFromMs } from '../record-age.ts';
 import type { Segment } from '../segment/segment.ts';
 
-export interface RetentionLimits {
-  /** The current time of the age clock, which never runs ahead of the wall clock. */
-  readonly nowMs: number;
+export interface RetentionLimits extends AgeNow {
   /** Nothing at or above this offset is deleted. It is at most the high watermark. */
   readonly endOffset: Offset;
   /** End offset of the last segment. */
@@ -29,8 +28,9 @@ export function expiredBelow(
   for (const [index, segment] of segments.entries()) {
     const end = segments[index + 1]?.baseOffset ?? limits.writtenEnd;
     if (end > limits.endOffset) break;
+    // Only the append counts here: a later timestamp must not suspend `retention.bytes`.
     if (limits.ageMsMin !== undefined && segment.newestMs >= limits.nowMs - limits.ageMsMin) break;
-    const isOld = config.retentionMs >= 0 && segment.newestMs < limits.nowMs - config.retentionMs;
+    const isOld = config.retentionMs >= 0 && agesFromMs(segment, limits) < limits.nowMs - config.retentionMs;
     leftBytes -= segment.sizeBytes;
     const isTooMuch = config.retentionBytes >= 0 && leftBytes >= config.retentionBytes;
     if (!isOld && !isTooMuch) break;
@@ -39,7 +39,7 @@ export function expiredBelow(
   return start;
 }
 
-/** Returns the time from which the first segment is too old. No other segment expires before it. */
+/** Returns the time before which no segment expires by its age. */
 export function expiryMs(segments: readonly Segment[], { retentionMs }: Pick<LogConfig, 'retentionMs'>): number {
   const [first] = segments;
   return first === undefined || retentionMs < 0 ? Number.POSITIVE_INFINITY : first.newestMs + retentionMs;

@@ -7,7 +7,7 @@ import type { Chunk } from '../segment/chunk.ts';
  */
 export interface SharedPart {
   readonly endOffset: Offset;
-  /** When the first of these batches entered the shared file of small logs, by the age clock that retention uses. */
+  /** When a leader appended the first of these batches, by the age clock that retention uses. */
   readonly sinceMs: number;
 }
 
@@ -20,8 +20,8 @@ export interface SharedCapture extends SharedPart {
 
 /**
  * A small log keeps batches in the shared file for at most this share of the shortest of `segment.ms`, `retention.ms`
- * and `max.compaction.lag.ms`. Rolling, retention and compaction work only on segments, and count some ages from the
- * write of a segment. So each of them is late by at most this share.
+ * and `max.compaction.lag.ms`. Rolling, retention and compaction work only on segments, and the shared file stores only
+ * the time of a log's first append. So each of them is late by at most this share.
  */
 const DELAY_SHARE = 0.1;
 
@@ -34,7 +34,7 @@ const STAY_MS_MIN = 60_000;
  * file yet, and could stay there only briefly.
  *
  * @param first the log's oldest append that no segment holds
- * @param times `sinceMs` is when the log entered the shared file; undefined if it is not there yet
+ * @param times `sinceMs` is {@link SharedPart.sinceMs}; undefined if the log is not in the shared file yet
  */
 export function sharedUntilMs(
   config: LogConfig,
@@ -47,7 +47,6 @@ export function sharedUntilMs(
     retentionMs,
     config.compaction?.lagMsMax ?? Number.POSITIVE_INFINITY,
   );
-  const expiryMs = first.maxTimestamp < 0 ? Number.POSITIVE_INFINITY : first.maxTimestamp + retentionMs;
-  const untilMs = Math.min((sinceMs ?? nowMs) + shortestMs * DELAY_SHARE, expiryMs);
+  const untilMs = (sinceMs ?? Math.min(first.firstAppendMs, nowMs)) + shortestMs * DELAY_SHARE;
   return sinceMs === undefined && untilMs < nowMs + STAY_MS_MIN ? Number.NEGATIVE_INFINITY : untilMs;
 }

@@ -1,7 +1,7 @@
 import { assert, type Offset, release } from '@moldau/base';
 import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
 import type { OffsetRange } from '../segment/aborted-transactions.ts';
-import { type Chunk, chunkOf } from '../segment/chunk.ts';
+import { type AppendTimes, type Chunk, chunkOf } from '../segment/chunk.ts';
 import type { ReadResult } from './log-types.ts';
 import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './timestamps.ts';
 
@@ -24,7 +24,8 @@ const DROPPED: Chunk = {
   baseOffset: -1,
   endOffset: -1,
   maxTimestamp: -Infinity,
-  hasUntimed: false,
+  firstAppendMs: Infinity,
+  lastAppendMs: -Infinity,
   bytes: new Uint8Array(0),
 };
 
@@ -65,9 +66,21 @@ export class Tail {
     return this.#chunks.reduce((max, chunk) => Math.max(max, chunk.maxTimestamp), -1);
   }
 
-  /** The highest timestamp of the last append; -1 when the tail is empty. */
-  get lastTimestamp(): number {
-    return this.#chunks.at(-1)?.maxTimestamp ?? -1;
+  /** The time of the last append; -1 when the tail is empty. */
+  get lastAppendMs(): number {
+    return this.#chunks.at(-1)?.lastAppendMs ?? -1;
+  }
+
+  /** Returns the times of the appends that have offsets of this range. */
+  appendTimes({ from, to }: OffsetRange): AppendTimes {
+    let firstAppendMs = Infinity;
+    let lastAppendMs = -Infinity;
+    let index = this.#indexOf(from);
+    for (let chunk = this.#chunks[index]; chunk !== undefined && chunk.baseOffset < to; chunk = this.#chunks[++index]) {
+      firstAppendMs = Math.min(firstAppendMs, chunk.firstAppendMs);
+      lastAppendMs = Math.max(lastAppendMs, chunk.lastAppendMs);
+    }
+    return { firstAppendMs, lastAppendMs };
   }
 
   push(chunk: Chunk): void {
@@ -138,12 +151,6 @@ export class Tail {
     return batchAtOrAfter(chunk, offset)?.baseBelow ?? offset;
   }
 
-  /** Returns the end of the append within which this offset lies, or the offset itself if it lies within none. */
-  appendBoundaryFrom(offset: Offset): Offset {
-    const chunk = this.#chunks[this.#indexOf(offset)];
-    return chunk !== undefined && chunk.baseOffset < offset ? chunk.endOffset : offset;
-  }
-
   /** Drops the batches that end after the boundary. Returns the freed bytes. */
   truncateTo(boundary: Offset): number {
     const before = this.#bytes;
@@ -151,7 +158,7 @@ export class Tail {
       this.#chunks.pop();
       this.#bytes -= memoryOf(last);
       const kept = splitBatches(last.bytes).filter(({ header }) => batchEndOffset(header) <= boundary);
-      if (kept.length > 0) this.push(chunkOf(last.bytes, kept));
+      if (kept.length > 0) this.push(chunkOf(last.bytes, kept, last));
     }
     if (this.#head === this.#chunks.length) this.clear();
     return before - this.#bytes;
@@ -175,7 +182,9 @@ export class Tail {
     let bytes = 0;
     let nextOffset = from;
     let index = this.#indexOf(from);
+    const appendMsMax = (this.#chunks[index]?.firstAppendMs ?? 0) + (limits.spanMsMax ?? Infinity);
     for (let chunk = this.#chunks[index]; chunk !== undefined; chunk = this.#chunks[++index]) {
+      if (bytes > 0 && chunk.lastAppendMs > appendMsMax) break;
       const room = limits.maxBytes - bytes;
       if (chunk.baseOffset >= from && chunk.endOffset <= limits.end && chunk.bytes.length <= room) {
         lent.push(chunk);
@@ -228,6 +237,8 @@ export class Tail {
 }
 
 export interface ReadLimits {
+  /** A read from memory ends before an append that is this much later than its first one. Default: unlimited. */
+  readonly spanMsMax?: number;
   readonly maxBytes: number;
   /** Batches that end after this offset are not returned: for a consumer, the high watermark. */
   readonly end: Offset;

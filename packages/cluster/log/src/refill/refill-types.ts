@@ -37,10 +37,7 @@ export interface RefillPart {
 }
 
 interface RefillPiece {
-  /**
-   * When these batches were written to the source. Retention uses it for records with no timestamp, or with a later
-   * one.
-   */
+  /** The time from which these batches age. */
   readonly writtenMs: number;
   read(): Promise<Uint8Array>;
 }

@@ -1,13 +1,17 @@
 import { type Offset, present } from '@moldau/base';
-import { type BatchAt, type BatchHeader, batchEndOffset } from '@moldau/records';
+import { type BatchAt, batchEndOffset } from '@moldau/records';
+
+/** Bounds of the times at which a leader appended some batches, by this log's age clock. */
+export interface AppendTimes {
+  readonly firstAppendMs: number;
+  readonly lastAppendMs: number;
+}
 
 /** The batches of one append, contiguous in memory. */
-export interface Chunk {
+export interface Chunk extends AppendTimes {
   readonly baseOffset: Offset;
   readonly endOffset: Offset;
   readonly maxTimestamp: number;
-  /** Whether a batch {@link isUntimed}. It ages from its write, however old the others are. */
-  readonly hasUntimed: boolean;
   readonly bytes: Uint8Array;
   /** The number of reads that still use these batches. */
   readers?: number;
@@ -16,14 +20,12 @@ export interface Chunk {
 }
 
 /** Returns the chunk of one or more consecutive batches within `bytes`, which it does not copy. */
-export function chunkOf(bytes: Uint8Array, batches: readonly BatchAt[]): Chunk {
+export function chunkOf(bytes: Uint8Array, batches: readonly BatchAt[], times: AppendTimes): Chunk {
   const first = present(batches[0], 'the first batch of a chunk');
   let last = first;
   let maxTimestamp = -1;
-  let hasUntimed = false;
   for (const batch of batches) {
     maxTimestamp = Math.max(maxTimestamp, batch.header.maxTimestamp);
-    hasUntimed ||= isUntimed(batch.header);
     last = batch;
   }
   const end = last.position + last.header.sizeBytes;
@@ -31,13 +33,9 @@ export function chunkOf(bytes: Uint8Array, batches: readonly BatchAt[]): Chunk {
     baseOffset: first.header.baseOffset,
     endOffset: batchEndOffset(last.header),
     maxTimestamp,
-    hasUntimed,
+    firstAppendMs: times.firstAppendMs,
+    lastAppendMs: times.lastAppendMs,
     // A view would cost each append an allocation.
     bytes: end - first.position === bytes.length ? bytes : bytes.subarray(first.position, end),
   };
-}
-
-/** Whether the batch has records, but no timestamp. */
-function isUntimed({ maxTimestamp, recordCount }: BatchHeader): boolean {
-  return maxTimestamp < 0 && recordCount > 0;
 }

@@ -21,13 +21,12 @@ import {
   encodeAborted,
   type OffsetRange,
 } from './aborted-transactions.ts';
-import type { Chunk } from './chunk.ts';
+import type { AppendTimes, Chunk } from './chunk.ts';
 import { hasGaps, OffsetParities } from './offset-parities.ts';
 import type { OpenSegment, OpenSegments } from './open-segments.ts';
 import { ParityFiles } from './parity-files.ts';
 import {
   factsOf,
-  newestMsOf,
   parityPathOf,
   type Segment,
   type SegmentFacts,
@@ -36,7 +35,7 @@ import {
   segmentOfFile,
 } from './segment.ts';
 import type { SegmentIndex } from './segment-index.ts';
-import { cutAfterPeriod, isAfterPeriod, type PeriodTask, periodStartMs } from './segment-period.ts';
+import { isAfterPeriod, type PeriodTask } from './segment-period.ts';
 import { type ScanRange, scanSegment } from './segment-scan.ts';
 import { SpareSegments } from './spare-segments.ts';
 
@@ -189,6 +188,17 @@ export class SegmentStore {
     return this.#segments.findLast((segment) => segment.baseOffset <= offset) ?? this.#segments[0];
   }
 
+  /** Returns the times of the segments that have offsets of this range. */
+  appendTimes({ from, to }: OffsetRange): AppendTimes {
+    let [firstAppendMs, lastAppendMs] = [Infinity, -Infinity];
+    for (let at = this.#segments.findLastIndex(({ baseOffset }) => baseOffset < to); at >= 0; at--) {
+      const { baseOffset, createdMs, newestMs } = present(this.#segments[at], 'a segment of the range');
+      [firstAppendMs, lastAppendMs] = [Math.min(firstAppendMs, createdMs), Math.max(lastAppendMs, newestMs)];
+      if (baseOffset <= from) break;
+    }
+    return { firstAppendMs, lastAppendMs };
+  }
+
   next(segment: Segment): Segment | undefined {
     return this.#segments[this.#segments.indexOf(segment) + 1];
   }
@@ -205,13 +215,10 @@ export class SegmentStore {
     const needsParities = this.#needsParities(task.chunks, task);
     if (needsParities) await this.#addLastParities();
     for (let rest = task.chunks; rest.length > 0; ) {
-      const last = this.#segments.at(-1);
-      if (last !== undefined) rest = cutAfterPeriod(rest, last, task);
       const first = present(rest[0], 'a chunk to write');
-      const isNew = this.isFullFor({ bytes: first.bytes.length, maxTimestamp: first.maxTimestamp }, task);
+      const isNew = this.isFullFor({ bytes: first.bytes.length, lastAppendMs: first.lastAppendMs }, task);
       if (isNew) await this.#roll(first, task);
       const segment = present(this.#segments.at(-1), 'a segment with room');
-      if (isNew) rest = cutAfterPeriod(rest, segment, task);
       const count = rest.length;
       namesChanged ||= isNew;
       rest = await this.#open.use(segment, 'checkpoint', (open) =>
@@ -235,10 +242,10 @@ export class SegmentStore {
   segmentWithRoom(chunks: readonly Chunk[], task: WriteTask): Segment | undefined {
     const last = this.#segments.at(-1);
     if (last === undefined || last.sizeBytes === 0) return undefined;
-    const added = { bytes: 0, maxTimestamp: -1 };
+    const added = { bytes: 0, lastAppendMs: -1 };
     for (const chunk of chunks) {
       added.bytes += chunk.bytes.length;
-      added.maxTimestamp = Math.max(added.maxTimestamp, chunk.maxTimestamp);
+      added.lastAppendMs = Math.max(added.lastAppendMs, chunk.lastAppendMs);
     }
     return hasRoom(last, added, last.sizeBytes, task) && !this.#needsParities(chunks, task) ? last : undefined;
   }
@@ -595,7 +602,7 @@ export class SegmentStore {
       baseOffset: first.baseOffset,
       generation: 0,
       sizeBytes: 0,
-      createdMs: periodStartMs(first, this.#segments.at(-1), task),
+      createdMs: Math.min(first.firstAppendMs, task.nowMs),
       newestMs: -1,
       maxTimestamp: -1,
       abortedCount: 0,
@@ -657,24 +664,23 @@ export class SegmentStore {
     for (let isFull = false; !isFull && taken < chunks.length; ) {
       const parts: Uint8Array[] = [];
       let end = segment.sizeBytes;
-      let { maxTimestamp, newestMs } = segment;
+      let { maxTimestamp } = segment;
       let endOffset = this.#endOffset;
       for (let chunk = chunks[taken]; chunk !== undefined; chunk = chunks[taken]) {
-        isFull = !hasRoom(segment, { bytes: chunk.bytes.length, maxTimestamp: chunk.maxTimestamp }, end, task);
+        isFull = !hasRoom(segment, { bytes: chunk.bytes.length, lastAppendMs: chunk.lastAppendMs }, end, task);
         if (isFull || parts.length >= WRITE_PARTS_MAX || end - segment.sizeBytes >= WRITE_BYTES_MAX) break;
         open.index.observe(chunk.baseOffset, end, maxTimestamp);
         parts.push(chunk.bytes);
         end += chunk.bytes.length;
         endOffset = chunk.endOffset;
         maxTimestamp = Math.max(maxTimestamp, chunk.maxTimestamp);
-        newestMs = Math.max(newestMs, chunk.hasUntimed ? task.nowMs : newestMsOf(chunk.maxTimestamp, task.nowMs));
+        segment.newestMs = Math.max(segment.newestMs, Math.min(chunk.lastAppendMs, task.nowMs));
         taken++;
       }
       await this.#writeParts(open.file, segment.sizeBytes, parts, task, isDurable);
       segment.sizeBytes = end;
       this.#endOffset = endOffset;
       segment.maxTimestamp = maxTimestamp;
-      segment.newestMs = newestMs;
     }
     assert(!isDurable || taken === chunks.length, 'a segment with room takes all chunks');
     return chunks.slice(taken);
@@ -832,7 +838,7 @@ export class SegmentStore {
 /** Batches that are to be added to a segment. */
 interface Added {
   readonly bytes: number;
-  readonly maxTimestamp: number;
+  readonly lastAppendMs: number;
 }
 
 interface Location {
@@ -852,12 +858,12 @@ interface Location {
  * Whether the segment can take these batches. An empty segment takes an append of any size, since a single batch
  * may exceed `segmentBytesMax`.
  */
-function hasRoom(segment: Segment, { bytes, maxTimestamp }: Added, sizeBytes: number, task: WriteTask): boolean {
+function hasRoom(segment: Segment, { bytes, lastAppendMs }: Added, sizeBytes: number, task: WriteTask): boolean {
   const { limits, nowMs } = task;
   if (sizeBytes === 0) return true;
   if (segment.isClosed) return false;
   if (sizeBytes + bytes > limits.segmentBytesMax) return false;
-  return nowMs - segment.openedMs < limits.segmentMsMax && !isAfterPeriod(segment, maxTimestamp, task);
+  return nowMs - segment.openedMs < limits.segmentMsMax && !isAfterPeriod(segment, lastAppendMs, task);
 }
 
 async function renameIfThere(disk: Disk, source: string, target: string): Promise<void> {

@@ -14,13 +14,13 @@ export interface Segment {
   readonly abortedPath: string;
   sizeBytes: number;
   /**
-   * The time at which the segment's records begin, by the age clock that retention uses: that of its first batch, within
-   * the bounds of `segment-period.ts`. It is at most {@link openedMs}.
+   * When a leader appended the segment's first batch, or earlier, by the age clock that retention uses. It is at most
+   * {@link openedMs}.
    */
   createdMs: number;
   /**
-   * The time of the segment's first write. It rolls a segment whose timestamps stand still. It is not stored: after a
-   * restart it is {@link createdMs}, which may roll the last segment early once.
+   * The time of the segment's first write. It is not stored: after a restart it is {@link createdMs}, which may roll the
+   * last segment early once.
    */
   openedMs: number;
   /**
@@ -28,9 +28,7 @@ export interface Segment {
    * Those that it writes are closed too, since they must hold only batches that this replica has compacted.
    */
   isClosed: boolean;
-  /**
-   * Time of the newest record. A record without a timestamp, or with one in the future, has the time of its write.
-   */
+  /** When a leader appended the segment's last record, or later. */
   newestMs: number;
   /** Highest timestamp of the batches; -1 if they have none. */
   maxTimestamp: number;
@@ -87,9 +85,4 @@ export function factsOf(segment: Segment): SegmentFacts {
 /** Returns the path of the parities of the base offsets. A segment without gaps needs no such file. */
 export function parityPathOf({ path }: Segment): string {
   return path.replace(/\.log$/, '.parity');
-}
-
-/** Returns the {@link Segment.newestMs} of batches that are written now. */
-export function newestMsOf(maxTimestamp: number, nowMs: number): number {
-  return maxTimestamp < 0 ? nowMs : Math.min(maxTimestamp, nowMs);
 }

@@ -3,7 +3,7 @@ import { type CompactibleLog, compactionPlan, compareUrgency, segmentGroups } fr
 import { segmentAt } from '../../src/segment/segment.ts';
 
 const CONFIG = { dirtyRatioMin: 0.5, lagMsMin: 0, lagMsMax: 1_000, tombstoneMs: 0 };
-const NOW = 5_000;
+const NOW = { nowMs: 5_000, wallMs: 5_000 };
 
 /** Four closed segments of ten offsets and 100 bytes, written at 4,100, 4,200 and so on, and the last one. */
 function logOf(changes: Partial<CompactibleLog> = {}): CompactibleLog {

@@ -1,5 +1,5 @@
 import { type Offset, present } from '@moldau/base';
-import type { LogConfig } from '@moldau/log';
+import { isFarAhead, type LogConfig } from '@moldau/log';
 import type { TierEntry } from '@moldau/proto';
 
 export type TreeEntry = TierEntry;
@@ -12,28 +12,24 @@ export type RemoteConfig = Pick<LogConfig, 'retentionMs' | 'retentionBytes' | 'c
  * compaction lag. That bounds how much a join delays the deletion or compaction of the older records.
  */
 const PARTS_OF_A_WAIT = 8;
-/**
- * A record timestamp that is more than this far in the future is taken to be wrong. A smaller lead is accepted, because
- * the broker's clock may be behind.
- */
-const AHEAD_MS_MAX = 365 * 24 * 3_600_000;
+/** A timestamp that is up to this much older than its append still shows when that was. */
+const BEHIND_MS_MAX = 3_600_000;
 
 /**
- * Returns the time from which the records of a tree entry age. Their highest timestamp is used if it is plausible, even
- * if it is later than the upload. The uploading leader's clock may have been behind, and the next leader would then
- * delete new records as old.
+ * Whether the highest timestamp of a batch says nothing about the time of its append. Otherwise it protects the batch
+ * if the uploading leader's clock was behind, and the next leader would take new records for old ones.
  */
-export function agesFromMs({ newestMs, maxTimestamp }: TreeEntry, nowMs: number): number {
-  return maxTimestamp > nowMs + AHEAD_MS_MAX ? newestMs : Math.max(newestMs, maxTimestamp);
+export function isUntimed(maxTimestamp: number, appendMs: number): boolean {
+  return maxTimestamp < appendMs - BEHIND_MS_MAX || isFarAhead(maxTimestamp, appendMs);
 }
 
-/** Whether the highest timestamp of a batch says nothing about its age. */
-export function isUntimed(maxTimestamp: number, nowMs: number): boolean {
-  return maxTimestamp < 0 || maxTimestamp > nowMs + AHEAD_MS_MAX;
+/** Estimates the timestamp of the entry's last record. */
+export function lastTimestampOf({ newestMs, maxTimestamp }: TreeEntry): number {
+  return maxTimestamp < 0 ? newestMs : Math.min(newestMs, maxTimestamp);
 }
 
 /**
- * Returns the age that the entry's records without a usable timestamp have at least; Infinity if it has none. The age is
+ * Returns the age that the entry's {@link isUntimed} records have at least; Infinity if it has none. The age is
  * measured in the time for which the partition has had leaders, since the uploader's wall clock may have been behind.
  */
 export function untimedAgeMs(
@@ -54,7 +50,8 @@ export function joined(entries: readonly TreeEntry[]): TreeEntry {
     whole.maxTimestamp = Math.max(whole.maxTimestamp, entry.maxTimestamp);
     whole.oldestMs = Math.min(whole.oldestMs, entry.oldestMs);
     whole.newestMs = Math.max(whole.newestMs, entry.newestMs);
-    if (entry.untimedLedMs !== undefined) whole.untimedLedMs = Math.max(whole.untimedLedMs ?? 0, entry.untimedLedMs);
+    if (entry.untimedLedMs !== undefined)
+      whole.untimedLedMs = Math.max(whole.untimedLedMs ?? -Infinity, entry.untimedLedMs);
     if (entry.abortedFrom !== undefined) whole.abortedFrom = Math.min(whole.abortedFrom ?? Infinity, entry.abortedFrom);
   }
   return whole;

@@ -15,7 +15,7 @@ import type { Pointer } from '../formats/object-key.ts';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { withCopy } from '../formats/second-copy.ts';
 import { isStorageError } from '../formats/storage-error.ts';
-import { bytesOf, type TreeEntry } from '../formats/tree-entry.ts';
+import { bytesOf, lastTimestampOf, type TreeEntry } from '../formats/tree-entry.ts';
 import type { Blobs } from './blob-cache.ts';
 import type { DownloadPace } from './download-pace.ts';
 
@@ -122,7 +122,7 @@ export class RemoteLog {
     const entry = await this.firstExtent(offset);
     if (entry === undefined) return undefined;
     const share = Math.max(offset - entry.base, 0) / Math.max(entry.end - 1 - entry.base, 1);
-    return Math.round(entry.oldestMs + share * (entry.newestMs - entry.oldestMs));
+    return Math.round(entry.oldestMs + share * (lastTimestampOf(entry) - entry.oldestMs));
   }
 
   /**

@@ -31,9 +31,8 @@ export async function refillPart(remote: RemoteLog, task: PartTask): Promise<Ref
     extents.push(entry);
     [start, bytes] = [entry.base, bytes + entry.bytes];
   }
-  const times = { wallMs: task.wallMs, knownMs: task.wallMs };
   const pieces = extents.toReversed().map((entry) => ({
-    writtenMs: Math.max(writtenMsOf(entry, times), task.wallMs - untimedAgeMs(entry, remote.manifest)),
+    writtenMs: Math.max(writtenMsOf(entry, task.wallMs), task.wallMs - untimedAgeMs(entry, remote.manifest)),
     read: () => remote.batches(entry),
   }));
   const { epochs, purgeOffset } = remote.manifest;

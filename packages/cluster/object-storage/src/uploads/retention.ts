@@ -35,9 +35,8 @@ export async function retained({ cache, ports }: TieringContext, led: LedManifes
   const { log } = led.partition;
   const config = { ...log.config, ...led.config };
   const nowMs = log.ageNowMs;
-  const knownMs = nowMs - (ports.clock.nowMs() - led.beganMs);
   const ledMs = led.ledMs(ports.clock.nowMs());
-  const task = { config, nowMs, knownMs, ledMs, wallMs: ports.clock.wallMs(), laterBytes: log.bytesFrom(base.end) };
+  const task = { config, nowMs, ledMs, wallMs: ports.clock.wallMs(), laterBytes: log.bytesFrom(base.end) };
   const isSmall = config.retentionBytes < 0 || base.bytes + task.laterBytes < config.retentionBytes;
   const isYoung = config.retentionMs < 0 || (measured?.firstMs ?? 0) >= task.nowMs - config.retentionMs;
   const isSettled = log.startOffset <= base.start || (isSmall && isYoung && base.evictedTimes?.end === log.startOffset);

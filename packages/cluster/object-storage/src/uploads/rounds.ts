@@ -201,6 +201,7 @@ export function logOf(led: LedManifest): LocalLog {
     epochs,
     highWatermark,
     lastStableOffset,
+    appendAges: (range) => log.appendAges(range),
     get purgeOffset() {
       return log.purgeOffset;
     },

@@ -5,8 +5,16 @@ const HOUR_MS = 3_600_000;
 const RETENTION_MS = 20_000;
 const RECORDS = numbered(10);
 
-/** Broker 1 uploads and evicts the records with a clock that is weeks behind. Then broker 2 leads, two hours behind. */
-async function behindTwice(seed: string, { level = 15, isTimed = true } = {}): Promise<TieredWorld> {
+const BEHIND_MS = 2 * RETENTION_MS;
+const TIMESTAMPS = { missing: -1, old: 1_000 };
+
+interface Case {
+  readonly level?: number;
+  readonly timestamp?: 'right' | keyof typeof TIMESTAMPS;
+}
+
+/** Broker 1 uploads and evicts the records with a clock that is weeks behind. Then broker 2 leads, also behind. */
+async function behindTwice(seed: string, { level = 15, timestamp = 'right' }: Case = {}): Promise<TieredWorld> {
   const configs = {
     'retention.ms': String(RETENTION_MS),
     'local.retention.bytes': '0',
@@ -15,45 +23,62 @@ async function behindTwice(seed: string, { level = 15, isTimed = true } = {}): P
   };
   const world = await tieredWorld(seed, { configs, level });
   world.node(1).process.wallOffsetMs = -1000 * HOUR_MS;
-  world.node(2).process.wallOffsetMs = -2 * HOUR_MS;
-  await world.write(RECORDS, isTimed ? Math.floor(world.client.clock.wallMs()) : -1);
+  world.node(2).process.wallOffsetMs = -BEHIND_MS;
+  await world.write(RECORDS, timestamp === 'right' ? undefined : TIMESTAMPS[timestamp]);
   await world.evicted();
   await world.run(1000);
   return world;
 }
 
-async function expectKeptForRetention(world: TieredWorld): Promise<void> {
+/** @param lateMs how far the timestamps are ahead of the leader's clock */
+async function expectKeptForRetention(world: TieredWorld, lateMs = 0): Promise<void> {
   await world.moveLeader(2);
   await world.run(RETENTION_MS / 2);
   expect(world.led.history.startOffset).toBe(0);
   expect(await world.read()).toEqual(RECORDS);
-  await world.run(RETENTION_MS);
+  await world.run(RETENTION_MS + lateMs);
   expect(world.led.history.startOffset).toBe(RECORDS.length);
 }
 
 test('retention: two leaders whose clocks are behind delete no evicted record early', async () => {
-  await expectKeptForRetention(await behindTwice('evicted'));
+  await expectKeptForRetention(await behindTwice('evicted'), BEHIND_MS);
 });
 
-test.for([true, false])(
+test.for(['right', 'missing'] as const)(
   'retention: two leaders whose clocks are behind delete no refilled record early (timestamps: %s)',
-  async (isTimed) => {
-    const world = await behindTwice('refilled', { isTimed });
+  async (timestamp) => {
+    const world = await behindTwice('refilled', { timestamp });
     await world.configure({ 'local.retention.bytes': '-2' });
     await world.until(() => world.replica(2, world.topicId)?.startOffset === 0);
-    await expectKeptForRetention(world);
+    await expectKeptForRetention(world, timestamp === 'right' ? BEHIND_MS : 0);
   },
 );
 
 test.for([17, 18])(
   "retention: at level %i, records without a timestamp do not age by the uploader's clock",
   async (level) => {
-    await expectKeptForRetention(await behindTwice('untimed', { level, isTimed: false }));
+    await expectKeptForRetention(await behindTwice('untimed', { level, timestamp: 'missing' }));
+  },
+);
+
+test("retention: records with old timestamps do not age by the uploader's clock", async () => {
+  await expectKeptForRetention(await behindTwice('old', { level: 18, timestamp: 'old' }));
+});
+
+test.for([15, 18])(
+  'retention: at level %i, evicted records with old timestamps age from their append',
+  async (level) => {
+    const configs = { 'retention.ms': String(RETENTION_MS), 'local.retention.bytes': '0', 'segment.bytes': '1000' };
+    const world = await tieredWorld('import', { configs, level });
+    await world.write(RECORDS, TIMESTAMPS.old);
+    await world.evicted();
+    await world.run(1000);
+    await expectKeptForRetention(world);
   },
 );
 
 test('retention: records without a timestamp expire although no leader stays for the retention time', async () => {
-  const world = await behindTwice('changing', { level: 18, isTimed: false });
+  const world = await behindTwice('changing', { level: 18, timestamp: 'missing' });
   const starts: (number | undefined)[] = [];
   for (const id of [2, 3, 2]) {
     await world.moveLeader(id);

@@ -32,7 +32,7 @@ async function sideBySide(seed: number, local: Record<string, string>) {
   const phases: { starts: number[]; found: number[] }[] = [];
   for (let phase = 0; phase < 14; phase++) {
     const nowMs = Math.floor(world.client.clock.wallMs());
-    const times = [nowMs, nowMs, nowMs, nowMs - DAY_MS, 0, -1, nowMs + 10 * DAY_MS, nowMs * 1000];
+    const times = [nowMs, nowMs, nowMs, nowMs - DAY_MS, 0, -1, nowMs + 2 * PHASE_MS, nowMs * 1000];
     for (const pair of numbered(phase < 9 ? Math.floor(random.between(0, 12)) : 0)) {
       const timestampMs = pick(times);
       await inBoth(() => world.write([pair], timestampMs));

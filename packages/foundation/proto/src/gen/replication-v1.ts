@@ -771,9 +771,12 @@ export interface Push {
   readonly keepFrom: number | undefined;
   /** Only with records from a part of the log that compaction has changed. */
   readonly lineage: LeaderLineage | undefined;
+  /** Bounds of the time since the records were first appended, from which retention counts. Older leaders leave them out. */
+  readonly ageMsMin: number;
+  readonly ageMsMax: number;
 }
 export const Push: MessageCodec<Push> = messageCodec<Push>({
-  empty: () => ({ subscription: 0, leaderEpoch: 0, highWatermark: 0, logStart: 0, records: NO_BYTES, handOver: false, cleanableEnd: undefined, keepFrom: undefined, lineage: undefined }),
+  empty: () => ({ subscription: 0, leaderEpoch: 0, highWatermark: 0, logStart: 0, records: NO_BYTES, handOver: false, cleanableEnd: undefined, keepFrom: undefined, lineage: undefined, ageMsMin: 0, ageMsMax: 0 }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -784,6 +787,8 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
     if (m.cleanableEnd !== undefined) int64Write(w.uint32(56), m.cleanableEnd);
     if (m.keepFrom !== undefined) int64Write(w.uint32(64), m.keepFrom);
     if (m.lineage !== undefined) writeNested(w, 74, LeaderLineage, m.lineage);
+    if (m.ageMsMin !== 0) int64Write(w.uint32(80), m.ageMsMin);
+    if (m.ageMsMax !== 0) int64Write(w.uint32(88), m.ageMsMax);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -795,6 +800,8 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
     let cleanableEnd: number | undefined = undefined;
     let keepFrom: number | undefined = undefined;
     let lineage: LeaderLineage | undefined = undefined;
+    let ageMsMin: number = 0;
+    let ageMsMax: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -825,11 +832,17 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
         case 74:
           lineage = readNested(r, LeaderLineage);
           break;
+        case 80:
+          ageMsMin = int64Read(r);
+          break;
+        case 88:
+          ageMsMax = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, leaderEpoch, highWatermark, logStart, records, handOver, cleanableEnd, keepFrom, lineage };
+    return { subscription, leaderEpoch, highWatermark, logStart, records, handOver, cleanableEnd, keepFrom, lineage, ageMsMin, ageMsMax };
   },
 });
 

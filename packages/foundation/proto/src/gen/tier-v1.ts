@@ -1681,6 +1681,7 @@ export interface TierEntry {
   readonly maxTimestamp: number;
   /** A batch's time is its highest timestamp, or the time of its upload if that is earlier or it has none. */
   readonly oldestMs: number;
+  /** Also at least the time of the last append, unless version 0.3 or an earlier one has uploaded the batches. */
   readonly newestMs: number;
   /** Time at which the first batch was uploaded. */
   readonly uploadedMs: number;
@@ -1688,7 +1689,7 @@ export interface TierEntry {
   readonly abortedFrom: number | undefined;
   /** First offset of the oldest transaction that is open at the base, or else the base. */
   readonly openFrom: number;
-  /** The manifest's `led_ms` when the last batch without a usable timestamp was uploaded. From level 18 on. */
+  /** The manifest's `led_ms` at the append of the last batch whose timestamp does not show that time. From level 18 on. */
   readonly untimedLedMs: number | undefined;
 }
 export const TierEntry: MessageCodec<TierEntry> = messageCodec<TierEntry>({

@@ -39,7 +39,7 @@ const RETENTION: readonly ConfigDefinition[] = [
       ['log.retention.minutes', 60_000],
       ['log.retention.hours', HOUR_MS],
     ]),
-    doc: 'Records older than this many ms are deleted with their segment. -1: never by age.',
+    doc: 'Records are deleted with their segment this many ms after their append, or after their timestamp if that is later. -1: never by age.',
   },
   {
     name: 'retention.bytes',
@@ -64,7 +64,7 @@ const RETENTION: readonly ConfigDefinition[] = [
     defaultValue: String(WEEK_MS),
     scopes: TOPIC_AND_CLUSTER,
     greaterUnits: new Map([['log.roll.hours', HOUR_MS]]),
-    doc: 'A segment is closed when its first record is older than this many ms.',
+    doc: 'A segment is closed this many ms after its first append.',
   },
 ];
 

@@ -5,6 +5,7 @@ import {
   type ErrorCode,
   type Logger,
   type NodeId,
+  type Offset,
   RequestError,
   type RpcCloseReason,
   type RpcStream,
@@ -12,7 +13,7 @@ import {
   type Timer,
   type Timers,
 } from '@moldau/base';
-import type { ReadResult } from '@moldau/log';
+import type { AppendAges, ReadResult } from '@moldau/log';
 import type { FollowerMessage, LeaderMessage, Progress, Push, StreamKind, Subscribe } from '@moldau/proto';
 import type { Turn, TurnTask } from '../../turn.ts';
 import { type DirectoryReads, SpreadReads } from '../disk-reads.ts';
@@ -389,6 +390,7 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     }
     if (needsDisk && !this.#reads.begin(subscription, this.#context.diskReads.forReplicas(partition.log))) return 0;
     const { lineage } = subscription;
+    const from = cursor.position;
     const read = cursor.take(endOffset, allowed);
     if (read === undefined && cursor.onDisk) return 0;
     this.#reads.end(subscription);
@@ -396,7 +398,7 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     // The read came from memory, or nothing was left to read. The replica is near the log end, so the live stream takes
     // over.
     const handOver = this.kind === 'catch-up' && !needsDisk;
-    if (read !== undefined) this.#push(subscription, read, { handOver, lineage }, pushes);
+    if (read !== undefined) this.#push(subscription, read, { handOver, lineage, from }, pushes);
     else if (handOver) pushes.push(this.#pushOf(subscription, NO_RECORDS, true));
     if (handOver) this.#end(number);
     else if (cursor.position < endOffset) this.#dirty.add(subscription);
@@ -407,19 +409,26 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
   #push(
     subscription: LeaderSubscription,
     read: ReadResult,
-    { handOver, lineage }: Pick<Push, 'handOver' | 'lineage'>,
+    { handOver, lineage, from }: Pick<Push, 'handOver' | 'lineage'> & { readonly from: Offset },
     pushes: Push[],
   ): void {
     this.#taken.push(read);
     subscription.creditBytes -= read.bytes;
     const isJoined = read.parts.length > 1 && read.bytes < read.parts.length * JOINED_BYTES_MAX;
     const parts = isJoined ? [concatBytes(read.parts)] : read.parts;
+    const ages = subscription.partition.log.appendAges({ from, to: read.nextOffset });
     for (const [index, part] of parts.entries()) {
-      pushes.push(this.#pushOf(subscription, part, handOver && index === parts.length - 1, lineage));
+      pushes.push(this.#pushOf(subscription, part, handOver && index === parts.length - 1, lineage, ages));
     }
   }
 
-  #pushOf(subscription: LeaderSubscription, records: Uint8Array, handOver: boolean, lineage?: Push['lineage']): Push {
+  #pushOf(
+    subscription: LeaderSubscription,
+    records: Uint8Array,
+    handOver: boolean,
+    lineage?: Push['lineage'],
+    ages?: AppendAges,
+  ): Push {
     const { leader, partition, number } = subscription;
     subscription.sentHighWatermark = leader.highWatermark;
     const { deletedBelow: logStart, keepFrom } = partition.history;
@@ -439,6 +448,8 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
       cleanableEnd,
       keepFrom,
       lineage,
+      ageMsMin: ages?.ageMsMin ?? 0,
+      ageMsMax: ages?.ageMsMax ?? 0,
     };
   }
 

@@ -6,6 +6,9 @@ import { LogCursor } from '../log-cursor.ts';
 import type { Partition, PartitionReader } from '../partition.ts';
 import type { PartitionLeader } from '../partition-leader.ts';
 
+/** A tiny `segment.ms` must not make the pushes tiny. */
+const PUSH_SPAN_MS_MIN = 1_000;
+
 /** The stream of a subscription. */
 export interface SubscriptionOwner {
   readonly brokerId: NodeId;
@@ -57,7 +60,9 @@ export class LeaderSubscription implements PartitionReader {
     this.sentKeepFrom = of.partition.history.keepFrom;
     this.sentCleanableEnd = of.partition.log.bounds?.cleanableEnd;
     const on = { read: () => owner.dirty(this), fault: (fault: unknown) => owner.lost(this, { fault }) };
-    this.cursor = new LogCursor(of.partition.log, of.position, on);
+    // All records of a push age together on the follower, so they must be no further apart than those of a segment.
+    const spanMsMax = Math.max(of.partition.log.config.segmentMsMax, PUSH_SPAN_MS_MIN);
+    this.cursor = new LogCursor(of.partition.log, of.position, on, { spanMsMax });
     of.leader.attach(owner.brokerId, { source: this, brokerEpoch: owner.brokerEpoch });
     of.partition.addFollower(this);
   }

@@ -321,7 +321,7 @@ export class ReplicationClient {
     const { partition } = replica;
     if (push.records.length > 0) {
       try {
-        partition.appendAsFollower(this.#validatePush(push), push.lineage);
+        partition.appendAsFollower(this.#validatePush(push), push);
       } catch (error) {
         if (!(error instanceof RequestError || error instanceof MalformedBytesError)) throw error;
         this.#refused(replica, error);

@@ -9,6 +9,7 @@ const READ_BYTES = 1024 * 1024;
 export type LocalLog = Pick<
   PartitionLog,
   | 'read'
+  | 'appendAges'
   | 'startOffset'
   | 'endOffset'
   | 'compactedEnd'

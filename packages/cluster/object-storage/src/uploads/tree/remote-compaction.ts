@@ -1,6 +1,7 @@
 import { concatBytes, type Offset, type Ports, yieldToIo } from '@moldau/base';
 import {
   AbortedBatches,
+  agesFromMs,
   type CompactionConfig,
   cleanedBatch,
   EmptiedTransactions,
@@ -21,7 +22,6 @@ import type { BlobWriter } from '../../formats/blob-writer.ts';
 import { indexOf } from '../../formats/extent-index.ts';
 import type { PartitionManifest } from '../../formats/partition-manifest.ts';
 import {
-  agesFromMs,
   bytesOf,
   joined,
   looseIndex,
@@ -68,7 +68,7 @@ export async function compactionEnd(
   const from = Math.max(start, compactedEnd);
   if (from >= stableEnd) return undefined;
   const ageMs = (entry: TreeEntry): number =>
-    Math.min(nowMs - agesFromMs(entry, nowMs), untimedAgeMs(entry, { ledMs, compactedEnd }));
+    Math.min(nowMs - agesFromMs(entry, { nowMs, wallMs: nowMs }), untimedAgeMs(entry, { ledMs, compactedEnd }));
   const young = await remote.firstExtent(from, (entry) => lagMsMin > 0 && ageMs(entry) < lagMsMin);
   const end = Math.min(stableEnd, young?.base ?? stableEnd);
   if (from >= end) return undefined;
@@ -182,7 +182,7 @@ export class RemoteCompaction {
       nowMs,
       // Keep tombstones longer if their timestamps are ahead of this broker's clock. The clock may be behind, and a
       // later leader with a correct clock would then remove them too early.
-      tombstoneMs: config.compaction.tombstoneMs + Math.max(agesFromMs(piece, nowMs) - nowMs, 0),
+      tombstoneMs: config.compaction.tombstoneMs + Math.max(agesFromMs(piece, { nowMs, wallMs: nowMs }) - nowMs, 0),
       // Keep the tombstones of values that the disk may still have. A consumer may read such a value, and look for its
       // tombstone in the bucket after an eviction.
       cleanableEnd: Math.min(Math.max(log.startOffset, log.compactedEnd), neededFrom),

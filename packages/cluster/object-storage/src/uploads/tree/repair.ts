@@ -158,10 +158,10 @@ class Repair {
   async #fromDisk(entry: TreeEntry): Promise<readonly TreeEntry[]> {
     const { manifest, blobs } = this.#remote;
     const { out, log } = this.#task;
-    const { end, uploadedMs, untimedLedMs } = entry;
+    const { end, uploadedMs, untimedLedMs, newestMs } = entry;
     const from = this.#replaceableFrom(entry);
     if (from === end) return [entry];
-    const scan = new UploadScan({ ...manifest, end: from, epochs: [] }, TierRoot.create({}), entry.newestMs);
+    const scan = new UploadScan({ ...manifest, end: from, epochs: [] }, TierRoot.create({}), newestMs);
     const isDivided = from > Math.max(entry.base, manifest.start);
     const written: TreeEntry[] = [];
     for (let base = isDivided ? from : entry.base; base < end; ) {
@@ -172,7 +172,7 @@ class Repair {
       // transactions that were already open there.
       const openFrom = entry.openFrom < from ? entry.openFrom : piece.openFrom;
       const range = { base, end: batches.length < bytes ? end : piece.end };
-      const times = { uploadedMs, untimedLedMs, newestMs: piece.newestMs || entry.newestMs };
+      const times = { uploadedMs, untimedLedMs, newestMs };
       written.push(
         ...(await writeExtent(
           out,

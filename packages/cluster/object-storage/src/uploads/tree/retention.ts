@@ -3,15 +3,9 @@
  * extent.
  */
 import type { Offset } from '@moldau/base';
-import type { LogConfig } from '@moldau/log';
-import { agesFromMs, type TreeEntry, untimedAgeMs } from '../../formats/tree-entry.ts';
+import { agesFromMs, isFarAhead, type LogConfig } from '@moldau/log';
+import { type TreeEntry, untimedAgeMs } from '../../formats/tree-entry.ts';
 import { DamagedRange, type RemoteLog } from '../../reads/remote-log.ts';
-
-/**
- * A record timestamp that is more than this far ahead of the wall clock is in doubt. A smaller lead is accepted, because
- * the clock may be behind.
- */
-const AHEAD_MS_MAX = 3_600_000;
 
 type SegmentLimits = Pick<LogConfig, 'segmentBytesMax' | 'segmentMsMax'>;
 
@@ -24,13 +18,7 @@ interface RetentionTask {
   readonly laterBytes: number;
 }
 
-interface EntryTimes {
-  readonly wallMs: number;
-  /** Since when this broker has known the extents, or has uploaded them itself. */
-  readonly knownMs: number;
-}
-
-interface EvictedTask extends RetentionTask, EntryTimes {
+interface EvictedTask extends RetentionTask {
   readonly config: RetentionTask['config'] & SegmentLimits;
   /** For how long the partition has had leaders. */
   readonly ledMs: number;
@@ -76,13 +64,10 @@ export async function retainedExtents(
 ): Promise<{ start: Offset; keepFrom: Offset }> {
   const { manifest } = remote;
   let bytes = await remote.bytesFrom(manifest.start);
-  // Trust the times of the uploads, since nothing is deleted from the bucket here. Otherwise one timestamp in the future
-  // would make each new leader download all later records.
-  const times = { wallMs: task.wallMs, knownMs: -Infinity };
   const first = await remote.firstExtent(manifest.start, (entry) => {
     // Look inside a page that spans the log start offset, because its size includes deleted extents.
     if (entry.height > 0 && entry.base < manifest.start) return true;
-    if (!hasExpired({ newestMs: writtenMsOf(entry, times), laterBytes: bytes - entry.bytes }, task)) return true;
+    if (!hasExpired({ newestMs: writtenMsOf(entry, task.wallMs), laterBytes: bytes - entry.bytes }, task)) return true;
     bytes -= entry.bytes;
     return false;
   });
@@ -91,20 +76,11 @@ export async function retainedExtents(
   return { start, keepFrom: isEnough(bytes, task) || isOld(first.oldestMs, task) ? first.end - 1 : start };
 }
 
-/**
- * Returns the time from which the age of a tree entry counts. As on a disk, a timestamp in the future is replaced by
- * the time of the write. But a plausible timestamp is kept even if it is later than the write, because the uploading
- * leader's clock may have been behind.
- *
- * A right timestamp also seems to be in the future if this broker's clock is behind too. So such an extent ages from
- * `knownMs` at the earliest, as its records would on a new replica.
- */
-export function writtenMsOf(entry: TreeEntry, { wallMs, knownMs }: EntryTimes): number {
-  const { newestMs, maxTimestamp, height } = entry;
-  if (maxTimestamp <= wallMs + AHEAD_MS_MAX) return Math.max(newestMs, maxTimestamp);
+/** Returns the time from which the age of a tree entry counts. */
+export function writtenMsOf(entry: TreeEntry, wallMs: number): number {
   // One wrong timestamp in a page may hide plausible ones, so such a page counts as new.
-  if (height > 0) return wallMs;
-  return Math.max(newestMs, Math.min(agesFromMs(entry, wallMs), knownMs));
+  if (entry.height > 0 && isFarAhead(entry.maxTimestamp, wallMs)) return wallMs;
+  return agesFromMs(entry, { nowMs: wallMs, wallMs });
 }
 
 /** Whether `segment.ms` would let the extent `later` be in a segment that begins with the extent `first`. */
@@ -114,7 +90,7 @@ export function isInPeriod(first: TreeEntry, later: TreeEntry, segmentMsMax: num
   return Math.max(later.uploadedMs - first.uploadedMs, later.oldestMs - first.oldestMs) < segmentMsMax;
 }
 
-/** Whether records without a timestamp have not expired. A lost root keeps none, since nobody can read its records. */
+/** Whether records without a usable timestamp have not expired. A lost root keeps none, since nobody can read its records. */
 async function hasYoungUntimed(remote: RemoteLog, task: EvictedTask): Promise<boolean> {
   const progress = { ...remote.manifest, ledMs: task.ledMs };
   try {
@@ -135,7 +111,7 @@ async function* segmentsBelow(remote: RemoteLog, end: Offset, task: EvictedTask)
       open = undefined;
     }
     const { first = entry, bytes = 0, newestMs = 0 } = open ?? {};
-    const writtenMs = Math.max(writtenMsOf(entry, task), task.nowMs - untimedAgeMs(entry, progress));
+    const writtenMs = Math.max(writtenMsOf(entry, task.wallMs), task.nowMs - untimedAgeMs(entry, progress));
     open = { first, end: entry.end, bytes: bytes + entry.bytes, newestMs: Math.max(newestMs, writtenMs) };
   }
   if (open !== undefined) yield open;

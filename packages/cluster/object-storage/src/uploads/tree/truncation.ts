@@ -8,7 +8,7 @@ import { TierEntry, TierRoot, type TierTransaction, type TierTruncation } from '
 import { assignBatch, batchEndOffset, isControl, markerBatch, producerResetBatch, splitBatches } from '@moldau/records';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
 import { emptyAt, type PartitionManifest } from '../../formats/partition-manifest.ts';
-import { bytesOf, joined, type TreeEntry } from '../../formats/tree-entry.ts';
+import { bytesOf, joined, lastTimestampOf, type TreeEntry } from '../../formats/tree-entry.ts';
 import { DamagedRange, type RemoteLog } from '../../reads/remote-log.ts';
 import { type Piece, writeExtent, writeRoot } from './tree-writing.ts';
 import { UploadScan } from './upload-scan.ts';
@@ -80,13 +80,15 @@ export async function performTruncation(
   if (end === start) return emptyAt(manifest, start);
   // Give the abort markers the time of the last records. With the current time they would delay retention, and lookups
   // by time would find them.
-  const { newestMs, maxTimestamp } = joined([...entries, ...trimmed]);
+  const whole = joined([...entries, ...trimmed]);
+  const { newestMs, maxTimestamp } = whole;
+  const timestamp = lastTimestampOf(whole);
   const markers = open.map(({ producerId, firstOffset }, index) => {
     const transaction = { firstOffset, stableOffset: open[index + 1]?.firstOffset ?? end + open.length };
     const producer = { producerId, producerEpoch: FENCING_EPOCH };
-    return markerBatch({ outcome: 'abort', coordinatorEpoch: 0, transaction }, producer, newestMs, checksum);
+    return markerBatch({ outcome: 'abort', coordinatorEpoch: 0, transaction }, producer, timestamp, checksum);
   });
-  const batches = [...markers, producerResetBatch(end + open.length, newestMs, checksum)];
+  const batches = [...markers, producerResetBatch(end + open.length, timestamp, checksum)];
   for (const [index, batch] of batches.entries()) assignBatch(batch, 0, { baseOffset: end + index, leaderEpoch });
   const scan = new UploadScan({ ...manifest, newestMs: Math.max(newestMs, maxTimestamp) }, { entries, open }, wallMs);
   entries.push(...(await writeExtent(out, [...trimmed, scan.add(concatBytes(batches))], 'packed')));
@@ -198,8 +200,8 @@ async function edgeOf(remote: RemoteLog): Promise<Edge> {
   const trimmed: Piece[] = [];
   for await (const entry of remote.extents(from, ({ base }) => Math.max(base, from) < end)) {
     const piece = scan.add(batchesWithin(await remote.batches(entry), { from, end }));
-    const { base, openFrom, uploadedMs, untimedLedMs } = entry;
-    if (entry.end > end) trimmed.push({ ...piece, base, end, openFrom, uploadedMs, untimedLedMs });
+    const { base, openFrom, newestMs, uploadedMs, untimedLedMs } = entry;
+    if (entry.end > end) trimmed.push({ ...piece, base, end, openFrom, newestMs, uploadedMs, untimedLedMs });
   }
   return { end, open: scan.open, entries, trimmed };
 }

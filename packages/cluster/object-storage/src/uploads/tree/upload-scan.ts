@@ -66,9 +66,14 @@ export class UploadScan {
     };
   }
 
-  /** @param ledMs the mark for batches without a usable timestamp. Default: none. */
-  add(batches: Uint8Array, ledMs?: number): Piece {
-    const piece = { ...this.#nextEntry(), batches, bytes: batches.length, newestMs: 0 };
+  /**
+   * @param appended how long ago the last of the batches was appended, and the partition's current `ledMs`. Without it,
+   *   the entry has only the times of the timestamps.
+   */
+  add(batches: Uint8Array, appended?: { readonly ageMs: number; readonly ledMs: number | undefined }): Piece {
+    const { ageMs = this.#nowMs, ledMs } = appended ?? {};
+    const appendMs = this.#nowMs - ageMs;
+    const piece = { ...this.#nextEntry(), batches, bytes: batches.length, newestMs: Math.max(appendMs, 0) };
     for (const { header, position } of splitBatches(batches)) {
       const { producerId, baseOffset, maxTimestamp } = header;
       assert(batchEndOffset(header) > this.#end, 'a batch is uploaded once', { baseOffset, end: this.#end });
@@ -82,7 +87,8 @@ export class UploadScan {
       piece.oldestMs = Math.min(piece.oldestMs, timeMs);
       piece.newestMs = Math.max(piece.newestMs, timeMs);
       if (header.recordCount > 0) piece.maxTimestamp = Math.max(piece.maxTimestamp, maxTimestamp);
-      if (header.recordCount > 0 && isUntimed(maxTimestamp, this.#nowMs)) piece.untimedLedMs = ledMs;
+      if (ledMs !== undefined && header.recordCount > 0 && isUntimed(maxTimestamp, appendMs))
+        piece.untimedLedMs = ledMs - ageMs;
       const aborted = abortedBy(batches, header, position);
       if (aborted !== undefined) piece.abortedFrom = Math.min(piece.abortedFrom ?? Infinity, aborted.firstOffset);
       this.#producerIdMax = isProducerReset(header) ? -1 : Math.max(this.#producerIdMax, producerId);

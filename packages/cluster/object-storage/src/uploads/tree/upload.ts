@@ -1,5 +1,6 @@
 import type { Offset } from '@moldau/base';
 import type { PartitionLog } from '@moldau/log';
+import { batchEndOffset, splitBatches } from '@moldau/records';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
 import type { TierLimits } from '../../formats/limits.ts';
 import { type PartitionManifest, purgeOffsetWith } from '../../formats/partition-manifest.ts';
@@ -67,7 +68,8 @@ export async function upload(remote: RemoteLog, task: UploadTask): Promise<Parti
     const seals = batches.length >= bytes;
     if (batches.length === 0 || (task.sealsOnly && !seals)) break;
     newBytes += batches.length;
-    loose.push(scan.add(batches, state?.ledMs));
+    const to = splitBatches(batches).reduce((_, { header }) => batchEndOffset(header), scan.end);
+    loose.push(scan.add(batches, { ageMs: log.appendAges({ from: scan.end, to }).ageMsMin, ledMs: state?.ledMs }));
     if (seals) entries.push(...(await merged(remote, loose.splice(0), task, 'alone')));
   }
   if (scan.end === manifest.end && !task.repacks) return manifest;

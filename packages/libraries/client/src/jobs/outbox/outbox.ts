@@ -43,7 +43,7 @@ interface Draft {
   readonly limits: TopicLimits;
   readonly record: EncodedRecord;
   /**
-   * Timestamp of the record. Default: the time of publishing, so that retention does not count the wait in the table.
+   * Timestamp of the record. Default: the time of publishing.
    */
   readonly timestamp?: number | undefined;
 }

@@ -48,7 +48,6 @@ export async function produce(context: Context, topic: string, options: ProduceO
       if (report.error !== undefined) failed.abort();
     },
   });
-  let oldestMs = Number.POSITIVE_INFINITY;
   const badInput = await sendLines({
     context,
     options,
@@ -56,11 +55,7 @@ export async function produce(context: Context, topic: string, options: ProduceO
     maker,
     progress,
     ready: (ended) => producer.ready({ signal: ended }),
-    enqueue: (record) => {
-      const { timestamp = -1 } = record;
-      if (timestamp >= 0) oldestMs = Math.min(oldestMs, timestamp);
-      return producer.enqueue(topic, record);
-    },
+    enqueue: (record) => producer.enqueue(topic, record),
   });
   await producer.flush({ signal }).catch(async (error: unknown) => {
     // Under a quota the buffer may hold the records of hours, and Ctrl-C does not wait for these.
@@ -68,8 +63,6 @@ export async function produce(context: Context, topic: string, options: ProduceO
     // `onDelivery` has counted the failures of records that were in a batch.
     else if (deliveries.failures.length === 0) deliveries.failed(error, 0);
   });
-  if (Number.isFinite(oldestMs) && deliveries.records > 0 && !signal.aborted)
-    await (await import('./retention-note.ts')).noteRetention(context, topic, oldestMs);
   return await showDeliveries(context, { topic, deliveries, badInput });
 }
 
