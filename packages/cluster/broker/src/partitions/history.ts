@@ -264,7 +264,8 @@ export class History {
 
   /** See {@link PartitionLog.maxTimestamp}. @throws RequestError */
   async maxTimestamp(): Promise<number> {
-    const { maxTimestamp, startOffset } = this.#log;
+    const maxTimestamp = await this.#log.maxTimestamp();
+    const { startOffset } = this.#log;
     if (!this.isEvicted(startOffset - 1) || maxTimestamp > this.#evictedTimestampMax) return maxTimestamp;
     const manifest = this.#openManifest();
     return Math.max(maxTimestamp, await this.#ask(() => manifest.maxTimestamp()));

@@ -44,9 +44,6 @@ export interface PartitionLog extends LogStatus {
   /** Whether the disk is nearly full. Appends are then rejected until space is free. */
   readonly isFull: boolean;
 
-  /** The highest timestamp of all records; -1 when the log is empty or no record has a timestamp. */
-  readonly maxTimestamp: number;
-
   /** The number of records, as far as it is known without a read. {@link countMore} makes it more exact. */
   readonly recordCount: RecordCount;
 
@@ -134,6 +131,9 @@ export interface PartitionLog extends LogStatus {
    *   continue the log
    */
   appendAsFollower(records: RecordBatches, ages?: AppendAges): { endOffset: Offset };
+
+  /** Returns the highest timestamp of the batches; -1 when none has one. @throws RequestError */
+  maxTimestamp(): Promise<number>;
 
   /** Returns how long ago a leader appended the records of this range. On the disk it is known only for whole segments. */
   appendAges(range: OffsetRange): AppendAges;

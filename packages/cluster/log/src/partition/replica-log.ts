@@ -520,8 +520,31 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return this.#producers.encode(below);
   }
 
-  get maxTimestamp(): number {
-    return Math.max(this.#tail.maxTimestamp, ...this.#segments.segments.map(({ maxTimestamp }) => maxTimestamp));
+  async maxTimestamp(): Promise<number> {
+    const { start, end } = this.#at;
+    const { segments } = this.#segments;
+    const whole = segments.filter(({ baseOffset }) => baseOffset >= start);
+    const wholeFrom = whole[0]?.baseOffset ?? this.#at.written;
+    const unwritten = this.#tail.from(this.#at.written);
+    const maxOf = (parts: readonly { readonly maxTimestamp: number }[]): number =>
+      parts.reduce((max, { maxTimestamp }) => Math.max(max, maxTimestamp), -1);
+    const later = Math.max(maxOf(whole), maxOf(unwritten.filter(({ baseOffset }) => baseOffset >= start)));
+    const upperBound = Math.max(maxOf(segments), maxOf(unwritten));
+    // The highest timestamp of a segment or append that begins below the log start may be that of a deleted batch.
+    const readEnd = start < this.#at.written ? wholeFrom : end;
+    let found = later;
+    for (let from = start; from < readEnd && found < upperBound; ) {
+      const { parts, nextOffset, release } = await this.read(Math.max(from, this.#at.start), {
+        maxBytes: STRETCH_BYTES,
+        end,
+        minOneBatch: true,
+      });
+      const headers = parts.flatMap((part) => splitBatches(part).map(({ header }) => header));
+      release();
+      found = Math.max(found, maxOf(headers.filter(({ recordCount }) => recordCount > 0)));
+      from = headers.length === 0 ? readEnd : nextOffset;
+    }
+    return found;
   }
 
   async offsetForTimestamp(timestampMs: number, fromOffset: Offset = 0): Promise<FoundByTimestamp | undefined> {

@@ -61,11 +61,6 @@ export class Tail {
     return this.#chunks[this.#head]?.baseOffset;
   }
 
-  /** The highest timestamp of the batches; -1 when the tail is empty. */
-  get maxTimestamp(): number {
-    return this.#chunks.reduce((max, chunk) => Math.max(max, chunk.maxTimestamp), -1);
-  }
-
   /** The time of the last append; -1 when the tail is empty. */
   get lastAppendMs(): number {
     return this.#chunks.at(-1)?.lastAppendMs ?? -1;

@@ -51,8 +51,8 @@ test.each<[string, Partial<CompactibleLog>, Partial<typeof CONFIG>, object]>([
   ['leaves it during a write', { compactedEnd: 40, writtenEnd: undefined }, { lagMsMax: 1 }, { isDue: false }],
   ['leaves it until it is replicated', { compactedEnd: 40, stableEnd: 44 }, { lagMsMax: 1 }, { isDue: false }],
   ['leaves it while it has a young record', { compactedEnd: 40 }, { lagMsMin: 451, lagMsMax: 1 }, { isDue: false }],
-  ['rests after a compaction', { compactedEnd: 30, compactedMs: NOW - 9 }, { lagMsMax: 320 }, { isDue: false }],
-  ['is overdue after the rest', { compactedEnd: 30, compactedMs: NOW - 10 }, { lagMsMax: 320 }, { isDue: true }],
+  ['rests after a compaction', { compactedEnd: 30, compactedMs: NOW.nowMs - 9 }, { lagMsMax: 320 }, { isDue: false }],
+  ['is overdue after the rest', { compactedEnd: 30, compactedMs: NOW.nowMs - 10 }, { lagMsMax: 320 }, { isDue: true }],
   ['takes it only once', { compactedEnd: 45 }, { lagMsMax: 1 }, { isDue: false }],
   [
     'ignores the age of compacted segments',
