@@ -112,8 +112,8 @@ test('streams commands: describe shows that a table has missed deletions', async
     await expect.poll(async () => (await app.query('rows', { key })).entries, { timeout: 20_000 }).toHaveLength(1);
   };
   await add('a');
-  await producer.send('rows', { key: 'a', value: null });
-  await client.admin().deleteRecords([{ topic: 'rows', partition: 0, before: 2n }]);
+  await client.admin().deleteTopics(['rows']);
+  await client.admin().createTopics([{ name: 'rows', partitions: 1 }]);
   await add('b');
   expect((await run('describe', 'table')).out).toMatch(/MISSED-DELETIONS\nrows .* \d{4}-\S+Z$/m);
 });

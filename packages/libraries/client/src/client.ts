@@ -222,6 +222,7 @@ export class Client {
       calls: this.#calls,
       standby,
       ownCommits: new OwnCommits(ports),
+      onTransactionFailed: new Set(),
       deniedTopics: new DeniedTopics(ports.clock),
       isKafka: this.#isKafka,
     };

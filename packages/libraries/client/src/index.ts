@@ -49,6 +49,7 @@ export {
   MissedDeletionsError,
   MoldauError,
   PartialFailureError,
+  PositionLostError,
 } from './core/base/errors.ts';
 export { type PartitionName, partitionKey } from './core/base/partition-name.ts';
 export type { CommittedOffset, OffsetAndMetadata } from './core/cluster/coordinator/committed-offset.ts';

@@ -277,11 +277,14 @@ test.each<[string[], BufferEncoding, string]>([
   expect(err.replace('3 records to prices\n', '')).toBe(said);
 });
 
-test('consume: exit code 4 if records are deleted before it reads them', async () => {
+test.each([
+  ['start', { code: 0, out: 'c\n', err: '' }],
+  ['0', { code: 1, out: '', err: expect.stringContaining('has lost 2 records of prices/0') }],
+])('consume: from %s, while its first records are deleted', async (offset, expected) => {
   const cluster = await RealCluster.start();
   await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\n' });
   const said = await runCommand(
-    ['-b', cluster.nodes.bootstrap.join(), 'consume', 'prices', '--until-end'],
+    ['-b', cluster.nodes.bootstrap.join(), 'consume', 'prices', '--until-end', '-O', offset],
     {},
     (options) => {
       const client = createClient(options);
@@ -297,7 +300,20 @@ test('consume: exit code 4 if records are deleted before it reads them', async (
       return client;
     },
   );
-  expect(said).toEqual({ code: 4, out: 'c\n', err: expect.stringContaining('records of prices/0 were deleted') });
+  expect(said).toEqual(expected);
+});
+
+test('consume: a group whose records were deleted fails, and the command that it names lets it go on', async () => {
+  const cluster = await RealCluster.start();
+  await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\n' });
+  const consume = () => cluster.run(['consume', 'prices', '-g', 'late', '-n', '1']);
+  expect(await consume()).toMatchObject({ code: 0, out: 'a\n' });
+  await cluster.admin.deleteRecords([{ topic: 'prices', partition: 0, before: 2n }]);
+  const { code, err } = await consume();
+  expect([code, err]).toEqual([1, expect.stringContaining('group late has lost 1 record of prices/0')]);
+  const [, remedy = ''] = /"moldau (.+?)"/.exec(err) ?? [];
+  expect(await cluster.run([...remedy.split(' '), '-y'])).toMatchObject({ code: 0 });
+  expect(await consume()).toMatchObject({ code: 0, out: 'c\n' });
 });
 
 test('consume: reports progress only if the command has an end', async () => {

@@ -116,6 +116,7 @@ async function runPipeline(context: DevContext, pipeline: Pipeline): Promise<voi
         commitIntervalMs: 1_000,
         sessionTimeoutMs: 6_000,
         onBadRecord: 'skip',
+        onOffsetOutOfRange: 'earliest',
       });
       await boundInternalTopics(client, SIGNALS_ID);
       await Promise.race([app.closed, stopped]);

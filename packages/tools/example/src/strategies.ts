@@ -43,6 +43,8 @@ export async function runStrategy(
     value: SIGNALS.value,
     autoCommit: !isExact,
     onBadRecord: 'skip',
+    // A signal that retention has deleted is too old to trade on.
+    onOffsetOutOfRange: 'earliest',
   });
   const trade = async (
     { partition, offset, value }: Message<Uint8Array, Signal>,

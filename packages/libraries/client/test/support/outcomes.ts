@@ -9,11 +9,35 @@ export function codeOf(promise: Promise<unknown>): Promise<string> {
   );
 }
 
-/** Returns the next messages of a consumer. */
+/** Returns the next messages of a consumer, and commits them. */
 export async function take<K, V>(consumer: Consumer<K, V>, count: number): Promise<Message<K, V>[]> {
   const taken: Message<K, V>[] = [];
   if (count === 0) return taken;
-  for await (const message of consumer) if (taken.push(message) === count) break;
+  for await (const message of consumer) {
+    if (taken.push(message) < count) continue;
+    await consumer.commit();
+    break;
+  }
+  return taken;
+}
+
+const loops = new WeakMap<object, AsyncIterableIterator<Message<unknown, unknown>>>();
+
+/** Returns the loop of {@link takeInLoop} over a consumer. */
+export function openLoop<K, V>(consumer: Consumer<K, V>): AsyncIterableIterator<Message<K, V>> {
+  const loop = loops.get(consumer) ?? consumer[Symbol.asyncIterator]();
+  loops.set(consumer, loop);
+  return loop as AsyncIterableIterator<Message<K, V>>;
+}
+
+/** Returns the next messages of a loop that stays open, so that the last one is still being processed. */
+export async function takeInLoop<K, V>(consumer: Consumer<K, V>, count = 1): Promise<Message<K, V>[]> {
+  const taken: Message<K, V>[] = [];
+  while (taken.length < count) {
+    const { done, value } = await openLoop(consumer).next();
+    if (done) break;
+    taken.push(value);
+  }
   return taken;
 }
 

@@ -33,6 +33,7 @@ const RUN_OPTIONS: KnownOptions<keyof RunOptions> = {
     droppedTopic: true,
     standbyCount: true,
     autoOffsetReset: true,
+    onOffsetOutOfRange: true,
     replicationFactor: true,
     createOutputTopics: true,
     compression: true,

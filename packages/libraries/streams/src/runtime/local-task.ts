@@ -190,13 +190,14 @@ async function startOf(
     const { offset, leaderEpoch = -1, metadata = '' } = committed.find((each) => each.topic === topic) ?? {};
     const isInternal = role.subtopology.sources.some((source) => source.isInternal && plan.names.of(source) === topic);
     const isAdded = partition >= plan.firstPartitionCount(topic);
-    const first =
-      (isInternal || isAdded || settings.autoOffsetReset === 'earliest' ? starts : ends)[index]?.offset ?? 0n;
+    const isFromFirst = offset === undefined && (isInternal || isAdded || settings.autoOffsetReset === 'earliest');
+    const first = (isFromFirst ? starts : ends)[index]?.offset ?? 0n;
     return {
       topic,
       partition,
       offset: offset ?? first,
       leaderEpoch: offset === undefined ? -1 : leaderEpoch,
+      isFromFirst,
       end: ends[index]?.offset ?? 0n,
       metadata: offset === undefined ? '' : metadata,
     };

@@ -50,6 +50,7 @@ export class Membership {
       group: applicationId,
       topics: [...this.#subtopologies.keys()],
       autoCommit: false,
+      onOffsetOutOfRange: settings.onOffsetOutOfRange,
       history: hooks.history,
       sessionTimeoutMs,
       heartbeatIntervalMs: Math.floor(sessionTimeoutMs / HEARTBEATS_PER_SESSION),

@@ -34,6 +34,8 @@ export interface ApplicationOptions {
   readonly standbyCount?: number | undefined;
   /** Start in a source without a committed offset. Default `earliest`. A partition that is added later is read whole. */
   readonly autoOffsetReset?: 'earliest' | 'latest' | undefined;
+  /** Whether the application stops if records were deleted before it read them, or skips them. Default `fail`. */
+  readonly onOffsetOutOfRange?: 'fail' | 'earliest' | undefined;
   /** Whether the start creates missing sinks as declared, `deadLetterTopic` and `droppedTopic`. Default false. */
   readonly createOutputTopics?: boolean | undefined;
   /** Of the topics that the start creates, unless they declare one. Default: that of the cluster. */
@@ -53,7 +55,7 @@ export interface ApplicationOptions {
 }
 
 type Defaulted = 'guarantee' | 'commitIntervalMs' | 'sessionTimeoutMs' | 'idleWaitMs' | 'quietAfterMs' | 'standbyCount';
-type AlsoDefaulted = 'autoOffsetReset' | 'compression' | 'onBadRecord' | 'retiredStores';
+type AlsoDefaulted = 'autoOffsetReset' | 'compression' | 'onBadRecord' | 'onOffsetOutOfRange' | 'retiredStores';
 
 /** Options with their defaults. */
 export type Settings = ApplicationOptions & {
@@ -78,12 +80,14 @@ export function settingsOf(options: ApplicationOptions): Settings {
     quietAfterMs: options.quietAfterMs ?? QUIET_AFTER_MS,
     standbyCount: options.standbyCount ?? 0,
     autoOffsetReset: options.autoOffsetReset ?? 'earliest',
+    onOffsetOutOfRange: options.onOffsetOutOfRange ?? 'fail',
     compression: options.compression ?? 'none',
     onBadRecord: options.onBadRecord ?? (deadLetterTopic === undefined ? 'fail' : 'dead-letter'),
     retiredStores: options.retiredStores ?? [],
   };
   checkChoice('guarantee', settings.guarantee, ['exactly-once', 'at-least-once']);
   checkChoice('autoOffsetReset', settings.autoOffsetReset, ['earliest', 'latest']);
+  checkChoice('onOffsetOutOfRange', settings.onOffsetOutOfRange, ['fail', 'earliest']);
   checkChoice('compression', settings.compression, ['none', 'gzip', 'snappy', 'lz4', 'zstd']);
   checkRange('commitIntervalMs', settings.commitIntervalMs, [1, 600_000]);
   checkRange('sessionTimeoutMs', settings.sessionTimeoutMs, [100, 300_000]);

@@ -36,6 +36,8 @@ export interface Start {
     readonly offset: bigint;
     /** Of the record before `offset`; -1 if it is unknown. */
     readonly leaderEpoch: number;
+    /** Whether the task begins with the first record, which retention may still move. */
+    readonly isFromFirst: boolean;
     readonly end: bigint;
     readonly metadata: string;
   })[];
@@ -109,8 +111,10 @@ export class RunningTask {
       onDropped: (record) => this.#dropped(record),
     });
     this.#time = new TaskTime(context, parts.watch, { subtopology, partition, task: this.#task, queues: this.#queues });
-    for (const { topic, offset, leaderEpoch } of start.sources)
-      parts.consumer.seek(topic, partition, offset, { leaderEpoch });
+    for (const { topic, offset, leaderEpoch, isFromFirst } of start.sources) {
+      if (isFromFirst) parts.consumer.seek(topic, partition, 'earliest');
+      else parts.consumer.seek(topic, partition, offset, { leaderEpoch });
+    }
     parts.consumer.resume(this.#queues);
   }
 

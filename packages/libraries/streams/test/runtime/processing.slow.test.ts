@@ -136,6 +136,29 @@ describe('sources', () => {
     await until(() => merged.map(({ timestamp }) => timestamp)).toEqual([10, 20]);
   });
 
+  test.each(['is moved', 'skips'])(
+    'an application whose next records were deleted stops, unless it %s',
+    async (how) => {
+      const { run, say, totals, admin, connect } = await stage({ partitions: 1 });
+      const at = { topic: 'words', partition: 0 };
+      const first = await run(counting());
+      await say('a');
+      await until(totals).toEqual({ a: 1 });
+      await first.close();
+      await say('bbc');
+      await admin.deleteRecords([{ ...at, before: 3n }]);
+      const options = { applicationId: 'app', client: connect() };
+      await expect(
+        counting()
+          .run(options)
+          .then((app) => app.closed),
+      ).rejects.toThrow('group app has lost 2 records of words/0');
+      if (how === 'is moved') await admin.alterGroupOffsets('app', [{ ...at, offset: 3n }]);
+      await run(counting(), how === 'skips' ? { onOffsetOutOfRange: 'earliest' } : {});
+      await until(totals).toEqual({ a: 1, c: 1 });
+    },
+  );
+
   test('with autoOffsetReset latest, earlier records are left out', async () => {
     const { run, say, totals } = await stage();
     await say('aa');

@@ -3,13 +3,14 @@
  * gathered there, or a slice of it. The loop and the callbacks of rebalances take turns in calling the connector.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Semaphore, SINK_OFFSET_METADATA } from '@moldau/base';
+import { present, Semaphore, SINK_OFFSET_METADATA } from '@moldau/base';
 import {
   type Consumer,
   LogTruncatedError,
   type Message,
   type MessageBatch,
   type PartitionName,
+  PositionLostError,
   type Producer,
   partitionKey,
 } from '@moldau/client';
@@ -155,6 +156,10 @@ export class SinkRun {
       try {
         return await this.#readBatches();
       } catch (error) {
+        if (error instanceof PositionLostError && this.#isAtOwnOffset(placeOf(error))) {
+          await this.#call((task) => this.#followGroup(task, error));
+          continue;
+        }
         if (!(error instanceof LogTruncatedError)) throw error;
         const { topic = '', partition = 0, divergentOffset: offset, isUpperBound } = error;
         await this.#call((task) => this.#rewind(task, { topic, partition, offset }, isUpperBound));
@@ -225,6 +230,29 @@ export class SinkRun {
 
   #topicIdOf(topic: string): string {
     return partsOf(this.#attempt.client).metadata.topic(topic)?.topicId ?? '';
+  }
+
+  #isAtOwnOffset(partition: PartitionName): boolean {
+    return this.#selfStored.has(partitionKey(partition)) && !this.#firsts.has(partitionKey(partition));
+  }
+
+  /**
+   * The log lacks the offset that the task has stored itself. The group gets that offset, so that an operator can move it
+   * as for any other sink. An offset that was moved has no leader epoch, and the task then goes on there.
+   *
+   * @throws the error, until then
+   */
+  async #followGroup(task: SinkTask, error: PositionLostError): Promise<void> {
+    const at = placeOf(error);
+    if (!this.#assigned().has(partitionKey(at))) return;
+    const lost = present(this.#consumer.position(at.topic, at.partition), 'a lost position');
+    const [{ offset = lost, leaderEpoch = -1 } = {}] = await this.#consumer.committed([at]);
+    if (leaderEpoch >= 0 || offset === lost) {
+      await this.#consumer.commit([{ ...at, offset: lost }]);
+      throw error;
+    }
+    if (offset < lost) await this.#rewind(task, { ...at, offset }, false);
+    else this.#consumer.seek(at.topic, at.partition, offset);
   }
 
   /** Gives a partition to the task anew, so that it gets the records that have replaced those from this offset on. */
@@ -388,4 +416,8 @@ export class SinkRun {
     while (this.#deadLetters.size > 0)
       await this.#attempt.link.notices.during('the cluster to take dead letters', Promise.all(this.#deadLetters));
   }
+}
+
+function placeOf({ topic = '', partition = 0 }: PositionLostError): PartitionName {
+  return { topic, partition };
 }

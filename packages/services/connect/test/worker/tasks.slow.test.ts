@@ -146,6 +146,23 @@ describe.concurrent('sink task', () => {
     await rig.offsets('e');
   });
 
+  test.each([
+    ['its group', 'lost', {}],
+    ['the connector', 'lost-own', { start: 1 }],
+  ])('it fails if the records at the offset of %s were deleted, until an operator moves it', async (_, name, own) => {
+    const at = { topic: name, partition: 0 };
+    await write(client, name, 'a', 'b', 'c', 'd');
+    await client.admin().alterGroupOffsets(`connect-${name}`, [{ ...at, offset: 1n }]);
+    await client.admin().deleteRecords([{ ...at, before: 3n }]);
+    await rig.put(name, { ...sink, topics: name, ...own });
+    expect((await rig.tasks(name, 'FAILED'))[0]?.trace).toContain(`has lost 2 records of ${name}/0`);
+    await rig.call('PUT', `/connectors/${name}/stop`);
+    const offsets = [{ partition: { kafka_topic: name, kafka_partition: 0 }, offset: { kafka_offset: 3 } }];
+    expect((await rig.call('PATCH', `/connectors/${name}/offsets`, { offsets })).status).toBe(200);
+    await rig.call('PUT', `/connectors/${name}/resume`);
+    await eventually(() => expect(told(name)).toEqual([`${name} d`]));
+  });
+
   test('a dead letter that the cluster rejects keeps its offset from being committed', async () => {
     await cluster.createTopic('f-dead', { configs: { 'max.message.bytes': '100' } });
     await write(client, 'f', 'reject');

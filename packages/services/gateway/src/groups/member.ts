@@ -96,8 +96,7 @@ export class Member {
       // Another gateway may have committed for this consumer.
       await this.#commits.run(() => this.#commit([]));
     } while (this.#held.isEmpty && performance.now() < deadlineMs && !signal.aborted);
-    if (this.subscription.from === 'latest') await this.#commits.run(() => this.#commitStarts(page));
-    else this.#held.fill(page);
+    this.#held.fill(page);
   }
 
   /** Commits offsets, unless the group is further already. @throws MoldauError, HttpError */
@@ -159,21 +158,6 @@ export class Member {
       if (assigned.has(partitionKey(partition))) this.#held.committed(partition, offset);
     }
     return known;
-  }
-
-  /**
-   * Commits the start offsets. Otherwise the next member would begin at a later end, and skip unacknowledged records.
-   */
-  async #commitStarts(page: Page): Promise<void> {
-    this.#held.fill(page);
-    const starts = this.#consumer.assignments().flatMap(({ topic, partition }) => {
-      const offset = this.#held.firstOffset({ topic, partition }) ?? this.#consumer.position(topic, partition);
-      return offset === undefined ? [] : [{ topic, partition, offset }];
-    });
-    const known = await this.#committed([]);
-    const assigned = new Set(this.#consumer.assignments().map(partitionKey));
-    const news = starts.filter((each) => assigned.has(partitionKey(each)) && !known.has(partitionKey(each)));
-    if (news.length > 0) await this.#consumer.commit(news);
   }
 
   /** Rejects an offset beyond the end, which would skip records that are written later. @throws MoldauError */

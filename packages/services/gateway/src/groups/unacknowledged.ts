@@ -29,10 +29,6 @@ export class Unacknowledged {
     return this.#bytes >= HELD_BYTES_MAX || bytes >= HELD_BYTES_MAX / partitionCount;
   }
 
-  firstOffset(partition: PartitionName): bigint | undefined {
-    return this.#partitions.get(partitionKey(partition))?.messages[0]?.offset;
-  }
-
   add(partition: PartitionName, messages: readonly Message[]): void {
     const held = this.#held(partition);
     for (const message of messages) {

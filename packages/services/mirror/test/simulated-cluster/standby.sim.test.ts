@@ -173,10 +173,8 @@ describe('a client with a standby', () => {
         client.consumer({ topics: ['t'], autoCommit: false, value: string(), group: 'new', groupProtocol: 'consumer' }),
       ];
       const [ahead, behind] = [reader(), reader()];
-      const next = async (consumer: typeof ahead) => {
-        for await (const { value } of consumer) return value;
-        return undefined;
-      };
+      const loops = new Map([ahead, behind, ...members].map((each) => [each, each[Symbol.asyncIterator]()]));
+      const next = async (consumer: typeof ahead) => (await loops.get(consumer)?.next())?.value?.value;
       await producer.send('t', { value: 'copied' });
       for (const each of [ahead, behind, ...members]) expect(await next(each)).toBe('copied');
       for (const each of members) await each.commit();

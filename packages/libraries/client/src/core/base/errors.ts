@@ -120,7 +120,25 @@ export class LogTruncatedError extends MoldauError {
   }
 }
 
-/** The OFFSET_OUT_OF_RANGE of a consumer with the option `history`: the log has dropped tombstones that it has not read. */
+/** The OFFSET_OUT_OF_RANGE of a consumer whose position is before the start of the log, or beyond its end. */
+export class PositionLostError extends MoldauError {
+  /** Number of offsets between the position and the log. Markers of transactions and aborted records count too. */
+  readonly lostCount: bigint;
+  /** The start or the end of the log, where reading can go on. */
+  readonly nearestOffset: bigint;
+
+  constructor(
+    message: string,
+    details: MoldauErrorDetails & { readonly lostCount: bigint; readonly nearestOffset: bigint },
+  ) {
+    super('OFFSET_OUT_OF_RANGE', message, details);
+    this.lostCount = details.lostCount;
+    this.nearestOffset = details.nearestOffset;
+    stringifiable(this);
+  }
+}
+
+/** The OFFSET_OUT_OF_RANGE of a consumer of a compacted topic: the log has dropped tombstones that it has not read. */
 export class MissedDeletionsError extends MoldauError {
   constructor(message: string, details: MoldauErrorDetails) {
     super('OFFSET_OUT_OF_RANGE', message, { ...details, retriable: false });

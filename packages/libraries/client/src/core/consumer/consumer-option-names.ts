@@ -18,6 +18,7 @@ const READ_OPTIONS: KnownOptions<keyof ReadOptions> = {
     value: true,
     prefetchBytes: true,
     onBadRecord: true,
+    onOffsetOutOfRange: true,
     isolation: true,
     rack: true,
     history: true,
@@ -70,7 +71,6 @@ const GROUP_OPTIONS: KnownOptions<keyof GroupOptions> = {
     partitionAssigners: 'assignors',
     rebalanceTimeout: 'maxPollIntervalMs',
     from: 'autoOffsetReset',
-    onOffsetOutOfRange: 'autoOffsetReset',
   },
   advice: {
     ...READ_OPTIONS.advice,
@@ -81,7 +81,7 @@ const GROUP_OPTIONS: KnownOptions<keyof GroupOptions> = {
 };
 
 const ASSIGNMENTS_OPTIONS: KnownOptions<keyof AssignmentOptions> = {
-  names: { ...READ_OPTIONS.names, assignments: true, until: true, onOffsetOutOfRange: true, topicTimeoutMs: true },
+  names: { ...READ_OPTIONS.names, assignments: true, until: true, topicTimeoutMs: true },
   renamed: { ...READ_OPTIONS.renamed },
   advice: {
     ...READ_OPTIONS.advice,

@@ -4,7 +4,7 @@ import { MoldauError } from '../base/errors.ts';
 import type { PartitionName } from '../base/partition-name.ts';
 import type { Isolation } from '../cluster/isolation.ts';
 import type { HistoryCheck } from './fetch/history-check.ts';
-import type { StartFrom } from './fetch/start-position.ts';
+import type { OnOffsetOutOfRange, StartFrom } from './fetch/start-position.ts';
 import type { MembershipOptions } from './group/membership-options.ts';
 
 /** A partition, or all partitions of a topic if `partition` is missing. */
@@ -50,6 +50,12 @@ export interface ReadOptions<K = Uint8Array, V = Uint8Array> {
    * corrupt in the log, with a warning.
    */
   readonly onBadRecord?: 'fail' | 'skip' | 'raw';
+  /**
+   * Handling of a position that the log does not contain, for example after retention. Default `fail`, which throws a
+   * `PositionLostError`, or a `MissedDeletionsError` if compaction has dropped unread tombstones. The others go on at
+   * that end of the log, and ignore dropped tombstones.
+   */
+  readonly onOffsetOutOfRange?: OnOffsetOutOfRange | undefined;
   /** Default `read-committed`. */
   readonly isolation?: Isolation;
   /**
@@ -59,8 +65,8 @@ export interface ReadOptions<K = Uint8Array, V = Uint8Array> {
    */
   readonly rack?: string | undefined;
   /**
-   * For programs that build state from a compacted topic: returns the `CopyHistory` of a partition, the same one on each
-   * call. Moldau's brokers keep the tombstones that such a consumer has not fetched, while it is connected.
+   * Replaces the check for missed deletions, for programs that store their own positions or read from Apache Kafka.
+   * Returns the `CopyHistory` of a partition, the same one on each call.
    */
   readonly history?: ((partition: PartitionName) => HistoryCheck | undefined) | undefined;
   /** Ends loops over the consumer with ABORTED. */
@@ -75,11 +81,6 @@ export interface AssignmentOptions<K = Uint8Array, V = Uint8Array> extends ReadO
    * delivers nothing. A seek does not move the end. Default: no end.
    */
   readonly until?: ReadUntil | undefined;
-  /**
-   * Handling of an offset that the log does not contain, for example after retention. Default `fail`, which throws
-   * OFFSET_OUT_OF_RANGE.
-   */
-  readonly onOffsetOutOfRange?: 'fail' | 'earliest' | 'latest';
   /**
    * How long the consumer waits for a topic that no broker knows, in ms. Then it fails with UNKNOWN_TOPIC_OR_PARTITION,
    * also when the topic was deleted during reading. Default: 5,000 for a topic that existed before, otherwise 800.
@@ -103,8 +104,7 @@ export const PREFETCH_BYTES: number = 16 * 1024 * 1024;
 export function checkReadOptions<K, V>(options: ConsumerOptions<K, V>): void {
   const { onBadRecord, prefetchBytes = PREFETCH_BYTES } = options;
   checkChoice('onBadRecord', onBadRecord, ['fail', 'skip', 'raw']);
-  if (!isOfGroup(options))
-    checkChoice('onOffsetOutOfRange', options.onOffsetOutOfRange, ['fail', 'earliest', 'latest']);
+  checkChoice('onOffsetOutOfRange', options.onOffsetOutOfRange, ['fail', 'earliest', 'latest']);
   if (!(prefetchBytes >= 0))
     throw new MoldauError('INVALID_ARGUMENT', `prefetchBytes must be at least 0, not ${prefetchBytes}`);
 }

@@ -40,7 +40,6 @@ import { type HandledRecord, ReaderSet } from './fetch/reader-set.ts';
 import { checkStart, checkStartEpoch, type StartFrom } from './fetch/start-position.ts';
 import { GroupMembership } from './group/group-membership.ts';
 import { groupSettings } from './group/group-settings.ts';
-import { AUTO_OFFSET_RESET } from './group/membership-options.ts';
 import { LoopEnding } from './loop-ending.ts';
 import { checkAssignments, readersForAssignments } from './manual-assignment.ts';
 import { decodeMessage, type FieldsReader, type MessageDecoder } from './message-decoder.ts';
@@ -83,7 +82,8 @@ const TOPIC_TIMEOUT_MS = 5_000;
 
 /**
  * Reads fixed partitions, or those that its group assigns to it. Created by `client.consumer(...)`. Iterate over it,
- * and close it with `close()` or `await using`. Leaving the loop keeps the position, so the next loop continues there.
+ * and close it with `close()` or `await using`. A record is processed when the loop asks for the next one, or calls
+ * `commit()`. A loop that is left before that puts its record or batch back, so the next loop begins with it.
  * Only one loop at a time can read. Between loops it fetches nothing, and without a group it then needs no closing.
  */
 export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter {
@@ -112,6 +112,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #isLoopWaiting = false;
   #arrival: Deferred<void> = deferred();
   #iterating = false;
+  /** The iterator that has asked for an item last. */
+  #loop: Loop | undefined;
   /** Whether a position that moves without records wakes the loop. Only `until` and {@link progress} need that. */
   #watchesPositions = false;
   /** The message that was taken last, in bytes. */
@@ -142,9 +144,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     checkRack(rack);
     const arrived = (): void => this.#arrival.resolve();
     // The group takes the partitions of deleted topics away, so its members wait for them without a limit.
-    const reading = isOfGroup(options)
-      ? { topicTimeoutMs: Number.POSITIVE_INFINITY, reset: options.autoOffsetReset ?? AUTO_OFFSET_RESET }
-      : { topicTimeoutMs: options.topicTimeoutMs ?? TOPIC_TIMEOUT_MS, reset: options.onOffsetOutOfRange ?? 'fail' };
+    const topicTimeoutMs = isOfGroup(options) ? Number.POSITIVE_INFINITY : (options.topicTimeoutMs ?? TOPIC_TIMEOUT_MS);
     this.#source = source;
     this.#options = options;
     const warnOfFrame = frameWarning(source.ports.logger);
@@ -159,11 +159,12 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       {
         prefetchBytes,
         onCorrupt: onBadRecord === 'fail' ? 'fail' : 'skip',
-        topicTimeoutMs: reading.topicTimeoutMs,
+        topicTimeoutMs,
         isolation,
         rack,
         history: options.history,
-        onOffsetOutOfRange: reading.reset === 'fail' ? 'none' : reading.reset,
+        onOffsetOutOfRange: options.onOffsetOutOfRange ?? 'fail',
+        group: membership?.groupId,
       },
       { onArrival: arrived, onMoved: () => this.#watchesPositions && arrived() },
     );
@@ -194,12 +195,21 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   /**
    * Finds the topics and starts to prefetch, or joins the group and waits for its assignment. The first read does this
-   * too.
+   * too. When it resolves, `latest` stands for an offset, so the consumer gets all records that are sent afterwards.
    *
    * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_ARGUMENT, UNREACHABLE, CLOSED, and what keeps one out of a
    *   group
    */
-  start(): Promise<void> {
+  async start(): Promise<void> {
+    await this.#startReading();
+    const moving = this.#readers.all.filter(({ start }) => start === 'latest' || typeof start === 'object');
+    if (moving.length === 0) return;
+    await this.#whileTied(() => abortable(this.#fetcher.located(moving), this.#aborter));
+    for (const { start, failure } of moving) if (start !== undefined && failure !== undefined) throw failure;
+  }
+
+  /** A loop does not wait for all positions, so that a partition without a leader holds up no other. */
+  #startReading(): Promise<void> {
     this.#want();
     return this.#started();
   }
@@ -292,7 +302,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         // group that still waits for that process admits no member before its session timeout.
         if (isExactlyOnce(options)) await options.producer.transaction(() => undefined, { signal });
         if (letters !== undefined) await letters.prepare(signal);
-        await abortable(this.start(), signal);
+        await abortable(this.#startReading(), signal);
         await this.#recover(signal);
         // What an earlier loop has got counts as processed, unless its transaction has failed.
         this.#readers.uncommitted.clear();
@@ -355,7 +365,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   /** Returns the offset of the next message; undefined while it is unknown. @throws MoldauError INVALID_ARGUMENT */
   position(topic: string, partition: number): bigint | undefined {
     const reader = this.#reader(topic, partition);
-    return reader.hasPosition ? BigInt(reader.position) : undefined;
+    return reader.hasPosition ? BigInt(this.#readers.position(reader)) : undefined;
   }
 
   /**
@@ -409,7 +419,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    * Commits offsets for the group and resolves when they are replicated. Without `offsets` it commits all delivered
    * records, so the caller must have processed them. With `offsets` it commits those (the next offset to read), only
    * for partitions of this member. While the group rebalances or its coordinator changes, it tries again until
-   * `timeoutMs` (default 30,000).
+   * `timeoutMs` (default 30,000). Without a group it stores nothing, and only confirms the current record of a loop.
    *
    * @throws MoldauError UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: the member has lost the partition of the current
    * records, so they are read again; FENCED_INSTANCE_ID, OFFSET_METADATA_TOO_LARGE, INVALID_ARGUMENT, TIMED_OUT, UNREACHABLE
@@ -419,7 +429,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     options: { readonly signal?: AbortSignalLike; readonly timeoutMs?: number } = {},
   ): Promise<void> {
     warnOfUnknownOptions(this.#source.ports.logger, 'consumer.commit', options, CALL_OPTIONS);
-    await this.#member().commit(offsets, options);
+    if (this.#membership === undefined && offsets === undefined) this.#readers.confirm();
+    else await this.#member().commit(offsets, options);
   }
 
   /**
@@ -471,12 +482,13 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   /** Returns the number of records that were not delivered yet, as of the last fetch; undefined while it is unknown. */
   lag(): readonly (PartitionName & { readonly lag: bigint | undefined })[] {
-    return this.#readers.all.map(({ topic, partition, start, highWatermark, position }) => {
+    return this.#readers.all.map((reader) => {
+      const { topic, partition, start, highWatermark } = reader;
       const known = start === undefined && highWatermark >= 0;
       return stringifiable({
         topic,
         partition,
-        lag: known ? BigInt(Math.max(highWatermark - position, 0)) : undefined,
+        lag: known ? BigInt(Math.max(highWatermark - this.#readers.position(reader), 0)) : undefined,
       });
     });
   }
@@ -505,6 +517,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   async #close(drain: boolean): Promise<void> {
     if (drain && this.#runEnding !== undefined) await this.#runEnding.stopped();
     if (drain && this.#loopEnding?.isBusy) await this.#loopEnding.stopped();
+    // A commit in `onRevoked` must not cover a record whose body has not ended.
+    this.#readers.leave();
     this.#abortAsClosed();
     await this.#membership?.close({ drain });
     this.#readers.end();
@@ -614,7 +628,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   /** @throws MoldauError INVALID_ARGUMENT */
   #member(): GroupMembership {
     if (this.#membership !== undefined) return this.#membership;
-    const message = 'this consumer has no group, so it cannot commit: create it with group and topics';
+    const message = 'this consumer has no group, so it cannot commit offsets: create it with group and topics';
     throw new MoldauError('INVALID_ARGUMENT', message);
   }
 
@@ -669,6 +683,10 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     const end = (): Promise<IteratorResult<T>> => {
       if (loop.isReturned) return Promise.resolve({ done: true, value: undefined });
       loop.isReturned = true;
+      if (this.#loop === loop) {
+        this.#readers.leave();
+        this.#membership?.loopLeft();
+      }
       ending?.end();
       if (loop.isWaiting) {
         this.#endReading();
@@ -694,11 +712,12 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #next<T>(take: () => T | undefined, loop: Loop): Promise<IteratorResult<T>> {
     try {
       this.#want();
+      this.#loop = loop;
       this.#isLoopWaiting = true;
       this.#readers.takeBack();
       if (this.#closing !== undefined) this.#abortAsClosed();
       this.#membership?.polled();
-      const mustRecover = this.#membership?.commits.askedForMore() === true;
+      const mustRecover = this.#membership?.commits.askedForMore() === true || this.#readers.unconfirmed !== undefined;
       const value = this.#isStarted && !mustRecover ? this.#deliver(take) : undefined;
       return value === undefined ? this.#nextLater(take, loop, mustRecover) : Promise.resolve({ done: false, value });
     } catch (error) {
@@ -709,7 +728,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   async #nextLater<T>(take: () => T | undefined, loop: Loop, mustRecover: boolean): Promise<IteratorResult<T>> {
     loop.isWaiting = true;
     try {
-      if (!this.#isStarted) await this.start();
+      if (!this.#isStarted) await this.#startReading();
       if (mustRecover) await this.#recover(this.#aborter);
       while (!loop.isReturned && !this.#readers.isAtEnd) {
         const isIdle = !this.#readers.selectReady();
@@ -742,17 +761,20 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     if (value === undefined) return undefined;
     this.#isLoopWaiting = false;
     this.#loopEnding?.delivered();
-    // Only group members commit, so only they need the position of processed records.
+    const record = isOneRecord(value) ? value : undefined;
+    if (record === undefined && !hasMessages(value)) return value;
+    this.#readers.handOut(current, position, positionEpoch, record);
     if (this.#membership !== undefined) {
-      this.#readers.handOut(current, position, positionEpoch, isOneRecord(value) ? value : undefined);
+      this.#readers.uncommitted.handedOut(current, position, positionEpoch);
       this.#membership.handedOut();
     }
     return value;
   }
 
-  /** Returns to the first record that a failed transaction has not committed. @throws MoldauError */
+  /** Returns to the first record that a loop has put back, or a failed transaction has not committed. @throws MoldauError */
   async #recover(signal: AbortSignalLike): Promise<void> {
-    await this.#membership?.commits.recover(signal);
+    if (this.#membership === undefined) this.#readers.putBack();
+    else await this.#membership.commits.recover(signal);
   }
 
   /** The signal of a run ends the work without an error. Returns false if it has aborted. */
@@ -907,4 +929,15 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 /** A loop gets messages or batches. */
 function isOneRecord(value: unknown): value is HandledRecord {
   return typeof value === 'object' && value !== null && 'offset' in value;
+}
+
+/** A report of progress may have none. */
+function hasMessages(value: unknown): boolean {
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    'messages' in value &&
+    Array.isArray(value.messages) &&
+    value.messages.length > 0
+  );
 }

@@ -5,7 +5,8 @@ import type { Message } from '../records/record.ts';
 import type { OffsetCommitter, Transaction } from '../transactions/transaction.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import { FailedRecords } from './failed-records.ts';
-import { isLoss, type KeyedMessage, RecordRun, type RunParts } from './record-run.ts';
+import { isLoss } from './group/committer.ts';
+import { type KeyedMessage, RecordRun, type RunParts } from './record-run.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
 
 /** Time between the transactions of a run that waits for its cluster, or for the standby to take over. */

@@ -12,6 +12,7 @@ import type { DeadLetters } from './dead-letters.ts';
 import type { PartitionReader } from './fetch/partition-reader.ts';
 import type { ReaderSet } from './fetch/reader-set.ts';
 import type { TakenRecord } from './fetch/taken-records.ts';
+import { isLoss } from './group/committer.ts';
 import type { GroupMembership } from './group/group-membership.ts';
 import { RecordLanes } from './record-lanes.ts';
 import type { RunEnding } from './run-ending.ts';
@@ -364,9 +365,4 @@ export class RecordRun<K, V> {
     this.#parts.ports.timers.endOfTurn(() => resolve());
     return promise;
   }
-}
-
-/** Whether a commit was rejected because partitions moved to other members. */
-export function isLoss(error: unknown): boolean {
-  return error instanceof MoldauError && (error.code === 'ILLEGAL_GENERATION' || error.code === 'UNKNOWN_MEMBER_ID');
 }

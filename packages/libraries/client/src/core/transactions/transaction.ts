@@ -1,5 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { MoldauError } from '../base/errors.ts';
+import type { FailureListeners } from '../cluster/client-parts.ts';
 import type { OffsetAndMetadata } from '../cluster/coordinator/committed-offset.ts';
 import type { DelayOptions } from '../records/delays.ts';
 import type { ProducerRecord, RecordMetadata } from '../records/record.ts';
@@ -21,6 +22,8 @@ export interface OffsetTransaction {
    * `aborted`, for each next transaction that cannot begin.
    */
   readonly onEnded: (listener: (outcome: TransactionOutcome) => void) => void;
+  /** The listeners to all failed transactions of the producer's client, which may not be the consumer's. */
+  readonly onFailed: FailureListeners;
   /** Asks the coordinator again to end the transaction. Resolves also if that fails. @throws MoldauError of the signal */
   readonly settle: (signal: AbortSignalLike) => Promise<void>;
 }
@@ -128,7 +131,7 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
 
   /**
    * Commits offsets of the consumer's group in the transaction: without `offsets`, those after all delivered records.
-   * If the transaction then fails and is not repeated, the loop gets these records again. With `offsets` the consumer
+   * If the transaction fails and is not repeated, the loop gets these records again. With `offsets` the consumer
    * keeps its position. The consumer needs `autoCommit: false`.
    *
    * @throws MoldauError by rejection: UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: the member has lost or given up a partition

@@ -119,6 +119,9 @@ export class Transactions<K, V> {
     try {
       await this.#prepare(open);
       return await this.#complete(work, open);
+    } catch (error) {
+      for (const listener of this.#source.onTransactionFailed) listener(this.transactionalId);
+      throw error;
     } finally {
       open.unlink();
       this.#partitions.clear();
@@ -270,6 +273,7 @@ export class Transactions<K, V> {
         },
         unanswered: () => this.#id.offsetsUnanswered(),
         onEnded: (listener) => this.#listeners.push(listener),
+        onFailed: this.#source.onTransactionFailed,
         settle: (signal) => this.#settle(signal),
       };
       await consumer.commitInTransaction(transaction, offsets, { signal: open });

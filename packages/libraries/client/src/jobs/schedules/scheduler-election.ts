@@ -136,13 +136,14 @@ export class SchedulerElection {
       if (lost.some(isFirst)) term.abort(deposed);
     };
     const onAssigned = (assigned: readonly PartitionName[]): void => {
+      for (const { topic, partition } of assigned) member.seek(topic, partition, 'latest');
       if (assigned.some(isFirst)) elected.resolve();
     };
     const member = this.#client.consumer({
       group: topic,
       topics: [topic],
       autoCommit: false,
-      autoOffsetReset: 'latest',
+      onOffsetOutOfRange: 'latest',
       sessionTimeoutMs: SESSION_TIMEOUT_MS,
       heartbeatIntervalMs: HEARTBEAT_INTERVAL_MS,
       metadataMaxAgeMs: TOPIC_CHECK_MS,

@@ -164,7 +164,7 @@ describe('typed consumer', () => {
     const { cluster, client, assignments } = await filled('fail', ['1', '-1', '{', '2']);
     const consumer = client.consumer({ assignments });
     const next = async (): Promise<unknown> => {
-      for await (const { value } of consumer) return value;
+      for await (const { value } of consumer) return await consumer.commit().then(() => value);
       return undefined;
     };
     expect(await cluster.settle(next())).toBe(2);

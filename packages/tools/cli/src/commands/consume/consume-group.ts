@@ -61,7 +61,7 @@ export async function placesOfGroup(
   context.note(`--dry-run: this reads from the offsets of ${options.group}, and neither joins nor commits`);
   return places.map((place) => {
     const offset = committed.get(keyOf(place)) ?? -1n;
-    return offset < place.first || offset > place.end ? place : { ...place, start: offset };
+    return offset < 0n ? place : { ...place, start: offset };
   });
 }
 

@@ -1,8 +1,7 @@
-import { type Assignment, type Isolation, type Message, MoldauError } from '@moldau/client';
+import type { Assignment, Isolation } from '@moldau/client';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
-import { keyOf } from '../../partitions/partition-arguments.ts';
 import { type Place, placesOf } from '../../partitions/record-places.ts';
 import { consumeAsMember, placesOfGroup } from './consume-group.ts';
 import { recordPrinter } from './record-printer.ts';
@@ -40,13 +39,17 @@ export async function consume(context: Context, topics: readonly string[], optio
   let exitCode: number = EXIT.done;
   if (total > 0) {
     const advance = progressOf(context, total);
-    const onDeleted = (partition: string): void => {
-      context.warn(`records of ${partition} were deleted before they were read; reading goes on at its start`);
-      exitCode = EXIT.incomplete;
-    };
+    const { isolation, rack } = options;
+    const until = untilEnd ? places.map(({ topic, partition, end }) => ({ topic, partition, offset: end })) : undefined;
+    // Retention may move the start before the first record is read, which loses nothing that was asked for.
+    const isFromFirst = group === undefined && start.kind !== 'offset';
+    const assignments = places.map(({ topic, partition, first, start: offset }): Assignment => {
+      return { topic, partition, from: isFromFirst && offset === first ? 'earliest' : offset };
+    });
+    await using consumer = (await context.client()).consumer({ assignments, until, isolation, rack, signal });
     let left = count ?? Infinity;
     try {
-      for await (const messages of batchesOf(context, places, options, onDeleted)) {
+      for await (const { messages } of consumer.batches()) {
         const wanted = messages.slice(0, left);
         await printer.print(wanted);
         advance(wanted.length);
@@ -60,38 +63,6 @@ export async function consume(context: Context, topics: readonly string[], optio
   }
   await printer.end();
   return exitCode;
-}
-
-/** Retention may delete records while they are read. The consumer could skip them itself, but would not tell. */
-async function* batchesOf(
-  context: Context,
-  places: readonly Place[],
-  { untilEnd = false, isolation, rack }: ConsumeOptions,
-  onDeleted: (partition: string) => void,
-): AsyncIterable<readonly Message[]> {
-  const client = await context.client();
-  const until = untilEnd ? places.map(({ topic, partition, end }) => ({ topic, partition, offset: end })) : undefined;
-  const next = new Map<string, Assignment['from']>();
-  for (;;) {
-    const assignments = places.map(({ topic, partition, start }) => {
-      return { topic, partition, from: next.get(keyOf({ topic, partition })) ?? start };
-    });
-    await using consumer = client.consumer({ assignments, until, isolation, rack, signal: context.call.signal });
-    try {
-      for await (const batch of consumer.batches()) {
-        const last = batch.messages.at(-1);
-        if (last !== undefined) next.set(keyOf(batch), last.offset + 1n);
-        yield batch.messages;
-      }
-      return;
-    } catch (error) {
-      if (!(error instanceof MoldauError) || error.code !== 'OFFSET_OUT_OF_RANGE') throw error;
-      const { topic, partition } = error;
-      if (topic === undefined || partition === undefined) throw error;
-      next.set(keyOf({ topic, partition }), 'earliest');
-      onDeleted(keyOf({ topic, partition }));
-    }
-  }
 }
 
 /** Returns a function that takes the number of new records. Without an end there is no progress to report. */

@@ -12,6 +12,8 @@ const COMPLETE_SHARE = 0.5;
 export class TransactionLoop {
   readonly #program: Program;
   #producer: Producer<Uint8Array, string>;
+  /** The consumer whose offsets were committed last. */
+  #committing: Consumer<string, string> | undefined;
 
   constructor(program: Program) {
     this.#program = program;
@@ -48,17 +50,18 @@ export class TransactionLoop {
   async #handle(consumer: Consumer<string, string>, message: Message<string, string>): Promise<'done' | 'unknown'> {
     const { handlerFaults, ports, random, signal } = this.#program;
     while (!signal.aborted) {
-      let hasOffsets = false;
+      let hasBegun = false;
       try {
         const isAsInGuide = random.chance(0.5);
         if (isAsInGuide) await handlerFaults.inHandler();
+        hasBegun = true;
         await this.#producer.transaction(async (transaction) => {
           const sent = transaction.send(RESULT_TOPIC, resultOf(this.#program, message));
           // The other form works within the transaction, after its first record is in the log.
           if (!isAsInGuide) await sent.then(() => handlerFaults.inHandler());
-          hasOffsets = true;
           await Promise.all([sent, transaction.commitOffsets(consumer)]);
         });
+        this.#committing = consumer;
         return 'done';
       } catch (error) {
         // The signal has closed the consumer.
@@ -66,8 +69,8 @@ export class TransactionLoop {
         const code = await this.#recover(error);
         if (code === 'ILLEGAL_GENERATION' || code === 'UNKNOWN_MEMBER_ID') return 'done';
         if (code === 'FENCED_INSTANCE_ID') break;
-        // After `commitOffsets` the consumer goes back by itself to the first record that is not committed.
-        if (hasOffsets && random.chance(GO_ON_SHARE)) return 'done';
+        // The consumer goes back by itself. Before its first commit, it does so only when it has a further record.
+        if (hasBegun && this.#committing === consumer && random.chance(GO_ON_SHARE)) return 'done';
         if (code === 'OUTCOME_UNKNOWN' && random.chance(COMPLETE_SHARE)) return await this.#completeCommit();
       }
       await sleep(ports, RETRY_MS);

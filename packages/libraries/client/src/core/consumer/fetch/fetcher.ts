@@ -1,7 +1,8 @@
 import { errorCodeFromNumber, NO_ERROR, type RpcCloseReason, type Timer } from '@moldau/base';
 import type { DivergingEpoch, FetchPush, ReadReplica } from '@moldau/proto';
+import { cleanOffsetAfterRead, continuesHistory } from '@moldau/records';
 import { errorFromCall, errorFromWire, LogTruncatedError, MoldauError, rpcErrorOf } from '../../base/errors.ts';
-import { backoffMs } from '../../base/waiting.ts';
+import { backoffMs, deferred } from '../../base/waiting.ts';
 import type { Leader } from '../../cluster/cluster-metadata.ts';
 import { unreadReason } from '../../cluster/health.ts';
 import type { Isolation } from '../../cluster/isolation.ts';
@@ -10,15 +11,17 @@ import { EARLIEST, LATEST, listOffsets } from '../../cluster/list-offsets.ts';
 import type { Suspects } from '../../cluster/lookout.ts';
 import { FetchStream } from './fetch-stream.ts';
 import type { HistoryCheck } from './history-check.ts';
+import { deletionsMissed, positionLost } from './lost-positions.ts';
 import { type PartitionReader, splitOrNothing } from './partition-reader.ts';
-import { type OffsetReset, type StartFrom, startAfterReset } from './start-position.ts';
+import type { OnOffsetOutOfRange, StartFrom } from './start-position.ts';
 
 /** Options of the consumer that the fetcher needs. */
 export interface FetcherOptions {
   readonly prefetchBytes: number;
   readonly onCorrupt: 'fail' | 'skip';
   readonly topicTimeoutMs: number;
-  readonly onOffsetOutOfRange: OffsetReset;
+  readonly onOffsetOutOfRange: OnOffsetOutOfRange;
+  readonly group: string | undefined;
   readonly isolation: Isolation;
   /** Empty: read from the leaders. */
   readonly rack: string;
@@ -89,6 +92,8 @@ export class Fetcher {
   readonly #events: FetcherEvents;
   readonly #states = new Map<PartitionReader, FetchState>();
   readonly #streams = new Map<string, FetchStream>();
+  /** The callers of {@link located}. */
+  readonly #locating = new Set<{ readonly readers: readonly PartitionReader[]; readonly resolve: () => void }>();
   /** Undefined while the fetcher rests. */
   #unsubscribe: (() => void) | undefined;
   #restsSinceMs = Infinity;
@@ -150,6 +155,24 @@ export class Fetcher {
     }
   }
 
+  /** Resolves when each of these readers has a position, has failed or is removed. */
+  located(readers: readonly PartitionReader[]): Promise<void> {
+    const { promise, resolve } = deferred<void>();
+    this.#locating.add({ readers, resolve });
+    this.#tellLocated();
+    return promise;
+  }
+
+  #tellLocated(): void {
+    const isOpen = (reader: PartitionReader): boolean =>
+      reader.start !== undefined && reader.failure === undefined && this.#states.has(reader);
+    for (const each of this.#locating) {
+      if (!this.#ended && each.readers.some(isOpen)) continue;
+      this.#locating.delete(each);
+      each.resolve();
+    }
+  }
+
   /** Subscribes again, because the reader has a new position. */
   restart(reader: PartitionReader): void {
     const state = this.#states.get(reader);
@@ -198,6 +221,7 @@ export class Fetcher {
   end(): void {
     this.#ended = true;
     this.#disconnect();
+    this.#tellLocated();
   }
 
   #disconnect(): void {
@@ -256,6 +280,7 @@ export class Fetcher {
     }
     if (lookups.length > 0) this.#lookUp(lookups);
     if (silent.size > 0) this.#askForEnds([...silent]);
+    this.#tellLocated();
   }
 
   #leaderEpoch({ reader }: FetchState): number {
@@ -363,7 +388,7 @@ export class Fetcher {
       creditBytes: Math.max(this.#shareBytes - reader.waitingBytes, 0),
       readCommitted: this.#options.isolation === 'read-committed',
       rack: state.leaderOnlyUntilMs === undefined ? this.#options.rack : '',
-      keepsTombstones: this.#options.history?.(reader) !== undefined,
+      keepsTombstones: this.#checksDeletions || this.#options.history?.(reader) !== undefined,
       confirm: reader.awaitsCheck,
     };
     state.creditBytes = wanted.creditBytes + reader.waitingBytes;
@@ -395,7 +420,8 @@ export class Fetcher {
   #isAdmitted(state: FetchState, push: FetchPush, topicId: string): boolean {
     const { reader } = state;
     const history = this.#options.history?.(reader);
-    if (history === undefined) return push.records.length === 0 || this.#isSameLog(state, topicId);
+    if (history === undefined)
+      return push.records.length === 0 || (this.#isSameLog(state, topicId) && this.#hasAllDeletions(state, push));
     const batches = splitOrNothing(push.records)?.map(({ header }) => header) ?? [];
     const verdict = history.admit({
       topicId,
@@ -407,6 +433,24 @@ export class Fetcher {
     if (verdict === 'later') this.#retry(state, false);
     else if (verdict !== 'take') this.#fail(state, verdict);
     return verdict === 'take';
+  }
+
+  /** The option `history` replaces this check, and a consumer that skips lost records needs none. */
+  get #checksDeletions(): boolean {
+    return this.#options.history === undefined && this.#options.onOffsetOutOfRange === 'fail';
+  }
+
+  /** Fails a reader if compaction has dropped tombstones that it has not read, and may need. */
+  #hasAllDeletions(state: FetchState, { purge }: FetchPush): boolean {
+    if (purge === undefined || !this.#checksDeletions) return true;
+    const { reader } = state;
+    const { topic, partition, receiveOffset: offset, cleanOffset } = reader;
+    if (continuesHistory({ position: offset, cleanOffset }, purge)) {
+      reader.cleanOffset = cleanOffsetAfterRead(reader, purge);
+      return true;
+    }
+    this.#fail(state, deletionsMissed({ topic, partition, offset, group: this.#options.group }, purge.purgeOffset));
+    return false;
   }
 
   /** Fails a reader whose topic was created again and has grown past its position, which the leader cannot notice. */
@@ -517,28 +561,36 @@ export class Fetcher {
       partition,
       ...(isFinal && { retriable: false }),
     });
-    if (errorCodeFromNumber(push.errorCode) === 'OFFSET_OUT_OF_RANGE') this.#onOutOfRange(state, error);
+    if (errorCodeFromNumber(push.errorCode) === 'OFFSET_OUT_OF_RANGE') this.#onOutOfRange(state);
     else if (!error.retriable) this.#fail(state, error);
     else if (metadata.learnLeader(topic, partition, push.currentLeader)) this.#leave(state);
     else this.#retry(state, true);
   }
 
-  #onOutOfRange(state: FetchState, error: MoldauError): void {
+  #onOutOfRange(state: FetchState): void {
     const { reader } = state;
-    const { onOffsetOutOfRange } = this.#options;
-    if (onOffsetOutOfRange === 'none') {
-      this.#fail(state, error);
-      return;
+    const { topic, partition, receiveOffset: offset, topicId, unreadStart } = reader;
+    const { onOffsetOutOfRange: to, group } = this.#options;
+    if (topicId !== '' && topicId !== this.#source.metadata.topic(topic)?.topicId) {
+      // The position is of a deleted topic. The group member starts over by itself.
+      this.#retry(state, false);
+    } else if (unreadStart !== undefined) {
+      reader.start = unreadStart;
+      this.#retry(state, false);
+    } else if (to !== 'fail') {
+      this.#source.ports.logger.warn('consumer.offset_reset', { topic, partition, offset, to });
+      reader.start = to;
+      this.#retry(state, false);
+    } else {
+      this.#leave(state);
+      state.phase = 'lookingUp';
+      const { generation } = state;
+      const still = (): boolean => state.generation === generation && !this.#ended;
+      positionLost(this.#source, { topic, partition, offset, group }, LOOKUP_TIMEOUT_MS).then(
+        (error) => still() && this.#fail(state, error),
+        (error: unknown) => still() && this.#onLookupFailed(state, error),
+      );
     }
-    const start = startAfterReset(onOffsetOutOfRange, this.#source.ports.clock.wallMs());
-    this.#source.ports.logger.warn('consumer.offset_reset', {
-      topic: reader.topic,
-      partition: reader.partition,
-      offset: reader.receiveOffset,
-      to: typeof start === 'object' ? start.timestamp : start,
-    });
-    reader.start = start;
-    this.#retry(state, false);
   }
 
   #onCorrupt(state: FetchState, push: FetchPush): void {
@@ -605,19 +657,19 @@ export class Fetcher {
         }
       },
       (error: unknown) => {
-        const failure =
-          error instanceof MoldauError
-            ? error
-            : new MoldauError('UNKNOWN_SERVER_ERROR', `the start offsets could not be found: ${String(error)}`, {
-                cause: error,
-              });
-        for (const state of states.filter(still)) {
-          // A missing topic has its own timeout, which is checked in #awaitTopic.
-          if (failure.retriable || failure.code === 'UNKNOWN_TOPIC_OR_PARTITION') this.#retry(state, true);
-          else this.#fail(state, failure);
-        }
+        for (const state of states.filter(still)) this.#onLookupFailed(state, error);
       },
     );
+  }
+
+  #onLookupFailed(state: FetchState, cause: unknown): void {
+    const failure =
+      cause instanceof MoldauError
+        ? cause
+        : new MoldauError('UNKNOWN_SERVER_ERROR', `the offsets could not be found: ${String(cause)}`, { cause });
+    // A missing topic has its own timeout, which is checked in #awaitTopic.
+    if (failure.retriable || failure.code === 'UNKNOWN_TOPIC_OR_PARTITION') this.#retry(state, true);
+    else this.#fail(state, failure);
   }
 
   /** Returns the start offsets. A time after the last record means the end of the log. */

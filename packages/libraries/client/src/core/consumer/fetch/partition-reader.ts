@@ -73,6 +73,10 @@ export class PartitionReader {
   paused = false;
   /** Whether delivery is stopped, because the partition was just assigned or is about to be given up. */
   withheld = false;
+  /** Whether delivery is stopped until the group has stored where it begins. */
+  isStartUnstored = false;
+  /** The reader needs no tombstone below this offset. Undefined while it has read nothing that one could delete. */
+  cleanOffset: Offset | undefined;
   /** Id of the topic. A topic that was created again under the same name has another id. */
   topicId = '';
   /** Id of the topic from which records were received since the position was set. */
@@ -81,6 +85,10 @@ export class PartitionReader {
   failure: MoldauError | undefined;
   /** Whether the broker has yet to compare the epoch of the start with its log. Even a reader at its end waits for that. */
   isUnchecked = false;
+  /** The start that was asked for, until a record is delivered. */
+  #askedStart: StartFrom | undefined;
+  /** No record lies between this offset and {@link position}. */
+  #recordsEnd: Offset = 0;
   #positionEpoch: LeaderEpoch = -1;
   readonly #passedEpochs = new PassedEpochs();
   #receiveOffset: Offset = 0;
@@ -100,6 +108,7 @@ export class PartitionReader {
     this.topic = topic;
     this.partition = partition;
     this.start = options.start;
+    this.#askedStart = options.start;
     this.#onUnreadable = options.onUnreadable;
   }
 
@@ -151,6 +160,30 @@ export class PartitionReader {
     return typeof this.start === 'bigint' ? { offset: Number(this.start), leaderEpoch: this.startEpoch } : undefined;
   }
 
+  /**
+   * The start that can be looked up again without a loss: the reader has no record yet, and was to begin with whichever
+   * the log still has.
+   */
+  get unreadStart(): StartFrom | undefined {
+    const start = this.#askedStart;
+    return !this.hasWaiting && (start === 'earliest' || typeof start === 'object') ? start : undefined;
+  }
+
+  /**
+   * Moves a place after the last delivered record over the markers and aborted records that follow it. A position before
+   * them would look like a loss once retention or compaction has removed them.
+   */
+  pastMarkers(place: Place): Place {
+    if (this.start !== undefined || place.offset < this.#recordsEnd || place.offset > this.position) return place;
+    let past = place.offset < this.position ? { offset: this.position, leaderEpoch: this.#positionEpoch } : place;
+    for (const { header, records, recordNext } of this.#waiting) {
+      if (!isControl(header) && recordNext !== records?.length) break;
+      const offset = batchEndOffset(header);
+      if (offset > past.offset) past = { offset, leaderEpoch: header.leaderEpoch };
+    }
+    return past;
+  }
+
   get waitingBytes(): number {
     return this.#waitingBytes;
   }
@@ -166,7 +199,7 @@ export class PartitionReader {
 
   /** Whether delivery is stopped. */
   get isHeld(): boolean {
-    return this.paused || this.withheld || this.isAtEnd;
+    return this.paused || this.withheld || this.isStartUnstored || this.isAtEnd;
   }
 
   /** Whether {@link failure} is the next thing to deliver. */
@@ -174,9 +207,11 @@ export class PartitionReader {
     return this.failure !== undefined && !this.hasWaiting && !this.isHeld;
   }
 
-  /** Continues at another position. Received records are dropped. */
+  /** Continues at another position. Received records are dropped. Only with an epoch does that resume an earlier read. */
   seek(to: StartFrom, leaderEpoch: LeaderEpoch = -1): void {
+    if (leaderEpoch < 0) this.cleanOffset = undefined;
     this.start = to;
+    this.#askedStart = to;
     this.startEpoch = leaderEpoch;
     this.failure = undefined;
     this.#drop();
@@ -184,9 +219,10 @@ export class PartitionReader {
 
   /** Continues at a position that it has had. */
   returnTo({ offset, leaderEpoch }: Place): void {
-    const { failure } = this;
+    const { failure, cleanOffset } = this;
     const isOfOldCluster = offset <= this.#movedAt;
     this.seek(BigInt(offset));
+    this.cleanOffset = cleanOffset;
     this.startAt(offset, isOfOldCluster ? -1 : leaderEpoch);
     // Without an epoch, no leader would find the loss again.
     if (isOfOldCluster && failure instanceof LogTruncatedError) this.failure = failure;
@@ -219,6 +255,7 @@ export class PartitionReader {
     // Records received before a reset are delivered first, and the position follows them.
     if (this.hasWaiting) return;
     this.position = offset;
+    this.#recordsEnd = offset;
     this.#positionEpoch = leaderEpoch;
   }
 
@@ -359,6 +396,8 @@ export class PartitionReader {
     const batch = this.#waiting.first;
     assert(batch?.records?.[batch.recordNext] === record, 'the record that is passed is the next one');
     batch.recordNext++;
+    this.#askedStart = undefined;
+    this.#recordsEnd = record.offset + 1;
     this.#advance(record.offset + 1, batch.header.leaderEpoch);
   }
 

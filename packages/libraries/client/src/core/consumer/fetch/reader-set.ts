@@ -1,4 +1,5 @@
 import type { LeaderEpoch, Offset } from '@moldau/base';
+import { MoldauError } from '../../base/errors.ts';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
 import { CarriedReaders } from './carried-readers.ts';
 import type { Fetcher } from './fetcher.ts';
@@ -6,6 +7,9 @@ import type { PartitionReader, Place } from './partition-reader.ts';
 import { Pauses } from './pauses.ts';
 import { type TakenRecord, TakenRecords } from './taken-records.ts';
 import { UncommittedRecords } from './uncommitted-records.ts';
+
+/** Loops that may be left at the same record before one throws. An iterator cannot tell a `break` from a failure. */
+const LEFT_COUNT_MAX = 10;
 
 /** One record that the application handles. */
 export type HandledRecord = PartitionName & { readonly offset: bigint };
@@ -28,6 +32,12 @@ export class ReaderSet {
   #processing: PartitionReader | undefined;
   #processingOffset: Offset = 0;
   #processingEpoch: LeaderEpoch = -1;
+  /** Position after those records. */
+  #processingEnd: Offset = 0;
+  /** Whether the loop was left at those records. */
+  #isLeft = false;
+  /** Where loops were last left in each partition, and how often in a row. */
+  readonly #leftAt = new WeakMap<PartitionReader, { readonly offset: Offset; readonly count: number }>();
   /** What a loop processes, if that is a single record. */
   #processingRecord: HandledRecord | undefined;
   /** Records that a run has taken, by partition. */
@@ -65,7 +75,7 @@ export class ReaderSet {
 
   /** Whether the application processes records of this partition. */
   isProcessing(reader: PartitionReader): boolean {
-    if (this.#processing === reader || this.#taken.get(reader)?.isBusy === true) return true;
+    if ((this.#processing === reader && !this.#isLeft) || this.#taken.get(reader)?.isBusy === true) return true;
     return this.#dropped.some((each) => each.reader === reader && each.taken.isBusy);
   }
 
@@ -77,6 +87,11 @@ export class ReaderSet {
       return { topic: reader.topic, partition: reader.partition, isResumed };
     });
     return this.#isProcessingLost ? [...ofRun, ...this.uncommitted.orphans] : ofRun;
+  }
+
+  /** The partition in which the last loop was left at records that are not confirmed, until {@link putBack}. */
+  get unconfirmed(): PartitionReader | undefined {
+    return this.#isLeft && this.#processingOffset < this.#processingEnd ? this.#processing : undefined;
   }
 
   /** Whether a run has taken records since {@link rewindTaken}. */
@@ -105,7 +120,7 @@ export class ReaderSet {
     this.#turn = 0;
     if (this.#processing !== undefined && gone.has(this.#processing)) {
       this.#processing = undefined;
-      this.#isProcessingLost = true;
+      this.#isProcessingLost = !this.#isLeft;
     }
     for (const reader of readers) {
       this.#drop(reader);
@@ -147,6 +162,11 @@ export class ReaderSet {
     for (const [reader, place] of this.uncommitted.clear()) this.#moveTo(reader, place);
   }
 
+  /** Resolves when each of these readers has a position, has failed or is removed. */
+  located(readers: readonly PartitionReader[]): Promise<void> {
+    return this.#fetcher.located(readers);
+  }
+
   grant(reader: PartitionReader, bytes: number): void {
     this.#fetcher.grant(reader, bytes);
   }
@@ -174,7 +194,40 @@ export class ReaderSet {
     this.#processingRecord = record;
     this.#processingOffset = offset;
     this.#processingEpoch = leaderEpoch;
-    this.uncommitted.handedOut(reader, offset, leaderEpoch);
+    this.#processingEnd = reader.position;
+    this.#isLeft = false;
+  }
+
+  /** The loop ends, and has not said that its current records are processed. */
+  leave(): void {
+    this.#isLeft = true;
+  }
+
+  /** The records of a running loop are processed. */
+  confirm(): void {
+    if (!this.#isLeft) this.takeBack();
+  }
+
+  /**
+   * Continues before the records at which the last loop was left. Until then a commit of offsets can still confirm them.
+   *
+   * @throws MoldauError INVALID_ARGUMENT once for each {@link LEFT_COUNT_MAX} loops, so that a program can go on trying
+   */
+  putBack(): void {
+    const reader = this.unconfirmed;
+    this.#processing = undefined;
+    if (reader === undefined) return;
+    const offset = this.#processingOffset;
+    reader.returnTo({ offset, leaderEpoch: this.#processingEpoch });
+    this.uncommitted.putBack(reader, offset);
+    this.#fetcher.restart(reader);
+    const last = this.#leftAt.get(reader);
+    const count = last?.offset === offset ? last.count + 1 : 1;
+    this.#leftAt.set(reader, { offset, count });
+    if (count % LEFT_COUNT_MAX !== 0) return;
+    const { topic, partition } = reader;
+    const message = `${count} loops in a row were left at offset ${offset} of ${topic}/${partition}, and the next one gets that record again: if it is processed, await consumer.commit() before you leave the loop`;
+    throw new MoldauError('INVALID_ARGUMENT', message, { topic, partition });
   }
 
   /** Sets the position up to which the application has processed its current records. */
@@ -186,21 +239,25 @@ export class ReaderSet {
     this.#taken.get(reader)?.processedUpTo(place);
   }
 
-  /** The application requests more records, so the previous ones are processed. */
+  /** The application requests more records, so the previous ones are processed, unless their loop was left. */
   takeBack(): void {
-    this.#processing = undefined;
+    if (this.unconfirmed === undefined) this.#processing = undefined;
     this.#isProcessingLost = false;
   }
 
   /** Returns the position up to which all records are processed. */
   processed(reader: PartitionReader): Place | undefined {
-    return this.#processing === reader
-      ? { offset: this.#processingOffset, leaderEpoch: this.#processingEpoch }
-      : this.delivered(reader);
+    return this.#processing === reader ? this.#processingPlace : this.delivered(reader);
   }
 
-  /** Returns the position after the records that a loop got, or that a run has processed. */
+  /** Returns the offset of the next record to deliver. */
+  position(reader: PartitionReader): Offset {
+    return this.unconfirmed === reader ? this.#processingOffset : reader.position;
+  }
+
+  /** Returns the position after the records that a loop got and has not put back, or that a run has processed. */
   delivered(reader: PartitionReader): Place | undefined {
+    if (this.unconfirmed === reader) return this.#processingPlace;
     return this.#taken.get(reader)?.place ?? reader.place;
   }
 
@@ -225,6 +282,10 @@ export class ReaderSet {
 
   end(): void {
     this.#fetcher.end();
+  }
+
+  get #processingPlace(): Place {
+    return { offset: this.#processingOffset, leaderEpoch: this.#processingEpoch };
   }
 
   #moveTo(reader: PartitionReader, place: Place): void {

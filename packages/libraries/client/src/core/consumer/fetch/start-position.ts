@@ -7,11 +7,14 @@ import { MoldauError } from '../../base/errors.ts';
  */
 export type StartFrom = 'earliest' | 'latest' | bigint | { readonly timestamp: number };
 
-/** Start position of partitions without a committed offset, and of offsets that the log no longer contains. */
+/** What a consumer does when the log does not contain its position: it fails, or skips to an end of the log. */
+export type OnOffsetOutOfRange = 'fail' | 'earliest' | 'latest';
+
+/** Start position of partitions without a committed offset. */
 export type OffsetReset =
   | 'earliest'
   | 'latest'
-  /** Fail with NO_COMMITTED_OFFSET or OFFSET_OUT_OF_RANGE, until a `seek`. */
+  /** Fail with NO_COMMITTED_OFFSET, until a `seek`. */
   | 'none'
   /** The first record that is at most this old (KIP-1106). */
   | { readonly durationMs: number };

@@ -32,6 +32,10 @@ export class UncommittedRecords {
     return [...this.#orphans.values()].filter(({ isStaged }) => !isStaged);
   }
 
+  get isEmpty(): boolean {
+    return this.#spans.size === 0;
+  }
+
   has(reader: PartitionReader): boolean {
     return this.#spans.has(reader);
   }
@@ -46,6 +50,14 @@ export class UncommittedRecords {
       span.end = reader.position;
       span.isStaged = false;
     }
+  }
+
+  /** The loop gets the records from this offset on again. */
+  putBack(reader: PartitionReader, offset: Offset): void {
+    const span = this.#spans.get(reader);
+    if (span?.start === undefined) return;
+    if (span.start.offset < offset) span.end = offset;
+    else this.#spans.delete(reader);
   }
 
   sought(reader: PartitionReader): void {

@@ -2,14 +2,15 @@
 //
 // 1. A commit covers all records that it stands for, or it is rejected. The coordinator cannot check that: it sees
 //    neither a partition that the request leaves out, nor in which generation a record was handed out.
-// 2. After a transaction with the consumer's offsets has failed, the next record is the first one that is not committed.
-//    If the outcome is unknown, the offsets of the group decide it.
+// 2. After a transaction of the producer that commits the consumer's offsets has failed, the next record is the first
+//    one that is not committed. If the outcome is unknown, the offsets of the group decide it. The first commit shows
+//    which producer that is, so it is rejected if the loop has gone on after a failed transaction of the client.
 import type { AbortSignalLike } from '@moldau/base';
 import { checkedOffset, checkPartitions } from '../../base/checks.ts';
 import { MoldauError } from '../../base/errors.ts';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
 import { backoffMs, delay, throwIfAborted } from '../../base/waiting.ts';
-import type { ClientParts } from '../../cluster/client-parts.ts';
+import type { ClientParts, FailureListeners } from '../../cluster/client-parts.ts';
 import { checkedMetadata, type OffsetAndMetadata } from '../../cluster/coordinator/committed-offset.ts';
 import type { Coordinator } from '../../cluster/coordinator/coordinator.ts';
 import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
@@ -22,6 +23,12 @@ interface Limits {
   readonly signal: AbortSignalLike;
 }
 
+/** A transaction whose outcome is unknown, with its offsets. */
+interface Doubt {
+  readonly transaction: OffsetTransaction;
+  readonly commits: readonly Commit[];
+}
+
 /** Time after which the wait for the outcome of a transaction is logged. */
 const DECIDE_ATTEMPT_MS = 10_000;
 
@@ -30,14 +37,26 @@ export class ApplicationCommits {
   readonly #coordinator: Coordinator;
   readonly #committer: Committer;
   readonly #readers: ReaderSet;
-  /** Transaction whose outcome is unknown, with its offsets. */
-  #unknownOutcome: { readonly transaction: OffsetTransaction; readonly commits: readonly Commit[] } | undefined;
+  #unknownOutcome: Doubt | undefined;
+  /** The same for offsets that the application has named. It matters only if the loop is left at their record. */
+  #unknownNamed: Doubt | undefined;
+  /** The producer whose transaction has committed all delivered records last. */
+  #transactionalId: string | undefined;
+  /** A failed transaction of another producer while records were uncommitted: `passed` once the loop has gone on. */
+  #otherFailure: 'current' | 'passed' | undefined;
   /** Whether the last transaction has failed, and the application has not repeated it. */
   #hasFailed = false;
   /** A partition whose records the loop still has, although their failed transaction was committed after all. */
   #committedAfterAll: PartitionName | undefined;
   /** Whether the application was told of the orphans. */
   #isRejected = false;
+  /** Of this client, and of those whose producers have committed its offsets. */
+  readonly #watched = new Set<FailureListeners>();
+  readonly #onFailed = (transactionalId: string): void => {
+    if (this.#readers.uncommitted.isEmpty) return;
+    if (transactionalId === this.#transactionalId) this.#hasFailed = true;
+    else this.#otherFailure ??= 'current';
+  };
 
   constructor(
     source: ClientParts,
@@ -57,6 +76,7 @@ export class ApplicationCommits {
    */
   async commit(offsets: readonly OffsetAndMetadata[] | undefined, limits: Limits): Promise<void> {
     if (offsets !== undefined) checkPartitions('offsets', offsets);
+    throwIfAborted(limits.signal);
     if (this.#unknownOutcome !== undefined) await this.#decide(limits);
     const readers = this.#readers;
     const commits = offsets?.map((each) => this.#commitOf(each)) ?? this.#delivered();
@@ -64,6 +84,7 @@ export class ApplicationCommits {
     const lost = readers.lostWhileProcessing.filter((each) => offsets === undefined || !each.isResumed);
     this.#reject(lost, offsets, limits.signal);
     if (offsets === undefined) this.#logOrphans();
+    this.#otherFailure = undefined;
     for (const { reader, place } of commits) readers.processedUpTo(reader, place);
     await this.#committer.commit(commits, limits);
   }
@@ -78,8 +99,10 @@ export class ApplicationCommits {
     let commits: readonly Commit[] = [];
     if (offsets === undefined) this.#hasFailed = false;
     else checkPartitions('offsets', offsets);
+    this.#unknownNamed = undefined;
     transaction.onEnded((outcome) => {
       this.#ended(commits, outcome);
+      if (offsets !== undefined && outcome === 'unknown') this.#unknownNamed = { transaction, commits };
       if (offsets !== undefined || outcome === 'committed') return;
       this.#hasFailed = true;
       if (outcome === 'unknown')
@@ -89,6 +112,8 @@ export class ApplicationCommits {
     throwIfAborted(limits.signal);
     if (offsets === undefined && this.#committedAfterAll !== undefined)
       throw this.#rejection(this.#committedAfterAll, 'the last transaction with its records was committed after all');
+    if (offsets === undefined) this.watchFailures(transaction.onFailed);
+    this.#noteProducer(offsets === undefined ? transaction.identity.transactionalId : undefined);
     const orphans = readers.uncommitted.orphans.filter((each) => offsets === undefined || !each.isResumed);
     this.#reject([...readers.lostWhileProcessing, ...orphans], offsets, limits.signal);
     commits = offsets?.map((each) => this.#commitOf(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
@@ -97,10 +122,21 @@ export class ApplicationCommits {
     await this.#committer.commit(commits, { ...limits, transaction });
   }
 
+  /** Hears of the failed transactions of a client, also of those that were not given the offsets. */
+  watchFailures(listeners: FailureListeners): void {
+    this.#watched.add(listeners.add(this.#onFailed));
+  }
+
+  unwatchFailures(): void {
+    for (const listeners of this.#watched) listeners.delete(this.#onFailed);
+    this.#watched.clear();
+  }
+
   /** The application asks for more records. Returns whether {@link recover} must come first. */
   askedForMore(): boolean {
     if (this.#isRejected) this.#readers.uncommitted.forgetOrphans();
     this.#isRejected = false;
+    if (this.#otherFailure !== undefined) this.#otherFailure = 'passed';
     return this.#hasFailed || this.#unknownOutcome !== undefined || this.#readers.hasTaken;
   }
 
@@ -109,13 +145,15 @@ export class ApplicationCommits {
   }
 
   /**
-   * Returns to the first record that a failed transaction or run has not committed. It waits for an unknown outcome as
+   * Returns to the first record that a loop has put back, or a failed transaction or run has not committed. It waits for an unknown outcome as
    * long as a loop waits for records: until the cluster answers.
    *
    * @throws MoldauError
    */
   async recover(signal: AbortSignalLike): Promise<void> {
     const { logger, timers, random } = this.#source.ports;
+    if (this.#readers.unconfirmed !== undefined) this.#unknownOutcome ??= this.#unknownNamed;
+    this.#unknownNamed = undefined;
     for (let attempts = 1; this.#unknownOutcome !== undefined; attempts++) {
       try {
         await this.#decide({ timeoutMs: DECIDE_ATTEMPT_MS, signal });
@@ -126,10 +164,23 @@ export class ApplicationCommits {
         await delay(timers, backoffMs(random, attempts), signal);
       }
     }
+    this.#readers.putBack();
     if (this.#hasFailed) this.#readers.rewindUncommitted();
+    if (this.#readers.uncommitted.isEmpty) this.#otherFailure = undefined;
     this.#readers.rewindTaken();
     this.#hasFailed = false;
     this.#committedAfterAll = undefined;
+  }
+
+  /** @param transactionalId undefined if the application names the offsets @throws MoldauError ILLEGAL_GENERATION */
+  #noteProducer(transactionalId: string | undefined): void {
+    const isNew = transactionalId !== undefined && transactionalId !== this.#transactionalId;
+    const mayBeSkipped = isNew && this.#otherFailure === 'passed';
+    const skipped = mayBeSkipped ? this.#readers.all.find((each) => this.#readers.uncommitted.has(each)) : undefined;
+    if (skipped !== undefined)
+      throw this.#rejection(skipped, 'the loop has gone on after a failed transaction, so its records are read again');
+    this.#transactionalId = transactionalId;
+    this.#otherFailure = undefined;
   }
 
   #ended(commits: readonly Commit[], outcome: TransactionOutcome): void {
@@ -203,7 +254,7 @@ export class ApplicationCommits {
   #delivered(): readonly Commit[] {
     return this.#readers.all.flatMap((reader) => {
       const place = this.#readers.delivered(reader);
-      return place === undefined ? [] : [{ reader, place, metadata: '' }];
+      return place === undefined ? [] : [{ reader, place: reader.pastMarkers(place), metadata: '' }];
     });
   }
 
@@ -226,6 +277,7 @@ export class ApplicationCommits {
     if (reader === undefined)
       throw new MoldauError('INVALID_ARGUMENT', `${topic}/${partition} is not assigned to this member`, details);
     const offset = checkedOffset('offset', given, details);
-    return { reader, place: { offset, leaderEpoch: reader.epochBefore(offset) }, metadata: checkedMetadata(metadata) };
+    const place = reader.pastMarkers({ offset, leaderEpoch: reader.epochBefore(offset) });
+    return { reader, place, metadata: checkedMetadata(metadata) };
   }
 }

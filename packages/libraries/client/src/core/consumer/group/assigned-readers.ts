@@ -7,6 +7,7 @@ import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
 import type { AssignedReader } from '../fetch/carried-readers.ts';
 import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import { type OffsetReset, startAfterReset } from '../fetch/start-position.ts';
+import { cleanOffsetOf } from './clean-offset-mark.ts';
 
 /** Requests for an offset that the responses leave out. After them, the omission is taken to mean that there is none. */
 const OMITTED_ATTEMPTS_MAX = 3;
@@ -18,6 +19,8 @@ export async function assignedReaders(
   partitions: readonly PartitionName[],
   options: CoordinatorOptions & {
     readonly autoOffsetReset: OffsetReset;
+    /** Whether a partition was created after this member had started. */
+    readonly isAdded: (partition: PartitionName) => boolean;
     readonly onUnreadable: OnUnreadable | undefined;
   },
 ): Promise<readonly AssignedReader[]> {
@@ -39,14 +42,21 @@ export async function assignedReaders(
   }
   return partitions.map((name) => {
     const { topic, partition } = name;
-    const { offset, leaderEpoch = -1 } = committed.get(partitionKey(name)) ?? {};
+    const found = committed.get(partitionKey(name));
     const { autoOffsetReset: reset, onUnreadable } = options;
-    const start = reset === 'none' ? 'earliest' : startAfterReset(reset, ports.clock.wallMs());
+    // All records of an added partition are later than the member's `latest`.
+    const isFromFirst = reset === 'none' || (reset === 'latest' && options.isAdded(name));
+    const start = found?.offset ?? (isFromFirst ? 'earliest' : startAfterReset(reset, ports.clock.wallMs()));
     const reader = new PartitionReader(topic, partition, { start, onUnreadable });
     reader.topicId = metadata.topic(topic)?.topicId ?? '';
-    if (offset !== undefined) reader.startAt(Number(offset), leaderEpoch);
-    else if (reset === 'none') reader.failure = nothingCommitted(coordinator.groupId, name);
-    return { reader, committed: offset === undefined ? undefined : Number(offset) };
+    if (found?.offset !== undefined) {
+      reader.startAt(Number(found.offset), found.leaderEpoch);
+      reader.cleanOffset = cleanOffsetOf(found);
+      return { reader, committed: reader.position };
+    }
+    if (reset === 'none') reader.failure = nothingCommitted(coordinator.groupId, name);
+    else reader.isStartUnstored = reset !== 'earliest';
+    return { reader, committed: undefined };
   });
 }
 

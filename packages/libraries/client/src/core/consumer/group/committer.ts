@@ -22,6 +22,7 @@ import { OFFSETS_PER_REQUEST } from '../../cluster/coordinator/group-offsets.ts'
 import type { OffsetTransaction } from '../../transactions/transaction.ts';
 import type { PartitionReader, Place } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
+import { markOf } from './clean-offset-mark.ts';
 
 /** Offset to commit for one partition. */
 export interface Commit {
@@ -117,8 +118,9 @@ export class Committer {
   /** Returns the positions that are processed and not committed, or that a later commit may replace. */
   processed(readers: readonly PartitionReader[]): readonly Commit[] {
     return readers.flatMap((reader) => {
-      const place = this.#readers.processed(reader);
-      if (place === undefined) return [];
+      const processed = this.#readers.processed(reader);
+      if (processed === undefined) return [];
+      const place = reader.pastMarkers(processed);
       const committed = this.#committed.get(reader);
       const requested = this.#requested.get(reader) ?? committed;
       return committed === place.offset && requested === place.offset ? [] : [{ reader, place, metadata: '' }];
@@ -270,9 +272,15 @@ export class Committer {
   }
 }
 
-function toWire({ reader, place, metadata }: Commit) {
+/** Whether a commit was rejected because partitions moved to other members. */
+export function isLoss(error: unknown): boolean {
+  return error instanceof MoldauError && (error.code === 'ILLEGAL_GENERATION' || error.code === 'UNKNOWN_MEMBER_ID');
+}
+
+function toWire({ reader, place, metadata: given }: Commit) {
   const { topic, topicId, partition } = reader;
   const { offset, leaderEpoch } = place;
+  const metadata = given === '' ? markOf(reader.cleanOffset, offset) : given;
   // Uses the topic id, because offsets of a deleted topic are invalid in a new topic of the same name.
   return { topic: topicId === '' ? topic : '', topicId, partition, offset, leaderEpoch, metadata };
 }

@@ -63,6 +63,7 @@ export class GroupMembership {
   /** Time at which the application got its current records; Infinity while it waits for more. */
   #busySinceMs = Infinity;
   #isClosing = false;
+  #isStoringStarts = false;
   /** Number of requests and changes that are under way. */
   #backgroundCount = 0;
   #commitAtMs: number;
@@ -104,6 +105,7 @@ export class GroupMembership {
       readers: hooks.readers,
       onUnreadable: hooks.onUnreadable,
       listener: settings.listener,
+      isAdded: (partition) => this.#topics.isAdded(partition),
       isMember: () => this.#member.generation >= 0,
       aborter: this.#aborter,
     });
@@ -113,7 +115,7 @@ export class GroupMembership {
   }
 
   /**
-   * Joins the group and resolves when the first assignment is known.
+   * Joins the group and resolves when the first assignment is known, and its starts are stored.
    *
    * @throws what {@link throwFailure} throws, and MoldauError
    */
@@ -205,6 +207,11 @@ export class GroupMembership {
     }
   }
 
+  /** A rebalance need not wait for the records of a loop that was left. */
+  loopLeft(): void {
+    this.#partitions.handedBack();
+  }
+
   handedOut(): void {
     this.#busySinceMs = this.#nowMs();
   }
@@ -224,6 +231,13 @@ export class GroupMembership {
       // An automatic commit that arrives late would set the group back.
       const message = 'offsets are committed in transactions only by consumers with autoCommit: false';
       throw new MoldauError('INVALID_ARGUMENT', message);
+    }
+    const left = this.#hooks.readers.unconfirmed;
+    if (transaction !== undefined && offsets === undefined && left !== undefined) {
+      // After a `break` the transaction has a result of that record, and after a failure it has none.
+      const { topic, partition } = left;
+      const message = `the loop was left at a record of ${topic}/${partition} that may not be processed: call commitOffsets before you leave the loop, or pass the offsets`;
+      throw new MoldauError(this.#isClosing ? 'CLOSED' : 'INVALID_ARGUMENT', message, { topic, partition });
     }
     const signal = new LinkedAbortController(this.#aborter, options.signal);
     try {
@@ -314,14 +328,16 @@ export class GroupMembership {
     return this.hasFailed || (this.#member.state === 'out' && (this.isStalled || !this.#protocol.hasJoined));
   }
 
-  /** Watches the topics, and the other members on this machine. Returns a function that ends both. */
+  /** Watches the topics, the transactions of the client, and the other members on this machine, until the result is called. */
   #watch(): () => void {
     const stop = new PureAbortController();
     const unsubscribe = this.#source.metadata.onChange(() => this.#checkTopics());
+    this.commits.watchFailures(this.#source.onTransactionFailed);
     this.#ended.watch(stop, () => this.hasFailed).catch((error: unknown) => this.#fail(error));
     return () => {
       stop.abort();
       unsubscribe();
+      this.commits.unwatchFailures();
       this.#ended.takeNoteBack();
     };
   }
@@ -360,7 +376,7 @@ export class GroupMembership {
     }
     if (this.#member.state === 'left' && !effects.some(({ kind }) => kind === 'leave')) this.#left.resolve();
     if (this.#member.state === 'stable') {
-      this.#started.resolve();
+      if (!this.#hooks.readers.all.some((reader) => reader.isStartUnstored)) this.#started.resolve();
       this.#checkTopics();
     }
     this.#arm();
@@ -398,8 +414,25 @@ export class GroupMembership {
     if (!(await this.#partitions.carryOut(change))) return;
     this.#hooks.changed();
     this.#run(this.#member.changed(this.#nowMs()));
+    this.#storeStartsSoon();
     // The application may have asked for records while `onLost` ran.
     this.#joinIfOut();
+  }
+
+  #storeStartsSoon(): void {
+    const unstored = this.#hooks.readers.all.filter((reader) => reader.isStartUnstored);
+    if (unstored.length > 0 && !this.#isStoringStarts) this.#runInBackground(this.#storeStarts(unstored));
+  }
+
+  async #storeStarts(unstored: readonly PartitionReader[]): Promise<void> {
+    this.#isStoringStarts = true;
+    await this.#partitions.storeStarts(unstored);
+    this.#isStoringStarts = false;
+    // An attempt without a response could arrive after a transaction, and set its offsets back.
+    const mustFence = this.mustBeReplaced && !this.#settings.autoCommit && !this.#isClosing;
+    this.#run(mustFence ? this.#protocol.replaceMember() : []);
+    this.#storeStartsSoon();
+    this.#hooks.changed();
   }
 
   #committingMember() {

@@ -6,12 +6,7 @@ import type { OffsetReset } from '../fetch/start-position.ts';
 import type { AssignorName } from './assignor.ts';
 import { cooperativeStickyAssignor } from './cooperative-sticky-assignor.ts';
 import { asCustom, type CustomAssignor } from './custom-assignor.ts';
-import {
-  AUTO_OFFSET_RESET,
-  type GroupProtocolName,
-  type MembershipOptions,
-  type RebalanceListener,
-} from './membership-options.ts';
+import type { GroupProtocolName, MembershipOptions, RebalanceListener } from './membership-options.ts';
 import { rangeAssignor } from './range-assignor.ts';
 
 const ASSIGNORS: Readonly<Record<AssignorName, CustomAssignor>> = {
@@ -48,13 +43,7 @@ const TIMEOUT_MS_MAX = INT32_MAX;
 
 /** @throws MoldauError INVALID_ARGUMENT */
 export function groupSettings(options: MembershipOptions): ClientGroupSettings {
-  const {
-    group,
-    topics,
-    assignors = DEFAULT_ASSIGNORS,
-    instanceId = '',
-    autoOffsetReset = AUTO_OFFSET_RESET,
-  } = options;
+  const { group, topics, assignors = DEFAULT_ASSIGNORS, instanceId = '', autoOffsetReset = 'earliest' } = options;
   checkText('the name of a group', group);
   checkText('instanceId', instanceId);
   if (group === '') throw invalid('the name of a group must not be empty');

@@ -34,7 +34,10 @@ export interface MembershipOptions {
    * after the other.
    */
   readonly groupProtocol?: GroupProtocolName;
-  /** Default `earliest`, so that the group skips no records. */
+  /**
+   * Where a partition without a committed offset begins. Default `earliest`, so that the group skips no records. A start
+   * that depends on the time is committed before the first record, also without `autoCommit`.
+   */
   readonly autoOffsetReset?: OffsetReset;
   /**
    * Assignors that this member supports, the preferred one first. All members must have one in common. Default
@@ -76,5 +79,3 @@ export interface MembershipOptions {
   readonly metadataMaxAgeMs?: number;
   readonly listener?: RebalanceListener;
 }
-
-export const AUTO_OFFSET_RESET: OffsetReset = 'earliest';

@@ -7,7 +7,7 @@ import type { AssignedReader } from '../fetch/carried-readers.ts';
 import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
 import { assignedReaders } from './assigned-readers.ts';
-import type { Committer } from './committer.ts';
+import { type Committer, isLoss } from './committer.ts';
 import type { MemberChange } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
 import type { RebalanceListener } from './membership-options.ts';
@@ -19,6 +19,8 @@ export interface ChangeParts {
   readonly readers: ReaderSet;
   readonly onUnreadable: OnUnreadable | undefined;
   readonly listener: RebalanceListener;
+  /** Whether a partition was created after this member had started. */
+  readonly isAdded: (partition: PartitionName) => boolean;
   /** Whether the member belongs to a generation, so that its partitions are its own. */
   readonly isMember: () => boolean;
   readonly aborter: LinkedAbortController;
@@ -75,6 +77,29 @@ export class PartitionChanges {
     return true;
   }
 
+  /**
+   * Commits the first positions of these readers, and lets them deliver. Without that, the next member would look up a
+   * later start, and skip the records between.
+   *
+   * @throws MoldauError
+   */
+  async storeStarts(unstored: readonly PartitionReader[]): Promise<void> {
+    const { readers, committer, aborter } = this.#of;
+    for (;;) {
+      await readers.located(unstored);
+      const open = unstored.filter((each) => readers.has(each) && each.start === undefined);
+      try {
+        await committer.commit(committer.processed(open), { timeoutMs: ASSIGN_ATTEMPT_TIMEOUT_MS, signal: aborter });
+        break;
+      } catch (error) {
+        if (!(isLoss(error) || (error instanceof MoldauError && error.retriable))) throw error;
+        this.#source.ports.logger.debug('consumer.start_unstored', { err: error });
+        await delay(this.#source.ports.timers, ASSIGN_RETRY_MS, aborter);
+      }
+    }
+    for (const reader of unstored) reader.isStartUnstored = false;
+  }
+
   /** The application has processed its current records. */
   handedBack(): void {
     this.#returned?.resolve();
@@ -119,7 +144,7 @@ export class PartitionChanges {
 
   async #readersOf(partitions: readonly PartitionName[], isOver: () => boolean): Promise<readonly AssignedReader[]> {
     const { autoOffsetReset } = this.#settings;
-    const { onUnreadable, coordinator, committer, aborter } = this.#of;
+    const { onUnreadable, isAdded, coordinator, committer, aborter } = this.#of;
     await committer.attemptEnded(partitions);
     for (;;) {
       try {
@@ -127,6 +152,7 @@ export class PartitionChanges {
         return await assignedReaders(this.#source, coordinator, partitions, {
           ...limits,
           autoOffsetReset,
+          isAdded,
           onUnreadable,
         });
       } catch (error) {

@@ -1,5 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
+import type { PartitionName } from '../../base/partition-name.ts';
 import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { PartitionCounts } from './assignor.ts';
 import type { MembershipOptions } from './membership-options.ts';
@@ -14,6 +15,8 @@ export class SubscribedTopics {
   /** undefined if the topics have fixed names. */
   readonly #matches: ((topic: string) => boolean) | undefined;
   #names: readonly string[];
+  /** The partitions that the first look has found. */
+  #firstCounts: PartitionCounts | undefined;
   readonly #told = new Set<string>();
 
   constructor(source: ClientParts, wanted: MembershipOptions['topics']) {
@@ -28,10 +31,15 @@ export class SubscribedTopics {
     return this.#names;
   }
 
+  /** Whether a partition, or its topic, was created after the first look. */
+  isAdded({ topic, partition }: PartitionName): boolean {
+    return partition >= (this.#firstCounts?.get(topic) ?? 0);
+  }
+
   /** Fetches the metadata of the topics. Logs a warning for each missing one, once. @throws MoldauError */
   async look(signal: AbortSignalLike): Promise<void> {
     if (this.#matches !== undefined) await this.#match(this.#matches, signal);
-    await this.#source.metadata.ask(this.#names);
+    const counts = await this.counts(this.#names);
     for (const topic of this.#names) {
       const denial = this.#source.metadata.denied(topic);
       // A pattern no longer matches such a topic at the next look.
@@ -43,6 +51,7 @@ export class SubscribedTopics {
         this.#source.ports.logger.warn('consumer.topic_missing', { topic });
       }
     }
+    this.#firstCounts ??= counts;
   }
 
   async #match(matches: (topic: string) => boolean, signal: AbortSignalLike): Promise<void> {

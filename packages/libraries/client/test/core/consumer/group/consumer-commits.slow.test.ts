@@ -22,6 +22,7 @@ import {
   string,
   type Transaction,
 } from '../../../../src/index.ts';
+import { openLoop, takeInLoop } from '../../../support/outcomes.ts';
 
 type Input = Message<Uint8Array, string>;
 type Reading = Consumer<Uint8Array, string>;
@@ -98,7 +99,7 @@ class Scene {
   async copyRest(producer: Writing, consumer: Reading, idleMs = 2_000): Promise<void> {
     const closeLater = () => this.ports.timers.after(idleMs, () => void consumer.close());
     let timer = closeLater();
-    for await (const record of consumer) {
+    for await (const record of openLoop(consumer)) {
       timer.cancel();
       expect(await this.copy(producer, consumer, [record])).toBe('done');
       timer = closeLater();
@@ -188,13 +189,6 @@ function codeOf(promise: Promise<unknown>): Promise<string> {
   );
 }
 
-/** Runs a loop for this number of records. */
-async function take(consumer: Reading, count = 1): Promise<readonly Input[]> {
-  const records: Input[] = [];
-  for await (const record of consumer) if (records.push(record) === count) break;
-  return records;
-}
-
 function fail(): never {
   throw new Error('no tea left');
 }
@@ -212,7 +206,7 @@ describe.each(sampled(WAYS, 2))('commits after a loss, %s with %s', (transport, 
       async (scene) => {
         await scene.write(['a']);
         const [slow, producer] = [scene.consumer({ maxPollIntervalMs: 5_000 }), scene.producer()];
-        const records = await take(slow);
+        const records = await takeInLoop(slow);
         await scene.until(() => slow.assignments().length === 0);
         await scene.copyRest(scene.producer('b'), scene.consumer(), 5_000);
         expect(await scene.copy(producer, slow, records)).toBe('ILLEGAL_GENERATION');
@@ -229,8 +223,8 @@ describe.each(sampled(WAYS, 2))('commits after a loss, %s with %s', (transport, 
       async (scene) => {
         await scene.write(['a'], ['b']);
         const [first, producer] = [scene.consumer(), scene.producer()];
-        const records = await take(first, 2);
-        const third = take(first);
+        const records = await takeInLoop(first, 2);
+        const third = takeInLoop(first);
         await scene.copyRest(scene.producer('b'), scene.consumer(), 5_000);
         // The revoked partition has come back.
         await scene.until(() => first.assignments().length === 2);
@@ -249,7 +243,7 @@ describe('commits of a loop', () => {
     play(async (scene) => {
       await scene.write(['a', 'b']);
       const [consumer, producer] = [scene.consumer({ sessionTimeoutMs: 6_000 }), scene.producer()];
-      const records = await take(consumer);
+      const records = await takeInLoop(consumer);
       scene.cut();
       await scene.sleep(8_000);
       scene.heal();
@@ -268,12 +262,12 @@ describe('commits of a loop', () => {
     play(async (scene) => {
       await scene.write(['a'], ['b']);
       const [first, second] = [scene.consumer(), scene.consumer()];
-      const records = await take(first, 2);
+      const records = await takeInLoop(first, 2);
       await scene.producer().transaction(async (transaction) => {
         for (const { value } of records) await transaction.send(scene.output, { value });
         await transaction.commitOffsets(first);
-        void take(first);
-        void take(second);
+        void takeInLoop(first);
+        void takeInLoop(second);
         await scene.until(() => first.assignments().length === 1);
         await transaction.commitOffsets(first);
       });
@@ -281,8 +275,8 @@ describe('commits of a loop', () => {
       await Promise.all([first.close(), second.close()]);
 
       const plain = scene.consumer({ group: `${scene.name}-plain` });
-      await take(plain, 2);
-      void take(plain);
+      await takeInLoop(plain, 2);
+      void takeInLoop(plain);
       await scene.consumer({ group: `${scene.name}-plain` }).start();
       await scene.until(() => plain.assignments().length === 1);
       await plain.commit();
@@ -298,16 +292,16 @@ describe('commits of a loop', () => {
         return scene.sleep(1_000);
       };
       const consumer = scene.consumer({ maxPollIntervalMs: 5_000, listener: { onLost } });
-      await take(consumer);
+      await takeInLoop(consumer);
       await lost.promise;
-      expect(await take(consumer)).toMatchObject([{ value: 'a' }]);
+      expect(await takeInLoop(consumer)).toMatchObject([{ value: 'a' }]);
     }));
 
   test('a transaction fails if its consumer was closed', () =>
     play(async (scene) => {
       await scene.write(['a']);
       const consumer = scene.consumer();
-      const records = await take(consumer);
+      const records = await takeInLoop(consumer);
       await consumer.close();
       expect(await scene.copy(scene.producer(), consumer, records)).toBe('CLOSED');
       expect(await codeOf(consumer.commit())).toBe('CLOSED');
@@ -317,7 +311,7 @@ describe('commits of a loop', () => {
     play(async (scene) => {
       await scene.write(['a', 'b', 'c']);
       const [consumer, producer] = [scene.consumer(), scene.producer()];
-      const records = await take(consumer, 2);
+      const records = await takeInLoop(consumer, 2);
       expect(await scene.copy(producer, consumer, records, fail)).toBe('Error: no tea left');
       if (what === 'repeats it') expect(await scene.copy(producer, consumer, records)).toBe('done');
       await scene.copyRest(producer, consumer);
@@ -329,7 +323,7 @@ describe('commits of a loop', () => {
     play(async (scene) => {
       await scene.write(['a', 'b']);
       const [consumer, producer] = [scene.consumer(), scene.producer()];
-      await scene.copy(producer, consumer, await take(consumer), fail);
+      await scene.copy(producer, consumer, await takeInLoop(consumer), fail);
       if (what === 'a commit') await consumer.commit();
       else consumer.seek(scene.input, 0, 1n);
       await scene.copyRest(producer, consumer);
@@ -341,7 +335,7 @@ describe('commits of a loop', () => {
     play(async (scene) => {
       await scene.write(['a', 'b']);
       const consumer = scene.consumer();
-      await take(consumer);
+      await takeInLoop(consumer);
       await scene.producer().transaction((transaction) => {
         consumer.seek(scene.input, 0, 'latest');
         return transaction.commitOffsets(consumer);
@@ -358,7 +352,9 @@ describe('commits of a loop', () => {
     play(async (scene) => {
       await scene.write(['a', 'b']);
       const [consumer, producer] = [scene.consumer(), scene.producer()];
-      expect(await scene.copy(producer, consumer, await take(consumer), () => scene.cut(lost))).toBe('OUTCOME_UNKNOWN');
+      expect(await scene.copy(producer, consumer, await takeInLoop(consumer), () => scene.cut(lost))).toBe(
+        'OUTCOME_UNKNOWN',
+      );
       if (lost === 'requests') scene.reset();
       if (which === 'a closed and a new') await producer.close();
       scene.heal();
@@ -378,8 +374,8 @@ describe('commits of a loop', () => {
       const apart = new Scene(host, await booted.promise, 'grpc', 'classic');
       const [consumer, producer] = [scene.consumer(), apart.producer()];
       const cut = (): void => apart.cut('answers');
-      expect(await scene.copy(producer, consumer, await take(consumer), cut)).toBe('OUTCOME_UNKNOWN');
-      expect(await scene.copy(producer, consumer, await take(consumer))).toBe('OUTCOME_UNKNOWN');
+      expect(await scene.copy(producer, consumer, await takeInLoop(consumer), cut)).toBe('OUTCOME_UNKNOWN');
+      expect(await scene.copy(producer, consumer, await takeInLoop(consumer))).toBe('OUTCOME_UNKNOWN');
       scene.heal();
       // The producer connects again.
       await scene.sleep(5_000);
@@ -391,7 +387,7 @@ describe('commits of a loop', () => {
     play(async (scene) => {
       await scene.write(['a', 'b']);
       const [consumer, producer] = [scene.consumer(), scene.producer()];
-      const records = await take(consumer);
+      const records = await takeInLoop(consumer);
       expect(await scene.copy(producer, consumer, records, () => scene.cut())).toBe('OUTCOME_UNKNOWN');
       scene.heal();
       expect(await scene.copy(producer, consumer, records)).toBe('ILLEGAL_GENERATION');
@@ -598,7 +594,7 @@ describe('a commit that is under way', () => {
       async (scene) => {
         await scene.write(['a', 'b']);
         const consumer = scene.consumer({ maxPollIntervalMs: 2_000 });
-        const records = await take(consumer);
+        const records = await takeInLoop(consumer);
         delayPastRejoin(scene, ApiService.commitTransactionOffsets);
         const copied = scene.copy(
           scene.client.producer({ transactionalId: scene.name, value: string() }),
@@ -606,7 +602,7 @@ describe('a commit that is under way', () => {
           records,
         );
         await scene.until(() => consumer.assignments().length === 0);
-        const next = await take(consumer);
+        const next = await takeInLoop(consumer);
         expect(await copied).toBe('done');
         expect(next).toMatchObject([{ value: 'b' }]);
       },
@@ -618,8 +614,9 @@ describe('a commit that is under way', () => {
     play(async (scene) => {
       await scene.write(['a']);
       const consumer = scene.consumer();
-      await take(consumer);
+      await takeInLoop(consumer);
       await consumer.commit();
+      await openLoop(consumer).return?.();
       consumer.seek(scene.input, 0, 0n);
       scene.beforeCall = (method) => method === ApiService.commitOffsets && scene.sleep(1_000);
       const setBack = consumer.commit([{ topic: scene.input, partition: 0, offset: 0n }]);
@@ -827,7 +824,7 @@ describe('a commit without a response', () => {
     play(async (scene) => {
       await scene.write(['a']);
       const consumer = scene.consumer();
-      await take(consumer);
+      await takeInLoop(consumer);
       const producer = scene.client.producer({ transactionalId: scene.name });
       const epochs: number[] = [];
       const committer: Parameters<Open['commitOffsets']>[0] = {

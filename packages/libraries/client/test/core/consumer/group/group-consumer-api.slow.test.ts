@@ -1,13 +1,7 @@
 import { GroupWorld, sleep } from '@moldau/sim';
 import { beforeAll, describe, expect, test } from 'vitest';
-import {
-  type Client,
-  type Consumer,
-  type GroupOptions,
-  type Message,
-  MoldauError,
-  string,
-} from '../../../../src/index.ts';
+import { type Client, type Consumer, type GroupOptions, MoldauError, string } from '../../../../src/index.ts';
+import { takeInLoop } from '../../../support/outcomes.ts';
 
 // All tests share one world. Each has its own group and topic.
 const world = new GroupWorld(21);
@@ -32,16 +26,6 @@ function member(client: Client, topic: string, more: Partial<GroupOptions<Uint8A
   return client.consumer({ group: topic, topics: [topic], value: string(), autoCommit: false, ...more });
 }
 
-async function take(consumer: Consumer<Uint8Array, string>, count: number): Promise<Message<Uint8Array, string>[]> {
-  const taken: Message<Uint8Array, string>[] = [];
-  if (count === 0) return taken;
-  for await (const message of consumer) {
-    taken.push(message);
-    if (taken.length === count) break;
-  }
-  return taken;
-}
-
 async function codeOf(promise: Promise<unknown>): Promise<string> {
   try {
     await promise;
@@ -56,7 +40,7 @@ describe('group consumer: commits', () => {
     const topic = await topicWith(10);
     await world.asAdmin(async (client) => {
       await using consumer = member(client, topic);
-      await take(consumer, 4);
+      await takeInLoop(consumer, 4);
       expect(await consumer.committed()).toEqual([
         { topic, partition: 0, offset: undefined, leaderEpoch: -1, metadata: '' },
       ]);
@@ -66,7 +50,7 @@ describe('group consumer: commits', () => {
       expect(await consumer.committed()).toMatchObject([{ offset: 2n, metadata: 'why', leaderEpoch: 0 }]);
       await consumer.commit([{ topic, partition: 0, offset: 9n }]);
       expect(await consumer.committed()).toMatchObject([{ offset: 9n, leaderEpoch: -1 }]);
-      await take(consumer, 1);
+      await takeInLoop(consumer, 1);
       await consumer.commit();
       const [committed] = await consumer.committed();
       expect(committed).toMatchObject({ offset: 5n });
@@ -74,7 +58,7 @@ describe('group consumer: commits', () => {
     });
     await world.asAdmin(async (client) => {
       await using consumer = member(client, topic);
-      expect(await take(consumer, 2)).toMatchObject([{ offset: 5n }, { offset: 6n }]);
+      expect(await takeInLoop(consumer, 2)).toMatchObject([{ offset: 5n }, { offset: 6n }]);
     });
   });
 
@@ -93,7 +77,7 @@ describe('group consumer: commits', () => {
     await world.asAdmin(async (client) => {
       await using consumer = member(client, topic);
       // The loop ended while the fourth record was still being processed.
-      expect(await take(consumer, 1)).toMatchObject([{ offset: 3n }]);
+      expect(await takeInLoop(consumer, 1)).toMatchObject([{ offset: 3n }]);
     });
   });
 
@@ -121,7 +105,7 @@ describe('group consumer: commits', () => {
       expect(await codeOf(elsewhere)).toBe('INVALID_ARGUMENT');
       expect(await codeOf(consumer.commit([{ topic, partition: 0, offset: -1n }]))).toBe('INVALID_ARGUMENT');
       await using byHand = client.consumer({ assignments: [{ topic, from: 'earliest' }] });
-      expect(await codeOf(byHand.commit())).toBe('INVALID_ARGUMENT');
+      expect(await codeOf(byHand.commit([{ topic, partition: 0, offset: 1n }]))).toBe('INVALID_ARGUMENT');
     });
   });
 
@@ -156,7 +140,7 @@ describe('group consumer: start without a committed offset', () => {
     const found = await world.asAdmin(async (client, ports) => {
       await using consumer = member(client, topic, { autoOffsetReset });
       await consumer.start();
-      const first = take(consumer, 1).then(
+      const first = takeInLoop(consumer, 1).then(
         ([message]) => String(message?.offset),
         (error: unknown) => (error instanceof MoldauError ? error.code : String(error)),
       );
@@ -169,9 +153,9 @@ describe('group consumer: start without a committed offset', () => {
     const topic = await topicWith(3);
     await world.asAdmin(async (client) => {
       await using consumer = member(client, topic, { autoOffsetReset: 'none' });
-      expect(await codeOf(take(consumer, 1))).toBe('NO_COMMITTED_OFFSET');
+      expect(await codeOf(takeInLoop(consumer, 1))).toBe('NO_COMMITTED_OFFSET');
       consumer.seek(topic, 0, 1n);
-      expect(await take(consumer, 1)).toMatchObject([{ offset: 1n }]);
+      expect(await takeInLoop(consumer, 1)).toMatchObject([{ offset: 1n }]);
     });
   });
 
@@ -187,20 +171,20 @@ describe('group consumer: start without a committed offset', () => {
         },
       });
       made.consumer = consumer;
-      expect(await take(consumer, 2)).toMatchObject([{ offset: 3n }, { offset: 4n }]);
+      expect(await takeInLoop(consumer, 2)).toMatchObject([{ offset: 3n }, { offset: 4n }]);
     });
   });
 
-  test('a committed offset out of range is replaced according to autoOffsetReset', async () => {
+  test('a committed offset out of range is replaced only according to onOffsetOutOfRange', async () => {
     const topic = await topicWith(3);
     await world.asAdmin((client) => client.admin().alterGroupOffsets(topic, [{ topic, partition: 0, offset: 99n }]));
     await world.asAdmin(async (client) => {
-      await using consumer = member(client, topic);
-      expect(await take(consumer, 1)).toMatchObject([{ offset: 0n }]);
+      await using consumer = member(client, topic, { onOffsetOutOfRange: 'earliest' });
+      expect(await takeInLoop(consumer, 1)).toMatchObject([{ offset: 0n }]);
     });
     await world.asAdmin(async (client) => {
-      await using consumer = member(client, topic, { autoOffsetReset: 'none' });
-      expect(await codeOf(take(consumer, 1))).toBe('OFFSET_OUT_OF_RANGE');
+      await using consumer = member(client, topic, { autoOffsetReset: 'earliest' });
+      expect(await codeOf(takeInLoop(consumer, 1))).toBe('OFFSET_OUT_OF_RANGE');
     });
   });
 });
@@ -212,9 +196,9 @@ describe('group consumer: reading', () => {
       await using consumer = member(client, topic);
       await consumer.start();
       consumer.pause([{ topic, partition: 0 }]);
-      expect((await take(consumer, 5)).every(({ partition }) => partition === 1)).toBe(true);
+      expect((await takeInLoop(consumer, 5)).every(({ partition }) => partition === 1)).toBe(true);
       consumer.resume();
-      expect((await take(consumer, 5)).every(({ partition }) => partition === 0)).toBe(true);
+      expect((await takeInLoop(consumer, 5)).every(({ partition }) => partition === 0)).toBe(true);
       expect(consumer.position(topic, 0)).toBe(5n);
       expect(consumer.lag()).toEqual([0, 1].map((partition) => ({ topic, partition, lag: 0n })));
     });
@@ -230,7 +214,7 @@ describe('group consumer: reading', () => {
           },
         },
       });
-      expect(await codeOf(take(consumer, 1))).toContain('no room for these');
+      expect(await codeOf(takeInLoop(consumer, 1))).toContain('no room for these');
     });
     // The member leaves when it is closed.
     await world.asAdmin(async (client) => {
@@ -278,7 +262,7 @@ describe('admin client: groups', () => {
     await world.asAdmin(async (client) => {
       const admin = client.admin();
       await using consumer = member(client, topic, { instanceId: 'one' });
-      await take(consumer, 3);
+      await takeInLoop(consumer, 3);
       await consumer.commit();
       expect((await admin.listGroups()).find(({ groupId }) => groupId === topic)).toEqual({
         groupId: topic,

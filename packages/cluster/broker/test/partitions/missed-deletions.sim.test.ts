@@ -1,0 +1,66 @@
+import { type Consumer, MissedDeletionsError, string } from '@moldau/client';
+import { expect, test } from 'vitest';
+import { AbsenceWorld } from './absence-world.ts';
+
+const AT = { topic: 'q', partition: 0 };
+const CODECS = { key: string(), value: string() };
+const MEMBER = { ...CODECS, group: 'g', topics: ['q'] };
+
+/** Deletes bob, and lets compactions drop the tombstone. */
+async function purgeBob(world: AbsenceWorld): Promise<void> {
+  await world.put('bob', null);
+  for (let each = 0; each < 5; each++) {
+    await world.put('tick', 'x'.repeat(3000));
+    await world.run(1000);
+  }
+  expect(world.log(1).purgeOffset).toBeGreaterThan(0);
+}
+
+async function nextKey(consumer: Consumer<string, string>): Promise<string | null> {
+  for await (const { key } of consumer) {
+    await consumer.commit();
+    return key;
+  }
+  return null;
+}
+
+async function prepared(): Promise<AbsenceWorld> {
+  const world = await AbsenceWorld.start('deletions');
+  for (const key of ['ann', 'amy', 'bob']) await world.put(key, 'personal');
+  return world;
+}
+
+/** Returns the key that a new member of the group gets first. */
+function restarted(world: AbsenceWorld, options: { readonly onOffsetOutOfRange?: 'earliest' } = {}) {
+  const consumer = world.user.consumer({ ...MEMBER, ...options });
+  return world.settle(nextKey(consumer).finally(() => consumer.close()));
+}
+
+test('missed deletions: a group that was away fails, until it reads from the start or asks to skip', async () => {
+  const world = await prepared();
+  expect(await restarted(world)).toBe('ann');
+  await purgeBob(world);
+  await expect(restarted(world)).rejects.toThrow(MissedDeletionsError);
+  await expect(restarted(world)).rejects.toThrow('moldau group seek g --topics q --to start');
+  expect(await restarted(world, { onOffsetOutOfRange: 'earliest' })).toBe('amy');
+  await world.settle(world.user.admin().alterGroupOffsets('g', [{ ...AT, offset: 0n }]));
+  expect(await restarted(world)).toBe('ann');
+});
+
+test('missed deletions: a consumer with assignments fails if it has rested too long', async () => {
+  const world = await prepared();
+  const consumer = world.user.consumer({ ...CODECS, assignments: [{ ...AT, from: 'earliest' }] });
+  expect(await world.settle(nextKey(consumer))).toBe('ann');
+  await purgeBob(world);
+  await expect(world.settle(nextKey(consumer))).rejects.toThrow(MissedDeletionsError);
+  consumer.seek('q', 0, 'earliest');
+  expect(await world.settle(nextKey(consumer))).toBe('ann');
+});
+
+test('missed deletions: a first read needs no earlier tombstone, also across restarts or from an offset', async () => {
+  const world = await prepared();
+  await purgeBob(world);
+  expect([await restarted(world), await restarted(world), await restarted(world)]).toEqual(['ann', 'amy', 'tick']);
+  const consumer = world.user.consumer({ ...CODECS, assignments: [{ ...AT, from: 1n }] });
+  expect(await world.settle(nextKey(consumer))).toBe('amy');
+});
