@@ -180,11 +180,14 @@ function compact(world: LogContext, brokerId: NodeId, log: SeenLog, ghost: Repli
   const host = world.brokers.get(brokerId);
   const segments = log.segmentFacts();
   const last = segments.at(-1);
-  const paths = segments.slice(0, -1).map((segment) => `${log.directory}/${segmentName(segment)}.log`);
+  const isLastCompacted = (last?.generation ?? 0) > 0;
+  const closed = isLastCompacted ? segments : segments.slice(0, -1);
+  const paths = closed.map((segment) => `${log.directory}/${segmentName(segment)}.log`);
   // A log with a flipped bit is judged by what it claims to hold.
   if (last === undefined || paths.some((path) => host?.rottenPaths.has(path))) return;
   const batches = paths.map((path) => host?.disk.contents(path) ?? new Uint8Array(0));
-  ghost.compact(0, last.baseOffset, batches);
+  const end = isLastCompacted ? (log.unwrittenChunks[0]?.baseOffset ?? log.endOffset) : last.baseOffset;
+  ghost.compact(0, end, batches);
 }
 
 function noteThinned(
