@@ -28,7 +28,7 @@ test('compaction: by default a tombstone removes its value from a quiet topic in
     for (const value of ['the address', null]) await producer.send(topic, { key: 'ann', value });
   await producer.close();
 
-  await passDays(9);
+  await passDays(8);
   await expect.poll(() => valuesOf('profiles')).toEqual([null]);
   await passDays(21);
   expect(await valuesOf('kept')).toEqual(['the address', null]);

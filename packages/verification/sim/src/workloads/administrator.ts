@@ -110,7 +110,12 @@ export class AdministratorWorkload {
       while (!(await this.#create(admin, AGED_TOPIC, 'flushed', AGED))) await sleep(ports, RETRY_MS);
       topics.agedProducers = await ageTopic(world, client, ports);
     }
-    const compacted = { ...COMPACTED, 'delete.retention.ms': String(tombstoneMs) };
+    const compacted = {
+      ...COMPACTED,
+      'delete.retention.ms': String(tombstoneMs),
+      // In half of the seeds with short-lived tombstones, the cleaner also closes and compacts last segments.
+      ...(tombstoneMs % 2 === 1 && { 'max.compaction.lag.ms': String(tombstoneMs) }),
+    };
     while (!this.ready) {
       this.ready =
         (await this.#create(admin, FLUSHED_TOPIC, 'flushed', UNTOUCHED)) &&

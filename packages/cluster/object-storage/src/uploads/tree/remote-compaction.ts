@@ -75,9 +75,9 @@ export async function compactionEnd(
   const all = (await remote.entriesSplitAt([start, from, end])).filter(({ base }) => base < end);
   const dirty = all.filter((entry) => entry.end > from);
   // Compact without delay once the records that the log had when tiering began are uploaded, because no local record is
-  // deleted before that compaction.
+  // deleted before that compaction. Timestamps do not count, or each extent of an import would cause a compaction.
   const isOverdue =
-    (from < firstCopyEnd && firstCopyEnd <= end) || dirty.some((each) => each.oldestMs < nowMs - lagMsMax);
+    (from < firstCopyEnd && firstCopyEnd <= end) || dirty.some((each) => each.uploadedMs < nowMs - lagMsMax);
   return isOverdue || bytesOf(dirty) > dirtyRatioMin * bytesOf(all) ? end : undefined;
 }
 

@@ -67,14 +67,14 @@ describe('erasure', () => {
     },
   );
 
-  test('a new record makes the copy in the bucket overdue by its own age, not by that of its neighbours', async () => {
+  test('a new record makes the copy in the bucket overdue by its upload, not by its timestamp or its neighbours', async () => {
     const configs = { ...COMPACTED, 'max.compaction.lag.ms': '10000' };
     const world = await tieredWorld('own age', { configs, tuning: { ...TUNING, extentBytes: 20_000 } });
     await world.write(numbered(20));
     await world.run(15_000);
     const steps = vi.spyOn(RemoteCompaction.prototype, 'step');
     onTestFinished(() => steps.mockRestore());
-    await world.write(['new=1']);
+    await world.write(['new=1'], 1000);
     await world.run(9000);
     expect(steps).not.toHaveBeenCalled();
     await world.run(5000);
