@@ -74,7 +74,7 @@ export {
 } from './oauth/identity-providers.ts';
 export { type ClaimRules, type Claims, claimAt, judgeClaims } from './oauth/token-claims.ts';
 export * from './object-storage.ts';
-export { SINK_OFFSET_METADATA, STREAMS_OFFSET_PREFIX } from './offset-marks.ts';
+export { SINK_OFFSET_PREFIX, STREAMS_OFFSET_PREFIX } from './offset-marks.ts';
 export { partitionPoint } from './partition-point.ts';
 export { hasPlumbingSuffix, isPlumbingTopic, PLUMBING_SEGMENT_BYTES } from './plumbing-topics.ts';
 export type {

@@ -2,5 +2,5 @@
 
 /** The metadata of each offset of a stream application begins with this. */
 export const STREAMS_OFFSET_PREFIX = 'streamTimeMs=';
-/** The metadata of each offset of a sink connector. Its group can have any name. */
-export const SINK_OFFSET_METADATA = 'moldau-connect';
+/** The metadata of each offset of a sink connector begins with this. Its group can have any name. */
+export const SINK_OFFSET_PREFIX = 'moldau-connect';

@@ -1,3 +1,4 @@
+import { SINK_OFFSET_PREFIX } from '@moldau/base';
 import { type Consumer, MissedDeletionsError, string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { AbsenceWorld } from './absence-world.ts';
@@ -63,4 +64,24 @@ test('missed deletions: a first read needs no earlier tombstone, also across res
   expect([await restarted(world), await restarted(world), await restarted(world)]).toEqual(['ann', 'amy', 'tick']);
   const consumer = world.user.consumer({ ...CODECS, assignments: [{ ...AT, from: 1n }] });
   expect(await world.settle(nextKey(consumer))).toBe('amy');
+});
+
+test('missed deletions: the commits of a sink are checked too, and an application keeps its own metadata', async () => {
+  const world = await prepared();
+  await purgeBob(world);
+  const commitFirst = async (group: string, metadata: string): Promise<string | undefined> => {
+    await using consumer = world.user.consumer({ ...MEMBER, group, autoCommit: false });
+    await consumer[Symbol.asyncIterator]().next();
+    await consumer.commit([{ ...AT, offset: 1n, metadata }]);
+    return (await consumer.committed())[0]?.metadata;
+  };
+  expect(await world.settle(commitFirst('own', 'mine'))).toBe('mine');
+  await world.settle(commitFirst('g', SINK_OFFSET_PREFIX));
+  expect(await restarted(world)).toBe('amy');
+  await world.settle(commitFirst('sink', SINK_OFFSET_PREFIX));
+  await world.put('bob', 'again');
+  await purgeBob(world);
+  await expect(world.settle(nextKey(world.user.consumer({ ...MEMBER, group: 'sink' })))).rejects.toThrow(
+    MissedDeletionsError,
+  );
 });

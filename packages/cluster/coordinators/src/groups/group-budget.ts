@@ -1,5 +1,5 @@
 /** Keeps the groups of a broker within its budget, see `runtime/budget.ts`. */
-import { counted, SINK_OFFSET_METADATA, STREAMS_OFFSET_PREFIX } from '@moldau/base';
+import { counted, SINK_OFFSET_PREFIX, STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import { topicOfResentGroup } from '@moldau/records';
 import { BUDGET_SHARE, longestIdle } from '../runtime/budget.ts';
@@ -64,7 +64,7 @@ function isKept(groupId: string, offsets: GroupOffsets): boolean {
 }
 
 function isOfService({ isMirrored, metadata }: OffsetEntry): boolean {
-  return isMirrored === true || metadata === SINK_OFFSET_METADATA || metadata.startsWith(STREAMS_OFFSET_PREFIX);
+  return isMirrored === true || metadata.startsWith(SINK_OFFSET_PREFIX) || metadata.startsWith(STREAMS_OFFSET_PREFIX);
 }
 
 /**

@@ -3,12 +3,13 @@
  * gathered there, or a slice of it. The loop and the callbacks of rebalances take turns in calling the connector.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { present, Semaphore, SINK_OFFSET_METADATA } from '@moldau/base';
+import { present, Semaphore, SINK_OFFSET_PREFIX } from '@moldau/base';
 import {
   type Consumer,
   LogTruncatedError,
   type Message,
   type MessageBatch,
+  type OffsetAndMetadata,
   type PartitionName,
   PositionLostError,
   type Producer,
@@ -213,11 +214,17 @@ export class SinkRun {
     this.#noteIdleness();
     const cluster = task.assigned && (await this.#attempt.client.admin().describeCluster());
     const starts = (await this.#waitFor('take its partitions', task.assigned?.(partitions, cluster?.restoreId))) ?? [];
+    const committed = starts.length === 0 ? [] : await this.#consumer.committed(partitions);
+    const named = new Map(committed.map((each) => [partitionKey(each), each.metadata.split(' ')]));
     const assigned = this.#assigned();
     const added = new Set(partitions.map(partitionKey).filter((key) => assigned.has(key)));
     for (const start of starts.filter((each) => added.has(partitionKey(each)))) {
       this.#selfStored.add(partitionKey(start));
-      this.#seek(start);
+      // The group's offset is the same one, but beyond the markers that follow it, which the log may have dropped.
+      const isPastMarkers =
+        named.get(partitionKey(start))?.includes(nameOf(start)) &&
+        (this.#consumer.position(start.topic, start.partition) ?? 0n) > start.offset;
+      if (!isPastMarkers) this.#seek(start);
     }
   }
 
@@ -247,8 +254,9 @@ export class SinkRun {
     if (!this.#assigned().has(partitionKey(at))) return;
     const lost = present(this.#consumer.position(at.topic, at.partition), 'a lost position');
     const [{ offset = lost, leaderEpoch = -1 } = {}] = await this.#consumer.committed([at]);
-    if (leaderEpoch >= 0 || offset === lost) {
-      await this.#consumer.commit([{ ...at, offset: lost }]);
+    const isMoved = leaderEpoch < 0 && (lost < error.nearestOffset ? offset > lost : offset < lost);
+    if (!isMoved) {
+      await this.#consumer.commit([marked({ ...at, offset: lost })]);
       throw error;
     }
     if (offset < lost) await this.#rewind(task, { ...at, offset }, false);
@@ -283,7 +291,7 @@ export class SinkRun {
     this.#consumer.seek(topic, partition, offset);
     await this.#attempt.link.notices.during(
       'the cluster to commit offsets',
-      this.#consumer.commit([{ topic, partition, offset, metadata: SINK_OFFSET_METADATA }]),
+      this.#consumer.commit([marked({ topic, partition, offset })]),
     );
     await this.#assign(task, [{ topic, partition }]);
   }
@@ -378,8 +386,7 @@ export class SinkRun {
       return offset === progress.committed ? [] : [{ ...progress, offset }];
     });
     if (offsets.length === 0) return;
-    const marked = offsets.map((each) => ({ ...each, metadata: SINK_OFFSET_METADATA }));
-    await notices.during('the cluster to commit offsets', this.#consumer.commit(marked));
+    await notices.during('the cluster to commit offsets', this.#consumer.commit(offsets.map(marked)));
     this.#attempt.progressed();
     for (const each of offsets) this.#progress.set(partitionKey(each), { ...each, committed: each.offset });
     this.#attempt.link.counters.commits++;
@@ -420,4 +427,13 @@ export class SinkRun {
 
 function placeOf({ topic = '', partition = 0 }: PositionLostError): PartitionName {
   return { topic, partition };
+}
+
+/** The consumer moves a commit over markers, so the metadata has the offset that the task knows. */
+function marked(commit: OffsetAndMetadata): OffsetAndMetadata {
+  return { ...commit, metadata: `${SINK_OFFSET_PREFIX} ${nameOf(commit)}` };
+}
+
+function nameOf({ offset }: { readonly offset: bigint }): string {
+  return `offset=${offset}`;
 }

@@ -163,6 +163,21 @@ describe.concurrent('sink task', () => {
     await eventually(() => expect(told(name)).toEqual([`${name} d`]));
   });
 
+  test('it has lost nothing if only a marker after the offset of the connector was deleted', async () => {
+    await cluster.createTopic('marker', { partitions: 1 });
+    await using producer = client.producer({ transactionalId: 'marker', value: string() });
+    const send = (value: string) => producer.transaction((open) => open.send('marker', { value }));
+    await send('a');
+    await rig.put('marker', { ...sink, topics: 'marker' });
+    await rig.offsets('marker', { kafka_offset: 2 });
+    await rig.call('PUT', '/connectors/marker/stop');
+    await client.admin().deleteRecords([{ topic: 'marker', partition: 0, before: 2n }]);
+    await rig.put('marker', { ...sink, topics: 'marker', start: 1 });
+    await rig.call('PUT', '/connectors/marker/resume');
+    await send('b');
+    await eventually(() => expect(told('marker')).toContain('marker b'));
+  });
+
   test('a dead letter that the cluster rejects keeps its offset from being committed', async () => {
     await cluster.createTopic('f-dead', { configs: { 'max.message.bytes': '100' } });
     await write(client, 'f', 'reject');
