@@ -107,7 +107,8 @@ test('mirrored groups: a failback lowers all positions, and the next failover wa
     await expect(world.failOver(false, { ...back, timeoutMs: 2_000 })).rejects.toThrow('has members in this cluster');
     await consumeTo(west, 6);
     await world.failOver(false, back);
-    expect([await committed(east), await committed(east, 'other')]).toEqual([6, 6]);
+    // The commit of the member includes the marker of the failover.
+    expect([await committed(east), await committed(east, 'other')]).toEqual([7, 6]);
     expect(await work(world, east)).toEqual(['new 1']);
   }));
 
