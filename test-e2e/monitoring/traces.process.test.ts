@@ -203,9 +203,6 @@ test('OpenTelemetry: failed records mark their spans, and fail flush and their t
 test('OpenTelemetry: each attempt of a worker has a span, and channels still get it', async () => {
   const processed = subscribe('process');
   const client = connect({ openTelemetry });
-  await client
-    .admin()
-    .alterConfigs([{ type: 'group', name: topic, setting: 'share.auto.offset.reset', value: 'earliest' }]);
   await client.producer(TEXT).send(topic, { value: 'a' });
   client.worker(topic, { ...TEXT, group: topic, backoff: { firstMs: 1 } }, ({ attempt }) => {
     if (attempt === 1) throw new RangeError('not yet');

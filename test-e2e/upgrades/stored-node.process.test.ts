@@ -103,6 +103,8 @@ test('stored node: a directory of level 12 opens with its delayed run and its to
   cpSync(path.join(import.meta.dirname, 'samples/level-12'), directory, { recursive: true });
   const { grpc } = await nodes.untilReady('queue', nodes.start('queue', combined(await freePort(), directory)));
   await using client = createClient({ bootstrap: [grpc] });
+  await expect(client.worker('mails', { group: 'mailers' }, () => undefined).ready).rejects.toThrow('level 17');
+  await client.admin().updateFeatures('metadata.version', 18);
   const offsets: bigint[] = [];
   const worker = client.worker('mails', { group: 'mailers' }, ({ offset }) => offsets.push(offset));
   await client.producer().send('mails', { value: null });

@@ -149,17 +149,18 @@ test('queue declaration: the queues of a topic have their own bytes, and the lon
   expect(topicConfig(scene.image, 'q')).toMatchObject({ jobIdWindowMs: 9000, queues });
 });
 
-test('queue declaration: a queue of 0.2 migrates with its start, and keeps failed jobs only if it asks', () => {
+test('queue declaration: a queue of 0.2 migrates with its start, and keeps failed jobs from its first change on', () => {
   const scene = new Scene();
   for (const change of ['group q errors.deadletterqueue.topic.name dlq.q', 'topic q queue.groups q'])
     scene.alter(change);
-  expect(scene.declare(RULES, { startsAtEnd: true }).queue).toMatchObject({
+  expect(scene.declare(RULES, { startsAtEnd: true, mode: 'create' }).queue).toMatchObject({
     isStored: true,
     starts: [],
     keepsFailed: false,
   });
   expect(topicConfig(scene.image, 'dlq.q').retentionMs).toBe(604_800_000);
-  expect(scene.declare({ maxFailed: 5 }).queue).toMatchObject({ keepsFailed: true, failedMax: 5 });
+  expect(scene.declare(RULES, { mode: 'advance' }).queue).toMatchObject({ keepsFailed: true });
+  expect(topicConfig(scene.image, 'dlq.q').retentionMs).toBe(-1);
 });
 
 test('queue declaration: level 18 stores it for a queue of 0.2, whose clients can still change its limits', () => {
@@ -197,11 +198,19 @@ test('queue declaration: the copy of a mirror does not change a queue of its nam
   expect(() => scene.declare({}, { topic: 'far', copy })).toThrow('belongs to topic q');
 });
 
+test('queue declaration: the copy of a mirror gets no queue of its own', () => {
+  const scene = new Scene();
+  scene.create('far', { 'mirror.state': 'mirroring' });
+  expect(() => scene.declare({}, { topic: 'far' })).toThrow('read the copy with a consumer');
+});
+
 test('queue declaration: a topic that is made anew keeps failed jobs, also if its creator declares second', () => {
   const scene = new Scene();
   for (const change of ['group q errors.deadletterqueue.topic.name dlq.q', 'topic q queue.groups q'])
     scene.alter(change);
-  expect(scene.declare(RULES).declare(RULES, { mode: 'create', isTopicNew: true }).queue?.keepsFailed).toBe(true);
+  expect(
+    scene.declare(RULES, { mode: 'create' }).declare(RULES, { mode: 'create', isTopicNew: true }).queue?.keepsFailed,
+  ).toBe(true);
 });
 
 test('queue declaration: a new queue does not inherit the limits of a deleted one', () => {
@@ -284,6 +293,6 @@ test.each([
   scene.create('dlq.old', { 'errors.deadletterqueue.group.enable': 'true' });
   expect(scene.alter('group q errors.deadletterqueue.topic.name dlq.old')).toBe('ok');
   expect(scene.alter('topic q queue.groups q')).toBe('ok');
-  for (const rules of [...earlier, RULES]) scene.declare(rules, { mode: 'update' });
+  for (const rules of [...earlier, RULES]) scene.declare(rules, { mode: 'update' }, ['q', 'dlq.q', 'dlq.old']);
   expect(queueRecordsOf(scene.image, 'q').flatMap(letterTopicsOf)).toEqual(['dlq.q', 'dlq.old']);
 });

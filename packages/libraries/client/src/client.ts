@@ -9,7 +9,6 @@ import {
 } from '@moldau/base';
 import { Admin } from './admin/admin.ts';
 import type { AdminOptions } from './admin/calls/admin-options.ts';
-import { topicConfigsReader } from './admin/cluster/config-admin.ts';
 import { ReportSender } from './admin/reports/report-sender.ts';
 import type { Reporter, ReportSource } from './admin/reports/report-types.ts';
 import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/setup/ensure-topic.ts';
@@ -50,12 +49,10 @@ import { kafkaPorts } from './core/kafka/connection/kafka-ports.ts';
 import { KafkaRpc } from './core/kafka/kafka-rpc.ts';
 import type { ClientPorts, LibraryPorts } from './core/ports/ports.ts';
 import { BusyProducers } from './core/producer/busy-producers.ts';
-import { DelayRetention } from './core/producer/delay-retention.ts';
 import { Producer, type ProducerPools } from './core/producer/producer.ts';
 import type { ProducerOptions } from './core/producer/producer-options.ts';
 import { ProducerWarnings } from './core/producer/producer-warnings.ts';
 import { SequencePool } from './core/producer/sequence-pool.ts';
-import { StartingWorkers } from './core/producer/starting-workers.ts';
 import { StreamPool } from './core/producer/stream-pool.ts';
 import { registeredCodecs } from './core/typed/registered-codecs.ts';
 import { Registrations } from './core/typed/registrations.ts';
@@ -70,6 +67,7 @@ import {
 import { Outbox, type OutboxOptions } from './jobs/outbox/outbox.ts';
 import { outboxTable } from './jobs/outbox/outbox-table.ts';
 import { checkOptionNames, type DeclaredQueue, isDeclaredQueue } from './jobs/queue/declared-queue.ts';
+import { impliedSetup } from './jobs/queue/implied-queue.ts';
 import { Queue } from './jobs/queue/queue.ts';
 import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './jobs/queue/queue-options.ts';
 import { ensureQueue, type QueueParts, queuesUnsupported, workerSetup } from './jobs/queue/queue-setup.ts';
@@ -156,7 +154,6 @@ export class Client {
   readonly #pools: ProducerPools;
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
-  readonly #startingWorkers: StartingWorkers;
   readonly #heldRecords: WorkerPeers = new Set();
   readonly #signal: AbortSignalLike | undefined;
   readonly #isKafka: boolean;
@@ -230,13 +227,11 @@ export class Client {
       streams: new StreamPool(ports, this.#connections),
       sequences: new SequencePool(),
       warnings: new ProducerWarnings(ports.logger),
-      delayRetention: new DelayRetention({ ports, readTopicConfigs: topicConfigsReader(this.#source) }),
     };
     if (options.onFailover !== undefined) this.onFailover(options.onFailover);
     registerParts(this, this.#source);
     this.#admin = new Admin(this.#source);
     this.#registrations = ports.registry && new Registrations(ports.registry, ports.logger);
-    this.#startingWorkers = new StartingWorkers(ports.timers);
     this.#signal = options.signal;
     this.#signal?.addEventListener('abort', this.#onAbort, { once: true });
   }
@@ -253,7 +248,6 @@ export class Client {
       {
         ...this.#source,
         registrations: this.#registrations,
-        startingWorkers: this.#startingWorkers,
         isKafka: this.#isKafka,
         pools: this.#pools,
         busyProducers: this.#producers,
@@ -295,9 +289,8 @@ export class Client {
   /**
    * Starts a worker, which passes the records of the topic to the handler. The workers of a group share the records, also
    * those of one partition. If the handler throws, the record is handled again later. Jobs have the types of a typed
-   * topic, or those of the codecs; without a codec, bytes. Records that this client sends to the topic wait until the
-   * worker is `ready`, so that a new group gets them. The worker of a declared queue sets the queue up, and gets all
-   * its jobs, whenever they were sent.
+   * topic, or those of the codecs; without a codec, bytes. The worker sets its queue up, and gets all its jobs,
+   * whenever they were sent. On a topic, that queue has the name of the group.
    *
    * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION, CLOSED
    */
@@ -345,14 +338,10 @@ export class Client {
       handler,
       peers: this.#heldRecords,
       onClosed,
-      isKafka: this.#isKafka,
+      setup: impliedSetup(this.#queueParts, name, options),
+      needsValue: false,
     });
     this.#shutdown.workers.add(worker);
-    this.#startingWorkers.add(name, {
-      group: options.group,
-      ready: worker.ready,
-      reason: () => worker.health().reason,
-    });
     return worker;
   }
 
@@ -363,21 +352,15 @@ export class Client {
   ): Worker<unknown, unknown> {
     const parts = this.#partsFor(queue);
     checkOptionNames('the worker of a queue', given, QUEUE_WORKER_OPTIONS);
-    const options = {
-      ...given,
-      ...queue.rules,
-      group: queue.name,
-      from: 'earliest',
-      isolation: 'read-committed',
-    } as const;
+    const options = { ...given, ...queue.rules, group: queue.name };
     const worker: Worker<unknown, unknown> = new Worker(this.#source, queue.topic.name, options, {
       readFields: typedFields([queue.topic]),
       handler,
       peers: this.#heldRecords,
       onClosed: () => this.#shutdown.workers.delete(worker),
-      isKafka: false,
       election: new SchedulerElection(this, { queue: queue.name, topic: queue.topic.name }),
-      setUpQueue: workerSetup(parts, queue),
+      setup: workerSetup(parts, queue),
+      needsValue: true,
     });
     this.#shutdown.workers.add(worker);
     return worker;
@@ -403,7 +386,6 @@ export class Client {
         ...this.#partsFor(declared),
         schedules: this.#schedulesContext(declared.name),
         pools: this.#pools,
-        startingWorkers: this.#startingWorkers,
         onClosed,
       },
       declared,

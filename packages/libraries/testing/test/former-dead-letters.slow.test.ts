@@ -1,4 +1,4 @@
-import { defineQueue, string } from '@moldau/client';
+import { createClient, defineQueue, string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { type Cluster, startCluster } from '../src/index.ts';
 
@@ -80,7 +80,8 @@ test('former dead-letter topic: a queue of 0.2 keeps the failed jobs from before
   await client.producer({ value: string() }).send('mails', { value: 'job' });
   {
     const options = { group: 'mails', from: 'earliest', retries: 0, deadLetterTopic: 'dlq.old' } as const;
-    await using _worker = client.worker('mails', options, () => Promise.reject(new Error('no')));
+    await using old = createClient({ bootstrap: cluster.kafka.map((address) => `kafka://${address}`) });
+    await using _worker = old.worker('mails', options, () => Promise.reject(new Error('no')));
     const ends = () => client.admin().listOffsets([{ topic: 'dlq.old', partition: 0, at: 'latest' }]);
     await expect.poll(ends, WAIT).toMatchObject([{ offset: 1n }]);
   }

@@ -69,6 +69,33 @@ test('identity: a reminder is moved by cancelling it and sending its id again', 
   expect(await queue.job('booking')).toMatchObject({ state: 'delayed', offset: 1n });
 });
 
+test('identity: failing frees the id, and a resent job holds it and is never dropped', async () => {
+  const declared = defineQueue('payouts', { value, retries: 0 });
+  const queue = client.queue(declared);
+  const ran: string[] = [];
+  await using _worker = client.worker(declared, {}, (job) => {
+    ran.push(`${job.id} ${job.value}`);
+    if (job.value === 'bad') throw new Error('no such account');
+  });
+  const ends = (id: string, state: string) => expect.poll(() => queue.job(id), WAIT).toMatchObject({ state });
+  const isDuplicate = async (id: string, text: string) => (await queue.send(text, { id })).duplicate;
+  const resend = (id: string, text: string, delay = 0) =>
+    client.producer().send(declared.topic, { value: text, headers: { '__job.id': id, '__job.resent': '' } }, { delay });
+  for (const id of ['a', 'b']) {
+    await queue.send('bad', { id });
+    await ends(id, 'failed');
+  }
+  expect([await isDuplicate('a', 'again'), await isDuplicate('a', 'dropped')]).toEqual([false, true]);
+  await resend('a', 'resent');
+  await resend('b', 'waits', 3_600_000);
+  expect(await isDuplicate('b', 'dropped')).toBe(true);
+  await queue.cancel('b');
+  await resend('b', 'bad');
+  await ends('b', 'failed');
+  expect(await isDuplicate('b', 'again')).toBe(false);
+  await expect.poll(() => ran, WAIT).toEqual(['a bad', 'b bad', 'a again', 'a resent', 'b bad', 'b again']);
+});
+
 test('headers: a handler gets only those of the user, and others that are passed on have no effect', async () => {
   const declared = defineQueue('packing', { topic: defineTopic('parcels', { value, partitions: 1 }) });
   const queue = client.queue(declared);
@@ -99,6 +126,22 @@ test('fate: it is known for its window, also if the job has waited beyond the re
   await expect.poll(() => stateAfter(24), WAIT).toBe('unknown');
 });
 
+test('retention: the job of a worker on a topic outlasts it', async () => {
+  await cluster.createTopic('invoices', { partitions: 1 });
+  const ran: (string | null)[] = [];
+  const work = () => client.worker('invoices', { group: 'billing', value }, (job) => void ran.push(job.value));
+  const send = (text: string, delay: number) =>
+    client.producer({ value }).send('invoices', { value: text, timestamp: cluster.clock.now() }, { delay });
+  const first = work();
+  await first.ready;
+  await first.close();
+  await send('in 14 days', 14 * 86_400_000);
+  for (let day = 0; day < 15; day++) await cluster.clock.advance(86_400_000);
+  await send('today', 0);
+  await using _worker = work();
+  await expect.poll(() => ran.toSorted(), WAIT).toEqual(['in 14 days', 'today']);
+});
+
 test('fate: a job that was aborted or deleted is not done', async () => {
   const declared = defineQueue('skipped', { value });
   const queue = client.queue(declared);
@@ -113,12 +156,12 @@ test('fate: a job that was aborted or deleted is not done', async () => {
   for (const id of [deleted.id, '@0:2']) expect(await queue.job(id)).toMatchObject({ state: 'unknown' });
 });
 
-test('headers: a worker on a plain topic gets all of them, like a consumer', async () => {
+test('headers: a worker on a topic gets only those of the user too', async () => {
   await cluster.createTopic('plain', { partitions: 1 });
-  await client.producer({ value }).send('plain', { value: 'a' }, { at: 1_577_836_800_000 });
+  await client.producer({ value }).send('plain', { value: 'a', headers: { tenant: 'ann' } }, { at: 1_577_836_800_000 });
   const names: string[] = [];
-  await using _worker = client.worker('plain', { group: 'plain', from: 'earliest' }, ({ headers }) => {
+  await using _worker = client.worker('plain', { group: 'plain' }, ({ headers }) => {
     names.push(headers.map(({ name }) => name).join());
   });
-  await expect.poll(() => names, WAIT).toEqual(['deliver-at']);
+  await expect.poll(() => names, WAIT).toEqual(['tenant']);
 });

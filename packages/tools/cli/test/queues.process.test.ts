@@ -1,5 +1,5 @@
 import { deferred } from '@moldau/base';
-import { string } from '@moldau/client';
+import { createClient, string } from '@moldau/client';
 import { expect, test, vi } from 'vitest';
 import { RealCluster } from './real-cluster.ts';
 import { jsonOf } from './run-command.ts';
@@ -8,7 +8,6 @@ test('queues: list and describe count the jobs with and without a worker, and de
   const cluster = await RealCluster.start({ settings: { 'share.coordinator.state.topic.num.partitions': 1 } });
   const { admin, client } = cluster;
   await admin.alterGroupOffsets('readers', [{ topic: 'prices', partition: 0, offset: 0n }]);
-  await admin.alterConfigs([{ type: 'group', name: 'mailers', setting: 'share.auto.offset.reset', value: 'earliest' }]);
   const producer = client.producer({ value: string() });
   const send = (value: string, headers = {}) => producer.send('prices', { value, headers });
   await send('bad');
@@ -16,7 +15,9 @@ test('queues: list and describe count the jobs with and without a worker, and de
   await send('slow');
   const [started, released] = [deferred<void>(), deferred<void>()];
   const options = { group: 'mailers', value: string(), concurrency: 1, retries: 0 };
-  const worker = client.worker('prices', options, async ({ value }) => {
+  // Over the Kafka protocol a worker declares no queue, so retention does not wait for its jobs.
+  await using kafka = createClient({ bootstrap: cluster.nodes.kafka.map((address) => `kafka://${address}`) });
+  const worker = kafka.worker('prices', options, async ({ value }) => {
     if (value === 'bad') throw new Error('no such user');
     started.resolve();
     await released.promise;

@@ -8,7 +8,7 @@ export const CONFIRMER_ID = 'trading-confirm';
 export async function confirmOrders(client: Client, signal: AbortSignal): Promise<void> {
   await using producer = client.producer({ value: string() });
   const options = { group: CONFIRMER_ID, value: ORDERS.value, concurrency: 8, deadLetterTopic: 'dlq.orders', signal };
-  await using worker = client.worker(ORDERS.name, { ...options, isolation: 'read-committed' }, async ({ value }) => {
+  await using worker = client.worker(ORDERS.name, options, async ({ value }) => {
     if (value === null) return;
     const { side, quantity, symbol, price } = value;
     const text = `${side === 'buy' ? 'Bought' : 'Sold'} ${quantity} ${symbol} at ${price}`;

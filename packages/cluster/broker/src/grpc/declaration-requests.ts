@@ -55,7 +55,12 @@ export function declarationHandlers(services: Services, share: Queues): RpcHandl
       const alterableTopics = [...new Set([topic.name, ...letterTopics.flatMap((each) => each || [])])].filter((each) =>
         access.allows('alterTopicConfigs', each),
       );
-      const request = { declaration, topicId: topic.topicId, ends, alterableTopics };
+      // A group that has read the topic is not new. It must not skip the partitions that were added since.
+      const states = declaration.startsAtEnd && !isListed ? await share.states.list(name) : [];
+      const startsAtEnd =
+        declaration.startsAtEnd &&
+        !states.some((each) => each.topicId === topic.topicId && each.partition === 0 && each.startOffset >= 0);
+      const request = { declaration: { ...declaration, startsAtEnd }, topicId: topic.topicId, ends, alterableTopics };
       const resource = `queue ${shortened(name)} of topic ${topic.name}`;
       return await withAudit(
         access,

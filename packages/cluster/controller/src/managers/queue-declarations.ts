@@ -86,8 +86,10 @@ function declared(
   const before = queueRecordsOf(image, topic.name).find((each) => each.name === name);
   checkDeadLetterTopic(image, topic, rules.deadLetterTopic);
   if (before !== undefined && queue?.isStored) {
-    // The configs of a group outlast its topic, so a faster client may have taken the new queue for one of 0.2.
-    const current = isTopicNew && !before.keepsFailed ? { ...before, keepsFailed: true } : before;
+    // A sender changes no queue of 0.2. But the configs of a group outlast its topic, so a faster client
+    // may have taken a new queue for one.
+    const current =
+      !before.keepsFailed && (isTopicNew || mode !== 'create') ? { ...before, keepsFailed: true } : before;
     return mode === 'create' ? current : changed(image, current, rules, mode);
   }
   const other = topicsOfQueue(image, name).find((each) => !queue || declaredQueue(image, each, name)?.isStored);
@@ -95,13 +97,17 @@ function declared(
   // A client of 0.2 sets the dead-letter topic before it lists the queue.
   const isNew = queue === undefined || isTopicNew || shareGroupConfig(image, name).deadLetterTopic === '';
   if (queue === undefined) checkEnds(topic, ends);
+  if (queue === undefined && topicConfig(image, topic.name).mirrorState === 'mirroring') {
+    const message = `Topic ${topic.name} is the copy of a mirror, which has only the queues of its source. Declare the queue there, read the copy with a consumer, or fail over first.`;
+    throw new RequestError('POLICY_VIOLATION', message);
+  }
   const starts =
     queue?.starts ??
     ends.map((end, partition) => {
       const offset = startsAtEnd ? end.offset : Math.min(end.offset, before?.starts[partition]?.offset ?? 0);
       return { ...end, offset };
     });
-  const keepsFailed = isNew || rules.maxFailed !== undefined;
+  const keepsFailed = isNew || mode !== 'create';
   const deadLetterTopic = isNew ? undefined : replacedLetterTopic(image, name, rules);
   const formerRules = deadLetterTopic === undefined ? [] : [{ ...NO_RULES, deadLetterTopic }];
   return QueueRecord.create({ name, topicId: topic.topicId, rules, formerRules, starts, keepsFailed });
@@ -121,9 +127,8 @@ function changed(
     ...stated(given),
   };
   if (includes(old, rules) && includes(rules, old)) return before;
-  const keepsFailed = before.keepsFailed || rules.maxFailed !== undefined;
   const former = { ...old, deadLetterTopic: old.deadLetterTopic ?? replacedLetterTopic(image, before.name, rules) };
-  return { ...before, rules, keepsFailed, formerRules: bounded(image, rules, [former, ...formerRules]) };
+  return { ...before, rules, formerRules: bounded(image, rules, [former, ...formerRules]) };
 }
 
 /** Returns the dead-letter topic in the configs of a group, if these rules name another. It may have failed jobs. */

@@ -28,7 +28,7 @@ export function queueProblem(topic: string, inForce: (config: string) => string)
     return invalid(`A group id has 1 to ${GROUP_ID_LENGTH_MAX} characters. Check queue.groups of ${topic}.`);
   if (!listValue(inForce('cleanup.policy')).includes('compact')) return undefined;
   return invalid(
-    `Topic ${topic} cannot have both queue.groups and compaction, which would remove jobs that wait. Set cleanup.policy=delete on the topic.`,
+    `Topic ${topic} cannot have both queue.groups and compaction, which would remove jobs that wait. Read a compacted topic with a consumer, or set cleanup.policy=delete on the topic.`,
   );
 }
 

@@ -2,10 +2,10 @@ import { string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { CONTROLLERS, LostWorld } from './lost-world.ts';
 
-/** Returns the values that the queue `q` still has. */
+/** Returns the values that the queue of the topic still has. */
 async function drain(world: LostWorld, topic: string): Promise<unknown[]> {
   const values: unknown[] = [];
-  const options = { group: 'q', from: 'earliest', value: string() } as const;
+  const options = { group: topic === 't' ? 'q' : topic, deadLetterTopic: 'dlq.q', value: string() };
   const worker = world.clientOf(2).worker(topic, options, ({ value }) => void values.push(value));
   await world.run(15_000);
   await world.settle(worker.close());

@@ -20,6 +20,12 @@ async function declare(world: TieredWorld, offset: number): Promise<QueueRecord[
   return records;
 }
 
+/** A cluster of one broker cannot create it with the default number of replicas. */
+async function createLetterTopic(world: TieredWorld): Promise<void> {
+  const admin = new Client(world.client, { bootstrap: ['broker-1:19100'] }).admin();
+  await world.settle(admin.createTopics([{ name: 'dlq.q', replicationFactor: 1 }]));
+}
+
 /** Adds the job `new`, and returns all jobs that a worker gets. */
 async function jobsOf(world: TieredWorld, awaited = 'new'): Promise<unknown[]> {
   await world.write(['k=new']);
@@ -73,6 +79,7 @@ test('declared queues: an undelete keeps the fates of jobs, and the used permits
 test.for([0, 10])('declared queues: a restore skips their history, of which it lacks %i records', async (lacking) => {
   const old = await RestoreWorld.original('declared', { level: 18 });
   const records = await declare(old, RECORDS.length + lacking);
+  await createLetterTopic(old);
   await old.point();
   old.destroy();
   const fresh = await RestoreWorld.empty('declared-fresh', { beside: old, level: 18 });
@@ -97,6 +104,7 @@ async function startLongJob(world: TieredWorld): Promise<void> {
 test('declared queues: a job that was running starts at once after a restore', async () => {
   const old = await RestoreWorld.original('running', { level: 18 });
   await declare(old, RECORDS.length);
+  await createLetterTopic(old);
   await startLongJob(old);
   await old.point();
   old.destroy();

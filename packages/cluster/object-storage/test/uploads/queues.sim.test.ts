@@ -56,6 +56,8 @@ test('tiered queue: retention by size keeps its jobs through a restore, until th
   old.destroy();
   const fresh = await RestoreWorld.empty('queue-fresh', { beside: old, level: 17 });
   await fresh.restore(old);
+  const admin = new Client(fresh.client, { bootstrap: ['broker-1:19100'] }).admin();
+  await fresh.settle(admin.createTopics([{ name: 'dlq.q', replicationFactor: 1 }]));
   await fresh.run(2000);
   expect(await work(fresh, RECORDS.length)).toHaveLength(RECORDS.length);
   await fresh.until(() => fresh.led.history.startOffset === RECORDS.length);
@@ -103,6 +105,7 @@ test('tiered queue: a job that keeps many finished ones in the bucket is a probl
 test('tiered queue: a reset of its offsets saves jobs that expire before the next check of retention', async () => {
   const world = await ForkWorld.newest('reset');
   await world.configure(QUEUE);
+  await world.settle(world.admin.declareQueue({ name: 'q', topic: 't', fateWindowMs: 1000 }));
   await world.write(numbered(10));
   await work(world, 10);
   await world.until(() => world.led.log.finishedEnd === 10);

@@ -365,7 +365,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     const { image, clock } = this.#context.broker;
     const { queues, jobIdWindowMs } = this.partition.config;
     const queue = queues.find(({ name }) => name === this.key.groupId);
-    // A cancellation must be known for as long as its id would count.
+    // A failure or a cancellation must be known for as long as its id would count.
     if (queue !== undefined && allowsQueueRecords(image().features))
       state.fates.keep(state, { windowMs: Math.max(queue.fateMs, jobIdWindowMs), wallMs: clock.wallMs() });
   }

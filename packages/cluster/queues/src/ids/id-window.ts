@@ -48,9 +48,9 @@ export class IdWindow {
   /**
    * Returns the jobs of a new batch that are no duplicates, neither of the log's jobs nor of each other.
    *
-   * @param cancelled the offsets of earlier jobs whose ids are free again
+   * @param freed the offsets of earlier jobs whose ids are free again
    */
-  newJobs(jobs: readonly SentJob[], wallMs: number, cancelled?: ReadonlySet<Offset>): SentJob[] {
+  newJobs(jobs: readonly SentJob[], wallMs: number, freed?: ReadonlySet<Offset>): SentJob[] {
     const seen = new Map<number, SentJob>();
     return jobs.filter((job) => {
       let slot = job.low;
@@ -58,7 +58,7 @@ export class IdWindow {
         if (other.high === job.high && other.middle === job.middle && other.low === job.low) return false;
       seen.set(slot, job);
       const first = this.index.find(job);
-      return first === undefined || wallMs - first.timeMs >= this.windowMs || cancelled?.has(first.offset) === true;
+      return first === undefined || wallMs - first.timeMs >= this.windowMs || freed?.has(first.offset) === true;
     });
   }
 

@@ -3,7 +3,7 @@ import { allowsQueueRecords } from '@moldau/metadata';
 import type { JobIdCheck } from '@moldau/proto';
 import { type BatchHeader, isAppendTime, isTransactional, QUEUE_FULL, type RecordBatches } from '@moldau/records';
 import type { BrokerView, Partition, PartitionLeader, ProduceRejection } from '../broker-view.ts';
-import { cancelledAmong, earlierJobs, type FateSource } from './cancelled-jobs.ts';
+import { earlierJobs, type FateSource, freedAmong } from './freed-ids.ts';
 import type { AcceptedJob } from './id-index.ts';
 import { BrokerIdMemory } from './id-memory.ts';
 import { IdWindow, type SentJob } from './id-window.ts';
@@ -115,10 +115,10 @@ export class JobDeduplication {
         const outcome = await batch.append(records);
         return outcome.kind === 'rejected' ? outcome : { ...outcome, jobIds: window.answer(jobs, outcome.baseOffset) };
       }
-      const cancelled = await this.#cancelled(batch, window, jobs);
-      if ('kind' in cancelled) return cancelled;
+      const freed = await this.#freed(batch, window, jobs);
+      if ('kind' in freed) return freed;
       const timeMs = broker.clock.wallMs();
-      const fresh = window.newJobs(jobs, timeMs, cancelled);
+      const fresh = window.newJobs(jobs, timeMs, freed);
       const dropped = new Set(jobs.map(({ offsetDelta }) => offsetDelta));
       for (const { offsetDelta } of fresh) dropped.delete(offsetDelta);
       const kept = await broker.batches.without(records, dropped, partition.config);
@@ -147,22 +147,20 @@ export class JobDeduplication {
     yield counter(`${name}_duplicates_total`, 'Jobs dropped because their id was accepted before', this.#duplicates);
   }
 
-  /** Returns the offsets of the cancelled jobs whose ids the batch repeats. */
-  async #cancelled(
-    batch: JobBatch,
-    window: IdWindow,
-    jobs: readonly SentJob[],
-  ): Promise<Set<Offset> | ProduceRejection> {
+  /** Returns the offsets of the jobs whose ids the batch repeats, and which have freed them. */
+  async #freed(batch: JobBatch, window: IdWindow, jobs: readonly SentJob[]): Promise<Set<Offset> | ProduceRejection> {
     const { batches, image } = this.#broker;
     if (!allowsQueueRecords(image().features) || jobs.every((job) => window.index.find(job) === undefined))
       return new Set();
     const header = headerOf(batch);
     const earlier = await batches.read(batch.records.bytes, header, (plain) => earlierJobs(plain, header, window));
     try {
-      return await cancelledAmong(this.#broker, earlier, batch.partition, this.#fates);
+      return await freedAmong(this.#broker, earlier, batch.partition, this.#fates);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
-      return batches.tryAgain(`it is unknown whether the earlier job with its id was cancelled (${error.message})`);
+      return batches.tryAgain(
+        `it is unknown whether the earlier job with its id has failed or was cancelled (${error.message})`,
+      );
     }
   }
 

@@ -21,7 +21,7 @@ test('queue declaration: a queue of level 17 keeps its jobs and limits, also whe
   }
   world.user.worker(version(2e6), {}, ({ value }) => world.ran.push(value));
   await world.until(() => world.ran.length === 2);
-  expect(queue()).toMatchObject({ isStored: true, maxBytes: 2e6, keepsFailed: false });
+  expect(queue()).toMatchObject({ isStored: true, maxBytes: 2e6, keepsFailed: true });
   await world.crash(2);
   expect(world.broker(2).inspect().image.queues).toEqual(world.controller.image.queues);
 });

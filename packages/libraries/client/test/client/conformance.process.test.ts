@@ -53,7 +53,7 @@ const WAYS: readonly (readonly [string, (directory: string) => Promise<Cluster>]
 ];
 
 // Apache Kafka takes as long as both others, and runs at night. test-e2e/interop uses the client with it in each tier.
-describe.each(sampled(WAYS, 2, { isCostly: true }))('the client and %s', (way, start) => {
+describe.each(sampled(WAYS, 2, { isCostly: true }))('the client and %s', (_, start) => {
   const directory = mkdtempSync(path.join(tmpdir(), 'moldau-ways-'));
   let cluster: Cluster | undefined;
   let missing = '';
@@ -344,9 +344,6 @@ describe.each(sampled(WAYS, 2, { isCostly: true }))('the client and %s', (way, s
 
   withCluster('a worker repeats a failed job and skips markers, and the next one gets only new jobs', async () => {
     const topic = await newTopic('jobs');
-    await client
-      .admin()
-      .alterConfigs([{ type: 'group', name: 'workers', setting: 'share.auto.offset.reset', value: 'earliest' }]);
     await using producer = client.producer({ ...TEXT, transactionalId: 'jobs' });
     const send = (value: string) => producer.transaction((transaction) => transaction.send(topic, { value }));
     const handle = async (expected: readonly string[]): Promise<void> => {
@@ -364,24 +361,20 @@ describe.each(sampled(WAYS, 2, { isCostly: true }))('the client and %s', (way, s
     await handle(['d 1']);
   });
 
-  withCluster('the start of a worker is confirmed, or the worker says that it is not', async () => {
+  withCluster('a new worker gets the earlier jobs, but none of an aborted transaction', async () => {
     const topic = await newTopic('starts');
     const warnings: string[] = [];
     await using own = createClient({ bootstrap: cluster?.bootstrap ?? [], logger: warningsInto(warnings) });
-    const send = () => own.producer().send(topic, { value: null });
-    await send();
-    let jobs = 0;
-    const work = () => own.worker(topic, { group: 'starters' }, () => jobs++);
-    const first = work();
-    await first.ready;
-    expect(warnings.splice(0)).toEqual([
-      expect.stringMatching(/records_skipped.* 1 earlier/),
-      ...(way === 'Apache Kafka' ? [expect.stringContaining('start_unconfirmed')] : []),
-    ]);
-    await send();
-    await expect.poll(() => jobs, { timeout: 30_000 }).toBe(1);
-    await first.close();
-    await work().ready;
+    const producer = own.producer({ ...TEXT, transactionalId: 'starts' });
+    const aborted = producer.transaction(async (transaction) => {
+      await transaction.send(topic, { value: 'aborted' });
+      throw new Error('no tea left');
+    });
+    await expect(aborted).rejects.toThrow('no tea left');
+    await producer.transaction((transaction) => transaction.send(topic, { value: 'committed' }));
+    const jobs: unknown[] = [];
+    await own.worker(topic, { ...TEXT, group: 'starters' }, ({ value }) => jobs.push(value)).ready;
+    await expect.poll(() => jobs, { timeout: 30_000 }).toEqual(['committed']);
     expect(warnings).toEqual([]);
   });
 
@@ -389,12 +382,13 @@ describe.each(sampled(WAYS, 2, { isCostly: true }))('the client and %s', (way, s
     const topic = await newTopic('mails');
     const attempts: number[] = [];
     const options = { ...TEXT, group: 'mailers', retries: 6, backoff: { firstMs: 0 }, deadLetterTopic: 'dlq.mails' };
-    await using _worker = client.worker(topic, options, ({ attempt }) => {
+    await using worker = client.worker(topic, options, ({ attempt }) => {
       attempts.push(attempt);
       throw new Error('no tea left');
     });
     await using producer = client.producer(TEXT);
     await producer.send(topic, { value: 'bad' });
+    await worker.ready;
     await using consumer = client.consumer({ ...TEXT, assignments: [{ topic: 'dlq.mails', from: 'earliest' }] });
     expect(await valuesOf(consumer, 1)).toEqual(['bad']);
     expect(attempts).toEqual([1, 2, 3, 4, 5, 6, 7]);

@@ -31,7 +31,7 @@ for (const id of ['a', 'b']) {
 }
 const left = (await admin.describeGroup('a')).coordinatorId === 1 ? 'a' : 'b';
 const worker = client.worker('split', { group: 'jobs' }, () => undefined);
-while ((await admin.describeQueues('all'))[0]?.partitions.length !== 2);
+await worker.ready;
 await worker.close();
 await cluster.stop(2);
 const [grpc, kafka] = await Promise.all([

@@ -99,7 +99,7 @@ class Story {
   async planned(): Promise<void> {
     await this.#world.until('a copier reports', async () => (await this.#world.status(this.#standby)).isCopierRunning);
     const points = await this.#failOver(false);
-    expect(points.map(({ missingRecords }) => missingRecords)).toEqual([0, 0, 0, 0, 0, 0]);
+    expect(points.map(({ missingRecords }) => missingRecords)).toEqual([0, 0, 0, 0, 0, 0, 0]);
     if (this.#follows) return await this.#untilFollowed();
     this.#app.kill();
     this.#app.start();

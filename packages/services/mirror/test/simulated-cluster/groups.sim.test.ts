@@ -198,6 +198,7 @@ test('mirrored queues: running jobs finish in the source, and the others keep th
     const finished: string[] = [];
     const options = {
       group: 'q',
+      from: 'latest' as const,
       concurrency: 1,
       retries: 9,
       backoff: { firstMs: 12_000, maxMs: 12_000 },
@@ -258,7 +259,10 @@ test('mirrored positions: a copier that stalls before its write does not undo a 
     await Promise.all([commit(east, 3), east.send('t', ['job']), work(world, east)]);
     await world.failOver(false);
     stall.resolve(true);
-    expect(await stalled).toEqual([[], []]);
+    expect(await stalled).toMatchObject([
+      [],
+      [{ severity: 'harmless', message: expect.stringContaining('another command has changed') }],
+    ]);
     expect([await committed(west), await work(world, west)]).toEqual([3, []]);
   }));
 

@@ -67,7 +67,8 @@ export async function runMixed(stage: Stage): Promise<void> {
   const mirror = stage.has('mirror') ? new Mirror(stage) : undefined;
   const queues = options.jobs && new DeclaredQueues(stage, options.jobs);
   const readers: Reader[] = [
-    ...(stage.has('share-groups') ? [new ShareGroup(stage)] : []),
+    // A worker refuses a compacted topic.
+    ...(stage.has('share-groups') && !stage.has('compaction') ? [new ShareGroup(stage)] : []),
     ...(mayShip(stage) ? [new Shipping(stage)] : []),
     ...(stage.has('streams') ? [new ListingApplication(stage)] : []),
     ...(mirror ? [mirror] : []),

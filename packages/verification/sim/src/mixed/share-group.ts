@@ -2,6 +2,7 @@ import { type Ports, randomInteger } from '@moldau/base';
 import { type Client, type ClientErrorCode, string } from '@moldau/client';
 import { COORDINATOR_CODES, clientMachine, expectMoldauError, sleep } from '../workloads/client-machine.ts';
 import type { Machine } from '../world/machine.ts';
+import { bootstrapKafka } from '../world/nodes.ts';
 import { inputsOf } from './inputs.ts';
 import type { MixItem } from './mix.ts';
 import { nameOf, SHARED_TOPIC, type Stage } from './stage.ts';
@@ -16,17 +17,19 @@ const CODES: readonly ClientErrorCode[] = ['UNKNOWN_TOPIC_OR_PARTITION', ...COOR
 interface GroupKind {
   readonly host: string;
   readonly feature: MixItem;
+  readonly bootstrap?: readonly string[];
   readonly open: (
     client: Client,
     handle: (job: { readonly value: string | null }) => Promise<void>,
   ) => { readonly closed: Promise<void> };
 }
 
-const OPTIONS = { group: 'packers', from: 'earliest', isolation: 'read-committed', concurrency: 4 } as const;
+/** Over the Kafka protocol a worker declares no queue, so its topic can grow and retention does not wait for it. */
 const PACKERS: GroupKind = {
   host: 'worker',
   feature: 'share-groups',
-  open: (client, handle) => client.worker(SHARED_TOPIC, { ...OPTIONS, value: string() }, handle),
+  bootstrap: bootstrapKafka().map((address) => `kafka://${address}`),
+  open: (client, handle) => client.worker(SHARED_TOPIC, { group: 'packers', concurrency: 4, value: string() }, handle),
 };
 
 /** A share group that takes the records of the shared topic as jobs, with the production worker. */
@@ -40,9 +43,14 @@ export class ShareGroup {
     const { world } = stage;
     this.#stage = stage;
     this.machines = [
-      clientMachine(world, kind.host, (client, ports) => {
-        this.#work(kind, client, ports).catch((error: unknown) => world.fail(error));
-      }),
+      clientMachine(
+        world,
+        kind.host,
+        (client, ports) => {
+          this.#work(kind, client, ports).catch((error: unknown) => world.fail(error));
+        },
+        kind.bootstrap,
+      ),
     ];
   }
 

@@ -34,7 +34,6 @@ export async function serveWitness(client: Client, name: string, brokers: number
   if (read.join() !== 'first,second') throw new Error(`the consumer read ${read.join()}`);
 
   const group = `${topic}-queue`;
-  await admin.alterConfigs([{ type: 'group', name: group, setting: 'share.auto.offset.reset', value: 'earliest' }]);
   await new Promise((resolve, reject) => {
     client.worker(topic, { group }, resolve).closed.catch(reject);
   });

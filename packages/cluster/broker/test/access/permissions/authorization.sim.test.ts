@@ -158,21 +158,40 @@ describe.each(['gRPC', 'Kafka'] as const)('client over %s', (protocol) => {
   });
 });
 
-test('worker: it starts with the right to read, and says which options need more', async () => {
+test.each(['gRPC', 'Kafka'] as const)(
+  'worker over %s: it is refused with the remedy until its queue is set up',
+  async (protocol) => {
+    const { world } = await opened();
+    const ofWorker = (['topic', 'group'] as const).flatMap((type) => [
+      allow('read', type),
+      allow('describe-configs', type),
+    ]);
+    const events: string[] = [];
+    const note = (event: string): void => void events.push(event);
+    const logger: Logger = { debug: note, info: note, warn: note, error: note, child: () => logger };
+    const start = (options: object) =>
+      world.settle(world.client(protocol, logger).worker('orders', { group: 'g', ...options }, () => undefined).ready);
+    await world.setAcls(ofWorker);
+    await expect(start({})).rejects.toThrow(/queue g cannot be set up.*--work g/);
+    await world.setAcls(EVERYTHING);
+    await start({});
+    await world.setAcls(ofWorker);
+    await start({ retries: 4 });
+    expect(events).not.toContain('worker.retries_limited');
+    await start({ retries: 8 });
+    expect(events).toContain('worker.retries_limited');
+  },
+);
+
+test('worker: one that may not read declares no queue', async () => {
   const { world } = await opened();
-  await world.setAcls([allow('read', 'topic'), allow('read', 'group')]);
-  const events: string[] = [];
-  const note = (event: string): void => void events.push(event);
-  const logger: Logger = { debug: note, info: note, warn: note, error: note, child: () => logger };
-  const start = (options: object) =>
-    world.settle(world.client('gRPC', logger).worker('orders', { group: 'g', ...options }, () => undefined).ready);
-  await start({ from: 'earliest', retries: 4 });
-  expect(events).not.toContain('worker.retries_limited');
-  await start({ retries: 8 });
-  expect(events).toContain('worker.retries_limited');
-  await expect(start({ deadLetterTopic: 'dlq.orders' })).rejects.toThrow(
-    'the option deadLetterTopic cannot be applied',
-  );
+  await world.setAcls([
+    allow('all', 'group'),
+    ...(['describe', 'alter-configs', 'create', 'write'] as const).map((right) => allow(right, 'topic')),
+  ]);
+  const client = world.client('gRPC');
+  await expect(world.settle(work(client))).rejects.toMatchObject({ code: TOPIC_DENIED });
+  expect(await world.settle(client.admin().queueDeclarations(['orders']))).toEqual([]);
 });
 
 test('revocation: a worker gets no further job', async () => {

@@ -4,7 +4,6 @@ import { withoutUnit } from '@moldau/base';
 import { ApiService, type ConfigChange } from '@moldau/proto';
 import { checkList } from '../../core/base/checks.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
-import type { TopicConfigsReader } from '../../core/producer/delay-retention.ts';
 import { askAnyBroker, changeCluster, QUICK_ATTEMPT_MS } from '../calls/admin-calls.ts';
 import type { AdminOptions, ChangeOptions, ForceOptions } from '../calls/admin-options.ts';
 import type { ConfigAlteration, ConfigDescription, ConfigTarget } from '../calls/admin-types.ts';
@@ -27,10 +26,6 @@ export async function describeConfigs(
     resources.map((resource) => resource.outcome),
   );
   return targets.map((target, index) => ({ ...target, entries: resources[index]?.entries ?? [] }));
-}
-
-export function topicConfigsReader(source: ClientParts): TopicConfigsReader {
-  return (name, signal) => describeConfigs(source, [{ type: 'topic', name }], { signal });
 }
 
 export async function alterConfigs(

@@ -18,7 +18,7 @@ import type { ClientParts } from '../cluster/client-parts.ts';
 import type { KnownTopic } from '../cluster/cluster-metadata.ts';
 import { connectionHealth, type Health, health } from '../cluster/health.ts';
 import { codecOrBytes } from '../records/codec.ts';
-import { checkDelayHeaders, type DelayOptions, delayHeader, delayOf, isDelayHeader } from '../records/delays.ts';
+import { checkDelayHeaders, type DelayOptions, delayHeader, isDelayHeader } from '../records/delays.ts';
 import {
   CopiedRecord,
   type EncodedRecord,
@@ -36,7 +36,6 @@ import { encodeTypedRecord } from '../typed/typed-record.ts';
 import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { BufferPool } from './buffer-pool.ts';
 import type { BusyProducers } from './busy-producers.ts';
-import type { DelayRetention } from './delay-retention.ts';
 import { DeliveryClock } from './delivery-clock.ts';
 import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
 import { PartitionQueue } from './partition-queue.ts';
@@ -57,21 +56,18 @@ import type { ProducerWarnings } from './producer-warnings.ts';
 import { Sender } from './sender.ts';
 import type { SenderPools } from './sender-context.ts';
 import type { TopicQueues } from './sequence-pool.ts';
-import type { StartingWorkers } from './starting-workers.ts';
 import { acceptTraced } from './traced-record.ts';
 import { WaitingSends } from './waiting-sends.ts';
 
 /** What the producers of a client have in common. */
 export interface ProducerPools extends SenderPools {
   readonly warnings: ProducerWarnings;
-  readonly delayRetention: DelayRetention;
 }
 
 /** Objects that a producer shares with its client. */
 export interface ProducerContext extends ClientParts {
   /** Undefined without a registry. */
   readonly registrations: Registrations | undefined;
-  readonly startingWorkers: StartingWorkers;
   readonly isKafka: boolean;
   /** Only for the producer of a declared queue: returns the record as it is sent. */
   readonly asJob?: (record: EncodedRecord) => EncodedRecord;
@@ -498,14 +494,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const added = delay && delayHeader(topic, delay, record.timestamp === undefined ? undefined : nowMs);
     const isDelayed = added !== undefined || encoded.data.headers.some(isDelayHeader);
     const checked = this.#checkSize(topic, isDelayed ? this.#delayed(topic, encoded, added) : encoded);
-    if (this.#context.asJob !== undefined) return this.#context.asJob(checked);
-    if (isDelayed)
-      this.#context.pools.delayRetention.note(
-        topic,
-        delayOf(checked.data.headers, checked.timestamp < 0 ? nowMs : checked.timestamp),
-        this.#aborter,
-      );
-    return checked;
+    return this.#context.asJob?.(checked) ?? checked;
   }
 
   /** @throws MoldauError BAD_RECORD */
@@ -580,16 +569,12 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const known = this.#context.metadata.topic(topic);
     const unknown = this.#unknown.get(topic);
     if (unknown !== undefined) unknown.records.push({ ...unplaced, record: withOwnBytes(unplaced.record) });
-    else if (
-      known === undefined ||
-      (unplaced.record.partition ?? 0) >= known.partitionCount ||
-      this.#context.startingWorkers.has(topic)
-    ) {
+    else if (known === undefined || (unplaced.record.partition ?? 0) >= known.partitionCount) {
       this.#learnTopic(topic, unplaced);
     } else this.#place(known, unplaced);
   }
 
-  /** Also used for a topic that may have grown, because the record is for a partition that it did not have, or whose workers are starting. */
+  /** Also used for a topic that may have grown, because the record is for a partition that it did not have. */
   #learnTopic(topic: string, first: Unplaced): void {
     const records = [{ ...first, record: withOwnBytes(first.record) }];
     const asked = this.#context.metadata.awaitTopic(topic, {
@@ -604,15 +589,9 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       this.#unknown.delete(topic);
       this.#failUnplaced(topic, records, failureOf(error, topic));
     };
-    const place = (known: KnownTopic): Promise<void> | undefined => {
-      const { startingWorkers, metadata } = this.#context;
-      if (startingWorkers.has(topic)) {
-        const limits = { timeoutMs: this.#limits.deliveryTimeoutMs, signal: this.#aborter };
-        return startingWorkers.wait(topic, limits).then(() => place(metadata.topic(topic) ?? known), fail);
-      }
+    const place = (known: KnownTopic): void => {
       this.#unknown.delete(topic);
       for (const each of records) this.#place(known, each);
-      return undefined;
     };
     const placed = asked.then(place, fail);
     this.#unknown.set(topic, { records, placed });

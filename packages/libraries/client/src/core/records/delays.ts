@@ -58,17 +58,6 @@ export function checkDelayHeaders(topic: string, headers: readonly RecordHeader[
   }
 }
 
-/** Returns the time from the timestamp of a record until it is due; 0 without a readable delay. */
-export function delayOf(headers: readonly RecordHeader[], timestamp: number): number {
-  let longestMs = 0;
-  for (const { name, value } of headers.filter(isDelayHeader)) {
-    const text = value === null ? '' : utf8DecodeLossy(value);
-    const ms = name === DELIVER_AT ? (parseDeliverAt(text) ?? timestamp) - timestamp : parseDeliverAfter(text);
-    longestMs = Math.max(longestMs, ms ?? 0);
-  }
-  return longestMs;
-}
-
 /** Returns an option that is given in ms or as text, in whole ms. @throws MoldauError INVALID_ARGUMENT */
 export function durationMs(
   name: string,

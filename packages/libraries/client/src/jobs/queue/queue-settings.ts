@@ -1,6 +1,6 @@
 /** The rules of a queue as settings with names, for comparing them and for logs. */
 
-import { listValue } from '@moldau/base';
+import { letterBytesMax, listValue } from '@moldau/base';
 import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { type Configs, DEAD_LETTER_TOPIC, ORDER } from '../worker/group-configs.ts';
 
@@ -9,6 +9,13 @@ export const GETS_ALL_JOBS: Configs = {
   'share.auto.offset.reset': 'earliest',
   'share.isolation.level': 'read_committed',
 };
+/** The configs with which a dead-letter topic deletes no letter. */
+export const KEEPS_LETTERS: Configs = { 'retention.ms': '-1', 'retention.bytes': '-1', 'cleanup.policy': 'delete' };
+
+/** Returns the configs of a new dead-letter topic that takes and keeps each record of a topic with these configs. */
+export function letterTopicConfigs(ofTopic: Configs): Configs {
+  return { ...KEEPS_LETTERS, 'max.message.bytes': String(letterBytesMax(Number(ofTopic['max.message.bytes']))) };
+}
 
 /** Returns all that a declaration states. A rule has the name of its config, or else of its option. */
 export function queueSettings(declaration: QueueDeclaration): Configs {

@@ -1,4 +1,4 @@
-import { type AbortSignalLike, getOrCreate, letterBytesMax, type RecentlyUsed, requiredLevel } from '@moldau/base';
+import { type AbortSignalLike, type RecentlyUsed, requiredLevel } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import type { AdminOptions } from '../../admin/calls/admin-options.ts';
 import type { ConfigTarget, TopicDescription } from '../../admin/calls/admin-types.ts';
@@ -12,11 +12,13 @@ import { backoffMs, delay, LinkedAbortController } from '../../core/base/waiting
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { Registrations } from '../../core/typed/registrations.ts';
 import { type Configs, DEAD_LETTER_TOPIC, GroupConfigs, includes, ORDER } from '../worker/group-configs.ts';
+import type { WorkerSetup } from '../worker/group-start.ts';
 import { jobRules } from '../worker/worker-options.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
 import {
   configsOf,
   GETS_ALL_JOBS,
+  letterTopicConfigs,
   listsQueue,
   QUEUE_GROUPS,
   queueSettings,
@@ -45,6 +47,9 @@ export interface SetUpQueue {
   readonly fixed: QueueDeclaration | undefined;
 }
 
+/** A queue to set up. One that `isImplied` by a worker's options creates no topic, and states only those options. */
+type WantedQueue = DeclaredQueue & { readonly isImplied?: boolean };
+
 /** What the cluster has of a queue. */
 interface FoundQueue {
   readonly topic: TopicDescription | undefined;
@@ -67,9 +72,9 @@ const FORCE = 'call client.ensureQueue with force: true';
 const OF_WORKERS = ['retries', 'timeout'];
 
 /** Makes the cluster agree with the declaration of a queue, and logs the differences that stay. */
-class QueueSetup {
+export class QueueSetup {
   readonly #parts: QueueParts;
-  readonly #queue: DeclaredQueue;
+  readonly #queue: WantedQueue;
   readonly #mode: DeclareMode;
   readonly #configs: GroupConfigs;
   readonly #signal: AbortSignalLike;
@@ -83,7 +88,7 @@ class QueueSetup {
   /** Why this client may not change the queue. */
   #denial: MoldauError | undefined;
 
-  constructor(parts: QueueParts, queue: DeclaredQueue, mode: DeclareMode, signal: AbortSignalLike) {
+  constructor(parts: QueueParts, queue: WantedQueue, mode: DeclareMode, signal: AbortSignalLike) {
     this.#parts = parts;
     this.#queue = queue;
     this.#mode = mode;
@@ -95,27 +100,18 @@ class QueueSetup {
 
   /** Makes one attempt to set the queue up. @throws MoldauError; after a retriable one it can be called again */
   async attempt(): Promise<SetUpQueue> {
-    try {
-      return await this.#apply();
-    } catch (cause) {
-      if (!(cause instanceof MoldauError) || this.#signal.aborted) throw cause;
-      const { code, retriable } = cause;
-      const message = `queue ${this.#queue.name} cannot be set up: ${cause.message}`;
-      throw new MoldauError(code, message, { cause, retriable, topic: this.#topic.name });
-    }
-  }
-
-  async #apply(): Promise<SetUpQueue> {
-    const { name, topic, rules, declaration } = this.#queue;
+    const { name, topic, rules, declaration, isImplied } = this.#queue;
     const before = await this.#find();
+    if (isImplied && before.topic === undefined)
+      throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `topic ${topic.name} does not exist`, { retriable: true });
     const isSender = this.#mode === 'create';
     const isRight = isSender || before.stored?.isFixed || includes(settingsInForce(before), queueSettings(declaration));
-    const isKept = before.exists && isRight && this.#mode !== 'replace';
+    const losesFailed = !isSender && before.isStorable && !before.keepsFailed;
+    const isKept = before.exists && isRight && !losesFailed && this.#mode !== 'replace';
     if (!isKept) await (before.isStorable ? this.#declare(before) : this.#configure(before));
-    else if (!isSender) await this.#ensureLetters(before, before.stored?.deadLetterTopic ?? rules.deadLetterTopic);
+    else if (!isSender) await this.#ensureLetters(before.stored?.deadLetterTopic ?? rules.deadLetterTopic);
     // An old version of the program may need more attempts than the declaration in force.
-    if (!isSender && before.isStorable)
-      await this.#configs.apply({ attempts: jobRules(topic.name, rules).attemptsMax });
+    if (!isSender && before.isStorable) await this.#allowAttempts();
     const after = isKept ? before : await this.#find();
     const orderBy = this.#isOrdered || after.ofGroup[ORDER] === 'key' ? 'key' : undefined;
     // Jobs are safe with other limits, but not without their order.
@@ -162,8 +158,11 @@ class QueueSetup {
     const store = async (): Promise<void> => {
       await this.#configs.checkDeadLetterName(rules.deadLetterTopic);
       if (before.topic === undefined) await this.#createTopic(before);
-      await this.#ensureLetters(before, rules.deadLetterTopic);
       const options = { mode: this.#mode, isTopicNew: this.#isTopicNew, signal: this.#signal };
+      // A topic that cannot have the queue must not leave a dead-letter topic behind.
+      if (!before.exists && !this.#isTopicNew)
+        await declareQueue(this.#parts.source, declaration, { ...options, validateOnly: true });
+      await this.#ensureLetters(rules.deadLetterTopic);
       const { created, record } = await declareQueue(this.#parts.source, declaration, options);
       this.#created ||= created;
       this.#isOrdered = record?.rules?.isOrderedByKey === true;
@@ -172,15 +171,15 @@ class QueueSetup {
   }
 
   /** Creates the dead-letter topic with the configs that the declaration needs, so that nobody must alter it. */
-  async #ensureLetters({ exists, keepsFailed }: FoundQueue, topic: string): Promise<void> {
-    const ofTopic = await this.#configs.describe(this.#topic);
-    const kept = configsOf({
-      'retention.ms': -1,
-      'retention.bytes': -1,
-      'cleanup.policy': 'delete',
-      'max.message.bytes': letterBytesMax(Number(ofTopic['max.message.bytes'])),
-    });
-    await this.#configs.ensureDeadLetterTopic(topic, keepsFailed || !exists ? kept : {});
+  async #ensureLetters(topic: string): Promise<void> {
+    const kept = letterTopicConfigs(await this.#configs.describe(this.#topic));
+    await this.#configs.ensureDeadLetterTopic(topic, kept);
+  }
+
+  async #allowAttempts(): Promise<void> {
+    const { topic, rules, declaration } = this.#queue;
+    if (declaration.deliveries !== undefined)
+      await this.#configs.allowAttempts(jobRules(topic.name, rules).attemptsMax);
   }
 
   /** Sets the queue up in a cluster that stores no declarations. */
@@ -194,7 +193,8 @@ class QueueSetup {
     if (!isListed || rules.orderBy !== undefined)
       await configs.setOrder(rules.orderBy ?? before.ofGroup[ORDER] ?? 'none');
     await configs.set(this.#group, GETS_ALL_JOBS);
-    await configs.apply({ deadLetterTopic: rules.deadLetterTopic, attempts: jobRules(topic.name, rules).attemptsMax });
+    await configs.setDeadLetterTopic(rules.deadLetterTopic, {});
+    await this.#allowAttempts();
     await this.#unlessDenied(configs.set(this.#group, configsOf(limits.group)));
     if (before.topic === undefined) await this.#createTopic(before);
     await this.#unlessDenied(configs.set(this.#topic, configsOf(limits.topic)));
@@ -242,6 +242,8 @@ class QueueSetup {
       const reason = declared === actual ? undefined : this.#reasonOf(setting, declared, after);
       if (reason !== undefined) this.#warn('queue.differs', { setting, declared, actual, reason });
     }
+    if (this.#denial !== undefined && after.stored !== undefined && !after.keepsFailed)
+      this.#warn('queue.differs', { setting: 'maxFailed', reason: `failed jobs expire: ${this.#denial.message}` });
     if (after.ofGroup['share.paused'] === 'true')
       this.#warn('queue.paused', { reason: 'the queue accepts jobs, and none starts until it is resumed' });
   }
@@ -252,7 +254,8 @@ class QueueSetup {
     declared: string | undefined,
     { stored, former, isStorable }: FoundQueue,
   ): string | undefined {
-    const { name, topic, rules, declaration } = this.#queue;
+    const { name, topic, rules, declaration, isImplied } = this.#queue;
+    if (isImplied && declared === undefined) return undefined;
     const isOfWorkers = OF_WORKERS.includes(setting);
     if (stored?.isFixed) {
       if (declared === undefined || (setting === 'retries' && rules.retries === undefined)) return undefined;
@@ -293,17 +296,39 @@ function keptReason(stored: QueueDeclaration | undefined): string {
     : 'a later declaration has replaced this one: to go back, call client.ensureQueue';
 }
 
-/** Returns what makes one attempt of a worker's setup. The attempts of one setup know what the earlier ones have created. */
-export function workerSetup(parts: QueueParts, queue: DeclaredQueue): (signal: AbortSignalLike) => Promise<SetUpQueue> {
-  const unfinished = new Map<AbortSignalLike, QueueSetup>();
-  return async (signal) => {
-    const result = await getOrCreate(
-      unfinished,
-      signal,
-      () => new QueueSetup(parts, queue, 'advance', signal),
-    ).attempt();
-    unfinished.delete(signal);
-    return result;
+/** Names the queue in the error of its setup, and says how to get a missing right. */
+export async function explained<T>(
+  { name, topic }: Readonly<Record<'name' | 'topic', string>>,
+  signal: AbortSignalLike,
+  setup: Promise<T>,
+): Promise<T> {
+  try {
+    return await setup;
+  } catch (cause) {
+    if (!(cause instanceof MoldauError) || signal.aborted) throw cause;
+    const { code, retriable } = cause;
+    const advice = code.endsWith('_AUTHORIZATION_FAILED')
+      ? ` (a login that may alter the configs of topic ${topic} and group ${name} sets it up once; moldau acl create with --work ${name} or --send ${name} then grants all that its programs need)`
+      : '';
+    throw new MoldauError(code, `queue ${name} cannot be set up: ${cause.message}${advice}`, {
+      cause,
+      retriable,
+      topic,
+    });
+  }
+}
+
+/** Returns the setup of a declared queue's worker. The attempts of one setup know what the earlier ones have created. */
+export function workerSetup(parts: QueueParts, queue: DeclaredQueue): WorkerSetup {
+  let unfinished: QueueSetup | undefined;
+  return {
+    createsTopic: true,
+    async attempt(signal) {
+      unfinished ??= new QueueSetup(parts, queue, 'advance', signal);
+      const { fixed } = await explained({ name: queue.name, topic: queue.topic.name }, signal, unfinished.attempt());
+      unfinished = undefined;
+      return fixed;
+    },
   };
 }
 
@@ -325,7 +350,7 @@ export async function ensureQueue(
   try {
     for (let attempts = 1; ; attempts++) {
       try {
-        return await setup.attempt();
+        return await explained({ name: queue.name, topic: queue.topic.name }, aborter, setup.attempt());
       } catch (error) {
         if (!(error instanceof MoldauError && error.retriable)) throw error;
         reason = error.message;

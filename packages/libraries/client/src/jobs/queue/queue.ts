@@ -8,7 +8,6 @@ import { MoldauError } from '../../core/base/errors.ts';
 import { within } from '../../core/base/waiting.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
 import { Producer, type ProducerPools } from '../../core/producer/producer.ts';
-import type { StartingWorkers } from '../../core/producer/starting-workers.ts';
 import { type EncodedRecord, withOwnBytes } from '../../core/records/record.ts';
 import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
 import { jobPartitionKey, jobRecord } from './job-record.ts';
@@ -23,7 +22,6 @@ const NOTED_IDS_MAX = 10_000;
 
 /** Objects that a queue shares with its client. */
 export interface QueueContext extends QueueParts {
-  readonly startingWorkers: StartingWorkers;
   readonly pools: ProducerPools;
   readonly schedules: SchedulesContext;
   readonly onClosed: () => void;
@@ -45,7 +43,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
 
   /** @internal Programs call `client.queue()`. */
   constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
-    const { source, registrations, startingWorkers, pools } = context;
+    const { source, registrations, pools } = context;
     this.#context = context;
     this.#declared = declared;
     this.#presence = new QueuePresence(context, declared);
@@ -55,10 +53,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     const asJob = (record: EncodedRecord): EncodedRecord => this.#asJob(record);
     const jobKeyOf = (record: EncodedRecord) => jobPartitionKey({ rules: this.#presence }, record);
     const onClosed = (): void => this.#presence.close();
-    this.#producer = new Producer(
-      { ...source, registrations, startingWorkers, pools, isKafka: false, asJob, jobKeyOf, onClosed },
-      {},
-    );
+    this.#producer = new Producer({ ...source, registrations, pools, isKafka: false, asJob, jobKeyOf, onClosed }, {});
   }
 
   /**

@@ -124,7 +124,7 @@ export class AttemptedJob<K, V> implements RunningJob<K, V> {
     message: Message<K, V>,
     deliveryCount: number,
     of: Attempt,
-    { group, record, isOfQueue }: JobSource<SharedRecord['record']> & { readonly isOfQueue: boolean },
+    { group, record }: JobSource<SharedRecord['record']>,
   ) {
     assert(typeof record !== 'string', 'the record of a job was read');
     this.topic = message.topic;
@@ -133,7 +133,7 @@ export class AttemptedJob<K, V> implements RunningJob<K, V> {
     this.timestamp = message.timestamp;
     this.key = message.key;
     this.value = message.value;
-    this.headers = isOfQueue ? withoutJobHeaders(message.headers) : message.headers;
+    this.headers = withoutJobHeaders(message.headers);
     this.#stored = { group, record };
     this.attempt = deliveryCount;
     this.#of = of;

@@ -6,15 +6,12 @@ import { createTopicIfMissing } from '../../admin/setup/internal-topics.ts';
 import { MoldauError, unlessError } from '../../core/base/errors.ts';
 import { abortable, delay } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
-import type { WorkerSettings } from './worker-options.ts';
 
 export type Configs = Readonly<Record<string, string>>;
 
 export const ORDER = 'share.order';
 export const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
 const DELIVERY_LIMIT = 'share.delivery.count.limit';
-const ISOLATION_LEVEL = 'share.isolation.level';
-const OFFSET_RESET = 'share.auto.offset.reset';
 const DEAD_LETTER_PREFIX = 'errors.deadletterqueue.topic.name.prefix';
 const DEAD_LETTER_TOPIC_CONFIGS: Configs = { 'errors.deadletterqueue.group.enable': 'true' };
 /** The default of the delivery limit, in Moldau and in Kafka. */
@@ -28,7 +25,7 @@ const SPREAD_POLL_MS = 20;
 const LIMIT_READ_MS_MAX = 2_000;
 
 /**
- * Gives a share group the configs that the options of a worker need. A config that has its value already is not written, so
+ * Gives a share group the configs that a queue needs. A config that has its value already is not written, so
  * a worker of a prepared group needs no right to change it. All calls throw MoldauError, and can be repeated.
  */
 export class GroupConfigs {
@@ -44,28 +41,13 @@ export class GroupConfigs {
     this.#signal = signal;
   }
 
-  async apply({ deadLetterTopic, isolation, attempts }: Partial<WorkerSettings>): Promise<void> {
-    if (deadLetterTopic !== undefined)
-      await this.#forOption('deadLetterTopic', this.#setDeadLetterTopic(deadLetterTopic));
-    if (isolation !== undefined)
-      await this.#forOption('isolation', this.set(this.#group, { [ISOLATION_LEVEL]: isolation.replace('-', '_') }));
-    if (attempts !== undefined) await this.#allowAttempts(attempts);
-  }
-
-  /** Resolves when no leader of the topic can deliver a job out of order. */
-  async orderByKey(topic: string): Promise<void> {
-    const isOrdered = (configs: Configs): boolean => configs[ORDER] === 'key';
-    await this.#forOption('orderBy', this.setOrder('key'));
-    await this.awaitLeaders(topic, async (describe) => isOrdered(await describe(this.#group)));
-  }
-
   /** @throws MoldauError UNSUPPORTED_VERSION if the cluster does not have the config */
   async setOrder(order: string): Promise<void> {
     try {
       await this.set(this.#group, { [ORDER]: order });
     } catch (cause) {
       if (!(cause instanceof MoldauError && cause.code === 'INVALID_CONFIG')) throw cause;
-      const message = `declared queues and order by key need Moldau with ${requiredLevel(17)}`;
+      const message = `queues and their workers need Moldau with ${requiredLevel(17)}`;
       throw new MoldauError('UNSUPPORTED_VERSION', message, { cause });
     }
   }
@@ -94,21 +76,6 @@ export class GroupConfigs {
       );
     });
     await Promise.all(waits);
-  }
-
-  /** Sets `share.auto.offset.reset`, for clusters that take the start of a group only from this config. */
-  async startFrom(from: 'earliest' | 'latest'): Promise<void> {
-    await this.#forOption(`from: ${from}`, this.set(this.#group, { [OFFSET_RESET]: from }));
-  }
-
-  /** Returns where the group starts in a partition that it has never read; the default if that is not shown. */
-  async offsetReset(): Promise<string> {
-    return (await this.#read(this.#group))[OFFSET_RESET] ?? 'latest';
-  }
-
-  /** Whether the group is known to get the records of aborted transactions. */
-  async readsUncommitted(): Promise<boolean> {
-    return (await this.#read(this.#group))[ISOLATION_LEVEL] === 'read_uncommitted';
   }
 
   /** Returns the delivery limit of the group; the default if it cannot be read now. Does not throw MoldauError. */
@@ -140,15 +107,16 @@ export class GroupConfigs {
     }
   }
 
-  async #setDeadLetterTopic(topic: string): Promise<void> {
+  /** @param ofNew further configs for a topic that is created */
+  async setDeadLetterTopic(topic: string, ofNew: Configs): Promise<void> {
     await this.checkDeadLetterName(topic);
-    await this.ensureDeadLetterTopic(topic, {});
+    await this.ensureDeadLetterTopic(topic, ofNew);
     await this.set(this.#group, deadLetterConfigs(topic));
   }
 
   /** Refuses a name to which the cluster would write no dead letters. */
   async checkDeadLetterName(topic: string): Promise<void> {
-    const prefix = (await this.#read({ type: 'cluster', name: '' }))[DEAD_LETTER_PREFIX];
+    const prefix = (await this.read({ type: 'cluster', name: '' }))[DEAD_LETTER_PREFIX];
     if (prefix !== undefined && !topic.startsWith(prefix)) {
       const message = `the cluster writes dead letters only to topics whose names begin with "${prefix}": use ${prefix}${topic}`;
       throw new MoldauError('INVALID_ARGUMENT', message);
@@ -172,13 +140,13 @@ export class GroupConfigs {
     } catch (error) {
       // Whoever has prepared the group has also taken care of its topic.
       const isDenied = error instanceof MoldauError && error.code === 'TOPIC_AUTHORIZATION_FAILED';
-      if (!(isDenied && includes(await this.#read(this.#group), deadLetterConfigs(topic)))) throw error;
+      if (!(isDenied && includes(await this.read(this.#group), deadLetterConfigs(topic)))) throw error;
     }
   }
 
   /** Raises the group's delivery limit to `attempts`. It never lowers it, because other workers may need more. */
-  async #allowAttempts(attempts: number): Promise<void> {
-    const limit = Number((await this.#read(this.#group))[DELIVERY_LIMIT] ?? Number.NaN);
+  async allowAttempts(attempts: number): Promise<void> {
+    const limit = Number((await this.read(this.#group))[DELIVERY_LIMIT] ?? Number.NaN);
     if (attempts <= (limit || DELIVERIES_DEFAULT)) return;
     const warn = (reason: string): void => {
       const fields = { group: this.#group.name, attempts, reason: `${DELIVERY_LIMIT} of the group ${reason}` };
@@ -199,7 +167,7 @@ export class GroupConfigs {
 
   /** Writes the configs unless they have these values, and gives the brokers time to learn of them. */
   async set(target: ConfigTarget, wanted: Configs): Promise<void> {
-    if (includes(await this.#read(target), wanted)) return;
+    if (includes(await this.read(target), wanted)) return;
     const changes = Object.entries(wanted).map(([setting, value]) => ({ ...target, setting, value }));
     await this.#admin.alterConfigs(changes, { signal: this.#signal });
     const { brokers } = await this.#admin.describeCluster({ signal: this.#signal });
@@ -233,7 +201,7 @@ export class GroupConfigs {
   }
 
   /** Returns the configs of the target; none if the cluster does not show them to this client. */
-  async #read(target: ConfigTarget): Promise<Configs> {
+  async read(target: ConfigTarget): Promise<Configs> {
     try {
       return await this.describe(target);
     } catch (error) {
@@ -248,16 +216,6 @@ export class GroupConfigs {
   ): Promise<Configs> {
     const [described] = await this.#admin.describeConfigs([target], { ...at, signal: this.#signal });
     return Object.fromEntries(described?.entries.map(({ name, value }) => [name, value]) ?? []);
-  }
-
-  async #forOption(option: string, work: Promise<void>): Promise<void> {
-    try {
-      await work;
-    } catch (cause) {
-      if (!this.#isRefusal(cause)) throw cause;
-      const message = `the option ${option} cannot be applied to group ${this.#group.name}: ${cause.message}`;
-      throw new MoldauError(cause.code, message, { cause, retriable: false });
-    }
   }
 
   #isRefusal(error: unknown): error is MoldauError {

@@ -38,10 +38,6 @@ export class ShareMembership {
     this.#coordinator = new Coordinator(source, group);
   }
 
-  get hasPartitions(): boolean {
-    return this.#assigned.size > 0;
-  }
-
   isAssigned({ topicId, partition }: { readonly topicId: string; readonly partition: number }): boolean {
     return this.#assigned.get(topicId)?.has(partition) === true;
   }

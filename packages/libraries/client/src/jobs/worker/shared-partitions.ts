@@ -47,8 +47,6 @@ interface Lane {
   readonly partition: number;
   readonly topicId: string;
   subscribed: (PushSource & { readonly leader: Leader }) | undefined;
-  /** Whether the leader has answered a fetch of the Kafka protocol. */
-  isAnswered: boolean;
   failedAttempts: number;
   retryAtMs: number;
   /** Leader epoch at the last failure. The backoff does not apply to a later one. */
@@ -82,7 +80,6 @@ export class SharedPartitions {
   readonly #turns: BrokerTurns;
   #load: WorkerLoad = { idle: 0, isEmpty: true, hasLastAttempt: false };
   #isQuiet = false;
-  #hasRecords = false;
   #turnEndMs = 0;
   #isMissingLogged = false;
   #isWorking = false;
@@ -129,16 +126,6 @@ export class SharedPartitions {
   /** Notes that the worker starts a last attempt that came from this source. */
   lastAttemptFrom({ stream }: PushSource): void {
     this.#turns.lastAttemptFrom(stream, this.#active);
-  }
-
-  /**
-   * Whether all leaders have the subscriptions, as far as the protocol tells. Also true once records have arrived,
-   * because no other leader is asked while the handlers are busy.
-   */
-  get isReading(): boolean {
-    const isTaken = (lane: Lane): boolean =>
-      this.#membership === undefined ? lane.subscribed !== undefined : lane.isAnswered;
-    return this.#hasRecords || (this.#lanes.size > 0 && [...this.#lanes.values()].every(isTaken));
   }
 
   /** Which partition cannot be read now and why, or that the topic is missing. */
@@ -292,7 +279,6 @@ export class SharedPartitions {
         partition,
         topicId,
         subscribed: undefined,
-        isAnswered: false,
         failedAttempts: 0,
         retryAtMs: 0,
         retryEpoch: -1,
@@ -351,9 +337,7 @@ export class SharedPartitions {
 
   #onRecords(lane: Lane, push: SharePush, from: PushSource): void {
     lane.failedAttempts = 0;
-    lane.isAnswered = true;
     if (push.acquired.length === 0) return;
-    this.#hasRecords = true;
     this.#isQuiet = false;
     this.#prefer(from.stream);
     this.#events.onPush(push, from);

@@ -7,7 +7,6 @@ import {
   decompressedRecords,
   isChecksumRight,
   isControl,
-  isTransactional,
   readRecords,
   splitBatches,
   wholeBatchesBytes,
@@ -57,11 +56,6 @@ export async function sharedRecords(
       return { offset, deliveryCount, record: readable.get(offset) ?? missing };
     }),
   );
-}
-
-/** Whether the push has records that were sent in a transaction. */
-export function hasTransactions({ records }: Pick<SharePush, 'records'>): boolean {
-  return splitOrNothing(records)?.some(({ header }) => isTransactional(header)) === true;
 }
 
 function covers(batches: ReturnType<typeof splitBatches>, acquired: SharePush['acquired']): boolean {

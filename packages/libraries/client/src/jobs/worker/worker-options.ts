@@ -10,7 +10,6 @@ import {
 import { checkObject, checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { checkTopicName } from '../../core/base/topic-name.ts';
-import { checkIsolation, type Isolation } from '../../core/cluster/isolation.ts';
 import type { JobSignal } from '../../core/ports/ports.ts';
 import { type DelayText, durationMs } from '../../core/records/delays.ts';
 import type { Message } from '../../core/records/record.ts';
@@ -25,7 +24,7 @@ export interface Job<K = Uint8Array, V = Uint8Array> extends Omit<Message<K, V>,
 
 /** A job as its handler gets it. `id` and `signal` are getters, which `{ ...job }` does not copy. */
 export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
-  /** The id that its sender gave it, or else a unique one. It is the same in each attempt, and after a resend to a declared queue. */
+  /** The id that its sender gave it, or else a unique one. It is the same in each attempt, and after a resend. */
   readonly id: string;
   /** The schedule and the tick that made the job; undefined for a job that was sent. */
   readonly schedule?: JobSchedule | undefined;
@@ -35,31 +34,19 @@ export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
 
 /** Options of `client.worker`. */
 export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
-  /** Name of the share group. Its workers share the records of the topic: each record is handled by one of them. */
+  /** Name of the queue and of its share group. Each record of the topic is handled by one of its workers. */
   readonly group: string;
   /** Maximum number of records that this worker handles at the same time; default 1, at most 10,000. */
   readonly concurrency?: number;
-  /**
-   * How often a record is delivered again after its handler threw; default 4. Then it is given up, and copied to the
-   * dead-letter topic if the group has one. With this option the worker raises the config `share.delivery.count.limit` of
-   * the group as far as necessary, and logs a warning at its start if it cannot.
-   */
+  /** How often a record is delivered again after its handler threw; default 4. Then it becomes a dead letter. */
   readonly retries?: number;
-  /**
-   * Where a group starts that has never read the topic: at its oldest record, or with those that are sent from now on.
-   * Default: the config `share.auto.offset.reset` of the group, which is `latest` unless it was set.
-   */
+  /** With `latest`, a new group skips the records that the topic already has. Not with `kafka://`. Default `earliest`. */
   readonly from?: 'earliest' | 'latest';
   /**
    * Topic for the records that are given up, with their errors. Its name must begin with `dlq.`, unless the cluster has
-   * another prefix. The worker creates it, and sets it on the group. Default: the one that the group has, if any.
+   * another prefix. The worker creates it. Default: the one that the group has, or else `dlq.GROUP`.
    */
   readonly deadLetterTopic?: string;
-  /**
-   * With `read-committed` the records of open and aborted transactions are not delivered. The worker sets it on the
-   * group. Default: the config `share.isolation.level` of the group, which is `read-uncommitted` unless it was set.
-   */
-  readonly isolation?: Isolation;
   /**
    * Time until a record whose handler threw is delivered again. Other records are handled meanwhile. The Kafka protocol
    * cannot delay a record: with `kafka://` addresses it is delivered again at once, and a backoff is rejected.
@@ -72,8 +59,8 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
    */
   readonly timeout?: number | DelayText;
   /**
-   * With `key`, a job starts only when all earlier jobs with its key are finished. It becomes the config `share.order` of
-   * the group, which only Moldau has. Default: that config, which is `none` unless it was set.
+   * With `key`, a job starts only when all earlier jobs with its key are finished. Not with `kafka://`.
+   * Default: the order that the queue has.
    */
   readonly orderBy?: 'key';
   /** Codec of the keys; default bytes. If it rejects a record, the attempt has failed. */
@@ -108,10 +95,6 @@ interface JobRules {
 export interface WorkerSettings extends JobRules {
   readonly group: string;
   readonly concurrency: number;
-  /** Number of deliveries that the group must allow; undefined without the option `retries`. */
-  readonly attempts: number | undefined;
-  readonly from: 'earliest' | 'latest' | undefined;
-  readonly isolation: Isolation | undefined;
 }
 
 /** Longest `timeout`: 24 days, which is about the longest timer of Node. */
@@ -129,21 +112,24 @@ export function workerSettings<K, V>(
   checkText('topic', topic);
   if (typeof handler !== 'function')
     throw invalid(`the handler of a worker must be a function, not ${kindOf(handler)}`);
-  const { group, concurrency = 1, from, isolation, backoff = isKafka ? { firstMs: 0 } : {} } = options;
+  const { group, concurrency = 1, from, backoff = isKafka ? { firstMs: 0 } : {} } = options;
   checkText('group', group);
   if (group === '') throw invalid('group must not be empty');
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
     throw invalid(`concurrency must be a whole number from 1 to ${CONCURRENCY_MAX}, not ${concurrency}`);
   if (from !== undefined && from !== 'earliest' && from !== 'latest')
     throw invalid(`from must be earliest or latest, not ${String(from)}`);
-  if (isolation !== undefined) checkIsolation(isolation);
   const rules = jobRules(topic, { ...options, backoff });
-  if (isKafka && Math.min(rules.backoff.firstMs, rules.backoff.maxMs) > 0) {
-    const advice = 'leave backoff out, or use the gRPC addresses of a Moldau cluster';
-    throw new MoldauError('UNSUPPORTED_VERSION', `the Kafka protocol cannot delay a failed record: ${advice}`);
-  }
-  const attempts = options.retries === undefined ? undefined : rules.attemptsMax;
-  return { ...rules, group, concurrency, attempts, from, isolation };
+  if (isKafka && Math.min(rules.backoff.firstMs, rules.backoff.maxMs) > 0)
+    throw needsGrpc('backoff', 'delay a failed record');
+  if (isKafka && from === 'latest') throw needsGrpc("from: 'latest'", 'start a group at the end without missing jobs');
+  if (isKafka && rules.orderBy !== undefined) throw needsGrpc('orderBy', 'declare an order');
+  return { ...rules, group, concurrency };
+}
+
+function needsGrpc(option: string, purpose: string): MoldauError {
+  const advice = `leave ${option} out, or use the gRPC addresses of a Moldau cluster`;
+  return new MoldauError('UNSUPPORTED_VERSION', `the Kafka protocol cannot ${purpose}: ${advice}`);
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
@@ -176,7 +162,6 @@ const WORKER_OPTIONS: KnownOptions<keyof WorkerOptions> = {
     orderBy: true,
     from: true,
     deadLetterTopic: true,
-    isolation: true,
     key: true,
     value: true,
     signal: true,
@@ -184,7 +169,8 @@ const WORKER_OPTIONS: KnownOptions<keyof WorkerOptions> = {
   renamed: { groupId: 'group', retry: 'retries', retryBackoffMs: 'backoff' },
   advice: {
     ...BULLMQ_ADVICE,
-    fromBeginning: "use from: 'earliest'",
+    fromBeginning: "use from: 'earliest' or 'latest'",
+    isolation: 'a worker reads only committed records',
     autoOffsetReset: "use from: 'earliest' or 'latest'",
     attempts: 'use retries, which does not count the first attempt',
   },

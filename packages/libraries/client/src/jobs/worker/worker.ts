@@ -1,4 +1,4 @@
-import { type AbortSignalLike, type LogFields, LogThrottle } from '@moldau/base';
+import { type LogFields, LogThrottle } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import { cutError } from '@moldau/records';
 import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
@@ -27,12 +27,12 @@ import type { SchedulerHealth } from '../schedules/schedule-types.ts';
 import type { SchedulerElection } from '../schedules/scheduler-election.ts';
 import { AttemptedJob } from './attempt.ts';
 import { DeliveryLimit } from './delivery-limit.ts';
-import { GroupStart } from './group-start.ts';
+import { GroupStart, type WorkerSetup } from './group-start.ts';
 import { HANDED_BACK, type HeldRecord, HeldRecords } from './held-records.ts';
 import { ShareMembership } from './share-membership.ts';
 import { ACCEPTED } from './share-stream.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
-import { hasTransactions, sharedRecords } from './shared-records.ts';
+import { sharedRecords } from './shared-records.ts';
 import { SurplusJobs } from './surplus-jobs.ts';
 import {
   type RunningJob,
@@ -50,7 +50,7 @@ export interface WorkerHealth extends Health {
   readonly running: number;
   /** Time for which the oldest of them has run, in ms; 0 without one. Only the application knows how long is too long. */
   readonly longestMs: number;
-  /** What the worker does for schedules; only for a declared queue. It has no effect on `isReady` and `isLive`. */
+  /** What the worker does for schedules; only for a queue of `defineQueue`. It has no effect on `isReady` and `isLive`. */
   readonly schedules?: SchedulerHealth;
 }
 
@@ -69,12 +69,11 @@ const CONFIRM_MS_MAX = 5_000;
  * which kills the process does not use up the attempts of other jobs.
  */
 export class Worker<K = Uint8Array, V = Uint8Array> {
-  /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
+  /** Resolves when the worker is closed. Rejects with the error if the queue cannot be set up or read. */
   readonly closed: Promise<void>;
   /**
-   * Resolves when the group will get every record that is sent from now on. It waits for a topic that does not exist yet.
-   * If the brokers cannot confirm that, the worker logs `worker.start_unconfirmed` first.
-   * Rejects like {@link closed}, and with CLOSED if the worker is closed before. The producers of the same client wait for it.
+   * Resolves when the queue is set up. With `from: 'latest'`, a new one gets every record that is sent from then on.
+   * It waits for a topic that does not exist yet. Rejects like {@link closed}, and with CLOSED if the worker is closed before.
    */
   readonly ready: Promise<void>;
   readonly #source: ClientParts;
@@ -86,7 +85,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #handler: (job: RunningJob<K, V>) => unknown;
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
-  /** The election of the worker that runs the schedules; only for a declared queue. */
+  /** The election of the worker that runs the schedules; only for a queue of `defineQueue`. */
   readonly #election: SchedulerElection | undefined;
   readonly #groupStart: GroupStart;
   readonly #deliveryLimit: DeliveryLimit;
@@ -95,7 +94,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #ready: Deferred<void> = deferred();
   readonly #removeSignal: () => void;
   readonly #onClosed: () => void;
-  readonly #isOfQueue: boolean;
+  readonly #needsValue: boolean;
   readonly #finished: Deferred<void> = deferred();
   readonly #held: HeldRecords;
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
@@ -118,8 +117,6 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #isClosing = false;
   /** Whether the close waits for handlers no longer. No job starts then, and the outcomes of handlers are void. */
   #isCutOff = false;
-  /** Whether the first record of a transaction is still to be checked against the isolation of the group. */
-  #checksIsolation: boolean;
   /** The read of the declaration that is under way. Unreadable jobs share it. */
   #declaredAttempts: Promise<number> | undefined;
   #failure: MoldauError | undefined;
@@ -135,23 +132,24 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     {
       handler,
       onClosed,
-      isKafka,
       readFields,
-      setUpQueue,
+      setup,
+      needsValue,
       election,
       peers,
     }: {
       readonly peers: WorkerPeers;
       readonly election?: SchedulerElection;
-      readonly setUpQueue?: (signal: AbortSignalLike) => Promise<{ readonly fixed: QueueDeclaration | undefined }>;
+      readonly setup: WorkerSetup;
+      /** Whether a record without a value fails at once, because the type of the handler promises one. */
+      readonly needsValue: boolean;
       readonly readFields?: FieldsReader<K, V> | undefined;
       readonly handler: (job: RunningJob<K, V>) => unknown;
       readonly onClosed: () => void;
-      readonly isKafka: boolean;
     },
   ) {
     warnOfWorkerOptions(source.ports.logger, options);
-    this.#settings = workerSettings(topic, options, handler, isKafka);
+    this.#settings = workerSettings(topic, options, handler, source.isKafka);
     const { key, value, signal } = options;
     this.#source = source;
     this.#handlers = new RunningHandlers(source.ports, 'worker');
@@ -165,7 +163,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#handler = tracedHandler(source.ports.tracing, this.#settings.group, handler);
     this.#onClosed = onClosed;
     this.#election = election;
-    this.#isOfQueue = setUpQueue !== undefined;
+    this.#needsValue = needsValue;
     this.closed = this.#finished.promise.then(() => {
       if (this.#failure !== undefined) throw this.#failure;
     });
@@ -173,16 +171,14 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.closed.catch(() => undefined);
     this.ready = this.#ready.promise;
     this.ready.catch(() => undefined);
-    this.#checksIsolation = this.#settings.isolation === undefined;
-    this.#membership = isKafka ? new ShareMembership(source, this.#of) : undefined;
-    this.#groupStart = new GroupStart(source, topic, this.#settings, {
+    this.#membership = source.isKafka ? new ShareMembership(source, this.#of) : undefined;
+    this.#groupStart = new GroupStart(source, this.#of, setup, {
       onChange: () => this.#partitions.assignmentChanged(),
       onReady: () => {
         this.#ready.resolve(undefined);
         election?.run().catch((error: unknown) => this.#fail(asFailure(error)));
       },
-      isReading: () => this.#partitions.isReading,
-      setUpQueue: setUpQueue && (async (aborter) => this.#adopt(options, (await setUpQueue(aborter)).fixed)),
+      onSetUp: (fixed) => this.#adopt(options, fixed),
     });
     this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
     this.#held = new HeldRecords(source.ports, this.#settings, {
@@ -199,9 +195,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     });
     const member = { ...this.#of, claimant: this.#held.claimant };
     this.#partitions = new SharedPartitions(source, member, this.#membership, {
-      mayRead: (partition) => this.#groupStart.mayRead(partition) && this.#isAssigned(partition),
+      mayRead: (partition) => this.#groupStart.mayRead(partition) && (this.#membership?.isAssigned(partition) ?? true),
       onPush: (push, from) => this.#onPush(push, from),
-      createsTopic: () => setUpQueue !== undefined && !this.#groupStart.isReady,
+      createsTopic: () => setup.createsTopic && !this.#groupStart.isReady,
       onSources: () => this.#held.followSources(),
       mayClaim: (partition) => this.#held.mayClaim(partition),
       onTurn: () => this.#startJobs(),
@@ -210,7 +206,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#membership
       ?.run(() => this.#partitions.assignmentChanged())
       .catch((error: unknown) => this.#fail(asFailure(error)));
-    this.#groupStart.run({ isKafka }).catch((error: unknown) => this.#fail(asFailure(error)));
+    this.#groupStart.run().catch((error: unknown) => this.#fail(asFailure(error)));
     const onAbort = (): void => this.#beginClose();
     signal?.addEventListener('abort', onAbort, { once: true });
     this.#removeSignal = () => signal?.removeEventListener('abort', onAbort);
@@ -273,26 +269,6 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     if (this.#isClosing) return health('closed', 'the worker is closed');
     if (!this.#groupStart.isReady) return health('starting', this.#groupStart.reason);
     return connectionHealth(metadata, this.#partitions.unread ?? this.#membership?.coordinatorFailure);
-  }
-
-  /**
-   * Whether the worker may read the partition. A starting member reads all partitions, because the first read sets the
-   * start offset, and other members may be slower.
-   */
-  #isAssigned(partition: { readonly topicId: string; readonly partition: number }): boolean {
-    if (this.#membership === undefined) return true;
-    return this.#groupStart.isReady ? this.#membership.isAssigned(partition) : this.#membership.hasPartitions;
-  }
-
-  /**
-   * Warns if the group gets the records of aborted transactions. Consumers skip them by default, and share groups do
-   * not.
-   */
-  async #warnOfAborted(): Promise<void> {
-    this.#checksIsolation = false;
-    if (!(await this.#groupStart.configs.readsUncommitted())) return;
-    const reason = "jobs of aborted transactions run too: give the worker isolation: 'read-committed'";
-    this.#source.ports.logger.warn('worker.reads_uncommitted', { ...this.#of, reason });
   }
 
   async #drain(): Promise<void> {
@@ -390,11 +366,6 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #onPush(push: SharePush, from: PushSource): void {
     const count = push.acquired.reduce((sum, { firstOffset, endOffset }) => sum + endOffset - firstOffset, 0);
     const lockedMs = this.#source.ports.clock.nowMs();
-    if (this.#checksIsolation && hasTransactions(push)) {
-      this.#warnOfAborted().catch((err: unknown) =>
-        this.#source.ports.logger.debug('worker.isolation_unknown', { err }),
-      );
-    }
     const mayBeLast = this.#deliveryLimit.mayBeReached(push);
     this.#arriving += count;
     this.#exclusive += Number(mayBeLast);
@@ -475,7 +446,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       const attemptsMax = await this.#attemptsOfUnreadable(held);
       return this.#attemptFailed(held, err, 'worker.bad_record', attempt >= attemptsMax);
     }
-    if (this.#isOfQueue && message.value === null) {
+    if (this.#needsValue && message.value === null) {
       const at = { topic: this.#of.topic, partition: held.from.partition };
       const text = `the record at offset ${held.offset} has no value, which a job needs`;
       return this.#giveUp(held, new MoldauError('BAD_RECORD', text, at));
@@ -493,7 +464,6 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
           new AttemptedJob(message, attempt, held.attempt, {
             group: this.#of.group,
             record: held.record,
-            isOfQueue: this.#isOfQueue,
           }),
         ),
       );
@@ -518,7 +488,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
    */
   async #attemptsOfUnreadable({ deliveryCount }: HeldRecord): Promise<number> {
     const { attemptsMax } = this.#settings;
-    if (!this.#isOfQueue || deliveryCount < attemptsMax) return attemptsMax;
+    if (deliveryCount < attemptsMax) return attemptsMax;
     this.#declaredAttempts ??= this.#groupStart.configs.declaredAttempts(this.#of.topic).finally(() => {
       this.#declaredAttempts = undefined;
     });
@@ -540,7 +510,6 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #giveUp(held: HeldRecord, err: unknown): void {
     const error = cutError(errorText(err));
     if (!this.#held.settle(held, { outcome: 'reject', delayMs: 0, error, isHandedBack: false })) return;
-    // Without a dead letter, this line is the only trace of the job.
     this.#source.ports.logger.error('worker.gave_up', { ...this.#fieldsOf(held), err });
   }
 

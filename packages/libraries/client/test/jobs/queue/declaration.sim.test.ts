@@ -1,5 +1,6 @@
 import type { LogFields, Logger, Ports } from '@moldau/base';
-import { bootstrapBrokers, bootstrapKafka, GroupWorld, sleep } from '@moldau/sim';
+import { ShareApiService } from '@moldau/proto';
+import { bootstrapBrokers, GroupWorld, sleep } from '@moldau/sim';
 import { beforeAll, expect, test } from 'vitest';
 import { Client, type DeclaredQueue, defineQueue, defineTopic, json, string } from '../../../src/index.ts';
 import { codeOf } from '../../support/outcomes.ts';
@@ -219,19 +220,37 @@ test('queue purge: its own waiting jobs are cancelled and free their ids, and a 
     ]);
   }));
 
-test('worker over Kafka: it gets the first jobs of a partition that was added after its group began', () =>
+test('share group without a declaration: it gets the first jobs of a partition that was added after its group began', () =>
   world.asAdmin(async (client, ports) => {
     const got: string[] = [];
-    const read = async (group: string): Promise<void> => {
-      await using kafka = new Client(ports, { bootstrap: bootstrapKafka().map((address) => `kafka://${address}`) });
-      await kafka.worker('grown', { group, value }, (job) => got.push(`${group}: ${job.value}`)).ready;
-      await sleep(ports, 1000);
+    /** Fixes the start of the group as a first fetch does. */
+    const begin = async (groupId: string): Promise<void> => {
+      const [topic] = await client.admin().describeTopics(['grown']);
+      for (const { partition, leaderId } of topic?.partitions ?? []) {
+        const channel = ports.rpc.connect(bootstrapBrokers()[leaderId - 1] ?? '', {
+          purpose: 'client',
+          clientId: 'old',
+        });
+        const request = {
+          groupId,
+          topicId: topic?.topicId ?? '',
+          partitions: [partition],
+          start: 'unspecified',
+        } as const;
+        const { results } = await channel.call(ShareApiService.startShare, request, { timeoutMs: 20_000 });
+        expect(results).toMatchObject([{ errorCode: 0 }]);
+        channel.close();
+      }
     };
     await client.admin().createTopics([{ name: 'grown', partitions: 2, replicationFactor: 3 }]);
     await client.producer({ value }).send('grown', { value: 'old', partition: 1 });
-    await read('early');
+    await begin('early');
     await client.admin().createPartitions([{ name: 'grown', partitions: 3 }]);
     await client.producer({ value }).send('grown', { value: 'added', partition: 2 });
-    for (const group of ['early', 'late']) await read(group);
+    for (const group of ['early', 'late']) {
+      await begin(group);
+      await client.worker('grown', { group, value }, (job) => got.push(`${group}: ${job.value}`)).ready;
+    }
+    await sleep(ports, 1000);
     expect(got).toEqual(['early: added']);
   }));

@@ -83,9 +83,8 @@ test.each(['gRPC', 'Kafka'])(
       const producer = client.producer({ key: value, value });
       for (const job of ['a1', 'a2', 'b1']) await producer.send(name, { key: job[0], value: job });
       const bootstrap = name === 'gRPC' ? bootstrapBrokers() : bootstrapKafka().map((address) => `kafka://${address}`);
+      await client.admin().declareQueue({ name, topic: name, orderBy: 'key' });
       const options = {
-        from: 'earliest',
-        orderBy: 'key',
         timeout: 100,
         concurrency: 5,
         backoff: { firstMs: 0 },

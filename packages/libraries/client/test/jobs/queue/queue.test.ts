@@ -238,25 +238,6 @@ test('queue: options that would have no effect, and kafka:// addresses, are refu
   expect(() => connect('Kafka').worker(prepared, {}, () => undefined)).toThrow('does not work with kafka://');
 });
 
-test.each(['gRPC', 'Kafka'] as const)(
-  'plain topic over %s: skipped records and a delay beyond the retention are logged',
-  async (protocol) => {
-    const topic = `plain-${protocol}`;
-    await cluster.createTopic(topic, { partitions: 2 });
-    const client = connect(protocol);
-    const producer = client.producer({ value });
-    await producer.send(topic, { value: 'soon', partition: 0 }, { delay: '6d' });
-    await producer.send('prepared', { value: 'kept' }, { delay: '30d' });
-    for (const each of [producer, client.producer({ value })])
-      await each.send(topic, { value: 'trial ends', partition: 1 }, { delay: '30d' });
-    client.worker(topic, { group: topic }, () => undefined);
-    await until(() => expect(events('worker.records_skipped')).toMatchObject([{ topic, records: 3 }]));
-    await until(() =>
-      expect(events('producer.delay_beyond_retention')).toMatchObject([{ topic, delayMs: 720 * HOUR_MS }]),
-    );
-  },
-);
-
 test('queue: a prepared queue needs exactly the listed rights', async () => {
   await using locked = await startCluster({
     settings: { 'authorizer.class.name': 'StandardAuthorizer', 'allow.everyone.if.no.acl.found': true },

@@ -1,16 +1,14 @@
-import { type Ports, type Rpc, RpcError } from '@moldau/base';
-import { ShareApiService } from '@moldau/proto';
+import type { Ports } from '@moldau/base';
 import { deadLetterFacts } from '@moldau/records';
 import { bootstrapBrokers, bootstrapKafka, GroupWorld, sleep } from '@moldau/sim';
 import { beforeEach, expect, test } from 'vitest';
-import { Client, json, string, type Worker, type WorkerOptions } from '../../../src/index.ts';
+import { Client, defineQueue, json, string, type Worker, type WorkerOptions } from '../../../src/index.ts';
 import { codeOf, take, warningsInto } from '../../support/outcomes.ts';
 
 // Jobs as a program sees them, in a cluster of three brokers.
 
 const TEXT = { value: string() };
-const WAYS = ['gRPC', 'Kafka', 'older brokers'] as const;
-const UNCONFIRMED = expect.stringMatching(/^worker.start_unconfirmed.*from: 'earliest'/);
+const WAYS = ['gRPC', 'Kafka'] as const;
 const ONE_ON_EACH_BROKER = [0, 1, 2].map((partition) => ({ partition, brokerIds: [partition + 1] }));
 
 let world: GroupWorld;
@@ -37,8 +35,7 @@ class Program {
     this.ports = ports;
     this.other = other;
     const bootstrap = way === 'Kafka' ? bootstrapKafka().map((address) => `kafka://${address}`) : bootstrapBrokers();
-    const rpc = way === 'older brokers' ? withoutStartCalls(ports.rpc) : ports.rpc;
-    this.client = new Client({ ...ports, rpc, logger: warningsInto(this.warnings) }, { bootstrap });
+    this.client = new Client({ ...ports, logger: warningsInto(this.warnings) }, { bootstrap });
   }
 
   async createTopic(partitions = 3): Promise<void> {
@@ -65,26 +62,6 @@ class Program {
   }
 }
 
-function withoutStartCalls(rpc: Rpc): Rpc {
-  const unknown: readonly unknown[] = [ShareApiService.listShareStarts, ShareApiService.startShare];
-  return {
-    listen: (options) => rpc.listen(options),
-    probe: (address, options) => rpc.probe(address, options),
-    connect: (address, options) => {
-      const channel = rpc.connect(address, options);
-      return {
-        address,
-        call: (method, request, limits) =>
-          unknown.includes(method)
-            ? Promise.reject(new RpcError({ code: 'unimplemented', message: method.path }))
-            : channel.call(method, request, limits),
-        open: (method, events) => channel.open(method, events),
-        close: () => channel.close(),
-      };
-    },
-  };
-}
-
 let programs = 0;
 
 async function run(work: (program: Program) => Promise<void>, way: (typeof WAYS)[number] = 'gRPC'): Promise<void> {
@@ -100,7 +77,7 @@ test('jobs: a mail queue from the guide runs each job, refuses unreadable delays
     await producer.send(topic, { value: { to: 'before-worker' } });
     const attempts: string[] = [];
     const options = { group: topic, retries: 8, backoff: { firstMs: 10 }, deadLetterTopic: 'dlq.mails', ...codec };
-    client.worker(topic, options, ({ value, attempt }) => {
+    const worker = client.worker(topic, options, ({ value, attempt }) => {
       attempts.push(`${value?.to} ${attempt}`);
       if (value?.to === 'bad') throw new Error('smtp 550 no such user', { cause: new Error('mailbox closed') });
     });
@@ -120,13 +97,14 @@ test('jobs: a mail queue from the guide runs each job, refuses unreadable delays
       producer.send(topic, { value: { to: Object.values(headers).join() }, headers }),
     );
     expect(await Promise.all(sends.map(codeOf))).toEqual([...Array(5).fill('BAD_RECORD'), 'no error', 'no error']);
+    await worker.ready;
     const letters = await take(
       client.consumer({ assignments: [{ topic: 'dlq.mails', from: 'earliest' }], ...TEXT }),
       2,
     );
     await sleep(ports, 1_000);
     const bad = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((attempt) => `bad ${attempt}`);
-    expect(attempts.toSorted()).toEqual(['2s 1', ...bad, 'right-after-worker() 1']);
+    expect(attempts.toSorted()).toEqual(['2s 1', ...bad, 'before-worker 1', 'right-after-worker() 1']);
     const shortFirst = letters.toSorted((left, right) => Number(left.value?.length) - Number(right.value?.length));
     expect(shortFirst.map(({ value, headers }) => ({ value, ...deadLetterFacts(headers) }))).toMatchObject([
       { value: '{', 'delivery.count': '9', message: expect.stringContaining('a codec rejected the record') },
@@ -140,124 +118,171 @@ test('jobs: a mail queue from the guide runs each job, refuses unreadable delays
     ]);
   }));
 
-test.each(WAYS)('start over %s: jobs of the same client run, and those of others after ready', (way) =>
-  run(async (program) => {
-    await program.createTopic();
-    await program.send(program.client, 'old');
-    program.work();
-    await program.send(program.client, 'own');
-    await Promise.race([1, 2, 3].map(() => program.work({ group: `${program.topic}-more` }).ready));
-    await program.send(program.other, 'other');
-    const jobs = 'other 0, other 0, other 1, other 1, other 2, other 2, own 0, own 1, own 2';
-    expect(await program.jobsAfter(2_000)).toBe(jobs);
-  }, way),
-);
-
-test.each(WAYS)('start over %s: from earliest includes the records that are there', (way) =>
+test.each(WAYS)('start over %s: a new group runs the records that are there, and warns of nothing', (way) =>
   run(async (program) => {
     await program.createTopic();
     await program.send(program.other, 'old');
-    await program.work({ from: 'earliest' }).ready;
-    expect(await program.jobsAfter(2_000)).toBe('old 0, old 1, old 2');
+    program.work();
+    await program.send(program.client, 'own');
+    expect(await program.jobsAfter(4_000)).toBe('old 0, old 1, old 2, own 0, own 1, own 2');
+    expect(program.warnings).toEqual([]);
   }, way),
 );
 
-test('start: a worker waits for its topic and gets all its records, while a send fails as usual', () =>
+test('start: from latest skips the records that are there, also if several workers start at once', () =>
   run(async (program) => {
-    const worker = program.work();
-    expect(await codeOf(program.send(program.client, 'early'))).toBe('UNKNOWN_TOPIC_OR_PARTITION');
-    expect(worker.health()).toMatchObject({ state: 'starting', reason: expect.stringContaining('does not exist') });
     await program.createTopic();
-    await program.send(program.other, 'first');
-    await worker.ready;
-    expect(await program.jobsAfter(1_000)).toBe('first 0, first 1, first 2');
+    await program.send(program.client, 'old');
+    await Promise.race([1, 2, 3].map(() => program.work({ from: 'latest' }).ready));
+    await program.send(program.other, 'new');
+    expect(await program.jobsAfter(2_000)).toBe('new 0, new 1, new 2');
   }));
 
-test('start: partitions that are added later are read from their first record, also if no worker ran then', () =>
+test('start: a group without a declaration continues where it was, and from latest skips no added partition', () =>
+  run(async (program) => {
+    const { topic, other } = program;
+    await program.createTopic(1);
+    await program.send(other, 'done', [0]);
+    const earlier = new Program(topic, 'Kafka', other, program.ports);
+    const worker = earlier.work();
+    expect(await earlier.jobsAfter(4_000)).toBe('done 0');
+    await worker.close();
+    await program.send(other, 'waits', [0]);
+    await other.admin().createPartitions([{ name: topic, partitions: 2 }]);
+    await program.send(other, 'added', [1]);
+    await program.work({ from: 'latest' }).ready;
+    expect(await program.jobsAfter(2_000)).toBe('added 1, waits 0');
+  }));
+
+test.each(WAYS)(
+  'start over %s: a worker waits for its topic and gets all its records, while a send fails as usual',
+  (way) =>
+    run(async (program) => {
+      const worker = program.work(way === 'gRPC' ? { from: 'latest' } : {});
+      expect(await codeOf(program.send(program.client, 'early'))).toBe('UNKNOWN_TOPIC_OR_PARTITION');
+      expect(worker.health()).toMatchObject({ state: 'starting', reason: expect.stringContaining('does not exist') });
+      await program.createTopic();
+      await program.send(program.other, 'first');
+      await worker.ready;
+      expect(await program.jobsAfter(6_000)).toBe('first 0, first 1, first 2');
+    }, way),
+);
+
+test('start: a topic that is created again gets the queue again', () =>
+  run(async (program) => {
+    const admin = program.other.admin();
+    await program.createTopic();
+    await program.work({ from: 'latest' }).ready;
+    await admin.deleteTopics([program.topic]);
+    await program.createTopic();
+    await program.send(program.other, 'again');
+    expect(await program.jobsAfter(8_000)).toBe('again 0, again 1, again 2');
+    expect(await admin.queueDeclarations([program.topic])).toMatchObject([{ name: program.topic }]);
+  }));
+
+test('start over Kafka: partitions that are added later are read from their first record, also if no worker ran then', () =>
   run(async (program) => {
     const grow = (partitions: number) => program.other.admin().createPartitions([{ name: program.topic, partitions }]);
     await program.createTopic(1);
-    await program.send(program.other, 'old', [0]);
     const worker = program.work();
     await worker.ready;
     await grow(2);
     await program.send(program.other, 'running', [1]);
-    expect(await program.jobsAfter(6_000)).toBe('running 1');
+    expect(await program.jobsAfter(12_000)).toBe('running 1');
     await worker.close();
     await grow(3);
     await program.send(program.other, 'stopped', [0, 2]);
     program.work();
-    expect(await program.jobsAfter(1_000)).toBe('running 1, stopped 0, stopped 2');
-  }));
+    expect(await program.jobsAfter(6_000)).toBe('running 1, stopped 0, stopped 2');
+  }, 'Kafka'));
 
-test('start over Kafka: the worker says that it may miss the first records of added partitions', () =>
+test('order: the topic of an ordered worker refuses more partitions', () =>
   run(async (program) => {
     await program.createTopic(1);
-    await program.work().ready;
-    expect(program.warnings).toEqual([]);
-    await program.other.admin().createPartitions([{ name: program.topic, partitions: 2 }]);
-    await sleep(program.ports, 6_000);
-    expect(program.warnings).toEqual([expect.stringMatching(/^worker.partitions_added.*from: 'earliest'/)]);
-  }, 'Kafka'));
+    await program.work({ orderBy: 'key' }).ready;
+    const grown = program.other.admin().createPartitions([{ name: program.topic, partitions: 2 }]);
+    expect(await codeOf(grown)).toBe('INVALID_PARTITIONS');
+  }));
 
-test.each(WAYS)('start over %s: the worker warns unless brokers confirm its start', (way) =>
-  run(async (program) => {
-    await program.createTopic();
-    await program.work().ready;
-    expect(program.warnings).toEqual(way === 'older brokers' ? [UNCONFIRMED] : []);
-  }, way),
-);
-
-test('start over Kafka: the worker says that it may miss the first records of a topic that came after it', () =>
-  run(async (program) => {
-    const worker = program.work();
-    await sleep(program.ports, 2_000);
-    await program.createTopic();
-    await worker.ready;
-    expect(program.warnings).toContainEqual(expect.stringMatching(/^worker.partitions_added/));
-  }, 'Kafka'));
-
-test('start: a transaction waits for the worker too, and its isolation keeps aborted jobs away', () =>
+test.each(WAYS)('transactions over %s: the job of an aborted one does not run', (way) =>
   run(async (program) => {
     await program.createTopic();
     const producer = program.client.producer({ ...TEXT, transactionalId: program.topic });
-    await producer.transaction(() => undefined);
-    program.work({ isolation: 'read-committed' });
-    program.client.worker(program.topic, { group: `${program.topic}-all` }, () => undefined);
-    await producer.transaction((transaction) => transaction.send(program.topic, { value: 'committed' }));
+    await program.work().ready;
     const aborted = producer.transaction(async (transaction) => {
       await transaction.send(program.topic, { value: 'aborted' });
       throw new Error('no stock');
     });
     await expect(aborted).rejects.toThrow('no stock');
-    expect(await program.jobsAfter(1_000)).toBe('committed');
-    expect(program.warnings).toEqual([expect.stringContaining('worker.reads_uncommitted')]);
-  }));
+    await producer.transaction((transaction) => transaction.send(program.topic, { value: 'committed' }));
+    expect(await program.jobsAfter(4_000)).toBe('committed');
+  }, way),
+);
 
-test('start: a record that waits for a worker gets its error, and is sent if the worker is closed', () =>
+test.each(WAYS)('dead letters over %s: a failed job is kept without an option and without a time limit', (way) =>
+  run(async (program) => {
+    const { client, topic } = program;
+    await program.createTopic();
+    await client.worker(topic, { group: topic }, () => Promise.reject(new Error('no mail server'))).ready;
+    await program.send(client, 'job', [0]);
+    const letters = client.consumer({ assignments: [{ topic: `dlq.${topic}`, from: 'earliest' }], ...TEXT });
+    expect(await take(letters, 1)).toMatchObject([{ value: 'job 0' }]);
+    const [configs] = await client.admin().describeConfigs([{ type: 'topic', name: `dlq.${topic}` }]);
+    expect(configs?.entries).toContainEqual(expect.objectContaining({ name: 'retention.ms', value: '-1' }));
+  }, way),
+);
+
+test.each(WAYS)('dead letters over %s: a worker keeps the topic that its group has, and ends its retention', (way) =>
+  run(async (program) => {
+    const { topic } = program;
+    const admin = program.other.admin();
+    await program.createTopic();
+    await admin.createTopics([{ name: 'dlq.own', configs: { 'errors.deadletterqueue.group.enable': 'true' } }]);
+    await admin.alterConfigs([
+      { type: 'group', name: topic, setting: 'errors.deadletterqueue.topic.name', value: 'dlq.own' },
+    ]);
+    await sleep(program.ports, 500);
+    await program.work().ready;
+    expect((await admin.listTopics()).filter((name) => name.startsWith('dlq.'))).toEqual(['dlq.own']);
+    const [configs] = await admin.describeConfigs([{ type: 'topic', name: 'dlq.own' }]);
+    expect(configs?.entries).toContainEqual(expect.objectContaining({ name: 'retention.ms', value: '-1' }));
+  }, way),
+);
+
+test.each(WAYS)('refusal over %s: a compacted topic gets no queue and no dead-letter topic', (way) =>
+  run(async (program) => {
+    const admin = program.other.admin();
+    await admin.createTopics([{ name: program.topic, configs: { 'cleanup.policy': 'compact' } }]);
+    await expect(program.work().ready).rejects.toThrow(/remove jobs that wait.*with a consumer/);
+    expect(await admin.listTopics()).not.toContain(`dlq.${program.topic}`);
+  }, way),
+);
+
+test('refusal: a wrong name of the dead-letter topic, and a group of another topic, fail the worker with the remedy', () =>
   run(async (program) => {
     await program.createTopic();
-    await program.send(program.client, 'old');
     const failing = program.work({ deadLetterTopic: 'failed-mails' });
-    await expect(program.send(program.client, 'a')).rejects.toThrow(/could not start.*use dlq.failed-mails/);
-    expect(await codeOf(failing.ready)).toBe('INVALID_ARGUMENT');
+    await expect(failing.ready).rejects.toThrow('use dlq.failed-mails');
     expect(failing.health()).toMatchObject({ state: 'failed', isLive: false });
+    await expect(program.work({ group: 'the mailers' }).ready).rejects.toThrow('give the worker a deadLetterTopic');
+    await program.work().ready;
+    await program.other.admin().createTopics([{ name: 'second' }]);
+    const second = program.client.worker('second', { group: program.topic }, () => undefined);
+    await expect(second.ready).rejects.toThrow(/belongs to topic.*another name/);
     const closed = program.work();
-    await Promise.all([program.send(program.client, 'b'), closed.close()]);
+    await closed.close();
     expect(await codeOf(closed.ready)).toBe('CLOSED');
   }));
 
-test('start: with a partition offline the others are read, and a send times out with the reason', () =>
+test('start: with a partition offline the others are read, and the health has the reason', () =>
   run(async (program) => {
     await program.other.admin().createTopics([{ name: program.topic, assignments: ONE_ON_EACH_BROKER }]);
     await program.send(program.client, 'old');
+    await program.other.ensureQueue(defineQueue(program.topic, TEXT));
     world.world.brokers.get(3)?.kill();
-    const worker = program.work({ from: 'earliest' });
-    await expect(program.send(program.client, 'a', [0])).rejects.toMatchObject({
-      code: 'TIMED_OUT',
-      message: expect.stringMatching(/not ready within 30000 ms.*partition/),
-    });
-    expect(program.jobs).toEqual(['old 1']);
+    const worker = program.work();
+    expect(await program.jobsAfter(30_000)).toBe('old 0, old 1');
+    expect(worker.health()).toMatchObject({ state: 'starting', reason: expect.stringContaining('partition') });
     world.world.brokers.get(3)?.start();
     await worker.ready;
     expect(await program.jobsAfter(1_000)).toBe('old 0, old 1, old 2');
@@ -268,7 +293,10 @@ test('retries: a worker says at its start that it cannot have them all, and neve
     await program.createTopic();
     await program.work({ retries: Infinity }).ready;
     await program.work({ retries: 6 }).ready;
-    expect(program.warnings).toEqual([expect.stringMatching(/^worker.retries_limited.*at most 1000 attempts/)]);
+    expect(program.warnings).toEqual([
+      expect.stringMatching(/^worker.retries_limited.*at most 1000 attempts/),
+      expect.stringMatching(/^queue.changed/),
+    ]);
     const [group] = await program.other.admin().describeConfigs([{ type: 'group', name: program.topic }]);
     expect(group?.entries).toContainEqual(
       expect.objectContaining({ name: 'share.delivery.count.limit', value: '1000' }),
@@ -358,14 +386,15 @@ test('dead letters: a long error does not cost the letter its record', () =>
     const deadLetterTopic = `dlq.${topic}`;
     await client.admin().createTopics([{ name: deadLetterTopic, configs: { 'max.message.bytes': '600' } }]);
     const noise = Array.from({ length: 5_000 }, () => program.ports.random.uint32().toString(36)).join('');
-    client.worker(topic, { group: topic, retries: 0, deadLetterTopic }, () => Promise.reject(new Error(noise)));
+    await client.worker(topic, { group: topic, retries: 0, deadLetterTopic }, () => Promise.reject(new Error(noise)))
+      .ready;
     await program.send(client, 'job', [0]);
     const [letter] = await take(
       client.consumer({ assignments: [{ topic: deadLetterTopic, from: 'earliest' }], ...TEXT }),
       1,
     );
     expect(letter?.value).toBe('job 0');
-    expect(deadLetterFacts(letter?.headers ?? []).message).toBe(`Error: ${noise}`.slice(0, 100));
+    expect(deadLetterFacts(letter?.headers ?? []).message).toHaveLength(1_000);
   }));
 
 test('health: a consumer is stalled while its handler hangs, and failed after it has thrown', () =>

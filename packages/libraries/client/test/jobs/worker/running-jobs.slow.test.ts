@@ -199,7 +199,10 @@ test('claims: while a new leader waits for them, fresh jobs of other keys start'
   await queue.expectAllDone(1);
   machine.kill();
   await queue.send('a old');
-  await restart(await queue.leader(), 'stop');
+  const leader = await queue.leader();
+  await restart(leader, 'stop');
+  // Jobs that are sent before the return of the preferred leader are not fresh for it.
+  for (let tries = 0; tries < 60 && (await queue.leader()) !== leader; tries++) await world.run(1_000);
   await queue.send('a new', 'b new');
   queue.startWorker();
   await world.run(1_000);
@@ -238,7 +241,7 @@ test('without claims: a worker does not start a job that it still runs', async (
   const queue = await openQueue('kafka');
   const leader = await queue.leader();
   await queue.send('a long', 'a next');
-  queue.startWorker({ isKafka: true, concurrency: 5, orderBy: 'key' }, (job, ports) =>
+  queue.startWorker({ isKafka: true, concurrency: 5 }, (job, ports) =>
     sleep(ports, job.value === 'a long' ? 12_000 : 0),
   );
   await untilStarts(1);

@@ -84,6 +84,7 @@ test('workers: read past the gaps that compaction has left between batches', asy
     return found;
   };
   await expect.poll(kept, { timeout: 20_000 }).toEqual([1n, 3n, 4n, 5n]);
+  await client.admin().alterConfigs([{ type: 'topic', name: 'states', setting: 'cleanup.policy', value: 'delete' }]);
   const offsets: bigint[] = [];
   await using _ = client.worker('states', { group: 'g' }, ({ offset }) => offsets.push(offset));
   await expect.poll(() => offsets, { timeout: 20_000 }).toEqual([1n, 3n, 4n, 5n]);

@@ -23,11 +23,13 @@ test('worker: the handler is required', async () => {
   expect(() => client.worker('t', { group: 'g' }, handler)).toThrow('must be a function, not undefined');
 });
 
-test('worker: a backoff is rejected with the Kafka protocol', async () => {
+test.each([
+  [{ backoff: { firstMs: 1 } }, 'cannot delay a failed record'],
+  [{ from: 'latest' }, "leave from: 'latest' out"],
+  [{ orderBy: 'key' }, 'leave orderBy out'],
+] as const)('worker: %j is rejected with the Kafka protocol', async (options, message) => {
   await using client = createClient({ bootstrap: ['kafka://127.0.0.1:1'] });
-  expect(() => client.worker('t', { group: 'g', backoff: { firstMs: 1 } }, () => undefined)).toThrow(
-    'cannot delay a failed record',
-  );
+  expect(() => client.worker('t', { group: 'g', ...options }, () => undefined)).toThrow(message);
 });
 
 test('worker: Kafka gets acknowledgements in order, with the last outcome of each record', () => {

@@ -1,5 +1,6 @@
 import {
   type GhostJob,
+  isGivenUp,
   isTarget,
   type JobEvent,
   type JobHistory,
@@ -15,7 +16,7 @@ export const oneJobPerId: Invariant = {
   // Limits of the check: a retried duplicate may get `duplicate: undefined` once retention has deleted the first job;
   // offsets without a record are compared with the duplicates by their number.
   sentence:
-    'A queue accepts an id once in its window, and again after its job is cancelled. A send makes at most one job. An offset is replicated without a record only for a duplicate. A sender is told the offset of its job, or that it is a duplicate and the offset of the job in whose window it fell.',
+    'A queue accepts an id once in its window, and again after its job has failed or is cancelled. A send makes at most one job. An offset is replicated without a record only for a duplicate. A sender is told the offset of its job, or that it is a duplicate and the offset of the job in whose window it fell.',
   create() {
     const check = violationReporter(oneJobPerId.name);
     return eachJobEvent((event, jobs) => {
@@ -43,7 +44,7 @@ function repeats(job: GhostJob, earlier: GhostJob, jobs: JobHistory): boolean {
   const isInWindow = job.id !== undefined && job.id === earlier.id && job.timeMs - earlier.timeMs < jobs.idWindowMs;
   return (
     job.queue === earlier.queue &&
-    (job.value === earlier.value || (isInWindow && !jobs.mayBeAltered(earlier, 'cancel')))
+    (job.value === earlier.value || (isInWindow && !jobs.mayBeAltered(earlier, 'cancel') && !isGivenUp(earlier)))
   );
 }
 

@@ -13,7 +13,7 @@ const SEARCH_MS = 2000;
 
 /** Where a leader learns how earlier jobs have ended. */
 export interface FateSource {
-  /** Returns the stored fates of a queue. A cancellation that is not stored could be undone. @throws RequestError */
+  /** Returns the stored fates of a queue. A fate that is not stored could be undone. @throws RequestError */
   readonly read: (partition: Partition, groupId: string) => Promise<ShareFates | undefined>;
   readonly search: JobSearch;
 }
@@ -41,13 +41,13 @@ export function* earlierJobs(
 }
 
 /**
- * Returns the offsets of the jobs that were cancelled, or that lie before the start of their queue, as after its deletion.
- * A job that names no queue was sent to the one with the name of the
- * topic. If there is none, all queues must have cancelled it, or the others would run it twice.
+ * Returns the offsets of the jobs whose ids are free: they have failed or were cancelled, or lie before the start of their
+ * queue, as after its deletion. A job that names no queue was sent to the one with the name of the topic. If there is
+ * none, its id must be free in all queues, or the others would run it twice.
  *
  * @throws RequestError
  */
-export async function cancelledAmong(
+export async function freedAmong(
   broker: BrokerView,
   jobs: readonly EarlierJob[],
   partition: Partition,
@@ -61,16 +61,17 @@ export async function cancelledAmong(
   const deadlineMs = broker.clock.nowMs() + SEARCH_MS;
   const isFreeIn = async (name: string, { offset, id }: EarlierJob): Promise<boolean> => {
     const known = fates.get(name);
-    const fate = fateAt(known, offset);
-    if (fate === 'cancelled' || offset < queueStart(partition, name).offset) return true;
-    if (fate !== 'failed' || (known?.cancelled.at(-1) ?? 0) <= offset) return false;
-    // It may have been resent and then cancelled, and the index has no resent jobs.
+    if (offset < queueStart(partition, name).offset) return true;
+    const isGivenUp = (at: Offset): boolean => ['failed', 'cancelled'].includes(fateAt(known, at));
+    if (!isGivenUp(offset)) return false;
+    if (known?.failed.length === 0) return true;
+    // A failed job with this id may have been resent since, and the index has no resent jobs.
     const query = { id, group: utf8Encode(name), startOffset: offset, deadlineMs };
-    const [newest] = await search.find(broker.ledPartition(partition), query);
-    return fateAt(known, newest?.offset ?? offset) === 'cancelled';
+    const found = await search.find(broker.ledPartition(partition), query);
+    return found.every((each) => each.offset < offset || isGivenUp(each.offset));
   };
-  const cancelled = new Set<Offset>();
+  const freed = new Set<Offset>();
   for (const job of jobs)
-    if ((await Promise.all(queuesOf(job).map((name) => isFreeIn(name, job)))).every(Boolean)) cancelled.add(job.offset);
-  return cancelled;
+    if ((await Promise.all(queuesOf(job).map((name) => isFreeIn(name, job)))).every(Boolean)) freed.add(job.offset);
+  return freed;
 }
