@@ -51,6 +51,7 @@ test("configs: a topic's value takes precedence over the cluster's, and that ove
     compactionLagMsMax: 604_800_000,
     deleteRetentionMs: 86_400_000,
     retentionMs: 604_800_000,
+    followsSource: false,
     retentionBytes: -1,
     segmentBytes: 1_073_741_824,
     segmentMs: 604_800_000,

@@ -624,7 +624,7 @@ function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): L
     segmentBytesMax: config.segmentBytes,
     // Only closed segments are compacted.
     segmentMsMax: isCompacted ? Math.min(config.segmentMs, lagMsMax) : config.segmentMs,
-    retentionMs: config.localRetentionMs,
+    retentionMs: config.followsSource && config.localRetentionMs === config.retentionMs ? -1 : config.localRetentionMs,
     retentionBytes: config.localRetentionBytes,
     compaction: isCompacted ? compaction : undefined,
     isTiered: config.isTiered,

@@ -3,6 +3,7 @@ import type { QueueRecord } from '@moldau/proto';
 import {
   BATCH_VALIDATION,
   integerValue,
+  KEPT_OFFSETS_CONFIG,
   type MirrorState,
   mirrorStateOf,
   RACK_AWARE_SELECTOR,
@@ -40,6 +41,11 @@ export interface TopicConfig {
   readonly deleteRetentionMs: number;
   /** -1: no limit by age. */
   readonly retentionMs: number;
+  /**
+   * Whether the log start of a mirror's source takes the place of `retentionMs`. A copy that keeps records which its
+   * source lacks has its own retention, and so has a queue, whose finished jobs go without a rise of the start.
+   */
+  readonly followsSource: boolean;
   /** -1: no limit by size. */
   readonly retentionBytes: number;
   /** Whether the bucket gets a copy of the records. `TopicImage.tierId` names it. */
@@ -120,6 +126,9 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     compactionLagMsMax: number('max.compaction.lag.ms'),
     deleteRetentionMs: number('delete.retention.ms'),
     retentionMs: limit('retention.ms'),
+    followsSource:
+      topicMirrorState(image, topic) === 'mirroring' &&
+      [KEPT_OFFSETS_CONFIG.name, 'queue.groups'].every((name) => !topicConfigValue(image, topic, name)),
     retentionBytes: limit('retention.bytes'),
     isTiered,
     isCopyDisabled: topicConfigValue(image, topic, 'remote.log.copy.disable') === 'true',

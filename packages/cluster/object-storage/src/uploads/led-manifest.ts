@@ -132,7 +132,7 @@ export class LedManifest {
   get config(): RemoteConfig {
     const { config, log } = this.partition;
     return {
-      retentionMs: config.retentionMs,
+      retentionMs: config.followsSource ? -1 : config.retentionMs,
       retentionBytes: config.retentionBytes,
       compaction: log.config.compaction,
     };

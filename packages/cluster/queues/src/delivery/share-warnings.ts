@@ -41,7 +41,9 @@ export class ShareWarnings {
   checkRetention(header: BatchHeader, records: readonly ReadRecords[], isNew: (offset: Offset) => boolean): void {
     const { retentionMs, queueGroups } = this.#partition.config;
     if (retentionMs < 0 || queueGroups.includes(this.#groupId)) return;
-    const sentMs = header.maxTimestamp < 0 ? this.#context.broker.clock.wallMs() : header.maxTimestamp;
+    if (records.every(({ due }) => due === 'absent')) return;
+    const { ageMsMin } = this.#partition.log.appendAges({ from: header.baseOffset, to: header.baseOffset + 1 });
+    const sentMs = Math.max(header.maxTimestamp, this.#context.broker.clock.wallMs() - ageMsMin);
     let offset = header.baseOffset;
     for (const { end, due } of records) {
       if (due !== 'absent' && due > sentMs + retentionMs && isNew(offset)) {
