@@ -14,11 +14,13 @@ import {
 } from '@moldau/base';
 import {
   ConnectionGate,
+  createPrivateFiles,
   descriptorsMax,
   EXIT_CODE_STOPPED,
   exitAbruptly,
   LogFile,
   loadLevel,
+  makePrivate,
   NodeByteStreams,
   nativeChecksumMissing,
   pinoLogger,
@@ -76,6 +78,7 @@ export function runServer(options: ServerOptions): Promise<number> {
     const { logger } = logging;
     for (const warning of warnings) logger.warn('setting given twice', { warning });
     for (const warning of doubts) logger.warn('setting is taken literally', { warning });
+    await makePrivate(config.nodeDir);
     await endOrphanedShards(config, logger);
     const count = await unitSize(config, availableResources(), logger);
     if (count > 1) return await runUnit(config, logging, stop, { count, release });
@@ -113,6 +116,7 @@ async function runProcess(
   if (logFile !== undefined) process.on('exit', (code) => logFile.atExit(code));
   const output = logFile === undefined ? { onLost } : { write: (line: string) => logFile.write(line) };
   const stop = new StopRequest(process, signals);
+  createPrivateFiles();
   collectByAllMemory();
   scavengeAlone();
   freeCompilerMemoryEarly();

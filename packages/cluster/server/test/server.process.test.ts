@@ -2,6 +2,7 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import {
+  chmodSync,
   closeSync,
   existsSync,
   mkdirSync,
@@ -11,6 +12,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { open } from 'node:fs/promises';
@@ -18,6 +20,7 @@ import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type NodeInfo, readNodeInfo, SERVER_ENTRY_FILE } from '../src/index.ts';
 
@@ -114,6 +117,34 @@ async function lostLines(admin: string): Promise<number> {
 }
 
 describe('combined node', () => {
+  test('writes only private files, and closes the directories that were open', async () => {
+    const port = await freePort();
+    const [node, log, bucket] = ['node', 'log', 'bucket'].map((name) => path.join(directory, name)) as [
+      string,
+      string,
+      string,
+    ];
+    for (const each of [node, log, bucket]) {
+      mkdirSync(each);
+      chmodSync(each, 0o755);
+    }
+    const server = new ServerProcess(
+      alone({
+        'controller.quorum.voters': `1@127.0.0.1:${port}`,
+        listeners: `GRPC://127.0.0.1:0,CONTROLLER://127.0.0.1:${port}`,
+        'metadata.log.dir': node,
+        'remote.log.storage.system.enable': 'true',
+        'remote.log.storage.url': pathToFileURL(bucket).href,
+        'remote.log.storage.secrets': 'a-secret-of-the-bucket-with-enough-characters',
+      }),
+    );
+    await untilReady(server, node);
+    await server.kill();
+    const names = readdirSync(directory, { recursive: true, encoding: 'utf8' });
+    expect(names).toContain(path.join('node', 'metadata', 'CURRENT'));
+    expect(names.filter((name) => (statSync(path.join(directory, name)).mode & 0o077) !== 0)).toEqual([]);
+  });
+
   test('sets a damaged copy of the metadata aside, unless a data directory is missing', async () => {
     const port = await freePort();
     const settings = alone({

@@ -18,6 +18,7 @@ export { NodeRandom } from './node-random.ts';
 export { NodeTimers } from './node-timers.ts';
 export { describeProcess } from './other-process.ts';
 export { type LoggerOptions, pinoLogger } from './pino-logger.ts';
+export { createPrivateFiles, makePrivate } from './private-files.ts';
 export { EXIT_CODE_STOPPED, realPorts } from './real-ports.ts';
 export { runningDeadline } from './running-deadline.ts';
 export { syncDirectory } from './sync-directory.ts';

@@ -27,6 +27,7 @@ import { GradualRemoval, STEP_BYTES } from './gradual-removal.ts';
 import { loadLevel, openLevelStore } from './level-store.ts';
 import { NodeFile } from './node-file.ts';
 import { PLATFORM, type Platform } from './platform.ts';
+import { makePrivate } from './private-files.ts';
 import { syncDirectory } from './sync-directory.ts';
 
 /** Size of Node's thread pool without UV_THREADPOOL_SIZE. */
@@ -141,6 +142,7 @@ export class NodeDisk implements Disk {
   lock(directory: string, options: DiskLockOptions = {}): Promise<DiskLock> {
     return this.#names(directory, 'lock', async () => {
       this.#lanes.addDirectory(directory, (await stat(directory)).dev);
+      if (options.isPrivate) await makePrivate(directory, this.#platform);
       const path = resolve(directory, 'lock');
       const Level = await loadLevel(directory);
       const holder = new Level(path);

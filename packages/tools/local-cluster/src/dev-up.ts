@@ -1,7 +1,7 @@
 import { constants } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Logger } from '@moldau/base';
-import { pinoLogger } from '@moldau/host';
+import { makePrivate, pinoLogger } from '@moldau/host';
 import { PLATFORM, SAME_SIGNAL_MS } from '@moldau/host/platform';
 import { HOST } from './cluster-plan.ts';
 import { type NodeStatus, runningSupervisor, serveControl, statusOf } from './control.ts';
@@ -111,7 +111,10 @@ export async function devUp(options: DevUpOptions): Promise<void> {
         onError: (node, message) => notices.tell(`${node}: ${message}`),
       },
     );
-    if (isOwn) ignoreInGit(data);
+    if (isOwn) {
+      ignoreInGit(data);
+      await makePrivate(data);
+    }
     await runUntilStopped(cluster, { options, data, notices, stop, startedAtMs });
   } finally {
     await cluster?.close();

@@ -143,6 +143,7 @@ export class LogDirectory {
     await ports.disk.makeDirectory(options.path);
     const opening: { isDone: boolean; failure?: DiskError } = { isDone: false };
     const lock = await ports.disk.lock(options.path, {
+      isPrivate: true,
       usesDirectIo: options.config.usesDirectIo,
       onRemovalFailed: (err) => {
         // A directory that is closed or offline ignores further failures, so this one is logged here.

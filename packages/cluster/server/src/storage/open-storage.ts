@@ -1,5 +1,6 @@
 import {
   bytesEqual,
+  DiskError,
   type ObjectStorage,
   type ObjectStore,
   ObjectStoreError,
@@ -7,7 +8,7 @@ import {
   randomUuid,
   withTimeout,
 } from '@moldau/base';
-import { DirectoryObjectStore, NodeDisk } from '@moldau/host';
+import { DirectoryObjectStore, makePrivate, NodeDisk } from '@moldau/host';
 import { openS3ObjectStore } from '@moldau/s3';
 import type { StorageConfig } from './storage-settings.ts';
 
@@ -37,7 +38,7 @@ export async function openStorage(
   const storage = { store, location, secrets, tuning };
   const late = (): Error => new ObjectStoreError('unavailable', `no response in ${PROBE_MS_MAX} ms`);
   try {
-    await withTimeout(ports.timers, probe(store, ports), { timeoutMs: PROBE_MS_MAX, late });
+    await withTimeout(ports.timers, prepare(store, config, ports), { timeoutMs: PROBE_MS_MAX, late });
     ports.logger.info('object storage works', { location, secretIds: secrets.map(({ id }) => id) });
     return { storage };
   } catch (error) {
@@ -46,6 +47,15 @@ export async function openStorage(
     if (error.kind === 'unavailable' || error.kind === 'throttled') return { storage };
     return { storage, rejection: `remote.log.storage.url ${location} cannot be used: ${error.message}` };
   }
+}
+
+/** @throws ObjectStoreError */
+async function prepare(store: ObjectStore, { directory }: StorageConfig, ports: StoragePorts): Promise<void> {
+  await probe(store, ports);
+  if (directory === undefined) return;
+  await makePrivate(directory).catch((error: unknown) => {
+    throw error instanceof DiskError ? new ObjectStoreError('unavailable', error.message) : error;
+  });
 }
 
 async function probe(store: ObjectStore, { random }: StoragePorts): Promise<void> {

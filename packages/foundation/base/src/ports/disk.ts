@@ -87,6 +87,8 @@ export interface DiskFile {
 }
 
 export interface DiskLockOptions {
+  /** Whether to close the directory to the other accounts of the machine. Default: false. */
+  readonly isPrivate?: boolean;
   /** Whether to use direct I/O if a test write shows that the directory takes it. Default: false. */
   readonly usesDirectIo?: boolean;
   /**

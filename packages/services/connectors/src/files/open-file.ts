@@ -1,9 +1,9 @@
 import { type BigIntStats, constants } from 'node:fs';
 import { type FileHandle, lstat, open, stat } from 'node:fs/promises';
 
-/** Opens a regular file at a path from `allowedPath`. It follows no link made since then, and does not hang on a pipe. */
+/** Opens a regular file at a path from `allowedPath`. It follows no link made since then, and does not hang on a pipe. A new file is private. */
 export async function openRegular(path: string, flags: number): Promise<FileHandle> {
-  const handle = await open(path, flags | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+  const handle = await open(path, flags | constants.O_NOFOLLOW | constants.O_NONBLOCK, 0o600);
   if ((await handle.stat()).isFile()) return handle;
   await handle.close();
   throw new Error(`${JSON.stringify(path)} is not a regular file.`);

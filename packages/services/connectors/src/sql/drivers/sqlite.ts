@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
 import { DataError, RetriableError } from '@moldau/connect';
 import type { Kind } from '../column-type.ts';
@@ -72,6 +73,7 @@ export class SqliteDatabase implements Database {
   /** Creates a missing file, unless it only reads. */
   static open(file: string, { isReadOnly }: { isReadOnly: boolean }): SqliteDatabase {
     try {
+      if (!isReadOnly) createPrivate(file);
       return new SqliteDatabase(new DatabaseSync(file, { readOnly: isReadOnly, timeout: BUSY_TIMEOUT_MS }));
     } catch (error) {
       throw sqliteError(error, `SQLite, file ${JSON.stringify(file)}`);
@@ -152,4 +154,13 @@ function sqliteError(error: unknown, what = 'SQLite'): unknown {
   const code = Number(error.errcode) & 0xff;
   const Class = TRANSIENT_CODES.has(code) ? RetriableError : REJECTED.has(code) ? DataError : Error;
   return new Class(`${what}: ${error.message}`, { cause: error });
+}
+
+/** Creates an empty database that only its owner may read. SQLite gives its journals the same mode. */
+function createPrivate(file: string): void {
+  try {
+    writeFileSync(file, '', { flag: 'wx', mode: 0o600 });
+  } catch {
+    // The file exists, or SQLite reports why it cannot be made.
+  }
 }

@@ -62,7 +62,7 @@ function onVisits({ controlPort, services }: DevContext, onVisit: () => void): D
 
 async function startConnect({ bootstrap, logger, data, stdout }: DevContext, port: number): Promise<ConnectWorker> {
   const directory = path.resolve(data, 'connect');
-  mkdirSync(directory, { recursive: true });
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
   const worker = await startWorker({
     client: { bootstrap, logger, clientId: 'moldau-connect' },
     listen: `127.0.0.1:${port}`,
