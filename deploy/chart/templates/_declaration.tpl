@@ -23,7 +23,7 @@
 
 {{- /* The file of `moldau cluster apply`. Takes values in the form of provisioning. */ -}}
 {{- define "moldau.declaration" }}
-  {{- $file := toJson . | fromJson }}
+  {{- $file := merge (toJson . | fromJson) (dict "name" "helm") }}
   {{- range list (list $file) $file.topics $file.quotas $file.groups $file.connectors }}
     {{- range . }}{{ $_ := set . "config" (include "moldau.texts" .config | fromJson) }}{{ end }}
   {{- end }}

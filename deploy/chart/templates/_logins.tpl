@@ -36,7 +36,7 @@ metrics: { needs: [] }
   {{- dict "secretKeyRef" (dict "name" (include "moldau.loginSecret" (first .)) "key" (last .)) | toJson }}
 {{- end }}
 
-{{- /* These logins in the form of provisioning.users, as JSON. */ -}}
+{{- /* These logins in the form of provisioning.users, as JSON. Another site may need one that this site does not. */ -}}
 {{- define "moldau.serviceUsers" }}
   {{- $all := include "moldau.platform" . | fromJson }}
   {{- $users := list }}
@@ -49,7 +49,7 @@ metrics: { needs: [] }
         {{- range $operations }}{{ $acls = append $acls (dict "operation" . "resource" $resource) }}{{ end }}
       {{- end }}
       {{- $secret := dict "name" (include "moldau.loginSecret" $) "key" $key }}
-      {{- $users = append $users (dict "name" (print "moldau-" $key) "passwordSecret" $secret "acls" (uniq $acls)) }}
+      {{- $users = append $users (dict "name" (print "moldau-" $key) "passwordSecret" $secret "acls" (uniq $acls) "shared" (not (empty $.Values.sites))) }}
     {{- end }}
   {{- end }}
   {{- toJson $users }}

@@ -16,7 +16,10 @@ services are ready. It also makes the passwords, because a template would choose
     {{- $topics = append $topics (dict "name" (print "moldau-connect-" .) "partitions" 1 "config" $config) }}
   {{- end }}
 {{- end }}
-{{- $declared := dict "config" (pick .Values.provisioning.config "default.replication.factor") "topics" $topics "users" (include "moldau.serviceUsers" . | fromJsonArray) }}
+{{- /* The users belong to the provisioning, which deletes them when no service needs them. */}}
+{{- $users := include "moldau.serviceUsers" . | fromJsonArray }}
+{{- range $users }}{{ $_ := set . "shared" true }}{{ end }}
+{{- $declared := dict "name" "helm-setup" "config" (pick .Values.provisioning.config "default.replication.factor") "topics" $topics "users" $users }}
 {{- $pod := include "moldau.applyPod" (dict "root" . "declared" $declared "env" list "args" list) | fromYaml }}
 {{- $files := dict "client.properties" (include "moldau.clientProperties" .) "cluster.json" (include "moldau.declaration" $declared) }}
 {{- if $makesPasswords }}

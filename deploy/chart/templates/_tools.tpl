@@ -36,7 +36,9 @@ spec:
       {{- include "moldau.toolPod" (dict "root" . "command" (list "node" "--eval" "setInterval(() => {}, 1e9)") "env" $env "mirrors" .Values.mirrors) | nindent 6 }}
       terminationGracePeriodSeconds: 1
 {{- end }}
-{{- if and $provisioning (include "moldau.provisions" .) (not (include "moldau.awaitsRestore" .)) }}
+{{- /* Without values there is still a job if the last revision had users, because it must delete them. */}}
+{{- $applied := lookup "v1" "ConfigMap" .Release.Namespace (print $name "-tools") | dig "data" "cluster.json" "{}" | fromJson }}
+{{- if and (or $provisioning $applied.users) (include "moldau.provisions" .) (not (include "moldau.awaitsRestore" .)) }}
 {{- $args := list }}
 {{- with .Values.provisioning.moveRate }}{{ $args = list "--rate" . }}{{ end }}
 {{- $labels := include "moldau.podLabels" (list . "provision") | fromYaml }}

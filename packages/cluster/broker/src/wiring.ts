@@ -75,7 +75,7 @@ import { Witness } from './stalls/witness.ts';
 import { Turn } from './turn.ts';
 
 /** All parts of a broker. */
-export interface WiredBroker extends BrokerParts, Pick<Services, 'authentication' | 'authorizer' | 'producerIds'> {
+export interface WiredBroker extends BrokerParts, Pick<Services, 'authorizer' | 'producerIds'> {
   readonly turn: Turn;
   readonly diskReads: DirectoryReads;
   readonly recurring: Recurring;

@@ -2,7 +2,7 @@ import { createHash, createHmac, pbkdf2Sync } from 'node:crypto';
 import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { type ClusterImage, quotaEntityKey, scramKey } from '@moldau/metadata';
 import {
-  type AlterScramCredentialsRequest,
+  AlterScramCredentialsRequest,
   type Outcome,
   type QuotaAlteration,
   type QuotaEntityPart,
@@ -144,7 +144,7 @@ describe('SCRAM credentials', () => {
       ...fields,
     });
   const alter = (image: ClusterImage, request: Partial<AlterScramCredentialsRequest>) => {
-    const { records, respond } = alterScramCredentials(image, { deletions: [], upsertions: [], ...request }, hashes);
+    const { records, respond } = alterScramCredentials(image, AlterScramCredentialsRequest.create(request), hashes);
     const { outcomes, notice } = respond(7);
     const codes = Object.fromEntries(outcomes.map(({ user, outcome }) => [user, code(outcome)]));
     return { image: apply(image, records), codes, notice };

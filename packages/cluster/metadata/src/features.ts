@@ -297,6 +297,11 @@ export function allowsSelfRepair(features: ReadonlyMap<string, number>): boolean
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_3_LEVEL;
 }
 
+/** Whether a credential may name the cluster file that declares its user: every node then keeps that name. */
+export function allowsDeclaredUsers(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
+}
+
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }

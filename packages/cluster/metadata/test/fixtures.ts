@@ -97,6 +97,7 @@ export const record = {
         salt: Uint8Array.of(seed, 1),
         storedKey: Uint8Array.of(seed, 2),
         serverKey: Uint8Array.of(seed, 3),
+        declaredBy: undefined,
       },
     },
   }),

@@ -28,6 +28,7 @@ test('cluster apply: only own values that differ are set, and other settings sta
     acls: [],
     memberships: [],
     quotas: [],
+    ownUsers: [],
     configs: [{ ...CLUSTER, entries }],
   };
   expect(planChanges(declared({ config: { same: '1', inherited: '1', changed: '1' } }), present)).toEqual([
@@ -38,7 +39,14 @@ test('cluster apply: only own values that differ are set, and other settings sta
 test('cluster apply: a list of ACLs replaces those of its user, and no others', () => {
   const acls = aclsOf(...['ann', 'bob', 'eve', 'joe'].map((name) => ({ name, acls: [READ] })));
   const users = [{ name: 'ann', acls: [{ ...READ, resource: 'orders*' }] }, { name: 'bob' }, { name: 'eve', acls: [] }];
-  const changes = planChanges(declared({ users }), { topics: [], configs: [], quotas: [], memberships: [], acls });
+  const changes = planChanges(declared({ users }), {
+    topics: [],
+    configs: [],
+    quotas: [],
+    ownUsers: [],
+    memberships: [],
+    acls,
+  });
   expect(changes.map((change) => 'acl' in change && `${change.kind}: ${aclText(change.acl)}`)).toEqual([
     'create-acl: allow User:ann to read on topic prefix "orders" from any host',
     'delete-acl: allow User:ann to read on topic "orders" from any host',
@@ -51,7 +59,9 @@ test('cluster apply: the lists of a team replace its members and ACLs, and no ot
   const acls = [...aclsOf({ name: 'ops', acls: [READ] }), ...ofTeam];
   const memberships = ['ops', 'dev', 'other'].map((team) => ({ team, user: 'ann' }));
   const teams = [{ name: 'ops', members: ['bob'], acls: [] }, { name: 'dev' }];
-  expect(planChanges(declared({ teams }), { topics: [], configs: [], quotas: [], memberships, acls })).toMatchObject([
+  expect(
+    planChanges(declared({ teams }), { topics: [], configs: [], quotas: [], ownUsers: [], memberships, acls }),
+  ).toMatchObject([
     { kind: 'add-member', membership: { team: 'ops', user: 'bob' } },
     { kind: 'remove-member', membership: { team: 'ops', user: 'ann' } },
     { kind: 'delete-acl', acl: { principal: 'Group:ops' } },

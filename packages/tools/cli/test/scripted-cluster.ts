@@ -185,6 +185,8 @@ export class ScriptedCluster {
           nodeId: 11,
         };
       }
+      case ApiService.describeScramCredentials.path:
+        return { users: [] };
       default: {
         if (path === ApiService.describeConfigs.path && this.configs) return { resources: [{ entries: this.configs }] };
         this.changes.push([path, request]);

@@ -49,10 +49,14 @@ export class CallLogins {
       const code = outcome.kind === 'refused' ? 'unauthenticated' : 'overloaded';
       throw new RpcError({ code, message: failureText(outcome) });
     }
-    const { clock } = this.#authentication.ports;
+    const {
+      ports: { clock },
+      openLogins,
+    } = this.#authentication;
     const { principal, isToken, tokenTeams } = outcome.identity;
+    const whenRevoked = (end: () => void) => openLogins.watch(outcome.identity, end);
     const expiresAtMs = clock.nowMs() + sessionMs(outcome.identity, this.#config, clock.wallMs());
-    return { principal, isToken, tokenTeams, ...(Number.isFinite(expiresAtMs) && { expiresAtMs }) };
+    return { principal, isToken, tokenTeams, whenRevoked, ...(Number.isFinite(expiresAtMs) && { expiresAtMs }) };
   }
 
   async #keptOrChecked(call: { readonly authorization: string; readonly peer: string }): Promise<LoginOutcome> {

@@ -31,7 +31,7 @@ import type { KafkaHandler } from './kafka-handler.ts';
 import type { KafkaLimits } from './kafka-limits.ts';
 import { OutgoingBytes } from './outgoing-bytes.ts';
 import { ConnectionResponses, type ResponseBytes } from './response-bytes.ts';
-import { SaslSession } from './sasl-session.ts';
+import { LOGIN_REVOKED, SaslSession } from './sasl-session.ts';
 
 // One client connection. Requests are processed concurrently in the order of arrival, and answered in that order. No
 // further requests and bytes are read while a limit is reached: unanswered requests, bytes in flight, unsent responses,
@@ -123,7 +123,9 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       this.#splitter.frameBytesMax = limits.frameBytesMax;
       context.loggedIn(this);
     };
-    this.sasl = config && new SaslSession({ authentication, config, counters, peer: stream.peer, loggedIn });
+    const disconnect = (reason: string): void => this.disconnect(reason);
+    this.sasl =
+      config && new SaslSession({ authentication, config, counters, peer: stream.peer, loggedIn, disconnect });
     this.#openedMs = context.clock.nowMs();
     this.#heardMs = this.#openedMs;
     this.#loginDeadlineMs = this.#openedMs + timeoutMs;
@@ -185,6 +187,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     this.#drop();
     this.#inFlight.close();
     this.#throttle.close();
+    this.sasl?.close();
     for (const run of this.#onClose) run();
     this.#context.closed(this);
   }
@@ -210,6 +213,8 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     if (this.#state !== 'open') return;
     if (this.#stalledMs !== undefined && nowMs - this.#stalledMs >= limits.writeStallMs) {
       this.cut('the client does not read its responses');
+    } else if (this.sasl?.isRevoked) {
+      this.disconnect(LOGIN_REVOKED);
     } else if (this.#awaitsLogin && nowMs >= this.#loginDeadlineMs) {
       this.cut('the client did not log in within connection.authentication.timeout.ms');
     } else if (this.#requests === 0 && nowMs - this.#openedMs >= limits.firstRequestMs) {

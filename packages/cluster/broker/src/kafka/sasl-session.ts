@@ -2,7 +2,7 @@
 //
 //   idle ──SaslHandshake──> awaiting ──message──> checking ──accepted──> idle, with an identity
 //                               ^────challenge───────┘
-//     any ──rejected, or a request out of order──> failed
+//     any ──rejected, revoked, or a request out of order──> failed
 //
 // Nothing is read while a message is checked. A failed connection closes when its responses are sent. Other requests
 // are served while there is an identity that has not expired, also during a renewal.
@@ -18,6 +18,7 @@ import type { KafkaCounters } from './kafka-counters.ts';
 const LOGIN_APIS: ReadonlySet<Api> = new Set([apiVersions, saslHandshake, saslAuthenticate]);
 /** Longest lifetime that a client is told. Clients put it into a timer, and those of Node end after 24 days. */
 const LIFETIME_MS_MAX = INT32_MAX;
+export const LOGIN_REVOKED = 'the user, its password or its token was deleted or changed';
 
 type State =
   | { readonly kind: 'idle' | 'checking' | 'failed' }
@@ -35,6 +36,8 @@ interface SessionContext {
   readonly peer: string;
   /** Called after the first login. */
   readonly loggedIn: () => void;
+  /** Closes the connection without its outstanding responses. */
+  readonly disconnect: (reason: string) => void;
 }
 
 export class SaslSession {
@@ -43,6 +46,11 @@ export class SaslSession {
   #mechanism: SaslMechanism | undefined;
   #identity: Identity | undefined;
   #expiresAtMs = Number.POSITIVE_INFINITY;
+  #isRevoked = false;
+  /** Changes of users that this connection waits for. */
+  #userChanges = 0;
+  #stopWatching: (() => void) | undefined;
+  #isClosed = false;
 
   constructor(context: SessionContext) {
     this.#context = context;
@@ -58,7 +66,11 @@ export class SaslSession {
   }
 
   get isFailed(): boolean {
-    return this.#state.kind === 'failed';
+    return this.#state.kind === 'failed' || this.#isRevoked;
+  }
+
+  get isRevoked(): boolean {
+    return this.#isRevoked;
   }
 
   get stopsReading(): boolean {
@@ -114,6 +126,30 @@ export class SaslSession {
     return { kind: 'reply', authBytes: outcome.reply, sessionLifetimeMs: 0 };
   }
 
+  /** Runs a change of users. If that revokes this very login, its response is still sent. */
+  async changingUsers<T>(change: () => Promise<T>): Promise<T> {
+    this.#userChanges++;
+    try {
+      return await change();
+    } finally {
+      this.#userChanges--;
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#stopWatching?.();
+  }
+
+  #watch(identity: Identity): void {
+    this.#stopWatching?.();
+    if (this.#isClosed) return;
+    this.#stopWatching = this.#context.authentication.openLogins.watch(identity, () => {
+      this.#isRevoked = true;
+      if (this.#userChanges === 0) this.#context.disconnect(LOGIN_REVOKED);
+    });
+  }
+
   #accept(identity: Identity, authBytes: Uint8Array): SaslResponse {
     const { authentication, config, counters, loggedIn } = this.#context;
     const { clock } = authentication.ports;
@@ -124,6 +160,7 @@ export class SaslSession {
     this.#identity = identity;
     this.#expiresAtMs = clock.nowMs() + lifetimeMs;
     this.#state = { kind: 'idle' };
+    this.#watch(identity);
     const sessionLifetimeMs = Number.isFinite(lifetimeMs) ? Math.min(lifetimeMs, LIFETIME_MS_MAX) : 0;
     return { kind: 'reply', authBytes, sessionLifetimeMs };
   }

@@ -22,6 +22,7 @@ export function applyMetadata(
 ): void {
   const { client, clientQuotas, config, coordinators, departures, replicas, timeline } = parts;
   parts.releases.applied(delta, parts.observer.writtenMs);
+  if (delta.credentials.length + delta.tokens.length > 0) parts.authentication.openLogins.review();
   for (const { brokerId, before, after } of delta.brokers) {
     if (brokerId === config.nodeId) {
       if (

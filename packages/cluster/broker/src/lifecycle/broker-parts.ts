@@ -6,6 +6,7 @@ import type { StorageCoordination, Tiering } from '@moldau/object-storage';
 import type { RecoveryNotes } from '@moldau/proto';
 import type { Queues } from '@moldau/queues';
 import type { AuditLog } from '../access/audit/audit-log.ts';
+import type { Authentication } from '../access/authentication/authentication.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
 import type { BrokerConfig } from '../config.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
@@ -83,6 +84,7 @@ export interface BrokerParts extends OpenedBroker {
   /** What connectors, applications and mirrors report. */
   readonly workReports: BrokerReports;
   readonly audit: AuditLog;
+  readonly authentication: Authentication;
   readonly lag: GroupLag;
   readonly series: BrokerSeries;
   readonly problems: BrokerProblems;

@@ -7,7 +7,7 @@ import { findDuplicates } from './repeats.ts';
 /** Maximum number of names in one request. A client that needs more asks for all users. */
 const USERS_MAX = 100_000;
 
-/** Returns the mechanisms and iterations of these users, or of all users, but no secrets. @throws RequestError */
+/** Describes the credentials of these users, or of all users, without their keys. @throws RequestError */
 export function describeScramCredentials(
   image: ClusterImage,
   access: Access,
@@ -16,9 +16,9 @@ export function describeScramCredentials(
   enforce(access.clusterRejection('describeUsers'));
   checkCount(users.length, USERS_MAX, 'users');
   const found = new Map<string, ScramCredentialInfo[]>();
-  for (const { user, mechanism, iterations } of image.credentials.values()) {
+  for (const { user, mechanism, iterations, salt, declaredBy } of image.credentials.values()) {
     const credentials = found.get(user) ?? [];
-    credentials.push({ mechanism, iterations });
+    credentials.push({ mechanism, iterations, salt, declaredBy });
     found.set(user, credentials);
   }
   const twice = findDuplicates(users);

@@ -47,7 +47,8 @@ export async function importUsers(
   const access = rights.admit(caller, 'import');
   const send = async (): Promise<ImportUsersResponse> => {
     const users = request.users.filter(({ user }) => !rights.isPrivileged(user));
-    const response = await changeMetadata(services, ControllerService.importUsers, { ...request, users });
+    const allowed = { ...request, users, needsPlaceholders: services.authorizer.policy.allowsIfNoAclFound };
+    const response = await changeMetadata(services, ControllerService.importUsers, allowed);
     const refused = request.users
       .filter(({ user }) => rights.isPrivileged(user))
       .map(({ user }) => ImportedUser.create({ user, outcome: PRIVILEGED }));

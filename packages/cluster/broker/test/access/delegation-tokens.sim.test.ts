@@ -80,6 +80,16 @@ describe('delegation tokens', () => {
     ]);
   });
 
+  test('a connection outlives the renewal of its token, but not its removal', async () => {
+    const { world, login } = await open();
+    const { client } = await world.login(login);
+    const token = DelegationTokenRecord.create(world.controller.image.tokens.get('t1') ?? {});
+    await world.commit(tokenRecord({ ...token, expiryTimestampMs: token.expiryTimestampMs + 1000 }).record);
+    expect(await world.serves(client)).toBe(true);
+    await world.commit({ kind: 'removeDelegationToken', value: { tokenId: 't1' } });
+    expect(await world.serves(client)).toBe(false);
+  });
+
   test('anonymous clients and logins by token manage no tokens', async () => {
     const { world, hmac, login } = await open();
     for (const client of [(await world.login(login)).client, new KafkaTestClient(world, 'broker-1:9093')]) {

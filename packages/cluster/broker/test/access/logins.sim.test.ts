@@ -1,5 +1,6 @@
 import { concatBytes, utf8Decode, utf8Encode } from '@moldau/base';
 import {
+  alterUserScramCredentials,
   apiVersions,
   decodeScramServerFirst,
   encodeAuthorization,
@@ -12,7 +13,7 @@ import {
   saslAuthenticate,
   saslHandshake,
 } from '@moldau/kafka-protocol';
-import { ApiService, ProduceItem } from '@moldau/proto';
+import { ApiService, ControllerService, ProduceItem } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { batchOf } from '../support/broker-world.ts';
 import { KafkaTestClient } from '../support/kafka-test-client.ts';
@@ -194,6 +195,59 @@ describe('re-authentication', () => {
       const { client } = await world.login();
       expect(outcomeOf(await client.ask(saslHandshake, version, { mechanism }))).toBe('ILLEGAL_SASL_STATE');
     }
+  });
+});
+
+describe('revoked logins', () => {
+  /** Logs bob in over both protocols, and ann too. */
+  async function connected() {
+    const world = await LoginWorld.start();
+    const closed: string[] = [];
+    const clients: KafkaTestClient[] = [];
+    for (const user of ['ann', 'bob']) {
+      clients.push((await world.login({ user })).client);
+      const authorization = async () => encodeAuthorization(basic(user));
+      world.client.rpc
+        .connect('broker-1:19100', { purpose: 'client', clientId: 'test', authorization })
+        .open(ApiService.produce, {
+          onMessage: () => undefined,
+          onReady: () => undefined,
+          onClose: ({ code }) => closed.push(`${user} ${code}`),
+        });
+    }
+    await world.run(500);
+    return { world, clients, closed };
+  }
+
+  test.each([
+    ['a deletion', (world: LoginWorld) => world.commit(DELETE_BOB)],
+    ['another password', (world: LoginWorld) => world.setPassword('bob', 'new', 'sha-512')],
+  ])('%s closes the idle connections and streams of that user only', async (_, revoke) => {
+    const { world, clients, closed } = await connected();
+    await revoke(world);
+    await world.run(50);
+    expect([closed, clients.map((client) => client.closed !== undefined)]).toEqual([['bob broken'], [false, true]]);
+  });
+
+  test('a mechanism that is added, or the same keys again, close nothing', async () => {
+    const { world, clients, closed } = await connected();
+    await world.setPassword('bob', PASSWORD, 'sha-512');
+    await world.setPassword('bob', PASSWORD, 'sha-256');
+    await world.run(3000);
+    expect([closed, clients.map((client) => client.closed)]).toEqual([[], [undefined, undefined]]);
+  });
+
+  test('a tool that deletes its own user gets the response before the connection closes', async () => {
+    const world = await LoginWorld.start();
+    world.controller.intercept(ControllerService.alterScramCredentials, () => ({
+      metadataOffset: world.controller.commit([{ record: DELETE_BOB }]),
+      outcomes: [{ user: 'bob', outcome: { errorCode: 0, message: '' } }],
+      notice: '',
+    }));
+    const { client } = await world.login({ user: 'bob' });
+    const request = { deletions: [{ name: 'bob', mechanism: 2 }], upsertions: [] };
+    const { results } = await client.ask(alterUserScramCredentials, 0, request);
+    expect([results.map(outcomeOf), await world.serves(client)]).toEqual([['ok'], false]);
   });
 });
 

@@ -36,7 +36,7 @@ const VISITS_MAX = 1_000_000;
 export function createAcls(image: ClusterImage, { acls }: CreateAclsRequest): Decision<CreateAclsResponse> {
   if (!allowsSecurityRecords(image.features))
     throw new RequestError('UNSUPPORTED_VERSION', `ACLs need ${requiredLevel(7)}`);
-  checkSize({ count: acls.length, characters: charactersOf(acls) });
+  checkAclChange(acls);
   const after = image.acls.edit();
   const records: MetadataRecord[] = [];
   const outcomes = acls.map((acl): Outcome => {
@@ -94,10 +94,15 @@ interface RequestSize {
   readonly characters: number;
 }
 
+/** Checks that a change of these ACLs fits into one batch. @throws RequestError */
+export function checkAclChange(acls: readonly Acl[], remedy?: string): void {
+  checkSize({ count: acls.length, characters: charactersOf(acls) }, remedy);
+}
+
 /** @throws RequestError */
-function checkSize({ count, characters }: RequestSize): void {
+function checkSize({ count, characters }: RequestSize, remedy = 'Split it.'): void {
   if (count <= ITEMS_MAX && characters <= CHARACTERS_MAX) return;
-  const message = `One request changes at most ${ITEMS_MAX} ACLs with ${CHARACTERS_MAX} characters in their names. Split it.`;
+  const message = `One request changes at most ${ITEMS_MAX} ACLs with ${CHARACTERS_MAX} characters in their names. ${remedy}`;
   throw new RequestError('POLICY_VIOLATION', message);
 }
 

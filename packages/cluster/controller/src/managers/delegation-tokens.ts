@@ -54,7 +54,7 @@ export function createDelegationToken(
   };
   const expired = all.filter(({ expiryTimestampMs }) => expiryTimestampMs <= wallMs).slice(0, REMOVALS_MAX);
   return {
-    records: [...expired.map(removal), tokenRecord(token)],
+    records: [...expired.map(tokenRemoval), tokenRecord(token)],
     respond: (metadataOffset) => ({ metadataOffset, token }),
   };
 }
@@ -78,11 +78,11 @@ export function setDelegationTokenExpiry(
   }
   const token = { ...before, expiryTimestampMs: Math.min(wallMs + Math.max(0, periodMs), before.maxTimestampMs) };
   return {
-    records: [periodMs < 0 ? removal(token) : tokenRecord(token)],
+    records: [periodMs < 0 ? tokenRemoval(token) : tokenRecord(token)],
     respond: (metadataOffset) => ({ metadataOffset, token }),
   };
 }
 
-function removal({ tokenId }: { readonly tokenId: string }): MetadataRecord {
+export function tokenRemoval({ tokenId }: { readonly tokenId: string }): MetadataRecord {
   return { record: { kind: 'removeDelegationToken', value: { tokenId } } };
 }

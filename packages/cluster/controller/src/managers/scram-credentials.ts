@@ -1,5 +1,5 @@
 import { assert, type Crypto, RequestError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, scramKeys } from '@moldau/base';
-import { type ClusterImage, scramKey } from '@moldau/metadata';
+import { allowsDeclaredUsers, type ClusterImage, type ScramCredential, scramKey } from '@moldau/metadata';
 import type {
   AlterScramCredentialsRequest,
   AlterScramCredentialsResponse,
@@ -9,10 +9,13 @@ import type {
   ScramUpsertion,
 } from '@moldau/proto';
 import { attempt, type Decision, OK, rejection } from './decision.ts';
+import { revocationRecords } from './user-revocations.ts';
 
 /** Maximum bytes of a salt or a salted password. Longer ones are not valid. */
 const SECRET_BYTES_MAX = 1024;
-const USER_LENGTH_MAX = 255;
+/** Of a user, and of a cluster file. */
+const NAME_LENGTH_MAX = 255;
+const MECHANISMS = ['sha-256', 'sha-512'] as const;
 /** Credentials changed by one request. Their keys are derived on the event loop. */
 const ITEMS_MAX = 100;
 /** Credentials in the cluster. Each change of one copies the map of all. */
@@ -21,7 +24,7 @@ const CREDENTIALS_MAX = 10_000;
 /** Applies or rejects all changes of one user together. */
 export function alterScramCredentials(
   image: ClusterImage,
-  { deletions, upsertions }: AlterScramCredentialsRequest,
+  { deletions, upsertions, needsPlaceholders }: AlterScramCredentialsRequest,
   crypto: Crypto,
 ): Decision<AlterScramCredentialsResponse> {
   const items = [...deletions, ...upsertions];
@@ -45,16 +48,20 @@ export function alterScramCredentials(
   for (const upsertion of upsertions) {
     judge(upsertion, () => {
       checkHashing(upsertion.iterations, { salt: upsertion.salt, 'salted password': upsertion.saltedPassword });
+      if ((upsertion.declaredBy?.length ?? 0) > NAME_LENGTH_MAX)
+        throw new RequestError('INVALID_REQUEST', `The name of the cluster file is longer than ${NAME_LENGTH_MAX}.`);
       if (!image.credentials.has(scramKey(upsertion))) checkCredentialCount(++count);
     });
   }
-  const isTaken = ({ user }: { readonly user: string }): boolean => outcomes.get(user) === OK;
-  const records: MetadataRecord[] = [
-    ...deletions.filter(isTaken).map(({ user, mechanism }): MetadataRecord => {
-      return { record: { kind: 'removeScramCredential', value: { user, mechanism } } };
-    }),
-    ...upsertions.filter(isTaken).map((upsertion) => credentialRecord(crypto, upsertion)),
-  ];
+  const changes = [...outcomes.keys()]
+    .filter((user) => outcomes.get(user) === OK)
+    .map((user): UserChange => {
+      const given = upsertions.filter((each) => each.user === user).map((each) => credentialOf(image, each, crypto));
+      const named = new Set(items.filter((each) => each.user === user).map(({ mechanism }) => mechanism));
+      const others = credentialsOf(image, user).filter(({ mechanism }) => !named.has(mechanism));
+      return { user, credentials: [...others, ...given] };
+    });
+  const records = userRecords(image, changes, { crypto, needsPlaceholders });
   return {
     records,
     respond: (metadataOffset) => ({
@@ -65,15 +72,63 @@ export function alterScramCredentials(
   };
 }
 
-/** Derives the two keys that a server needs. Unlike the salted password, they do not allow a login (RFC 5802, 3). */
-function credentialRecord(
-  crypto: Crypto,
-  { user, mechanism, iterations, salt, saltedPassword }: ScramUpsertion,
-): MetadataRecord {
+/** All credentials that a user is to have. None deletes the user. */
+export interface UserChange {
+  readonly user: string;
+  readonly credentials: readonly ScramCredential[];
+}
+
+export function credentialsOf(image: ClusterImage, user: string): ScramCredential[] {
+  return MECHANISMS.flatMap((mechanism) => image.credentials.get(scramKey({ user, mechanism })) ?? []);
+}
+
+/**
+ * Returns the records that give users these credentials, and that end what an old password or a deleted user had. A
+ * mechanism that comes or goes beside an unchanged one ends nothing.
+ *
+ * @throws RequestError
+ */
+export function userRecords(
+  image: ClusterImage,
+  changes: readonly UserChange[],
+  { crypto, needsPlaceholders }: { readonly crypto: Crypto; readonly needsPlaceholders: boolean | undefined },
+): MetadataRecord[] {
+  const records: MetadataRecord[] = [];
+  const [deleted, changed]: [string[], string[]] = [[], []];
+  for (const { user, credentials } of changes) {
+    const stored = credentialsOf(image, user);
+    const isKeptKey: boolean[] = [];
+    for (const { mechanism, storedKey } of stored) {
+      const next = credentials.find((each) => each.mechanism === mechanism);
+      if (next === undefined) records.push({ record: { kind: 'removeScramCredential', value: { user, mechanism } } });
+      else isKeptKey.push(crypto.equal(next.storedKey, storedKey));
+    }
+    for (const value of credentials)
+      if (!stored.includes(value)) records.push({ record: { kind: 'scramCredential', value } });
+    if (stored.length === 0) continue;
+    if (credentials.length === 0) deleted.push(user);
+    else if (isKeptKey.length === 0 || isKeptKey.includes(false)) changed.push(user);
+  }
+  return [...records, ...revocationRecords(image, { deleted, changed, needsPlaceholders })];
+}
+
+/**
+ * Derives the two keys that a server needs. Unlike the salted password, they do not allow a login (RFC 5802, 3). Returns
+ * the stored credential itself if nothing changes.
+ */
+function credentialOf(image: ClusterImage, upsertion: ScramUpsertion, crypto: Crypto): ScramCredential {
+  const { user, mechanism, iterations, salt, saltedPassword, saltedAsStored } = upsertion;
   assert(mechanism !== 'unspecified', 'the mechanism was checked');
+  const stored = image.credentials.get(scramKey(upsertion));
+  const wanted = upsertion.declaredBy ?? credentialsOf(image, user)[0]?.declaredBy;
+  const declaredBy = (allowsDeclaredUsers(image.features) && wanted) || undefined;
+  const isSamePassword =
+    saltedAsStored !== undefined &&
+    stored?.iterations === iterations &&
+    crypto.equal(scramKeys(crypto, mechanism, saltedAsStored).storedKey, stored.storedKey);
+  if (isSamePassword) return stored.declaredBy === declaredBy ? stored : { ...stored, declaredBy };
   const { storedKey, serverKey } = scramKeys(crypto, mechanism, saltedPassword);
-  const value = { user, mechanism, iterations, salt, storedKey, serverKey };
-  return { record: { kind: 'scramCredential', value } };
+  return { user, mechanism, iterations, salt, storedKey, serverKey, declaredBy };
 }
 
 /** @throws RequestError */
@@ -89,8 +144,8 @@ export function checkCredentialCount(count: number): void {
 export function checkNamed(of: RemoveScramCredentialRecord, seen: Set<string>): void {
   const { user, mechanism } = of;
   if (user === '') throw new RequestError('UNACCEPTABLE_CREDENTIAL', 'The name of the user is empty.');
-  if (user.length > USER_LENGTH_MAX)
-    throw new RequestError('UNACCEPTABLE_CREDENTIAL', `The name of the user is longer than ${USER_LENGTH_MAX}.`);
+  if (user.length > NAME_LENGTH_MAX)
+    throw new RequestError('UNACCEPTABLE_CREDENTIAL', `The name of the user is longer than ${NAME_LENGTH_MAX}.`);
   if (mechanism === 'unspecified')
     throw new RequestError(
       'UNSUPPORTED_SASL_MECHANISM',

@@ -1,19 +1,24 @@
 import { base64Encode, type Crypto, checkCount, RequestError, requiredLevel, utf8Encode } from '@moldau/base';
-import { allowsFullMirrors, type ClusterImage, type ScramCredential, scramKey } from '@moldau/metadata';
+import { allowsFullMirrors, type ClusterImage, type ScramCredential } from '@moldau/metadata';
 import {
   type ImportedUser,
   type ImportUsersRequest,
   type ImportUsersResponse,
-  type MetadataRecord,
   ScramCredentialRecord,
   type UserImport,
 } from '@moldau/proto';
 import { attempt, type Decision, OK, rejection } from './decision.ts';
-import { checkCredentialCount, checkHashing, checkNamed } from './scram-credentials.ts';
+import {
+  checkCredentialCount,
+  checkHashing,
+  checkNamed,
+  credentialsOf,
+  type UserChange,
+  userRecords,
+} from './scram-credentials.ts';
 
 /** Users in one request. Each change of a credential copies the map of all. */
 const USERS_MAX = 100;
-const MECHANISMS = ['sha-256', 'sha-512'] as const;
 
 /**
  * Gives users the keys that they have in another cluster. The caller names the fingerprints that it may replace, so a
@@ -21,7 +26,7 @@ const MECHANISMS = ['sha-256', 'sha-512'] as const;
  */
 export function importUsers(
   image: ClusterImage,
-  { users: wanted, validateOnly }: ImportUsersRequest,
+  { users: wanted, validateOnly, needsPlaceholders }: ImportUsersRequest,
   crypto: Crypto,
 ): Decision<ImportUsersResponse> {
   if (!allowsFullMirrors(image.features))
@@ -29,15 +34,16 @@ export function importUsers(
   checkCount(wanted.length, USERS_MAX, 'users');
   if (new Set(wanted.map(({ user }) => user)).size < wanted.length)
     throw new RequestError('INVALID_REQUEST', 'The request contains a user twice. Name each user once.');
-  const records: MetadataRecord[] = [];
+  const changes: UserChange[] = [];
   let count = image.credentials.size;
   const users = wanted.map((each): ImportedUser => {
-    const { user, credentials } = each;
-    const stored = MECHANISMS.flatMap((mechanism) => image.credentials.get(scramKey({ user, mechanism })) ?? []);
-    const changes = changesOf(crypto, stored, each);
+    const { user } = each;
+    const stored = credentialsOf(image, user);
+    const credentials = each.credentials.map((given) => storedOrCopy(crypto, stored, given));
     const before = fingerprintOf(crypto, stored);
     const unchanged = { user, isChanged: false, fingerprints: before === undefined ? [] : [before] };
-    if (changes.length === 0) return { ...unchanged, outcome: OK };
+    if (stored.length === credentials.length && stored.every((old) => credentials.includes(old)))
+      return { ...unchanged, outcome: OK };
     if (before !== undefined && !each.fingerprints.includes(before)) {
       const outcome = rejection('DUPLICATE_RESOURCE', 'This cluster has its own user of this name.');
       return { ...unchanged, outcome, fingerprints: [] };
@@ -49,21 +55,18 @@ export function importUsers(
     });
     if (problem !== undefined) return { ...unchanged, outcome: rejection(problem.code, problem.message) };
     count += added;
-    records.push(...changes);
+    changes.push({ user, credentials });
     const fingerprints = [before, fingerprintOf(crypto, credentials)].filter((it) => it !== undefined);
     return { user, outcome: OK, isChanged: true, fingerprints };
   });
-  return { records: validateOnly ? [] : records, respond: (metadataOffset) => ({ metadataOffset, users }) };
+  const records = validateOnly ? [] : userRecords(image, changes, { crypto, needsPlaceholders });
+  return { records, respond: (metadataOffset) => ({ metadataOffset, users }) };
 }
 
-function changesOf(crypto: Crypto, stored: readonly ScramCredential[], { credentials }: UserImport): MetadataRecord[] {
-  const isStored = (credential: ScramCredential): boolean =>
-    stored.some((old) => crypto.equal(ScramCredentialRecord.encode(old), ScramCredentialRecord.encode(credential)));
-  const removed = stored.filter((old) => !credentials.some(({ mechanism }) => mechanism === old.mechanism));
-  return [
-    ...removed.map(({ user, mechanism }) => ({ kind: 'removeScramCredential', value: { user, mechanism } }) as const),
-    ...credentials.filter((each) => !isStored(each)).map((value) => ({ kind: 'scramCredential', value }) as const),
-  ].map((record) => ({ record }));
+/** Returns the stored credential with the same keys, or a copy that belongs to no cluster file of the other cluster. */
+function storedOrCopy(crypto: Crypto, stored: readonly ScramCredential[], given: ScramCredential): ScramCredential {
+  const keysOf = (of: ScramCredential): Uint8Array => ScramCredentialRecord.encode({ ...of, declaredBy: undefined });
+  return stored.find((old) => crypto.equal(keysOf(old), keysOf(given))) ?? { ...given, declaredBy: undefined };
 }
 
 /** Identifies a password by its random salts, and tells nothing about it. Mirrors store it, so it must not change. */

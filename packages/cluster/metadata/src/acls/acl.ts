@@ -65,3 +65,14 @@ export function aclProblem(acl: Acl): string | undefined {
     return `The host ${JSON.stringify(host)} would match no client. Give an IP address, a subnet such as 10.1.0.0/16, or * for all.`;
   return undefined;
 }
+
+/** No connection comes from this address. */
+const NO_CLIENT = '0.0.0.0';
+
+/**
+ * Returns an ACL for the same resources that applies to no client. It takes the place of one that is missing, because
+ * with `allow.everyone.if.no.acl.found` a resource without any ACL is open to all.
+ */
+export function placeholderFor<Given extends Acl>(acl: Given): Given {
+  return { ...acl, principal: ALL_USERS, host: NO_CLIENT, operation: 'all', permission: 'deny' };
+}

@@ -153,6 +153,7 @@ function diffCredentials({ credentials: before }: ClusterImage, { credentials: a
   return changedKeys(before, after).filter((key) => {
     const [old, now] = [before.get(key), after.get(key)];
     if (old === undefined || now === undefined || old.iterations !== now.iterations) return true;
+    if (old.declaredBy !== now.declaredBy) return true;
     const isSame = (name: 'salt' | 'storedKey' | 'serverKey'): boolean => bytesEqual(old[name], now[name]);
     return !(isSame('salt') && isSame('storedKey') && isSame('serverKey'));
   });

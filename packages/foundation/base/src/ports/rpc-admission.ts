@@ -18,7 +18,7 @@ export interface Caller extends Login {
   readonly isNode: boolean;
 }
 
-/** Ends a stream whose login has expired. Its code is not `unauthenticated`, which is final: the caller opens the stream again, with its current credentials. */
+/** Ends a stream whose login has expired or was revoked. Its code is not `unauthenticated`, which is final: the caller opens the stream again, with its current credentials. */
 export const LOGIN_EXPIRED: RpcCloseReason = { code: 'broken', message: 'the login has expired' };
 
 /** Returns the reason to reject a call that is meant for another node. It tells nothing that needs a login. */

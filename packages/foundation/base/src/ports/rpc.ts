@@ -219,6 +219,8 @@ export interface Login {
   readonly principal: string;
   /** Monotonic time ({@link Clock.nowMs}) at which the streams of this login close, with `broken`. */
   readonly expiresAtMs?: number | undefined;
+  /** Calls back, possibly at once, when the login is revoked. Its streams then close too. The result stops the watch. */
+  readonly whenRevoked?: ((end: () => void) => () => void) | undefined;
   /** Whether the credentials were a delegation token. */
   readonly isToken?: boolean | undefined;
   /** The teams that the caller's OAuth token names. */

@@ -137,7 +137,10 @@ export class Service {
     const gone = new AbortController();
     const stream = new ServerStream(grpcJsServerCall(call), method, this.#logger, () => gone.abort());
     stream.start((side) => open(side, this.#context(call, gone.signal)));
-    const { expiresAtMs } = this.#callerOf(call);
+    if (gone.signal.aborted) return;
+    const { expiresAtMs, whenRevoked } = this.#callerOf(call);
+    const stopWatching = whenRevoked?.(() => stream.close(LOGIN_EXPIRED));
+    if (stopWatching !== undefined) gone.signal.addEventListener('abort', stopWatching);
     if (expiresAtMs === undefined || gone.signal.aborted) return;
     // A login that lasts longer than a timer is checked again with the next stream.
     const leftMs = boundedDelayMs(Math.max(0, expiresAtMs - this.#clock.nowMs()));

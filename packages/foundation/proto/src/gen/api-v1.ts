@@ -2712,16 +2712,23 @@ export const ExportUsersResponse: MessageCodec<ExportUsersResponse> = messageCod
 export interface ScramCredentialInfo {
   readonly mechanism: ScramMechanism;
   readonly iterations: number;
+  /** No secret: a SCRAM login shows it before any proof. */
+  readonly salt: Uint8Array | undefined;
+  readonly declaredBy: string | undefined;
 }
 export const ScramCredentialInfo: MessageCodec<ScramCredentialInfo> = messageCodec<ScramCredentialInfo>({
-  empty: () => ({ mechanism: scramMechanismCodec.empty, iterations: 0 }),
+  empty: () => ({ mechanism: scramMechanismCodec.empty, iterations: 0, salt: undefined, declaredBy: undefined }),
   write(w, m) {
     if (m.mechanism !== scramMechanismCodec.empty) w.uint32(8).int32(scramMechanismCodec.number(m.mechanism));
     if (m.iterations !== 0) w.uint32(16).int32(m.iterations);
+    if (m.salt !== undefined) w.uint32(26).bytes(m.salt);
+    if (m.declaredBy !== undefined) w.uint32(34).string(m.declaredBy);
   },
   read(r, end) {
     let mechanism: ScramMechanism = scramMechanismCodec.empty;
     let iterations: number = 0;
+    let salt: Uint8Array | undefined = undefined;
+    let declaredBy: string | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2731,11 +2738,17 @@ export const ScramCredentialInfo: MessageCodec<ScramCredentialInfo> = messageCod
         case 16:
           iterations = r.int32();
           break;
+        case 26:
+          salt = r.ownBytes();
+          break;
+        case 34:
+          declaredBy = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { mechanism, iterations };
+    return { mechanism, iterations, salt, declaredBy };
   },
 });
 

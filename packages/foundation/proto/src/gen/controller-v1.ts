@@ -3894,16 +3894,20 @@ export const DelegationTokenResponse: MessageCodec<DelegationTokenResponse> = me
 export interface AlterScramCredentialsRequest {
   readonly deletions: readonly RemoveScramCredentialRecord[];
   readonly upsertions: readonly ScramUpsertion[];
+  /** Set by a broker with allow.everyone.if.no.acl.found: a resource whose last ACL goes with its user gets a placeholder. */
+  readonly needsPlaceholders: boolean | undefined;
 }
 export const AlterScramCredentialsRequest: MessageCodec<AlterScramCredentialsRequest> = messageCodec<AlterScramCredentialsRequest>({
-  empty: () => ({ deletions: [], upsertions: [] }),
+  empty: () => ({ deletions: [], upsertions: [], needsPlaceholders: undefined }),
   write(w, m) {
     for (const item of m.deletions) writeNested(w, 10, RemoveScramCredentialRecord, item);
     for (const item of m.upsertions) writeNested(w, 18, ScramUpsertion, item);
+    if (m.needsPlaceholders !== undefined) w.uint32(24).bool(m.needsPlaceholders);
   },
   read(r, end) {
     const deletions: RemoveScramCredentialRecord[] = [];
     const upsertions: ScramUpsertion[] = [];
+    let needsPlaceholders: boolean | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3913,11 +3917,14 @@ export const AlterScramCredentialsRequest: MessageCodec<AlterScramCredentialsReq
         case 18:
           upsertions.push(readNested(r, ScramUpsertion));
           break;
+        case 24:
+          needsPlaceholders = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { deletions, upsertions };
+    return { deletions, upsertions, needsPlaceholders };
   },
 });
 
@@ -3931,15 +3938,24 @@ export interface ScramUpsertion {
    * itself.
    */
   readonly saltedPassword: Uint8Array;
+  /**
+   * The password, hashed with the salt and the iterations of the stored credential. If it is the stored password, the keys
+   * stay, and with them the user's logins and tokens.
+   */
+  readonly saltedAsStored: Uint8Array | undefined;
+  /** The new ScramCredentialRecord.declared_by; empty for none. Absent: it stays. Below level 19 it is not stored. */
+  readonly declaredBy: string | undefined;
 }
 export const ScramUpsertion: MessageCodec<ScramUpsertion> = messageCodec<ScramUpsertion>({
-  empty: () => ({ user: '', mechanism: scramMechanismCodec.empty, iterations: 0, salt: NO_BYTES, saltedPassword: NO_BYTES }),
+  empty: () => ({ user: '', mechanism: scramMechanismCodec.empty, iterations: 0, salt: NO_BYTES, saltedPassword: NO_BYTES, saltedAsStored: undefined, declaredBy: undefined }),
   write(w, m) {
     if (m.user !== '') w.uint32(10).string(m.user);
     if (m.mechanism !== scramMechanismCodec.empty) w.uint32(16).int32(scramMechanismCodec.number(m.mechanism));
     if (m.iterations !== 0) w.uint32(24).int32(m.iterations);
     if (m.salt.length > 0) w.uint32(34).bytes(m.salt);
     if (m.saltedPassword.length > 0) w.uint32(42).bytes(m.saltedPassword);
+    if (m.saltedAsStored !== undefined) w.uint32(50).bytes(m.saltedAsStored);
+    if (m.declaredBy !== undefined) w.uint32(58).string(m.declaredBy);
   },
   read(r, end) {
     let user: string = '';
@@ -3947,6 +3963,8 @@ export const ScramUpsertion: MessageCodec<ScramUpsertion> = messageCodec<ScramUp
     let iterations: number = 0;
     let salt: Uint8Array = NO_BYTES;
     let saltedPassword: Uint8Array = NO_BYTES;
+    let saltedAsStored: Uint8Array | undefined = undefined;
+    let declaredBy: string | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3965,11 +3983,17 @@ export const ScramUpsertion: MessageCodec<ScramUpsertion> = messageCodec<ScramUp
         case 42:
           saltedPassword = r.ownBytes();
           break;
+        case 50:
+          saltedAsStored = r.ownBytes();
+          break;
+        case 58:
+          declaredBy = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { user, mechanism, iterations, salt, saltedPassword };
+    return { user, mechanism, iterations, salt, saltedPassword, saltedAsStored, declaredBy };
   },
 });
 
@@ -4017,18 +4041,22 @@ export interface ImportUsersRequest {
   readonly users: readonly UserImport[];
   readonly validateOnly: boolean;
   readonly guard?: MirrorGuard | undefined;
+  /** As in AlterScramCredentialsRequest. */
+  readonly needsPlaceholders: boolean | undefined;
 }
 export const ImportUsersRequest: MessageCodec<ImportUsersRequest> = messageCodec<ImportUsersRequest>({
-  empty: () => ({ users: [], validateOnly: false, guard: undefined }),
+  empty: () => ({ users: [], validateOnly: false, guard: undefined, needsPlaceholders: undefined }),
   write(w, m) {
     for (const item of m.users) writeNested(w, 10, UserImport, item);
     if (m.validateOnly !== false) w.uint32(16).bool(m.validateOnly);
     if (m.guard !== undefined) writeNested(w, 26, MirrorGuard, m.guard);
+    if (m.needsPlaceholders !== undefined) w.uint32(32).bool(m.needsPlaceholders);
   },
   read(r, end) {
     const users: UserImport[] = [];
     let validateOnly: boolean = false;
     let guard: MirrorGuard | undefined = undefined;
+    let needsPlaceholders: boolean | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4041,11 +4069,14 @@ export const ImportUsersRequest: MessageCodec<ImportUsersRequest> = messageCodec
         case 26:
           guard = readNested(r, MirrorGuard);
           break;
+        case 32:
+          needsPlaceholders = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { users, validateOnly, guard };
+    return { users, validateOnly, guard, needsPlaceholders };
   },
 });
 

@@ -1802,9 +1802,11 @@ export interface ScramCredentialRecord {
   readonly salt: Uint8Array;
   readonly storedKey: Uint8Array;
   readonly serverKey: Uint8Array;
+  /** The name of the cluster file that has set the password, and deletes the user when it no longer names it. From level 19. */
+  readonly declaredBy: string | undefined;
 }
 export const ScramCredentialRecord: MessageCodec<ScramCredentialRecord> = messageCodec<ScramCredentialRecord>({
-  empty: () => ({ user: '', mechanism: scramMechanismCodec.empty, iterations: 0, salt: NO_BYTES, storedKey: NO_BYTES, serverKey: NO_BYTES }),
+  empty: () => ({ user: '', mechanism: scramMechanismCodec.empty, iterations: 0, salt: NO_BYTES, storedKey: NO_BYTES, serverKey: NO_BYTES, declaredBy: undefined }),
   write(w, m) {
     if (m.user !== '') w.uint32(10).string(m.user);
     if (m.mechanism !== scramMechanismCodec.empty) w.uint32(16).int32(scramMechanismCodec.number(m.mechanism));
@@ -1812,6 +1814,7 @@ export const ScramCredentialRecord: MessageCodec<ScramCredentialRecord> = messag
     if (m.salt.length > 0) w.uint32(34).bytes(m.salt);
     if (m.storedKey.length > 0) w.uint32(42).bytes(m.storedKey);
     if (m.serverKey.length > 0) w.uint32(50).bytes(m.serverKey);
+    if (m.declaredBy !== undefined) w.uint32(58).string(m.declaredBy);
   },
   read(r, end) {
     let user: string = '';
@@ -1820,6 +1823,7 @@ export const ScramCredentialRecord: MessageCodec<ScramCredentialRecord> = messag
     let salt: Uint8Array = NO_BYTES;
     let storedKey: Uint8Array = NO_BYTES;
     let serverKey: Uint8Array = NO_BYTES;
+    let declaredBy: string | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1841,11 +1845,14 @@ export const ScramCredentialRecord: MessageCodec<ScramCredentialRecord> = messag
         case 50:
           serverKey = r.ownBytes();
           break;
+        case 58:
+          declaredBy = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { user, mechanism, iterations, salt, storedKey, serverKey };
+    return { user, mechanism, iterations, salt, storedKey, serverKey, declaredBy };
   },
 });
 

@@ -13,7 +13,7 @@ export const SASL_CONFIGS: readonly ConfigDefinition[] = [
     'connections.max.reauth.ms',
     long(0, INT32_MAX),
     '0',
-    'A client must log in again after this time, so a deleted user loses its connections. 0: only when its token expires.',
+    'A client must log in again after this time. 0: only when its token expires.',
   ),
   ofNode(
     'connection.failed.authentication.delay.ms',

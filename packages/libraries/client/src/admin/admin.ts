@@ -606,7 +606,8 @@ export class Admin {
   }
 
   /**
-   * Creates a user, or replaces the password. The brokers get a salted hash, which allows a SCRAM login: use TLS.
+   * Creates a user, or replaces the password, which ends the user's connections and tokens. The brokers get a salted hash,
+   * which allows a SCRAM login: use TLS.
    *
    * @throws MoldauError UNACCEPTABLE_CREDENTIAL
    */
@@ -615,7 +616,7 @@ export class Admin {
     return await setPassword(this.#source, user, options);
   }
 
-  /** Deletes the passwords of up to 50 users. Their ACLs stay. @throws MoldauError RESOURCE_NOT_FOUND */
+  /** Deletes up to 50 users, with their connections, tokens, Allow ACLs and memberships. @throws MoldauError RESOURCE_NOT_FOUND */
   async deleteUsers(names: readonly string[], options: AdminOptions = {}): Promise<void> {
     this.#checkChange('deleteUsers', options, CALL_OPTIONS);
     await deleteUsers(this.#source, names, options);

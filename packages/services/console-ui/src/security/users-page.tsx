@@ -78,7 +78,7 @@ function Actions({ name }: { readonly name: string }) {
         question={`Delete the user ${name}?`}
         onConfirm={() => send('DELETE', userPath(name)).then(() => `Deleted the user ${name}.`)}
       >
-        The user can no longer log in. Its ACLs, teams and quotas stay, and apply to a new user of the same name.
+        Its connections end, and its tokens, Allow ACLs and team memberships are deleted. Deny ACLs and quotas stay.
         {isSelf && <strong> You are signed in as this user.</strong>}
       </ConfirmButton>
     </>

@@ -1,8 +1,9 @@
 /**
  * Turns the login of a request into a client of the cluster, so that the brokers decide on every right.
  *
- * A login is checked on a new connection, because an open one may outlive its password. A login that the brokers have
- * accepted before does not wait behind unknown ones, and the failures of other names or addresses do not stop it.
+ * A login is checked on a new connection, because at Apache Kafka an open one outlives its password. Moldau's brokers end
+ * it, so between two checks a call on the open connection finds a revoked password, and costs no hash. A login that the
+ * brokers have accepted before does not wait behind unknown ones, and the failures of other names or addresses do not stop it.
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
@@ -23,7 +24,7 @@ import { CachedCaller, type Caller } from './caller.ts';
 import { ForwardedCallers } from './forwarded-callers.ts';
 import { accountsOf, type Guesser, GuessLimit } from './guess-limit.ts';
 import { currentLogin, type KeptLogin, type Login, loginOf, unauthorized } from './login.ts';
-import { acceptedClient, isKafka, optionsFor, type PasswordMechanism } from './login-clients.ts';
+import { acceptedClient, isKafka, isLoginRejection, optionsFor, type PasswordMechanism } from './login-clients.ts';
 import { ProxyTrust } from './proxy-trust.ts';
 
 export type { PasswordMechanism };
@@ -37,7 +38,7 @@ export interface CallersOptions {
    * cluster must be open.
    */
   readonly mechanism?: PasswordMechanism | undefined;
-  /** A login that has become invalid is served at most this long. Default 60,000. */
+  /** A login that has become invalid is served at most this long, and a password that Moldau has revoked a twelfth of it. Default 60,000. */
   readonly loginMsMax?: number | undefined;
   /** Logins that have a client at the same time, and likewise pairs of a login and a forwarded address. Default 500. */
   readonly clientsMax?: number | undefined;
@@ -281,17 +282,32 @@ export class Callers {
   #sweep(): void {
     const nowMs = performance.now();
     this.#forwarded.dropIdle(nowMs - IDLE_MS_MAX);
-    for (const [key, { login, holds, usedAtMs, checkedAtMs }] of this.#callers) {
+    for (const [key, caller] of this.#callers) {
+      const { login, holds, usedAtMs, checkedAtMs } = caller;
       const age = (nowMs - checkedAtMs) / this.#loginMsMax;
       const isUsed = holds > 0 || login === undefined;
       // The next sweep would be too late.
       const isExpired = login !== undefined && age >= 11 / 12;
       if (isUsed ? isExpired : nowMs - usedAtMs > IDLE_MS_MAX) this.#drop(key);
-      else if (isUsed && age >= 1 / 2)
-        this.#check(key, login).catch((err: unknown) => {
-          if (!this.#closing.signal.aborted) this.#options.logger.warn('http.login_unconfirmed', { err });
-        });
+      else if (isUsed && age >= 1 / 2) this.#inBackground(this.#check(key, login));
+      else if (age < 1 / 2 && login !== undefined && 'user' in login) this.#inBackground(this.#probe(key, caller));
     }
+  }
+
+  async #probe(key: string, { client, login, closed }: CachedCaller): Promise<void> {
+    const call = { timeoutMs: Math.ceil(this.#loginMsMax / 12), signal: closed };
+    // Only a rejection matters here. The next check reports a cluster that does not answer.
+    const isRejected = await client
+      .admin()
+      .describeCluster(call)
+      .then(() => false, isLoginRejection);
+    if (isRejected) await this.#check(key, login);
+  }
+
+  #inBackground(check: Promise<unknown>): void {
+    check.catch((err: unknown) => {
+      if (!this.#closing.signal.aborted) this.#options.logger.warn('http.login_unconfirmed', { err });
+    });
   }
 
   #drop(key: string): void {

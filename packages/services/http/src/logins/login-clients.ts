@@ -40,9 +40,13 @@ export async function acceptedClient(
     return client;
   } catch (error) {
     await client.close({ drain: false });
-    if (error instanceof MoldauError && error.code === 'AUTHENTICATION_FAILED') return error.message;
+    if (isLoginRejection(error)) return error.message;
     throw error;
   }
+}
+
+export function isLoginRejection(error: unknown): error is MoldauError {
+  return error instanceof MoldauError && error.code === 'AUTHENTICATION_FAILED';
 }
 
 export function isKafka({ bootstrap }: Pick<NodeClientOptions, 'bootstrap'>): boolean {

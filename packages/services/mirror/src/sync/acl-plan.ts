@@ -15,9 +15,6 @@ import { movedTopics } from '../cluster/link-scope.ts';
 import { commonNames, includes, type Names, namesOf } from '../cluster/name-patterns.ts';
 import { namesTeam } from './team-plan.ts';
 
-/** No connection comes from this address. */
-const NO_CLIENT = '0.0.0.0';
-
 /** Returns the ACLs that the target is to have for those of the source. */
 export function wantedAcls(ofSource: readonly Acl[], link: MirrorLink): Acl[] {
   const fenced = new Set(link.fencedTopics);
@@ -99,14 +96,6 @@ export function limitedGrants(grants: readonly Acl[], denials: readonly Acl[]): 
         : [byPrincipal.get(grant.principal), byPrincipal.get(ALL_USERS), ofTeams];
     return lists.some((list) => list?.some((denial) => mayLimit(denial, grant)));
   });
-}
-
-/**
- * Returns an ACL for the same resources that applies to no client. It takes the place of one that is not copied, because
- * with `allow.everyone.if.no.acl.found` a resource without any ACL is open to all.
- */
-export function placeholderFor(acl: Acl): Acl {
-  return { ...acl, principal: ALL_USERS, host: NO_CLIENT, operation: 'all', permission: 'deny' };
 }
 
 function mayLimit(denial: Acl, grant: Acl): boolean {

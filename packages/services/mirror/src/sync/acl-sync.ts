@@ -1,6 +1,6 @@
 import type { Acl, Client } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
-import { ALL_USERS, aclKey, aclText } from '@moldau/metadata';
+import { ALL_USERS, aclKey, aclText, placeholderFor } from '@moldau/metadata';
 import type { MirroredAcls, MirrorLink, Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode } from '../cluster/call.ts';
 import { hasMirrorRepairs } from '../cluster/level.ts';
@@ -15,7 +15,6 @@ import {
   matchesNoClient,
   mirroredAcls,
   movedAcls,
-  placeholderFor,
   wantedAcls,
 } from './acl-plan.ts';
 import { AclUpdate, OWNED, ownedAcls } from './acl-update.ts';

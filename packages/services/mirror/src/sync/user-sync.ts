@@ -5,7 +5,7 @@ import {
   ApiService,
   type ExportUsersResponse,
   type ImportedUser,
-  type ImportUsersRequest,
+  ImportUsersRequest,
   type MirrorDifference,
   MirroredUsers,
   type UserImport,
@@ -266,7 +266,12 @@ async function checkImporter(target: Client, call: Call): Promise<void> {
   await importUsers(target, { users: [], validateOnly: true }, call);
 }
 
-async function importUsers(target: Client, request: ImportUsersRequest, call: Call): Promise<readonly ImportedUser[]> {
+async function importUsers(
+  target: Client,
+  fields: Partial<ImportUsersRequest>,
+  call: Call,
+): Promise<readonly ImportedUser[]> {
+  const request = ImportUsersRequest.create(fields);
   const { calls } = partsOf(target);
   return (await calls.any((channel, limits) => channel.call(ApiService.importUsers, request, limits), call)).users;
 }

@@ -21,8 +21,11 @@ export async function mayRead({ admin }: Site, user: string): Promise<boolean> {
   return (await admin.checkAccess({ ...READ, principal: `User:${user}` })).allowed;
 }
 
+let passwordCount = 0;
+
+/** Each password is a new one, because setting the same again changes nothing. */
 export function setPassword({ admin }: Site, name: string) {
-  return admin.setPassword({ name, password: 'secret', mechanisms: ['scram-sha-256'] });
+  return admin.setPassword({ name, password: `secret ${++passwordCount}`, mechanisms: ['scram-sha-256'] });
 }
 
 export async function start(world: MirrorWorld, link: Partial<NewLink> = {}): Promise<void> {

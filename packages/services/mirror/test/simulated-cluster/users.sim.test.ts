@@ -3,6 +3,7 @@ import { ApiService, MirroredUsers, MirrorLink, ScramCredentialRecord } from '@m
 import { expect, test } from 'vitest';
 import { compareClusters, failBack, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
+import { setPassword } from './rights.ts';
 
 const EVERYBODY = new Set(['User:ANONYMOUS']);
 const OPEN = { export: EVERYBODY, import: EVERYBODY, tlsListeners: new Set(['GRPC', 'KAFKA']) };
@@ -11,8 +12,8 @@ const WORLD = {
   userCopies: { east: OPEN, west: OPEN },
 };
 
-async function setPasswords({ admin }: Site, ...names: readonly string[]): Promise<void> {
-  for (const name of names) await admin.setPassword({ name, password: 'secret', mechanisms: ['scram-sha-256'] });
+async function setPasswords(site: Site, ...names: readonly string[]): Promise<void> {
+  for (const name of names) await setPassword(site, name);
 }
 
 async function keysIn(site: Site): Promise<Record<string, string>> {
@@ -94,13 +95,16 @@ test('mirror users: a bad credential does not hold up the others, and fingerprin
       salt: Uint8Array.of(1),
       storedKey: key,
       serverKey: key,
+      declaredBy: undefined,
     } as const;
     const users = [{ user: 'root' }, { iterations: 1 }, { serverKey: key.subarray(1) }, {}].map((flaw, at) => ({
       user: `u${at}`,
       credentials: [{ ...good, user: `u${at}`, ...flaw }],
       fingerprints: [],
     }));
-    const response = await west.channel('1', 19100).call(ApiService.importUsers, { users, validateOnly: false }, CALL);
+    const response = await west
+      .channel('1', 19100)
+      .call(ApiService.importUsers, { users, validateOnly: false, needsPlaceholders: undefined }, CALL);
     const bad = { outcome: { errorCode: errorNumber('UNACCEPTABLE_CREDENTIAL') } };
     expect(response.users).toMatchObject([
       bad,

@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { INT32_MAX } from '@moldau/base';
 import type { Acl, DeclaredQueue, QuotaAlteration, TeamMembership } from '@moldau/client';
 import { aclProblem, membershipProblem } from '@moldau/metadata';
@@ -31,6 +32,8 @@ export type Config = Readonly<Record<string, string>>;
 
 /** The file of `cluster apply`: what a cluster must have. */
 export interface Declaration {
+  /** The cluster remembers under this name which users are the file's. Default: that of the file, without its ending. */
+  readonly name: string;
   readonly config: Config;
   readonly topics: readonly DeclaredTopic[];
   readonly queues: readonly DeclaredQueue[];
@@ -67,6 +70,8 @@ interface DeclaredUser extends DeclaredRights {
   readonly name: string;
   /** The variable with the password. Absent for a user who logs in with a certificate or a token. */
   readonly passwordEnv: string | undefined;
+  /** Whether others need the user too, so that it stays when the file no longer names it. */
+  readonly isShared: boolean;
 }
 
 interface DeclaredTeam extends DeclaredRights {
@@ -122,6 +127,7 @@ const USER = z.strictObject({
   name: z.string(),
   acls: list(ACL, ITEMS_MAX).optional(),
   passwordEnv: z.string().optional(),
+  shared: z.boolean().default(false),
 });
 const NAME = z.string('a name').min(1);
 const TEAM = z.strictObject({
@@ -155,6 +161,7 @@ const CONNECTOR = z.strictObject({
   state: WORD.pipe(z.enum(['RUNNING', 'PAUSED', 'STOPPED'])).optional(),
 });
 const FILE = z.strictObject({
+  name: NAME.max(255).optional(),
   config: CONFIG,
   topics: list(TOPIC, ITEMS_MAX).default([]),
   queues: list(QUEUE_ENTRY, ITEMS_MAX).default([]),
@@ -179,6 +186,7 @@ export function readDeclaration(
   const given = readShape(FILE, document, { where: file, fail: usageError });
   const declaration = {
     ...given,
+    name: given.name ?? path.parse(file).name,
     queues: given.queues.map(queueOf),
     users: given.users.map(userOf),
     teams: given.teams.map(teamOf),
@@ -200,11 +208,11 @@ function quotaOf({ config, ...entity }: z.infer<typeof QUOTA>, index: number): Q
   return { entity, values: Object.fromEntries(values) };
 }
 
-function userOf({ name, acls, passwordEnv }: z.infer<typeof USER>): DeclaredUser {
+function userOf({ name, acls, passwordEnv, shared }: z.infer<typeof USER>): DeclaredUser {
   const principal = parsePrincipal(name);
   // With both spellings, two entries could name one principal, and each would delete the ACLs of the other.
   if (name === principal) throw usageError(`write the user ${name} without User:`);
-  return { name, passwordEnv: passwordEnv || undefined, ...rightsOf(acls, principal) };
+  return { name, passwordEnv: passwordEnv || undefined, isShared: shared, ...rightsOf(acls, principal) };
 }
 
 function teamOf({ name, members: users, acls }: z.infer<typeof TEAM>): DeclaredTeam {

@@ -51,14 +51,17 @@ export function acceptExchange(life: Life, peer: string, service: ServiceOptions
     const elsewhere = misdirection({ expected: frame.expected, actual: service.identity?.() });
     if (elsewhere !== undefined) return reject(elsewhere);
     const call = contextOf(life, peer, service, frame, gone);
-    const serve = ({ principal, isNode, isToken = false, tokenTeams, expiresAtMs }: Caller): void => {
+    const serve = ({ principal, isNode, isToken = false, tokenTeams, expiresAtMs, whenRevoked }: Caller): void => {
       const context = { ...call, principal, isNode, isToken, tokenTeams };
       if ('handle' in handler) {
         serveUnary(life, handler, service, wire, context, finish);
         return;
       }
       const stream = serveStream(life, handler, service, wire, context, finish);
-      if (expiresAtMs === undefined) return;
+      if (gone.aborted) return;
+      const stopWatching = whenRevoked?.(() => stream.close(LOGIN_EXPIRED));
+      if (stopWatching !== undefined) gone.addEventListener('abort', stopWatching);
+      if (expiresAtMs === undefined || gone.aborted) return;
       const leftMs = Math.max(0, expiresAtMs - new SimClock(life).nowMs());
       const expiry = life.after(leftMs, 'timer', () => stream.close(LOGIN_EXPIRED));
       gone.addEventListener('abort', () => expiry.cancel());

@@ -6,7 +6,7 @@ import { within } from './suite-world.ts';
 const LOGIN_MS = 20;
 const REJECTION = { code: 'unauthenticated', message: 'wrong password ě' } as const;
 
-/** Starts a server that accepts the logins `ann` and `expired`. `handled` has the principals that reached a handler. */
+/** Starts a server that accepts the logins `ann`, `expired` and `revoked`. `handled` has the principals that reached a handler. */
 async function serveLogins(
   world: RpcWorld,
   authorization: (() => Promise<string>) | undefined,
@@ -16,6 +16,11 @@ async function serveLogins(
     await sleep(world.timers, LOGIN_MS);
     if (call.authorization === 'ann') return { principal: 'User:ann', isToken: true, tokenTeams: ['ops'] };
     if (call.authorization === 'expired') return { principal: 'User:old', expiresAtMs: 0 };
+    const whenRevoked = (revoke: () => void): (() => void) => {
+      const timer = world.timers.after(LOGIN_MS, revoke);
+      return () => timer.cancel();
+    };
+    if (call.authorization === 'revoked') return { principal: 'User:old', whenRevoked };
     throw new RpcError(REJECTION);
   };
   const handlers = [
@@ -71,12 +76,13 @@ export function loginSuite(make: () => Promise<RpcWorld>): void {
     }),
   );
 
-  test('a stream closes when its login expires', () =>
+  test.each(['expired', 'revoked'])('a stream closes when its login is %s', (login) =>
     within(make, async (world) => {
-      const served = await serveLogins(world, () => Promise.resolve('expired'));
+      const served = await serveLogins(world, () => Promise.resolve(login));
       const ear = new EventRecorder();
       served.channel.open(TALK, ear);
       expect(await ear.closed()).toEqual({ code: 'broken', message: 'the login has expired' });
       await end(served);
-    }));
+    }),
+  );
 }

@@ -1,7 +1,7 @@
 /** Sets up the users of a cluster, and takes back what an administrator may rightly have done to other clients. */
 import { type Ports, present, type UnaryMethod, utf8Encode } from '@moldau/base';
 import { type ClusterImage, closingMirrors, isInternalTopic } from '@moldau/metadata';
-import { type Acl, AclFilter, ConfigChange, ControllerService, type MessageCodec } from '@moldau/proto';
+import { type Acl, AclFilter, ConfigChange, ControllerService, type MessageCodec, ScramUpsertion } from '@moldau/proto';
 import { BROKER_IDS, CONTROLLER_IDS, controllerAddress } from '../world/names.ts';
 import { NAME_PREFIX } from './boundaries.ts';
 import type { Active } from './claims.ts';
@@ -50,7 +50,7 @@ export class Operator {
       Object.values(LOGINS).map(async ({ user, password }) => {
         const [salt, iterations] = [utf8Encode(user.padEnd(16)), ITERATIONS];
         const hashed = this.#ports.crypto.pbkdf2('sha-256', { password: utf8Encode(password), salt, iterations });
-        return { user, mechanism: 'sha-256', iterations, salt, saltedPassword: await hashed } as const;
+        return ScramUpsertion.create({ user, mechanism: 'sha-256', iterations, salt, saltedPassword: await hashed });
       }),
     );
     await this.#call(ControllerService.alterScramCredentials, { upsertions });

@@ -4,6 +4,7 @@ import type { AuditLog } from '../audit/audit-log.ts';
 import { AUTHENTICATION_SETTINGS_DEFAULT, type AuthenticationSettings } from './authentication-settings.ts';
 import { Credentials } from './credentials.ts';
 import { LoginGate } from './login-gate.ts';
+import { OpenLogins } from './open-logins.ts';
 import { TokenSecret } from './token-secret.ts';
 
 /** The state that the logins on all listeners of a broker share. */
@@ -12,6 +13,7 @@ export interface Authentication {
   readonly settings: AuthenticationSettings;
   readonly gate: LoginGate;
   readonly credentials: Credentials;
+  readonly openLogins: OpenLogins;
   /** Undefined: there are no delegation tokens. */
   readonly tokenSecret: TokenSecret | undefined;
 }
@@ -25,5 +27,6 @@ export function createAuthentication(
   const tokenSecret =
     settings.tokenSecret === undefined ? undefined : new TokenSecret(ports.crypto, settings.tokenSecret);
   const gate = new LoginGate(ports, { ...broker, settings });
-  return { ports, settings, gate, credentials: new Credentials(ports, broker.image, tokenSecret), tokenSecret };
+  const credentials = new Credentials(ports, broker.image, tokenSecret);
+  return { ports, settings, gate, credentials, openLogins: new OpenLogins(), tokenSecret };
 }

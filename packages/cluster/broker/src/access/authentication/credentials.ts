@@ -114,7 +114,8 @@ export class Credentials {
     const token = this.#image().tokens.get(tokenId);
     if (token === undefined || token.expiryTimestampMs <= this.#ports.clock.wallMs()) return WRONG_CREDENTIALS;
     const { owner: principal, expiryTimestampMs } = token;
-    const isCurrent = (): boolean => this.#image().tokens.get(tokenId) === token;
+    // A renewal ends no login, but an earlier expiry does.
+    const isCurrent = (): boolean => (this.#image().tokens.get(tokenId)?.expiryTimestampMs ?? 0) >= expiryTimestampMs;
     return { kind: 'accepted', identity: { principal, isToken: true, expiryTimestampMs, isCurrent } };
   }
 }

@@ -38,7 +38,8 @@ export class DecoyCredentials {
     const blocks = Array.from({ length: Math.ceil(saltBytes / BLOCK_BYTES) }, (_, at) => derive(`${mechanism}/${at}`));
     const bytes = concatBytes(blocks).slice(0, saltBytes);
     const salt = isText ? bytes.map((byte) => BASE_36[byte % BASE_36.length] ?? 0) : bytes;
-    return { user, mechanism, iterations, salt, storedKey: new Uint8Array(0), serverKey: new Uint8Array(0) };
+    const none = new Uint8Array(0);
+    return { user, mechanism, iterations, salt, storedKey: none, serverKey: none, declaredBy: undefined };
   }
 }
 

@@ -9,7 +9,7 @@ export interface Identity {
   readonly tokenTeams?: readonly string[] | undefined;
   /** Unix time at which the credential expires; infinite for a password. */
   readonly expiryTimestampMs: number;
-  /** Whether the metadata still has the credential, unchanged. */
+  /** Whether the metadata still has the credential. A login ends when it does not. */
   readonly isCurrent: () => boolean;
 }
 

@@ -64,6 +64,11 @@ export class Policy {
     this.superTeams = named.filter((team) => team !== ACL_WILDCARD);
   }
 
+  /** Whether a resource without any ACL is open to all. */
+  get allowsIfNoAclFound(): boolean {
+    return this.#settings?.allowsIfNoAclFound === true;
+  }
+
   /** Whether this is the policy of these rules. */
   follows({ acls, teams, features, configs }: Rules): boolean {
     return (

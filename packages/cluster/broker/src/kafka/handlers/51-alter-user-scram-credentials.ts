@@ -1,6 +1,6 @@
 import { errorNumber, RequestError } from '@moldau/base';
 import { alterUserScramCredentials, type RequestOf } from '@moldau/kafka-protocol';
-import type { AlterScramCredentialsRequest } from '@moldau/proto';
+import { type AlterScramCredentialsRequest, ScramUpsertion } from '@moldau/proto';
 import { forwardAlterScramCredentials } from '../../requests/forwarding/cluster-changes.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -11,10 +11,9 @@ type Request = RequestOf<typeof alterUserScramCredentials>;
 export function alterUserScramCredentialsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(alterUserScramCredentials, async (request, call) => {
     try {
-      const response = await forwardAlterScramCredentials(
-        { services: context, access: context.authorizer.admit(call) },
-        toController(request),
-      );
+      const by = { services: context, access: context.authorizer.admit(call) };
+      const change = () => forwardAlterScramCredentials(by, toController(request));
+      const response = await (call.sasl?.changingUsers(change) ?? change());
       return {
         results: response.outcomes.map(({ user, outcome }) => {
           const { errorCode, message } = outcome ?? { errorCode: 0, message: '' };
@@ -32,9 +31,16 @@ export function alterUserScramCredentialsHandler(context: KafkaContext): KafkaHa
 
 function toController({ deletions, upsertions }: Request): AlterScramCredentialsRequest {
   return {
+    needsPlaceholders: undefined,
     deletions: deletions.map(({ name, mechanism }) => ({ user: name, mechanism: scramMechanism(mechanism) })),
     upsertions: upsertions.map(({ name, mechanism, iterations, salt, saltedPassword }) => {
-      return { user: name, mechanism: scramMechanism(mechanism), iterations, salt, saltedPassword };
+      return ScramUpsertion.create({
+        user: name,
+        mechanism: scramMechanism(mechanism),
+        iterations,
+        salt,
+        saltedPassword,
+      });
     }),
   };
 }

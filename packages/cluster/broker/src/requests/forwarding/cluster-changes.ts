@@ -57,7 +57,10 @@ export const forwardAlterScramCredentials: Forward<AlterScramCredentialsRequest,
   onCluster(
     'alterUsers',
     ControllerService.alterScramCredentials,
-    changeMetadata,
+    (services, method, request, timeoutMs) => {
+      const needsPlaceholders = services.authorizer.policy.allowsIfNoAclFound;
+      return changeMetadata(services, method, { ...request, needsPlaceholders }, timeoutMs);
+    },
     ({ deletions, upsertions }, response) => {
       const outcomes = new Map(response?.outcomes.map(({ user, outcome }) => [user, outcome]));
       return [...deletions, ...upsertions].map(({ user, mechanism }, index) => ({

@@ -19,7 +19,7 @@ const FAILURES_MAX = 100;
 
 /** The sender of a request, and the broker that forwards it. */
 export interface Forwarding {
-  readonly services: Pick<Services, 'link' | 'observer' | 'requests' | 'storageClient'>;
+  readonly services: Pick<Services, 'authorizer' | 'link' | 'observer' | 'requests' | 'storageClient'>;
   readonly access: Access;
   readonly timeoutMs?: number;
   /** Called with the number of partitions that the allowed part creates or deletes. May throw a RequestError. */

@@ -351,6 +351,8 @@ test('audit log: changes of a super user are written with their outcomes and wit
         iterations: 4096,
         salt: new Uint8Array(16),
         saltedPassword: new Uint8Array(32),
+        saltedAsStored: undefined,
+        declaredBy: undefined,
       },
     ],
   });

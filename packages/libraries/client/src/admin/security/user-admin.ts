@@ -57,10 +57,21 @@ export async function describeUsers(
     .sort((left, right) => (left.name < right.name ? -1 : 1));
 }
 
+/** Returns the users whose password this cluster file has set. Over the Kafka protocol there are none. */
+export async function declaredUsers(source: ClientParts, file: string, options: AdminOptions): Promise<string[]> {
+  const users = await describeCredentials(source, [], options);
+  return users
+    .filter(({ credentials }) => credentials.some(({ declaredBy }) => declaredBy === file))
+    .map(({ user }) => user)
+    .sort();
+}
+
+/** @param declaredBy the cluster file to which the user is to belong; empty for none. Default: as before */
 export async function setPassword(
   source: ClientParts,
   user: NewPassword,
   options: AdminOptions,
+  declaredBy?: string,
 ): Promise<UserDescription> {
   warnOfUnknown(source, 'setPassword', user, PASSWORD_OPTIONS);
   checkNewPassword(user);
@@ -68,7 +79,7 @@ export async function setPassword(
     ({ outcome }) => !isUnknownUser(outcome),
   );
   throwRejectedUsers(found);
-  const change = await passwordChange(source.ports, user, found[0]?.credentials ?? []);
+  const change = await passwordChange(source.ports, user, found[0]?.credentials ?? [], declaredBy);
   throwRejectedUsers((await changeCluster(source, ApiService.alterScramCredentials, change, options)).outcomes);
   return userOf(user.name, change.upsertions);
 }
@@ -82,7 +93,7 @@ export async function deleteUsers(source: ClientParts, names: readonly string[],
   const { outcomes } = await changeCluster(
     source,
     ApiService.alterScramCredentials,
-    { deletions, upsertions: [] },
+    { deletions, upsertions: [], needsPlaceholders: undefined },
     options,
   );
   throwRejectedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
@@ -113,7 +124,10 @@ function isUnknownUser(outcome: Outcome | undefined): boolean {
   return outcome !== undefined && errorCodeFromNumber(outcome.errorCode) === 'RESOURCE_NOT_FOUND';
 }
 
-function userOf(name: string, found: readonly ScramCredentialInfo[]): UserDescription {
+function userOf(
+  name: string,
+  found: readonly Pick<ScramCredentialInfo, 'mechanism' | 'iterations'>[],
+): UserDescription {
   const credentials = HASHES.flatMap((hash) =>
     found
       .filter(({ mechanism }) => mechanism === hash)
@@ -137,11 +151,15 @@ function checkNewPassword(user: NewPassword): void {
     throw new MoldauError('INVALID_ARGUMENT', 'mechanisms must be scram-sha-256, scram-sha-512 or both');
 }
 
-/** Hashes the password. The user's other credentials are deleted, because they would keep the old password valid. */
+/**
+ * Hashes the password, also with the stored salt, by which the controller recognises an unchanged one. The user's other
+ * credentials are deleted, because they would keep the old password valid.
+ */
 async function passwordChange(
   ports: ClientPorts,
   { name: user, password, mechanisms, iterations: wanted }: NewPassword,
   before: readonly ScramCredentialInfo[],
+  declaredBy: string | undefined,
 ): Promise<AlterScramCredentialsRequest> {
   const old = HASHES.filter((hash) => before.some(({ mechanism }) => mechanism === hash));
   const usual = old.length > 0 ? old : HASHES;
@@ -149,11 +167,15 @@ async function passwordChange(
   const iterations =
     wanted ?? Math.min(Math.max(SCRAM_ITERATIONS_MIN, ...before.map((each) => each.iterations)), SCRAM_ITERATIONS_MAX);
   const upsertions = hashes.map(async (mechanism) => {
+    const hash = (salt: Uint8Array) =>
+      cryptoOf(ports).pbkdf2(mechanism, { password: utf8Encode(password), salt, iterations });
     const salt = ports.random.bytes(SALT_BYTES);
-    const input = { password: utf8Encode(password), salt, iterations };
-    return { user, mechanism, iterations, salt, saltedPassword: await cryptoOf(ports).pbkdf2(mechanism, input) };
+    const storedSalt = before.find((each) => each.mechanism === mechanism)?.salt;
+    const [saltedPassword, saltedAsStored] = await Promise.all([hash(salt), storedSalt && hash(storedSalt)]);
+    return { user, mechanism, iterations, salt, saltedPassword, saltedAsStored, declaredBy };
   });
   return {
+    needsPlaceholders: undefined,
     upsertions: await Promise.all(upsertions),
     deletions: old.filter((hash) => !hashes.includes(hash)).map((mechanism) => ({ user, mechanism })),
   };

@@ -51,7 +51,12 @@ export function userRoutes(): Route[] {
       },
     ),
     adminRoute(
-      { method: 'delete', path: USER, id: 'deleteUser', summary: 'Delete a user; the ACLs and teams stay' },
+      {
+        method: 'delete',
+        path: USER,
+        id: 'deleteUser',
+        summary: 'Delete a user, with its Allow ACLs and team memberships',
+      },
       ({ admin, call, path }) => admin.deleteUsers([path.user_name], call),
     ),
     adminRoute(

@@ -84,11 +84,15 @@ function noteIdleConfigs(context: Context, { topics }: Declaration, present: Cur
 }
 
 async function confirmLosses(context: Context, steps: readonly Step[], file: string): Promise<void> {
+  const users = steps.filter(({ change }) => change === 'delete-user');
   const acls = steps.filter(({ change }) => change === 'delete-acl');
   const members = steps.filter(({ change }) => change === 'remove-member');
   const topics = steps.filter(({ change }) => change === 'remove-replicas');
   const queues = steps.filter(({ change }) => change === 'remove-rules');
   const losses = [
+    ...(users.length > 0
+      ? [`${counted(users.length, 'user')} that ${file} no longer names, with all their rights`]
+      : []),
     ...(acls.length > 0 ? [`${counted(acls.length, 'ACL')} that ${file} does not have`] : []),
     ...(members.length > 0 ? [counted(members.length, 'team membership')] : []),
     ...(topics.length > 0 ? [`replicas of ${counted(topics.length, 'topic')}`] : []),
@@ -96,7 +100,7 @@ async function confirmLosses(context: Context, steps: readonly Step[], file: str
   ];
   if (losses.length === 0) return;
   if (context.options.yes !== true)
-    for (const { subject } of [...acls, ...members, ...topics, ...queues]) context.note(subject);
+    for (const { subject } of [...users, ...acls, ...members, ...topics, ...queues]) context.note(subject);
   await context.confirm(
     `this deletes ${losses.join(', and ')}. To undo it, apply a file that has them; replicas are then copied again`,
   );

@@ -45,13 +45,13 @@ export async function changePassword(context: Context, name: string, options: Pa
 export async function deleteUsers(context: Context, names: readonly string[]): Promise<number> {
   const admin = await context.admin();
   const items = await admin.describeUsers(names, context.call);
-  const what = `this deletes the passwords of ${names.join(', ')}; their ACLs, teams and delegation tokens stay`;
+  const what = `this deletes ${names.join(', ')}, with their connections, delegation tokens, Allow ACLs and team memberships`;
   const listed = { ...USERS, kind: 'DeletedUserList' };
   if (context.options.dryRun === true) {
     context.note(`${what}: --dry-run, nothing was deleted`);
     return await context.show({ ...listed, items: [] });
   }
-  await context.confirm(`${what}. This cannot be undone, but user create sets a new password`);
+  await context.confirm(`${what}. This cannot be undone`);
   await admin.deleteUsers(names, context.call);
   return await context.show({ ...listed, items });
 }

@@ -26,7 +26,12 @@ export const USER_CALLS: readonly KafkaCall[] = [
         user: result.user,
         outcome: outcomeOf(result),
         credentials: result.credentialInfos.map(({ mechanism, iterations }) => {
-          return { mechanism: MECHANISMS[mechanism] ?? 'unspecified', iterations };
+          return {
+            mechanism: MECHANISMS[mechanism] ?? 'unspecified',
+            iterations,
+            salt: undefined,
+            declaredBy: undefined,
+          };
         }),
       })),
     };
@@ -39,7 +44,11 @@ export const USER_CALLS: readonly KafkaCall[] = [
     // Other brokers skip the tags that they do not know.
     if (digest === '')
       throw new RequestError('UNSUPPORTED_VERSION', 'Apache Kafka and earlier versions of Moldau do not export users');
-    const credentials = exported.map((each) => ({ ...each, mechanism: MECHANISMS[each.mechanism] ?? 'unspecified' }));
+    const credentials = exported.map((each) => ({
+      ...each,
+      mechanism: MECHANISMS[each.mechanism] ?? 'unspecified',
+      declaredBy: undefined,
+    }));
     return { digest, credentials };
   }),
 

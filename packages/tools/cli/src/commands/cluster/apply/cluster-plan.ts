@@ -20,6 +20,8 @@ export interface CurrentState {
   readonly acls: readonly Acl[];
   readonly memberships: readonly TeamMembership[];
   readonly quotas: readonly QuotaAlteration[];
+  /** The users whose password a file of this name has set last. */
+  readonly ownUsers: readonly string[];
 }
 
 /** One request that brings the cluster closer to the declaration. */
@@ -28,7 +30,13 @@ export type Change =
   | { readonly kind: 'create-topic'; readonly topic: DeclaredTopic }
   | { readonly kind: 'add-partitions'; readonly name: string; readonly partitions: number }
   | { readonly kind: 'set-quota'; readonly quota: QuotaAlteration }
-  | { readonly kind: 'set-password'; readonly name: string; readonly passwordEnv: string }
+  | {
+      readonly kind: 'set-password';
+      readonly name: string;
+      readonly passwordEnv: string;
+      readonly declaredBy: string | undefined;
+    }
+  | { readonly kind: 'delete-user'; readonly name: string }
   | { readonly kind: 'add-member' | 'remove-member'; readonly membership: TeamMembership }
   | { readonly kind: 'create-acl' | 'delete-acl'; readonly acl: Acl };
 
@@ -37,16 +45,14 @@ export const CLUSTER: ConfigTarget = { type: 'cluster', name: '' };
 
 /**
  * Returns the changes in the order in which they must be made. The cluster's settings come first, because they are the
- * defaults of new topics. ACLs are deleted last, so that a right is never missing while its ACL is replaced. A password
- * is always set, because the cluster does not tell whether it differs. Members join before they get a password, so that
+ * defaults of new topics. ACLs and users are deleted last, so that a right is never missing while it is replaced. A password
+ * is always sent, because only the controller can tell whether it differs. Members join before they get a password, so that
  * the denials of their teams hold from the first login.
  *
  * @throws CliError if a topic cannot become what is declared
  */
-export function planChanges(
-  { config, topics, users, teams, groups, quotas }: Declaration,
-  present: CurrentState,
-): Change[] {
+export function planChanges(declaration: Declaration, present: CurrentState): Change[] {
+  const { config, topics, users, teams, groups, quotas } = declaration;
   const declaredAcls = [...users, ...teams].flatMap(({ acls }) => acls ?? []);
   const owners = new Set(users.filter(({ acls }) => acls !== undefined).map(({ name }) => parsePrincipal(name)));
   for (const { name, acls } of teams) if (acls !== undefined) owners.add(teamPrincipal(name));
@@ -63,14 +69,32 @@ export function planChanges(
       (membership): Change => ({ kind: 'add-member', membership }),
     ),
     ...without(declaredAcls, ownedAcls).map((acl): Change => ({ kind: 'create-acl', acl })),
-    ...users.flatMap(({ name, passwordEnv }): Change[] =>
-      passwordEnv === undefined ? [] : [{ kind: 'set-password', name, passwordEnv }],
-    ),
+    ...passwordChanges(declaration, present),
     ...membershipsWithout(ownedMembers, declaredMembers).map(
       (membership): Change => ({ kind: 'remove-member', membership }),
     ),
     ...without(ownedAcls, declaredAcls).map((acl): Change => ({ kind: 'delete-acl', acl })),
+    ...removedUsers(declaration, present).map((name): Change => ({ kind: 'delete-user', name })),
   ];
+}
+
+/** The file gives up a shared user that was its own, and leaves that of another file as it is. */
+function passwordChanges({ name: file, users }: Declaration, { ownUsers }: CurrentState): Change[] {
+  return users.flatMap(({ name, passwordEnv, isShared }): Change[] => {
+    const declaredBy = !isShared ? file : ownUsers.includes(name) ? '' : undefined;
+    return passwordEnv === undefined ? [] : [{ kind: 'set-password', name, passwordEnv, declaredBy }];
+  });
+}
+
+/** @throws CliError if a team has one of them: the next run would give the name its rights again */
+function removedUsers({ users, teams }: Declaration, { ownUsers }: CurrentState): string[] {
+  const removed = ownUsers.filter((own) => !users.some(({ name }) => name === own));
+  const member = teams.flatMap(({ members }) => members ?? []).find(({ user }) => removed.includes(user));
+  if (member === undefined) return removed;
+  throw usageError(
+    `the user ${member.user} is missing in users, but is a member of the team ${member.team}: nothing was changed`,
+    'remove the user from the team too, or list it in users again',
+  );
 }
 
 function topicChanges(topic: DeclaredTopic, present: CurrentState): Change[] {

@@ -7,6 +7,7 @@ import {
   type NewTopicSpec,
   PartialFailureError,
 } from '@moldau/client';
+import { partsOf, setPassword } from '@moldau/client/parts';
 import { aclText, membershipText } from '@moldau/metadata';
 import { CliError, EXIT } from '../../../cli-error.ts';
 import { readSecret } from '../../../connection/secret.ts';
@@ -92,10 +93,13 @@ async function requestOf(
         run: () => admin.alterQuotas([change.quota], call),
       };
     case 'set-password': {
-      const { name, passwordEnv } = change;
+      const { name, passwordEnv, declaredBy } = change;
       const password = await readSecret(`password of ${name}`, { env: passwordEnv }, io);
-      return { subject: name, run: () => admin.setPassword({ name, password }, call) };
+      const parts = partsOf(await context.client());
+      return { subject: name, run: () => setPassword(parts, { name, password }, call, declaredBy) };
     }
+    case 'delete-user':
+      return { subject: change.name, run: () => admin.deleteUsers([change.name], call) };
     case 'add-member':
     case 'remove-member': {
       const method = change.kind === 'add-member' ? 'addTeamMembers' : 'removeTeamMembers';
